@@ -123,6 +123,7 @@ class Settings(Places, BaseSettings):
     agent: bool = True
     agent_host: str = "127.0.0.1"
     agent_port: int = Field(default=8000, ge=1, le=65535)
+    agent_tls_port: int = Field(default=8443, ge=1, le=65535)
     agent_keys: CommaSeparated = Field(
         default=(), validation_alias=AliasChoices("muster_agent_keys", "piecat_api_keys")
     )
@@ -151,6 +152,20 @@ class Settings(Places, BaseSettings):
     expert_service: str = "expert"
     expert_tags: str = ".*"
 
+    # voice
+    voice: bool = True
+    stt_model: str = "base"
+    stt_url: str | None = None
+    stt_key: SecretStr | None = None
+    tts_voices: CommaSeparated = ()
+    tts_url: str | None = None
+    tts_model: str = "tts-1"
+    tts_key: SecretStr | None = None
+
+    # downloads of models
+    offline: bool | None = None
+    models_folder: Path | None = None
+
     # starting and stopping
     start_timeout: float = Field(default=120.0, gt=0)
     ready_timeout: float = Field(default=900.0, gt=0)
@@ -176,6 +191,7 @@ class Settings(Places, BaseSettings):
         "agent_keys",
         "agent_origins",
         "install_packages",
+        "tts_voices",
         mode="before",
     )
     @classmethod
@@ -211,6 +227,7 @@ class Settings(Places, BaseSettings):
     _bare_hosts = field_validator("api_host", "prefect_host", "agent_host")(web_addresses.host)
     _whole_urls = field_validator("public_url", "agent_public_url")(web_addresses.url)
     _whole_mirrors = field_validator("debian_mirror", "debian_security_mirror")(web_addresses.url)
+    _whole_speech_urls = field_validator("stt_url", "tts_url")(web_addresses.url)
     _bare_origins = field_validator("agent_origins")(web_addresses.origins)
 
     @field_validator(
@@ -222,6 +239,7 @@ class Settings(Places, BaseSettings):
         "ssh_key_path",
         "secrets_path",
         "agent_policy",
+        "models_folder",
         "dnsmasq_log_path",
         "nginx_log_path",
     )

@@ -1,0 +1,234 @@
+"""Model files from the Hugging Face Hub, or from the owner's `models_folder`. Blocking.
+
+huggingface_hub sends the token (`HF_TOKEN` or `hf auth login`), waits as long as a 429 asks, and
+retries network and server errors. It does not retry 401, 403 or 404.
+"""
+
+import hashlib
+import io
+import os
+import re
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
+from http import HTTPStatus
+from pathlib import Path
+from typing import Any
+from urllib.parse import unquote, urlsplit
+
+import huggingface_hub as hub
+from pydantic import Field
+
+from clients.errors import NotFound, Refused, Unreachable
+from fleet.errors import MusterError, SetupFailed
+from fleet.models import Frozen
+from fleet.settings import Settings
+
+Progress = Callable[[str, int | None], None]
+
+_HUB = "https://huggingface.co"
+_FILE_URL = re.compile(
+    re.escape(_HUB) + r"/([\w.-]+/[\w.-]+)/(?:resolve|blob)/([^/]+)/([^?#]+)(?:\?download=true)?"
+)
+_TRUE = {"1", "ON", "YES", "TRUE"}
+_MAX_COMMITS = 200
+
+
+class Offline(SetupFailed):
+    slug = "offline"
+    title = "A model is missing, and downloads are turned off"
+
+
+class HubFile(Frozen):
+    """A file of a model repository, pinned by a commit (`revision`), its SHA-256, or both."""
+
+    repo: str = Field(pattern=r"^\w[\w.-]*/\w[\w.-]*$")
+    file: str
+    revision: str = "main"
+    sha256: str | None = None
+
+    @classmethod
+    def from_url(cls, url: str, sha256: str | None = None) -> "HubFile | None":
+        """Parse the URL of a file or of its page on the hub; None for any other URL."""
+        if (found := _FILE_URL.fullmatch(url)) is None:
+            return None
+        repo, revision, file = map(unquote, found.groups())
+        return cls(repo=repo, file=file, revision=revision, sha256=sha256)
+
+    def __str__(self) -> str:
+        return f"{self.repo}/{self.file}"
+
+
+class Location(Frozen):
+    """How to request a file. `headers` may contain the owner's token."""
+
+    url: str
+    size: int | None = None
+    headers: dict[str, str] = Field(default_factory=dict[str, str], repr=False)
+
+
+def is_offline(settings: Settings) -> bool:
+    """Whether the setting `offline` or `HF_HUB_OFFLINE` forbids downloads."""
+    return bool(settings.offline) or os.environ.get("HF_HUB_OFFLINE", "").upper() in _TRUE
+
+
+def require_online(settings: Settings, what: object) -> None:
+    """Raise Offline, naming the missing file, if downloads are forbidden."""
+    if is_offline(settings):
+        cause = "the setting `offline`" if settings.offline else "HF_HUB_OFFLINE"
+        raise Offline(
+            f"{what} is not on this host, and {cause} forbids downloading it.",
+            remedy=f"Turn off {cause}, or {_folder_hint(settings, what)}.",
+        )
+
+
+def find(settings: Settings, wanted: HubFile) -> Path | None:
+    """Return the file from `models_folder` or the cache, unverified and without any request."""
+    if settings.models_folder and (own := settings.models_folder / str(wanted)).is_file():
+        return own
+    cached = hub.try_to_load_from_cache(wanted.repo, wanted.file, _cache(settings), wanted.revision)
+    return Path(cached) if isinstance(cached, str) else None
+
+
+def download(settings: Settings, wanted: HubFile, progress: Progress = lambda *_: None) -> Path:
+    """Return the file, verified if it has a `sha256`; download it unless it is on this host.
+
+    Raises Offline, Unreachable, Refused, NotFound, or SetupFailed (wrong content, full disk).
+    """
+    with _translated_errors(settings, wanted):
+        if path := find(settings, wanted):
+            if _matches(path, wanted):
+                return path
+            if not path.is_relative_to(_cache(settings)):
+                raise SetupFailed(
+                    f"{path} is damaged or another version: its SHA-256 is not {wanted.sha256}.",
+                    remedy=f"Replace it with the file of revision {wanted.revision}, or delete it.",
+                )
+            path.resolve().unlink(missing_ok=True)
+        require_online(settings, wanted)
+        progress(f"downloading {wanted}", 0)
+        path = Path(
+            hub.hf_hub_download(
+                wanted.repo,
+                wanted.file,
+                revision=wanted.revision,
+                cache_dir=_cache(settings),
+                endpoint=_endpoint(),
+                tqdm_class=_progress_bar(f"downloading {wanted}", progress),
+            )
+        )
+        if not _matches(path, wanted):
+            path.resolve().unlink(missing_ok=True)
+            raise SetupFailed(
+                f"{_host()} sent a wrong file for {wanted}: its SHA-256 is not {wanted.sha256}.",
+                remedy="It was deleted. Check HF_ENDPOINT and your proxy, then try again.",
+            )
+        return path
+
+
+def locate(settings: Settings, wanted: HubFile) -> Location:
+    """Return a large file's URL at the newest commit in which it has the pinned SHA-256.
+
+    For callers that read only its start, or resume after a restart: huggingface_hub does neither.
+    Raises like `download`.
+    """
+    from huggingface_hub.errors import EntryNotFoundError  # noqa: PLC0415
+    from huggingface_hub.utils import build_hf_headers  # noqa: PLC0415
+
+    def url(revision: str) -> str:
+        return hub.hf_hub_url(wanted.repo, wanted.file, revision=revision, endpoint=_endpoint())
+
+    require_online(settings, wanted)
+    with _translated_errors(settings, wanted):
+        for revision in _revisions(wanted):
+            with suppress(EntryNotFoundError):
+                found = hub.get_hf_file_metadata(url(revision), retry_on_errors=True)
+                # The ETag of a large file is its SHA-256.
+                if wanted.sha256 in {None, found.etag}:
+                    pinned = url(found.commit_hash or revision)
+                    return Location(url=pinned, size=found.size, headers=build_hf_headers())
+    version = f" with the SHA-256 {wanted.sha256}" if wanted.sha256 else ""
+    raise NotFound(
+        f"{_host()} has no {wanted}{version}.",
+        remedy=f"Choose another model, or {_folder_hint(settings, wanted)}.",
+    )
+
+
+def _revisions(wanted: HubFile) -> Iterator[str]:
+    """The named revision, then its history, which is requested only if it is needed."""
+    yield wanted.revision
+    if wanted.sha256:
+        commits = hub.HfApi(_endpoint()).list_repo_commits(wanted.repo, revision=wanted.revision)
+        yield from (commit.commit_id for commit in commits[1:_MAX_COMMITS])
+
+
+def _matches(path: Path, wanted: HubFile) -> bool:
+    if wanted.sha256 is None:
+        return True
+    with path.open("rb") as file:
+        return hashlib.file_digest(file, "sha256").hexdigest() == wanted.sha256
+
+
+def _progress_bar(what: str, progress: Progress) -> Any:
+    """A tqdm class that calls `progress` instead of drawing."""
+    from tqdm import tqdm  # noqa: PLC0415
+
+    class Bar(tqdm):
+        def __init__(self, **options: Any) -> None:
+            super().__init__(total=options["total"], file=io.StringIO(), disable=True)
+
+        def update(self, n: float | None = 1) -> None:
+            self.n += n or 0
+            progress(what, min(99, int(self.n * 100 / self.total)) if self.total else None)
+
+    return Bar
+
+
+@contextmanager
+def _translated_errors(settings: Settings, wanted: HubFile) -> Iterator[None]:
+    import httpx2  # noqa: PLC0415
+
+    try:
+        yield
+    except (httpx2.HTTPError, OSError, RuntimeError, ValueError) as error:
+        raise _explain(error, wanted, _folder_hint(settings, wanted)) from None
+
+
+def _explain(error: Exception, wanted: HubFile, hint: str) -> MusterError:
+    """Our error for the library's, whose text may contain signed URLs."""
+    if isinstance(error, OSError) and error.errno:
+        return SetupFailed(
+            f"{wanted} could not be stored or read: {error}.",
+            remedy="Free some space, or set MUSTER_CACHE_DIR to a writable folder.",
+        )
+    cause = error.__cause__ or error
+    status = getattr(getattr(cause, "response", None), "status_code", None)
+    reason = f"HTTP {status}" if status else re.sub(r"\w+://\S+", "…", str(cause))[:200]
+    detail = f"{wanted} could not be downloaded from {_host()}: {reason.rstrip('.') or 'timeout'}."
+    match status:
+        case HTTPStatus.UNAUTHORIZED | HTTPStatus.FORBIDDEN:
+            remedy = "If the model is gated or private, request access and set HF_TOKEN"
+            return Refused(detail, remedy=f"{remedy}. If your network blocks it, {hint}.")
+        case HTTPStatus.NOT_FOUND:
+            return NotFound(detail, remedy=f"Check its name and HF_ENDPOINT, or {hint}.")
+        case HTTPStatus.TOO_MANY_REQUESTS:
+            remedy = "Try again in five minutes, or set HF_TOKEN for a higher rate limit."
+            return Unreachable(detail, remedy=remedy)
+        case _:
+            remedy = f"Check the network, set HF_ENDPOINT to a mirror, or {hint}."
+            return Unreachable(detail, remedy=remedy)
+
+
+def _folder_hint(settings: Settings, what: object) -> str:
+    return f"copy the file to {settings.models_folder or '$MUSTER_MODELS_FOLDER'}/{what}"
+
+
+def _cache(settings: Settings) -> Path:
+    return settings.cache_dir / "hub"
+
+
+def _endpoint() -> str:
+    return (os.environ.get("HF_ENDPOINT") or _HUB).rstrip("/")
+
+
+def _host() -> str:
+    return urlsplit(_endpoint()).hostname or "HF_ENDPOINT"

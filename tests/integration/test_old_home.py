@@ -1,4 +1,4 @@
-"""A home that commit 37685d7 made opens whole, and goes on."""
+"""A home that commit 37685d7 stored opens completely, and can be used."""
 
 import asyncio
 import json

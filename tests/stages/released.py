@@ -1,9 +1,8 @@
-"""What users and their scripts rely on: commands, routes, deployments, settings, role variables.
+"""The interfaces that users rely on, and their record for each release in `tests/data/`."""
 
-`tests/data/released-37685d7.json` holds it as of commit 37685d7.
-"""
-
+import inspect
 import json
+import pkgutil
 import re
 from collections.abc import Iterable, Iterator
 from pathlib import Path
@@ -11,12 +10,15 @@ from typing import Any
 
 import yaml
 
-RECORDED = Path(__file__).parent.parent / "data" / "released-37685d7.json"
+DATA = Path(__file__).parent.parent / "data"
 
 
 def recorded(what: str) -> set[str]:
-    """One list of the record, such as `commands`."""
-    return set(json.loads(RECORDED.read_text(encoding="utf-8"))[what])
+    """One list, such as `commands`, of all releases together."""
+    records = [json.loads(path.read_bytes()) for path in DATA.glob("released-*.json")]
+    found = {entry for record in records for entry in record.get(what, ())}
+    assert found, f"no release records {what}"
+    return found
 
 
 def commands(command: Any, path: str = "muster") -> Iterator[str]:
@@ -47,6 +49,15 @@ def deployments(prefect_yaml: Path) -> Iterator[str]:
     for each in yaml.safe_load(prefect_yaml.read_text(encoding="utf-8"))["deployments"]:
         yield f"{each['entrypoint'].rpartition('.')[2].replace('_', '-')}/{each['name']}"
         yield from (f"{each['name']} {tag}" for tag in each["tags"])
+
+
+def parameters(prefect_yaml: Path, *, required: bool = False) -> Iterator[str]:
+    """`deployment parameter` for each parameter, or for those without a default."""
+    for each in yaml.safe_load(prefect_yaml.read_text(encoding="utf-8"))["deployments"]:
+        flow = pkgutil.resolve_name(each["entrypoint"])
+        for name, parameter in inspect.signature(flow.fn).parameters.items():
+            if not required or parameter.default is parameter.empty:
+                yield f"{each['name']} {name}"
 
 
 def role_variables(roles: Path) -> Iterator[str]:

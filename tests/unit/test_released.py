@@ -1,10 +1,15 @@
 """Nobody removes a command, route, deployment, setting or role variable that users rely on."""
 
+import importlib.util
+import pkgutil
+
+import pytest
 import typer
 from fastapi import FastAPI
 
 from cli.main import app as command_line
 from fleet.settings import CHECKOUT, Settings
+from flows.run_playbook import resolve_playbook
 from tests.stages import released
 from tests.unit.test_api_docs import app
 
@@ -39,3 +44,36 @@ def test_every_role_variable_is_there() -> None:
     assert set() == released.recorded("role_variables") - set(
         released.role_variables(CHECKOUT / "roles")
     )
+
+
+def test_deployments_keep_their_parameters_and_require_no_new_one():
+    path = CHECKOUT / "prefect.yaml"
+    assert set() == released.recorded("parameters") - set(released.parameters(path))
+    old = {entry.split()[0] for entry in released.recorded("deployments")}
+    required = {each for each in released.parameters(path, required=True) if each.split()[0] in old}
+    assert set() == required - released.recorded("required_parameters")
+
+
+@pytest.mark.parametrize("name", sorted(released.recorded("playbooks")))
+def test_a_playbook_is_found_by_its_name_and_a_site_overrides_it(name, tmp_path):
+    settings = Settings(site=tmp_path)
+    assert resolve_playbook(name, settings).is_relative_to(CHECKOUT)
+    (tmp_path / name).write_text("[]")
+    assert tmp_path / name == resolve_playbook(name, settings)
+
+
+def test_every_job_template_is_there():
+    assert released.recorded("job_templates") <= {path.name for path in CHECKOUT.glob("nomad/*")}
+
+
+@pytest.mark.parametrize("module", sorted(released.recorded("entry_points")))
+def test_python_m_finds_every_entry_point(module):
+    """Installed units and stored deployments start them by name."""
+    spec = importlib.util.find_spec(module)
+    assert 'if __name__ == "__main__":' in spec.loader.get_source(module)
+
+
+@pytest.mark.parametrize("name", sorted(released.recorded("imports")))
+def test_documented_names_can_be_imported(name):
+    """Users' own tools and flows import them, and Prefect's stored results name them."""
+    assert pkgutil.resolve_name(name) is not None

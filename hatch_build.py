@@ -1,4 +1,4 @@
-"""How the package is made: what it requires, and the file that makes one package of all folders."""
+"""Build hooks: pinned requirements, and one package that holds all folders."""
 
 import re
 import shutil
@@ -14,15 +14,14 @@ _IN_A_CLONE = re.compile(rb"(?<![\w./~])\./muster(?![\w/-]|\.\w)")
 
 
 class Metadata(MetadataHookInterface):
-    """The exact versions in constraints.txt become the requirements."""
+    """Adds the commit to the version, and the pins of constraints.txt to the requirements."""
 
     def update(self, metadata: dict[str, Any]) -> None:
         # pip takes a package of the same version for the same package.
         metadata["version"] = f"{self.config['version']}{_commit(Path(self.root))}"
         running, _, _ = Path(self.root, "constraints.txt").read_text().partition("\n\n")
         pins = [line for line in running.splitlines() if not line.startswith("#")]
-        # Model files come through pip, which some virtual environments lack.
-        metadata["dependencies"] = [*pins, "pip"]
+        metadata["dependencies"] = [*metadata["dependencies"], *pins]
 
 
 def name_installed_command(content: bytes) -> bytes:
@@ -43,7 +42,7 @@ def _commit(root: Path) -> str:
 class OnePackage(BuildHookInterface):
     """The launcher becomes the top of the package. A development install has it in the clone.
 
-    Who installed the package types `muster`, not `./muster`: the texts in it say so.
+    Texts in the wheel say `muster` instead of `./muster`, as its users type it.
     """
 
     def initialize(self, version: str, build_data: dict[str, Any]) -> None:

@@ -61,12 +61,9 @@ _SPREAD = {
     "e2e": ("-m", f"not {LONG}", "-n", "2"),
     LONG: ("-m", LONG, "-n", "2", *_BY_FILE),
 }
-# Tests with real servers may miss a deadline on a busy host. So up to five files with failures run
-# again, one after another, and the summary names those tests even if they pass. Whole files,
-# because many tests need the ones before them, or share a server that started too late.
-_FEW = 5
-# No registry has a Nomad that tests may run, so CI accepts that its tests were not run.
-NO_NOMAD = "not run: no Nomad here"
+# How many failed tests one run may retry, once each. They run again with their whole file, because
+# they may need the tests before them.
+MAX_RETRIES = 3
 
 
 @dataclass(frozen=True)
@@ -80,13 +77,14 @@ class Stage:
 
 @dataclass(frozen=True)
 class Outcome:
-    """The result of a stage. `skips` could not run here; `unsteady` passed only the second time."""
+    """The result of a stage: `flaky` tests passed only on retry; `empty` if it had no test."""
 
     stage: Stage
     passed: bool
     seconds: float
     skips: tuple[Skip, ...] = ()
-    unsteady: tuple[str, ...] = ()
+    flaky: tuple[str, ...] = ()
+    empty: bool = False
 
 
 def choose(arguments: Sequence[str]) -> tuple[tuple[str, ...], tuple[str, ...]]:
@@ -116,21 +114,26 @@ def make_stages(names: Sequence[str], pytest_arguments: Sequence[str]) -> list[S
     return stages
 
 
-def verdict(outcomes: Sequence[Outcome], *, ci: bool) -> tuple[bool, str]:
-    """Whether the run passed, and a sentence with the result. Pure."""
+def verdict(outcomes: Sequence[Outcome], *, ci: bool, filtered: bool = False) -> tuple[bool, str]:
+    """Whether the run passed, and a sentence with the result. Pure.
+
+    A `filtered` run needs a test in one of its stages, any other run in each of them.
+    """
     failed = [outcome.stage.name for outcome in outcomes if not outcome.passed]
-    all_skips = [skip for outcome in outcomes for skip in outcome.skips]
-    skips = len([skip for skip in all_skips if skip.reason != NO_NOMAD])
-    unsteady = sum(len(outcome.unsteady) for outcome in outcomes)
+    empty = [outcome.stage.name for outcome in outcomes if outcome.empty]
+    tested = any(outcome.stage.folder and not outcome.empty for outcome in outcomes)
+    skips = sum(len(outcome.skips) for outcome in outcomes)
+    flaky = [test for outcome in outcomes for test in outcome.flaky]
+    retried = f" Flaky, passed only on retry: {', '.join(flaky)}." if flaky else ""
     if failed:
-        return False, f"FAILED: {', '.join(failed)}."
+        return False, f"FAILED: {', '.join(failed)}.{retried}"
+    if empty and not (filtered and tested):
+        return False, f"FAILED: no test was selected in {', '.join(empty)}.{retried}"
     if skips and ci:
-        return False, f"FAILED: {skips} tests were skipped, and CI may skip none."
+        return False, f"FAILED: {skips} tests were skipped, and CI may skip none.{retried}"
     if skips:
-        return True, f"PASSED, but {skips} tests could not run here."
-    if unsteady:
-        return True, f"PASSED, but {unsteady} tests only when they were run again."
-    return True, "PASSED: everything ran."
+        return True, f"PASSED, but {skips} tests could not run here.{retried}"
+    return True, f"PASSED: everything ran.{retried}"
 
 
 def run(arguments: Sequence[str]) -> int:
@@ -149,7 +152,8 @@ def run(arguments: Sequence[str]) -> int:
     whole = not pytest_arguments
     if whole and any(outcome.stage.name == METAL and outcome.passed for outcome in outcomes):
         metal_stamp.keep(load_settings().cache_dir, inputs)
-    passed, sentence = verdict(outcomes, ci=os.environ.get("CI", "").lower() in {"1", "true"})
+    ci = os.environ.get("CI", "").lower() in {"1", "true"}
+    passed, sentence = verdict(outcomes, ci=ci, filtered=not whole)
     _summarise(outcomes)
     Console(highlight=False).print(Text(sentence, style="bold green" if passed else "bold red"))
     return 0 if passed else 1
@@ -188,13 +192,17 @@ def _run_stages(stages: Sequence[Stage]) -> list[Outcome]:
     unit = [stage for stage in stages if stage.folder == "unit"]
     with ThreadPoolExecutor(2) as pool:
         linting = [pool.submit(_lint, stage) for stage in linters]
-        outcomes = [_run_stage(stage) for stage in unit]
+        outcomes = [_run_stage(stage, retries=0) for stage in unit]
         for stage, running in zip(linters, linting, strict=True):
-            outcome, said = running.result()
+            outcome, output = running.result()
             _head(stage.name)
-            sys.stdout.write(said)
+            sys.stdout.write(output)
             outcomes.append(outcome)
-    outcomes += [_run_stage(stage) for stage in stages if stage not in (*linters, *unit)]
+    for stage in stages:
+        if stage not in (*linters, *unit):
+            # Retries cannot save a run that has already failed.
+            left = MAX_RETRIES - sum(len(outcome.flaky) for outcome in outcomes)
+            outcomes.append(_run_stage(stage, left if all(o.passed for o in outcomes) else 0))
     return sorted(outcomes, key=lambda outcome: stages.index(outcome.stage))
 
 
@@ -218,29 +226,29 @@ def _head(name: str) -> None:
     Console(highlight=False).rule(Text(name, style="bold"), align="left")
 
 
-def _run_stage(stage: Stage) -> Outcome:
+def _run_stage(stage: Stage, retries: int) -> Outcome:
     _head(stage.name)
     began = time.monotonic()
     with tempfile.TemporaryDirectory(prefix="muster-test-") as scratch:
         report = Path(scratch) / "junit.xml"
         status = _run_command(stage, report)
         skips, failures = read_skips(report), read_failures(report)
-        unsteady: tuple[str, ...] = ()
-        if status == _TESTS_FAILED and deserves_another_try(stage, failures):
-            Console(highlight=False).print(f"\nAgain, with their files: {', '.join(failures)}")
+        flaky: tuple[str, ...] = ()
+        if status == _TESTS_FAILED and may_retry(stage, failures, retries):
+            Console(highlight=False).print(Text(f"\nRetrying: {', '.join(failures)}"))
             again = Path(scratch) / "again.xml"
-            _run_command(with_files_of(stage, failures), again, "-n", "0")
-            # Each test must pass at least once, including those that fail only the second time.
-            late = set(read_failures(again)) - set(failures)
-            if read_passes(again).issuperset(failures) and late <= read_passes(report):
-                status, unsteady = 0, (*failures, *read_failures(again))
-    passed = status in {0, _NOTHING_COLLECTED}
-    return Outcome(stage, passed, time.monotonic() - began, skips, unsteady)
+            second = _run_command(with_files_of(stage, failures), again, "-n", "0")
+            if second == 0 and read_passes(again).issuperset(failures):
+                status, flaky = 0, failures
+    empty = status == _NOTHING_COLLECTED
+    return Outcome(stage, status == 0 or empty, time.monotonic() - began, skips, flaky, empty)
 
 
-def deserves_another_try(stage: Stage, failures: Sequence[str]) -> bool:
-    """Whether the failures may come from a busy host: few files, with real servers. Pure."""
-    return stage.folder in {"integration", "e2e"} and 0 < len(_files(failures)) <= _FEW
+def may_retry(stage: Stage, failures: Sequence[str], retries: int) -> bool:
+    """Whether to retry the failures: only a few, and only tests with real servers. Pure."""
+    # After these options, a failure leaves other tests that never ran.
+    stopped = any(word.startswith(("-x", "--exitfirst", "--maxfail")) for word in stage.command)
+    return stage.folder in {"integration", "e2e"} and not stopped and 0 < len(failures) <= retries
 
 
 def with_files_of(stage: Stage, failures: Sequence[str]) -> Stage:
@@ -291,10 +299,6 @@ def _summarise(outcomes: Sequence[Outcome]) -> None:
     if skips:
         print_table(("could not run here", "reason"), [(s.test, s.reason) for s in skips])
         console.print()
-    unsteady = [test for outcome in outcomes for test in outcome.unsteady]
-    if unsteady:
-        print_table(("passed only when run again",), [(test,) for test in unsteady])
-        console.print()
     print_table(
         ("stage", "result", "seconds"),
         [(o.stage.name, _result(o), f"{o.seconds:.1f}") for o in outcomes],
@@ -305,6 +309,8 @@ def _summarise(outcomes: Sequence[Outcome]) -> None:
 def _result(outcome: Outcome) -> Text:
     if not outcome.passed:
         return Text("failed", style="red")
+    if outcome.empty:
+        return Text("no test selected", style="yellow")
     if outcome.skips:
         return Text(f"passed, {len(outcome.skips)} skipped", style="yellow")
     return Text("passed", style="green")

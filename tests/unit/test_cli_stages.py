@@ -9,14 +9,15 @@ import pytest
 from cli.checks import metal_stamp
 from cli.checks.junit import Skip, read_skips
 from cli.checks.stages import (
+    MAX_RETRIES,
     NAMES,
     Outcome,
     Stage,
     _run_stage,
     _run_stages,
     choose,
-    deserves_another_try,
     make_stages,
+    may_retry,
     verdict,
     with_files_of,
 )
@@ -69,22 +70,17 @@ def test_tests_run_beside_each_other_unless_told_otherwise():
     ("folder", "failures", "again"),
     [
         ("integration", 1, True),
-        ("e2e", 5, True),
-        ("integration", 6, False),
+        ("e2e", 3, True),
+        ("integration", 4, False),
         ("integration", 0, False),
         ("unit", 1, False),
         ("metal", 1, False),
     ],
 )
-def test_a_few_failures_among_real_servers_are_looked_at_again(
-    folder: str, failures: int, again: bool
-):
-    """Many are no accident, and unit tests have none."""
-    stage = Stage(folder, ("pytest",), folder)
-    names = [
-        f"{folder}/test_{file}::test_{number}" for file in range(failures) for number in (1, 2)
-    ]
-    assert again is deserves_another_try(stage, names)
+def test_at_most_three_tests_with_real_servers_are_retried(folder: str, failures: int, again: bool):
+    names = [f"{folder}/test_one::test_{number}" for number in range(failures)]
+    assert again is may_retry(Stage(folder, ("pytest",), folder), names, MAX_RETRIES)
+    assert not may_retry(Stage(folder, ("pytest", "-x"), folder), names, MAX_RETRIES)
 
 
 def test_whole_files_are_run_again():
@@ -100,26 +96,44 @@ def test_whole_files_are_run_again():
     assert "-x" == command[-1]
 
 
-def test_what_passes_only_the_second_time_is_named(tmp_path: Path):
-    """It counts as passed, and the summary says so; what fails again has failed."""
-    mark = tmp_path / "mark"
-    folder = tmp_path / "integration"
+def stage_with(folder: Path, *passes_at: int) -> Stage:
+    """A real pytest stage with one test per number; it passes only in the run of that number."""
     folder.mkdir()
     (folder / "test_it.py").write_text(
-        "import pathlib\n"
-        f"mark = pathlib.Path({str(mark)!r})\n"
-        "def test_it():\n"
-        "    tries = len(mark.read_text()) if mark.exists() else 0\n"
-        "    mark.write_text('x' * (tries + 1))\n"
-        "    assert tries == 1\n"
+        "import pathlib, pytest\n"
+        "with pathlib.Path(__file__).with_name('runs').open('a') as runs:\n"
+        "    runs.write('x')\n"
+        "    RUN = runs.tell()\n"
+        + "".join(f"def test_{n}(): assert RUN == {run}\n" for n, run in enumerate(passes_at))
     )
-    alone = ("-c", os.devnull, f"--rootdir={tmp_path}", "--disable-plugin-autoload")
-    pytest_here = str(Path(sys.executable).with_name("pytest"))
-    command = (pytest_here, str(folder), *alone, "-p", "xdist.plugin")
-    stage = Stage("integration", (*command, "--dist", "loadfile"), "integration")
-    first, second = _run_stage(stage), _run_stage(stage)
-    assert (True, ("integration/test_it::test_it",)) == (first.passed, first.unsteady)
-    assert (False, ()) == (second.passed, second.unsteady)
+    alone = ("-c", os.devnull, f"--rootdir={folder.parent}", "--disable-plugin-autoload")
+    program = str(Path(sys.executable).with_name("pytest"))
+    return Stage(folder.name, (program, str(folder), *alone, "-p", "xdist.plugin"), folder.name)
+
+
+def test_the_verdict_names_a_flaky_test(tmp_path: Path):
+    passed, sentence = verdict(_run_stages([stage_with(tmp_path / "e2e", 2)]), ci=True)
+    assert passed
+    assert "Flaky, passed only on retry: e2e/test_it::test_0." in sentence
+
+
+@pytest.mark.parametrize("passes_at", [(3,), (2, 1)])
+def test_a_test_whose_last_result_is_a_failure_fails_the_run(tmp_path: Path, passes_at):
+    assert not verdict(_run_stages([stage_with(tmp_path / "e2e", *passes_at)]), ci=False)[0]
+
+
+def test_the_stages_share_the_three_retries(tmp_path: Path):
+    stages = [stage_with(tmp_path / name, 2, 2) for name in ("integration", "e2e")]
+    assert [True, False] == [outcome.passed for outcome in _run_stages(stages)]
+
+
+def test_a_selection_without_tests_fails(tmp_path: Path):
+    [empty] = _run_stages([stage_with(tmp_path / "e2e")])
+    linter, unit = Outcome(Stage("ruff", ()), True, 1.0), Outcome(UNIT, True, 1.0)
+    refused = (False, "FAILED: no test was selected in e2e.")
+    assert refused == verdict([linter, empty], ci=False, filtered=True)
+    assert refused == verdict([unit, empty], ci=False)
+    assert verdict([unit, empty], ci=False, filtered=True)[0]
 
 
 def test_a_second_run_that_finds_nothing_excuses_nothing(tmp_path: Path):
@@ -131,8 +145,8 @@ def test_a_second_run_that_finds_nothing_excuses_nothing(tmp_path: Path):
     fails = tmp_path / "pytest"
     fails.write_text(f"#!/bin/sh\ncase $* in *again.xml*) exit 0 ;; esac\n{script}\nexit 1\n")
     fails.chmod(0o755)
-    outcome = _run_stage(Stage("integration", (str(fails), "integration"), "integration"))
-    assert (False, ()) == (outcome.passed, outcome.unsteady)
+    outcome = _run_stage(Stage("integration", (str(fails), "integration"), "integration"), 1)
+    assert (False, ()) == (outcome.passed, outcome.flaky)
 
 
 def test_a_language_that_the_host_lacks_stops_no_stage(monkeypatch: pytest.MonkeyPatch):
@@ -190,7 +204,7 @@ def test_arguments_go_to_pytest_alone():
         ([Outcome(UNIT, True, 1.0)], True, True),
         ([Outcome(UNIT, True, 1.0, (SKIP,))], False, True),
         ([Outcome(UNIT, True, 1.0, (SKIP,))], True, False),
-        ([Outcome(UNIT, True, 1.0, unsteady=("unit/test_x::test_y",))], True, True),
+        ([Outcome(UNIT, True, 1.0, flaky=("unit/test_x::test_y",))], True, True),
         ([Outcome(UNIT, False, 1.0)], False, False),
         ([Outcome(UNIT, False, 1.0), Outcome(UNIT, True, 1.0)], True, False),
     ],

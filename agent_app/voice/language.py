@@ -1,0 +1,45 @@
+"""Per-language data for recognition and synthesis, from `languages/<code>.yaml`."""
+
+from functools import cache
+from pathlib import Path
+
+import yaml
+
+from fleet.models import Frozen
+
+_FOLDER = Path(__file__).with_name("languages")
+
+
+class SpeechLanguage(Frozen):
+    code: str
+    voice: str
+    """The default Piper voice."""
+    prompt: str
+    """Commands that bias Whisper; {0} to {2} are machines. No "yes": Whisper may repeat it."""
+    homophones: dict[str, str]
+    """Words that Whisper writes for the number in a name."""
+    articles: frozenset[str]
+    """Next to one of these, a homophone is an ordinary word: "move the node to the rack"."""
+    never_corrected: frozenset[str]
+    """Words that must not become part of a name: "not one" is not node-1."""
+    misheard: dict[str, str]
+    """Replacements in transcripts."""
+    pronunciations: dict[str, str]
+    """Replacements in text to be spoken."""
+    link: str
+    """Spoken in place of a URL."""
+    rest: str
+    """Spoken after an answer that was shortened."""
+
+
+@cache
+def languages() -> dict[str, SpeechLanguage]:
+    return {
+        path.stem: SpeechLanguage(code=path.stem, **yaml.safe_load(path.read_bytes()))
+        for path in _FOLDER.glob("*.yaml")
+    }
+
+
+def speech_language(code: str | None) -> SpeechLanguage:
+    """The data for a language, or for English if there is none."""
+    return languages().get(code or "en", languages()["en"])

@@ -1,0 +1,24 @@
+# Data for recognising and speaking German. `agent_app/voice/language.py` describes the keys.
+voice: de_DE-thorsten-medium
+prompt: >-
+  Welche PCs warten? Richte {0} ein. Zeige die gescheiterten Läufe. Aktualisiere {1}.
+  Führe das Playbook auf {2} aus. Installiere vlc auf {0}. Starte {1} neu. Wie geht es dem Cluster?
+homophones: {zwo: "2", sex: "6"}
+articles: [der, die, das, den, dem, einen, einem]
+never_corrected: [nicht, nein, nie]
+misheard:
+  engine x: nginx
+  h top: htop
+  play book: Playbook
+pronunciations:
+  nginx: Endschin Ex
+  htop: H top
+  GB: Gigabyte
+  GiB: Gigabyte
+  MB: Megabyte
+  MiB: Megabyte
+  TB: Terabyte
+  z. B.: zum Beispiel
+  TODO.md: der Aufgabenliste
+link: Link
+rest: Der Rest steht im Chat.

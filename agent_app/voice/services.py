@@ -1,0 +1,137 @@
+"""The pipecat processors around the shared speech engines."""
+
+import re
+from collections.abc import AsyncGenerator, Awaitable, Callable, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from pipecat.frames.frames import (
+    AggregatedTextFrame,
+    DataFrame,
+    ErrorFrame,
+    Frame,
+    InterruptionFrame,
+    LLMFullResponseEndFrame,
+    LLMTextFrame,
+    TranscriptionFrame,
+    TTSAudioRawFrame,
+    TTSSpeakFrame,
+)
+from pipecat.processors.frame_processor import FrameDirection, FrameProcessor
+from pipecat.services.settings import STTSettings, TTSSettings
+from pipecat.services.stt_service import SegmentedSTTService
+from pipecat.services.tts_service import TTSService
+from pipecat.utils.time import time_now_iso8601
+
+from agent_app.voice.engines import SpeechEngines
+from agent_app.voice.models import INPUT_RATE
+from agent_app.voice.spoken_text import SpokenAnswer, for_speech
+from fleet.errors import MusterError
+
+CurrentLanguage = Callable[[], str]
+Vocabulary = Callable[[], Awaitable[tuple[Sequence[str], Sequence[str]]]]
+"""Returns the names of the machines, and other names such as those of jobs."""
+
+_CLAUSE_END = re.compile(r"(?<=[.!?:;,]) ")
+# pipecat gives up on a sentence after 3 s without audio: too short to restart a killed process.
+_SYNTHESIS_TIMEOUT_SECONDS = 60
+
+
+@dataclass
+class NothingHeardFrame(DataFrame):
+    """A segment of audio contained no speech."""
+
+
+class MusterSTTService(SegmentedSTTService):
+    """Answers each segment with a TranscriptionFrame, a NothingHeardFrame or an ErrorFrame."""
+
+    def __init__(
+        self,
+        engines: SpeechEngines,
+        language: CurrentLanguage = lambda: "en",
+        vocabulary: Vocabulary | None = None,
+        **options: Any,
+    ) -> None:
+        super().__init__(
+            sample_rate=INPUT_RATE,
+            settings=STTSettings(model=None, language=None),
+            ttfs_p99_latency=1,
+            **options,
+        )
+        self._engines = engines
+        self._current_language = language
+        self._vocabulary = vocabulary
+
+    @property
+    def wants_wav_segments(self) -> bool:
+        return False
+
+    async def run_stt(self, audio: bytes) -> AsyncGenerator[Frame, None]:
+        try:
+            machines, names = await self._vocabulary() if self._vocabulary else ((), ())
+            heard = await self._engines.transcribe(
+                audio, self._current_language(), machines=machines, names=names
+            )
+        except MusterError as error:
+            yield ErrorFrame(str(error), exception=error)
+            return
+        if heard.text:
+            yield TranscriptionFrame(heard.text, self._user_id, time_now_iso8601(), result=heard)
+        else:
+            yield NothingHeardFrame()
+
+
+class MusterTTSService(TTSService):
+    """Synthesises clause by clause, so that the first sound waits for a few words only."""
+
+    def __init__(
+        self, engines: SpeechEngines, language: CurrentLanguage = lambda: "en", **options: Any
+    ) -> None:
+        super().__init__(
+            push_start_frame=True,
+            push_stop_frames=True,
+            stop_frame_timeout_s=_SYNTHESIS_TIMEOUT_SECONDS,
+            max_consecutive_zero_audio_contexts=0,  # keep trying: the engines recover
+            settings=TTSSettings(model=None, voice=None, language=None),
+            **options,
+        )
+        self._engines = engines
+        self._current_language = language
+
+    async def run_tts(self, text: str, context_id: str) -> AsyncGenerator[Frame, None]:
+        language = self._current_language()
+        try:
+            for clause in _CLAUSE_END.split(text):
+                if audio := await self._engines.synthesize(clause, language, self.sample_rate):
+                    yield TTSAudioRawFrame(audio, self.sample_rate, 1, context_id=context_id)
+        except MusterError as error:
+            yield ErrorFrame(str(error), exception=error)
+
+
+class SpeechFilter(FrameProcessor):
+    """Rewrites answers for the ear. A TTSSpeakFrame, such as a read-back, is never shortened."""
+
+    def __init__(self, language: CurrentLanguage = lambda: "en") -> None:
+        super().__init__()
+        self._current_language = language
+        self._answer: SpokenAnswer | None = None
+
+    async def process_frame(self, frame: Frame, direction: FrameDirection) -> None:
+        await super().process_frame(frame, direction)
+        match frame:
+            case LLMTextFrame() if not frame.skip_tts:
+                self._answer = self._answer or SpokenAnswer(self._current_language())
+                await self._speak(self._answer.feed(frame.text))
+                return
+            case LLMFullResponseEndFrame() if self._answer:
+                answer, self._answer = self._answer, None
+                await self._speak(answer.finish())
+            case InterruptionFrame():
+                self._answer = None
+            case TTSSpeakFrame():
+                frame.text = for_speech(frame.text, self._current_language(), limit=None)
+        await self.push_frame(frame, direction)
+
+    async def _speak(self, sentences: Sequence[str]) -> None:
+        for sentence in sentences:
+            await self.push_frame(AggregatedTextFrame(sentence, "sentence"))

@@ -1,0 +1,96 @@
+"""Rewrites Markdown for the ear: short, and without code, tables, URLs or thoughts. Pure."""
+
+import re
+import unicodedata
+
+from markdown_it import MarkdownIt
+
+from agent_app.routing.thoughts import ThoughtTags
+from agent_app.voice.language import SpeechLanguage, speech_language
+
+SPOKEN_CHARACTERS = 300
+
+_MARKDOWN = MarkdownIt("commonmark", {"html": False}).enable("strikethrough")
+# A full stop after a single letter or a list's number ends no sentence.
+_SENTENCE_END = re.compile(r"\n|(?<!\b[^\W\d])(?<!^\d)(?<!^\d\d)[.!?] ")
+_FENCE = re.compile(r"\s*(```|~~~)")
+_TABLE_ROW = re.compile(r"\s*\||.* \| .* \| ")
+_LINE_MARKER = re.compile(r"^\s*(?:(?:[-*+•>]|#+|\d{1,2}[.)])\s+)+")
+_URL = re.compile(r"\b(?:\w+://|www\.)\S*[^\s.,;:!?)]")
+_IDENTIFIER = re.compile(r"\b[0-9a-f]{8}(?:-?[0-9a-f]{4}){6,}\b")
+_SILENT = re.compile(r"[*_`#|~<>\[\]{}\\→]|(?<=[^\W\d])-(?=\d)")
+
+
+class SpokenAnswer:
+    """Turns a streamed answer into sentences to speak, up to about `limit` characters."""
+
+    def __init__(self, language: str, limit: int = SPOKEN_CHARACTERS) -> None:
+        self._language = speech_language(language)
+        self._limit = limit
+        self._thoughts = ThoughtTags()
+        self._pending = ""
+        self._line = ""
+        self._spoken = 0
+        self._in_code = False
+        self._omitted = False
+
+    def feed(self, text: str) -> list[str]:
+        """The sentences that `text` completes."""
+        self._pending += self._thoughts.split(text)[0]
+        return self._drain()
+
+    def finish(self) -> list[str]:
+        """The last sentence, and a pointer to the chat if something was left out."""
+        self._pending += self._thoughts.split("", last=True)[0] + "\n"
+        sentences = self._drain()
+        return [*sentences, self._language.rest] if self._omitted else sentences
+
+    def _drain(self) -> list[str]:
+        sentences = []
+        while end := _SENTENCE_END.search(self._pending):
+            piece, self._pending = self._pending[: end.end()], self._pending[end.end() :]
+            if sentence := self._sentence(piece):
+                sentences.append(sentence)
+        return sentences
+
+    def _sentence(self, piece: str) -> str:
+        line = self._line or piece
+        self._line = "" if piece.endswith("\n") else line
+        if fence := _FENCE.match(piece):
+            self._in_code = not self._in_code
+        if fence or self._in_code or _TABLE_ROW.match(line) or self._spoken >= self._limit:
+            self._omitted |= bool(piece.strip())
+            return ""
+        sentence = _plain(piece, self._language)
+        if len(sentence) > self._limit:
+            sentence, self._omitted = sentence[: self._limit].rsplit(" ", 1)[0] + ".", True
+            self._spoken = self._limit
+        self._spoken += len(sentence)
+        return sentence
+
+
+def for_speech(markdown: str, language: str, limit: int | None = SPOKEN_CHARACTERS) -> str:
+    """A whole text as it should be spoken. Without a `limit` no line is left out."""
+    if limit is None:
+        lines = (_plain(line, speech_language(language)) for line in markdown.splitlines())
+        return " ".join(filter(None, lines))
+    answer = SpokenAnswer(language, limit)
+    return " ".join(answer.feed(markdown) + answer.finish())
+
+
+def _plain(markdown: str, language: SpeechLanguage) -> str:
+    (inline,) = _MARKDOWN.parseInline(_LINE_MARKER.sub("", markdown))
+    text = "".join(token.content for token in inline.children or ())
+    text = _IDENTIFIER.sub("", _URL.sub(language.link, text))
+    for written, spoken in language.pronunciations.items():
+        text = re.sub(rf"(?<!\w){re.escape(written)}(?!\w)", spoken, text)
+    text = "".join(" " if _is_silent(sign) else sign for sign in _SILENT.sub(" ", text))
+    text = re.sub(r" (?=[.,!?](?: |$))", "", " ".join(text.replace(" · ", ", ").split()))
+    if not any(sign.isalnum() for sign in text):
+        return ""
+    return text if text[-1] in ".!?:" else f"{text}."
+
+
+def _is_silent(sign: str) -> bool:
+    """Emoji and control characters, whose names the synthesiser would read out."""
+    return sign != "°" and unicodedata.category(sign) in {"So", "Cc", "Cf", "Cs"}

@@ -1,0 +1,81 @@
+"""Biases recognition towards the fleet's names, and corrects their spelling afterwards. Pure."""
+
+import re
+from collections import defaultdict
+from collections.abc import Sequence
+from itertools import cycle, islice
+
+from agent_app.intents.spoken import phrase, with_digits
+from agent_app.voice.language import SpeechLanguage
+
+_WORD = re.compile(r"[^\W\d_]+|\d+")
+_SPOKEN_NAME = re.compile(r"\w+(?:(?:[,.]? |-)\w+)*")
+_JOINED = re.compile(r"[-._:/]?\w")
+_UNVOICED = str.maketrans("bdgcvz", "ptkkfs")
+_PROMPT_NAMES = 12
+_MAX_NAME_WORDS = 5
+
+
+def recognition_prompt(
+    language: SpeechLanguage, machines: Sequence[str], names: Sequence[str]
+) -> str:
+    """Names and example commands. One machine stands for all that differ only by a number."""
+    kinds = list(
+        {re.sub(r"\d+", "", name): name for name in sorted(machines, reverse=True)}.values()
+    )
+    examples = list(islice(cycle(dict.fromkeys([*kinds, *machines] or ["lab-1"])), 3))
+    others = [name for name in (*kinds, *names) if name not in examples][:_PROMPT_NAMES]
+    commands = language.prompt.format(*examples)
+    return f"{', '.join(others)}. {commands}" if others else commands
+
+
+def correct_names(text: str, language: SpeechLanguage, names: Sequence[str]) -> str:
+    """The transcript with known names in their written form: "Lab, too" becomes "lab-2".
+
+    Words that sound like several names stay as they are, and so does an unknown number.
+    """
+    for heard, meant in language.misheard.items():
+        pattern = "[ ,-]+".join(map(re.escape, heard.split()))
+        text = re.sub(rf"(?<![\w-]){pattern}(?![\w-])", meant, text, flags=re.IGNORECASE)
+    by_sound: defaultdict[str, set[str]] = defaultdict(set)
+    for name in names:
+        by_sound[_sound(phrase(name), language)].add(name)
+    words = list(_WORD.finditer(text))
+    corrected, position = "", 0
+    for first, word in enumerate(words):
+        if word.start() < position:
+            continue
+        for last in reversed(words[first + 1 : first + _MAX_NAME_WORDS]):
+            candidate = _as_name(text, word.start(), last.end(), language)
+            if candidate and len(found := by_sound[_sound(candidate, language)]) == 1:
+                corrected += text[position : word.start()] + next(iter(found))
+                position = last.end()
+                break
+    return corrected + text[position:]
+
+
+def _as_name(text: str, start: int, end: int, language: SpeechLanguage) -> Sequence[str]:
+    """The words of `text[start:end]` if they can be a whole name, otherwise none."""
+    head, span, tail = text[:start], text[start:end], text[end:]
+    if not _SPOKEN_NAME.fullmatch(span) or _JOINED.match(tail) or _JOINED.match(head[::-1]):
+        return ()
+    words = phrase(span)
+    before, after = phrase(head[-20:])[-1:], phrase(tail[:20])[:1]
+    number_follows = "".join(with_digits(after, language.code)).isdigit()
+    if not words or number_follows or not language.never_corrected.isdisjoint(words):
+        return ()
+    if words[-1] in language.homophones and language.articles.isdisjoint(before + after):
+        return (*words[:-1], language.homophones[words[-1]])
+    return words
+
+
+def _sound(words: Sequence[str], language: SpeechLanguage) -> str:
+    """A key that is equal for "node-04" and "note four".
+
+    Without a number only spaces may differ, because too many ordinary words would match.
+    """
+    parts = with_digits(words, language.code)
+    key = "".join(f"<{part.lstrip('0')}>" if part.isdigit() else part for part in parts)
+    if "<" not in key:
+        return key
+    return re.sub(r"([a-z])\1|e(?=<)", r"\1", key.translate(_UNVOICED))

@@ -43,7 +43,7 @@ class NothingHeardFrame(DataFrame):
 
 
 class MusterSTTService(SegmentedSTTService):
-    """Answers each segment with a TranscriptionFrame, a NothingHeardFrame or an ErrorFrame."""
+    """Answers each segment with a TranscriptionFrame or, also on failure, a NothingHeardFrame."""
 
     def __init__(
         self,
@@ -67,6 +67,7 @@ class MusterSTTService(SegmentedSTTService):
         return False
 
     async def run_stt(self, audio: bytes) -> AsyncGenerator[Frame, None]:
+        frame: Frame = NothingHeardFrame()
         try:
             machines, names = await self._vocabulary() if self._vocabulary else ((), ())
             heard = await self._engines.transcribe(
@@ -74,11 +75,11 @@ class MusterSTTService(SegmentedSTTService):
             )
         except MusterError as error:
             yield ErrorFrame(str(error), exception=error)
-            return
-        if heard.text:
-            yield TranscriptionFrame(heard.text, self._user_id, time_now_iso8601(), result=heard)
         else:
-            yield NothingHeardFrame()
+            if text := heard.text:
+                frame = TranscriptionFrame(text, self._user_id, time_now_iso8601(), result=heard)
+        frame.interruptible = False  # the end of the turn waits for every segment
+        yield frame
 
 
 class MusterTTSService(TTSService):
@@ -106,6 +107,11 @@ class MusterTTSService(TTSService):
                     yield TTSAudioRawFrame(audio, self.sample_rate, 1, context_id=context_id)
         except MusterError as error:
             yield ErrorFrame(str(error), exception=error)
+
+    async def on_turn_context_completed(self) -> None:
+        # After a sentence without audio, pipecat would wait for audio that arrives separately.
+        self._is_yielding_frames_synchronously = True
+        await super().on_turn_context_completed()
 
 
 class SpeechFilter(FrameProcessor):

@@ -1,6 +1,5 @@
 """The pipecat processors around the shared speech engines."""
 
-import re
 from collections.abc import AsyncGenerator, Awaitable, Callable, Sequence
 from dataclasses import dataclass
 from typing import Any
@@ -25,14 +24,13 @@ from pipecat.utils.time import time_now_iso8601
 
 from agent_app.voice.engines import SpeechEngines
 from agent_app.voice.models import INPUT_RATE
-from agent_app.voice.spoken_text import SpokenAnswer, for_speech
+from agent_app.voice.spoken_text import SpokenAnswer, clauses, for_speech
 from fleet.errors import MusterError
 
 CurrentLanguage = Callable[[], str]
 Vocabulary = Callable[[], Awaitable[tuple[Sequence[str], Sequence[str]]]]
 """Returns the names of the machines, and other names such as those of jobs."""
 
-_CLAUSE_END = re.compile(r"(?<=[.!?:;,]) ")
 # pipecat gives up on a sentence after 3 s without audio: too short to restart a killed process.
 _SYNTHESIS_TIMEOUT_SECONDS = 60
 
@@ -102,7 +100,7 @@ class MusterTTSService(TTSService):
     async def run_tts(self, text: str, context_id: str) -> AsyncGenerator[Frame, None]:
         language = self._current_language()
         try:
-            for clause in _CLAUSE_END.split(text):
+            for clause in clauses(text):
                 if audio := await self._engines.synthesize(clause, language, self.sample_rate):
                     yield TTSAudioRawFrame(audio, self.sample_rate, 1, context_id=context_id)
         except MusterError as error:

@@ -1,6 +1,7 @@
 """Rewrites Markdown for the ear: short, and without code, tables, URLs or thoughts. Pure."""
 
 import re
+import textwrap
 import unicodedata
 
 from markdown_it import MarkdownIt
@@ -13,6 +14,9 @@ SPOKEN_CHARACTERS = 300
 _MARKDOWN = MarkdownIt("commonmark", {"html": False}).enable("strikethrough")
 # A full stop after a single letter or a list's number ends no sentence.
 _SENTENCE_END = re.compile(r"\n|(?<!\b[^\W\d])(?<!^\d)(?<!^\d\d)[.!?] ")
+_CLAUSE_END = re.compile(r"(?<=[.!?:;,]) ")
+# Piper's memory grows with the length of its input.
+_MAX_CLAUSE = 160
 _FENCE = re.compile(r"\s*(```|~~~)")
 _TABLE_ROW = re.compile(r"\s*\||.* \| .* \| ")
 _LINE_MARKER = re.compile(r"^\s*(?:(?:[-*+•>]|#+|\d{1,2}[.)])\s+)+")
@@ -76,6 +80,11 @@ def for_speech(markdown: str, language: str, limit: int | None = SPOKEN_CHARACTE
         return " ".join(filter(None, lines))
     answer = SpokenAnswer(language, limit)
     return " ".join(answer.feed(markdown) + answer.finish())
+
+
+def clauses(text: str) -> list[str]:
+    """The pieces in which plain text is synthesised."""
+    return [part for each in _CLAUSE_END.split(text) for part in textwrap.wrap(each, _MAX_CLAUSE)]
 
 
 def _plain(markdown: str, language: SpeechLanguage) -> str:

@@ -12,6 +12,7 @@ BODY_BYTES = 256 * 1024
 LARGER_BODIES: Mapping[str, int] = {
     "/mcp": 4 * 1024 * 1024,
     "/v1/chat/completions": 32 * 1024 * 1024,
+    "/v1/audio/transcriptions": 25 * 1024 * 1024,
     "/api/upload": 33 * 1024 * 1024,
 }
 # Its route reads the body in pieces and limits it itself.

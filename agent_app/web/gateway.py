@@ -118,7 +118,7 @@ def routes(router: Router, talk: Talk | None = None) -> APIRouter:
     async def unknown(other: str) -> Response:
         return Problem(
             status=404,
-            message=f"There is no /v1/{other[:80]} here, only /v1/chat/completions. Choose that in "
+            message=f"There is no /v1/{other[:80]} here. For chat, choose /v1/chat/completions in "
             "your client; in the AI SDK it is `openai.chat(…)`.",
             type="invalid_request_error",
             code="not-found",

@@ -6,7 +6,6 @@ import pytest
 
 from lab import machine as laboratory
 from tests.stages.cluster_up import muster_up, settings_of
-from tests.stages.nomad import require_nomad
 from tests.stages.waiting import wait_for
 
 pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(1800)]
@@ -17,7 +16,6 @@ def test_the_only_server_is_retired(tmp_path: Path) -> None:
     retired too, and the next cluster begins anew.
     """
     with settings_of(tmp_path / "home") as settings, muster_up(settings, 2) as muster:
-        require_nomad(settings)
         assert "1 server (lab-1), and 1 other machine" in muster("cluster", "status").stdout
         assert 0 == muster("deploy", "web", "--yes", "--set", "count=1").returncode
         retired = muster("machine", "retire", "lab-1")

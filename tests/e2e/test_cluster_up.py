@@ -19,7 +19,6 @@ from tests.conftest import free_port
 from tests.stages.cluster_up import Muster, muster_up, settings_of
 from tests.stages.laboratory import inside
 from tests.stages.llama_server import SMALL_MODEL, llama_server
-from tests.stages.nomad import require_nomad
 from tests.stages.waiting import wait_for
 
 log = logging.getLogger(__name__)
@@ -50,19 +49,12 @@ def agent(muster: Muster, settings: Settings) -> Iterator[httpx.Client]:
         yield client
 
 
-@pytest.fixture
-def with_nomad(settings: Settings) -> None:
-    """Skips a test where there is no Nomad."""
-    require_nomad(settings)
-
-
 def test_three_machines_are_one_cluster(muster: Muster) -> None:
     """It is told in words."""
     status = muster("cluster", "status")
     assert "The cluster works: 3 servers (lab-1, lab-2, lab-3)." in status.stdout, status
 
 
-@pytest.mark.usefixtures("with_nomad")
 def test_a_job_is_deployed(muster: Muster) -> None:
     """What fails is told with its cause, stands in TODO.md, and is ticked by the next success."""
     first = muster("deploy", "web", "--yes")
@@ -85,7 +77,6 @@ def test_a_job_is_deployed(muster: Muster) -> None:
     wait_for("the entries to be ticked", lambda: "Nothing to do" in muster("todo").stdout)
 
 
-@pytest.mark.usefixtures("with_nomad")
 def test_nomad_goes_in_mid_deployment(muster: Muster, settings: Settings) -> None:
     """The run waits, then names the cause; its retry finishes."""
     assert 0 == muster("cluster", "stop", "web").returncode
@@ -108,7 +99,6 @@ def test_nomad_goes_in_mid_deployment(muster: Muster, settings: Settings) -> Non
 
 
 @pytest.mark.timeout(7200)
-@pytest.mark.usefixtures("with_nomad")
 def test_machines_serve_one_model_together(
     muster: Muster, agent: httpx.Client, settings: Settings
 ) -> None:
@@ -147,7 +137,6 @@ def test_machines_serve_one_model_together(
     log.info("whole again after %.1f s", time.monotonic() - began)
 
 
-@pytest.mark.usefixtures("with_nomad")
 def test_each_machine_serves_a_model(muster: Muster, settings: Settings) -> None:
     """A real one, small enough for all of them. What nobody serves any more leaves the disk."""
     models = "/srv/muster/experts/models"
@@ -158,7 +147,6 @@ def test_each_machine_serves_a_model(muster: Muster, settings: Settings) -> None
     assert "old" not in inside(settings, "lab-1", "ls", models)
 
 
-@pytest.mark.usefixtures("with_nomad")
 def test_a_model_moves_before_its_machine_is_drained(
     muster: Muster, agent: httpx.Client, settings: Settings
 ) -> None:

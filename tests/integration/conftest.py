@@ -15,14 +15,14 @@ import httpx
 import pytest
 import uvicorn
 
+from cli.laboratory.cluster_programs import ensure_consul
 from clients.prefect.client import Prefect
-from fleet.errors import SetupFailed
 from fleet.registry import Registry
 from fleet.settings import Settings, load_settings
 from netboot.app import create_app
 from tests.conftest import free_port
 from tests.stages.agent_prefect import PrefectStage, prefect_stage
-from tests.stages.consul import Consul, ensure_consul
+from tests.stages.consul import Consul
 from tests.stages.flows import Stage, set_stage
 
 OPERATOR_KEY = "an-operators-key"
@@ -140,10 +140,7 @@ def prefect() -> Iterator[PrefectStage]:
 @pytest.fixture(scope="session")
 def consul_binary() -> Path:
     """The program of Debian 11's package, fetched when it is not in the cache."""
-    try:
-        return ensure_consul(load_settings())
-    except SetupFailed as error:
-        pytest.skip(str(error))
+    return ensure_consul(load_settings())
 
 
 @pytest.fixture

@@ -29,7 +29,6 @@ from tasks.ansible.results import End
 from tasks.nomad_jobs import deploy, replace
 from tests.stages.cluster import Cluster, three_machines
 from tests.stages.laboratory import inside
-from tests.stages.nomad import require_nomad
 from tests.stages.waiting import wait_for
 
 log = logging.getLogger(__name__)
@@ -41,13 +40,6 @@ pytestmark = [pytest.mark.root, pytest.mark.timeout(900)]
 def three(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
     with three_machines(tmp_path_factory.mktemp("cluster") / "home") as made:
         yield made
-
-
-@pytest.fixture
-def with_nomad(three: Cluster) -> Cluster:
-    """The same cluster, where there is a Nomad for tests."""
-    require_nomad(three.settings)
-    return three
 
 
 def test_three_machines_are_one_cluster(three: Cluster) -> None:
@@ -126,106 +118,106 @@ def test_a_wrong_clock_is_noticed(three: Cluster) -> None:
         inside(three.settings, "b", "mv", f"{real}.real", real)
 
 
-def test_every_member_runs_jobs(with_nomad: Cluster) -> None:
+def test_every_member_runs_jobs(three: Cluster) -> None:
     """Nomad lists them all as ready."""
-    assert {True} == {member.runs_jobs for member in with_nomad.look().members}
+    assert {True} == {member.runs_jobs for member in three.look().members}
 
 
-def test_a_job_is_deployed_once(with_nomad: Cluster) -> None:
+def test_a_job_is_deployed_once(three: Cluster) -> None:
     """The same input again makes no new version; another one does."""
-    first = with_nomad.deploy()
+    first = three.deploy()
     assert first is not None
     assert (2, "successful") == (first.healthy, first.status)
-    assert first == with_nomad.deploy()
-    changed = with_nomad.deploy(memory=70)
+    assert first == three.deploy()
+    changed = three.deploy(memory=70)
     assert changed is not None
     assert first.version < changed.version
-    assert [("web", 2)] == list(map(attrgetter("name", "running"), with_nomad.jobs()))
+    assert [("web", 2)] == list(map(attrgetter("name", "running"), three.jobs()))
 
 
-def test_a_version_that_does_not_work_gives_way(with_nomad: Cluster) -> None:
+def test_a_version_that_does_not_work_gives_way(three: Cluster) -> None:
     """The error has the program's own last words, and the former version runs on."""
-    with_nomad.deploy()
+    three.deploy()
     with pytest.raises(DeploymentFailed, match="No module named nothing"):
-        with_nomad.deploy(module="nothing")
-    plan = with_nomad.plan()
+        three.deploy(module="nothing")
+    plan = three.plan()
     assert () == plan.changes
 
 
-def test_what_has_failed_since_is_started_again(with_nomad: Cluster) -> None:
+def test_what_has_failed_since_is_started_again(three: Cluster) -> None:
     """Nothing in the job has changed, but Nomad would try it again much later."""
-    with_nomad.deploy()
+    three.deploy()
 
     def kill() -> bool:
         end = "pkill --signal KILL --full [h]ttp.server || true"
-        for name in with_nomad.hosts("web"):
-            inside(with_nomad.settings, name, "sh", "-c", end)
-        return not with_nomad.hosts("web")
+        for name in three.hosts("web"):
+            inside(three.settings, name, "sh", "-c", end)
+        return not three.hosts("web")
 
     wait_for("the job to fail", kill)
-    with_nomad.deploy()
-    assert 2 == len(with_nomad.hosts("web"))
+    three.deploy()
+    assert 2 == len(three.hosts("web"))
 
 
-def test_a_missing_file_is_named(with_nomad: Cluster) -> None:
+def test_a_missing_file_is_named(three: Cluster) -> None:
     """A job that cannot download what it needs says what it was."""
     missing = "http://127.0.0.1:9/model"
     with pytest.raises(DeploymentFailed, match=f'failed to download artifact "{missing}"'):
-        with_nomad.deploy(artifact=missing)
+        three.deploy(artifact=missing)
 
 
-def test_what_is_too_big_is_not_even_tried(with_nomad: Cluster) -> None:
+def test_what_is_too_big_is_not_even_tried(three: Cluster) -> None:
     """The error counts the machines and says what they lack."""
-    before = with_nomad.jobs()
+    before = three.jobs()
     with pytest.raises(InvalidRequest, match=r"fits on none of . machines: . with too little free"):
-        with_nomad.deploy(memory=10**6)
-    assert before == with_nomad.jobs()
+        three.deploy(memory=10**6)
+    assert before == three.jobs()
 
 
-def test_a_job_with_a_schedule_is_registered(with_nomad: Cluster) -> None:
+def test_a_job_with_a_schedule_is_registered(three: Cluster) -> None:
     """It has no deployment to wait for, and is told as what it is."""
-    assert with_nomad.deploy("nightly") is None
-    assert with_nomad.deploy("nightly") is None
-    assert ["nightly runs at its times."] == with_nomad.report("nightly").sentences
-    with_nomad.on_nomad(lambda jobs: jobs.stop("nightly"))
+    assert three.deploy("nightly") is None
+    assert three.deploy("nightly") is None
+    assert ["nightly runs at its times."] == three.report("nightly").sentences
+    three.on_nomad(lambda jobs: jobs.stop("nightly"))
 
 
-def test_a_trial_is_left_to_its_owner(with_nomad: Cluster) -> None:
+def test_a_trial_is_left_to_its_owner(three: Cluster) -> None:
     """With canaries and no `auto_promote` the run ends when the trial works."""
-    with_nomad.deploy()
-    found = with_nomad.deploy(memory=72, canary=1)
+    three.deploy()
+    found = three.deploy(memory=72, canary=1)
     assert found is not None
     assert found.waits_for_person
-    back = with_nomad.follow(lambda jobs: jobs.roll_back("web"))
+    back = three.follow(lambda jobs: jobs.roll_back("web"))
     assert back is not None
     assert "successful" == back.status
 
 
-def test_a_job_is_scaled(with_nomad: Cluster) -> None:
+def test_a_job_is_scaled(three: Cluster) -> None:
     """The report counts its instances."""
-    with_nomad.deploy()
-    with_nomad.follow(lambda jobs: jobs.scale("web", 3))
-    assert ["web runs, 3 times."] == with_nomad.report("web").sentences
+    three.deploy()
+    three.follow(lambda jobs: jobs.scale("web", 3))
+    assert ["web runs, 3 times."] == three.report("web").sentences
 
 
-def test_why_a_job_waits_is_told(with_nomad: Cluster) -> None:
+def test_why_a_job_waits_is_told(three: Cluster) -> None:
     """Also if somebody else has deployed it, who did not look whether it fits."""
-    plan = with_nomad.plan(memory=10**6)
-    with_nomad.register(plan, memory=10**6)
-    assert "with too little free memory" in " ".join(with_nomad.report("web").sentences)
-    with_nomad.on_nomad(lambda jobs: jobs.stop("web"))
+    plan = three.plan(memory=10**6)
+    three.register(plan, memory=10**6)
+    assert "with too little free memory" in " ".join(three.report("web").sentences)
+    three.on_nomad(lambda jobs: jobs.stop("web"))
 
 
-def test_the_agent_reaches_experts_that_only_their_machine_reaches(with_nomad: Cluster) -> None:
+def test_the_agent_reaches_experts_that_only_their_machine_reaches(three: Cluster) -> None:
     """Through a port of this host for each, found by the service's name."""
-    with_nomad.deploy(service="expert")
+    three.deploy(service="expert")
 
     async def machines() -> Sequence[Machine]:
-        return list(with_nomad.machines.values())
+        return list(three.machines.values())
 
     async def answers() -> list[int]:
         told: asyncio.Queue[tuple[Expert, ...]] = asyncio.Queue()
-        following = asyncio.create_task(follow(with_nomad.settings, machines, told.put_nowait))
+        following = asyncio.create_task(follow(three.settings, machines, told.put_nowait))
         try:
             async with asyncio.timeout(60), httpx.AsyncClient() as client:
                 while len(experts := await told.get()) != 2:
@@ -239,71 +231,69 @@ def test_the_agent_reaches_experts_that_only_their_machine_reaches(with_nomad: C
     assert [200, 200] == asyncio.run(answers())
 
 
-def test_a_job_gives_way_to_one_that_needs_its_room(with_nomad: Cluster) -> None:
+def test_a_job_gives_way_to_one_that_needs_its_room(three: Cluster) -> None:
     """Language models change like this, and often fill their machines."""
-    with_nomad.deploy(count=1)
+    three.deploy(count=1)
     most = int(psutil.virtual_memory().total * 0.6) >> 20
 
     def text(name: str, memory: int) -> str:
-        given = {"memory": memory, "count": len(with_nomad.machines)}
-        written = job_templates.render(with_nomad.settings.site, "web", given)
+        given = {"memory": memory, "count": len(three.machines)}
+        written = job_templates.render(three.settings.site, "web", given)
         return written.replace('job "web"', f'job "{name}"')
 
     def change(old: str, new: str) -> None:
-        with_nomad.on_nomad(lambda jobs: replace(jobs, [old], [new], Redactor(), log))
+        three.on_nomad(lambda jobs: replace(jobs, [old], [new], Redactor(), log))
 
     change("web", text("large", most))
-    assert ["large"] == [job.name for job in with_nomad.jobs() if job.running]
+    assert ["large"] == [job.name for job in three.jobs() if job.running]
     change("large", text("larger", most))
-    assert ["larger"] == [job.name for job in with_nomad.jobs() if job.running]
-    with_nomad.on_nomad(lambda jobs: jobs.stop("larger"))
+    assert ["larger"] == [job.name for job in three.jobs() if job.running]
+    three.on_nomad(lambda jobs: jobs.stop("larger"))
 
 
-def test_an_owners_own_language_model_is_left_alone(with_nomad: Cluster) -> None:
+def test_an_owners_own_language_model_is_left_alone(three: Cluster) -> None:
     """Muster replaces only the jobs that have the name of the model they serve."""
     shape = {"domains": [], "sha256": "0", "context": 4096, "tools": False, "memory": 100}
     given = shape | {"model": "tiny", "machines": ["a"], "moves": False}
     both = ("expert-tiny", "expert-mine")
     for name in both:
         text = job_templates.render(PRODUCT, "expert", given | {"name": name})
-        with_nomad.on_nomad(
-            lambda jobs, text=text: jobs.register(jobs.parse(text), jobs.planned(text))
-        )
+        three.on_nomad(lambda jobs, text=text: jobs.register(jobs.parse(text), jobs.planned(text)))
     try:
-        assert {"expert-tiny": set()} == with_nomad.on_nomad(hosts)
+        assert {"expert-tiny": set()} == three.on_nomad(hosts)
     finally:
         for name in both:
-            with_nomad.on_nomad(lambda jobs, name=name: jobs.stop(name))
+            three.on_nomad(lambda jobs, name=name: jobs.stop(name))
 
 
-def test_jobs_leave_a_drained_machine(with_nomad: Cluster) -> None:
+def test_jobs_leave_a_drained_machine(three: Cluster) -> None:
     """It gets none until it is given back."""
-    with_nomad.deploy()
-    name = next(iter(with_nomad.hosts("web")))
-    with_nomad.ask_nomad(lambda nomad: nomad.drain(name, 60))
-    assert name not in with_nomad.hosts("web")
-    assert [name] == [each.name for each in with_nomad.look().members if each.is_drained]
-    with_nomad.ask_nomad(lambda nomad: nomad.undrain(name))
-    assert with_nomad.is_whole()
+    three.deploy()
+    name = next(iter(three.hosts("web")))
+    three.ask_nomad(lambda nomad: nomad.drain(name, 60))
+    assert name not in three.hosts("web")
+    assert [name] == [each.name for each in three.look().members if each.is_drained]
+    three.ask_nomad(lambda nomad: nomad.undrain(name))
+    assert three.is_whole()
 
 
-def test_a_drain_ends_with_what_was_already_stopping(with_nomad: Cluster) -> None:
+def test_a_drain_ends_with_what_was_already_stopping(three: Cluster) -> None:
     """Nomad itself would notice that only at the drain's deadline."""
-    with_nomad.deploy(count=1)
-    (name,) = with_nomad.hosts("web")
+    three.deploy(count=1)
+    (name,) = three.hosts("web")
     # It cannot obey, so it is killed some seconds later.
-    inside(with_nomad.settings, name, "pkill", "-STOP", "--full", "http.server")
-    with_nomad.on_nomad(lambda jobs: jobs.stop("web"))
-    with_nomad.ask_nomad(lambda nomad: nomad.drain(name, 3600))
-    with_nomad.ask_nomad(lambda nomad: nomad.undrain(name))
+    inside(three.settings, name, "pkill", "-STOP", "--full", "http.server")
+    three.on_nomad(lambda jobs: jobs.stop("web"))
+    three.ask_nomad(lambda nomad: nomad.drain(name, 3600))
+    three.ask_nomad(lambda nomad: nomad.undrain(name))
 
 
-def test_a_change_by_somebody_else_is_noticed(with_nomad: Cluster) -> None:
+def test_a_change_by_somebody_else_is_noticed(three: Cluster) -> None:
     """What was planned against an older version is refused."""
-    plan = with_nomad.plan(memory=80)
-    with_nomad.deploy(memory=81)
+    plan = three.plan(memory=80)
+    three.deploy(memory=81)
     with pytest.raises(Conflict, match="Somebody else"):
-        with_nomad.register(plan, memory=80)
+        three.register(plan, memory=80)
 
 
 class _Overtaken(Jobs):
@@ -314,11 +304,11 @@ class _Overtaken(Jobs):
         return super().register(job, plan, again=again)
 
 
-def test_two_who_deploy_the_same_make_one_version(with_nomad: Cluster) -> None:
+def test_two_who_deploy_the_same_make_one_version(three: Cluster) -> None:
     """Who comes second finds the other's deployment, and follows it."""
-    first = with_nomad.deploy(memory=84)
-    text = job_templates.render(with_nomad.settings.site, "web", {"memory": 85})
-    found = with_nomad.ask_nomad(lambda nomad: deploy(_Overtaken(nomad), text, Redactor(), log))
+    first = three.deploy(memory=84)
+    text = job_templates.render(three.settings.site, "web", {"memory": 85})
+    found = three.ask_nomad(lambda nomad: deploy(_Overtaken(nomad), text, Redactor(), log))
     assert first is not None
     assert found is not None
     assert (first.version + 1, "successful") == (found.version, found.status)
@@ -330,7 +320,7 @@ DIGESTS = {f"{name}_sha256": "0" * 64 for name in (*FILES, "tokenizer")}
 
 @pytest.mark.parametrize("name", ["primacpp", "distributed-llama", "prefect-worker"])
 def test_nomad_understands_templates_for_programs_that_are_not_here(
-    with_nomad: Cluster, name: str
+    three: Cluster, name: str
 ) -> None:
     """They fit on the machines that the owner names; nothing of them is started."""
     sizes = {"memory": 64, "disk": 200}
@@ -342,41 +332,39 @@ def test_nomad_understands_templates_for_programs_that_are_not_here(
         **FILES,
         **DIGESTS,
     }
-    text = job_templates.render_for(
-        list(with_nomad.machines.values()), with_nomad.settings.site, name, given
-    )
-    plan = with_nomad.on_nomad(lambda jobs: jobs.planned(text))
+    text = job_templates.render_for(list(three.machines.values()), three.settings.site, name, given)
+    plan = three.on_nomad(lambda jobs: jobs.planned(text))
     assert ((f"+ {name}",), ()) == (plan.changes, plan.obstacles)
 
 
-def test_a_deployment_outlives_the_leader(with_nomad: Cluster) -> None:
+def test_a_deployment_outlives_the_leader(three: Cluster) -> None:
     """The server that leads next goes on with it, and the job gets no other version."""
-    plan = with_nomad.plan(memory=83)
-    with_nomad.register(plan, memory=83)
-    leader = with_nomad.nomads_leader()
-    inside(with_nomad.settings, leader, "pkill", f"-{signal.SIGKILL:d}", "nomad")
-    found = with_nomad.deploy(memory=83)
+    plan = three.plan(memory=83)
+    three.register(plan, memory=83)
+    leader = three.nomads_leader()
+    inside(three.settings, leader, "pkill", f"-{signal.SIGKILL:d}", "nomad")
+    found = three.deploy(memory=83)
     assert found is not None
     assert (2, "successful") == (found.healthy, found.status)
-    assert found == with_nomad.deploy(memory=83)
-    wait_for("the cluster to be whole again", with_nomad.is_whole)
+    assert found == three.deploy(memory=83)
+    wait_for("the cluster to be whole again", three.is_whole)
 
 
-def test_work_moves_away_from_a_dead_machine(with_nomad: Cluster) -> None:
+def test_work_moves_away_from_a_dead_machine(three: Cluster) -> None:
     """All of the job runs on the others, and the dead machine comes back by itself."""
-    with_nomad.deploy()
-    victim = next(iter(with_nomad.hosts("web")))
-    laboratory.crash(with_nomad.settings, victim)
+    three.deploy()
+    victim = next(iter(three.hosts("web")))
+    laboratory.crash(three.settings, victim)
 
     def moved() -> bool:
         with suppress(Unreachable):
-            hosts = with_nomad.hosts("web")
+            hosts = three.hosts("web")
             return 2 == len(hosts) and victim not in hosts
         return False
 
     wait_for("the job to run on the others", moved, 90)
-    laboratory.boot(with_nomad.settings, victim)
-    wait_for("the cluster to be whole again", with_nomad.is_whole)
+    laboratory.boot(three.settings, victim)
+    wait_for("the cluster to be whole again", three.is_whole)
 
 
 def test_after_a_power_cut_all_comes_back(three: Cluster) -> None:

@@ -14,7 +14,6 @@ from fleet.hardware import Disk, Hardware
 from lab import machine as laboratory
 from tests.stages.cluster import Cluster, cluster_of, three_machines
 from tests.stages.laboratory import inside
-from tests.stages.nomad import require_nomad
 from tests.stages.waiting import wait_for
 
 pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(1200)]
@@ -52,7 +51,6 @@ def test_two_of_three_servers_are_lost(three: Cluster) -> None:
 
 def test_a_copy_is_put_back_on_new_machines(three: Cluster, tmp_path: Path) -> None:
     """Jobs run again, variables can be read, and tokens still open, though all secrets are new."""
-    require_nomad(three.settings)
     three.deploy()
     three.keep("a word")
     copy = tmp_path / "copy"
@@ -79,7 +77,6 @@ def test_the_only_server_is_replaced(tmp_path: Path) -> None:
     with cluster_of(tmp_path / "home") as two:
         two.boot("a", "b")
         two.form()
-        require_nomad(two.settings)
         two.deploy()
         two.keep("a word")
         disk = Disk(name="sda", health="failing")

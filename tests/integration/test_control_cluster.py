@@ -8,15 +8,14 @@ from collections.abc import Iterator
 import pytest
 import yaml
 
+from cli.laboratory.cluster_programs import ensure_consul, ensure_nomad
 from fleet.settings import Settings
 from lab import teardown
 from lab.image import ensure_base
 from lab.packages import missing_packages
 from lab.proxy_process import ensure_proxy
 from tests.stages.cluster import digest
-from tests.stages.consul import ensure_consul
 from tests.stages.control_node import NAME, Node, boot
-from tests.stages.nomad import require_nomad
 from tests.stages.waiting import wait_for
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(3600)]
@@ -32,7 +31,7 @@ def node(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Node]:
         pytest.skip(f"Debian packages are missing: {' '.join(missing_packages())}")
     folder = tmp_path_factory.mktemp("control")
     settings = Settings(home=folder / "home", lab_subnet="10.214.3.0/24")
-    programs = {"consul": ensure_consul(settings), "nomad": require_nomad(settings)}
+    programs = {"consul": ensure_consul(settings), "nomad": ensure_nomad(settings)}
     ensure_base(settings)
     try:
         ensure_proxy(settings)

@@ -16,6 +16,7 @@ from typing import TypeVar
 
 import yaml
 
+from cli.laboratory.cluster_programs import ensure_consul, ensure_nomad
 from clients import cluster as asked
 from clients.errors import Refused, Unreachable
 from clients.nomad import Nomad
@@ -37,10 +38,8 @@ from tasks.ansible.results import End, Event, PlaybookResult
 from tasks.nomad_jobs import deploy, follow
 from tasks.patience import patiently
 from tasks.ssh import ensure_operator_key, pin_host_keys
-from tests.stages.consul import ensure_consul
 from tests.stages.laboratory import inside
 from tests.stages.laboratory import laboratory as laboratory_of
-from tests.stages.nomad import find_nomad
 from tests.stages.waiting import wait_for
 
 T = TypeVar("T")
@@ -183,8 +182,10 @@ class Cluster:
         """Ask both APIs on a machine again and again; gives the questions without an answer."""
         missed, is_over = list[str](), threading.Event()
         token = f"X-Consul-Token: {cluster_keys.token_of(self.settings, 'consul')}"
-        urls = ["http://127.0.0.1:8500/v1/kv/muster/proof"]
-        urls += ["http://127.0.0.1:4646/v1/status/leader"] * (find_nomad(self.settings) is not None)
+        urls = [
+            "http://127.0.0.1:8500/v1/kv/muster/proof",
+            "http://127.0.0.1:4646/v1/status/leader",
+        ]
 
         def ask() -> None:
             while not is_over.wait(0.2):
@@ -295,15 +296,13 @@ def _machine(name: str, address: str, keys: Sequence[str]) -> Machine:
 
 @contextmanager
 def cluster_of(home: Path) -> Iterator[Cluster]:
-    """A laboratory whose machines get Consul, and Nomad if there is one, from given files."""
+    """A laboratory whose machines get Consul and Nomad from given files."""
     with laboratory_of(home) as base:
         site = home / "site"
         settings = base.model_copy(update={"ssh_proxies": (ssh_proxy_entry(base),), "site": site})
-        nomad = find_nomad(base)
-        variables: dict[str, str | bool] = {"cluster_nomad": nomad is not None}
-        for program, path in (("consul", ensure_consul(base)), ("nomad", nomad)):
-            if path:
-                variables |= {f"{program}_file": str(path), f"{program}_file_sha256": digest(path)}
+        variables: dict[str, str] = {}
+        for program, path in (("consul", ensure_consul(base)), ("nomad", ensure_nomad(base))):
+            variables |= {f"{program}_file": str(path), f"{program}_file_sha256": digest(path)}
         make_site(site, variables)
         yield Cluster(settings)
 

@@ -10,13 +10,12 @@ from pathlib import Path
 
 import pytest
 
+from cli.laboratory.cluster_programs import ensure_consul, ensure_nomad
 from fleet.settings import Settings
 from lab.teardown import cleanup_leftovers
 from tests.conftest import forget_settings, free_port
 from tests.stages.cluster import make_site
-from tests.stages.consul import ensure_consul
 from tests.stages.hashicorp import repository
-from tests.stages.nomad import find_nomad
 from tests.stages.waiting import wait_for
 
 Muster = Callable[..., "subprocess.CompletedProcess[str]"]
@@ -40,12 +39,10 @@ def settings_of(home: Path) -> Iterator[Settings]:
 @contextmanager
 def muster_up(settings: Settings, machines: int) -> Iterator[Muster]:
     """Machines that install Consul and Nomad from a signed repository, and are one cluster."""
-    programs = {"consul": ensure_consul(settings)}
-    if nomad := find_nomad(settings):
-        programs["nomad"] = nomad
+    programs = {"consul": ensure_consul(settings), "nomad": ensure_nomad(settings)}
     settings.home.mkdir(parents=True)
     site, said = settings.home / "site", settings.home / "up.out"
-    make_site(site, {"cluster_nomad": nomad is not None})
+    make_site(site, {})
     command = [sys.executable, "-P", "-m", "cli", "--site", str(site)]
     with repository(settings, settings.home / "repository", programs) as url, said.open("w") as out:
         environment = os.environ | settings.to_environment() | {"MUSTER_HASHICORP_MIRROR": url}

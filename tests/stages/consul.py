@@ -1,7 +1,4 @@
-"""A real Consul agent for tests: Debian 11's package, the last open-source Consul in Debian.
-
-The package is unpacked into the cache folder; nothing is installed on the host.
-"""
+"""A real Consul agent on loopback."""
 
 import json
 import subprocess
@@ -10,42 +7,12 @@ from typing import Any
 
 import httpx
 
-from fleet.host import locks
-from fleet.host.apt_sources import find_mirrors
-from fleet.settings import Settings
-from tasks.assets.content_store import ContentStore
-from tasks.assets.debian_archive import ArchiveFile, DebianArchive
 from tests.conftest import free_port
 from tests.stages.waiting import wait_for
 
-# As in the signed index of the suite bullseye.
-PACKAGE = ArchiveFile(
-    path="pool/main/c/consul/consul_1.8.7+dfsg1-2+b3_amd64.deb",
-    size=14473816,
-    sha256="e4e888bba104daba1d9161f49bfc52649a7e4efd45b1a7ead5bc54f2cb9c89d9",
-)
 # An agent that started before there was a leader registers its services in the catalog only after
 # 15 to 30 s.
 CATALOG_SECONDS = 90.0
-
-
-def ensure_consul(settings: Settings) -> Path:
-    """The path of the `consul` program, fetched from the Debian mirror once per cache folder.
-
-    Raises MirrorFailed where the mirror does not have the package.
-    """
-    folder = settings.cache_dir / "consul"
-    binary = folder / PACKAGE.sha256[:16] / "usr" / "bin" / "consul"
-    with locks.hold(folder / "fetch.lock", what="the download of Consul", timeout=300):
-        if not binary.exists():
-            store = ContentStore(folder / "packages")
-            with DebianArchive(find_mirrors(settings).debian) as archive:
-                archive.fetch([PACKAGE], store, lambda *_: None)
-            unpacked = folder / "unpacked"
-            deb = store.path(PACKAGE.sha256)
-            subprocess.run(["dpkg-deb", "--extract", deb, unpacked], check=True, timeout=120)
-            unpacked.rename(binary.parents[2])
-    return binary
 
 
 class Consul:

@@ -10,8 +10,7 @@
     hashicorp_program: consul
     hashicorp_file: "{{ consul_file }}"
     hashicorp_file_sha256: "{{ consul_file_sha256 }}"
-    # From 1.17 on to 2.0 nobody has tried these settings.
-    hashicorp_supported: [["1.8", "1.17"], ["2.0", "3.0"]]
+    hashicorp_supported: [["1.8", "3.0"]]
 
 - name: Configure it
   ansible.builtin.import_tasks: settings.yml

@@ -6,8 +6,7 @@
     hashicorp_program: nomad
     hashicorp_file: "{{ nomad_file }}"
     hashicorp_file_sha256: "{{ nomad_file_sha256 }}"
-    # From 1.7 on to 2.0.4 services vanish from Consul unless Nomad gets identities of its own there.
-    hashicorp_supported: [["1.6", "1.7"], ["2.0.4", "3.0"]]
+    hashicorp_supported: [["1.6", "3.0"]]
 
 - name: Configure it
   ansible.builtin.import_tasks: settings.yml

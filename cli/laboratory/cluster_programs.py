@@ -1,0 +1,82 @@
+"""Download Nomad from conda-forge and Consul from Debian, for the laboratory and the tests.
+
+Both are verified by SHA-256 and unpacked into the cache folder. Nothing is installed on the host.
+"""
+
+import asyncio
+import subprocess
+import tempfile
+from collections.abc import Callable
+from pathlib import Path
+
+from fleet.errors import SetupFailed
+from fleet.host import locks
+from fleet.host.apt_sources import find_mirrors
+from fleet.settings import Settings
+from tasks.assets.content_store import ContentStore
+from tasks.assets.debian_archive import ArchiveFile, DebianArchive
+
+VERSIONS = {"consul": "1.8.7", "nomad": "1.11.3"}
+
+_NOMAD_SHA256 = "c74ba7ce3b5a9c420276cadcc49cd996f628b513d950450cf798ddc1852f7dc1"
+# As in the signed index of Debian 11, the last release that has Consul.
+_CONSUL = ArchiveFile(
+    path="pool/main/c/consul/consul_1.8.7+dfsg1-2+b3_amd64.deb",
+    size=14473816,
+    sha256="e4e888bba104daba1d9161f49bfc52649a7e4efd45b1a7ead5bc54f2cb9c89d9",
+)
+_DOWNLOAD_SECONDS = 600
+
+
+def ensure_nomad(settings: Settings) -> Path:
+    """The path of the `nomad` binary. Raises SetupFailed if it cannot be downloaded."""
+    return _cached(settings, "nomad", lambda scratch: asyncio.run(_download_nomad(scratch)))
+
+
+def ensure_consul(settings: Settings) -> Path:
+    """The path of the `consul` binary. Raises SetupFailed if it cannot be downloaded."""
+    return _cached(settings, "consul", lambda scratch: _download_consul(settings, scratch))
+
+
+def _cached(settings: Settings, name: str, download: Callable[[Path], Path]) -> Path:
+    folder = settings.cache_dir / name
+    binary = folder / f"{name}-{VERSIONS[name]}"
+    what = f"the download of {name.capitalize()}"
+    with locks.hold(folder / "fetch.lock", what=what, timeout=_DOWNLOAD_SECONDS):
+        if not binary.exists():
+            with tempfile.TemporaryDirectory(dir=folder) as scratch:
+                download(Path(scratch)).rename(binary)
+    return binary
+
+
+async def _download_nomad(scratch: Path) -> Path:
+    import rattler
+
+    wanted = f"Nomad {VERSIONS['nomad']}"
+    spec = f"nomad=={VERSIONS['nomad']}[sha256={_NOMAD_SHA256}]"
+    prefix, gateway = scratch / "prefix", rattler.Gateway(cache_dir=scratch / "index")
+    try:
+        async with asyncio.timeout(_DOWNLOAD_SECONDS):
+            # Without dependencies: the binary links only against the C library.
+            found = await gateway.query(["conda-forge"], ["linux-64"], [spec], recursive=False)
+            await rattler.install(found[0], prefix, scratch / "packages", show_progress=False)
+    except Exception as error:  # rattler's errors have no common base class
+        raise SetupFailed(
+            f"{wanted} cannot be downloaded from conda-forge: {str(error) or 'timeout'}.",
+            remedy="Check the Internet connection, or set `nomad_file`: docs/cluster.md",
+        ) from error
+    if not found[0]:
+        raise SetupFailed(
+            f"conda-forge has no {wanted} with the expected SHA-256.",
+            remedy="Set `nomad_file`: docs/cluster.md",
+        )
+    return prefix / "bin" / "nomad"
+
+
+def _download_consul(settings: Settings, scratch: Path) -> Path:
+    store = ContentStore(scratch / "packages")
+    with DebianArchive(find_mirrors(settings).debian) as archive:
+        archive.fetch([_CONSUL], store, lambda *_: None)
+    extract = ["dpkg-deb", "--extract", store.path(_CONSUL.sha256), scratch / "tree"]
+    subprocess.run(extract, check=True, timeout=120)
+    return scratch / "tree" / "usr" / "bin" / "consul"

@@ -37,7 +37,7 @@ def list_models(as_json: AsJson = False) -> None:
     models, status = known_models(settings), read_status(settings.home)
     if as_json:
         rows = [
-            model.model_dump(mode="json", exclude={"parts"})
+            model.model_dump(mode="json", exclude={"parts", "weights"})
             | {"size": model.bytes, "fetched": is_fetched(settings, model)}
             for model in models
         ]

@@ -5,12 +5,12 @@ from typing import Annotated
 
 import typer
 
-app = typer.Typer(help="The agent's memory: find by meaning.", no_args_is_help=True)
+app = typer.Typer(help="The agent's memory and its semantic search.", no_args_is_help=True)
 
 
 @app.callback()
 def memory() -> None:
-    """The agent's memory: find by meaning."""
+    """The agent's memory and its semantic search."""
 
 
 @app.command("embeddings")
@@ -34,7 +34,7 @@ def embeddings(
         ),
     ] = None,
 ) -> None:
-    """Let the agent find memories by meaning: fetch the model MiniLM (80 MB, once).
+    """Download the embedding model for semantic search (91 MB, once). `up` does this too.
 
     A running agent starts using it by itself, also for the memories it already has.
     """
@@ -52,7 +52,7 @@ def embeddings(
     if source is None:
         from tasks.models.export_embedder import export_embedder
 
-        folder = export_embedder(settings.cache_dir, report=report, check=compare)
+        folder = export_embedder(settings.cache_dir, settings, report=report, check=compare)
     else:
         from tasks.models.fetch_embedder import fetch_embedder
 

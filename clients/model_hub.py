@@ -5,7 +5,6 @@ retries network and server errors. It does not retry 401, 403 or 404.
 """
 
 import hashlib
-import io
 import os
 import re
 from collections.abc import Callable, Iterator
@@ -27,7 +26,8 @@ Progress = Callable[[str, int | None], None]
 
 _HUB = "https://huggingface.co"
 _FILE_URL = re.compile(
-    re.escape(_HUB) + r"/([\w.-]+/[\w.-]+)/(?:resolve|blob)/([^/]+)/([^?#]+)(?:\?download=true)?"
+    re.escape(_HUB)
+    + r"/(\w[\w.-]*/\w[\w.-]*)/(?:resolve|blob)/([^/]+)/([^?#]+)(?:\?download=true)?"
 )
 _TRUE = {"1", "ON", "YES", "TRUE"}
 _MAX_COMMITS = 200
@@ -71,7 +71,7 @@ def is_offline(settings: Settings) -> bool:
     return bool(settings.offline) or os.environ.get("HF_HUB_OFFLINE", "").upper() in _TRUE
 
 
-def require_online(settings: Settings, what: object) -> None:
+def _require_online(settings: Settings, what: object) -> None:
     """Raise Offline, naming the missing file, if downloads are forbidden."""
     if is_offline(settings):
         cause = "the setting `offline`" if settings.offline else "HF_HUB_OFFLINE"
@@ -104,7 +104,7 @@ def download(settings: Settings, wanted: HubFile, progress: Progress = lambda *_
                     remedy=f"Replace it with the file of revision {wanted.revision}, or delete it.",
                 )
             path.resolve().unlink(missing_ok=True)
-        require_online(settings, wanted)
+        _require_online(settings, wanted)
         progress(f"downloading {wanted}", 0)
         path = Path(
             hub.hf_hub_download(
@@ -137,7 +137,7 @@ def locate(settings: Settings, wanted: HubFile) -> Location:
     def url(revision: str) -> str:
         return hub.hf_hub_url(wanted.repo, wanted.file, revision=revision, endpoint=_endpoint())
 
-    require_online(settings, wanted)
+    _require_online(settings, wanted)
     with _translated_errors(settings, wanted):
         for revision in _revisions(wanted):
             with suppress(EntryNotFoundError):
@@ -174,11 +174,16 @@ def _progress_bar(what: str, progress: Progress) -> Any:
 
     class Bar(tqdm):
         def __init__(self, **options: Any) -> None:
-            super().__init__(total=options["total"], file=io.StringIO(), disable=True)
+            super().__init__(total=options["total"], disable=True)
 
         def update(self, n: float | None = 1) -> None:
             self.n += n or 0
             progress(what, min(99, int(self.n * 100 / self.total)) if self.total else None)
+
+        def update_transfer(self, *_: Any, **__: Any) -> None:
+            """Without these two methods, a Xet download would report through a second bar."""
+
+        set_transfer_postfix_str = update_transfer
 
     return Bar
 

@@ -23,8 +23,9 @@ from lab.store import machine_folder
 from lab.wheels import WHEELS
 
 NAME = "control-1"
-# A language model that is available as a Python package.
 MODEL = "smollm2-135m"
+MODELS_FOLDER = "/var/cache/models"
+_MODEL_SETTINGS = {"local_expert_model": MODEL, "models_folder": MODELS_FOLDER, "offline": True}
 
 
 def boot(settings: Settings, progress: Progress = lambda _: None) -> LabMachine:
@@ -45,7 +46,7 @@ def pc_variables(settings: Settings, pcs: Sequence[PcRecord]) -> dict[str, Any]:
         "pxe_server_reservations": [{"mac": pc.mac, "address": pc.address} for pc in reserved],
         "provisioning_api_settings": {
             "install_serial_console": True,
-            "local_expert_model": MODEL,
+            **_MODEL_SETTINGS,
         },
         "provisioning_api_agent": settings.agent,
         "provisioning_api_agent_url": page_url(settings),
@@ -70,7 +71,7 @@ def playbook_command(
         "provisioning_api_pip_environment": {"PIP_NO_INDEX": "1", "PIP_FIND_LINKS": WHEELS},
         # Those packages do not include the sources of llama.cpp.
         "provisioning_api_compiler": False,
-        "provisioning_api_settings": {"local_expert_model": MODEL},
+        "provisioning_api_settings": _MODEL_SETTINGS,
         **variables,
     }
     view = {"machines": {"hosts": {node.name: values}}, "control_nodes": {"hosts": {node.name: {}}}}

@@ -88,8 +88,7 @@ def download(wanted: Distribution, folder: Path, progress: Progress) -> Path:
 def is_managed(settings: str | None = None) -> bool:
     """Whether pip on this host is configured with an index, a proxy or a certificate.
 
-    If so, the network's owner decides where downloads come from, and Muster must not contact other
-    hosts by itself. `settings` is the output of `pip config list`.
+    `settings` is the output of `pip config list`.
     """
     if settings is None:
         command = [sys.executable, "-m", "pip", "config", "list", "--disable-pip-version-check"]
@@ -112,7 +111,7 @@ def mismatch(what: str, wanted: str, found: str) -> HashMismatch:
     return HashMismatch(
         f"{what} is not the file pinned in tasks/models.yaml: its SHA-256 is {found}, "
         f"not {wanted}. It was not used.",
-        remedy="Ask the owner of your package index. If the file is right, change its pin.",
+        remedy="Check where the file came from. If the file is right, change its pin.",
     )
 
 

@@ -11,6 +11,7 @@ from pathlib import Path
 from pydantic import ValidationError
 
 from agent_app.errors import NoEmbedder
+from fleet.host import locks
 from fleet.models import Frozen
 
 MODEL = "all-MiniLM-L6-v2"
@@ -19,6 +20,8 @@ FOLDER = "embeddings"
 MANIFEST = "manifest.json"
 GRAPH = "model.onnx"
 TOKENIZER = "tokenizer.json"
+# The graph of format 1 returns a vector per sentence, that of format 2 a vector per token.
+_FORMATS = (1, 2)
 _LONGEST_MANIFEST = 65_536
 
 
@@ -61,6 +64,14 @@ def find_model(cache_dir: Path) -> ModelFiles | None:
     return next((found for found in map(read_model, newest) if found is not None), None)
 
 
+def is_being_installed(cache_dir: Path) -> bool:
+    """Whether a process is downloading or checking the model now."""
+    try:
+        return locks.is_held(cache_dir / FOLDER / ".lock")
+    except OSError:
+        return False
+
+
 def read_model(folder: Path) -> ModelFiles | None:
     """The model in a folder, if its manifest is the one that the folder is named after."""
     try:
@@ -69,7 +80,10 @@ def read_model(folder: Path) -> ModelFiles | None:
         manifest = Manifest.model_validate_json(content)
     except (OSError, ValidationError):
         return None
-    is_ours = (manifest.format, manifest.model, manifest.dimension) == (1, MODEL, DIMENSION)
+    is_ours = manifest.format in _FORMATS and (manifest.model, manifest.dimension) == (
+        MODEL,
+        DIMENSION,
+    )
     if hashlib.sha256(content).hexdigest() != folder.name or not is_ours:
         return None
     if not {GRAPH, TOKENIZER} <= manifest.files.keys():
@@ -88,5 +102,6 @@ def verify(files: ModelFiles) -> None:
             raise NoEmbedder(f"{path} cannot be read: {error.strerror}") from error
         if found != files.manifest.files[name].sha256:
             raise NoEmbedder(
-                f"{path} is damaged.", remedy=f"Delete {files.folder} and export it again."
+                f"{path} is damaged.",
+                remedy=f"Delete {files.folder} and run `./muster memory embeddings`.",
             )

@@ -40,6 +40,6 @@ def compare(folder: Path) -> float:
     if not difference <= TOLERANCE:
         raise SetupFailed(
             f"The exported model gives other vectors than the original, by {difference:.1e}.",
-            remedy="Report this with the versions of onnx and onnxruntime.",
+            remedy="Report this with the version of onnxruntime.",
         )
     return difference

@@ -9,7 +9,6 @@ from fastapi import APIRouter
 from pydantic import BaseModel
 
 from agent_app.control_node import todo_entries
-from agent_app.memory.embedder import SWITCH_ON
 from agent_app.web.context import Services, UseWeb
 from fleet.configuration.product import version
 from fleet.local_expert import LocalExpertState, LocalExpertStatus, read_status
@@ -205,8 +204,7 @@ def degraded(
             why = f"{local.reason.rstrip('.')}. {local.remedy or ''}".strip()
         reasons.append(("model", f"No language model answers, so only commands work. {why}"))
     embedder = memory.get("embedder") or {}
-    # Embeddings that nobody has switched on are missed by nobody.
-    if embedder.get("state") == "unavailable" and embedder.get("remedy") != SWITCH_ON:
+    if embedder.get("state") == "unavailable":
         why = str(embedder.get("why", "")).rstrip(".")
         remedy = f" To change that: {embedder['remedy']}" if embedder.get("remedy") else ""
         reasons.append(("memory", f"Memory is searched by words alone: {why}.{remedy}"))

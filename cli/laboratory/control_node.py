@@ -17,6 +17,7 @@ from cli.start.background import BackgroundCommand
 from cli.start.control_plane import PROXY, raise_if_failed, wait_for
 from cli.start.supervisor import Supervisor
 from fleet.assets import live_id
+from fleet.errors import MusterError
 from fleet.settings import Settings
 from lab import control_node, machine, pc
 from lab.machine import LabMachine
@@ -26,7 +27,6 @@ from lab.qemu import Firmware
 from lab.store import find_record
 from lab.wheels import bring_wheels
 from tasks.assets.asset_transfer import export_version
-from tasks.models.export_embedder import PACKAGE, VERSION
 
 _POLL_SECONDS = 3.0
 _PLAY_SECONDS = 1800.0
@@ -72,7 +72,12 @@ class ControlNodeLaboratory(BaseLaboratory):
             node = control_node.boot(self.settings, progress=step.detail)
         with self._reporter.step(f"Python's packages for {node.name}"):
             expert = control_agent.expert_packages() if self._wished.agent else []
-            bring_wheels(self.settings, node, also=[f"{PACKAGE}=={VERSION}", *expert])
+            bring_wheels(self.settings, node, also=expert)
+        try:
+            with self._reporter.step(f"models for {node.name}"):
+                control_agent.bring_models(self._wished, node)
+        except MusterError as error:
+            self._reporter.say(f"{error} Commands work without a model.", "yellow")
         # Before the longer steps: an operator may have to accept packages first.
         wait_for_assets(self._building, self._reporter)
         pcs = ensure_pcs(self.settings, self.names, self._firmware)

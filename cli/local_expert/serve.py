@@ -25,6 +25,7 @@ from fleet.local_expert import LocalExpertState, choice_path, lock_path, status_
 from fleet.settings import Settings, load_settings
 from tasks.cache import Progress
 from tasks.models import llama_engine, model_files, own_models
+from tasks.models.download_policy import mark_home
 from tasks.models.model_choice import read_host
 from tasks.models.model_files import Model
 
@@ -46,6 +47,7 @@ def main() -> int:
     lock = locks.hold(lock_path(settings.home), what="The local expert", timeout=_LOCK_SECONDS)
     try:
         with lock:
+            mark_home(settings)
             # While the lock is held, other programs believe this file, also one left by a crash.
             status_path(settings.home).unlink(missing_ok=True)
             LocalExpert(settings).run()
@@ -111,7 +113,7 @@ class LocalExpert:
         """Start a server for the chosen model, or for a small one until that is fetched."""
         wanted = self._teller.wanted
         stand_in = model_files.find_model(model_files.read_catalogue().stand_in)
-        first = wanted if model_files.is_fetched(self._settings, wanted) else stand_in
+        first = wanted if model_files.is_local(self._settings, wanted) else stand_in
         try:
             self._prepare(first)
         except MusterError:

@@ -18,8 +18,8 @@ from tasks.cache import sha256_of
 MANIFEST = "manifest.json"
 GRAPH = "model.onnx"
 TOKENIZER = "tokenizer.json"
+FOLDER = "embeddings"
 
-_FOLDER = "embeddings"
 _MAKING = ".making-"
 _LOCK_SECONDS = 900.0
 
@@ -29,7 +29,7 @@ Report = Callable[[str], None]
 @contextmanager
 def changing(cache_dir: Path) -> Iterator[Path]:
     """Lock the folder of the models for changes and yield it. Raises DeadlineExceeded."""
-    parent = cache_dir / _FOLDER
+    parent = cache_dir / FOLDER
     parent.mkdir(parents=True, exist_ok=True)
     with locks.hold(parent / ".lock", what="the embedding model", timeout=_LOCK_SECONDS):
         for left in parent.glob(f"{_MAKING}*"):  # leftovers of killed processes
@@ -52,7 +52,7 @@ def is_whole(folder: Path) -> bool:
             return False
         files = json.loads(content)["files"]
         return all(described(folder / name) == wanted for name, wanted in files.items())
-    except FileNotFoundError:
+    except OSError:
         return False
 
 

@@ -48,7 +48,7 @@ class _File(Frozen):
 class _Manifest(Frozen):
     """The relevant part of a manifest; files with other names are refused."""
 
-    format: Literal[1]
+    format: Literal[1, 2]
     model: Literal["all-MiniLM-L6-v2"]
     files: dict[Literal["model.onnx", "tokenizer.json"], _File] = Field(min_length=2)
 

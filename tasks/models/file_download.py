@@ -15,6 +15,7 @@ from urllib.parse import urlsplit
 
 import httpx
 
+from clients.model_hub import Location
 from fleet.errors import SetupFailed
 from tasks.cache import Progress, sha256_of
 from tasks.packages import DownloadFailed, HashMismatch
@@ -24,11 +25,18 @@ _SILENCE_SECONDS = 30.0
 _ATTEMPTS = 4
 _FIRST_PAUSE = 0.5
 _SPARE_ROOM = 200 << 20
+_MAX_WAIT = 600
+_REMEDIES = {
+    401: "The server requires a login. Download the file yourself and add it by its path.",
+    403: "Check that you have access to the file, and that no proxy blocks it.",
+    404: "Check the URL.",
+    429: "The server is limiting requests. Try again in a few minutes.",
+}
 _RANGE = re.compile(r"bytes (?P<start>\d+)-\d+/(?P<total>\d+)")
 
 
 def download_file(
-    url: str,
+    source: Location,
     target: Path,
     progress: Progress,
     *,
@@ -37,7 +45,7 @@ def download_file(
     size: int | None = None,
     pause: float = _FIRST_PAUSE,
 ) -> str:
-    """Download `url` to `target`; returns the file's SHA-256.
+    """Download `source` to `target`; returns the file's SHA-256.
 
     `size` (bytes) and `sha256` are the expected values, if they are known. Raises DownloadFailed if
     the server is unreachable, refuses, or ends early, and keeps the part; HashMismatch for another
@@ -45,26 +53,29 @@ def download_file(
     """
     part = target.with_name(f"{target.name}.part")
     part.parent.mkdir(parents=True, exist_ok=True)
+    url, size = source.url, size or source.size
     host = urlsplit(url).hostname or url
-    barren, last = 0, ""
-    with httpx.Client(follow_redirects=True, timeout=_SILENCE_SECONDS) as client:
+    barren, last, code = 0, "", 0
+    with _client(source) as client:
         while True:
-            before = _length(part)
+            before, wait = _length(part), 0
             try:
                 if _go_on(client, url, part, size, progress, what):
                     break
                 last = "the connection ended early"
             except httpx.HTTPStatusError as error:
-                code = error.response.status_code
+                code, wait = error.response.status_code, _requested_wait(error.response)
                 last = f"it answered {code} {error.response.reason_phrase}".rstrip()
                 if not error.response.is_server_error and code != httpx.codes.TOO_MANY_REQUESTS:
-                    raise _failed(what, host, last, part) from error
+                    raise _failed(what, host, last, part, code) from error
             except httpx.HTTPError as error:
-                last = str(error) or type(error).__name__
+                last, code = str(error) or type(error).__name__, 0
             barren = 0 if _length(part) > before else barren + 1
             if barren >= _ATTEMPTS:
-                raise _failed(what, host, last, part)
-            time.sleep(pause * 2**barren)
+                raise _failed(what, host, last, part, code)
+            if wait:
+                progress(f"waiting {wait} s, as {host} requests", None)
+            time.sleep(max(wait, pause * 2**barren))
     progress(f"verifying {what}", None)
     found = sha256_of(part)
     if sha256 is not None and found != sha256:
@@ -79,15 +90,18 @@ def download_file(
 
 
 @contextmanager
-def beginning(url: str, *, what: str) -> Iterator[tuple[Callable[[int], bytes], int | None]]:
+def beginning(
+    source: Location, *, what: str
+) -> Iterator[tuple[Callable[[int], bytes], int | None]]:
     """A way to read a file on the Internet from its beginning, as far as needed, and its length.
 
     Raises DownloadFailed.
     """
+    url = source.url
     host, kept = urlsplit(url).hostname or url, bytearray()
     try:
         with (
-            httpx.Client(follow_redirects=True, timeout=_SILENCE_SECONDS) as client,
+            _client(source) as client,
             client.stream("GET", url, headers={"Accept-Encoding": "identity"}) as response,
         ):
             response.raise_for_status()
@@ -103,9 +117,22 @@ def beginning(url: str, *, what: str) -> Iterator[tuple[Callable[[int], bytes], 
             yield read, _extent(response, 0)[1]
     except httpx.HTTPStatusError as error:
         reason = f"it answered {error.response.status_code}"
-        raise _failed(what, host, reason) from error
+        raise _failed(what, host, reason, status=error.response.status_code) from error
     except httpx.HTTPError as error:
         raise _failed(what, host, str(error) or type(error).__name__) from error
+
+
+def _client(source: Location) -> httpx.Client:
+    # httpx drops the Authorization header when a redirect leads to another origin.
+    return httpx.Client(follow_redirects=True, timeout=_SILENCE_SECONDS, headers=source.headers)
+
+
+def _requested_wait(response: httpx.Response) -> int:
+    """Seconds to wait according to Retry-After, or to the RateLimit header of a 429."""
+    found = re.fullmatch(r"([0-9]{1,9})", response.headers.get("Retry-After", ""))
+    if not found and response.status_code == httpx.codes.TOO_MANY_REQUESTS:
+        found = re.search(r"\bt=([0-9]{1,9})", response.headers.get("RateLimit", ""))
+    return min(int(found[1]), _MAX_WAIT) if found else 0
 
 
 def _go_on(
@@ -184,10 +211,12 @@ def _no_room(folder: Path, what: str, needed: int, free: int) -> SetupFailed:
     )
 
 
-def _failed(what: str, host: str, reason: str, part: Path | None = None) -> DownloadFailed:
+def _failed(
+    what: str, host: str, reason: str, part: Path | None = None, status: int = 0
+) -> DownloadFailed:
     kept = _length(part) if part else 0
     return DownloadFailed(
         f"{what} could not be downloaded from {host}: {reason}.",
-        remedy="Check this host's Internet connection."
+        remedy=_REMEDIES.get(status, "Check this host's Internet connection.")
         + (f" The next attempt continues after {kept >> 20} MiB." if kept >> 20 else ""),
     )

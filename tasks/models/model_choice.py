@@ -18,8 +18,8 @@ _FREE_LICENCES = frozenset({"Apache-2.0", "MIT"})
 # The longest acceptable time for a tool call, in seconds, and the longest for better answers.
 _LONGEST_CALL = 30.0
 _PATIENCE = 20.0
-# Shares of correct tool calls that are enough: measured with Muster's tools, and published by the
-# maker. Qwen3 0.6B has 0.88 and 0.44.
+# Thresholds for a third party's Agent Score and for the publisher's BFCL result; tasks/models.yaml
+# has the sources. Qwen3 0.6B has 0.88 and 0.44.
 _LEAST_SCORE, _LEAST_CALLS = 0.8, 0.44
 _GIGABYTE = 1e9
 
@@ -74,7 +74,7 @@ def choose(
 
 
 def _is_rated(model: Model) -> bool:
-    """Whether it is known to call tools well, and everybody may use it."""
+    """Whether its published tool-calling score is high enough and its licence is permissive."""
     well = (
         (model.calls or 0) >= _LEAST_CALLS if model.score is None else model.score >= _LEAST_SCORE
     )

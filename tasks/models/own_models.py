@@ -9,6 +9,7 @@ from urllib.parse import unquote, urlsplit
 import yaml
 from pydantic import ValidationError, field_validator
 
+from clients.model_hub import Location, is_offline
 from fleet.configuration.file_names import as_saved
 from fleet.configuration.written import read_written, read_yaml, yaml_line
 from fleet.errors import InvalidRequest, SetupFailed
@@ -17,6 +18,7 @@ from fleet.local_expert import ModelOffer, read_choice
 from fleet.models import Frozen
 from fleet.settings import Settings
 from tasks.cache import Progress, exclusively, sha256_of, writing
+from tasks.models.download_policy import why_not_automatic
 from tasks.models.file_download import beginning, download_file
 from tasks.models.gguf_header import Header, read_header
 from tasks.models.model_choice import Choice, Host, choose, gigabytes, read_host
@@ -25,10 +27,11 @@ from tasks.models.model_files import (
     fetch,
     find_model,
     is_fetched,
+    is_local,
+    locate,
     model_path,
     read_catalogue,
 )
-from tasks.packages import is_managed
 
 _QUANT = re.compile(r"(?:^|[-_.])((?:I?Q\d\w*|BF16|F16|F32))(?=[-_.]|$)", re.IGNORECASE)
 # With the whole context of today's models, the cache for prompts could be larger than the model.
@@ -71,16 +74,23 @@ def wanted(settings: Settings, host: Host | None = None) -> Choice:
         model = find_model(name, models)
         return Choice(model=model, why=f"You chose {model.title}.")
     stand_in = find_model(read_catalogue().stand_in, models)
-    choice = choose(models, stand_in, host or read_host())
+    host = host or read_host()
+    choice = choose(models, stand_in, host)
     best = choice.model
-    if best.url and not is_fetched(settings, best) and is_managed():
-        return Choice(
-            model=stand_in,
-            why=f"{choice.why} pip is configured for this network, so Muster contacts no other "
-            f"hosts by itself: `./muster expert use {best.name}` fetches the model "
-            f"({gigabytes(best.download_bytes)}). Until then {stand_in.title} answers.",
-        )
-    return choice
+    if not best.url or is_local(settings, best) or not (reason := why_not_automatic(settings)):
+        return choice
+    size = gigabytes(best.download_bytes)
+    remedy = f"`./muster expert use {best.name}` downloads it ({size})."
+    if is_offline(settings):
+        local = choose([each for each in models if is_local(settings, each)], stand_in, host)
+        if local.model != stand_in:
+            return local
+        remedy = f"Copy {best.url} ({size}) into the folder that `models_folder` names."
+    return Choice(
+        model=stand_in,
+        why=f"{best.title} can use tools, but is missing. {reason} {remedy} "
+        f"Until then {stand_in.title} is served.",
+    )
 
 
 def offers(settings: Settings) -> tuple[ModelOffer, ...]:
@@ -119,12 +129,13 @@ def add(
     folder = settings.cache_dir / "models"
     incoming = folder / f"added-{sha256(source.encode()).hexdigest()[:16]}.gguf"
     lock = exclusively(incoming.with_suffix(".lock"), what=f"The file of {name}", timeout=60)
-    header, size = _look(url, path, name)
+    remote = locate(settings, url, digest or None) if url else None
+    header, size = _inspect(remote or path, name)
     memory = header.memory(size, _context(header))
     progress(f"{gigabytes(size)} to fetch; needs {gigabytes(memory)} of memory", None)
     with writing(settings.cache_dir), lock:
-        if url:
-            digest = download_file(url, incoming, progress, what=name, sha256=digest or None)
+        if remote:
+            digest = download_file(remote, incoming, progress, what=name, sha256=digest or None)
         file = incoming if url else path
         length = file.stat().st_size
         origin = {"url": url} if url else {"file": path}
@@ -142,18 +153,18 @@ def header_of(settings: Settings, model: Model, progress: Progress) -> Header:
 
     Raises like `model_files.fetch`, and InvalidRequest if it is no GGUF file.
     """
-    if model.url and not is_fetched(settings, model):
-        return _look(model.url, Path(), model.title)[0]
-    return _look("", fetch(settings, model, progress), model.title)[0]
+    if model.url and not is_local(settings, model):
+        return _inspect(locate(settings, model.url, model.sha256), model.title)[0]
+    return _inspect(fetch(settings, model, progress), model.title)[0]
 
 
-def _look(url: str, path: Path, name: str) -> tuple[Header, int]:
-    """What the file says about itself, and its size."""
-    if not url:
-        with path.open("rb") as file:
-            return read_header(file.read, str(path)), path.stat().st_size
-    with beginning(url, what=name) as (read, length):
-        return read_header(read, url), length or 0
+def _inspect(source: Location | Path, name: str) -> tuple[Header, int]:
+    """Return the file's GGUF header and its size."""
+    if isinstance(source, Path):
+        with source.open("rb") as file:
+            return read_header(file.read, str(source)), source.stat().st_size
+    with beginning(source, what=name) as (read, length):
+        return read_header(read, source.url), length or 0
 
 
 def _context(header: Header) -> int:

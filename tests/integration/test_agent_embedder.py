@@ -1,7 +1,6 @@
 """The embedding model, exported from its real weights and run by onnxruntime."""
 
 import asyncio
-import importlib.util
 import json
 import shutil
 from collections.abc import Iterator
@@ -12,23 +11,28 @@ import pytest
 
 from agent_app.errors import NoEmbedder
 from agent_app.memory import embedder as embedders
-from agent_app.memory.embedder import SWITCH_ON, LazyEmbedder, TorchBackend, choose_embedder
+from agent_app.memory.embedder import SWITCH_ON, LazyEmbedder, choose_embedder
 from agent_app.memory.model_files import find_model, verify
-from agent_app.memory.probe import Probe
 from agent_app.memory.reference import TOLERANCE, compare, reference
+from cli.start.embeddings import fetch_in_background
+from clients.model_hub import Offline
 from fleet.errors import SetupFailed
 from fleet.settings import Settings
-from tasks.models import export_embedder as exporting
+from tasks.models.embedder_store import changing
 from tasks.models.export_embedder import export_embedder
-from tasks.models.minilm_graph import Shape, build, read_weights
 from tests.stages.agent_memory import memory_in, until
 
 
 @pytest.fixture(scope="module")
 def cache(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """A cache with the exported model, from the package with the real weights."""
+    """A cache with the model, installed as the first `up` does it."""
     folder = tmp_path_factory.mktemp("cache")
-    export_embedder(folder, check=compare)
+    settings = Settings(home=tmp_path_factory.mktemp("home"), cache_dir=folder)
+    download = fetch_in_background(settings)
+    assert download is not None
+    download.wait(None, timeout=300)
+    assert fetch_in_background(settings) is None
+    shutil.rmtree(folder / "hub")
     return folder
 
 
@@ -78,22 +82,6 @@ def test_vectors_equal_those_recorded_from_sentence_transformers(
     assert "ready" == embedder.status()["state"]
 
 
-def test_vectors_equal_those_of_sentence_transformers_where_it_is_installed(
-    tmp_path: Path,
-) -> None:
-    """An installed sentence-transformers gives the recorded vectors; without it, that is said.
-
-    It brings torch with 5.8 GB, so nothing here installs it; the recorded vectors are its own.
-    """
-    texts, expected = reference()
-    if importlib.util.find_spec("sentence_transformers") is None:
-        with pytest.raises(NoEmbedder):
-            TorchBackend(Probe(tmp_path)).encode(texts)
-        return
-    found = TorchBackend(Probe(tmp_path)).encode(texts)
-    np.testing.assert_allclose(found, expected, atol=TOLERANCE)
-
-
 def test_meaning_is_found_without_a_shared_word(
     cache: Path, tmp_path: Path, closing: list[LazyEmbedder]
 ) -> None:
@@ -140,8 +128,11 @@ def test_a_model_that_comes_later_is_taken_up(
             await memory.add("fact", "node-3 hums", "anna")
             status = memory.status()["embedder"]
             assert ("unavailable", SWITCH_ON) == (status["state"], status["remedy"])
-            assert "has not been exported" in status["why"]
-            shutil.copytree(cache, late)
+            assert "has not been downloaded" in status["why"]
+            with changing(late):
+                assert "being downloaded" == memory.status()["embedder"]["why"]
+            shutil.copytree(cache, late, dirs_exist_ok=True)
+            assert "unavailable" != memory.status()["embedder"]["state"]
             await memory.recall("noise")
             await until("vector", lambda: memory.status()["index"]["vectors"] == 1, 120)
             assert "ready" == memory.status()["embedder"]["state"]
@@ -175,25 +166,15 @@ def test_a_changed_manifest_is_passed_over(copy: Path) -> None:
     assert None is find_model(copy)
 
 
-def test_an_export_is_made_once_and_mended(copy: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_an_export_is_made_once_and_mended(copy: Path) -> None:
     """A whole model is taken as it is; a damaged one is made again, with the same hashes."""
     before = find_model(copy)
     assert before is not None
-    downloads: list[Path] = []
-    real = exporting.download
-    monkeypatch.setattr(exporting, "download", lambda into: downloads.append(into) or real(into))
-    assert before.folder == export_embedder(copy, check=compare)
-    assert [] == downloads
+    offline = Settings(cache_dir=copy, offline=True)
+    assert before.folder == export_embedder(copy, offline, check=compare)
     before.graph.write_bytes(b"cut")
-    assert before.folder == export_embedder(copy, check=compare)
+    assert before.folder == export_embedder(copy, Settings(), check=compare)
     verify(before)
-
-
-def test_a_foreign_package_is_refused(tmp_path: Path) -> None:
-    """A file that is not the pinned one is not unpacked."""
-    (tmp_path / "gt.whl").write_bytes(b"PK")
-    with pytest.raises(SetupFailed, match="is not the pinned file"):
-        exporting.unpack(tmp_path / "gt.whl", tmp_path)
 
 
 def test_a_failed_check_leaves_nothing(tmp_path: Path) -> None:
@@ -204,30 +185,16 @@ def test_a_failed_check_leaves_nothing(tmp_path: Path) -> None:
         raise SetupFailed("other vectors")
 
     with pytest.raises(SetupFailed, match="other vectors"):
-        export_embedder(tmp_path, check=refuse)
+        export_embedder(tmp_path, Settings(), check=refuse)
     assert [".lock"] == [path.name for path in (tmp_path / "embeddings").iterdir()]
 
 
-def test_what_a_killed_export_left_goes(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_what_a_killed_export_left_goes(tmp_path: Path) -> None:
     """The next export deletes the hundreds of megabytes of one that was killed."""
     (tmp_path / "embeddings" / ".making-old" / "out").mkdir(parents=True)
-
-    def refuse(into: Path) -> Path:
-        raise SetupFailed("no network")
-
-    monkeypatch.setattr(exporting, "download", refuse)
-    with pytest.raises(SetupFailed, match="no network"):
-        export_embedder(tmp_path, check=compare)
+    with pytest.raises(Offline):
+        export_embedder(tmp_path, Settings(cache_dir=tmp_path, offline=True), check=compare)
     assert [".lock"] == [path.name for path in (tmp_path / "embeddings").iterdir()]
-
-
-@pytest.mark.parametrize("content", [b"", b"\xff" * 20, b"\x10" + b"\0" * 7 + b"{}", b"12345"])
-def test_damaged_weights_are_told(tmp_path: Path, content: bytes) -> None:
-    """A file that holds no tensors is refused with words."""
-    path = tmp_path / "model.safetensors"
-    path.write_bytes(content)
-    with pytest.raises(SetupFailed):
-        build(read_weights(path), Shape(layers=1, heads=1, hidden=4, layer_norm_eps=1e-12))
 
 
 def test_embeddings_can_be_switched_off(settings: Settings, closing: list[LazyEmbedder]) -> None:

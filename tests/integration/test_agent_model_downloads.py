@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from clients.model_hub import Location
 from fleet.errors import InvalidRequest, SetupFailed
 from fleet.settings import Settings
 from tasks.models import file_download, own_models
@@ -41,7 +42,9 @@ def get(server: FileServer, target: Path, size: int | None = len(CONTENT)) -> li
         if percent is not None:
             percents.append(percent)
 
-    download_file(server.url, target, note, what="tiny", sha256=DIGEST, size=size, pause=0.001)
+    download_file(
+        Location(url=server.url), target, note, what="tiny", sha256=DIGEST, size=size, pause=0.001
+    )
     return percents
 
 

@@ -145,7 +145,7 @@ def test_what_is_not_the_hashes_file_is_refused(
     "changes",
     [
         {"model": "another"},
-        {"format": 2},
+        {"format": 3},
         {"files": {}},
         {"files": {"../../x": {"sha256": "0" * 64, "bytes": 1}}},
         {"files": {name: {"sha256": "0" * 64, "bytes": 1 << 40} for name in FILES}},

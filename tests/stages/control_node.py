@@ -16,14 +16,13 @@ import yaml
 from websockets.sync.client import ClientConnection
 from websockets.sync.client import connect as websocket
 
-from cli.laboratory.control_agent import expert_packages
+from cli.laboratory.control_agent import bring_models, expert_packages
 from fleet.host.namespaces import connect
 from fleet.settings import CHECKOUT, Settings
 from lab import control_node
 from lab.addresses import lab_names
 from lab.machine import LabMachine, console_command
 from lab.wheels import bring_wheels
-from tasks.models.export_embedder import PACKAGE, VERSION
 from tasks.ssh import ensure_operator_key
 
 NAME = control_node.NAME
@@ -144,7 +143,8 @@ def boot(settings: Settings, folder: Path) -> Node:
     """Boot a plain Debian 13 with Python's packages at hand."""
     ensure_operator_key(settings)
     machine = control_node.boot(settings)
-    bring_wheels(settings, machine, also=[f"{PACKAGE}=={VERSION}", *expert_packages()])
+    bring_wheels(settings, machine, also=expert_packages())
+    bring_models(settings, machine)
     _copy_checkout(folder / "checkout")
     return Node(settings, machine, folder)
 

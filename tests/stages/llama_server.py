@@ -19,36 +19,22 @@ from pathlib import Path
 import httpx
 import pytest
 
-from fleet.errors import SetupFailed
 from fleet.settings import Settings
 from tasks.models import llama_cpp, llama_engine, model_files
-from tasks.packages import DownloadFailed
 
 SMALL_MODEL = "smollm2-135m"
 
 
 @cache
 def server_command() -> tuple[str, ...]:
-    """The command that serves, as Muster has it on this host; fetched if the cache has it not.
-
-    Skips the test where there is neither a network nor a compiler.
-    """
-    try:
-        return tuple(llama_engine.prepare(Settings(), _quiet))
-    except SetupFailed as error:
-        pytest.skip(str(error))
+    """The command that starts llama.cpp's server, downloaded if it is not cached."""
+    return tuple(llama_engine.prepare(Settings(), _quiet))
 
 
 @cache
 def model_file(name: str = SMALL_MODEL) -> Path:
-    """The file of a model of tasks/models.yaml; fetches it if the cache has it not.
-
-    Skips the test where there is no network.
-    """
-    try:
-        return model_files.fetch(Settings(), model_files.find_model(name), _quiet)
-    except DownloadFailed as error:
-        pytest.skip(str(error))
+    """The file of a model in tasks/models.yaml, downloaded if it is not cached."""
+    return model_files.fetch(Settings(), model_files.find_model(name), _quiet)
 
 
 @pytest.fixture(scope="session")

@@ -54,12 +54,12 @@ def changed(tmp_path: Path, **values: object) -> Path:
 
 
 def test_the_data_file_is_valid():
-    """Every model takes more memory than its file, and the one that stands in needs no Internet."""
+    """Every model takes more memory than its file, and the stand-in comes from its publisher."""
     catalogue = read_catalogue()
     assert catalogue.engine.source
     assert all(model.memory > model.bytes > 0 for model in catalogue.models)
     stand_in = find_model(catalogue.stand_in)
-    assert stand_in.parts
+    assert stand_in.weights
     assert stand_in.lacks
 
 
@@ -71,7 +71,7 @@ def test_the_data_file_is_valid():
         {"name": "../escape"},
         {"name": "gemma3-270m"},
         {"size": 0},
-        {"parts": []},
+        {"weights": None},
         {"domains": ["not a tag"]},
     ],
 )
@@ -83,10 +83,10 @@ def test_a_data_file_that_does_not_fit_is_refused(tmp_path: Path, values: dict[s
 
 def test_a_package_cannot_be_an_option_or_an_address(tmp_path: Path):
     """What goes to pip is a name and a version, never something that pip would interpret."""
-    part = read_catalogue().models[0].parts[0].model_dump()
+    part = find_model("gemma3-270m").parts[0].model_dump()
     for package in ("--index-url=x", "https://example.org/x.whl", "a b", "./a"):
         with pytest.raises(SetupFailed):
-            read_catalogue(changed(tmp_path, parts=[part | {"package": package}]))
+            read_catalogue(changed(tmp_path, weights=None, parts=[part | {"package": package}]))
 
 
 def test_an_unknown_model_names_the_known_ones():

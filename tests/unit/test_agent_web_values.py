@@ -220,10 +220,9 @@ def test_a_turn_comes_to_one_result() -> None:
     assert [("a", True)] == [(each["id"], each["prepared"]) for each in result.approvals]
 
 
-UNWANTED = {"state": "unavailable", "why": "not exported", "remedy": SWITCH_ON}
 GOOD = {"api": True, "prefect": True}
 READY = {"embedder": {"state": "ready"}}
-SAD = {"embedder": {"state": "unavailable", "why": "no model.", "remedy": "./muster memory on"}}
+SAD = {"embedder": {"state": "unavailable", "why": "no model.", "remedy": SWITCH_ON}}
 
 
 @pytest.mark.parametrize(
@@ -233,7 +232,7 @@ SAD = {"embedder": {"state": "unavailable", "why": "no model.", "remedy": "./mus
         ([{"usable": False}, {"usable": True}], READY, GOOD, []),
         ([], READY, GOOD, ["No language model"]),
         ([{"usable": False}], READY, GOOD, ["No language model"]),
-        ([{"usable": True}], SAD, GOOD, ["./muster memory on"]),
+        ([{"usable": True}], SAD, GOOD, [SWITCH_ON]),
         ([{"usable": True}], {}, GOOD | {"api": False}, ["API"]),
         ([], SAD, {"api": False, "prefect": False}, ["model", "words", "API", "Prefect"]),
     ],
@@ -279,7 +278,7 @@ def test_what_is_on_its_way_is_no_fault(
     experts = [{"usable": usable}]
     found = preparing(experts, neighbours, local, uptime, expects_model=True)
     assert coming == [each.kind for each in found]
-    told = degraded(experts, {"embedder": UNWANTED}, neighbours, coming=found)
+    told = degraded(experts, {"embedder": {"state": "waiting"}}, neighbours, coming=found)
     assert wrong == [each.kind for each in told]
     if local is FETCHING:
         assert (43, 120) == (found[0].percent, found[0].seconds_left)

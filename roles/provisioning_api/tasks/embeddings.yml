@@ -1,6 +1,6 @@
 ---
 # A control node works without the model, so a failure is only reported.
-- name: Make the embedding model
+- name: Install the embedding model
   ansible.builtin.command:
     argv: [/usr/local/bin/muster, memory, embeddings]
   environment: "{{ provisioning_api_pip_environment }}"
@@ -18,7 +18,7 @@
 - name: Explain why there is no model
   ansible.builtin.debug:
     msg: >-
-      The embedding model could not be made. Everything else works. Correct the cause, then run the
+      The embedding model could not be installed. Everything else works. Correct the cause, then run the
       playbook again with --tags embeddings.
       {{ provisioning_api_model.stderr | default(provisioning_api_model.msg, true) }}
   when: not ansible_check_mode and provisioning_api_model.rc != 0

@@ -3,6 +3,8 @@
 import re
 
 from fleet.settings import CHECKOUT
+from tasks.models.export_embedder import SOURCES
+from tasks.models.model_files import read_catalogue
 from tasks.models.placement import place
 from tests.unit.test_model_placement import MODELS, SMALL, machine
 
@@ -13,6 +15,18 @@ _ROW = re.compile(
 )
 # The kernel keeps some for itself.
 _USABLE = 0.96
+
+
+def test_trust_page_names_every_source() -> None:
+    """Each account on the hub and each package that a model or llama.cpp comes from."""
+    engine = read_catalogue().engine
+    names = {each.package for each in (engine, *engine.wheels)}
+    names |= {each.repo.split("/")[0] for each in SOURCES.values()}
+    names |= {each.weights.repo.split("/")[0] for each in MODELS if each.weights}
+    names |= {each.url.split("/")[3] for each in MODELS if each.url}
+    names |= {each.parts[0].package for each in MODELS if each.parts}
+    page = (CHECKOUT / "docs" / "trust.md").read_text()
+    assert [] == [name for name in names if f"`{name}`" not in page]
 
 
 def test_the_table_is_what_muster_chooses() -> None:

@@ -1,4 +1,7 @@
-"""`python -m agent_app.app`: the agent. Its pipeline runs here, its web server in a thread."""
+"""`python -m agent_app.app`: the agent. Its pipeline runs here, its web server in a thread.
+
+`agent_app.pipeline.builder` lists the pipeline's processors.
+"""
 
 import asyncio
 import contextlib
@@ -7,45 +10,12 @@ import logging
 import signal
 import sys
 
-from pipecat.pipeline.pipeline import Pipeline
-from pipecat.processors.aggregators.llm_response_universal import (
-    LLMAssistantAggregator,
-    LLMUserAggregator,
-)
-from pipecat.processors.frame_processor import FrameProcessor
-from pipecat.transports.base_transport import BaseTransport
-
 from agent_app.assembly import assembled
-from agent_app.twin_service import TwinService
 from agent_app.web_server import WebServer
 from fleet.errors import MusterError
 from fleet.settings import Settings, load_settings
 
 log = logging.getLogger("agent")
-
-
-def make_pipeline(
-    *,
-    transport: BaseTransport,
-    users: LLMUserAggregator,
-    twin: TwinService,
-    llm: FrameProcessor,
-    assistant: LLMAssistantAggregator,
-    stt: FrameProcessor | None = None,
-    tts: FrameProcessor | None = None,
-) -> Pipeline:
-    """The agent's processors in order; typed conversations have no speech recogniser or voice."""
-    processors = [
-        transport.input(),
-        stt,
-        users,
-        twin,
-        llm,
-        tts,
-        transport.output(),
-        assistant,
-    ]
-    return Pipeline([processor for processor in processors if processor is not None])
 
 
 async def serve(settings: Settings) -> None:
@@ -54,8 +24,8 @@ async def serve(settings: Settings) -> None:
     loop = asyncio.get_running_loop()
     for number in (signal.SIGTERM, signal.SIGINT):
         loop.add_signal_handler(number, stopping.set)
-    async with assembled(settings, make_pipeline) as services:
-        rest_heap()
+    async with assembled(settings) as services:
+        freeze_heap()
         web = WebServer(services)
         await asyncio.to_thread(web.start)
         try:
@@ -65,7 +35,7 @@ async def serve(settings: Settings) -> None:
             await asyncio.to_thread(web.stop)
 
 
-def rest_heap() -> None:
+def freeze_heap() -> None:
     """Exclude everything that exists now from garbage collection. A full collection takes a tenth
     of a second, which would delay somebody's answer.
     """

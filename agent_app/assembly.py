@@ -12,8 +12,8 @@ from agent_app.approvals.queue import ApprovalQueue
 from agent_app.approvals.runner import ApprovalRunner
 from agent_app.conversation.commands import Commands, MachineNames
 from agent_app.conversation.conversations import Conversations
-from agent_app.conversation.dialogue import Dialogue, MakePipeline
-from agent_app.conversation.guessed import GuessedCommands
+from agent_app.conversation.history import History
+from agent_app.conversation.lookahead import LookAhead
 from agent_app.conversation.small_model import SmallModels
 from agent_app.errors import NoExpert
 from agent_app.intents.matcher import Matcher
@@ -22,7 +22,9 @@ from agent_app.memory.conversation import ConversationLog
 from agent_app.memory.embedder import Embedder, choose_embedder
 from agent_app.memory.facts import Memory
 from agent_app.memory.snapshots import Snapshots
-from agent_app.models import Message, Origin, Role
+from agent_app.models import Message, Role
+from agent_app.pipeline.builder import PipelineBuilder
+from agent_app.pipeline.tool_calls import ModelTools
 from agent_app.records.debug import DebugRecord
 from agent_app.records.hub import Hub
 from agent_app.records.logs import logs_redacted
@@ -52,15 +54,12 @@ from fleet.settings import Settings
 
 log = logging.getLogger(__name__)
 
-SPEAKER = "voice"
-"""The requester of a spoken sentence: no key comes with it."""
-
 # How many recent messages, notices among them, to search for the last answer.
-_LOOKED_BACK = 50
+_RECENT_MESSAGES = 50
 
 
 @asynccontextmanager
-async def assembled(settings: Settings, make_pipeline: MakePipeline) -> AsyncIterator[Services]:
+async def assembled(settings: Settings) -> AsyncIterator[Services]:
     """The agent's services, started; stopped in the opposite order at the end.
 
     Raises SetupFailed for a damaged database or policy file.
@@ -111,32 +110,28 @@ async def assembled(settings: Settings, make_pipeline: MakePipeline) -> AsyncIte
             gate,
             approval_queue,
             names,
-            lambda conversation: _told(conversation_log, conversation),
+            lambda conversation: _recent_replies(conversation_log, conversation),
             model_answers=lambda: any(status.usable for status in router.experts()),
             is_news=lambda text: memory_tools.is_news(memory, text),
         )
-        guessed = GuessedCommands(matcher, router, names)
-        dialogue = Dialogue(
+        history = History(conversation_log, router)
+        lookahead = LookAhead(history, commands, memory)
+        pipelines = PipelineBuilder(
             hub=hub,
-            gate=gate,
-            log=conversation_log,
-            memory=memory,
-            router=router,
+            history=history,
+            lookahead=lookahead,
             commands=commands,
+            small_models=SmallModels(matcher, router, names),
+            router=router,
+            tools=ModelTools(gate, conversation_log),
             debug=debug,
-            make_pipeline=make_pipeline,
-            say=lambda conversation, text: conversations.say(
-                conversation, text, requester=SPEAKER, origin=Origin.VOICE
-            ),
-            guessed=guessed,
-            small=SmallModels(matcher, router, names),
         )
         conversations = Conversations(
             hub,
             conversation_log,
-            dialogue.open,
-            foresee=dialogue.ahead.begin,
-            after_turn=dialogue.after_turn,
+            pipelines.open_text,
+            prefetch=lookahead.begin,
+            after_turn=history.summarise,
         )
         watcher = RunWatcher(store, hub, prefect, conversations.tell, settings, redact=redact)
         services = Services(
@@ -162,10 +157,10 @@ async def assembled(settings: Settings, make_pipeline: MakePipeline) -> AsyncIte
             watcher=watcher,
             debug=debug,
             conversations=conversations,
+            pipelines=pipelines,
+            machine_names=names,
         )
         await _start(stack, services)
-        guessed.start()
-        stack.push_async_callback(guessed.stop)
         yield services
 
 
@@ -173,7 +168,7 @@ async def _start(stack: AsyncExitStack, services: Services) -> None:
     """Start the background tasks; the stack stops them in reverse order."""
     gate, settings = services.gate, services.settings
     await services.debug.load()
-    await services.conversations.own_up()
+    await services.conversations.report_interrupted_turns()
     await services.memory.start()
     stack.push_async_callback(services.memory.close)
     await services.router.start()
@@ -202,7 +197,7 @@ async def _start(stack: AsyncExitStack, services: Services) -> None:
     await approvals.start()
     stack.push_async_callback(approvals.stop)
     stack.push_async_callback(services.conversations.close)
-    await services.conversations.make_ready()
+    await services.conversations.warm_up()
 
 
 def own_tools(services: Services) -> list[Tool]:
@@ -259,8 +254,8 @@ async def _names(api: MusterApi) -> list[str]:
     return [machine.name for machine in await api.machines()]
 
 
-async def _told(log: ConversationLog, conversation: str) -> list[Message]:
+async def _recent_replies(log: ConversationLog, conversation: str) -> list[Message]:
     """The last answer in a conversation and the notices since, the newest first."""
-    latest = (await log.messages(conversation, limit=_LOOKED_BACK))[::-1]
+    latest = (await log.messages(conversation, limit=_RECENT_MESSAGES))[::-1]
     answered = next((at for at, m in enumerate(latest) if m.role is Role.ASSISTANT), len(latest))
     return [message for message in latest[: answered + 1] if message.role is not Role.USER]

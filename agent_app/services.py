@@ -10,11 +10,13 @@ from datetime import UTC, datetime
 from typing import Any, TypeVar
 
 from agent_app.approvals.queue import ApprovalQueue
+from agent_app.conversation.commands import MachineNames
 from agent_app.conversation.conversations import Conversations
 from agent_app.intents.matcher import Matcher
 from agent_app.memory.conversation import ConversationLog
 from agent_app.memory.facts import Memory
 from agent_app.memory.snapshots import Snapshots
+from agent_app.pipeline.builder import PipelineBuilder
 from agent_app.records.debug import DebugRecord
 from agent_app.records.hub import Hub
 from agent_app.records.store import Store
@@ -48,6 +50,8 @@ class Services:
     watcher: RunWatcher
     debug: DebugRecord
     conversations: Conversations
+    pipelines: PipelineBuilder
+    machine_names: MachineNames
     started_at: datetime = field(default_factory=lambda: datetime.now(UTC))
 
     async def stop(self, conversation: str, *, by: str) -> None:

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import httpx
 
-from agent_app.app import rest_heap
+from agent_app.app import freeze_heap
 from bench import experts
 from bench.figures import Figure, percentile
 from tests.stages.agent import Stage, agent_settings, ended_well, staged
@@ -28,7 +28,7 @@ def measure() -> list[Figure]:
 
         async def play() -> list[Figure]:
             async with staged(settings) as stage:
-                rest_heap()
+                freeze_heap()
                 for number in range(MEMORIES):
                     await stage.services.memory.add("fact", f"node-{number} has a fan", "bench")
                 turns = await _turns(stage, "Say something about the number {}, would you?")

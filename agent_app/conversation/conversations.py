@@ -7,10 +7,11 @@ before it is answered, and the answer before the turn ends.
 import asyncio
 import logging
 from collections import OrderedDict, deque
-from collections.abc import Awaitable, Callable
+from collections.abc import AsyncIterator, Awaitable, Callable
+from contextlib import asynccontextmanager
 from typing import Any, Protocol
 
-from agent_app.conversation.turns import UNFORESEEN, Turn
+from agent_app.conversation.turns import UNEXPECTED_ERROR, Turn
 from agent_app.conversation.unanswered import nothing_said
 from agent_app.memory.conversation import ConversationLog
 from agent_app.models import Message, Origin, Role
@@ -22,7 +23,7 @@ MAIN = "main"
 LONGEST_TEXT = 20_000
 _LIVE_SESSIONS = 16
 _WAITING_TURNS = 50
-_LOOKED_BACK = 200
+_RECENT_MESSAGES = 200
 TURN_SECONDS = 900.0
 RESTARTED = "I was restarted before I had answered “{said}”. Say it again if you still want it."
 _QUOTED = 80
@@ -38,7 +39,7 @@ class Session(Protocol):
         ...
 
     async def interrupt(self) -> None:
-        """Break off the answer under way."""
+        """Stop the current answer."""
         ...
 
     async def close(self) -> None: ...
@@ -48,7 +49,7 @@ class Conversations:
     """All conversations of this agent; used on its event loop only.
 
     `open_session` starts a conversation's pipeline. Beyond sixteen, the least recently used
-    pipelines are closed and start again from the log when needed. `foresee` starts read-only
+    pipelines are closed and start again from the log when needed. `prefetch` starts read-only
     lookups for a turn while its words are being committed. `after_turn` does background work, which
     the conversation's next turn cancels.
     """
@@ -59,32 +60,59 @@ class Conversations:
         conversation_log: ConversationLog,
         open_session: Callable[[str], Awaitable[Session]],
         *,
-        foresee: Callable[[Turn], None] | None = None,
+        prefetch: Callable[[Turn], None] | None = None,
         after_turn: Callable[[Turn], Awaitable[None]] | None = None,
     ) -> None:
         self._hub = hub
         self._log = conversation_log
         self._open_session = open_session
-        self._foresee = foresee
+        self._prefetch = prefetch
         self._after_turn = after_turn
-        self._afterwards: dict[str, asyncio.Task[None]] = {}
+        self._background: dict[str, asyncio.Task[None]] = {}
         self._sessions: OrderedDict[str, Session] = OrderedDict()
+        self._attached: dict[str, Session] = {}
+        self._attached_tasks: set[asyncio.Task[Any]] = set()
+        self._answering: dict[str, Session] = {}
         self._queues: dict[str, deque[Turn]] = {}
-        self._under_way: dict[str, Turn] = {}
+        self._active: dict[str, Turn] = {}
         self._workers: dict[str, asyncio.Task[None]] = {}
 
-    async def own_up(self) -> None:
+    async def report_interrupted_turns(self) -> None:
         """Report the turns that an earlier process left without an answer."""
         for said in await self._log.unanswered():
             text = RESTARTED.format(said=one_line(said.text, _QUOTED))
-            await self._keep(said.conversation, said.turn, Role.ASSISTANT, text, {"error": text})
+            await self._store(said.conversation, said.turn, Role.ASSISTANT, text, {"error": text})
 
-    async def make_ready(self) -> None:
+    async def warm_up(self) -> None:
         """Start the main conversation's pipeline: the first "hello" does not wait for it."""
         await self._session(MAIN)
 
+    @asynccontextmanager
+    async def attach(self, conversation: str, session: Session) -> AsyncIterator[None]:
+        """Answer the conversation's turns with `session`, the pipeline of a voice call.
+
+        Leaving waits for a turn that is still in it. `close` cancels the calling task.
+        """
+        if task := asyncio.current_task():
+            self._attached_tasks.add(task)
+            task.add_done_callback(self._attached_tasks.discard)
+        self._attached[conversation] = session
+        try:
+            yield
+        finally:
+            if self._attached.get(conversation) is session:
+                del self._attached[conversation]
+            if self._answering.get(conversation) is session:
+                await self._active[conversation].answered.wait()
+
     async def say(
-        self, conversation: str, text: str, *, requester: str, origin: Origin = Origin.CHAT
+        self,
+        conversation: str,
+        text: str,
+        *,
+        requester: str,
+        origin: Origin = Origin.CHAT,
+        read_back: frozenset[str] | None = None,
     ) -> str:
         """Begin a turn with what somebody said; returns the turn's id. The answer arrives as
         signals.
@@ -104,47 +132,52 @@ class Conversations:
                 f"{_WAITING_TURNS} turns wait in this conversation already.",
                 remedy="Wait for their answers.",
             )
-        turn = Turn(conversation=conversation, text=text, requester=requester, origin=origin)
+        turn = Turn(
+            conversation=conversation,
+            text=text,
+            requester=requester,
+            origin=origin,
+            read_back=read_back,
+        )
         # We do not know what a program has read before it speaks.
         turn.tainted = origin is Origin.MCP
         committing = asyncio.ensure_future(
-            self._keep(conversation, turn.id, Role.USER, text, {"requester": requester})
+            self._store(conversation, turn.id, Role.USER, text, {"requester": requester})
         )
-        if self._foresee is not None and conversation not in self._workers:
-            self._foresee(turn)
+        if self._prefetch is not None and conversation not in self._workers:
+            self._prefetch(turn)
         turn.message_id = (await committing).id
-        if turn.ahead is not None and conversation in self._workers:
-            turn.ahead = None  # another turn came first, and what it says is not foreseen
+        if turn.lookups is not None and conversation in self._workers:
+            turn.lookups = None  # another turn came first, so the lookups are stale
         self._queues.setdefault(conversation, deque()).append(turn)
         if conversation not in self._workers:
             self._workers[conversation] = asyncio.create_task(self._work(conversation))
         return turn.id
 
     async def tell(self, conversation: str, text: str, meta: dict[str, Any] | None = None) -> None:
-        """Post a message that nobody asked for: progress, a run's end, an approval's outcome.
+        """Post a notice: progress, a run's end, an approval's outcome.
 
         A message with a `key` in its meta is posted once, even if it is repeated after a crash.
         """
         key = (meta or {}).get("key")
         if key is not None:
-            latest = await self._log.messages(conversation, limit=_LOOKED_BACK)
+            latest = await self._log.messages(conversation, limit=_RECENT_MESSAGES)
             if any(message.meta.get("key") == key for message in latest):
                 return
-        await self._keep(conversation, "", Role.NOTICE, text, meta or {})
+        await self._store(conversation, "", Role.NOTICE, text, meta or {})
 
     async def interrupt(self, conversation: str) -> None:
-        """Stop the current answer. Tools that have started continue."""
-        turn, session = self._under_way.get(conversation), self._sessions.get(conversation)
-        if turn is None:
-            return
-        turn.meta["interrupted"] = True
-        if session is not None:
-            await session.interrupt()
-        turn.answered.set()
+        """Stop the current answer and speech. Tools that have started continue."""
+        for session in {self._answering.get(conversation), self._attached.get(conversation)}:
+            if session is not None:
+                await session.interrupt()
+        if turn := self._active.get(conversation):
+            turn.meta["interrupted"] = True
+            turn.answered.set()
 
     async def close(self) -> None:
         """Stop all pipelines; the log keeps everything."""
-        tasks = [*self._workers.values(), *self._afterwards.values()]
+        tasks = [*self._workers.values(), *self._background.values(), *self._attached_tasks]
         for task in tasks:
             task.cancel()
         await asyncio.gather(*tasks, return_exceptions=True)
@@ -160,11 +193,12 @@ class Conversations:
         del self._queues[conversation], self._workers[conversation]
 
     async def _run(self, turn: Turn) -> None:
-        self._under_way[turn.conversation] = turn
-        await self._cut_short(turn.conversation)
+        self._active[turn.conversation] = turn
+        await self._cancel_background(turn.conversation)
         self._hub.publish("turn-start", turn.conversation, turn=turn.id, text=turn.text)
         try:
             session = await self._session(turn.conversation)
+            self._answering[turn.conversation] = session
             async with asyncio.timeout(TURN_SECONDS):
                 await session.answer(turn)
         except MusterError as error:
@@ -174,16 +208,19 @@ class Conversations:
             await self.interrupt(turn.conversation)
         except Exception:
             log.exception("a turn failed")
-            turn.error = UNFORESEEN
-        del self._under_way[turn.conversation]
-        await self._keep_answer(turn)
+            turn.error = UNEXPECTED_ERROR
+        finally:
+            turn.answered.set()
+            self._answering.pop(turn.conversation, None)
+        del self._active[turn.conversation]
+        await self._store_answer(turn)
         ok = turn.error is None and not turn.failed
         self._hub.publish("turn-end", turn.conversation, turn=turn.id, ok=ok, error=turn.error)
         if self._after_turn is not None:
-            task = asyncio.create_task(self._tidy(self._after_turn, turn))
-            self._afterwards[turn.conversation] = task
+            task = asyncio.create_task(self._run_background(self._after_turn, turn))
+            self._background[turn.conversation] = task
 
-    async def _keep_answer(self, turn: Turn) -> None:
+    async def _store_answer(self, turn: Turn) -> None:
         """Commit the answer. If that fails, this turn fails but later ones may succeed."""
         was_stopped = bool(turn.meta.get("interrupted"))
         nothing = nothing_said(turn.language, stopped=was_stopped)
@@ -194,33 +231,37 @@ class Conversations:
         if turn.tainted:
             meta["untrusted"] = True
         try:
-            await self._keep(turn.conversation, turn.id, Role.ASSISTANT, text, meta)
+            await self._store(turn.conversation, turn.id, Role.ASSISTANT, text, meta)
         except Exception:
-            log.exception("an answer could not be kept")
+            log.exception("an answer could not be stored")
             turn.error = (
-                "The answer could not be kept in the agent's database. See whether its disk is "
+                "The answer could not be stored in the agent's database. Check whether its disk is "
                 "full; the agent's log says more."
             )
 
-    async def _tidy(self, after_turn: Callable[[Turn], Awaitable[None]], turn: Turn) -> None:
+    async def _run_background(
+        self, after_turn: Callable[[Turn], Awaitable[None]], turn: Turn
+    ) -> None:
         try:
             await after_turn(turn)
         except MusterError as error:
             log.info("after a turn: %s", error)
         except Exception:
-            log.exception("what follows a turn failed")
+            log.exception("background work after a turn failed")
         finally:
-            if self._afterwards.get(turn.conversation) is asyncio.current_task():
-                del self._afterwards[turn.conversation]
+            if self._background.get(turn.conversation) is asyncio.current_task():
+                del self._background[turn.conversation]
 
-    async def _cut_short(self, conversation: str) -> None:
+    async def _cancel_background(self, conversation: str) -> None:
         """Cancel the previous turn's background work, which would keep the expert busy."""
-        task = self._afterwards.get(conversation)
+        task = self._background.get(conversation)
         if task is not None:
             task.cancel()
             await asyncio.gather(task, return_exceptions=True)
 
     async def _session(self, conversation: str) -> Session:
+        if conversation in self._attached:
+            return self._attached[conversation]
         session = self._sessions.get(conversation)
         if session is None:
             session = await self._open_session(conversation)
@@ -233,7 +274,7 @@ class Conversations:
             await self._sessions.pop(idle).close()
         return session
 
-    async def _keep(
+    async def _store(
         self, conversation: str, turn: str, role: Role, text: str, meta: dict[str, Any]
     ) -> Message:
         message = await self._log.append(conversation, turn, role, text, meta)

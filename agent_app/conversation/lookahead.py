@@ -1,17 +1,26 @@
 """Read-only lookups for a turn, started while its words are being committed."""
 
 import asyncio
-from collections.abc import Awaitable, Callable, Sequence
+import logging
+from collections.abc import Sequence
 from dataclasses import dataclass
 
-from agent_app.conversation.commands import Understood
+from agent_app.conversation.commands import Commands, Understood
+from agent_app.conversation.history import History
 from agent_app.conversation.turns import Turn
+from agent_app.memory.facts import Memory
 from agent_app.memory.windows import Past
 from agent_app.models import Recalled
+from fleet.errors import MusterError
+
+log = logging.getLogger(__name__)
+
+_MAX_MEMORIES = 4
+_RECALL_SECONDS = 2.0
 
 
 @dataclass(frozen=True)
-class Ahead:
+class Lookups:
     """The results: earlier messages, the command if any, and relevant memories.
 
     `recalled` is None for a command, which needs no memories.
@@ -23,42 +32,52 @@ class Ahead:
 
 
 class LookAhead:
-    """Runs the lookups once per turn; `begin` does not wait, `of` waits for the results."""
+    """Runs the lookups once per turn."""
 
-    def __init__(
-        self,
-        *,
-        past: Callable[[str], Awaitable[Past]],
-        understand: Callable[[Turn], Awaitable[Understood]],
-        recall: Callable[[Turn], Awaitable[Sequence[Recalled]]],
-    ) -> None:
-        self._past = past
-        self._understand = understand
-        self._recall = recall
+    def __init__(self, history: History, commands: Commands, memory: Memory) -> None:
+        self._history = history
+        self._commands = commands
+        self._memory = memory
 
     def begin(self, turn: Turn) -> None:
         """Start the lookups, if they have not started."""
-        if turn.ahead is None:
-            turn.ahead = asyncio.create_task(self._look(turn))
-            turn.ahead.add_done_callback(_forget)
+        if turn.lookups is None:
+            turn.lookups = asyncio.create_task(self._look(turn))
+            turn.lookups.add_done_callback(_ignore_error)
 
-    async def of(self, turn: Turn) -> Ahead:
-        """The results. Raises what the lookups raise."""
+    async def results(self, turn: Turn) -> Lookups:
+        """Wait for the results. Raises what the lookups raise."""
         self.begin(turn)
-        assert turn.ahead is not None  # noqa: S101 - begun just now
-        return await asyncio.shield(turn.ahead)
+        assert turn.lookups is not None  # noqa: S101 - begun just now
+        return await asyncio.shield(turn.lookups)
 
-    async def _look(self, turn: Turn) -> Ahead:
-        past = asyncio.ensure_future(self._past(turn.conversation))
+    async def memories(self, turn: Turn) -> Sequence[Recalled]:
+        """The relevant memories, also for a command that is passed to a model after all."""
+        recalled = (await self.results(turn)).recalled
+        return await self._recall(turn) if recalled is None else recalled
+
+    async def _recall(self, turn: Turn) -> Sequence[Recalled]:
+        """Search the memory; empty if the search is slow or fails."""
         try:
-            understood = await self._understand(turn)
+            async with asyncio.timeout(_RECALL_SECONDS):
+                return await self._memory.recall(turn.text, limit=_MAX_MEMORIES)
+        except (TimeoutError, MusterError):
+            return ()
+        except Exception:
+            log.exception("the memory search failed")
+            return ()
+
+    async def _look(self, turn: Turn) -> Lookups:
+        past = asyncio.ensure_future(self._history.past(turn.conversation))
+        try:
+            understood = await self._commands.understand(turn)
             recalled = None if understood.is_command else await self._recall(turn)
-            return Ahead(await past, understood, recalled)
+            return Lookups(await past, understood, recalled)
         finally:
             past.cancel()
 
 
-def _forget(task: "asyncio.Task[Ahead]") -> None:
+def _ignore_error(task: "asyncio.Task[Lookups]") -> None:
     """Retrieve the task's exception, so that asyncio does not warn about it."""
     if not task.cancelled():
         task.exception()

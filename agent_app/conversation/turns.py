@@ -10,22 +10,12 @@ from pipecat.frames.frames import LLMContextFrame
 
 from agent_app.models import Caller, Origin
 
-UNFORESEEN = "The agent failed at this turn; its log says why."
+UNEXPECTED_ERROR = "The agent failed at this turn; its log says why."
 
 
 @dataclass
 class Turn:
-    """What is known of a turn while it runs; it lives on the agent's event loop alone.
-
-    `language` is the one that it was said in, "en" or "de": the agent's own texts are in it.
-    `said_at` is when it was said, however long it waited since. `message_id` is that of what was
-    said, in the log. `tainted` is set once untrusted text has been read, `failed` when no model
-    could answer to the end. `calls` counts tool calls of the model that are under way; `owed` says
-    that the model will be asked again with their results. `unheard` counts the calls of its last
-    answer that have no result yet, and `goes_on` says that it is to read those that have.
-    `ahead`, which `lookahead` begins, looks for what the turn needs and changes nothing; `weight`
-    is how many tokens the conversation up to it has, or None where some of it was left out.
-    """
+    """The state of a turn in progress; used on the agent's event loop only."""
 
     conversation: str
     text: str
@@ -35,20 +25,28 @@ class Turn:
     id: str = field(default_factory=lambda: uuid.uuid4().hex[:16])
     said_at: datetime = field(default_factory=lambda: datetime.now(UTC))
     message_id: int | None = None
+    read_back: frozenset[str] | None = None
+    """For a turn from a microphone, the approvals it may approve: at most the one just read."""
     tainted: bool = False
+    """Whether the turn has read untrusted text."""
+    lookups: "asyncio.Task[Any] | None" = None
+    token_count: int | None = 0
+    """The size of the conversation up to this turn; None if part of it was left out."""
+
+    parts: list[str] = field(default_factory=list)
     meta: dict[str, Any] = field(default_factory=dict)
     error: str | None = None
     failed: bool = False
-    calls: int = 0
-    rounds: int = 0
-    owed: bool = False
-    unheard: int = 0
-    goes_on: bool = False
-    responding: bool = False
-    parts: list[str] = field(default_factory=list)
+    """Whether no model could finish the answer."""
     answered: asyncio.Event = field(default_factory=asyncio.Event)
-    weight: int | None = 0
-    ahead: "asyncio.Task[Any] | None" = None
+
+    responding: bool = False
+    running_calls: int = 0
+    tool_rounds: int = 0
+    pending_tool_results: int = 0
+    has_results_for_model: bool = False
+    followup_pending: bool = False
+    """Whether the model will be asked again, with the results of its tool calls."""
 
     @property
     def caller(self) -> Caller:
@@ -69,15 +67,12 @@ class Turn:
 
     def settle(self) -> None:
         """Mark the turn as answered if nothing is in progress."""
-        if not (self.calls or self.owed or self.responding):
+        if not (self.running_calls or self.followup_pending or self.responding):
             self.answered.set()
 
 
 @dataclass
 class TurnFrame(LLMContextFrame):
-    """A turn on its way through the pipeline, with the context that a model would see.
-
-    A context without a turn comes from a microphone: `TwinService` makes a turn of it first.
-    """
+    """A turn on its way through the pipeline, with the context that a model would see."""
 
     turn: Turn = field(kw_only=True)

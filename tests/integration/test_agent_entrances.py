@@ -1,20 +1,15 @@
 """The same words, said in every way that there is, do the same."""
 
 import asyncio
+import json
 from collections.abc import Awaitable, Callable
 from pathlib import Path
-from typing import Any
 
 import httpx
 import httpx2
 import websockets
 from mcp.client.client import Client
 from mcp.client.streamable_http import streamable_http_client
-from pipecat.frames.frames import (
-    TranscriptionFrame,
-    UserStartedSpeakingFrame,
-    UserStoppedSpeakingFrame,
-)
 
 from agent_app.models import Message, Origin, Role
 from agent_app.web_server import WebServer
@@ -68,21 +63,13 @@ async def said_by_an_openai_client(stage: Stage) -> None:
 
 
 async def spoken(stage: Stage) -> None:
-    """As a recogniser's frames in the pipeline: in two pieces, between start and end of speech."""
-    await stage.says("hello", "voice")
-    session: Any = stage.services.conversations._sessions["voice"]
-    first, _, last = WORDS.partition(" model ")
-    with stage.services.hub.watching() as watcher:
-        for frame in (
-            UserStartedSpeakingFrame(),
-            TranscriptionFrame(text=f"{first} model", user_id="", timestamp=""),
-            TranscriptionFrame(text=last, user_id="", timestamp="", finalized=True),
-            UserStoppedSpeakingFrame(),
-        ):
-            await session._worker.queue_frame(frame)
-        async for signal in watcher:
-            if signal.kind == "turn-end":
-                return
+    """As the transcript of an RTVI client that recognises speech itself."""
+    url = stage.services.settings.agent_url.replace("http", "ws", 1)
+    async with websockets.connect(f"{url}/ws?conversation=voice") as socket:
+        message = {"label": "rtvi-ai", "type": "send-text", "data": {"content": WORDS}}
+        await socket.send(json.dumps(message))
+        while "turn-end" not in str(await socket.recv()):
+            pass
 
 
 def client(stage: Stage) -> httpx.AsyncClient:

@@ -6,7 +6,6 @@ from contextlib import asynccontextmanager
 from pathlib import Path
 from typing import Any, TypeVar
 
-from agent_app.app import make_pipeline
 from agent_app.assembly import assembled
 from agent_app.models import Message, Role, Signal
 from agent_app.services import Services
@@ -42,7 +41,7 @@ def run_agent(settings: Settings, scene: Callable[["Stage"], Awaitable[T]]) -> T
 
 @asynccontextmanager
 async def staged(settings: Settings) -> AsyncIterator["Stage"]:
-    async with assembled(settings, make_pipeline) as services:
+    async with assembled(settings) as services:
         yield Stage(services)
 
 

@@ -9,7 +9,7 @@ import threading
 from collections.abc import Coroutine, Iterator
 from contextlib import contextmanager
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any, TypeVar, cast
 from unittest.mock import patch
 
 import httpx
@@ -236,6 +236,9 @@ class WebStage:
             watcher=RunWatcher(self.store, self.hub, prefect, self.conversations.tell, settings),
             debug=self.debug,
             conversations=self.conversations,
+            # Only voice calls use these, and their tests run the whole agent.
+            pipelines=cast("Any", None),
+            machine_names=cast("Any", None),
         )
 
     async def _take_down(self) -> None:

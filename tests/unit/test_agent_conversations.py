@@ -72,7 +72,7 @@ def test_it_looks_ahead_while_it_commits(tmp_path: Path) -> None:
         assert [None] == seen
         assert session.answered[0].message_id is not None
 
-    play(tmp_path, scene, foresee=lambda turn: seen.append(turn.message_id))
+    play(tmp_path, scene, prefetch=lambda turn: seen.append(turn.message_id))
 
 
 def test_words_that_cannot_be_kept_are_not_answered(tmp_path: Path) -> None:
@@ -85,7 +85,7 @@ def test_words_that_cannot_be_kept_are_not_answered(tmp_path: Path) -> None:
         await asyncio.sleep(0)
         assert [] == session.answered
 
-    play(tmp_path, scene, foresee=lambda _: None)
+    play(tmp_path, scene, prefetch=lambda _: None)
 
 
 def test_an_answer_that_cannot_be_kept_fails_its_turn_alone(tmp_path: Path) -> None:
@@ -106,7 +106,7 @@ def test_an_answer_that_cannot_be_kept_fails_its_turn_alone(tmp_path: Path) -> N
 
             await store.run(lambda c: c.execute(full))
             await conversations.say("main", "one", requester="test")
-            assert "could not be kept" in (await ended()).data["error"]
+            assert "could not be stored" in (await ended()).data["error"]
             await store.run(lambda c: c.execute("DROP TRIGGER full"))
             await conversations.say("main", "two", requester="test")
             assert None is (await ended()).data["error"]
@@ -130,18 +130,18 @@ def test_the_next_turn_does_not_wait_for_what_follows_one(tmp_path: Path) -> Non
         for number, text in enumerate(("first", "second", "third", "fourth")):
             await conversations.say("main", text, requester="test")
             await until(lambda n=number: len(session.answered) == n + 1)
-            await until(lambda n=number: len(conversations._afterwards) == 1 or n == 2)
+            await until(lambda n=number: len(conversations._background) == 1 or n == 2)
         assert ["first", "second", "third"] == ended
 
     play(tmp_path, scene, after_turn=follows)
 
 
-def test_the_first_words_wait_for_no_pipeline(tmp_path: Path) -> None:
+def test_pipeline_is_started_before_first_message(tmp_path: Path) -> None:
     """The agent starts the main conversation's before anyone speaks, and no second one."""
     opened: list[str] = []
 
     async def scene(conversations: Conversations, session: Session, _: Store) -> None:
-        await conversations.make_ready()
+        await conversations.warm_up()
         assert ["main"] == opened
         await conversations.say("main", "hello", requester="test")
         await until(lambda: len(session.answered) == 1)
@@ -160,7 +160,7 @@ def test_a_restart_owns_up_to_what_it_left_unanswered(tmp_path: Path) -> None:
         await log.append("main", "t2", Role.USER, "two")
         await log.append("cellar", "t3", Role.USER, "three")
         for _ in range(2):
-            await conversations.own_up()
+            await conversations.report_interrupted_turns()
         told = {name: [m.text for m in await log.messages(name)] for name in ("main", "cellar")}
         assert {
             "main": ["one", "yes", "two", RESTARTED.format(said="two")],

@@ -4,10 +4,9 @@ import asyncio
 import sqlite3
 from collections.abc import Sequence
 from datetime import UTC, datetime
-from typing import Any, cast
+from typing import cast
 from unittest.mock import AsyncMock
 
-import pytest
 from pipecat.frames.frames import (
     Frame,
     LLMContextFrame,
@@ -19,7 +18,7 @@ from pipecat.frames.frames import (
 from pipecat.processors.aggregators.llm_context import LLMContext
 from pipecat.tests.utils import SleepFrame, run_test
 
-from agent_app.conversation.turns import UNFORESEEN, Turn, TurnFrame
+from agent_app.conversation.turns import UNEXPECTED_ERROR, Turn, TurnFrame
 from agent_app.errors import ToolFailed
 from agent_app.models import Recalled
 from agent_app.twin_service import TwinService
@@ -36,23 +35,12 @@ MEMORY = Recalled(
 ANSWERED = [LLMFullResponseStartFrame, LLMTextFrame, LLMFullResponseEndFrame]
 
 
-def twin(
-    *,
-    says: str | None = None,
-    memories: Sequence[Recalled] = (),
-    heard: list[str] | None = None,
-) -> TwinService:
-    async def answer(turn: Turn) -> str | None:
-        return says
-
-    async def recall(turn: Turn) -> Sequence[Recalled]:
-        return memories
-
-    async def say(text: str) -> None:
-        if heard is not None:
-            heard.append(text)
-
-    return TwinService(answer=answer, recall=recall, say=say)
+def twin(*, says: str | Exception | None = None, memories: Sequence[Recalled] = ()) -> TwinService:
+    """A TwinService whose command replies with `says`, or raises it."""
+    fake_commands, fake_lookahead = AsyncMock(), AsyncMock()
+    fake_commands.answer.side_effect = [says]
+    fake_lookahead.memories.return_value = memories
+    return TwinService(fake_commands, AsyncMock(), fake_lookahead)
 
 
 def put_through(processor: TwinService, frame: Frame, expected: list[type]) -> Sequence[Frame]:
@@ -99,33 +87,19 @@ def test_memories_are_injected_for_one_request_only():
 
 def test_a_command_that_fails_is_answered_with_words():
     """The owner reads what happened and what to do next, and no model is asked."""
-
-    async def answer(turn: Turn) -> str | None:
-        raise ToolFailed("lab-1 did not answer.", remedy="See that it is on.")
-
-    async def recall(turn: Turn) -> Sequence[Recalled]:
-        raise AssertionError("nothing is recalled for a command")
-
-    processor = TwinService(answer=answer, recall=recall, say=AsyncMock())
+    processor = twin(says=ToolFailed("lab-1 did not answer.", remedy="See that it is on."))
     down = put_through(processor, turn_frame(), ANSWERED)
     assert "lab-1 did not answer. See that it is on." == next(
         f.text for f in down if isinstance(f, LLMTextFrame)
     )
 
 
-def test_what_nobody_foresaw_ends_the_turn_too(caplog):
+def test_an_unexpected_error_ends_the_turn(caplog):
     """A full disk, say: there is an answer, or whoever waits would do so for a quarter hour."""
-
-    async def answer(turn: Turn) -> str | None:
-        raise sqlite3.OperationalError("database or disk is full")
-
-    async def recall(turn: Turn) -> Sequence[Recalled]:
-        return ()
-
     frame = turn_frame()
-    processor = TwinService(answer=answer, recall=recall, say=AsyncMock())
+    processor = twin(says=sqlite3.OperationalError("database or disk is full"))
     down = put_through(processor, frame, ANSWERED)
-    assert UNFORESEEN == next(f.text for f in down if isinstance(f, LLMTextFrame))
+    assert UNEXPECTED_ERROR == next(f.text for f in down if isinstance(f, LLMTextFrame))
     assert frame.turn.failed
     assert "disk is full" in caplog.text
 
@@ -135,24 +109,6 @@ def test_other_frames_pass_untouched():
     put_through(twin(), TextFrame("as it is"), [TextFrame])
 
 
-@pytest.mark.parametrize(
-    ("messages", "heard"),
-    [
-        ([{"role": "user", "content": " restart lab-1 "}], ["restart lab-1"]),
-        ([{"role": "user", "content": "hm"}, {"role": "assistant", "content": "Yes?"}], []),
-        ([], []),
-    ],
-)
-def test_what_is_spoken_becomes_a_turn_first(messages: list[Any], heard: list[str]) -> None:
-    """No model sees a sentence that was not logged and compared with the commands."""
-    taken: list[str] = []
-    put_through(twin(says="never said", heard=taken), LLMContextFrame(LLMContext(messages)), [])
-    assert heard == taken
-
-
-def test_a_guess_at_a_sentence_is_no_turn() -> None:
-    """pipecat tries unfinished sentences on models; here only whole ones count."""
-    taken: list[str] = []
-    context = LLMContext([{"role": "user", "content": "restart"}])
-    put_through(twin(heard=taken), LLMContextFrame(context, speculation=True), [])
-    assert [] == taken
+def test_a_context_without_a_turn_never_reaches_the_model() -> None:
+    context = LLMContext([{"role": "user", "content": "restart lab-1"}])
+    assert not put_through(twin(), LLMContextFrame(context), [])

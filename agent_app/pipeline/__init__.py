@@ -1,0 +1,1 @@
+"""The pipecat pipeline that answers typed and spoken turns."""

@@ -1,0 +1,106 @@
+"""Builds the agent's pipeline. Text and speech differ only in transport and speech stages."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from pipecat.pipeline.pipeline import Pipeline
+from pipecat.processors.aggregators.llm_response_universal import (
+    LLMContextAggregatorPair,
+    LLMUserAggregatorParams,
+)
+from pipecat.processors.frame_processor import FrameProcessor
+from pipecat.transports.base_transport import BaseTransport
+from pipecat.turns.user_turn_strategies import ExternalUserTurnStrategies
+
+from agent_app.conversation.commands import Commands
+from agent_app.conversation.history import History
+from agent_app.conversation.lookahead import LookAhead
+from agent_app.conversation.prompts import SMALL_SYSTEM_PROMPT, SYSTEM_PROMPT
+from agent_app.conversation.small_model import SmallModels
+from agent_app.pipeline.recorder import TurnRecorder
+from agent_app.pipeline.session import PipelineSession
+from agent_app.pipeline.text_transport import TextTransport
+from agent_app.pipeline.tool_calls import ModelTools
+from agent_app.records.debug import DebugRecord
+from agent_app.records.hub import Hub
+from agent_app.routing.llm import ExpertLLM
+from agent_app.routing.records import RoutingRecord
+from agent_app.routing.router import Router
+from agent_app.twin_service import TwinService
+
+
+@dataclass(frozen=True)
+class SpeechStages:
+    """The processors that a voice call adds to the pipeline."""
+
+    recognition: Sequence[FrameProcessor] = ()
+    user_aggregator: FrameProcessor | None = None
+    synthesis: Sequence[FrameProcessor] = ()
+    playback: Sequence[FrameProcessor] = ()
+
+
+@dataclass(frozen=True)
+class PipelineBuilder:
+    """Starts pipelines from the parts that all conversations share."""
+
+    hub: Hub
+    history: History
+    lookahead: LookAhead
+    commands: Commands
+    small_models: SmallModels
+    router: Router
+    tools: ModelTools
+    debug: DebugRecord
+
+    async def open_text(self, conversation: str) -> PipelineSession:
+        """Start the pipeline of a typed conversation."""
+        session = self.session(conversation)
+        await self.start(session, TextTransport(), SpeechStages())
+        return session
+
+    def session(self, conversation: str) -> PipelineSession:
+        """A session that has no pipeline yet."""
+        return PipelineSession(conversation, self.history, self.lookahead, self.tools)
+
+    async def start(
+        self, session: PipelineSession, transport: BaseTransport, speech: SpeechStages
+    ) -> None:
+        """Build the session's pipeline on `transport` and run it."""
+        # The default strategies would load a turn detection model for every typed conversation.
+        user_aggregator, assistant_aggregator = LLMContextAggregatorPair(
+            session.context,
+            user_params=LLMUserAggregatorParams(user_turn_strategies=ExternalUserTurnStrategies()),
+        )
+        session.llm = self._llm(session)
+        processors = [
+            transport.input(),
+            *speech.recognition,
+            speech.user_aggregator or user_aggregator,
+            TwinService(self.commands, self.small_models, self.lookahead),
+            session.llm,
+            TurnRecorder(self.hub, session),
+            *speech.synthesis,
+            transport.output(),
+            *speech.playback,
+            assistant_aggregator,
+        ]
+        await session.start(Pipeline(processors))
+
+    def _llm(self, session: PipelineSession) -> ExpertLLM:
+        def record_routing(record: RoutingRecord) -> None:
+            if session.turn is not None:
+                session.turn.meta |= {"expert": record.expert, "why": record.why}
+            self.debug.record("routing", **record.model_dump(mode="json"))
+
+        llm = ExpertLLM(
+            self.router,
+            conversation=session.conversation,
+            said=lambda: session.turn.text if session.turn is not None else None,
+            settings=ExpertLLM.Settings(system_instruction=SYSTEM_PROMPT),
+            on_calls=session.expect_calls,
+            on_routed=record_routing,
+            in_words=session.failure_text,
+            small_instruction=SMALL_SYSTEM_PROMPT,
+        )
+        llm.register_function(None, session.call_tool)
+        return llm

@@ -79,7 +79,7 @@ def place(
     ] = None,
     yes: Annotated[bool, typer.Option("--yes", help="Do not ask.")] = False,
 ) -> None:
-    """Give each machine of the cluster the language model that it can bear.
+    """Serve the best language model that fits on each machine of the cluster.
 
     The agent uses them at once, beside the model on this host. Run it again after machines were
     added.

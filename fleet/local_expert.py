@@ -1,4 +1,4 @@
-"""What the expert of this host (`llama-server`, kept by `cli/local_expert/serve.py`) is doing.
+"""The status of this host's expert: the `llama-server` of `cli/local_expert/serve.py`.
 
 The program writes its status to `expert.json` in the home, and holds a lock while it runs. Without
 the lock the status is one that a crash left behind.

@@ -21,7 +21,7 @@ Sha256 = Annotated[str, StringConstraints(pattern=r"^[0-9a-f]{64}$")]
 
 _TIMEOUT = 3600.0
 _LAST_LINES = 6
-_LOOK_EVERY = 0.5
+_POLL_SECONDS = 0.5
 _CONFIG = 120.0
 _SOURCES = frozenset(
     {"index-url", "extra-index-url", "find-links", "no-index", "cert", "proxy", "trusted-host"}
@@ -135,15 +135,15 @@ def _command(wanted: Distribution, arrived: Path, pins: Path) -> list[str]:
 
 
 def _failure(wanted: Distribution, lines: list[str]) -> SetupFailed:
-    words = Redactor()("\n".join(line for line in lines[-_LAST_LINES:] if line.strip()))
+    output = Redactor()("\n".join(line for line in lines[-_LAST_LINES:] if line.strip()))
     if any("DO NOT MATCH THE HASHES" in line for line in lines):
         return HashMismatch(
             f"{wanted} on the package index is not the file pinned in tasks/models.yaml, "
-            f"and was not used:\n{words}",
+            f"and was not used:\n{output}",
             remedy="Ask the owner of your package index. If the file is right, change its pin.",
         )
     return DownloadFailed(
-        f"{wanted} could not be downloaded:\n{words}",
+        f"{wanted} could not be downloaded:\n{output}",
         remedy="Check that `pip download` works on this host (network, proxy, index), then retry.",
     )
 
@@ -154,7 +154,7 @@ def _watched(folder: Path, wanted: Distribution, progress: Progress) -> Iterator
     what, done = f"downloading {wanted}", threading.Event()
 
     def watch() -> None:
-        while not done.wait(_LOOK_EVERY):
+        while not done.wait(_POLL_SECONDS):
             progress(what, min(99, bytes_below(folder) * 100 // wanted.size))
 
     thread = threading.Thread(target=watch, name="download-progress", daemon=True)

@@ -1,7 +1,7 @@
 """A snapshot as one file: a zip archive of JSON lines, raw vectors and a manifest with hashes.
 
-Nothing is ever unpacked to disk and nothing in it is code: members are known by name, read as
-streams within limits, and every row passes a model before it reaches the database. Blocking.
+Nothing is extracted to disk or executed. Members have fixed names and are streamed with size
+limits, and every row is validated before it reaches the database. Blocking.
 """
 
 import hashlib
@@ -36,7 +36,7 @@ MEMBERS = (*LINES, VECTORS)
 LARGEST = 1 << 30
 LONGEST_LINE = 1 << 20
 _LONGEST_MANIFEST = 64 << 10
-# Text like ours packs to a tenth; a bomb to a thousandth.
+# Normal text compresses about 10:1, a zip bomb 1000:1.
 _TIGHTEST = 200
 _SMALL = 1 << 20
 _CHUNK = 1 << 20
@@ -63,7 +63,7 @@ class Member(Frozen):
 
 
 class Manifest(Frozen):
-    """What an archive says of itself. `created` is in UTC."""
+    """An archive's metadata. `created` is in UTC."""
 
     format: int
     name: str
@@ -75,7 +75,7 @@ class Manifest(Frozen):
 def write(
     path: Path, connection: sqlite3.Connection, name: str, redact: Callable[[str], str]
 ) -> Manifest:
-    """Write the database's memory, as one transaction sees it, to `path`; not yet durable."""
+    """Write a consistent copy of the memory tables to `path`, without fsync."""
     connection.execute("BEGIN")
     try:
         with zipfile.ZipFile(path, "w", zipfile.ZIP_DEFLATED, compresslevel=3) as archive:
@@ -101,7 +101,7 @@ def write(
 
 @contextmanager
 def opened(path: Path) -> Iterator[zipfile.ZipFile]:
-    """The archive, with every fault of its form told as BadSnapshot."""
+    """Open the archive, and raise format errors as BadSnapshot."""
     try:
         with path.open("rb") as file, zipfile.ZipFile(file) as archive:
             yield archive
@@ -112,7 +112,7 @@ def opened(path: Path) -> Iterator[zipfile.ZipFile]:
 
 
 def read_manifest(archive: zipfile.ZipFile) -> Manifest:
-    """The manifest of an archive whose form is sound. Raises BadSnapshot."""
+    """Check the archive's structure and return its manifest. Raises BadSnapshot."""
     _require_form(archive)
     with archive.open(MANIFEST) as file:
         content = file.read(_LONGEST_MANIFEST + 1)
@@ -131,7 +131,7 @@ def read_manifest(archive: zipfile.ZipFile) -> Manifest:
 
 
 def verify(archive: zipfile.ZipFile) -> Manifest:
-    """Read the whole archive against its manifest. Raises BadSnapshot."""
+    """Verify the whole archive against its manifest. Raises BadSnapshot."""
     manifest = read_manifest(archive)
     for name, member in manifest.members.items():
         digest, size = hashlib.sha256(), 0
@@ -145,7 +145,7 @@ def verify(archive: zipfile.ZipFile) -> Manifest:
 
 
 def read_rows(archive: zipfile.ZipFile, member: str, model: type[Row]) -> Iterator[Row]:
-    """The rows of a member. Raises BadSnapshot at the first that does not fit."""
+    """Yield the rows of a member. Raises BadSnapshot at the first invalid row."""
     with archive.open(member) as file:
         number = 0
         while line := file.readline(LONGEST_LINE + 1):
@@ -167,13 +167,13 @@ def read_vector(file: IO[bytes], dimension: int) -> bytes:
 
 
 def cached(redact: Callable[[str], str]) -> Callable[[str], str]:
-    """The same function, which remembers short texts: names come again with every row."""
+    """Cache the function's results for short texts, since names repeat in every row."""
     remembered = lru_cache(maxsize=4_096)(redact)
     return lambda text: remembered(text) if len(text) <= _SHORT else redact(text)
 
 
 def _require_form(archive: zipfile.ZipFile) -> None:
-    """Exactly our members, of a bearable size, packed in a way we use."""
+    """Require exactly the expected members, within the size limits, in a known compression."""
     entries = archive.infolist()
     if sorted(entry.filename for entry in entries) != sorted((*MEMBERS, MANIFEST)):
         raise BadSnapshot("The archive does not hold exactly the members of a snapshot.")

@@ -29,7 +29,7 @@ class Backlog:
         self._task: asyncio.Task[None] | None = None
 
     async def embed(self, texts: Sequence[str]) -> Vectors | None:
-        """The texts' vectors, or None where no embedder works: its status says why."""
+        """Return the texts' vectors, or None if no embedder works; its status has the reason."""
         was_ready = self._embedder.is_ready
         try:
             vectors = await self._embedder.embed(texts)
@@ -40,7 +40,7 @@ class Backlog:
         return vectors
 
     def work_soon(self) -> None:
-        """Begin to load the embedder and to embed what has no vector, unless that is under way."""
+        """Start loading the embedder and embedding the backlog, unless already running."""
         if self._task is None or self._task.done():
             self._task = asyncio.create_task(self._work())
 
@@ -52,7 +52,7 @@ class Backlog:
                 await self._task
 
     async def _work(self) -> None:
-        """Give every memory without a vector one, a few at a time, the newest first."""
+        """Embed all memories that have no vector, in batches, newest first."""
         try:
             # Load the model before the first question.
             await self._embedder.embed([])

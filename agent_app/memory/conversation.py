@@ -1,4 +1,4 @@
-"""Short-term memory: conversations, durable, with a summary of what no longer fits a model."""
+"""Short-term memory: stored conversations, with a summary of what exceeds a model's context."""
 
 import json
 import logging
@@ -91,7 +91,7 @@ class ConversationLog:
         return await self._store.run(read)
 
     async def unanswered(self) -> list[Message]:
-        """What was said lately and has no answer, oldest first."""
+        """Return recent unanswered messages, oldest first."""
 
         def read(connection: sqlite3.Connection) -> list[Message]:
             rows = connection.execute(
@@ -136,7 +136,7 @@ class ConversationLog:
         *,
         upto: int | None = None,
     ) -> list[dict[str, Any]]:
-        """What a model shall see of a conversation; see `windows.window`."""
+        """Return the part of a conversation to send to a model; see `windows.window`."""
         past = await self.past(conversation, budget_tokens)
         return window(past, budget_tokens, count_tokens, upto=upto)
 
@@ -161,9 +161,9 @@ class ConversationLog:
         return await self._store.run(lambda connection: _summary(connection, conversation))
 
     async def save_summary(self, conversation: str, upto: int, text: str) -> None:
-        """Keep a summary of all messages up to and with the id `upto`.
+        """Store a summary of all messages up to and including the id `upto`.
 
-        One that covers less than the stored one changes nothing.
+        It is ignored if the stored summary covers more.
         """
         row = (conversation, upto, self._redact(storable(text)), datetime.now(UTC).isoformat())
 
@@ -185,10 +185,10 @@ class ConversationLog:
         count_tokens: CountTokens,
         ask: Ask | None = None,
     ) -> bool:
-        """Summarise what fills the budget; True if there was something.
+        """Summarise old messages if the budget is nearly used; return whether there were any.
 
-        `ask` puts a question to a language model and raises when none can answer; then, and
-        without it, the beginnings of the lines are the summary.
+        `ask` queries a language model. If it is missing or raises, the summary consists of the
+        start of each line.
         """
         past = await self.past(conversation, None)
         old = to_summarise(past.summary, past.lines, budget_tokens, count_tokens)
@@ -203,7 +203,7 @@ class ConversationLog:
 
 
 async def _answer(ask: Ask | None, text: str) -> str:
-    """What the model says, or nothing when it cannot."""
+    """Return the model's answer, or nothing if it fails."""
     if ask is None:
         return ""
     try:

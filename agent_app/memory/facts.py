@@ -24,20 +24,20 @@ from fleet.redaction import Redactor
 
 KINDS = ("fact", "episode")
 LONGEST = 4_000
-# What both searches hand to the fusion, as a multiple of what is asked for.
+# Candidates that each search passes to rank fusion, as a multiple of the limit.
 _DEEPER = 4
-# Below this cosine MiniLM's sentences have nothing to do with each other.
+# Below this cosine similarity, MiniLM's sentences are unrelated.
 _LEAST_LIKENESS = 0.25
-# A model at work answers within milliseconds; one that is being loaded is not waited for.
+# A loaded model answers within milliseconds; do not wait for one that is still loading.
 _PATIENCE_SECONDS = 0.5
 
 
 class Memory:
-    """Facts and episodes in the store, found again by meaning and by words.
+    """Stored facts and episodes, with semantic and full-text search.
 
-    `start` opens the index, `close` saves it. SQLite is the truth: whatever `add`, `update` and
-    `forget` have returned from is committed. Where no embedder works, words alone are searched,
-    and what was added meanwhile is embedded once one does.
+    `start` opens the index and `close` saves it. SQLite is the source of truth: `add`, `update` and
+    `forget` commit before they return. Without an embedder only full-text search is used, and new
+    memories are embedded once one is available.
     """
 
     def __init__(
@@ -58,9 +58,7 @@ class Memory:
         self._backlog = Backlog(store, embedder, self._index)
 
     async def start(self) -> None:
-        """Open the index, or make it anew, and begin to load the embedder and to embed what has
-        no vector yet.
-        """
+        """Open or rebuild the index, and start embedding the backlog."""
         await self._index.alone(self._open)
         self._backlog.work_soon()
 
@@ -70,12 +68,12 @@ class Memory:
         await self._index.close()
 
     async def add(self, kind: str, text: str, source: str, machine: str | None = None) -> int:
-        """Remember; the new memory's id. Raises InvalidRequest for what cannot be remembered."""
+        """Store a memory and return its id. Raises InvalidRequest for invalid input."""
         (number,) = await self.add_many([(kind, text, source, machine)])
         return number
 
     async def add_many(self, new: Sequence[tuple[str, str, str, str | None]]) -> list[int]:
-        """As `add` for several (kind, text, source, machine) at once: all of them or none."""
+        """Add several (kind, text, source, machine) tuples atomically."""
         cleaned = [
             (_kind(kind), self._clean(text), self._redact(storable(source)), machine)
             for kind, text, source, machine in new
@@ -99,7 +97,7 @@ class Memory:
         return await self._index.alone(write)
 
     async def update(self, number: int, text: str, *, source: str | None = None) -> int:
-        """Replace a memory by a new text; the new id. The old one stays as history.
+        """Replace a memory's text and return the new id. The old version stays as history.
 
         Raises UnknownMemory, and InvalidRequest when it was replaced before.
         """
@@ -126,10 +124,10 @@ class Memory:
         return await self._index.alone(write)
 
     async def forget(self, number: int) -> int:
-        """Erase a memory and everything that it replaced; how many were erased.
+        """Erase a memory and its earlier versions; return how many were erased.
 
-        Afterwards no byte of them is in the database or the index. Conversations and snapshots
-        that tell of it are not touched. Raises UnknownMemory.
+        No trace remains in the database or the index. Conversations and snapshots that mention it
+        are unchanged. Raises UnknownMemory.
         """
 
         async def write() -> int:
@@ -155,8 +153,8 @@ class Memory:
         limit: int = 50,
         offset: int = 0,
     ) -> list[Remembered]:
-        """Memories, newest first. `query` wants all its words (or their beginnings) in the text;
-        `history` adds those that later ones replaced, unless there is a query.
+        """List memories, newest first. All words of `query` must match, as prefixes. Without a
+        query, `history` includes replaced memories.
         """
 
         def read(connection: sqlite3.Connection) -> list[Remembered]:
@@ -180,10 +178,10 @@ class Memory:
         kinds: Collection[str] | None = None,
         machine: str | None = None,
     ) -> list[Recalled]:
-        """What fits a text best, by meaning and by words, best first.
+        """Return the best matches of semantic and full-text search, best first.
 
-        `kinds` and `machine` narrow it to memories of these kinds and about this machine. While
-        the model is still being loaded, words alone are searched.
+        `kinds` and `machine` filter the results. While the model is loading, only full-text search
+        is used.
         """
         vectors: Vectors | None = None
         try:
@@ -202,7 +200,7 @@ class Memory:
         kinds: Collection[str] | None = None,
         machine: str | None = None,
     ) -> list[Recalled]:
-        """As `recall`, for a text whose vector (1 by dimension) is known; None: words alone."""
+        """Like `recall`, with the text's vector (1 by dimension); None means full-text only."""
         deep, frequencies = limit * _DEEPER, self._frequencies
 
         def by_words(connection: sqlite3.Connection) -> list[int]:
@@ -221,7 +219,7 @@ class Memory:
         return await self._store.run(lambda c: best(c, rankings))
 
     async def reload(self) -> None:
-        """Make the index anew from the database, after others have changed that."""
+        """Rebuild the index after an external change to the database."""
 
         async def anew() -> None:
             await self._index.discard()
@@ -231,7 +229,7 @@ class Memory:
         self._backlog.work_soon()
 
     def status(self) -> dict[str, Any]:
-        """How many memories there are, what searches them, and why it is that."""
+        """Return the number of memories and the status of the embedder and the index."""
         return {
             "facts": self._counts["fact"],
             "episodes": self._counts["episode"],

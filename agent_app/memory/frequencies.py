@@ -1,4 +1,4 @@
-"""How many memories hold a word."""
+"""Document frequencies: how many memories contain a word."""
 
 import sqlite3
 from collections.abc import Sequence
@@ -9,10 +9,10 @@ _MOST_KNOWN = 10_000
 
 
 class Frequencies:
-    """Counts of words, remembered until a tenth more memories are there.
+    """Word counts, cached until the number of memories grows by 10 %.
 
-    To count a common word is to read all its places, and every question has some. Used in the
-    store's thread alone.
+    Counting a common word reads its whole posting list, and every question has common words. Use
+    only in the store's thread.
     """
 
     def __init__(self) -> None:
@@ -23,7 +23,7 @@ class Frequencies:
     def of(
         self, connection: sqlite3.Connection, words: Sequence[str]
     ) -> tuple[dict[str, int], int]:
-        """The words' counts and the number of all memories, both right within a tenth."""
+        """Return the words' counts and the number of memories, both accurate to 10 %."""
         newest = connection.execute("SELECT max(id) FROM memory_text_docsize").fetchone()[0] or 0
         added = newest - self._newest
         if not 0 <= added <= self._total // 10 or len(self._known) > _MOST_KNOWN:

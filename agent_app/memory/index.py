@@ -1,7 +1,7 @@
-"""The vector index: a copy, in memory and on disk, of the embeddings that SQLite holds.
+"""The vector index: a copy, in memory and on disk, of the embeddings in SQLite.
 
-It can be lost at any time. The file names the model and the state of the database that it was
-made from; one that is missing, stale or damaged is made anew.
+It is only a cache. The file records the model and the database state that it was built from, and is
+rebuilt if it is missing, stale or damaged.
 """
 
 import logging
@@ -26,17 +26,17 @@ _LONGEST_HEADER = 16 << 20
 
 
 class Label(Frozen):
-    """What a search can be narrowed by."""
+    """The attributes that a search can filter by."""
 
     kind: str
     machine: str | None
 
 
 class State(Frozen):
-    """Of what the index is a copy: the model's embeddings at one state of the database.
+    """Identifies the model and the database state that an index was built from.
 
-    `changes` is the database's counter of changes; `count` and `total`, the number and the sum
-    of the ids, also tell apart two databases that happen to have counted alike.
+    `changes` is the database's change counter. `count` and `total` (the number and the sum of the
+    ids) distinguish two databases whose counters are equal.
     """
 
     model: str
@@ -52,7 +52,7 @@ class _Header(Frozen):
 
 
 class Index:
-    """Vectors with their memories' ids and labels. Not for several threads at once."""
+    """Vectors with their memories' ids and labels. Not thread-safe."""
 
     def __init__(self, engine: Engine) -> None:
         self._engine = engine
@@ -75,7 +75,7 @@ class Index:
         self._pending.append((np.asarray(ids, np.int64), np.asarray(codes, np.int32)))
 
     def remove(self, ids: Iterable[int]) -> None:
-        """Take memories out; unknown ids are passed over."""
+        """Remove memories; unknown ids are ignored."""
         self._settle()
         rows = np.flatnonzero(np.isin(self._ids, list(ids)))
         if len(rows):
@@ -133,7 +133,7 @@ class Index:
         return True
 
     def _settle(self) -> None:
-        """Join what was added one by one; done before a search rather than at each addition."""
+        """Merge pending additions, once before a search instead of at each addition."""
         if self._pending:
             self._ids = np.concatenate([self._ids, *(ids for ids, _ in self._pending)])
             self._codes = np.concatenate([self._codes, *(codes for _, codes in self._pending)])
@@ -161,7 +161,7 @@ def remove_file(path: Path) -> None:
 def _parse(
     data: bytes,
 ) -> tuple[_Header, NDArray[np.int64], NDArray[np.int32], Vectors]:
-    """The file's content. Raises ValueError when a single bit of it is not as it was written."""
+    """Return the file's content. Raises ValueError if it is corrupt."""
     start = len(_MAGIC) + _LENGTH.size
     if len(data) < start + _CRC.size or not data.startswith(_MAGIC):
         raise ValueError("it does not begin as an index")

@@ -27,9 +27,9 @@ _SCRUB_SECONDS = 10.0
 
 
 class LiveIndex:
-    """One model's index. Changes run one after another: `alone` around `commit` and what follows.
+    """One model's index. To serialise a change, wrap `commit` and its index update in `alone`.
 
-    `engine` makes the search for a dimension and says why it is that one.
+    `engine` returns the search engine for a dimension, and the reason for choosing it.
     """
 
     def __init__(
@@ -52,7 +52,7 @@ class LiveIndex:
         self._writing = asyncio.Lock()
         self._index: Index | None = None
         self._why = "not opened yet"
-        # The database's counts of changes that the index and its file have seen.
+        # The database's change counters that the index and its file reflect.
         self._changes = -1
         self._saved = -1
 
@@ -70,7 +70,7 @@ class LiveIndex:
         }
 
     async def alone(self, work: Callable[[], Awaitable[T]]) -> T:
-        """Do a change to its end, alone, even if the caller is cancelled meanwhile."""
+        """Run a change exclusively and to completion, even if the caller is cancelled."""
 
         async def locked() -> T:
             async with self._writing:
@@ -79,9 +79,9 @@ class LiveIndex:
         return await asyncio.shield(asyncio.ensure_future(locked()))
 
     async def commit(self, work: Callable[[sqlite3.Connection], T]) -> T:
-        """Change the database in one transaction; `added` and `removed` then tell the index.
+        """Change the database in one transaction; then call `added` or `removed`.
 
-        If others have changed embeddings meanwhile, the index is opened anew when it is needed.
+        If another writer changed embeddings meanwhile, the index is reopened on next use.
         """
 
         def counted(connection: sqlite3.Connection) -> tuple[int, T, int]:
@@ -95,7 +95,7 @@ class LiveIndex:
         return result
 
     async def added(self, numbers: Sequence[int], memories: Sequence[NewMemory]) -> None:
-        """Take in committed memories; those without a vector are passed over."""
+        """Index committed memories, skipping those without a vector."""
         pairs = [(n, m, m.vector) for n, m in zip(numbers, memories, strict=True)]
         new = [(n, Label(kind=m.kind, machine=m.machine), v) for n, m, v in pairs if v is not None]
         if new:
@@ -103,13 +103,13 @@ class LiveIndex:
             await self._change(lambda index: index.add(ids, labels, np.stack(vectors)))
 
     async def removed(self, numbers: Sequence[int]) -> None:
-        """Take out memories that are no longer valid."""
+        """Remove memories that are no longer valid."""
         await self._change(lambda index: index.remove(numbers))
 
     async def search(
         self, vector: Vectors, limit: int, kinds: Collection[str] | None, machine: str | None
     ) -> list[tuple[int, float]]:
-        """The nearest memories as (id, cosine), best first; opens the index if it is not."""
+        """Return the nearest memories as (id, cosine), best first; open the index if needed."""
         if self._index is None:
             await self.alone(self.open)
         index = self._index
@@ -120,7 +120,7 @@ class LiveIndex:
         )
 
     async def open(self) -> None:
-        """Read the index from its file, or from the database if the file does not fit that."""
+        """Load the index from its file, or from the database if the file is stale."""
         model, dimension = self._model, self._dimension
         await self._in_thread(lambda: remove_leftovers(self._file.parent))
         engine, self._why = await self._in_thread(lambda: self._make_engine(dimension))
@@ -135,7 +135,7 @@ class LiveIndex:
         self._index, self._changes = index, state.changes
 
     async def save(self) -> None:
-        """Write the file if it does not hold what the index holds."""
+        """Write the file if it is out of date."""
         index, model, dimension = self._index, self._model, self._dimension
         if index is None or self._saved == self._changes:
             return
@@ -154,7 +154,7 @@ class LiveIndex:
         self._saved = -1
 
     async def scrub(self) -> None:
-        """Leave nothing of what was erased in the saved index and the write-ahead log."""
+        """Purge erased data from the saved index and the write-ahead log."""
         await self.discard()
         await self._in_thread(lambda: _empty_log(self._store.path))
 

@@ -1,7 +1,7 @@
-"""The exported embedding model's files: found by their manifest, verified by its hashes. Blocking.
+"""Find the installed embedding model and verify it against its manifest. Blocking.
 
-They stand in `<cache>/embeddings/<SHA-256 of the manifest>/`, so that a folder says by its name
-whether all in it is as it was made.
+Its files are in `<cache>/embeddings/<SHA-256 of the manifest>/`, so the folder's name is a checksum
+of its content.
 """
 
 import hashlib
@@ -31,7 +31,7 @@ class File(Frozen):
 
 
 class Manifest(Frozen):
-    """What is in a folder: the model's name, dimension and longest input, and its files."""
+    """The model's name, dimension, maximum input length and files."""
 
     format: int
     model: str
@@ -58,7 +58,7 @@ class ModelFiles:
 
 
 def find_model(cache_dir: Path) -> ModelFiles | None:
-    """The exported model below the cache, the newest if there are several; None: there is none."""
+    """Return the newest model in the cache, or None."""
     folders = [path for path in (cache_dir / FOLDER).glob("*/") if (path / MANIFEST).is_file()]
     newest = sorted(folders, key=lambda path: path.stat().st_mtime, reverse=True)
     return next((found for found in map(read_model, newest) if found is not None), None)

@@ -26,21 +26,21 @@ _CPU_FIELDS = ("vendor_id", "model name", "flags", "Features")
 
 @dataclass(frozen=True)
 class Package:
-    """A distribution and a short program that uses what it must be able to do here."""
+    """A distribution, and a short program that exercises the features we need."""
 
     distribution: str
     code: str
 
 
 class Verdict(Frozen):
-    """Whether a package works here, and why, in words for the owner."""
+    """Whether a package works on this host, with a readable reason."""
 
     ok: bool
     why: str
 
 
 class Probe:
-    """Tries packages and remembers, below `directory`, which ones live or kill. Blocking."""
+    """Tests packages and caches the results in `directory`. Blocking."""
 
     def __init__(self, directory: Path) -> None:
         self._file = directory / _FILE
@@ -48,7 +48,7 @@ class Probe:
     def try_package(self, package: Package, arguments: Sequence[str] = ()) -> Verdict:
         """Run the package's program once per CPU and version; `arguments` are its sys.argv[1:].
 
-        What waiting or installing can cure (a time-out, a missing library) is not remembered.
+        Temporary failures (a timeout, a missing library) are not cached.
         """
         version = _version(package.distribution)
         if version is None:
@@ -117,7 +117,7 @@ def _here() -> str:
         lines = Path("/proc/cpuinfo").read_text(encoding="utf-8", errors="replace").splitlines()
     except OSError:
         lines = []
-    # The first processor's lines: two of one host differ in nothing that decides.
+    # Read only the first processor: the others have the same features.
     cpu = [line for line in lines if line.split("\t")[0].strip() in _CPU_FIELDS]
     first = cpu[: len(_CPU_FIELDS)] or [platform.processor()]
     return _digest("\n".join([*first, platform.machine(), sys.version, str(_version("numpy"))]))

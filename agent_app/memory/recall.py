@@ -1,4 +1,4 @@
-"""One ranking out of several. Pure."""
+"""Reciprocal rank fusion. Pure."""
 
 from collections import defaultdict
 from collections.abc import Sequence

@@ -1,4 +1,4 @@
-"""Vectors that sentence-transformers computed, which an exported model must give as well."""
+"""Reference vectors from sentence-transformers, which the ONNX model must reproduce."""
 
 import base64
 import json
@@ -14,7 +14,7 @@ from agent_app.memory.vectors import Vectors
 from fleet.errors import SetupFailed
 
 _FILE = Path(__file__).with_name("reference.json")
-# float32 sums in another order differ by some 1e-7.
+# The order of float32 additions changes results by a few 1e-7.
 TOLERANCE = 2e-6
 
 

@@ -1,4 +1,4 @@
-"""An archive's rows into the database, in place of all that is there: one transaction."""
+"""Replace the database's memory with an archive's rows, in one transaction."""
 
 import json
 import sqlite3
@@ -61,7 +61,7 @@ class EmbeddingRow(Frozen):
 
 @dataclass(frozen=True)
 class Content:
-    """An archive's rows as the database takes them, every one checked and redacted."""
+    """An archive's rows, validated, redacted and ready to insert."""
 
     messages: list[tuple[Any, ...]]
     summaries: list[tuple[Any, ...]]
@@ -70,7 +70,7 @@ class Content:
 
 
 def read(archive: zipfile.ZipFile, redact: Redact) -> Content:
-    """All rows of an archive; blocking. Raises BadSnapshot at the first that does not fit."""
+    """Read all rows of an archive; blocking. Raises BadSnapshot at the first invalid row."""
     clean = archives.cached(lambda text: redact(storable(text)))
     return Content(
         messages=[
@@ -112,8 +112,8 @@ def read(archive: zipfile.ZipFile, redact: Redact) -> Content:
 
 
 def restore(connection: sqlite3.Connection, content: Content) -> None:
-    """Replace conversations and memories by the content. Raises BadSnapshot; the transaction
-    around it then leaves everything as it was.
+    """Replace all conversations and memories. Raises BadSnapshot, which rolls back the enclosing
+    transaction.
     """
     for table in ("messages", "summaries", "embeddings", "memory_text", "memories"):
         connection.execute(f"DELETE FROM {table}")  # noqa: S608 - ours

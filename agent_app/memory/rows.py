@@ -20,7 +20,7 @@ _CHUNK = 4_096
 
 
 class Remembered(Frozen):
-    """One memory with its history. It holds from `valid_from` until `valid_to` (None: still)."""
+    """One memory, valid from `valid_from` until `valid_to` (None while it is current)."""
 
     id: int
     kind: str
@@ -33,7 +33,7 @@ class Remembered(Frozen):
 
 
 class NewMemory(NamedTuple):
-    """What is to be remembered, with its vector if there is one."""
+    """A memory to store, with its vector if there is one."""
 
     kind: str
     text: str
@@ -43,7 +43,7 @@ class NewMemory(NamedTuple):
 
 
 def insert(connection: sqlite3.Connection, new: NewMemory, model: str | None, at: datetime) -> int:
-    """Add a memory with its words and its vector; its id."""
+    """Insert and index a memory; return its id."""
     cursor = connection.execute(
         "INSERT INTO memories (kind, text, source, machine, valid_from)"
         " VALUES (?, ?, ?, ?, ?) RETURNING id",
@@ -78,7 +78,7 @@ def get(connection: sqlite3.Connection, number: int) -> Remembered:
 
 
 def supersede(connection: sqlite3.Connection, old: int, new: int, at: datetime) -> None:
-    """Let `new` stand for `old`, which becomes history and is recalled no more."""
+    """Replace `old` with `new`. The old memory stays as history and is no longer recalled."""
     connection.execute(
         "UPDATE memories SET valid_to = ?, superseded_by = ? WHERE id = ?",
         (at.isoformat(), new, old),
@@ -88,7 +88,7 @@ def supersede(connection: sqlite3.Connection, old: int, new: int, at: datetime) 
 
 
 def require_valid(memory: Remembered) -> None:
-    """Raises InvalidRequest when a later memory stands for this one."""
+    """Raises InvalidRequest if this memory has been replaced."""
     if memory.valid_to is not None:
         raise InvalidRequest(
             f"Memory {memory.id} is history: memory {memory.superseded_by} stands for it.",
@@ -97,7 +97,7 @@ def require_valid(memory: Remembered) -> None:
 
 
 def erase(connection: sqlite3.Connection, number: int) -> list[Remembered]:
-    """Delete a memory and all that it replaced, words and vectors included; what was deleted.
+    """Delete a memory and its earlier versions, with their index entries; return them.
 
     Deleted content is overwritten in the database file, and the text index is rewritten without
     it. Raises UnknownMemory.
@@ -117,7 +117,7 @@ def erase(connection: sqlite3.Connection, number: int) -> list[Remembered]:
         connection.execute("DELETE FROM embeddings WHERE memory = ?", (memory.id,))
         connection.execute("DELETE FROM memory_text WHERE rowid = ?", (memory.id,))
         connection.execute("DELETE FROM memories WHERE id = ?", (memory.id,))
-    # A deletion is a note in the index until its parts are merged into one.
+    # The text index only marks rows as deleted until its segments are merged.
     connection.execute("INSERT INTO memory_text (memory_text) VALUES ('optimize')")
     return gone
 
@@ -132,7 +132,7 @@ def listing(
     limit: int,
     offset: int,
 ) -> list[Remembered]:
-    """Memories, newest first; with `query`, valid ones that hold all its words' beginnings."""
+    """List memories, newest first; with `query`, valid ones that match each word as a prefix."""
     wanted, values = _narrowed([kind] if kind else None, machine)
     if not history:
         wanted.append("valid_to IS NULL")
@@ -155,7 +155,7 @@ def matches(
     machine: str | None,
     frequencies: Frequencies,
 ) -> list[int]:
-    """The ids of valid memories that share telling words with a text, best first."""
+    """The ids of valid memories that share distinctive words with a text, best first."""
     found = texts.words(text)
     if not found:
         return []
@@ -175,7 +175,7 @@ def matches(
 
 
 def valid(connection: sqlite3.Connection, numbers: Collection[int]) -> dict[int, Remembered]:
-    """Those of the memories that hold, by id."""
+    """Return those of the memories that are still valid, by id."""
     marks = ", ".join("?" * len(numbers))
     rows = connection.execute(
         f"SELECT * FROM memories WHERE id IN ({marks}) AND valid_to IS NULL",  # noqa: S608 - marks
@@ -204,7 +204,7 @@ def counts(connection: sqlite3.Connection) -> Counter[str]:
 
 
 def state(connection: sqlite3.Connection, model: str, dimension: int) -> State:
-    """Of what an index of the model's embeddings would be a copy now."""
+    """The current database state, for comparison with that of an index."""
     changes = connection.execute("SELECT counter FROM memory_changes").fetchone()[0]
     count, total = connection.execute(
         "SELECT count(*), coalesce(sum(memory), 0) FROM embeddings"
@@ -222,7 +222,7 @@ def changes(connection: sqlite3.Connection) -> int:
 def vectors(
     connection: sqlite3.Connection, model: str, dimension: int
 ) -> Iterator[tuple[list[int], list[Label], Vectors]]:
-    """All embeddings of the model, in pieces."""
+    """All embeddings of the model, in batches."""
     cursor = connection.execute(
         "SELECT e.memory, m.kind, m.machine, e.vector FROM embeddings e"
         " JOIN memories m ON m.id = e.memory WHERE e.model = ? AND e.dimension = ?"

@@ -1,7 +1,7 @@
-"""A model of sentence-transformers on this host: where it is, and how long its vectors are.
+"""Find a local sentence-transformers model and its embedding dimension.
 
-It is found without loading it and without asking the network: by its folder, or by its name among
-what `hf download` brought.
+It is looked up by folder, or by name in the cache of `hf download`, without loading it or using the
+network.
 """
 
 import json
@@ -19,7 +19,7 @@ _MODULES = "modules.json"
 
 @dataclass(frozen=True)
 class SentenceModel:
-    """A model on disk, by the name that its vectors are kept under."""
+    """A model on disk. Its vectors are stored under `name`."""
 
     name: str
     folder: Path
@@ -48,7 +48,7 @@ def find_sentence_model(wanted: str, environment: Mapping[str, str] | None = Non
 
 
 def _hub(environment: Mapping[str, str]) -> Path:
-    """Where downloaded models lie, as huggingface_hub decides it."""
+    """The cache folder of huggingface_hub."""
     if place := environment.get("HF_HUB_CACHE"):
         return Path(place)
     home = environment.get("HF_HOME") or "~/.cache/huggingface"
@@ -56,7 +56,7 @@ def _hub(environment: Mapping[str, str]) -> Path:
 
 
 def _downloaded(name: str, hub: Path) -> Path | None:
-    """The newest downloaded files of a name; None where there are none."""
+    """The folder of a model's latest download, or None."""
     found = hub / f"models--{name.replace('/', '--')}"
     try:
         revision = (found / "refs" / "main").read_text(encoding="utf-8").strip()
@@ -67,7 +67,7 @@ def _downloaded(name: str, hub: Path) -> Path | None:
 
 
 def _dimension(folder: Path) -> int:
-    """How long its vectors are: what the last module that changes it gives."""
+    """The output dimension of the last pooling or dense module."""
     dimension = 0
     for module in json.loads((folder / _MODULES).read_text(encoding="utf-8")):
         path = folder / module["path"] / "config.json"

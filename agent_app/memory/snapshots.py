@@ -44,10 +44,10 @@ class Snapshot(Frozen):
 
 
 class Snapshots:
-    """Archives in `directory`. The only writer there: leftovers of a crash are deleted.
+    """Manages the archives in `directory` as their only writer, and deletes crash leftovers.
 
-    `open_approvals` gives the approvals that are still open: while there are any, nothing is
-    loaded. `loaded` is awaited after a load, so that others read the database anew.
+    No snapshot is loaded while `open_approvals` returns any. `loaded` is awaited after a load, so
+    that other components reread the database.
     """
 
     def __init__(
@@ -70,25 +70,25 @@ class Snapshots:
 
     @property
     def directory(self) -> Path:
-        """Where the archives are; a `.*.tmp` that a crash leaves there goes at the next start."""
+        """The archives' folder. Leftover `.*.tmp` files are deleted at the next start."""
         return self._directory
 
     async def save(self, name: str) -> Snapshot:
-        """Keep the present state under `name`, replacing an older snapshot of that name.
+        """Save the current state as `name`, replacing an older snapshot of that name.
 
-        Durable when it returns. Raises InvalidRequest for a name that does not fit.
+        Durable when it returns. Raises InvalidRequest for an invalid name.
         """
         path = self._path(name)
         async with self._alone:
             return await asyncio.to_thread(self._write, path, name)
 
     async def list(self) -> list[Snapshot]:
-        """The snapshots, newest first; files that are none are passed over."""
+        """List the snapshots, newest first, ignoring other files."""
         return [*await asyncio.to_thread(self._read_all)]
 
     async def load(self, name: str) -> Snapshot:
-        """Replace all conversations and memories by the snapshot's; what was there is saved first
-        under an automatic name, which is returned as a Snapshot.
+        """Replace all conversations and memories with the snapshot's. Returns the automatic
+        snapshot of the previous state.
 
         A crash leaves the old state or the new one. Raises UnknownSnapshot, BadSnapshot, and
         ApprovalsOpen while an approval is open.
@@ -127,7 +127,7 @@ class Snapshots:
         return path
 
     async def import_(self, source: Path | bytes, name: str | None = None) -> Snapshot:
-        """Take in an archive that `export` gave, under `name` or the name it was saved under.
+        """Import an archive from `export`, under `name` or its original name.
 
         Raises BadSnapshot when it is damaged, foreign or hostile, and InvalidRequest when a
         snapshot of that name exists. It is not loaded.
@@ -165,7 +165,7 @@ class Snapshots:
         written = self._temporary()
         uri = f"{self._store.path.absolute().as_uri()}?mode=ro"
         try:
-            # A reader of its own sees one state and stops no writer.
+            # A separate connection reads a consistent state without blocking writers.
             with closing(sqlite3.connect(uri, uri=True, isolation_level=None)) as connection:
                 connection.row_factory = sqlite3.Row
                 manifest = archives.write(written, connection, name, self._redact)
@@ -191,7 +191,7 @@ class Snapshots:
         return _snapshot(name or manifest.name, path, manifest)
 
     def _read(self, path: Path) -> Content:
-        """The verified rows: read before the transaction, which is the shorter for it."""
+        """Read and verify the rows before the transaction, to keep it short."""
         with archives.opened(path) as archive:
             archives.verify(archive)
             return read(archive, self._redact)

@@ -1,17 +1,17 @@
-"""Texts as the database takes them, and people's words as a full-text query. Pure."""
+"""Sanitise text for SQLite, and build full-text queries. Pure."""
 
 import re
 import unicodedata
 from collections.abc import Mapping, Sequence
 
-# Letters and digits, with the accents that no letter of its own exists for.
+# Letters and digits, with combining accents.
 _WORD = re.compile(r"[^\W_](?:[^\W_]|[\u0300-\u036f])*")
 _MOST_WORDS = 32
 _LONGEST_WORD = 64
-# A word that more memories than this share hold says little about any of them.
+# A word found in more than this share of the memories is too common to be useful.
 _COMMON = 0.02
 _ALWAYS_RARE = 20
-# How many rows a search may have to rank: what keeps it within its milliseconds.
+# The maximum number of rows to rank, which bounds the search time.
 _ROWS_TO_RANK = 1_000
 
 
@@ -28,7 +28,7 @@ def words(text: str) -> list[str]:
 
 
 def bare(word: str) -> str:
-    """A word as the index keeps it, in lower case and without accents, but for rare letters."""
+    """Normalise a word like the index (except for rare letters): lower case, no accents."""
     return "".join(map(_without_accents, word.lower()))
 
 
@@ -38,11 +38,11 @@ def _without_accents(character: str) -> str:
 
 
 def telling(found: Sequence[str], counts: Mapping[str, int], total: int) -> list[str]:
-    """Those words that tell memories apart, rarest first.
+    """Return the distinctive words, rarest first.
 
-    `counts` says how many of `total` memories hold a word. Common words are left out, unless no
-    other is known; and all together hold at most a thousand rows, except that the rarest
-    known word is always there.
+    `counts` is how many of `total` memories contain each word. Common words are dropped unless no
+    other is known. The result matches at most a thousand rows, but always includes the rarest known
+    word.
     """
     strange = [word for word in found if not counts.get(word)]
     known = sorted((word for word in found if counts.get(word)), key=lambda word: counts[word])
@@ -58,10 +58,10 @@ def telling(found: Sequence[str], counts: Mapping[str, int], total: int) -> list
 
 
 def any_of(found: Sequence[str]) -> str:
-    """A MATCH expression for rows that hold at least one of the words."""
+    """A MATCH expression for rows that contain any of the words."""
     return " OR ".join(f'"{word}"' for word in found)
 
 
 def all_of(found: Sequence[str]) -> str:
-    """A MATCH expression for rows in which each of the words, or its beginning, stands."""
+    """A MATCH expression for rows that match every word as a prefix."""
     return " AND ".join(f'"{word}" *' for word in found)

@@ -1,4 +1,4 @@
-"""The exact search for the nearest vectors, by FAISS or, where that cannot load, by NumPy."""
+"""Exact nearest-neighbour search with FAISS, or with NumPy if FAISS cannot load."""
 
 import importlib
 import platform
@@ -27,7 +27,7 @@ FAISS = Package(
     ),
 )
 _FIRST_ROWS = 1024
-# Rows taken beyond those that are asked for, so that rounding seldom leaves a doubt.
+# Extra candidates, so that rounding rarely forces a full search.
 _SPARE = 32
 # A filter that lets more than this share through is applied after the search.
 _BROAD = 0.2
@@ -52,7 +52,7 @@ class Engine(Protocol):
 
 
 class NumpyEngine:
-    """One matrix product; what FAISS computes, on every CPU."""
+    """The same results as FAISS from one matrix product, on any CPU."""
 
     backend: Backend = "numpy"
 
@@ -83,7 +83,7 @@ class NumpyEngine:
             scores = self._room[: self._count] @ vector
         else:
             rows = np.flatnonzero(allowed)
-            # Below half of the rows gathering them is cheaper than computing all.
+            # For fewer than half of the rows, selecting them first is cheaper.
             few = 2 * len(rows) < self._count
             scores = self._room[rows] @ vector if few else (self.all() @ vector)[rows]
         limit = min(limit, len(rows))
@@ -95,20 +95,20 @@ class NumpyEngine:
 
 
 class FaissEngine:
-    """FAISS's flat index; filters are bitmaps over its rows, so they lose nothing.
+    """FAISS's flat index. Filters are bitmaps over its rows, so results stay exact.
 
-    With `halved`, for processors that convert half precision, a copy in half precision is
-    searched first, which is half the memory to read; its best rows are then ranked exactly. The
-    result is that of the full search: if rounding could have hidden a better row, that is done.
+    With `halved`, a half-precision copy is searched first, which halves the memory read, and its
+    best rows are reranked exactly. If rounding could have hidden a better row, it falls back to the
+    full search.
     """
 
     backend: Backend = "faiss"
 
     def __init__(self, dimension: int, *, halved: bool) -> None:
-        # By name: importing it kills the interpreter on CPUs that lack its instructions.
+        # Imported late: it crashes the interpreter on CPUs that lack its instructions.
         self._faiss: Any = importlib.import_module("faiss")
-        # One search is one thread's work; on busy cores FAISS's threads wait for each other
-        # five times as long as the search takes.
+        # Use one thread: on busy cores, FAISS's threads spend five times as long waiting for each
+        # other as searching.
         self._faiss.omp_set_num_threads(1)
         self._index: Any = self._faiss.IndexFlatIP(dimension)
         self._dimension = dimension
@@ -140,7 +140,7 @@ class FaissEngine:
             return self._search(vector, limit, limit, None, None)
         allowed_count = int(np.count_nonzero(allowed))
         if allowed_count > _BROAD * self._index.ntotal:
-            # To search all and filter afterwards is quicker, if enough is left then.
+            # Filtering after the search is faster, if enough results remain.
             deeper = limit * self._index.ntotal // allowed_count * 2
             found = self._search(vector, limit, deeper, allowed, None)
             if len(found) == min(limit, allowed_count):
@@ -180,7 +180,7 @@ class FaissEngine:
         return made
 
     def _ranked(self, vector: Vectors, limit: int, rough: Hits) -> Hits:
-        """The best of the rough hits by their exact products."""
+        """Rerank the approximate hits by their exact inner products."""
         rows = np.array([row for row, _ in rough], dtype=np.int64)
         scores = self.all()[rows] @ vector
         best = np.lexsort((rows, -scores))[:limit]
@@ -188,7 +188,7 @@ class FaissEngine:
 
 
 def _hits(found: tuple[Any, Any]) -> Hits:
-    """FAISS fills up with row -1 where fewer rows are allowed than were asked for."""
+    """FAISS pads its result with row -1 if too few rows are allowed."""
     scores, rows = found
     pairs = zip(rows[0].tolist(), scores[0].tolist(), strict=True)
     return [(row, score) for row, score in pairs if row >= 0]
@@ -199,7 +199,7 @@ def _filtered(hits: Hits, allowed: Allowed | None) -> Hits:
 
 
 def converts_halves() -> bool:
-    """Whether this processor reads half precision by itself (F16C, or any 64-bit ARM)."""
+    """Whether this CPU supports half precision natively (F16C, or any 64-bit ARM)."""
     if platform.machine() == "aarch64":
         return True
     try:
@@ -209,7 +209,7 @@ def converts_halves() -> bool:
 
 
 def choose_engine(dimension: int, probe: Probe) -> tuple[Engine, str]:
-    """FAISS, or NumPy and why; blocking, the first time for a second."""
+    """Choose FAISS or NumPy, with the reason. The first call blocks for about a second."""
     verdict = probe.try_package(FAISS)
     if not verdict.ok:
         return NumpyEngine(dimension), verdict.why

@@ -10,13 +10,13 @@ from fleet.models import Frozen
 
 CountTokens = Callable[[str], int]
 
-# What a chat template adds around each message, generously.
+# A generous estimate of the chat template's overhead per message.
 MESSAGE_OVERHEAD = 6
 # Summarise when this share of the budget is in use, down to the lower share: the beginning of
 # the window, and with it the expert's prompt cache, then stays the same for many turns.
 FULL = 0.75
 AFTERWARDS = 0.5
-# From this multiple of the budget on a summary is not left to a model any more.
+# Beyond this multiple of the budget, summarise without a model.
 TOO_FULL = 1.5
 # The share of the budget that a summary may take.
 SUMMARY = 0.25
@@ -28,7 +28,7 @@ _LINE = 200
 
 
 class Said(Protocol):
-    """What of a message matters here; every Message is one."""
+    """The fields of a Message that this module needs."""
 
     @property
     def id(self) -> int: ...
@@ -41,7 +41,7 @@ class Said(Protocol):
 
 
 class Line(NamedTuple):
-    """A message, as far as it matters here."""
+    """A message, reduced to the fields that this module needs."""
 
     id: int
     turn: str
@@ -50,7 +50,7 @@ class Line(NamedTuple):
 
 
 class Summary(Frozen):
-    """What stands for a conversation's messages up to and with the id `upto`."""
+    """A summary of a conversation's messages up to and including the id `upto`."""
 
     conversation: str
     upto: int
@@ -59,9 +59,9 @@ class Summary(Frozen):
 
 
 class Past(NamedTuple):
-    """What was said in a conversation: the summary of its beginning, and the lines after it.
+    """A conversation: the summary of its start, and the lines after it.
 
-    `whole` says that no line between the two was left out.
+    `whole` means that no line between the two is missing.
     """
 
     summary: Summary | None
@@ -85,10 +85,10 @@ def fit(
     budget_tokens: int,
     count_tokens: CountTokens,
 ) -> list[Said]:
-    """The newest of `messages` (oldest first) that fit beside the summary, beginning with what a
-    person said: an answer without its question says little, and many templates refuse it.
+    """The newest `messages` (oldest first) that fit beside the summary. They start with a user
+    message, as many chat templates require.
 
-    The last one is always there, whatever it costs: it is what is to be answered.
+    The last message is always included, because it is the one to answer.
     """
     left = budget_tokens - summary_cost(summary, count_tokens)
     kept: list[Said] = []
@@ -107,9 +107,9 @@ def fit(
 def as_openai(summary: Summary | None, messages: Sequence[Said]) -> list[dict[str, Any]]:
     """Messages in OpenAI's format, the summary first as a system message.
 
-    Neighbours of one role are joined, because many chat templates want the roles to alternate and
-    the user to begin; notices are the assistant's lines and marked. Those before the first
-    question stand in brackets before it.
+    Consecutive messages of one role are merged, because many chat templates require alternating
+    roles that start with the user. Notices become marked assistant lines; those before the first
+    question are prepended to it in brackets.
     """
     made: list[dict[str, Any]] = []
     for role, group in groupby(messages, lambda m: "user" if m.role is Role.USER else "assistant"):
@@ -130,11 +130,11 @@ def spoken(message: Said) -> str:
 def window(
     past: Past, budget_tokens: int, count_tokens: CountTokens, *, upto: int | None = None
 ) -> list[dict[str, Any]]:
-    """What a model shall see, as OpenAI messages within the budget.
+    """Return a model's context as OpenAI messages within the budget.
 
-    It begins with the summary (role system) and ends with the newest message, which is there even
-    if it alone exceeds the budget. With `upto` it ends with the message of that id, whatever was
-    answered while that waited, and what people said after it is left out: it has turns of its own.
+    It starts with the summary (role system) and ends with the newest message, even if that exceeds
+    the budget. With `upto` it ends with that message, even if others were answered while it was
+    queued. Later user messages are omitted, because they get their own turns.
     """
     summary, lines, _ = past
     if upto is not None:
@@ -145,7 +145,7 @@ def window(
 
 
 def used(past: Past, count_tokens: CountTokens) -> int:
-    """Tokens that all of it takes in a request."""
+    """The total number of tokens in a request."""
     lines = sum(cost(line, count_tokens) for line in past.lines)
     return lines + summary_cost(past.summary, count_tokens)
 
@@ -164,7 +164,7 @@ def to_summarise(
     used = sum(costs) + summary_cost(summary, count_tokens)
     if used <= budget_tokens * FULL:
         return []
-    # The new summary may be as long as it is allowed to be.
+    # Reserve room for a summary of the maximum length.
     left = sum(costs) + budget_tokens * SUMMARY
     end = 0
     while left > budget_tokens * AFTERWARDS and end < len(messages):
@@ -179,7 +179,7 @@ def to_summarise(
 
 
 def question(summary: Summary | None, messages: Sequence[Said]) -> str:
-    """What a language model is asked, so that it summarises."""
+    """The prompt that asks a language model for a summary."""
     before = f"Earlier summary:\n{summary.text}\n\n" if summary else ""
     return (
         "Summarise this conversation between a person and the agent of their machines in at most "
@@ -195,7 +195,7 @@ def extract(
     budget_tokens: int,
     count_tokens: CountTokens,
 ) -> str:
-    """A summary without a model: the beginning of every line, the newest as far as they fit."""
+    """Summarise without a model: the start of each line, for as many recent lines as fit."""
     lines = [*(summary.text.splitlines() if summary else ()), *_lines(messages, _LINE).splitlines()]
     left = int(budget_tokens * SUMMARY)
     kept: list[str] = []
@@ -208,7 +208,7 @@ def extract(
 
 
 def cut(text: str, budget_tokens: int, count_tokens: CountTokens) -> str:
-    """The beginning of a text that keeps within a summary's share of the budget."""
+    """Truncate a text to the summary's share of the budget."""
     allowed = int(budget_tokens * SUMMARY)
     while text and (tokens := count_tokens(text)) > allowed:
         text = text[: min(len(text) - 1, len(text) * allowed // tokens)].rstrip()

@@ -1,4 +1,4 @@
-"""How the agent is: one document for people, scripts and monitoring."""
+"""The agent's status, for people, scripts and monitoring."""
 
 import asyncio
 from collections.abc import Awaitable, Mapping, Sequence
@@ -14,7 +14,7 @@ from fleet.configuration.product import version
 from fleet.local_expert import LocalExpertState, LocalExpertStatus, read_status
 
 _NEIGHBOUR_SECONDS = 1.5
-# Muster's own parts start beside each other; one that is away longer than this is a fault.
+# Muster's services start in parallel. One that is unreachable for longer has failed.
 STARTING_SECONDS = 180.0
 
 
@@ -29,8 +29,8 @@ router = APIRouter(tags=["status"])
 
 
 class Preparing(BaseModel):
-    """Something that is on its way, so no fault: `kind` for programs (`model-building`,
-    `model-fetching`, `model-starting`, `model-better`, `api`, `prefect`), `what` for people.
+    """A component that is still starting: `kind` for programs (`model-building`, `model-fetching`,
+    `model-starting`, `model-better`, `api`, `prefect`), `what` for people.
     """
 
     kind: str
@@ -59,10 +59,9 @@ class Todo(BaseModel):
 
 
 class Status(BaseModel):
-    """`uptime` in seconds; `degraded` says, in words, what does not work and what to do, `faults`
-    the same with its kinds; `preparing` what will work in a while; `small_model` why a small
-    language model answers and what it is not good for, while one does; `todo` which failures want
-    a person.
+    """`uptime` is in seconds. `degraded` describes failures and their remedies, and `faults` adds
+    their kinds. `preparing` lists what is still starting. `small_model` explains why a small model
+    is served, and its limits. `todo` lists failures that need an operator.
     """
 
     version: str
@@ -85,12 +84,12 @@ class Status(BaseModel):
 
 @router.get("/api/status")
 async def status(web: UseWeb) -> Status:
-    """How the agent is."""
+    """Return the agent's status."""
     return await web.services.on_main(_gather(web.services, len(web.sockets)))
 
 
 async def _gather(services: Services, watchers: int) -> Status:
-    """Look at every part; runs on the agent's loop."""
+    """Check every component; runs on the agent's event loop."""
     settings = services.settings
     api, prefect, approvals, runs, failures, local = await asyncio.gather(
         _answers(services.api.healthy()),
@@ -153,7 +152,7 @@ def preparing(
     *,
     expects_model: bool = False,
 ) -> list[Preparing]:
-    """What is not there yet, but on its way. Pure."""
+    """List the components that are still starting. Pure."""
     found = []
     is_young = uptime < STARTING_SECONDS
     if local is None and expects_model and is_young and not any(map(is_usable, experts)):
@@ -194,7 +193,7 @@ def degraded(
     coming: Sequence[Preparing] = (),
     local: LocalExpertStatus | None = None,
 ) -> list[Fault]:
-    """What does not work as it could, each with what to do next; not what is `coming`. Pure."""
+    """List failures with their remedies, except for components in `coming`. Pure."""
     reasons: list[tuple[str, str]] = []
     awaited = {each.kind for each in coming}
     model_comes = any(kind.startswith("model-") for kind in awaited)

@@ -30,12 +30,12 @@ from tasks.models.model_choice import read_host
 from tasks.models.model_files import Model
 
 _LOCK_SECONDS = 5.0
-_LOOK_EVERY = 0.1
+_POLL_SECONDS = 0.1
 _FIRST_SETUP_RETRY, _LAST_SETUP_RETRY = 30.0, 3600.0
 _FIRST_RESTART, _LAST_RESTART = 1.0, 60.0
 # A server that ran this long counts as working.
 _STABLE_SECONDS = 60.0
-_MOST_RESTARTS = 8
+_MAX_RESTARTS = 8
 _HANDOVER_SECONDS = 5.0
 _LONGEST_ANSWER = 600.0
 
@@ -48,11 +48,11 @@ def main() -> int:
     try:
         with lock:
             mark_home(settings)
-            # While the lock is held, other programs believe this file, also one left by a crash.
+            # Readers trust this file while the lock is held, so remove one left by a crash.
             status_path(settings.home).unlink(missing_ok=True)
             LocalExpert(settings).run()
     except DeadlineExceeded as error:
-        _say(str(error))
+        _log(str(error))
     except KeyboardInterrupt:
         return 130
     return 1
@@ -63,13 +63,13 @@ class LocalExpert:
 
     def __init__(self, settings: Settings) -> None:
         self._settings = settings
-        self._teller = StatusWriter(settings)
+        self._status = StatusWriter(settings)
         self._engine: list[str] = []
         self._server: ModelServer | None = None
         self._next: ModelServer | None = None
         # Replaced servers that still finish their requests, with the time of the change.
         self._old: list[tuple[float, ModelServer]] = []
-        self._ends = 0
+        self._crashes = 0
         self._better = ModelDownload(settings)
         self._seen: object = None
 
@@ -80,23 +80,23 @@ class LocalExpert:
             while True:
                 try:
                     self._seen = None
-                    self._take_choice()
+                    self._reload_choice()
                     self._set_up()
                     failures = 0
                     while True:
-                        self._look()
-                        _pause(_LOOK_EVERY)
+                        self._poll()
+                        _pause(_POLL_SECONDS)
                 except (MusterError, OSError) as error:
                     failures += 1
                     delay = retry_delay(failures, first=_FIRST_SETUP_RETRY, last=_LAST_SETUP_RETRY)
-                    self._end_servers()
-                    self._teller.unavailable(error, delay)
+                    self._stop_servers()
+                    self._status.unavailable(error, delay)
                     _pause(delay)
         finally:
-            self._end_servers()
-            _end_children()
+            self._stop_servers()
+            _kill_children()
 
-    def _take_choice(self) -> None:
+    def _reload_choice(self) -> None:
         """Read the user's choice of a model again if its files have changed."""
         home = self._settings.home
         seen = [_changed_at(path) for path in (choice_path(home), own_models.own_path(home))]
@@ -106,12 +106,12 @@ class LocalExpert:
         host = read_host()
         if self._server is not None:  # its memory is free once another server replaces it
             host = host.model_copy(update={"memory": host.memory + self._server.model.memory})
-        self._teller.choice = own_models.wanted(self._settings, host)
-        self._teller.offers = own_models.offers(self._settings)
+        self._status.choice = own_models.wanted(self._settings, host)
+        self._status.offers = own_models.offers(self._settings)
 
     def _set_up(self) -> None:
         """Start a server for the chosen model, or for a small one until that is fetched."""
-        wanted = self._teller.wanted
+        wanted = self._status.wanted
         stand_in = model_files.find_model(model_files.read_catalogue().stand_in)
         first = wanted if model_files.is_local(self._settings, wanted) else stand_in
         try:
@@ -121,20 +121,20 @@ class LocalExpert:
                 raise
             first = wanted
             self._prepare(first)
-        self._ends = 0
+        self._crashes = 0
         self._server = self._start(first)
 
     def _prepare(self, model: Model) -> None:
         """Fetch the model's file and the engine if they are missing."""
-        self._teller.model = model
+        self._status.model = model
 
-        def telling(state: LocalExpertState) -> Progress:
-            return lambda what, percent: self._teller.tell(state, what=what, percent=percent)
+        def reporting(state: LocalExpertState) -> Progress:
+            return lambda what, percent: self._status.report(state, what=what, percent=percent)
 
-        model_files.fetch(self._settings, model, telling(LocalExpertState.FETCHING))
+        model_files.fetch(self._settings, model, reporting(LocalExpertState.FETCHING))
         self._engine = llama_engine.prepare(
             self._settings,
-            telling(LocalExpertState.BUILDING),
+            reporting(LocalExpertState.BUILDING),
             install_tools=lambda: ensure_toolchain(Reporter()),
         )
 
@@ -144,46 +144,46 @@ class LocalExpert:
         file = model_files.model_path(self._settings, model)
         return ModelServer(server_command(model, self._engine, file, port), model)
 
-    def _look(self) -> None:
+    def _poll(self) -> None:
         """Check all servers once, and restart, replace or stop them as needed."""
         server = self._server
         if server is None or server.process.poll() is not None:
-            self._start_again(server)
+            self._restart(server)
             return
         if not server.is_ready():
             if server.age > self._settings.ready_timeout:
                 raise DeadlineExceeded(
                     f"llama-server had not loaded its model after {server.age:.0f} s."
                 )
-            self._teller.tell(LocalExpertState.STARTING, what="starting llama-server")
+            self._status.report(LocalExpertState.STARTING, what="starting llama-server")
             return
         try:
-            self._take_choice()
+            self._reload_choice()
         except MusterError as error:  # keep serving the old choice
             print(error, flush=True)  # noqa: T201
-        self._change_over(server)
+        self._switch_model(server)
         self._old = [each for each in self._old if not _has_finished(*each)]
-        self._teller.serving(self._server or server, self._better)
+        self._status.serving(self._server or server, self._better)
 
-    def _start_again(self, server: ModelServer | None) -> None:
-        """Restart an ended server.
+    def _restart(self, server: ModelServer | None) -> None:
+        """Restart a server that has exited.
 
-        Raises SetupFailed after several short lives in a row; `run` then checks file and engine.
+        Raises SetupFailed after a crash loop; `run` then verifies the file and the engine.
         """
-        model = server.model if server else self._teller.wanted
+        model = server.model if server else self._status.wanted
         lived = server.age if server else 0.0
         status = server.process.returncode if server else None
-        self._ends = 1 if lived > _STABLE_SECONDS else self._ends + 1
+        self._crashes = 1 if lived > _STABLE_SECONDS else self._crashes + 1
         reason = f"llama-server ended (status {status}) after {lived:.0f} s"
-        if self._ends > _MOST_RESTARTS:
+        if self._crashes > _MAX_RESTARTS:
             raise SetupFailed(f"{reason}, several times in a row.", remedy="See its log.")
-        self._teller.tell(LocalExpertState.STARTING, what=reason, reason=reason)
-        _pause(retry_delay(self._ends, first=_FIRST_RESTART, last=_LAST_RESTART))
+        self._status.report(LocalExpertState.STARTING, what=reason, reason=reason)
+        _pause(retry_delay(self._crashes, first=_FIRST_RESTART, last=_LAST_RESTART))
         self._server = self._start(model)
 
-    def _change_over(self, server: ModelServer) -> None:
+    def _switch_model(self, server: ModelServer) -> None:
         """Fetch and start the chosen model, and switch to it once it can answer."""
-        wanted = self._teller.wanted
+        wanted = self._status.wanted
         if self._next is not None:
             if self._next.model != wanted or self._next.process.poll() is not None:
                 if self._next.model == wanted:
@@ -192,8 +192,8 @@ class LocalExpert:
                 self._next = None
             elif self._next.is_ready():
                 self._old.append((time.monotonic(), server))
-                self._server, self._next, self._ends = self._next, None, 0
-                self._teller.offers = own_models.offers(self._settings)
+                self._server, self._next, self._crashes = self._next, None, 0
+                self._status.offers = own_models.offers(self._settings)
         elif wanted != server.model and self._better.is_here(wanted):
             if self._settings.local_expert_port:  # a fixed port allows only one server
                 server.end()
@@ -201,7 +201,7 @@ class LocalExpert:
             else:
                 self._next = self._start(wanted)
 
-    def _end_servers(self) -> None:
+    def _stop_servers(self) -> None:
         for server in (self._server, self._next, *(old for _, old in self._old)):
             if server is not None:
                 server.end()
@@ -237,7 +237,7 @@ def _require_port(port: int) -> None:
         ) from error
 
 
-def _end_children() -> None:
+def _kill_children() -> None:
     """End remaining child processes, such as pip from a download."""
     children = psutil.Process().children(recursive=True)
     for child in children:
@@ -257,7 +257,7 @@ def _pause(seconds: float) -> None:
     threading.Event().wait(seconds)
 
 
-def _say(line: str) -> None:
+def _log(line: str) -> None:
     print(line, flush=True)  # noqa: T201
 
 

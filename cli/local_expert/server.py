@@ -81,7 +81,7 @@ class ModelServer:
         return said is None or _BUSY.search(said) is None
 
     def end(self) -> None:
-        """End it, whatever it is doing."""
+        """Stop the server, even during a request."""
         if self.process.poll() is None:
             self.process.terminate()
             try:

@@ -56,7 +56,7 @@ class ModelDownload:
         self._fetched: Model | None = None
         self._thread: threading.Thread | None = None
         self._error: MusterError | OSError | None = None
-        self._failures, self._again = 0, 0.0
+        self._failures, self._retry_at = 0, 0.0
         self.percent: int | None = None
         self.problem = ""
         """What went wrong with the last download; empty if nothing did."""
@@ -64,7 +64,7 @@ class ModelDownload:
     def is_here(self, model: Model) -> bool:
         """Whether the model is fetched. Starts the download, and starts it again when due."""
         if model != self._model:
-            self._model, self.problem, self._failures, self._again = model, "", 0, 0.0
+            self._model, self.problem, self._failures, self._retry_at = model, "", 0, 0.0
         if self._thread is not None:
             if self._thread.is_alive():
                 return False
@@ -74,7 +74,7 @@ class ModelDownload:
                     self.problem, self._failures = "", 0
                     return True
                 self.failed(error)
-        if time.monotonic() >= self._again:
+        if time.monotonic() >= self._retry_at:
             self._fetched = model
             self._thread = threading.Thread(target=self._fetch, args=(model,), daemon=True)
             self._thread.start()
@@ -84,7 +84,7 @@ class ModelDownload:
         """Record a failure and schedule the next try, with a growing delay."""
         self._failures += 1
         delay = retry_delay(self._failures, first=_FIRST_RETRY, last=_LAST_RETRY)
-        self._again = time.monotonic() + delay
+        self._retry_at = time.monotonic() + delay
         self.problem = f"{error} Next try in {delay / 60:.0f} min."
 
     def _fetch(self, model: Model) -> None:
@@ -118,7 +118,7 @@ class StatusWriter:
     def __init__(self, settings: Settings) -> None:
         self._settings = settings
         self._last: LocalExpertStatus | None = None
-        self._said = ""
+        self._logged = ""
         self._pace = Pace()
         self.choice: Choice | None = None
         self.offers: tuple[ModelOffer, ...] = ()
@@ -136,7 +136,7 @@ class StatusWriter:
         self.model = server.model
         coming = None if self.wanted == server.model or better.problem else self.wanted
         what = f"serving {server.model.name} at {server.url}"
-        self.tell(
+        self.report(
             LocalExpertState.SERVING,
             what=f"{what}, fetching {coming.name}" if coming else what,
             percent=better.percent if coming else None,
@@ -150,14 +150,14 @@ class StatusWriter:
         detail = error.detail if isinstance(error, MusterError) else str(error)
         remedy = error.remedy if isinstance(error, MusterError) else ""
         again = f"Next try in {delay:.0f} s."
-        self.tell(
+        self.report(
             LocalExpertState.UNAVAILABLE,
             what=f"unavailable: {detail} {remedy} {again}",
             reason=detail,
             remedy=remedy or None,
         )
 
-    def tell(
+    def report(
         self,
         state: LocalExpertState,
         *,
@@ -200,6 +200,6 @@ class StatusWriter:
                 write_status(self._settings.home, status)
                 self._last = status
         line = what if percent is None else f"{what} {percent // 10 * 10} %"
-        if line != self._said:
-            self._said = line
+        if line != self._logged:
+            self._logged = line
             print(line, flush=True)  # noqa: T201

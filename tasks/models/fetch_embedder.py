@@ -33,11 +33,11 @@ from tasks.models.embedder_store import (
 from tasks.packages import Sha256
 
 DEADLINE_SECONDS = 900.0
-_SILENCE_SECONDS = 30.0
+_READ_TIMEOUT = 30.0
 _LARGEST_MANIFEST = 65_536
 _LARGEST_FILE = 512 << 20
 _ADDRESS = re.compile(r"https?://[^\s?#]+/([0-9a-f]{64})/?")
-_ASK_THERE = "`muster memory embeddings` on the control node prints the hash."
+_HASH_HINT = "`muster memory embeddings` on the control node prints the hash."
 
 
 class _File(Frozen):
@@ -80,7 +80,7 @@ def fetch_embedder(
     if (found := _ADDRESS.fullmatch(url)) is None:
         raise InvalidRequest(
             f"{url} is not the address of a model: it does not end with a hash.",
-            remedy="Use the form http://<control node>/embeddings/<hash>. " + _ASK_THERE,
+            remedy="Use the form http://<control node>/embeddings/<hash>. " + _HASH_HINT,
         )
     with changing(cache_dir) as parent:
         if is_whole(parent / found[1]):
@@ -89,7 +89,7 @@ def fetch_embedder(
         with scratch(parent) as work, _opened(url.rstrip("/"), authority) as source:
             folder = work / found[1]
             folder.mkdir()
-            _take_all(source, folder, report)
+            _download_all(source, folder, report)
             report("comparing its vectors with those of sentence-transformers")
             check(folder)
             return put_in_place(folder, parent)
@@ -105,13 +105,13 @@ def _opened(url: str, authority: Path | None) -> Iterator[_Source]:
             f"{authority} is not a certificate.",
             remedy="Use the control node's ca/ca.crt; `muster ca show` prints its path there.",
         ) from None
-    with httpx.Client(verify=trusted, trust_env=False, timeout=_SILENCE_SECONDS) as client:
+    with httpx.Client(verify=trusted, trust_env=False, timeout=_READ_TIMEOUT) as client:
         yield _Source(client, url, time.monotonic() + DEADLINE_SECONDS)
 
 
-def _take_all(source: _Source, folder: Path, report: Report) -> None:
+def _download_all(source: _Source, folder: Path, report: Report) -> None:
     """Fetch manifest and files into `folder`, whose name is the manifest's hash."""
-    _take(source, MANIFEST, folder, sha256=folder.name, limit=_LARGEST_MANIFEST)
+    _download(source, MANIFEST, folder, sha256=folder.name, limit=_LARGEST_MANIFEST)
     try:
         manifest = _Manifest.model_validate_json((folder / MANIFEST).read_bytes())
     except ValidationError:
@@ -122,10 +122,10 @@ def _take_all(source: _Source, folder: Path, report: Report) -> None:
     for name in (GRAPH, TOKENIZER):
         file = manifest.files[name]
         report(f"fetching {name} ({file.bytes / 2**20:.1f} MiB)")
-        _take(source, name, folder, sha256=file.sha256, limit=file.bytes)
+        _download(source, name, folder, sha256=file.sha256, limit=file.bytes)
 
 
-def _take(source: _Source, name: str, folder: Path, *, sha256: str, limit: int) -> None:
+def _download(source: _Source, name: str, folder: Path, *, sha256: str, limit: int) -> None:
     """Fetch one file into `folder`. Raises SetupFailed unless its hash is `sha256`."""
     address = f"{source.url}/{name}"
     digest = hashlib.sha256()
@@ -141,7 +141,7 @@ def _take(source: _Source, name: str, folder: Path, *, sha256: str, limit: int) 
     if limit < 0 or digest.hexdigest() != sha256:
         raise SetupFailed(
             f"{address} does not match its hash.",
-            remedy="Check that the address is complete. " + _ASK_THERE,
+            remedy="Check that the address is complete. " + _HASH_HINT,
         )
 
 
@@ -154,7 +154,7 @@ def _chunks(source: _Source, address: str) -> Iterator[bytes]:
             if answer.status_code != httpx.codes.OK:
                 raise SetupFailed(
                     f"{address} is not served there (HTTP status {answer.status_code}).",
-                    remedy=_ASK_THERE,
+                    remedy=_HASH_HINT,
                 )
             for chunk in answer.iter_raw():
                 if time.monotonic() > source.deadline:

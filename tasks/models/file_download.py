@@ -20,7 +20,7 @@ from fleet.errors import SetupFailed
 from tasks.cache import Progress, sha256_of
 from tasks.packages import DownloadFailed, HashMismatch
 
-_SILENCE_SECONDS = 30.0
+_READ_TIMEOUT = 30.0
 # Attempts in a row without any new data.
 _ATTEMPTS = 4
 _FIRST_PAUSE = 0.5
@@ -55,12 +55,12 @@ def download_file(
     part.parent.mkdir(parents=True, exist_ok=True)
     url, size = source.url, size or source.size
     host = urlsplit(url).hostname or url
-    barren, last, code = 0, "", 0
+    stalled, last, code = 0, "", 0
     with _client(source) as client:
         while True:
             before, wait = _length(part), 0
             try:
-                if _go_on(client, url, part, size, progress, what):
+                if _resume(client, url, part, size, progress, what):
                     break
                 last = "the connection ended early"
             except httpx.HTTPStatusError as error:
@@ -70,12 +70,12 @@ def download_file(
                     raise _failed(what, host, last, part, code) from error
             except httpx.HTTPError as error:
                 last, code = str(error) or type(error).__name__, 0
-            barren = 0 if _length(part) > before else barren + 1
-            if barren >= _ATTEMPTS:
+            stalled = 0 if _length(part) > before else stalled + 1
+            if stalled >= _ATTEMPTS:
                 raise _failed(what, host, last, part, code)
             if wait:
                 progress(f"waiting {wait} s, as {host} requests", None)
-            time.sleep(max(wait, pause * 2**barren))
+            time.sleep(max(wait, pause * 2**stalled))
     progress(f"verifying {what}", None)
     found = sha256_of(part)
     if sha256 is not None and found != sha256:
@@ -93,7 +93,7 @@ def download_file(
 def beginning(
     source: Location, *, what: str
 ) -> Iterator[tuple[Callable[[int], bytes], int | None]]:
-    """A way to read a file on the Internet from its beginning, as far as needed, and its length.
+    """Stream a remote file from its start; yields a read function and the file's length.
 
     Raises DownloadFailed.
     """
@@ -124,7 +124,7 @@ def beginning(
 
 def _client(source: Location) -> httpx.Client:
     # httpx drops the Authorization header when a redirect leads to another origin.
-    return httpx.Client(follow_redirects=True, timeout=_SILENCE_SECONDS, headers=source.headers)
+    return httpx.Client(follow_redirects=True, timeout=_READ_TIMEOUT, headers=source.headers)
 
 
 def _requested_wait(response: httpx.Response) -> int:
@@ -135,7 +135,7 @@ def _requested_wait(response: httpx.Response) -> int:
     return min(int(found[1]), _MAX_WAIT) if found else 0
 
 
-def _go_on(
+def _resume(
     client: httpx.Client, url: str, part: Path, size: int | None, progress: Progress, what: str
 ) -> bool:
     """Download the missing rest of the part; returns whether the file is now complete."""
@@ -166,7 +166,7 @@ def _go_on(
 def _write(
     response: httpx.Response, file: IO[bytes], total: int | None, progress: Progress, what: str
 ) -> None:
-    told = None
+    reported = None
     for piece in response.iter_raw():
         try:
             file.write(piece)
@@ -176,8 +176,8 @@ def _write(
                 raise
             raise _no_room(Path(file.name).parent, what, len(piece), 0) from error
         percent = min(99, file.tell() * 100 // total) if total else None
-        if percent != told:
-            told = percent
+        if percent != reported:
+            reported = percent
             progress(what, percent)
 
 

@@ -1,7 +1,7 @@
-"""Read what a GGUF file says about its model, from its beginning alone.
+"""Parse the header of a GGUF file.
 
-The format is llama.cpp's: a magic word, a version, two counts, then names with typed values. Files
-come from anywhere, so every length is checked before it is believed.
+The format is llama.cpp's: a magic number, a version, two counts, then typed key-value pairs. Files
+are untrusted, so every length is checked before it is used.
 """
 
 import itertools
@@ -13,7 +13,7 @@ from fleet.errors import InvalidRequest
 from fleet.models import Frozen
 
 Read = Callable[[int], bytes]
-"""Returns so many bytes, or fewer at the end."""
+"""Returns the requested number of bytes, or fewer at the end of the file."""
 
 _MAGIC = b"GGUF"
 _VERSIONS = (2, 3)
@@ -35,11 +35,11 @@ _LARGEST = 64 << 20
 _MOST_VALUES = 10_000
 _LONGEST_KEPT = 1 << 20
 _CACHE_BYTES, _NUMBER_BYTES = 2, 4  # a number in llama.cpp's cache, and elsewhere
-# llama.cpp keeps so many copies of a layer's inner numbers.
+# How many copies of a layer's activations llama.cpp keeps.
 _HIDDEN = 3
-# What the program needs, and each word that it knows; measured by bench/model_memory.py.
+# Memory for the program, and per vocabulary entry; measured by bench/model_memory.py.
 _PROGRAM, _WORD_BYTES = 8 << 20, 250
-# What llama.cpp calls the kinds of its files (llama_ftype), as far as people share them.
+# The names of common quantisation types (llama_ftype).
 _QUANTS = {
     0: "F32", 1: "F16", 2: "Q4_0", 3: "Q4_1", 7: "Q8_0", 8: "Q5_0", 9: "Q5_1", 10: "Q2_K",
     11: "Q3_K_S", 12: "Q3_K_M", 13: "Q3_K_L", 14: "Q4_K_S", 15: "Q4_K_M", 16: "Q5_K_S",
@@ -48,22 +48,21 @@ _QUANTS = {
 _BELONGINGS = ("adapter", "imatrix", "mmproj")
 SLOTS = 2
 CHECKPOINTS = 2
-"""How many questions a server answers at a time, and how many states it keeps of each conversation.
+"""A server's parallel slots, and its checkpoints per conversation.
 
 The Nomad templates have the same numbers.
 """
-# llama.cpp reads so many tokens at a time, and keeps windows in whole steps.
+# llama.cpp's batch size in tokens, and the step to which it pads sliding windows.
 _BATCH, _STEP = 512, 256
-# Every nth layer remembers everything, where llama.cpp knows it and old files do not say it.
+# Every nth layer has full attention. llama.cpp hard-codes this, and old files omit it.
 _PATTERNS = {"gemma2": 2, "gemma3": 6, "gpt-oss": 2}
 
 
 class Header(Frozen):
-    """A model's own description. `cache` is what one token of context takes, in bytes, in layers
-    that remember everything; `window_cache` in those that only look back `window` tokens. `state`
-    is what layers take that remember a summary, for each conversation at a time. `width` is how
-    many numbers llama.cpp computes with for a token. `idle` are the bytes of the file that the next
-    word does not need.
+    """A model's metadata. `cache` is the KV cache per token, in bytes, of full-attention layers;
+    `window_cache` that of layers with a sliding `window`. `state` is the size of the recurrent
+    layers' state per slot. `width` is the number of activations per token. `idle` is how many bytes
+    of the file are not read to generate a token.
     """
 
     name: str
@@ -81,12 +80,12 @@ class Header(Frozen):
     tools: bool = False
 
     def memory(self, size: int, context: int) -> int:
-        """What llama-server needs for a file of `size` bytes, if the whole context is used."""
+        """llama-server's memory use for a file of `size` bytes, with a full context."""
         computing = _BATCH * _NUMBER_BYTES * (self.width + context)
         return size + self.prompt_memory(context) + computing + _PROGRAM + _WORD_BYTES * self.words
 
     def prompt_memory(self, context: int) -> int:
-        """What a context of so many tokens takes, in bytes, for two conversations at a time."""
+        """The memory for a context of this length, in bytes, with two slots."""
         near = min(context, _rounded(SLOTS * self.window + _BATCH))
         state = self.state + self.window_cache * self.window
         kept = SLOTS * (self.state + CHECKPOINTS * state)
@@ -152,7 +151,7 @@ class _Reader:
         return self._list(self._number("I"), self._number("Q"))
 
     def _list(self, kind: int, count: int) -> Any:
-        """Short lists of numbers, such as one for each layer; of all others only the length."""
+        """Read a short numeric array, such as per-layer values; for others, only the length."""
         if kind in _NUMBERS:
             size = struct.calcsize(f"<{_NUMBERS[kind]}")
             data = self._bytes(count * size)
@@ -228,7 +227,7 @@ def _header(values: Mapping[str, Any], sizes: Mapping[str, int]) -> Header:
         state=kept.count(0) * _state(of),
         idle=_idle(sizes, of("expert_used_count", 0), of("expert_count", 0)),
         words=words if isinstance(words, int) else len(words),
-        # Some makers have one template for tools, and another for all else.
+        # Some publishers have a separate chat template for tools.
         tools=any(
             "tools" in str(value)
             for name, value in values.items()
@@ -238,7 +237,7 @@ def _header(values: Mapping[str, Any], sizes: Mapping[str, int]) -> Header:
 
 
 def _check_that_it_is_whole(values: Mapping[str, Any]) -> None:
-    """Only a whole model can be served. Other files have the same format and ending."""
+    """Reject GGUF files that are not a complete model."""
     if (parts := values.get("split.count", 0)) > 1:
         raise ValueError(
             f"it is one of {parts} parts, which `llama-gguf-split --merge` makes one file"
@@ -248,7 +247,7 @@ def _check_that_it_is_whole(values: Mapping[str, Any]) -> None:
 
 
 def _kept_heads(of: Callable[..., Any], layers: int, own: Any) -> list[int]:
-    """For each layer how many heads it remembers; 0 if it has no memory for the whole context."""
+    """The number of KV heads in each layer; 0 if it has no cache for the full context."""
     kept = list(own) if isinstance(own, tuple) else [own] * layers
     every = max(1, of("full_attention_interval", 1))
     shared = of("attention.shared_kv_layers", 0)
@@ -259,7 +258,7 @@ def _kept_heads(of: Callable[..., Any], layers: int, own: Any) -> list[int]:
 
 
 def _state(of: Callable[..., Any]) -> int:
-    """What a layer takes, in bytes, that remembers a summary of the conversation."""
+    """The size of a recurrent layer's state, in bytes."""
     inner, size = of("ssm.inner_size", 0), of("ssm.state_size", 0)
     last = max(0, of("ssm.conv_kernel", 0) - 1) * (inner + 2 * of("ssm.group_count", 0) * size)
     short = max(0, of("shortconv.l_cache", 0) - 1) * of("embedding_length")
@@ -267,7 +266,7 @@ def _state(of: Callable[..., Any]) -> int:
 
 
 def _idle(sizes: Mapping[str, int], used: int, experts: int) -> int:
-    """The bytes that the next word does not need: other words, and experts that are not asked."""
+    """The bytes not read for a token: other tokens' embeddings, and inactive experts."""
     table = sizes.get("token_embd.weight", 0) if "output.weight" in sizes else 0
     asked = sum(size for name, size in sizes.items() if "_exps." in name)
     return table + (asked * max(0, experts - used) // experts if experts else 0)
@@ -278,7 +277,7 @@ def _rounded(tokens: int) -> int:
 
 
 def _near_layers(pattern: Any, layers: int) -> list[bool]:
-    """Which layers look back only a little: as the file lists them, or all but each nth one."""
+    """Which layers use a sliding window: as the file lists them, or all but every nth."""
     if isinstance(pattern, tuple):
         return [bool(each) for each in pattern]
     return [bool(pattern) and (number + 1) % pattern != 0 for number in range(layers)]

@@ -89,7 +89,7 @@ def build(
 
 
 def read_made(server: Path) -> Made:
-    """What the build of this `llama-server` is. Raises SetupFailed if that was not recorded."""
+    """Read the build record of this `llama-server`. Raises SetupFailed if it is missing."""
     manifest = server.parent.parent / "manifest.json"
     try:
         return Made.model_validate_json(manifest.read_bytes())

@@ -1,4 +1,4 @@
-"""What a build of llama.cpp is made of: for which CPUs, and with which options. Pure."""
+"""The target CPUs and options of a llama.cpp build. Pure."""
 
 from hashlib import sha256
 from typing import Literal

@@ -15,12 +15,12 @@ SPARE_MEMORY = 512 << 20
 """Memory that stays free for everything else on the host."""
 # `auto` chooses only models without licence conditions for companies.
 _FREE_LICENCES = frozenset({"Apache-2.0", "MIT"})
-# The longest acceptable time for a tool call, in seconds, and the longest for better answers.
+# Time limits for a tool call, in seconds: for any model, and when preferring better answers.
 _LONGEST_CALL = 30.0
-_PATIENCE = 20.0
+_PREFERRED_CALL = 20.0
 # Thresholds for a third party's Agent Score and for the publisher's BFCL result; tasks/models.yaml
 # has the sources. Qwen3 0.6B has 0.88 and 0.44.
-_LEAST_SCORE, _LEAST_CALLS = 0.8, 0.44
+_MIN_SCORE, _MIN_CALLS = 0.8, 0.44
 _GIGABYTE = 1e9
 
 
@@ -54,7 +54,7 @@ def choose(
     quick = [model for model in fitting if call_seconds(model, host) <= _LONGEST_CALL]
     if quick:
         best = min(quick, key=lambda model: call_seconds(model, host))
-        good = [model for model in quick if call_seconds(model, host) <= _PATIENCE]
+        good = [model for model in quick if call_seconds(model, host) <= _PREFERRED_CALL]
         if patient and good:
             best = max(good, key=lambda model: (model.answers or 0, -call_seconds(model, host)))
         return Choice(
@@ -75,9 +75,7 @@ def choose(
 
 def _is_rated(model: Model) -> bool:
     """Whether its published tool-calling score is high enough and its licence is permissive."""
-    well = (
-        (model.calls or 0) >= _LEAST_CALLS if model.score is None else model.score >= _LEAST_SCORE
-    )
+    well = (model.calls or 0) >= _MIN_CALLS if model.score is None else model.score >= _MIN_SCORE
     return model.tools and well and model.licence in _FREE_LICENCES
 
 

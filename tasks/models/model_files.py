@@ -104,13 +104,13 @@ class Model(Frozen):
 
     @field_validator("sha256", mode="before")
     @classmethod
-    def _small_letters(cls, value: object) -> object:
+    def _lower_case(cls, value: object) -> object:
         """Windows prints hashes in capitals."""
         return value.lower() if isinstance(value, str) else value
 
     @field_validator("file")
     @classmethod
-    def _whole_path(cls, value: Path | None) -> Path | None:
+    def _expand_home(cls, value: Path | None) -> Path | None:
         return None if value is None else value.expanduser()
 
     @field_validator("domains", mode="before")
@@ -141,7 +141,7 @@ class Model(Frozen):
 
     @property
     def bytes_a_word(self) -> int:
-        """How much of the file is read to write a word (a token)."""
+        """How many bytes of the file are read to generate a token."""
         return self.reads or self.bytes
 
 
@@ -313,11 +313,11 @@ def _overall(model: Model, part: Part, progress: Progress) -> Progress:
     total = sum(each.size for each in model.parts)
     before = sum(each.size for each in model.parts[: model.parts.index(part)])
 
-    def told(what: str, percent: int | None) -> None:
+    def report(what: str, percent: int | None) -> None:
         overall = (before + part.size * (percent or 0) // 100) * 100 // total
         progress(what, None if percent is None else overall)
 
-    return told
+    return report
 
 
 def _require_room(folder: Path, model: Model) -> None:

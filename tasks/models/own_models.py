@@ -34,7 +34,7 @@ from tasks.models.model_files import (
 )
 
 _QUANT = re.compile(r"(?:^|[-_.])((?:I?Q\d\w*|BF16|F16|F32))(?=[-_.]|$)", re.IGNORECASE)
-# With the whole context of today's models, the cache for prompts could be larger than the model.
+# At a model's maximum context, the KV cache could be larger than its weights.
 _CONTEXT = 8192
 _LOCK_SECONDS = 6 * 3600.0
 
@@ -45,7 +45,7 @@ class _Own(Frozen):
     @field_validator("models", mode="before")
     @classmethod
     def _none_left(cls, value: object) -> object:
-        """The name alone stays if somebody deletes the last model."""
+        """Accept an empty `models:` key, left after deleting the last model."""
         return () if value is None else value
 
 
@@ -149,7 +149,7 @@ def add(
 
 
 def header_of(settings: Settings, model: Model, progress: Progress) -> Header:
-    """What a model's file says about itself. One on the Internet is not downloaded for that.
+    """Return a model's GGUF header, without downloading the whole of a remote file.
 
     Raises like `model_files.fetch`, and InvalidRequest if it is no GGUF file.
     """

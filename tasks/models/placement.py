@@ -17,23 +17,23 @@ _SYSTEM_MEMORY = 600 << 20
 _LEVELS: tuple[Level, ...] = ("x86-64", "x86-64-v2", "x86-64-v3", "x86-64-v3")
 # The share of a machine's memory that a model may have.
 _FOR_MODELS = 0.75
-# A container reports at least so much of its host's memory.
+# A container reports at least this share of its host's memory.
 _ALL = 0.9
-# A model may take one part in so many of the largest disk.
+# A model may use at most 1/N of the largest disk.
 _DISK_SHARE = 3
-# A model should be copied to a machine within so many seconds.
+# The time limit for copying a model to a machine, in seconds.
 _COPYING = 900
-# A model with fewer right answers is no better than the quick one beside the agent.
+# A model that scores lower is no better than the agent's local model.
 _GOOD = 0.6
-# One machine of several should answer within so many seconds.
+# At least one machine should answer within this many seconds.
 _QUICK = 10.0
 HARD = ("coder", "math", "translate")
 """The domains whose questions go to the model that answers best."""
 
 
 class Place(Frozen):
-    """A machine and its model; `model` is None if it can bear none. `seconds` is how long a call of
-    a tool takes there, and `quick` what the machine could serve instead to answer sooner.
+    """A machine and its model, or None if none fits. `seconds` is the estimated time of a tool
+    call, and `quick` a faster alternative.
     """
 
     machine: str
@@ -70,7 +70,7 @@ def place(
 
 
 def taken_by_others(machines: Sequence[Machine], subnet: str, memory: int) -> dict[str, int]:
-    """What the laboratory's containers cannot have of the memory that they report, in bytes.
+    """The reported memory that the laboratory's containers cannot use, in bytes.
 
     Each reports all `memory` of this computer, and they share it with each other and with its user.
     """
@@ -88,27 +88,27 @@ def taken_by_others(machines: Sequence[Machine], subnet: str, memory: int) -> di
 
 
 def domains_of(model: Model, served: Iterable[Model]) -> tuple[str, ...]:
-    """The kinds of questions for a model. The one that answers best also gets the hard ones."""
+    """A model's routing domains. The best model also gets the hard ones."""
     best = max((each.answers or 0 for each in served), default=0)
     hard = HARD if best >= _GOOD and model.answers == best else ()
     return tuple(dict.fromkeys((*model.domains, *hard)))
 
 
 def free_memory(machine: Machine) -> int:
-    """What a machine can give to models, in bytes."""
+    """The memory available for models on a machine, in bytes."""
     known = machine.hardware.memory_bytes if machine.hardware else None
     return max(0, (known or 0) - _SYSTEM_MEMORY)
 
 
 def level_of(machine: Machine) -> Level:
-    """The level of its CPU, as far as engines differ."""
+    """The CPU level that selects the machine's llama.cpp build."""
     return _LEVELS[((machine.hardware.x86_64_level if machine.hardware else None) or 1) - 1]
 
 
 def without(
     places: Sequence[Place], model: Model, others: Sequence[Place], why: str
 ) -> list[Place]:
-    """The places once a model cannot be had: its machines do as in `others`, a plan without it."""
+    """Reassign the machines of an unavailable model according to `others`, a plan without it."""
     instead = {place.machine: place for place in others}
     said = f"{model.title} cannot be fetched: {why}"
     return [
@@ -150,7 +150,7 @@ def _place(machine: Machine, models: Sequence[Model], stand_in: Model, taken: in
 
 
 def _largest_file(hardware: Hardware) -> float:
-    """What its largest disk and its quickest network card can take, in bytes, as far as known."""
+    """The model size limits, in bytes, of its largest disk and fastest network card, if known."""
     disk = max((each.size_bytes or 0 for each in hardware.disks), default=0) / _DISK_SHARE
     sent = max((each.speed_mbit or 0 for each in hardware.nics), default=0) * 125_000 * _COPYING
     return min(disk or math.inf, sent or math.inf)

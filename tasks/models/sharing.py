@@ -1,4 +1,4 @@
-"""Divide a language model among machines that cannot bear it alone. Pure.
+"""Split a language model across machines that are too small for it. Pure.
 
 Each machine holds some layers, and a question passes through all of them in turn. That makes room
 for a larger model, but nothing faster.
@@ -49,7 +49,7 @@ def divide(
     over: int | None = None,
     taken: Mapping[str, int] = MappingProxyType({}),
 ) -> Team:
-    """The fewest machines that can bear the model together, or so many as `over` says.
+    """Split the model across the fewest machines on which it fits, or across `over` machines.
 
     `taken` is memory, by machine, that something else needs. Raises InvalidRequest if all of them
     together have too little.
@@ -74,7 +74,7 @@ def divide(
 
 
 def _shares(most: Sequence[int], layers: int) -> list[int]:
-    """How many layers each machine gets, in proportion to the `most` that it can bear."""
+    """How many layers each machine gets, in proportion to its capacity in `most`."""
     shares = [1] * len(most)
     for _ in range(layers - len(most)):
         least = min(range(len(most)), key=lambda number: (shares[number] + 1) / most[number])

@@ -1,7 +1,7 @@
-"""How quickly a CPU runs a language model. Pure.
+"""Estimate how fast a CPU runs a language model. Pure.
 
-To write a word, it reads all weights that the word needs from memory. To read a question, it
-computes with them for many words at once, so the number of cores counts.
+Generating a token reads all active weights, so it is limited by memory bandwidth. Prompt processing
+handles many tokens at once, so it is limited by the cores.
 """
 
 from collections.abc import Mapping
@@ -17,9 +17,9 @@ _BANDWIDTH: Mapping[Level, float] = {
     "x86-64-v3": 20e9,
     "other": 10e9,
 }
-# The weights that a core computes with in a second, in bytes: for each word of a question, and for
-# one that it writes, which is less because it has to wait for each. Without SSE4.2 llama.cpp has no
-# instructions for small numbers. Some CPUs of x86-64-v2 have AVX.
+# Bytes of weights that a core processes per second: for prompt tokens, and for generated tokens,
+# which are slower because they are sequential. Without SSE4.2, llama.cpp has no SIMD instructions
+# for quantised weights. Some x86-64-v2 CPUs have AVX.
 _FOR_READING: Mapping[Kind, float] = {
     "x86-64": 8e8,
     "x86-64-v2": 4e9,
@@ -34,15 +34,15 @@ _FOR_WRITING: Mapping[Kind, float] = {
     "x86-64-v3": 9e9,
     "other": 9e9,
 }
-# llama.cpp reaches so much of the bandwidth.
+# The share of the bandwidth that llama.cpp achieves.
 _REACHED = 0.8
-# A usual call of a tool, in tokens: what is new in the question, and the call.
+# A typical tool call, in tokens: the uncached part of the prompt, and the output.
 _QUESTION, _CALL = 400, 40
 
 
 class Host(Frozen):
-    """The host's properties that limit a model; `memory` is the free memory in bytes, `bandwidth`
-    what it reads from memory in a second, where it was measured.
+    """The host's limits: free `memory` in bytes, and its `bandwidth` in bytes per second if that
+    was measured.
     """
 
     memory: int
@@ -57,12 +57,12 @@ class Host(Frozen):
 
 
 def written(model: Model, host: Host) -> float:
-    """How many tokens it writes in a second."""
+    """Generated tokens per second."""
     arriving = _REACHED * (host.bandwidth or _BANDWIDTH[host.level])
     return min(arriving, host.cores * _FOR_WRITING[host.kind]) / model.bytes_a_word
 
 
 def call_seconds(model: Model, host: Host) -> float:
-    """How long a call of a tool takes."""
+    """The estimated duration of a tool call, in seconds."""
     read = host.cores * _FOR_READING[host.kind] / model.bytes_a_word
     return _QUESTION / read + _CALL / written(model, host)

@@ -119,11 +119,11 @@ def read_manifest(archive: zipfile.ZipFile) -> Manifest:
     try:
         manifest = Manifest.model_validate_json(content)
     except ValidationError as error:
-        raise BadSnapshot("The archive's manifest does not fit.") from error
+        raise BadSnapshot("The archive's manifest is invalid.") from error
     if manifest.format != FORMAT:
         raise BadSnapshot(
             f"The archive has format {manifest.format}; this Muster reads format {FORMAT}.",
-            remedy="Use the Muster that made it.",
+            remedy="Use the version of Muster that created it.",
         )
     if set(manifest.members) != set(MEMBERS):
         raise BadSnapshot("The archive's manifest does not name the members of a snapshot.")
@@ -140,7 +140,7 @@ def verify(archive: zipfile.ZipFile) -> Manifest:
                 digest.update(chunk)
                 size += len(chunk)
         if (digest.hexdigest(), size) != (member.sha256, member.bytes):
-            raise BadSnapshot(f"The archive's member {name} is not as the manifest says.")
+            raise BadSnapshot(f"The archive's member {name} does not match the manifest.")
     return manifest
 
 
@@ -155,7 +155,7 @@ def read_rows(archive: zipfile.ZipFile, member: str, model: type[Row]) -> Iterat
             try:
                 yield model.model_validate_json(line)
             except ValidationError as error:
-                raise BadSnapshot(f"Line {number} of {member} does not fit.") from error
+                raise BadSnapshot(f"Line {number} of {member} is invalid.") from error
 
 
 def read_vector(file: IO[bytes], dimension: int) -> bytes:
@@ -183,10 +183,10 @@ def _require_form(archive: zipfile.ZipFile) -> None:
         if entry.header_offset < 0:
             raise BadSnapshot("The archive's beginning is missing.")
         if entry.compress_type not in {zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED}:
-            raise BadSnapshot(f"{entry.filename} is packed in another way than ours.")
+            raise BadSnapshot(f"{entry.filename} uses an unsupported compression method.")
         tight = entry.file_size > _TIGHTEST * max(entry.compress_size, 1)
         if entry.flag_bits & 1 or (tight and entry.file_size > _SMALL):
-            raise BadSnapshot(f"{entry.filename} is encrypted or packed too tightly.")
+            raise BadSnapshot(f"{entry.filename} is encrypted or suspiciously compressed.")
         if entry.filename == MANIFEST and entry.file_size > _LONGEST_MANIFEST:
             raise BadSnapshot("The archive's manifest is too long.")
 

@@ -254,11 +254,11 @@ class Memory:
     def _clean(self, text: str) -> str:
         clean = self._redact(storable(text)).strip()
         if not clean:
-            raise InvalidRequest("There is nothing to remember.", remedy="Say it in words.")
+            raise InvalidRequest("There is nothing to remember.", remedy="Enter some text.")
         if len(clean) > LONGEST:
             raise InvalidRequest(
                 f"A memory has {LONGEST} characters at most, this one {len(clean)}.",
-                remedy="Say it shorter, or in several.",
+                remedy="Shorten it, or split it into several memories.",
             )
         return clean
 

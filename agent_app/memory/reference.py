@@ -32,14 +32,14 @@ def compare(folder: Path) -> float:
     """
     files = read_model(folder)
     if files is None:
-        raise SetupFailed(f"{folder} does not hold a whole model.")
+        raise SetupFailed(f"{folder} does not contain a complete model.")
     texts, expected = reference()
     with tempfile.TemporaryDirectory() as probes:
         found = OnnxBackend(files, Probe(Path(probes))).encode(texts)
     difference = float(np.abs(found - expected).max())
     if not difference <= TOLERANCE:
         raise SetupFailed(
-            f"The exported model gives other vectors than the original, by {difference:.1e}.",
+            f"The ONNX model's vectors differ from the original's by {difference:.1e}.",
             remedy="Report this with the version of onnxruntime.",
         )
     return difference

@@ -128,7 +128,7 @@ def restore(connection: sqlite3.Connection, content: Content) -> None:
         " WHERE m.valid_to IS NOT NULL LIMIT 1"
     )
     if vectors_of_history.fetchone() is not None:
-        raise BadSnapshot("The archive has a vector for a memory that is history.")
+        raise BadSnapshot("The archive has a vector for a superseded memory.")
 
 
 def _insert(connection: sqlite3.Connection, content: Content) -> None:
@@ -165,4 +165,4 @@ def _embeddings(archive: zipfile.ZipFile) -> Iterator[tuple[Any, ...]]:
                 raise BadSnapshot(f"The vector of memory {row.memory} is not of length 1.")
             yield row.memory, row.model, row.dimension, vector
         if vectors.read(1):
-            raise BadSnapshot(f"{archives.VECTORS} goes on after the last vector.")
+            raise BadSnapshot(f"{archives.VECTORS} has extra data after the last vector.")

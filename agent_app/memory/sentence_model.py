@@ -82,5 +82,5 @@ def _dimension(folder: Path) -> int:
             modes = sum(v is True for k, v in config.items() if k.startswith("pooling_mode_"))
             dimension = int(width) * max(1, modes)
     if dimension <= 0:
-        raise ValueError("its modules do not say how long its vectors are")
+        raise ValueError("its modules do not define an embedding dimension")
     return dimension

@@ -139,14 +139,14 @@ class Snapshots:
         waiting = await self._open_approvals()
         if waiting:
             raise ApprovalsOpen(
-                f"{len(waiting)} approval(s) are still open, and their conversations would go.",
+                f"{len(waiting)} approval(s) are open, and their conversations would be lost.",
                 remedy="Approve or deny them first.",
             )
 
     def _path(self, name: str) -> Path:
         if _NAME.fullmatch(name) is None:
             raise InvalidRequest(
-                "This is no name for a snapshot.",
+                "Invalid snapshot name.",
                 remedy="Up to 64 of a-z, 0-9, '.', '_' and '-', beginning with a letter or digit.",
             )
         return self._directory / f"{name}{_SUFFIX}"
@@ -155,7 +155,7 @@ class Snapshots:
         path = self._path(name)
         if not path.is_file():
             raise UnknownSnapshot(
-                f"There is no snapshot {name}.", remedy="The list says which there are."
+                f"There is no snapshot {name}.", remedy="List the snapshots to see their names."
             )
         return path
 
@@ -203,7 +203,7 @@ class Snapshots:
                 with archives.opened(path) as archive:
                     found.append(_snapshot(path.stem, path, archives.read_manifest(archive)))
             except (BadSnapshot, OSError) as error:
-                _log.warning("%s is no snapshot: %s", path, error)
+                _log.warning("%s is not a snapshot: %s", path, error)
         return sorted(found, key=lambda snapshot: snapshot.created, reverse=True)
 
     def _archives(self) -> Iterable[Path]:

@@ -177,4 +177,4 @@ def _size(hardware: Hardware) -> str:
     return f"{(hardware.memory_bytes or 0) >> 20} MB"
 
 
-_UNKNOWN = "no model, because its memory is not known. It tells it at its next start."
+_UNKNOWN = "no model, because its memory is not known. It reports it at its next boot."

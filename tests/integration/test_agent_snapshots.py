@@ -154,7 +154,7 @@ def test_nothing_is_loaded_over_an_open_approval(tmp_path: Path) -> None:
             await change(agent)
             changed = dump(tmp_path)
             agent.approvals.append("an approval")
-            with pytest.raises(ApprovalsOpen, match=r"1 approval\(s\) are still open"):
+            with pytest.raises(ApprovalsOpen, match=r"1 approval\(s\) are open"):
                 await agent.snapshots.load("first")
             assert changed == dump(tmp_path)
             assert ["first"] == [snapshot.name for snapshot in await agent.snapshots.list()]

@@ -1,5 +1,5 @@
 ---
-# Both agents take the same lock, so there is never more than one. Who waits for it is still `flock`.
+# Both agents take the same lock, so there is never more than one. The waiting process is still `flock`.
 - name: See which agent waits
   ansible.builtin.shell: &waits
     cmd: cat /proc/$(systemctl show --property=MainPID --value muster-agent.service)/comm
@@ -7,7 +7,7 @@
   changed_when: false
   check_mode: false
 
-- name: Let systemd's agent end, and wait behind the job
+- name: Restart systemd's agent as the job's standby
   ansible.builtin.systemd_service:
     name: muster-agent.service
     state: restarted

@@ -22,7 +22,7 @@
   when: not ansible_check_mode
 
 # Everything else works without it.
-- name: Say why it could not
+- name: Report why enrolment failed
   ansible.builtin.debug:
     msg: >-
       {{ bootstrap_agent_name }} has not configured itself, so it cannot join a cluster yet.

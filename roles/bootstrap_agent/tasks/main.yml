@@ -9,7 +9,7 @@
   check_mode: false
   when: bootstrap_agent_joins | bool
 
-- name: Make it one of them
+- name: Enrol the control node
   ansible.builtin.include_tasks: join.yml
   vars:
     __bootstrap_agent_known: >-

@@ -15,7 +15,7 @@
     mode: "0755"
 
 # Copying would ask for each of its files in turn.
-- name: See whether llama.cpp is here as a whole
+- name: Check whether llama.cpp is fully installed
   ansible.builtin.command:
     cmd: sha256sum --check --status
     chdir: /srv/muster/experts
@@ -41,7 +41,7 @@
     label: "{{ item.item | basename }}"
   when: item.rc | default(1) != 0
 
-- name: Copy what starts the ready-made llama.cpp
+- name: Copy the launcher for the prebuilt llama.cpp
   ansible.builtin.copy:
     src: "{{ expert_plan.starter }}"
     dest: /srv/muster/experts/llama_serve.py
@@ -74,14 +74,14 @@
   no_log: true
   when: __expert_place.shares
 
-- name: Look for models that are here
+- name: List the installed models
   ansible.builtin.find:
     paths: /srv/muster/experts/models
     patterns: "*.gguf"
   register: expert_models
 
 # Each may be a third of the disk.
-- name: Delete those that nobody serves any more
+- name: Delete unused models
   ansible.builtin.file:
     path: "{{ item.path }}"
     state: absent
@@ -102,7 +102,7 @@
     label: "{{ item.path | basename }}"
 
 # Last, so that it never names something that is not there.
-- name: Say which llama.cpp is used
+- name: Record which llama.cpp is used
   ansible.builtin.copy:
     content: |
       {% if __expert_place.graphics | default(false) and expert_graphics %}

@@ -1,8 +1,7 @@
 """Measure how often, and how quickly, the local model finds the right command for a question.
 
-`bench/tool_calls.yaml` has the questions. Muster's own method (`agent_app/routing/guess.py`) is
-compared with llama.cpp's tool calls for the same commands. `MUSTER_LOCAL_EXPERT_MODEL` chooses
-another model.
+`bench/tool_calls.yaml` has the questions. The commands are offered to the model as tools.
+`MUSTER_LOCAL_EXPERT_MODEL` chooses another model.
 """
 
 import asyncio
@@ -11,7 +10,7 @@ import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
@@ -21,8 +20,6 @@ import yaml
 
 from agent_app.intents.matcher import Matcher
 from agent_app.routing.experts import Expert
-from agent_app.routing.guess import ABOUT_ONE, CALLS, TALK, TALK_WEIGHS, Guesser, without_machine
-from agent_app.routing.likelihood import likelihoods
 from agent_app.routing.tool_json import read_arguments
 from bench.figures import Figure
 from fleet.local_expert import LocalExpertState, LocalExpertStatus, read_status
@@ -30,6 +27,17 @@ from fleet.models import Frozen
 from fleet.settings import CHECKOUT, load_settings
 
 QUESTIONS = Path(__file__).with_name("tool_calls.yaml")
+TALK = "talk"
+ABOUT_ONE = ("machine", "timeline", "uptime", "disk", "memory_use", "provision")
+CALLS = (
+    *ABOUT_ONE,
+    "machines",
+    "todo",
+    "live_runs",
+    "failed_runs",
+    "explain_failure",
+    "waiting_pcs",
+)
 _SERVE_SECONDS = 1800.0
 _ANSWER_SECONDS = 600.0
 _END_SECONDS = 30.0
@@ -54,48 +62,23 @@ class Call(Frozen):
 
 
 def measure() -> list[Figure]:
-    """The share of correct calls and the seconds for each call, by method."""
+    """The share of correct calls and the seconds for each call."""
     table = yaml.safe_load(QUESTIONS.read_text(encoding="utf-8"))
     questions = [Question.model_validate(one) for one in table["questions"]]
     with local_expert() as (expert, key):
-        return asyncio.run(_ask(expert, key, questions, table["machines"]))
+        return asyncio.run(_ask(expert, key, questions))
 
 
-async def _ask(
-    expert: Expert, key: str | None, questions: Sequence[Question], machines: Sequence[str]
-) -> list[Figure]:
+async def _ask(expert: Expert, key: str | None, questions: Sequence[Question]) -> list[Figure]:
     matcher = Matcher.load()
     async with httpx.AsyncClient(timeout=_ANSWER_SECONDS, trust_env=False) as http:
-
-        async def likely(prompt: str, tokens: Sequence[str]) -> Mapping[str, float]:
-            return await likelihoods(http, expert, prompt, tokens, key, timeout=_ANSWER_SECONDS)
-
-        guesser = Guesser(matcher, likely)
-
-        async def guessed(question: Question) -> Call:
-            found = await guesser.guess(question.text, machines)
-            return Call(call=found.call, machine=found.machine)
-
-        async def by_words(question: Question) -> Call:
-            machine, bare = without_machine(question.text, machines)
-            shared = guesser.shared_words(bare) | {TALK: TALK_WEIGHS}
-            fitting = [c for c in shared if (c in ABOUT_ONE) == (machine is not None)]
-            return Call(call=max(fitting, key=lambda call: shared[call]), machine=machine)
 
         async def unguided(question: Question) -> Call:
             return await _called(http, expert, key, matcher, question.text)
 
-        ways: dict[str, Way] = {
-            "words and the model's likelihoods": guessed,
-            "words alone": by_words,
-            "the model's own call, unconstrained": unguided,
-        }
-        await guesser.prepare()
         await unguided(questions[0])  # fills the prompt cache
-        figures: list[Figure] = []
-        for name, way in ways.items():
-            figures += await _measured(name, way, questions, expert.model or expert.name)
-        return figures
+        name = "the model's own call, unconstrained"
+        return await _measured(name, unguided, questions, expert.model or expert.name)
 
 
 async def _measured(name: str, way: Way, questions: Sequence[Question], model: str) -> list[Figure]:
@@ -121,7 +104,7 @@ async def _called(
     http: httpx.AsyncClient, expert: Expert, key: str | None, matcher: Matcher, text: str
 ) -> Call:
     """The model's own tool call, with the commands offered as tools."""
-    tools = [_tool(call, matcher) for call in CALLS if call != TALK]
+    tools = [_tool(call, matcher) for call in CALLS]
     body = {
         "messages": [{"role": "user", "content": text}],
         "tools": tools,

@@ -1,21 +1,14 @@
-"""What a model that cannot use tools must not answer, and what the person reads instead.
-
-Such a model is small: it makes up machines, claims to have done what it was told, and writes
-nonsense in languages other than English. English small talk and questions of knowledge are its to
-answer.
-"""
+"""Suggests commands in place of a model that cannot call tools and would invent facts."""
 
 import re
 from collections.abc import Awaitable, Callable, Mapping, Sequence
-from enum import StrEnum
 
 from agent_app.conversation.turns import Turn
 from agent_app.conversation.unanswered import quoted_examples
 from agent_app.intents.language import Wording
-from agent_app.intents.likeness import Likeness
+from agent_app.intents.likeness import IT, Likeness
 from agent_app.intents.matcher import Matcher
 from agent_app.records.plain_text import one_line
-from agent_app.routing.guess import in_example, without_machine
 from agent_app.routing.router import Router
 from fleet.local_expert import LocalExpertStatus
 
@@ -25,39 +18,12 @@ _SUGGESTED = 3
 _NEVER_SUGGESTED = frozenset({"remove", "install", "install_new"})
 # Shared words below this are chance: on real sentences the right command has three and more.
 _ALIKE = 2.5
-_WORD = re.compile(r"[^\W\d_]+")
-_ASKING = re.compile(
-    r"(?:(?:hey|ok|okay|please|kindly|just|now|muster|can|could|would|will|you|i|want|need|to|"
-    r"let's|and|then|also)\W+)*"
-)
-# Sentences that begin so tell a computer what to do; "write", "tell" and "explain" ask for words.
-_ORDERS = """\
-    add allow apply attach back backup block boot build cancel change check clean clear clone close
-    configure connect copy create deactivate delete deploy disable disconnect download drop enable
-    encrypt erase execute expose fetch fix format halt import install kill launch limit lock log
-    mount move open pause ping power print provision purge reboot reinstall reload remove rename
-    repair replace reset resize restart restore resume retry rollback rotate run save scan schedule
-    send set share shut shutdown sleep start stop suspend switch sync synchronise synchronize
-    terminate test turn uninstall unlock unmount unplug update upgrade upload use wake wipe"""
-_OWN_MACHINES = re.compile(
-    r"\b(?:my|our|these|all|every|each)\s+(?:\w+\s+)?"
-    r"(?:machines?|computers?|pcs?|servers?|nodes?|hosts?|cluster|laptops?|fleet|disks?|network)\b"
-    r"|\bthe (?:cluster|fleet|registry)\b",
-    re.IGNORECASE,
-)
-# The commonest words of neighbouring languages, without those that English has as well.
-_FOREIGN = """\
-    le la les une des du est et je tu vous nous il elle que qui quoi pourquoi comment quel quelle
-    quels bonjour salut merci mon ma mes el los las es una por qué cuál como cómo hola gracias mi di
-    che è perché sono ciao grazie qual della quanto um uma não você obrigado het een niet wat ik hoe
-    waarom bedankt jak jest dlaczego czy"""
+_EXAMPLE_MACHINE = re.compile(r"\b\w+[- ]\d+\b")
 
 _WORDS: Mapping[str, Mapping[str, str]] = {
     "en": {
-        "language": "I did not understand “{said}”. The language model here, {model}, is good at "
-        "English only.",
-        "computers": "I did not understand “{said}” as a command. The language model here, "
-        "{model}, cannot use tools, so it can neither look at a computer nor change one.",
+        "unknown": "I did not understand “{said}”. The model {model} cannot use tools, so it "
+        "answers only messages that start with @{name}.",
         "near": "I understand, for example: {examples}. “more” lists everything.",
         "better": "A better model understands free sentences: `./muster expert use {better}`.",
         "coming": "A better model, {better}, is being fetched and takes over by itself.",
@@ -65,10 +31,8 @@ _WORDS: Mapping[str, Mapping[str, str]] = {
         "and `./muster expert use NAME` takes one.",
     },
     "de": {
-        "language": "„{said}“ habe ich nicht verstanden. Das Sprachmodell hier, {model}, kann nur "
-        "Englisch gut.",
-        "computers": "„{said}“ habe ich nicht als Befehl verstanden. Das Sprachmodell hier, "
-        "{model}, kann keine Werkzeuge benutzen, also Computer weder ansehen noch ändern.",
+        "unknown": "„{said}“ habe ich nicht verstanden. Das Modell {model} kann keine Werkzeuge "
+        "benutzen und antwortet nur auf Nachrichten, die mit @{name} beginnen.",
         "near": "Ich verstehe zum Beispiel: {examples}. „mehr“ zeigt alles.",
         "better": "Ein besseres Modell versteht freie Sätze: `./muster expert use {better}`.",
         "coming": "Ein besseres Modell, {better}, wird gerade geholt und übernimmt von selbst.",
@@ -78,28 +42,14 @@ _WORDS: Mapping[str, Mapping[str, str]] = {
 }
 
 
-class Beyond(StrEnum):
-    """Why a sentence is beyond a model that cannot use tools."""
-
-    LANGUAGE = "language"
-    COMPUTERS = "computers"
-
-
-def beyond(text: str, language: str, machines: Sequence[str]) -> Beyond | None:
-    """Whether a sentence, which is no command, is beyond such a model; None where it may answer.
-
-    `language` is the one that it is in, "en" also for those that Muster does not know. Pure.
-    """
-    words = [word.lower() for word in _WORD.findall(text)]
-    letters = "".join(words)
-    if language != "en" or _is_foreign(words, letters):
-        return Beyond.LANGUAGE
-    order = _ASKING.sub("", text.lower(), count=1)
-    first = _WORD.match(order)
-    names_machine = without_machine(text, machines)[0] is not None
-    if names_machine or _OWN_MACHINES.search(text) or (first and first[0] in _ORDERS.split()):
-        return Beyond.COMPUTERS
-    return None
+def _without_machine(text: str, machines: Sequence[str]) -> tuple[str | None, str]:
+    """The machine that a text names, as the registry writes it, and the text without its name."""
+    for name in sorted(machines, key=len, reverse=True):
+        spelt = r"[-_ ]?".join(re.escape(part) for part in re.split(r"[-_]", name))
+        bare, found = re.subn(rf"(?<!\w){spelt}(?!\w)", IT, text, flags=re.IGNORECASE)
+        if found:
+            return name, bare
+    return None, text
 
 
 def _better(local: LocalExpertStatus | None, words: Mapping[str, str]) -> str:
@@ -110,13 +60,6 @@ def _better(local: LocalExpertStatus | None, words: Mapping[str, str]) -> str:
     if not offers:
         return words["choose"]
     return words["better"].format(better=min(offers, key=lambda offer: offer.bytes).name)
-
-
-def _is_foreign(words: Sequence[str], letters: str) -> bool:
-    """Whether most letters are of another script, or a third of the words are foreign ones."""
-    is_latin = sum(letter < "\u0250" for letter in letters) * 2 >= len(letters)
-    foreign = frozenset(_FOREIGN.split())
-    return not is_latin or sum(word in foreign for word in words) * 3 >= max(len(words), 1)
 
 
 class SmallModels:
@@ -145,15 +88,14 @@ class SmallModels:
         if not usable or any(expert.tools for expert in usable) or turn.text[:1] == "@":
             return None
         machines = await self._names()
-        why = beyond(turn.text, turn.language, machines)
-        if why is None:
-            return None
         language = turn.language if turn.language in _WORDS else "en"
         words, near = _WORDS[language], self.near(turn.text, language, machines)
         model = usable[0].model or usable[0].name
         return "\n".join(
             (
-                words[why].format(said=one_line(turn.text, _QUOTED), model=model),
+                words["unknown"].format(
+                    said=one_line(turn.text, _QUOTED), model=model, name=usable[0].name
+                ),
                 words["near"].format(examples=near),
                 _better(self._router.local, words),
             )
@@ -161,14 +103,14 @@ class SmallModels:
 
     def near(self, text: str, language: str, machines: Sequence[str]) -> str:
         """The commands that a text has most in common with, quoted; some common ones for none."""
-        machine, bare = without_machine(text, machines)
+        machine, bare = _without_machine(text, machines)
         machine = machine or next(iter(machines), None)
         alike = self._likeness[language].of(bare)
         best = sorted(alike, key=lambda name: -alike[name])[:_SUGGESTED]
         said = [
             self._wordings[language][name].examples[0] for name in best if alike[name] >= _ALIKE
         ]
-        found = [in_example(example, machine) for example in said]
+        found = [_EXAMPLE_MACHINE.sub(machine, one) if machine else one for one in said]
         return quoted_examples(language, found)
 
 

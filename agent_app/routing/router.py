@@ -9,7 +9,6 @@ from collections.abc import Callable, Sequence
 
 import httpx
 
-from agent_app.errors import NoExpert
 from agent_app.records.hub import Hub
 from agent_app.routing.answer import Answer, Asking
 from agent_app.routing.choose import Choice, choose
@@ -17,7 +16,6 @@ from agent_app.routing.cluster_experts import Machines
 from agent_app.routing.completion import Completion, Whole
 from agent_app.routing.expert_watch import ExpertWatch
 from agent_app.routing.experts import GENERAL, Expert, bare_key, parse_experts
-from agent_app.routing.likelihood import likelihoods
 from agent_app.routing.loading import Loading
 from agent_app.routing.messages import (
     Request,
@@ -220,19 +218,6 @@ class Router:
                 excluded = left
             finally:
                 await answer.aclose()
-
-    async def likelihoods(
-        self, name: str, prompt: str, tokens: Sequence[str], *, timeout: float
-    ) -> dict[str, float]:
-        """How likely an expert holds each of some tokens to be next; see `likelihood`.
-
-        Raises NoExpert when it is gone or does not say.
-        """
-        expert = next(iter(self.roster.named([name])), None)
-        if expert is None:
-            raise NoExpert(f"{name} is gone.", remedy="Ask again.")
-        key = self._keys.get(name)
-        return await likelihoods(self._client(), expert, prompt, tokens, key, timeout=timeout)
 
     async def _others(self, choice: Choice | None, left: frozenset[str]) -> bool:
         names = choice.experts if choice else [e.name for e in self.roster.experts()]

@@ -6,55 +6,22 @@ from typing import Any, cast
 
 import pytest
 
-from agent_app.conversation.small_model import Beyond, SmallModels, beyond
+from agent_app.conversation.small_model import SmallModels
 from agent_app.conversation.turns import Turn
 from agent_app.routing.experts import Expert
 from fleet.local_expert import LocalExpertState, LocalExpertStatus, ModelOffer
 from tests.stages.agent_matcher import MATCHER
 
 MACHINES = ("lab-1", "lab-2", "nas")
-TABLE = {
-    None: """
-        what is the capital of France
-        tell me a joke
-        why is the sky blue?
-        write a short poem about the sea
-        explain photosynthesis
-        who invented the computer
-        what is a router and how does it work
-        could you give me three names for a cat
-        I feel tired today
-        sing a song
-        what does "je ne sais quoi" mean in English
-        how many planets are there
-        entropy
-    """,
-    Beyond.LANGUAGE: """
-        was ist die Hauptstadt von Frankreich
-        erzähl mir einen Witz
-        installiere den Drucker in der Küche
-        Warum ist der Himmel blau?
-        quelle est la capitale de la France
-        ¿por qué el cielo es azul?
-        perché il cielo è blu
-        почему небо голубое
-        なぜ空は青いのですか
-    """,
-    Beyond.COMPUTERS: """
-        restart nginx on lab-1
-        is the backup of LAB 2 older than a day
-        does nas have enough room for my photos
-        please back everything up tonight
-        could you delete all files older than a year
-        copy the photos to the other disk
-        I want you to schedule a reboot for tonight
-        which of my computers has the most memory
-        are the disks of all our machines healthy
-        what would you change about the cluster
-        install windows
-    """,
-}
-ROWS = [(why, line.strip()) for why, lines in TABLE.items() for line in lines.strip().splitlines()]
+UNKNOWN = (
+    "why is the sky blue?",
+    "who logged in last week",
+    "which box is the fastest",
+    "does nas have enough room for my photos",
+    "copy the photos to the other disk",
+    "Warum ist der Himmel blau?",
+    "почему небо голубое",
+)
 SMALL = Expert(name="local", model="smollm2-135m", base_url="http://small/v1", tools=False)
 CAPABLE = SMALL.model_copy(update={"name": "big", "tools": True})
 
@@ -82,10 +49,10 @@ def answer(text: str, *experts: Expert, **known: Any) -> str | None:
     return asyncio.run(small.answer(turn))
 
 
-@pytest.mark.parametrize(("why", "text"), ROWS, ids=[text for _, text in ROWS])
-def test_a_small_model_answers_only_what_it_can(why: Beyond | None, text: str) -> None:
-    """English small talk and knowledge are its; other languages, machines and orders are not."""
-    assert why == beyond(text, MATCHER.language_of(text), MACHINES)
+@pytest.mark.parametrize("text", UNKNOWN)
+def test_an_unknown_sentence_reaches_neither_a_command_nor_the_model(text: str) -> None:
+    assert MATCHER.match(text, machines=MACHINES) is None
+    assert "@local" in (answer(text, SMALL) or "")
 
 
 @pytest.mark.parametrize(
@@ -94,7 +61,7 @@ def test_a_small_model_answers_only_what_it_can(why: Beyond | None, text: str) -
         ("starte nginx auf lab-2 jede Nacht neu", ("nicht verstanden", "„starte lab-2 neu“")),
         ("restart nginx on lab-1 every night", ("did not understand", "“restart lab-1”")),
         ("delete the printer", ("cannot use tools", "“")),
-        ("quelle est la capitale de la France", ("good at English only", "“which machines")),
+        ("quelle est la capitale de la France", ("did not understand", "“which machines")),
     ],
 )
 def test_the_answer_names_what_would_work(text: str, parts: tuple[str, str]) -> None:

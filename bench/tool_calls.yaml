@@ -3,7 +3,6 @@
 # tool is needed.
 
 ---
-machines: [lab-1, lab-2, node-3, web-1, nas]
 questions:
   - {text: "is anything offline right now", call: machines}
   - {text: "give me an overview of our computers", call: machines}

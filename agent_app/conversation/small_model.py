@@ -9,6 +9,7 @@ from agent_app.intents.language import Wording
 from agent_app.intents.likeness import IT, Likeness
 from agent_app.intents.matcher import Matcher
 from agent_app.records.plain_text import one_line
+from agent_app.routing.choose import split_mark
 from agent_app.routing.router import Router
 from fleet.local_expert import LocalExpertStatus
 
@@ -85,7 +86,9 @@ class SmallModels:
     async def answer(self, turn: Turn) -> str | None:
         """What to say to a turn that is no command; None where a model is to answer."""
         usable = [status.expert for status in self._router.experts() if status.usable]
-        if not usable or any(expert.tools for expert in usable) or turn.text[:1] == "@":
+        if not usable or any(expert.tools for expert in usable):
+            return None
+        if split_mark(turn.text, [status.expert for status in self._router.experts()])[0]:
             return None
         machines = await self._names()
         language = turn.language if turn.language in _WORDS else "en"

@@ -15,6 +15,7 @@ from tests.stages.agent_matcher import MATCHER
 MACHINES = ("lab-1", "lab-2", "nas")
 UNKNOWN = (
     "why is the sky blue?",
+    "@nobody how old is the kernel",
     "who logged in last week",
     "which box is the fastest",
     "does nas have enough room for my photos",

@@ -127,6 +127,7 @@ intents:
     examples: [which machines are there, status]
     sentences:
       - "(list|show) all"
+      - "(anything|something) (broken|faulty)"
       - "<show> [all] [of] [my|our] <nouns>"
       - "[all] [my|our] <nouns>"
       - "(which|what) <nouns> (are there|are known|are registered|exist|do (we|i|you) (have|know))"

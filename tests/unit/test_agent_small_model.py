@@ -76,6 +76,13 @@ def test_the_answer_names_what_would_work(text: str, parts: tuple[str, str]) -> 
     ]
 
 
+def test_a_short_question_about_faults_needs_no_model() -> None:
+    found = MATCHER.match("something faulty?", machines=MACHINES)
+
+    assert found is not None
+    assert "machines" == found.intent
+
+
 def test_a_better_model_is_named() -> None:
     """The smallest that can use tools; one that is on its way needs no command."""
 

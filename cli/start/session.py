@@ -13,6 +13,7 @@ from cli.progress import Reporter
 from cli.sign_in import sign_in_lines
 from cli.start import control_plane, preflight
 from cli.start.claim import claim
+from cli.start.embeddings import fetch_in_background
 from cli.start.interrupts import Hurry, Interrupted, Interrupts, interrupts
 from cli.start.preflight import serves_local_expert
 from cli.start.registry_made import make_registry
@@ -21,6 +22,7 @@ from cli.start.updates import LastVersion
 from fleet.errors import MusterError, SetupFailed
 from fleet.settings import Settings
 from lab.teardown import cleanup_leftovers
+from tasks.models.download_policy import mark_home
 from tasks.ssh import ensure_operator_key
 
 if TYPE_CHECKING:
@@ -55,6 +57,7 @@ class Session:
         """Make keys, registry and the laboratory's network."""
         with self.reporter.step("home, key and registry") as step:
             step.what = f"home {self.settings.home}"
+            mark_home(self.settings)
             ensure_operator_key(self.settings)
             last = LastVersion(self.settings.home)
             saved = make_registry(self.settings)
@@ -77,6 +80,7 @@ class Session:
         if self.laboratory:
             self.laboratory.start_building()
         if self.is_control_plane:
+            fetch_in_background(self.settings)
             control_plane.wait_until_healthy(self.settings, self.supervisor, self.reporter)
             with self.reporter.step("flows deployed") as step:
                 control_plane.deploy(self.settings, step)

@@ -51,7 +51,8 @@ class Parts:
 
 def read_parts(folder: Path) -> Parts:
     """Read the page; in its HTML `static/` becomes `static/<version>/`."""
-    files = {path.name: path.read_bytes() for path in sorted(folder.iterdir()) if path.is_file()}
+    paths = sorted(path for path in folder.rglob("*") if path.is_file())
+    files = {path.relative_to(folder).as_posix(): path.read_bytes() for path in paths}
     html = files.pop("index.html")
     digest = hashlib.sha256(html)
     for name, content in files.items():
@@ -81,12 +82,12 @@ async def page(if_none_match: Annotated[str, Header()] = "") -> Response:
     return Response(parts.html, media_type="text/html; charset=utf-8", headers=headers)
 
 
-@router.api_route("/static/{version}/{name}", methods=["GET", "HEAD"], include_in_schema=False)
+@router.api_route("/static/{version}/{name:path}", methods=["GET", "HEAD"], include_in_schema=False)
 async def part(version: str, name: str) -> Response:
     """A part of the page."""
     parts = _parts()
     if version != parts.version or name not in parts.files:
-        raise UnknownFile("The page has no such part.", remedy="Load the page anew.")
+        raise UnknownFile("The page has no such part.", remedy="Reload the page.")
     headers = {"Cache-Control": "public, max-age=31536000, immutable"}
     media_type = _MEDIA_TYPES[Path(name).suffix]
     return Response(parts.files[name], media_type=media_type, headers=headers)

@@ -335,7 +335,7 @@ def test_the_page_stands_alone_and_writes_texts_as_texts() -> None:
     """No resource from anywhere, nothing from the root of the host, which may be a proxy's, and
     no way in which a text becomes markup.
     """
-    for file in page.STATIC.iterdir():
+    for file in page.STATIC.rglob("*.*"):
         text = file.read_text(encoding="utf-8")
         for forbidden in (
             "innerHTML",

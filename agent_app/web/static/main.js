@@ -7,6 +7,7 @@ import { $ } from "./dom.js";
 import * as messages from "./messages.js";
 import "./snapshots.js";
 import { onLanguage, switchLanguage, t, translate } from "./texts.js";
+import * as voice from "./voice.js";
 
 const STATUS_SECONDS = 30;
 const PREPARING_SECONDS = 3;
@@ -43,6 +44,7 @@ async function isSignedIn() {
 }
 
 function signIn(why = "") {
+  voice.stop();
   $("app").hidden = $("out").hidden = $("more").hidden = true;
   $("sign").hidden = false;
   $("wrong").textContent = why;
@@ -142,6 +144,7 @@ async function look() {
 
 const refreshed = () => refresh().catch(error => activity.log("error", error.message));
 cards.begin(conversation, refreshed);
+voice.begin(conversation);
 
 // -- what comes
 

@@ -65,6 +65,14 @@ const EN = {
   "not-sent": "There is no connection to Muster right now.",
   "not-heard": "The connection broke, and perhaps this was not heard.",
   "lost": "{count} lines were left out",
+  "microphone": "Microphone", "voice": "Voice", "voice.push": "Push to talk", "voice.hold": "Hold to talk",
+  "voice.connecting": "Connecting …", "voice.reconnecting": "Connection lost. Reconnecting …",
+  "voice.downloading": "Downloading {model} …", "voice.loading": "Loading {model} …",
+  "voice.ready": "Ready", "voice.listening": "Listening", "voice.hearing": "Hearing you", "voice.thinking": "Thinking", "voice.speaking": "Speaking",
+  "voice.nothing-heard": "No words were recognised.",
+  "voice.refused": "The browser blocked the microphone. Allow it in the site settings, or type instead.",
+  "voice.no-microphone": "No microphone is available. Connect one and try again, or type instead.",
+  "voice.needs-https": "The microphone needs HTTPS. Start Muster with ./muster up --phone and follow the steps it prints.",
 };
 
 const DE = {
@@ -130,6 +138,14 @@ const DE = {
   "not-sent": "Gerade gibt es keine Verbindung zu Muster.",
   "not-heard": "Die Verbindung brach ab. Vielleicht kam das nicht an.",
   "lost": "{count} Zeilen fehlen hier",
+  "microphone": "Mikrofon", "voice": "Sprache", "voice.push": "Sprechtaste", "voice.hold": "Zum Sprechen halten",
+  "voice.connecting": "Verbinde …", "voice.reconnecting": "Verbindung verloren. Verbinde neu …",
+  "voice.downloading": "Lade {model} herunter …", "voice.loading": "Lade {model} …",
+  "voice.ready": "Bereit", "voice.listening": "Hört zu", "voice.hearing": "Hört dich", "voice.thinking": "Denkt nach", "voice.speaking": "Spricht",
+  "voice.nothing-heard": "Es wurden keine Wörter erkannt.",
+  "voice.refused": "Der Browser blockiert das Mikrofon. Erlaube es in den Website-Einstellungen, oder tippe.",
+  "voice.no-microphone": "Kein Mikrofon verfügbar. Schließe eines an und versuch es noch einmal, oder tippe.",
+  "voice.needs-https": "Das Mikrofon braucht HTTPS. Starte Muster mit ./muster up --phone und folge den Schritten dort.",
 };
 
 const ALL = { en: EN, de: DE };

@@ -29,6 +29,7 @@ from cli import (
     machine,
     memory,
     sign_in,
+    talk,
     test,
     todo,
     up,
@@ -87,6 +88,7 @@ if not IS_INSTALLED:  # a package has no tests
     app.command("test", context_settings=test.CONTEXT)(test.test)
     app.command("bench", context_settings=test.CONTEXT)(bench.bench)
 app.command("chat")(chat.chat)
+app.command("talk")(talk.talk)
 app.command("sign-in")(sign_in.sign_in)
 app.add_typer(machine.app, name="machine")
 app.add_typer(job.app, name="job")

@@ -77,7 +77,7 @@ def up(
     ] = None,
     phone: Annotated[
         bool,
-        typer.Option("--phone", help="Open the page to phones and computers in your network."),
+        typer.Option("--phone", help="Open the page to your network, over HTTP and HTTPS."),
     ] = False,
 ) -> None:
     """Start API, Prefect and the agent, keep them running, and stop them all on Ctrl-C.

@@ -34,7 +34,7 @@ _LOCK_SECONDS = 30.0
 
 @dataclass(frozen=True)
 class Pair:
-    """A certificate, its key, and whom it is for. `as_client` lets it also prove who calls."""
+    """A certificate, its key, and its subject. `as_client` also allows client authentication."""
 
     certificate: Path
     key: Path
@@ -89,13 +89,19 @@ def server_names(settings: Settings) -> tuple[str, ...]:
     return tuple(dict.fromkeys(host for host in hosts if host))
 
 
+def phone_host(settings: Settings) -> str | None:
+    """The host at which phones reach the agent without a proxy, so that it serves HTTPS itself."""
+    url = urlsplit(settings.agent_public_url or "")
+    return url.hostname if (url.scheme, url.port) == ("http", settings.agent_port) else None
+
+
 def ensure(
     authority: Authority, names: Sequence[str], now: datetime, pair: Pair | None = None
 ) -> bool:
     """Make the missing files, and renew a certificate when it is due for `names`: that of `pair`,
     or the server's.
 
-    Returns whether the certificate changed, so that who uses it must reload. Raises SetupFailed if
+    Returns whether the certificate changed, so that its server must reload. Raises SetupFailed if
     a file cannot be read or written. An authority that exists is never replaced, because machines
     trust it.
     """
@@ -157,7 +163,7 @@ def _issue(authority: Authority, pair: Pair, names: Sequence[str], now: datetime
     if issuer.public_key() != signer.public_key():
         raise SetupFailed(
             f"{authority.key} is not the key of {authority.certificate}.",
-            remedy="Put both back from the same backup.",
+            remedy="Restore both from the same backup.",
         )
     key = ec.generate_private_key(ec.SECP256R1())
     subject = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, pair.subject)])
@@ -232,7 +238,7 @@ def _facts_or_none(pair: Pair) -> CertificateFacts | None:
         served = _load(pair.certificate).public_key()
         return read_facts(pair.certificate) if served == _load_key(pair.key).public_key() else None
     except SetupFailed:
-        return None  # damaged, or half of a pair: made anew, which costs nobody anything
+        return None  # damaged, or half of a pair: it is reissued
 
 
 def _load(path: Path) -> x509.Certificate:
@@ -241,7 +247,7 @@ def _load(path: Path) -> x509.Certificate:
     except (OSError, ValueError) as error:
         raise SetupFailed(
             f"The certificate {path} cannot be read: {error}.",
-            remedy="Put it back from a backup, or run this as the user that owns it.",
+            remedy="Restore it from a backup, or run this as the user that owns it.",
         ) from error
 
 
@@ -249,14 +255,14 @@ def _load_key(path: Path) -> ec.EllipticCurvePrivateKey:
     try:
         key = serialization.load_pem_private_key(path.read_bytes(), password=None)
     except (OSError, ValueError, TypeError) as error:
-        # Not the error's own words: they may quote the file.
+        # Omit the error's message: it may quote the file.
         raise SetupFailed(
             f"The key {path} cannot be read: {type(error).__name__}.",
-            remedy="Put it back from a backup, or run this as the user that owns it.",
+            remedy="Restore it from a backup, or run this as the user that owns it.",
         ) from error
     if not isinstance(key, ec.EllipticCurvePrivateKey):
         raise SetupFailed(
-            f"{path} is no key on an elliptic curve.", remedy="Put it back from a backup."
+            f"{path} is not an elliptic-curve key.", remedy="Restore it from a backup."
         )
     return key
 

@@ -13,6 +13,7 @@ from typing import Annotated
 
 from fastapi import APIRouter, Header, Response
 
+from agent_app.web import tls
 from agent_app.web.problems import UnknownFile
 
 STATIC = Path(__file__).with_name("static")
@@ -38,6 +39,7 @@ _MEDIA_TYPES: Mapping[str, str] = {
 }
 
 router = APIRouter()
+router.include_router(tls.router)
 
 
 @dataclass(frozen=True)

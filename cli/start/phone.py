@@ -1,9 +1,11 @@
 """Open the agent's page to phones on the same network."""
 
 import socket
+import ssl
 from collections.abc import Callable, Mapping
 from pathlib import Path
 
+from fleet.authority import authority_of, phone_host, read_facts
 from fleet.errors import SetupFailed
 from fleet.host.listening import http_url
 from fleet.settings import Settings
@@ -33,6 +35,29 @@ def open_to_phones(settings: Settings) -> Settings:
     for name in ("agent_url", "agent_page_url"):
         vars(opened).pop(name, None)
     return opened
+
+
+def https_lines(settings: Settings) -> list[str]:
+    """How to use a phone's microphone; empty unless the agent is open to phones."""
+    host, ca_file = phone_host(settings), authority_of(settings).certificate
+    if host is None or not settings.agent:
+        return []
+    try:
+        address = settings.agent_host, settings.agent_tls_port
+        ssl.get_server_certificate(address, ca_certs=str(ca_file), timeout=10)
+    except OSError:
+        return [
+            f"HTTPS did not start on port {settings.agent_tls_port}, so phones cannot use voice.",
+            f"  See {settings.logs_dir / 'agent.log'}; MUSTER_AGENT_TLS_PORT sets another port.",
+        ]
+    return [
+        "A phone's microphone needs HTTPS. Sign in on the phone, then:",
+        f"  1. Download {settings.agent_page_url}/ca.crt and install it.",
+        "     Android: search Settings for 'CA certificate'.",
+        "     iPhone: install the profile, then enable it in 'Certificate Trust Settings'.",
+        f"     Its SHA-256 must be {read_facts(ca_file).fingerprint}",
+        f"  2. Open {http_url(host, settings.agent_tls_port).replace('http', 'https', 1)}/",
+    ]
 
 
 def main_interface(routes: str, is_hardware: Callable[[str], bool]) -> str | None:

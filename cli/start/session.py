@@ -15,6 +15,7 @@ from cli.start import control_plane, preflight
 from cli.start.claim import claim
 from cli.start.embeddings import fetch_in_background
 from cli.start.interrupts import Hurry, Interrupted, Interrupts, interrupts
+from cli.start.phone import https_lines
 from cli.start.preflight import serves_local_expert
 from cli.start.registry_made import make_registry
 from cli.start.supervisor import ProgramState, Supervisor
@@ -46,8 +47,8 @@ class LabRequest:
 class Session:
     """Everything that one `up` runs, so that it can stop at any point of the start."""
 
-    def __init__(self, settings: Settings, wish: LabRequest, reporter: Reporter) -> None:
-        self.laboratory = _laboratory(settings, wish, reporter) if wish.machines else None
+    def __init__(self, settings: Settings, request: LabRequest, reporter: Reporter) -> None:
+        self.laboratory = _laboratory(settings, request, reporter) if request.machines else None
         self.settings = self.laboratory.settings if self.laboratory else settings
         self.is_control_plane = not (self.laboratory and self.laboratory.has_control_node)
         self.reporter = reporter
@@ -109,6 +110,7 @@ class Session:
         try:
             there = self.laboratory if not self.is_control_plane else None
             lines = there.sign_in_lines() if there else sign_in_lines(self.settings)
+            lines += https_lines(self.settings)
         except MusterError as error:
             lines = [str(error)]
         for line in lines:
@@ -161,18 +163,18 @@ class Session:
 
 
 def _laboratory(
-    settings: Settings, wish: LabRequest, reporter: Reporter
+    settings: Settings, request: LabRequest, reporter: Reporter
 ) -> "Laboratory | PcLaboratory | ControlNodeLaboratory":
     # Imported here, because SQLAlchemy would cost memory in an `up` without a laboratory.
     from cli.laboratory.control_node import ControlNodeLaboratory
     from cli.laboratory.machines import Laboratory
     from cli.laboratory.pcs import PcLaboratory
 
-    if wish.kind == "control-node":
-        return ControlNodeLaboratory(settings, wish.machines, wish.firmware, reporter)
-    if wish.kind == "pc":
-        return PcLaboratory(settings, wish.machines, wish.firmware, reporter)
-    return Laboratory(settings, wish.machines, reporter, cluster=wish.cluster)
+    if request.kind == "control-node":
+        return ControlNodeLaboratory(settings, request.machines, request.firmware, reporter)
+    if request.kind == "pc":
+        return PcLaboratory(settings, request.machines, request.firmware, reporter)
+    return Laboratory(settings, request.machines, reporter, cluster=request.cluster)
 
 
 def run(settings: Settings, *, lab: LabRequest, check: bool) -> int:

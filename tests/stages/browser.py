@@ -1,7 +1,7 @@
 """Chromium as the tests drive it, cut off from the rest of the world."""
 
 import os
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 
@@ -27,10 +27,10 @@ SCREENSHOTS = os.environ.get("MUSTER_TEST_SCREENSHOTS")
 
 
 @contextmanager
-def browser_page(width: int = 1280, height: int = 800) -> Iterator[Page]:
+def browser_page(width: int = 1280, height: int = 800, flags: Sequence[str] = ()) -> Iterator[Page]:
     """An empty page of a Chromium of its own."""
     with sync_playwright() as playwright:
-        browser = playwright.chromium.launch(executable_path=str(CHROMIUM), args=list(FLAGS))
+        browser = playwright.chromium.launch(executable_path=str(CHROMIUM), args=[*FLAGS, *flags])
         yield browser.new_page(viewport={"width": width, "height": height})
         browser.close()
 

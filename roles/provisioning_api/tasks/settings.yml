@@ -33,7 +33,7 @@
   when: not ansible_check_mode
   notify: Restart Muster
 
-- name: Write the package index's settings for the agent's language model
+- name: Write the environment for model downloads
   ansible.builtin.template:
     src: expert.env.j2
     dest: /etc/muster/expert.env
@@ -42,9 +42,7 @@
     mode: "0600"
   # An index's address may contain a password.
   no_log: true
-  when:
-    - __provisioning_api_has_expert | bool
-    - not ansible_check_mode
+  when: not ansible_check_mode
   notify: Restart Muster
 
 - name: Install the command for people

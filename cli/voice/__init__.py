@@ -1,0 +1,1 @@
+"""The voice client behind `./muster talk`."""

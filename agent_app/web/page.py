@@ -5,6 +5,7 @@ address, so browsers keep them until one changes.
 """
 
 import hashlib
+import json
 from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cache
@@ -14,6 +15,7 @@ from typing import Annotated
 from fastapi import APIRouter, Header, Response
 
 from agent_app.web import tls
+from agent_app.web.page_texts import read_texts
 from agent_app.web.problems import UnknownFile
 
 STATIC = Path(__file__).with_name("static")
@@ -55,6 +57,7 @@ def read_parts(folder: Path) -> Parts:
     """Read the page; in its HTML `static/` becomes `static/<version>/`."""
     paths = sorted(path for path in folder.rglob("*") if path.is_file())
     files = {path.relative_to(folder).as_posix(): path.read_bytes() for path in paths}
+    files["catalogue.js"] = f"export default {json.dumps(read_texts())};".encode()
     html = files.pop("index.html")
     digest = hashlib.sha256(html)
     for name, content in files.items():

@@ -4,7 +4,7 @@ import json
 import ssl
 import uuid
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass, field
 from http import HTTPStatus
 from importlib import import_module
@@ -14,7 +14,7 @@ from urllib.parse import urlencode
 
 from loguru import logger
 from websockets.asyncio.client import ClientConnection, connect
-from websockets.exceptions import InvalidStatus, InvalidURI, WebSocketException
+from websockets.exceptions import ConnectionClosed, InvalidStatus, InvalidURI, WebSocketException
 
 from fleet.errors import SetupFailed
 
@@ -39,7 +39,8 @@ class Connection:
 
     async def send_audio(self, pcm: bytes) -> None:
         audio = {"audio": pcm, "sample_rate": INPUT_RATE, "num_channels": 1}
-        await self._socket.send(self._frame(audio=audio).SerializeToString())
+        with suppress(ConnectionClosed):  # `receive` reports it, after any last error message
+            await self._socket.send(self._frame(audio=audio).SerializeToString())
 
     async def send(self, kind: str, **data: str) -> None:
         text = json.dumps({"label": "rtvi-ai", "id": uuid.uuid4().hex, "type": kind, "data": data})

@@ -3,6 +3,7 @@
 import json
 import re
 from datetime import UTC, datetime, timedelta
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -15,6 +16,7 @@ from agent_app.memory.embedder import SWITCH_ON
 from agent_app.models import Origin, Risk, Signal, ToolResult
 from agent_app.tools.model import Tool
 from agent_app.web import mcp_endpoint, page, problems, rtvi, socket
+from agent_app.web.page_texts import read_texts
 from agent_app.web.status import degraded, preparing
 from agent_app.web.turns import belongs, result_of
 from fleet.errors import InvalidRequest, MusterError
@@ -361,10 +363,13 @@ def test_the_page_stands_alone_and_writes_texts_as_texts() -> None:
 
 def page_texts() -> list[dict[str, str]]:
     """The page's own words, in English and in German."""
-    source = (page.STATIC / "texts.js").read_text(encoding="utf-8")
-    tables = re.findall(r"^const (?:EN|DE) = \{$(.*?)^\};$", source, re.DOTALL | re.MULTILINE)
-    pair = re.compile(r'"([\w.-]+)": "((?:[^"\\]|\\.)*)"')
-    return [dict(pair.findall(table)) for table in tables]
+    return [read_texts()[language] for language in ("en", "de")]
+
+
+def test_a_new_page_language_is_one_file(tmp_path: Path) -> None:
+    (tmp_path / "fr").mkdir()
+    (tmp_path / "fr/page.ftl").write_text("page-run_x = Régler { $machine }\r\n", "utf-8-sig")
+    assert {"fr": {"run.x": "Régler {machine}"}} == read_texts(tmp_path)
 
 
 def test_the_page_says_everything_in_both_languages() -> None:

@@ -1,0 +1,33 @@
+"""The page's part of the message catalogue, as templates for its scripts."""
+
+from pathlib import Path
+
+from fluent.syntax import ast, parse
+
+import fleet
+
+LOCALES = Path(fleet.__file__).with_name("locales")
+
+
+def read_texts(locales: Path = LOCALES) -> dict[str, dict[str, str]]:
+    """Templates such as "Set up {machine}", by language and key."""
+    return {path.parent.name: _read(path) for path in sorted(locales.glob("*/page.ftl"))}
+
+
+def _read(path: Path) -> dict[str, str]:
+    texts = {}
+    for entry in parse(path.read_text(encoding="utf-8-sig")).body:
+        if isinstance(entry, ast.Message) and entry.value:
+            key = entry.id.name.removeprefix("page-").replace("_", ".")
+            where = f"{path}: {entry.id.name}"
+            texts[key] = "".join(_template(each, where) for each in entry.value.elements)
+    return texts
+
+
+def _template(element: ast.PatternElement, where: str) -> str:
+    match element:
+        case ast.TextElement(value=text):
+            return text
+        case ast.Placeable(expression=ast.VariableReference(id=variable)):
+            return f"{{{variable.name}}}"
+    raise ValueError(f"{where} may contain only text and variables.")

@@ -38,10 +38,12 @@ def create(
     import asyncio
 
     from cli.flow_run import BUILD_CLUSTER, run_to_end
+    from cli.laboratory.fallback_repository import NOTICE
     from cli.registry import known_machines, settings_for_machines
     from cli.render import print_json
     from clients.cluster import present
     from fleet import cluster
+    from lab.store import fallback_folder
 
     loaded = settings_for_machines()
     ready = asyncio.run(present(loaded, cluster.candidates(known_machines(loaded))))
@@ -58,6 +60,8 @@ def create(
         typer.echo(choice.sentence())
     if not plan and (yes or typer.confirm("Make this cluster?")):
         run_to_end(loaded, BUILD_CLUSTER, {"servers": servers})
+        if fallback_folder(loaded).exists():
+            typer.echo(NOTICE)
 
 
 @app.command("status")
@@ -68,9 +72,17 @@ def status(as_json: AsJson = False) -> None:
     from cli.registry import known_machines, settings_for_machines
     from cli.render import print_json, print_table
     from clients.cluster import look
+    from fleet import cluster, cluster_keys
+    from fleet.errors import SetupFailed
 
     loaded = settings_for_machines()
-    found = asyncio.run(look(loaded, known_machines(loaded)))
+    members, is_formed = cluster.members(known_machines(loaded)), cluster_keys.is_formed(loaded)
+    if members and not is_formed and not as_json:
+        raise SetupFailed(
+            "The cluster is incomplete: creating or recovering it has not finished.",
+            remedy="If that run failed, TODO.md has the cause. Fix it, then: muster cluster create",
+        )
+    found = asyncio.run(look(loaded, members))
     if as_json:
         print_json(found)
     else:
@@ -80,7 +92,9 @@ def status(as_json: AsJson = False) -> None:
             typer.echo()
             columns = ("machine", "part", "state")
             print_table(columns, [(m.name, m.part, m.state) for m in found.members])
-    if not found.is_healthy:
+            for program, version in cluster_keys.versions(loaded).items():
+                typer.echo(f"{program.capitalize()} {version}")
+    if not (is_formed and found.is_healthy):
         raise typer.Exit(1)
 
 
@@ -95,7 +109,7 @@ def agent() -> None:
 
 @app.command("check")
 def check() -> None:
-    """Mend what can be mended, and note in TODO.md what needs you. This also runs every hour."""
+    """Repair the cluster, and note in TODO.md what needs you. This also runs every hour."""
     from cli.flow_run import CHECK_CLUSTER, run_to_end
     from cli.registry import settings_for_machines
 
@@ -153,9 +167,10 @@ def restore(
     ] = None,
     yes: Annotated[bool, typer.Option("--yes", help="Do not ask.")] = False,
 ) -> None:
-    """Replace the cluster's jobs, variables, settings and tokens by a copy.
+    """Replace the cluster's jobs, variables, settings and tokens with a backup.
 
-    The cluster must work, with the same versions of its programs; its machines may be new.
+    The cluster must be running; its machines and secrets may be new. If the restore is
+    interrupted, run it again.
     """
     import asyncio
 

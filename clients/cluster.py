@@ -3,8 +3,9 @@
 import asyncio
 import time
 from collections.abc import AsyncIterator, Callable, Sequence
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass
+from functools import partial
 from typing import NamedTuple, TypeVar
 
 from pydantic import SecretStr
@@ -21,6 +22,7 @@ from fleet.models import Machine
 from fleet.settings import Settings
 
 T = TypeVar("T")
+Client = TypeVar("Client", Consul, Nomad)
 
 _CONSUL_PORT, _NOMAD_PORT = 8500, 4646
 _PROOF = "muster/proof"
@@ -145,7 +147,7 @@ async def let_in(settings: Settings, machines: Sequence[Machine]) -> int:
     members = cluster.members(machines)
     tokens = {machine.name: cluster_keys.node_token(settings, machine) for machine in members}
     async with reached(settings, members) as neighbours:
-        made = await neighbours.consul.let_in(
+        made = await neighbours.consul.ensure_agent_tokens(
             tokens, datacenter=cluster_keys.DATACENTER, rules=_RULES
         )
         await neighbours.consul.write(_PROOF, "written")
@@ -221,17 +223,45 @@ async def _try(
     """Put the server's answer into the queue, and keep its ports open until we are cancelled."""
     try:
         async with tunnel(settings, server, _CONSUL_PORT, _NOMAD_PORT) as (consul_port, nomad_port):
-            address = {
-                "consul_url": f"http://127.0.0.1:{consul_port}",
-                "consul_token": SecretStr(tokens.consul),
-            }
-            consul = Consul(settings.model_copy(update=address), machine=server.name)
+            consul = await _authenticated(
+                settings, "consul", tokens.consul, partial(_consul, settings, server, consul_port)
+            )
             url = f"http://127.0.0.1:{nomad_port}"
-            nomad = Nomad(url, tokens.nomad, machine=server.name)
+            nomad = await _authenticated(
+                settings, "nomad", tokens.nomad, partial(Nomad, url, machine=server.name)
+            )
             answers.put_nowait(Neighbours(server, consul, nomad, await consul.leader()))
             await asyncio.Event().wait()
     except Exception as error:  # `_best` waits for an answer of each server
         answers.put_nowait(error)
+
+
+def _consul(settings: Settings, server: Machine, port: int, token: str) -> Consul:
+    address = {"consul_url": f"http://127.0.0.1:{port}", "consul_token": SecretStr(token)}
+    return Consul(settings.model_copy(update=address), machine=server.name)
+
+
+async def _authenticated(
+    settings: Settings, program: str, token: str, connect: Callable[[str], Client]
+) -> Client:
+    """A client with `token`, or with a backup's token if a restore has made that one valid.
+
+    Every command checks this, because a restore can be killed right after its upload.
+    """
+    for pending in cluster_keys.pending_tokens(settings, program):
+        client = connect(pending)
+        with suppress(Unreachable):
+            if pending != token and await accepts_token(client):
+                cluster_keys.adopt_token(settings, program, pending)
+                return client
+    return connect(token)
+
+
+async def accepts_token(client: Consul | Nomad) -> bool:
+    """Whether the cluster accepts the client's management token. Raises Unreachable."""
+    if isinstance(client, Consul):
+        return await client.accepts_token()
+    return await asyncio.to_thread(client.accepts_token)
 
 
 async def _best(answers: "asyncio.Queue[Neighbours | Exception]", servers: int) -> Neighbours:

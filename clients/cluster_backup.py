@@ -1,21 +1,22 @@
-"""Copy what the cluster knows into one file, and put such a copy back.
+"""Back up the cluster's state to one file, and restore it.
 
 The file is a tar archive, sealed with the key of `fleet/sealed.py`; an older one is not sealed:
 
 - `consul.snapshot`, `nomad.snapshot`: what the servers agreed on, as their programs write it
 - `nomad.keys`: a tar archive of the keys that open Nomad's variables
 - `secrets/…`: the cluster's own secrets, as `fleet/cluster_keys.py` names them
+- `versions/…`: the versions of Consul and Nomad; missing in older backups
 """
 
 import asyncio
 import io
 import tarfile
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Awaitable, Callable, Mapping, Sequence
 from pathlib import Path
 
 from clients import shell
-from clients.cluster import let_in, present, reached
+from clients.cluster import accepts_token, let_in, present, reached
 from clients.errors import Refused, Unreachable
 from fleet import cluster, cluster_keys, sealed
 from fleet.errors import InvalidRequest
@@ -24,7 +25,7 @@ from fleet.models import Machine
 from fleet.settings import Settings
 
 _CONSUL, _NOMAD, _KEYS = "consul.snapshot", "nomad.snapshot", "nomad.keys"
-_SECRETS = "secrets/"
+_SECRETS, _VERSIONS = "secrets/", "versions/"
 _SAVE_KEYS = "tar --create --directory=/var/lib/nomad/server keystore"
 _PUT_KEYS = "tar --extract --directory=/var/lib/nomad/server"
 _RESTART_SECONDS = 120.0
@@ -37,6 +38,9 @@ async def save(settings: Settings, machines: Sequence[Machine], file: Path) -> N
     if not cluster.members(machines):
         raise InvalidRequest("There is no cluster.", remedy=_NO_CLUSTER)
     parts = {_SECRETS + name: text for name, text in cluster_keys.shared(settings).items()}
+    parts |= {
+        _VERSIONS + name: text.encode() for name, text in cluster_keys.versions(settings).items()
+    }
     async with reached(settings, machines) as neighbours:
         parts[_CONSUL] = await neighbours.consul.snapshot()
         if await neighbours.consul.has_nomad():
@@ -49,9 +53,9 @@ async def save(settings: Settings, machines: Sequence[Machine], file: Path) -> N
 async def restore(
     settings: Settings, machines: Sequence[Machine], file: Path, key: Path | None = None
 ) -> None:
-    """Replace the state of a working cluster by a copy.
+    """Replace the state of a running cluster with a backup. Safe to interrupt and to repeat.
 
-    Raises InvalidRequest if the file is no such copy or there is no cluster yet, and Unreachable
+    Raises InvalidRequest if the file is not a backup or there is no cluster yet, and Unreachable
     without a leader.
     """
     parts = _read(file, key or sealed.backup_key(settings))
@@ -60,39 +64,85 @@ async def restore(
         for name, content in parts.items()
         if name.startswith(_SECRETS)
     }
+    cluster_keys.restore_missing(settings, secrets)
     if not cluster.members(machines):
-        cluster_keys.put_back(settings, secrets)
+        for program in cluster_keys.PROGRAMS:
+            if version := parts.get(_VERSIONS + program):
+                cluster_keys.record_version(settings, program, version.decode())
         raise InvalidRequest(
             "The cluster's secrets are in place, but there is no cluster yet.",
-            remedy="Make it, then restore this copy again: muster cluster create",
+            remedy="Create it, then restore this backup again: muster cluster create",
         )
+    await _restore_snapshot(settings, machines, "consul", parts)
+    # The current members may differ from those in the backup.
+    await _retry(lambda: let_in(settings, machines))
+    if _NOMAD in parts:
+        await _restore_nomad(settings, machines, parts)
+
+
+async def _restore_nomad(
+    settings: Settings, machines: Sequence[Machine], parts: Mapping[str, bytes]
+) -> None:
+    online = await present(settings, cluster.members(machines))
+    # From Nomad 1.9 on the keys are in the snapshot. An offline server gets them from the others.
+    if _unpacked(parts[_KEYS]):
+        for server in filter(cluster.is_server, online):
+            await shell.run(settings, server, _PUT_KEYS, parts[_KEYS])
+            await shell.run(settings, server, "systemctl restart nomad")
+    await _retry(lambda: _check_token(settings, machines, "nomad"))
+    await _restore_snapshot(settings, machines, "nomad", parts)
+    # A client that is not in the snapshot registers again only when it starts.
+    for machine in online:
+        await shell.run(settings, machine, "systemctl restart nomad")
+    await _retry(lambda: _check_token(settings, machines, "nomad"))
+
+
+async def _restore_snapshot(
+    settings: Settings, machines: Sequence[Machine], program: str, parts: Mapping[str, bytes]
+) -> None:
+    """Upload a snapshot with the current token; keep both tokens until the backup's is accepted."""
+    saved = parts.get(f"{_SECRETS}{program}.token", b"").decode().strip()
     async with reached(settings, machines) as neighbours:
-        await neighbours.consul.restore(parts[_CONSUL])
-    # With the copy came its tokens.
-    cluster_keys.put_back(settings, secrets)
-    # The members of today may be others than those of the copy.
-    await let_in(settings, machines)
-    if _NOMAD not in parts:
-        return
-    # One that is off gets the keys from the others when it returns.
-    for server in await present(settings, list(filter(cluster.is_server, machines))):
-        await shell.run(settings, server, _PUT_KEYS, parts[_KEYS])
-        await shell.run(settings, server, "systemctl restart nomad")
-    await _restore_nomad(settings, machines, parts[_NOMAD])
+        cluster_keys.stage_token(settings, program, saved)
+        if program == "consul":
+            await neighbours.consul.restore(parts[_CONSUL])
+        else:
+            await asyncio.to_thread(neighbours.nomad.restore, parts[_NOMAD])
+    await _retry(lambda: _check_token(settings, machines, program, saved))
+    cluster_keys.clear_pending(settings, program)
 
 
-async def _restore_nomad(settings: Settings, machines: Sequence[Machine], snapshot: bytes) -> None:
-    """Put Nomad's state back once it has a leader again. Raises Unreachable or Refused."""
+async def _check_token(
+    settings: Settings, machines: Sequence[Machine], program: str, expected: str = ""
+) -> None:
+    """Raises Refused unless the stored token works and is the expected one, if one is given."""
+    async with reached(settings, machines) as neighbours:  # adopts a pending token that works
+        works = await accepts_token(neighbours.consul if program == "consul" else neighbours.nomad)
+    if not works or expected not in ("", cluster_keys.token_of(settings, program)):
+        raise Refused(
+            f"{program.capitalize()} does not accept the management token.",
+            remedy="No token was discarded. See `muster cluster status`, then restore again.",
+        )
+
+
+async def _retry(step: Callable[[], Awaitable[object]]) -> None:
+    """Repeat a step while the servers elect a leader. Raises Unreachable or Refused."""
     deadline = time.monotonic() + _RESTART_SECONDS
     while True:
         try:
-            async with reached(settings, machines) as neighbours:
-                await asyncio.to_thread(neighbours.nomad.restore, snapshot)
-                return
-        except (Unreachable, Refused):  # a server that starts does not know its tokens yet
+            await step()
+            return
+        except (Unreachable, Refused):  # a starting server has not loaded its tokens yet
             if time.monotonic() > deadline:
                 raise
         await asyncio.sleep(1)
+
+
+def _unpacked(content: bytes) -> dict[str, bytes]:
+    with tarfile.open(fileobj=io.BytesIO(content), mode="r:") as archive:
+        return {
+            entry.name: file.read() for entry in archive if (file := archive.extractfile(entry))
+        }
 
 
 def _packed(parts: Mapping[str, bytes]) -> bytes:
@@ -108,20 +158,15 @@ def _packed(parts: Mapping[str, bytes]) -> bytes:
 def _read(file: Path, key: Path) -> dict[str, bytes]:
     try:
         if file.stat().st_size > _MOST_BYTES:
-            raise InvalidRequest(f"{file} is larger than 2 GB, so it is no copy of a cluster.")
+            raise InvalidRequest(f"{file} is larger than 2 GB, so it is not a cluster backup.")
         content = file.read_bytes()
         if sealed.is_sealed(content):
             content = sealed.unseal(content, key)
-        with tarfile.open(fileobj=io.BytesIO(content), mode="r:") as archive:
-            parts = {
-                entry.name: content.read()
-                for entry in archive
-                if (content := archive.extractfile(entry))
-            }
+        parts = _unpacked(content)
     except (OSError, tarfile.TarError) as error:
         raise InvalidRequest(f"{file} cannot be read: {error}") from error
     if _CONSUL not in parts or (_NOMAD in parts) != (_KEYS in parts):
         raise InvalidRequest(
-            f"{file} is no copy of a cluster.", remedy="Make one: muster cluster backup"
+            f"{file} is not a cluster backup.", remedy="Make one: muster cluster backup"
         )
     return parts

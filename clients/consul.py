@@ -89,12 +89,21 @@ class Consul:
         async with self._connected(_TIMEOUT_SECONDS) as consul:
             return str(await consul.status.leader())
 
-    async def let_in(
+    async def accepts_token(self) -> bool:
+        """Whether this client's token may read ACLs, as a management token may."""
+        try:
+            async with self._connected(_TIMEOUT_SECONDS) as consul:
+                await consul.acl.policy.list()
+        except Refused:
+            return False
+        return True
+
+    async def ensure_agent_tokens(
         self, tokens: Mapping[str, str], *, datacenter: str, rules: Mapping[str, Any]
     ) -> int:
-        """Make the tokens of members, by name, that Consul does not know; returns how many.
+        """Create the missing ACL tokens, given by member name; returns how many were created.
 
-        With its token a member keeps its own entry, and does what Consul's `rules` allow.
+        A token lets its member update its own node, and grants `rules`.
         """
         async with self._connected(_TIMEOUT_SECONDS) as consul:
             policies = {policy["Name"] for policy in await consul.acl.policy.list()}

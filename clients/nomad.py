@@ -69,11 +69,14 @@ class Nomad:
             found = self.api.operator.get_configuration()["Servers"]
         return {each["Node"].removesuffix(f".{_REGION}") for each in found if each["Voter"]}
 
-    def drain(self, name: str, seconds: float) -> None:
-        """Let all jobs move away from a machine, which gets no new ones, and wait for that. What
-        has not moved after so many seconds ends there. Does nothing if it runs no jobs.
+    def drain(
+        self, name: str, seconds: float, report: Callable[[str], object] | None = None
+    ) -> None:
+        """Move all jobs off a machine and wait for that; after `seconds` the rest are stopped.
+
+        Raises Conflict if somebody cancels the drain.
         """
-        deadline = time.monotonic() + seconds
+        deadline, reported = time.monotonic() + seconds, list[str]()
 
         def begin(node: Node) -> None:
             left = max(1.0, deadline - time.monotonic())
@@ -86,16 +89,24 @@ class Nomad:
                 raise Unreachable(f"Nomad still moves jobs away from {name}.")
             for node in nodes:
                 with self.errors():
+                    jobs = self._movable_jobs(node)
                     # Nomad misses the end of what was already stopping when the drain began.
-                    if not self._is_busy(node):
+                    if not jobs:
                         begin(node)
+                if report and jobs and jobs != reported:
+                    reported, left = jobs, max(0, deadline - time.monotonic())
+                    report(f"Waiting up to {left:.0f} s for {', '.join(jobs)} to leave {name}.")
             time.sleep(1)
+        if any(node.name == name and node.eligibility == "eligible" for node in self.nodes()):
+            raise Conflict(f"The drain of {name} was cancelled, so it may still run jobs.")
 
-    def _is_busy(self, node: Node) -> bool:
-        """Whether a job that can move still runs there."""
-        return any(
-            each["ClientStatus"] in ALIVE and each["Job"]["Type"] != "system"
-            for each in self.api.node.get_allocations(node.id)
+    def _movable_jobs(self, node: Node) -> list[str]:
+        return sorted(
+            {
+                each["JobID"]
+                for each in self.api.node.get_allocations(node.id)
+                if each["ClientStatus"] in ALIVE and each["Job"]["Type"] != "system"
+            }
         )
 
     def undrain(self, name: str) -> None:
@@ -118,7 +129,7 @@ class Nomad:
                     work(node)
 
     def snapshot(self) -> bytes:
-        """All that the servers agreed on. The keys of variables are not in it."""
+        """The servers' state. Before Nomad 1.9 it lacks the keys that decrypt variables."""
         with self.errors():
             answer = self.api.operator.request("snapshot", method="get", timeout=_SNAPSHOT_SECONDS)
             return bytes(answer.content)
@@ -136,18 +147,23 @@ class Nomad:
         Raises Refused if there is another one.
         """
         with self.errors():
-            if self._knows_token():
+            if self.accepts_token():
                 return
             self.api.acl.request("bootstrap", method="post", json={"BootstrapSecret": secret})
 
-    def _knows_token(self) -> bool:
+    def accepts_token(self) -> bool:
+        """Whether this client's token is valid."""
         from nomad.api import exceptions  # noqa: PLC0415
 
-        try:
-            self.api.acl.get_self_token()
-        # Up to Nomad 1.6 an unknown token is "not found".
-        except (exceptions.URLNotAuthorizedNomadException, exceptions.URLNotFoundNomadException):
-            return False
+        with self.errors():
+            try:
+                self.api.acl.get_self_token()
+            # Up to Nomad 1.6 an unknown token is "not found".
+            except (
+                exceptions.URLNotAuthorizedNomadException,
+                exceptions.URLNotFoundNomadException,
+            ):
+                return False
         return True
 
     @contextmanager

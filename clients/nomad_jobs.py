@@ -83,8 +83,17 @@ class Jobs:
             found = self._api.job.plan_job(job.name, {"Job": job.body}, diff=True)
         return Plan(
             index=found["JobModifyIndex"],
-            changes=tuple(changes(found.get("Diff") or {})),
+            changes=tuple(changes(found.get("Diff") or {})) or self._migrate_changes(job),
             obstacles=obstacles_of(found.get("FailedTGAllocs")),
+        )
+
+    def _migrate_changes(self, job: Job) -> tuple[str, ...]:
+        """Changed `migrate` blocks, which the plan of Nomad 1.6 omits."""
+        old = {group["Name"]: group.get("Migrate") for group in self._job(job.name)["TaskGroups"]}
+        return tuple(
+            f"~ {job.name} › {group['Name']} › Migrate"
+            for group in job.body["TaskGroups"]
+            if group.get("Migrate") and old.get(group["Name"]) not in (None, group["Migrate"])
         )
 
     def listing(self) -> list[JobState]:

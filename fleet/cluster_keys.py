@@ -4,7 +4,9 @@
 - `consul.gossip`, `nomad.gossip`: encrypt what the members tell each other
 - `consul.token`: may do everything in Consul; its servers have it too
 - `nomad.token`: may do everything in Nomad; no member has it
-- `<machine id>/`: a member's `node.crt`, `node.key` and `node.token`
+- `consul.pending`, `nomad.pending`: tokens from backups whose restore has not finished
+- `consul.version`, `nomad.version`: the versions that new members install
+- `<machine id>/`: a member's `node.crt`, `node.key` and `node.token`, and the marker `pinned`
 - `formed`: there is a cluster
 - `servers`: how many servers its owner wants, if they said so
 
@@ -27,6 +29,7 @@ from fleet.models import Machine
 from fleet.settings import Settings
 
 DATACENTER = "muster"
+PROGRAMS = ("consul", "nomad")
 # Names that only servers may show, and that everybody asks them for.
 _SERVER_NAMES = (f"server.{DATACENTER}.consul", "server.global.nomad")
 _GOSSIP_BYTES = 32
@@ -47,6 +50,48 @@ def folder_of(settings: Settings) -> Path:
 def token_of(settings: Settings, program: str) -> str:
     """The management token of `consul` or `nomad`. Raises SetupFailed if it is lost."""
     return _read(folder_of(settings) / f"{program}.token")
+
+
+def pending_tokens(settings: Settings, program: str) -> list[str]:
+    """The management tokens that an unfinished restore may have made valid."""
+    try:
+        return (folder_of(settings) / f"{program}.pending").read_text("ascii").split()
+    except FileNotFoundError:
+        return []
+
+
+def stage_token(settings: Settings, program: str, token: str) -> None:
+    """Store a backup's token beside the current one, before its snapshot is sent."""
+    tokens = sorted({*pending_tokens(settings, program), token})
+    write_whole(folder_of(settings) / f"{program}.pending", "\n".join(tokens), 0o600)
+
+
+def adopt_token(settings: Settings, program: str, token: str) -> None:
+    """Replace the management token with one that the cluster has just accepted."""
+    write_whole(folder_of(settings) / f"{program}.token", token, 0o600)
+
+
+def clear_pending(settings: Settings, program: str) -> None:
+    (folder_of(settings) / f"{program}.pending").unlink(missing_ok=True)
+
+
+def versions(settings: Settings) -> dict[str, str]:
+    """The recorded versions, by program. The role `hashicorp` writes them."""
+    paths = {program: folder_of(settings) / f"{program}.version" for program in PROGRAMS}
+    return {program: _read(path) for program, path in paths.items() if path.exists()}
+
+
+def record_version(settings: Settings, program: str, version: str) -> None:
+    write_whole(folder_of(settings) / f"{program}.version", f"{version}\n", 0o644)
+
+
+def is_pinned(settings: Settings, machine: Machine) -> bool:
+    """False for a member that was last configured by a release that did not pin versions."""
+    return (folder_of(settings) / machine.id / "pinned").exists()
+
+
+def mark_as_pinned(settings: Settings, machine: Machine) -> None:
+    (folder_of(settings) / machine.id / "pinned").touch(0o600)
 
 
 def node_token(settings: Settings, machine: Machine) -> str:
@@ -106,7 +151,7 @@ def prepare(settings: Settings, members: list[Machine], now: datetime) -> bool:
 
     folder = folder_of(settings)
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
-    for program in ("consul", "nomad"):
+    for program in PROGRAMS:
         _once(folder / f"{program}.gossip", _gossip_key)
         _once(folder / f"{program}.token", _token)
     renewed = False
@@ -136,12 +181,12 @@ def shared(settings: Settings) -> dict[str, bytes]:
     return {name: (folder / name).read_bytes() for name in _SHARED if (folder / name).exists()}
 
 
-def put_back(settings: Settings, secrets: Mapping[str, bytes]) -> None:
-    """Take over the secrets of an earlier cluster: its tokens always, and what is missing."""
+def restore_missing(settings: Settings, secrets: Mapping[str, bytes]) -> None:
+    """Write those of a backup's secrets that this home lacks. Existing ones may be in use."""
     folder = folder_of(settings)
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     for name in _SHARED:
-        if name in secrets and (name.endswith(".token") or not (folder / name).exists()):
+        if name in secrets and not (folder / name).exists():
             write_whole(folder / name, secrets[name], 0o600)
 
 

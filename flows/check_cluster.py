@@ -123,7 +123,7 @@ def _mend(run: Run, members: Sequence[Machine], status: ClusterStatus, log: Log)
         for name in broken:
             if name in names:
                 try:
-                    join_cluster(run, [name], log)
+                    join_cluster(run, [name], log, restart=True)
                 except MusterError as error:
                     problems.append(Finding(topic="member", where=name, text=str(error)))
         if problems:
@@ -133,6 +133,9 @@ def _mend(run: Run, members: Sequence[Machine], status: ClusterStatus, log: Log)
         elif renewed:
             log.info("certificates were renewed")
             join_cluster(run, sorted(names), log)
+        elif unpinned := [m.name for m in here if not cluster_keys.is_pinned(run.settings, m)]:
+            log.info("pinning the versions of Consul and Nomad on %s", ", ".join(unpinned))
+            join_cluster(run, unpinned, log)
     return []
 
 

@@ -34,7 +34,7 @@ def drain_machine(machine: MachineName, back: bool = False) -> str:
         if back:
             nomad.undrain(chosen.name)
         else:
-            nomad.drain(chosen.name, _SECONDS)
+            nomad.drain(chosen.name, _SECONDS, log.info)
 
     members = cluster.members(run.records.fleet())
     if not back:

@@ -28,7 +28,7 @@ _POLL_SECONDS = 1.0
 _REMEDY = "Retry this run. The machines' logs say more: journalctl -u consul -u nomad"
 
 
-def join_cluster(run: Run, names: Sequence[str], log: Log) -> str:
+def join_cluster(run: Run, names: Sequence[str], log: Log, *, restart: bool = False) -> str:
     """Configure machines that have the label `cluster` as members, and wait until they are in it.
 
     The caller holds their locks. Returns how the cluster is then.
@@ -41,7 +41,10 @@ def join_cluster(run: Run, names: Sequence[str], log: Log) -> str:
         play(PLAYBOOK, joining, "consul")
     # Nomad asks for Consul when it starts, and again only later, so it needs its token before.
     _patiently(lambda: asked.let_in(run.settings, members))
-    play(PLAYBOOK, joining, *(() if is_formed else ("nomad",)))
+    tags = ("all", "rejoin") if restart else ()
+    play(PLAYBOOK, joining, *(tags if is_formed else ("nomad",)))
+    for machine in joining:
+        cluster_keys.mark_as_pinned(run.settings, machine)
     _patiently(lambda: asked.own_nomad(run.settings, members))
     told = " ".join(_patiently(lambda: _complete(run, members, names)).sentences())
     if not is_formed:

@@ -17,6 +17,8 @@ from fleet.settings import CHECKOUT
 HOST_PACKAGES = (
     "ca-certificates",
     "debian-archive-keyring",
+    "gpg",
+    "gpg-agent",
     "gpgv",
     "iproute2",
     "mmdebstrap",

@@ -8,13 +8,16 @@ so machines need no route to the outside. They ask for
     http://<gateway>:3142/hashicorp/…         Consul and Nomad
 """
 
+import asyncio
 import contextlib
 import logging
 import socket
 import ssl
 import sys
-from collections.abc import AsyncIterator
-from dataclasses import dataclass
+from collections.abc import AsyncIterator, Callable
+from dataclasses import dataclass, field
+from functools import partial
+from pathlib import Path
 
 import httpx
 import uvicorn
@@ -30,6 +33,7 @@ from fleet.settings import Settings, load_settings
 from lab.addresses import PROXY_PORT, lab_names, lab_subnet
 from lab.proxy_cache import ArchiveCache, NotInArchive, UpstreamFailed, check_path, never_changes
 from lab.proxy_process import record_proxy
+from lab.store import fallback_folder
 
 log = logging.getLogger(__name__)
 
@@ -40,12 +44,36 @@ _PASSED_STATUS = frozenset({200, 304, 404})
 
 
 @dataclass(frozen=True)
+class Fallback:
+    """A local repository that replaces HashiCorp's. Once built it stays in use, because the
+    machines trust its key and have pinned its versions.
+    """
+
+    folder: Path
+    build: Callable[[], None] | None = None
+    _lock: asyncio.Lock = field(default_factory=asyncio.Lock)
+
+    async def answer(self, path: str) -> Response:
+        """Serve a checked path, after building the repository if necessary."""
+        async with self._lock:
+            if self.build and not self.folder.exists():
+                try:
+                    await asyncio.to_thread(self.build)
+                except MusterError as error:
+                    log.error("%s", error)
+                    return _say(502, error.detail)
+        file = self.folder / path
+        return FileResponse(file) if file.is_file() else _say(404, f"There is no /{path}.")
+
+
+@dataclass(frozen=True)
 class Archives:
     """Answers requests from the cache or from the mirrors."""
 
     mirrors: dict[str, str]
     cache: ArchiveCache
     client: httpx.AsyncClient
+    fallback: Fallback | None = None
 
     async def answer(self, request: Request) -> Response:
         """Answer GET and HEAD for `/<archive>/<path>`."""
@@ -58,6 +86,21 @@ class Archives:
             url = f"{mirror}/{check_path(path)}"
         except ValueError as error:
             return _say(400, f"Refused: {error}.")
+        fallback = self.fallback if archive == "hashicorp" else None
+        if fallback and fallback.folder.exists():
+            return await fallback.answer(path)
+        response = await self._from_mirror(request, archive, path, url)
+        # The signing key is the first thing that a machine requests.
+        if (
+            fallback
+            and fallback.build
+            and path == "gpg"
+            and httpx.codes.is_error(response.status_code)
+        ):
+            return await fallback.answer(path)
+        return response
+
+    async def _from_mirror(self, request: Request, archive: str, path: str, url: str) -> Response:
         try:
             if never_changes(path):
                 return FileResponse(await self.cache.get(archive, path, url))
@@ -83,7 +126,9 @@ class Archives:
         return StreamingResponse(_body(upstream), status_code=upstream.status_code, headers=back)
 
 
-def make_app(mirrors: Mirrors, cache: ArchiveCache, *, hashicorp: str) -> Starlette:
+def make_app(
+    mirrors: Mirrors, cache: ArchiveCache, *, hashicorp: str, fallback: Fallback | None = None
+) -> Starlette:
     """The proxy as an ASGI application, which closes the cache's client at its end."""
 
     @contextlib.asynccontextmanager
@@ -97,7 +142,7 @@ def make_app(mirrors: Mirrors, cache: ArchiveCache, *, hashicorp: str) -> Starle
         "debian-security": mirrors.security,
         "hashicorp": hashicorp.rstrip("/"),
     }
-    archives = Archives(by_name, cache, cache.client)
+    archives = Archives(by_name, cache, cache.client, fallback)
     routes = [
         Route("/healthz", _healthz, methods=["GET"]),
         Route("/{archive}/{path:path}", archives.answer, methods=["GET"]),  # and HEAD
@@ -122,7 +167,7 @@ def listen(settings: Settings) -> socket.socket:
     return open_listening_socket(netns, lab_subnet(settings).gateway, PROXY_PORT)
 
 
-def main(arguments: list[str]) -> int:
+def main(arguments: list[str], build_fallback: Callable[[Settings], None] | None = None) -> int:
     """Serve until SIGTERM; `--standalone` means that no supervisor restarts this process."""
     logging.basicConfig(level=logging.WARNING, format="%(asctime)s %(levelname)s %(message)s")
     settings = load_settings()
@@ -134,7 +179,9 @@ def main(arguments: list[str]) -> int:
         log.error("%s", error)
         return 1
     cache = ArchiveCache(settings.cache_dir / "archives", make_client())
-    app = make_app(mirrors, cache, hashicorp=settings.hashicorp_mirror)
+    build = partial(build_fallback, settings) if build_fallback else None
+    fallback = Fallback(fallback_folder(settings), build)
+    app = make_app(mirrors, cache, hashicorp=settings.hashicorp_mirror, fallback=fallback)
     config = uvicorn.Config(app, log_config=None, access_log=False, timeout_graceful_shutdown=2)
     uvicorn.Server(config).run(sockets=[opened])
     return 0

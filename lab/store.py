@@ -46,6 +46,11 @@ def lab_folder(settings: Settings) -> Path:
     return settings.home / "lab"
 
 
+def fallback_folder(settings: Settings) -> Path:
+    """The apt repository that replaces HashiCorp's. No machine can have this folder's name."""
+    return lab_folder(settings) / "fallback_repository"
+
+
 def machine_folder(settings: Settings, name: str) -> Path:
     """The machine's folder. Raises InvalidName, so that only valid names become paths."""
     return lab_folder(settings) / check_name(name)

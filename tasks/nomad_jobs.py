@@ -1,4 +1,4 @@
-"""Deploy a job on the cluster, and follow it until it works or has given way."""
+"""Deploy a job on the cluster, and wait until it is healthy or rolled back."""
 
 import time
 from collections.abc import Iterable

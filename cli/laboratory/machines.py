@@ -8,6 +8,7 @@ from contextlib import closing, contextmanager
 from datetime import UTC, datetime
 
 from cli.flow_run import BUILD_CLUSTER, follow, start
+from cli.laboratory.fallback_repository import NOTICE
 from cli.laboratory.preparation import BaseLaboratory
 from cli.laboratory.progress import Enrolment, decide_enrolment, describe, problem
 from cli.laboratory.watch import Boot, Watch, find_machine
@@ -26,7 +27,7 @@ from lab import machine as lab_machine
 from lab.addresses import lab_names, lab_subnet, ssh_proxy_entry
 from lab.provision import InjectedFile
 from lab.proxy_process import answers
-from lab.store import find_record, machine_folder
+from lab.store import fallback_folder, find_record, machine_folder
 from netboot.enrol import enrol, renew_token
 from netboot.first_boot import (
     CONFIG_PATH,
@@ -105,7 +106,13 @@ class Laboratory(BaseLaboratory):
                 follow(self.settings, prefect, run, step.detail)
             except MusterError as error:
                 step.failed("the cluster is not complete")
+                self.remedy = (
+                    f"Failed downloads are logged in {self.settings.logs_dir / 'proxy.log'}. "
+                    "Fix the cause, then run: ./muster cluster create"
+                )
                 return [error.detail]
+        if fallback_folder(self.settings).exists():
+            self._reporter.say(NOTICE)
         return []
 
     def run_lines(self) -> list[str]:

@@ -24,7 +24,7 @@ class BaseLaboratory:
 
     packages: ClassVar[tuple[str, ...]] = HOST_PACKAGES
     programs: tuple[Program, ...] = ()
-    remedy: ClassVar[str] = ""
+    remedy: str = ""
     has_control_node: ClassVar[bool] = False
 
     def __init__(self, settings: Settings, names: tuple[str, ...], reporter: Reporter) -> None:

@@ -28,7 +28,7 @@ _ENDED = frozenset({"BACKOFF", "EXITED", "FATAL", "UNKNOWN"})
 
 
 # Laboratories need more: a proxy for packages, or the servers that PCs boot from.
-PROXY = Program("proxy", (sys.executable, "-m", "lab.proxy"), 100)
+PROXY = Program("proxy", (sys.executable, "-m", "cli.laboratory.proxy"), 100)
 BOOT_SERVERS = tuple(
     Program(name, (sys.executable, "-m", "lab.pxe", name), 110) for name in ("dnsmasq", "nginx")
 )

@@ -182,7 +182,7 @@ def test_a_job_with_a_schedule_is_registered(three: Cluster) -> None:
     three.on_nomad(lambda jobs: jobs.stop("nightly"))
 
 
-def test_a_trial_is_left_to_its_owner(three: Cluster) -> None:
+def test_canary_waits_for_manual_promotion(three: Cluster) -> None:
     """With canaries and no `auto_promote` the run ends when the trial works."""
     three.deploy()
     found = three.deploy(memory=72, canary=1)
@@ -264,6 +264,15 @@ def test_an_owners_own_language_model_is_left_alone(three: Cluster) -> None:
     finally:
         for name in both:
             three.on_nomad(lambda jobs, name=name: jobs.stop(name))
+
+
+def test_all_instances_of_a_model_may_be_drained_at_once(three: Cluster) -> None:
+    """Otherwise a drain waits for the replacement of a missing instance, which never comes."""
+    shape = {"domains": [], "sha256": "0", "context": 4096, "tools": False, "memory": 100}
+    given = shape | {"name": "tiny", "model": "tiny", "machines": ["a", "b", "c"], "moves": False}
+    text = job_templates.render(PRODUCT, "expert", given)
+    (group,) = three.on_nomad(lambda jobs: jobs.parse(text)).body["TaskGroups"]
+    assert 3 == group["Count"] == group["Migrate"]["MaxParallel"]
 
 
 def test_jobs_leave_a_drained_machine(three: Cluster) -> None:
@@ -368,9 +377,13 @@ def test_work_moves_away_from_a_dead_machine(three: Cluster) -> None:
 
 
 def test_after_a_power_cut_all_comes_back(three: Cluster) -> None:
-    """Nobody does anything, and the cluster is whole once its machines have started."""
+    """The job serves again, and the file that stops newer Consuls after a week is removed."""
+    three.deploy()
+    inside(three.settings, "a", "touch", "/var/lib/consul/server_metadata.json")
     for name in three.machines:
         laboratory.crash(three.settings, name)
     for name in three.machines:
         laboratory.boot(three.settings, name)
     wait_for("the cluster to be whole again", three.is_whole)
+    wait_for("the job to serve again", lambda: three.serving("web") >= 2, 180)
+    assert "server_metadata.json" not in inside(three.settings, "a", "ls", "/var/lib/consul")

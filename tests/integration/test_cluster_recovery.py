@@ -9,6 +9,7 @@ import pytest
 
 from clients import cluster_backup
 from clients.cluster import let_out
+from clients.nomad import Nomad
 from fleet import cluster_keys
 from fleet.hardware import Disk, Hardware
 from lab import machine as laboratory
@@ -34,6 +35,7 @@ def test_new_addresses_for_everybody(three: Cluster) -> None:
     for name in three.machines:
         three.move(name)
     three.recover("a", "b", "c")
+    wait_for("the cluster to be whole at its first addresses", three.is_whole)
 
 
 def test_two_of_three_servers_are_lost(three: Cluster) -> None:
@@ -49,25 +51,47 @@ def test_two_of_three_servers_are_lost(three: Cluster) -> None:
     assert 3 == len(three.look().servers)
 
 
-def test_a_copy_is_put_back_on_new_machines(three: Cluster, tmp_path: Path) -> None:
-    """Jobs run again, variables can be read, and tokens still open, though all secrets are new."""
-    three.deploy()
-    three.keep("a word")
-    copy = tmp_path / "copy"
-    asyncio.run(cluster_backup.save(three.settings, list(three.machines.values()), copy))
-    assert 0o600 == copy.stat().st_mode & 0o777
+def test_restore_into_a_rebuilt_cluster_with_new_secrets(tmp_path: Path) -> None:
+    """The surviving client rejoins, and an interrupted restore leaves a working token."""
+    with cluster_of(tmp_path / "home") as two:
+        two.boot("a", "b")
+        two.form()
+        two.deploy()
+        two.keep("a word")
+        backup = tmp_path / "backup"
+        asyncio.run(cluster_backup.save(two.settings, list(two.machines.values()), backup))
+        assert 0o600 == backup.stat().st_mode & 0o777
 
-    for name in list(three.machines):
-        laboratory.destroy(three.settings, name)
-    shutil.rmtree(cluster_keys.folder_of(three.settings))
-    three.boot("a", "b", "c")
-    three.form()
-    assert [] == three.jobs()
-    asyncio.run(cluster_backup.restore(three.settings, list(three.machines.values()), copy))
+        laboratory.destroy(two.settings, "a")
+        shutil.rmtree(cluster_keys.folder_of(two.settings))
+        two.boot("a")
+        two.choose()
+        two.join("a", "b")
+        assert ["a"] == [member.name for member in two.look().servers]
 
-    wait_for("the cluster to be whole again", three.is_whole)
-    wait_for("the job to run again", lambda: 2 == len(three.hosts("web")))
-    assert "a word" == three.kept()
+        _interrupt_restore(two, backup, after_upload=False)
+        assert [] == two.jobs()
+        _interrupt_restore(two, backup, after_upload=True)
+        assert ["web"] == [job.name for job in two.jobs()]
+
+        asyncio.run(cluster_backup.restore(two.settings, list(two.machines.values()), backup))
+        wait_for("the cluster to be whole again", two.is_whole)
+        wait_for("the job to serve again", lambda: two.serving("web") >= 2, 180)
+        assert "a word" == two.kept()
+
+
+def _interrupt_restore(cluster: Cluster, backup: Path, *, after_upload: bool) -> None:
+    upload, machines = Nomad.restore, list(cluster.machines.values())
+
+    def interrupted(nomad: Nomad, snapshot: bytes) -> None:
+        if after_upload:
+            upload(nomad, snapshot)
+        raise InterruptedError
+
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(Nomad, "restore", interrupted)
+        with pytest.raises(InterruptedError):
+            asyncio.run(cluster_backup.restore(cluster.settings, machines, backup))
 
 
 def test_the_only_server_is_replaced(tmp_path: Path) -> None:

@@ -310,6 +310,7 @@ def test_a_copy_brings_the_registry_back(node: Node) -> None:
     for day in range(10, 30):
         (copies / f"registry-202601{day}T000000Z.dump").write_text("old")
     (node.root / "var/lib/muster/secrets.yaml").write_text("password: x\n")
+    node.inside("install", "-D", "/dev/null", "/var/lib/muster/backups/cluster-1.backup")
     noise = {"kind": "fact", "text": "node-7 has a loud fan", "machine": "node-7"}
     kept_fact = json.loads(node.agent("POST", "/api/memory", node.chat_key(), noise).body)
     node.inside("systemctl", "start", "muster-backup.service")
@@ -319,6 +320,7 @@ def test_a_copy_brings_the_registry_back(node: Node) -> None:
     newest_keys = max(copies.glob("keys-*")).name
     keys = node.inside("tar", "-tf", f"/var/backups/muster/{newest_keys}")
     assert {"ca/ca.key", "keys/operator_ed25519", "secrets.yaml"} <= set(keys.split())
+    assert "backups/cluster-1.backup" in keys.split()
 
     node.agent("DELETE", f"/api/memory/{kept_fact['id']}", node.chat_key())
     # What a newer Muster would have added, which refers to what the copy has.

@@ -14,7 +14,8 @@ import pytest
 from fleet.settings import CHECKOUT, Settings
 from lab.image import ensure_base
 from lab.packages import missing_packages
-from tests.stages.hashicorp import repository
+from tests.stages.cluster import digest
+from tests.stages.hashicorp import fake_binary, fake_repository, repository
 
 pytestmark = [pytest.mark.long, pytest.mark.root]
 
@@ -191,25 +192,51 @@ def test_package_lists_heal(debian: Debian, damage: str) -> None:
         assert 0 == debian.play("install", common_install=["tool"])
 
 
-def test_a_key_that_a_power_cut_emptied_is_fetched_again(debian: Debian) -> None:
-    """Without it apt would refuse HashiCorp's repository at every run."""
-    consul = debian.room / "consul"
-    consul.write_text("#!/bin/sh\necho Consul v1.9.0\n", encoding="utf-8")
-    consul.chmod(0o755)
+CONSUL = {
+    "with_facts": True,
+    "role": "hashicorp",
+    "hashicorp_program": "consul",
+    "hashicorp_supported": [["1.8", "3.0"]],
+}
+
+
+def test_consul_keeps_the_clusters_version_until_another_is_requested(debian: Debian) -> None:
+    """Also covers a signing key emptied by a power cut, and a repository that goes offline."""
     debian.run("rm -r /etc/apt/sources.list*; mkdir -p /etc/apt/sources.list.d")
     debian.run("touch /etc/apt/keyrings/hashicorp.asc")
-    settings = Settings(home=debian.room / "home")
-    with repository(settings, debian.room / "served", {"consul": consul}) as address:
-        wanted = {
-            "with_facts": True,
-            "role": "hashicorp",
-            "hashicorp_program": "consul",
-            "hashicorp_repository": address,
-            "hashicorp_supported": [["1.8", "1.17"]],
-        }
-        assert 0 < debian.play("main", **wanted)
-        assert "Consul v1.9.0" == debian.run("consul")
-        assert 0 == debian.play("main", **wanted)
+    recorded = debian.room / "consul.version"
+    recorded.write_text("1.17.0\n")
+    with fake_repository(debian.room, "1.17.0", "1.22.0") as address:
+        given = CONSUL | {"hashicorp_repository": address}
+        debian.play("main", **given, hashicorp_version_file=str(recorded))
+        assert "0 upgraded" in debian.run("apt-get update && apt-get --yes upgrade")
+        assert "Consul v1.17.0" == debian.run("consul")
+        debian.play("main", **given, hashicorp_wanted_version="1.22.0")
+        assert "Consul v1.22.0" == debian.run("consul")
+    assert 0 == debian.play("main", **given)
+    with pytest.raises(AssertionError, match=f"cannot reach {address}: .*refused.*consul_file"):
+        debian.play("main", **given, hashicorp_wanted_version="1.17.0")
+
+
+def test_a_refused_binary_is_not_installed_and_a_corrected_run_succeeds(debian: Debian) -> None:
+    """The version is checked before the file is put on the PATH."""
+    # The role reads the digest on this host, without entering the Debian.
+    debian.run(f"mkdir -p {debian.room}; ln -s /usr/bin/python3 {debian.room}/python")
+    (debian.room / "python").symlink_to(sys.executable)
+    given = CONSUL | {"ansible_python_interpreter": str(debian.room / "python")}
+
+    def install(version: str) -> int:
+        file = fake_binary(debian.room, "consul", version).path
+        return debian.play(
+            "main", **given, hashicorp_file=str(file), hashicorp_file_sha256=digest(file)
+        )
+
+    with pytest.raises(AssertionError, match="is not supported"):
+        install("1.7.0")
+    assert "not found" in debian.run("/usr/local/bin/consul")
+    install("1.22.0")
+    assert "Consul v1.22.0" == debian.run("/usr/local/bin/consul")
+    assert 0 == install("1.22.0")
 
 
 @pytest.mark.parametrize("kept", ["/etc/apt", "/usr/share/doc/apt/examples"])

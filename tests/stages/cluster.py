@@ -219,6 +219,16 @@ class Cluster:
         """The machines that a job runs on."""
         return self.on_nomad(lambda jobs: jobs.hosts(job))
 
+    def serving(self, service: str) -> int:
+        """How many instances of a service answer an HTTP request now."""
+        name, token = next(iter(self.machines)), cluster_keys.token_of(self.settings, "consul")
+        found = self.ask(name, f"catalog/service/{service}", token)
+        if not isinstance(found, list):
+            return 0
+        urls = " ".join({f"{each['ServiceAddress']}:{each['ServicePort']}" for each in found})
+        script = f"for url in {urls}; do curl -sfm 5 -o /dev/null $url && echo ok; done; true"
+        return inside(self.settings, name, "sh", "-c", script).count("ok")
+
     def _web(self, variables: Mapping[str, object]) -> str:
         return job_templates.render(self.settings.site, "web", variables)
 

@@ -10,12 +10,10 @@ from pathlib import Path
 
 import pytest
 
-from cli.laboratory.cluster_programs import ensure_consul, ensure_nomad
 from fleet.settings import Settings
 from lab.teardown import cleanup_leftovers
 from tests.conftest import forget_settings, free_port
 from tests.stages.cluster import make_site
-from tests.stages.hashicorp import repository
 from tests.stages.waiting import wait_for
 
 Muster = Callable[..., "subprocess.CompletedProcess[str]"]
@@ -38,13 +36,13 @@ def settings_of(home: Path) -> Iterator[Settings]:
 
 @contextmanager
 def muster_up(settings: Settings, machines: int) -> Iterator[Muster]:
-    """Machines that install Consul and Nomad from a signed repository, and are one cluster."""
-    programs = {"consul": ensure_consul(settings), "nomad": ensure_nomad(settings)}
+    """A cluster whose laboratory cannot reach HashiCorp's repository, and uses its fallback."""
     settings.home.mkdir(parents=True)
     site, said = settings.home / "site", settings.home / "up.out"
     make_site(site, {})
     command = [sys.executable, "-P", "-m", "cli", "--site", str(site)]
-    with repository(settings, settings.home / "repository", programs) as url, said.open("w") as out:
+    url = f"http://127.0.0.1:{free_port()}"
+    with said.open("w") as out:
         environment = os.environ | settings.to_environment() | {"MUSTER_HASHICORP_MIRROR": url}
         up = subprocess.Popen(
             [*command, "up", "--lab", str(machines), "--cluster"],

@@ -1,64 +1,43 @@
-"""A signed repository like HashiCorp's, with the Consul and the Nomad that tests may run."""
+"""A signed repository like HashiCorp's, with fake Consul packages that only print their version."""
 
-import hashlib
-import os
-import shutil
-import subprocess
 import threading
 from collections.abc import Iterator
-from contextlib import contextmanager
-from datetime import UTC, datetime
+from contextlib import AbstractContextManager, contextmanager
 from functools import partial
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
+from cli.laboratory.fallback_repository import Binary, write_repository
 from fleet.settings import Settings
 from tasks.assets.archive_key import ArchiveKey
-from tasks.assets.debian_packages import Package, package_of
-from tasks.assets.frozen_mirror import write_indices
 
-_CONTROL = """\
-Package: {name}
-Version: {version}
-Architecture: amd64
-Maintainer: Nobody <nobody@muster.invalid>
-Description: {name} for tests
-"""
+
+def fake_binary(folder: Path, name: str, version: str) -> Binary:
+    path = folder / f"fake-{name}-{version}"
+    path.write_text(f"#!/bin/sh\necho {name.capitalize()} v{version}\n")
+    return Binary(name, version, path)
+
+
+def fake_repository(folder: Path, *versions: str) -> AbstractContextManager[str]:
+    """Serve these versions of Consul on loopback; yields the repository's address."""
+    binaries = [fake_binary(folder, "consul", version) for version in versions]
+    return _served(Settings(home=folder / "home"), folder / "served", binaries)
+
+
+def repository(
+    settings: Settings, folder: Path, programs: dict[str, Path]
+) -> AbstractContextManager[str]:
+    """Serve these files as packages, by name; yields the repository's address."""
+    return _served(settings, folder, [Binary(name, "1", path) for name, path in programs.items()])
 
 
 @contextmanager
-def repository(settings: Settings, folder: Path, programs: dict[str, Path]) -> Iterator[str]:
-    """Its address; the programs, by package's name, are installed to /usr/bin."""
-    key = ArchiveKey(settings)
-    folder.mkdir()
-    (folder / "gpg").write_bytes(key.ensure().armoured)
-    debs = [_package(folder, name, program) for name, program in programs.items()]
-    now = datetime.now(UTC)
-    write_indices(folder, debs=debs, udebs=(), version="1", date=now, key=key)
+def _served(settings: Settings, folder: Path, binaries: list[Binary]) -> Iterator[str]:
+    write_repository(folder, binaries, ArchiveKey(settings))
     handler = partial(SimpleHTTPRequestHandler, directory=str(folder))
     with ThreadingHTTPServer(("127.0.0.1", 0), handler) as server:
         threading.Thread(target=server.serve_forever, daemon=True).start()
-        yield f"http://127.0.0.1:{server.server_port}"
-        server.shutdown()
-
-
-def _package(folder: Path, name: str, program: Path) -> Package:
-    tree = folder / "trees" / name
-    (tree / "DEBIAN").mkdir(parents=True)
-    # The laboratory's proxy keeps packages, so another content needs another name.
-    with program.open("rb") as file:
-        version = f"1.{hashlib.file_digest(file, 'sha256').hexdigest()[:12]}"
-    control = _CONTROL.format(name=name, version=version)
-    (tree / "DEBIAN" / "control").write_text(control)
-    target = tree / "usr" / "bin" / name
-    target.parent.mkdir(parents=True)
-    shutil.copy(program, target)
-    path = f"pool/main/{name}_{version}_amd64.deb"
-    (folder / path).parent.mkdir(parents=True, exist_ok=True)
-    build = ["dpkg-deb", "--root-owner-group", "-Znone", "--build", tree, folder / path]
-    same = os.environ | {"SOURCE_DATE_EPOCH": "0"}
-    subprocess.run(build, check=True, capture_output=True, timeout=120, env=same)
-    with (folder / path).open("rb") as file:
-        digest = hashlib.file_digest(file, "sha256").hexdigest()
-    size = (folder / path).stat().st_size
-    return package_of(f"{control}Filename: {path}\nSize: {size}\nSHA256: {digest}\n")
+        try:
+            yield f"http://127.0.0.1:{server.server_port}"
+        finally:
+            server.shutdown()

@@ -1,4 +1,4 @@
-"""What is no copy of a cluster is refused before anything changes."""
+"""What is not a cluster backup is refused before anything changes."""
 
 import asyncio
 import io
@@ -14,12 +14,14 @@ from fleet.errors import InvalidRequest
 from fleet.settings import Settings
 
 
-def packed(*names: str) -> bytes:
+def packed(*names: str, content: bytes = b"") -> bytes:
     """A tar archive with these files."""
     memory = io.BytesIO()
     with tarfile.open(fileobj=memory, mode="w") as archive:
         for name in names:
-            archive.addfile(tarfile.TarInfo(name))
+            entry = tarfile.TarInfo(name)
+            entry.size = len(content)
+            archive.addfile(entry, io.BytesIO(content))
     return memory.getvalue()
 
 
@@ -29,9 +31,9 @@ def packed(*names: str) -> bytes:
         (None, "No such file"),
         (b"", "cannot be read"),
         (b"jobs" * 300, "cannot be read"),
-        (packed("notes.txt"), "is no copy of a cluster"),
-        (packed("nomad.snapshot", "nomad.keys"), "is no copy of a cluster"),
-        (packed("consul.snapshot", "nomad.snapshot"), "is no copy of a cluster"),
+        (packed("notes.txt"), "is not a cluster backup"),
+        (packed("nomad.snapshot", "nomad.keys"), "is not a cluster backup"),
+        (packed("consul.snapshot", "nomad.snapshot"), "is not a cluster backup"),
     ],
 )
 def test_another_file_is_refused(tmp_path: Path, content: bytes | None, message: str) -> None:
@@ -63,13 +65,17 @@ def test_only_the_key_opens_a_copy(tmp_path: Path) -> None:
             sealed.unseal(content, tried)
 
 
-def test_the_secrets_of_an_earlier_cluster_are_put_back(tmp_path: Path) -> None:
-    """Its tokens always; its authority only where there is none."""
+def test_restore_without_members_keeps_existing_secrets(tmp_path: Path) -> None:
+    """The registry may be lost while the cluster still runs with these tokens."""
     settings = Settings(home=tmp_path)
     cluster_keys.prepare(settings, [], datetime.now(UTC))
     before = cluster_keys.shared(settings)
-    cluster_keys.put_back(settings, {"consul.token": b"old", "consul.gossip": b"old", "x": b""})
-    assert {**before, "consul.token": b"old"} == cluster_keys.shared(settings)
+    names = ("secrets/nomad.token", "secrets/ca.key", "secrets/other", "versions/nomad")
+    (tmp_path / "backup").write_bytes(packed("consul.snapshot", *names, content=b"1.11.3"))
+    with pytest.raises(InvalidRequest, match="there is no cluster yet"):
+        asyncio.run(cluster_backup.restore(settings, [], tmp_path / "backup"))
+    assert {**before, "ca.key": b"1.11.3"} == cluster_keys.shared(settings)
+    assert {"nomad": "1.11.3"} == cluster_keys.versions(settings)
 
 
 def test_how_many_servers_the_owner_wants_is_kept(tmp_path: Path) -> None:

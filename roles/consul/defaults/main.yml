@@ -3,6 +3,8 @@
 # is installed from their signed repository.
 consul_file: ""
 consul_file_sha256: ""
+# The package version, as X.Y.Z. If empty, the cluster keeps the version that it was created with.
+consul_version: ""
 
 # Whether this machine is one of the cluster's servers.
 consul_is_server: "{{ 'cluster_server' in group_names }}"

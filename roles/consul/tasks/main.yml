@@ -10,10 +10,20 @@
     hashicorp_program: consul
     hashicorp_file: "{{ consul_file }}"
     hashicorp_file_sha256: "{{ consul_file_sha256 }}"
+    hashicorp_wanted_version: "{{ consul_version }}"
+    hashicorp_version_file: "{{ consul_secrets }}/consul.version"
     hashicorp_supported: [["1.8", "3.0"]]
 
 - name: Configure it
   ansible.builtin.import_tasks: settings.yml
+
+# A running client never registers with servers that do not know it.
+- name: Request a restart, to register with the servers again
+  ansible.builtin.debug:
+    msg: Consul restarts to join the cluster.
+  changed_when: true
+  when: not consul_is_formed | bool or 'rejoin' in ansible_run_tags
+  notify: Restart consul
 
 - name: Restart what has changed
   ansible.builtin.meta: flush_handlers

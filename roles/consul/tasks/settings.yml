@@ -15,9 +15,6 @@
     mode: "0700"
   loop: [/var/lib/consul, /etc/consul.d/muster]
 
-- name: Copy the certificates
-  ansible.builtin.import_tasks: certificates.yml
-
 - name: Write the settings
   ansible.builtin.copy:
     content: "{{ __consul_settings | to_nice_json }}\n"
@@ -27,6 +24,13 @@
     mode: "0600"
   no_log: true
   notify: Restart consul
+
+# Consul prefers this file to the key in its settings, which may be new.
+- name: Delete the gossip key of an earlier cluster
+  ansible.builtin.file:
+    path: /var/lib/consul/serf/local.keyring
+    state: absent
+  when: not consul_is_formed | bool
 
 - name: Write whom it joins
   ansible.builtin.copy:
@@ -44,6 +48,10 @@
     group: root
     mode: "0644"
   notify: Restart consul
+
+# After the unit: if the run is interrupted here, the next one restarts the service early.
+- name: Copy the certificates
+  ansible.builtin.import_tasks: certificates.yml
 
 - name: Let it leave the servers in order if it becomes a client
   ansible.builtin.include_role:

@@ -12,3 +12,8 @@ hashicorp_supported: []
 # /etc/ansible/facts.d/packages.fact.
 hashicorp_repository: >-
   {{ (ansible_facts.ansible_local.packages | default({})).hashicorp | default('https://apt.releases.hashicorp.com') }}
+# The package version to install, such as 1.11.3. If empty, an installed package keeps its version, and a
+# new machine gets the cluster's.
+hashicorp_wanted_version: ""
+# The file on the computer that runs Ansible in which the cluster's version is recorded.
+hashicorp_version_file: ""

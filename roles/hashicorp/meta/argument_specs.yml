@@ -28,3 +28,11 @@ argument_specs:
         description: The repository, with the key that signs it at /gpg.
         type: str
         default: https://apt.releases.hashicorp.com
+      hashicorp_wanted_version:
+        description: The package version to install.
+        type: str
+        default: ""
+      hashicorp_version_file:
+        description: The file in which the cluster's version is recorded.
+        type: str
+        default: ""

@@ -1,11 +1,13 @@
 ---
-# A run that ended after it had written them restarted nothing.
-- name: See whether its settings are newer than itself
+# An interrupted run restarted nothing. Compare mtime: ctime changes whenever Nomad links a file into a chroot.
+- name: See whether its settings or its binary changed since it started
   ansible.builtin.shell:
     cmd: |
       began=$(systemctl show --property=ExecMainStartTimestamp --value --timestamp=us+utc {{ __hashicorp_unit }})
       [ -z "$began" ] || find /etc/systemd/system/{{ __hashicorp_unit }} /etc/{{ hashicorp_program }}.d/muster \
-        -type f ! -name joining.json -newerct "$began"
+        -type f ! -name joining.json -newermt "$began"
+      pid=$(systemctl show --property=MainPID --value {{ __hashicorp_unit }})
+      find "/proc/$pid/exe" -lname '* (deleted)' || true
   register: hashicorp_newer
   changed_when: false
   check_mode: false

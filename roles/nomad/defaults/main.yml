@@ -3,6 +3,8 @@
 # is installed from their signed repository.
 nomad_file: ""
 nomad_file_sha256: ""
+# The package version, as X.Y.Z. If empty, the cluster keeps the version that it was created with.
+nomad_version: ""
 
 # Whether this machine is one of the cluster's servers. Servers run jobs as well.
 nomad_is_server: "{{ 'cluster_server' in group_names }}"

@@ -13,6 +13,10 @@ argument_specs:
         description: Its SHA-256.
         type: str
         default: ""
+      nomad_version:
+        description: The package version, as X.Y.Z.
+        type: str
+        default: ""
       nomad_is_server:
         description: Whether this machine is one of the cluster's servers.
         type: bool

@@ -6,10 +6,20 @@
     hashicorp_program: nomad
     hashicorp_file: "{{ nomad_file }}"
     hashicorp_file_sha256: "{{ nomad_file_sha256 }}"
+    hashicorp_wanted_version: "{{ nomad_version }}"
+    hashicorp_version_file: "{{ nomad_secrets }}/nomad.version"
     hashicorp_supported: [["1.6", "3.0"]]
 
 - name: Configure it
   ansible.builtin.import_tasks: settings.yml
+
+# A running client never registers with servers that do not know it.
+- name: Request a restart, to register with the servers again
+  ansible.builtin.debug:
+    msg: Nomad restarts to join the cluster.
+  changed_when: true
+  when: not nomad_is_formed | bool or 'rejoin' in ansible_run_tags
+  notify: Restart nomad
 
 - name: Restart what has changed
   ansible.builtin.meta: flush_handlers

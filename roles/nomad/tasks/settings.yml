@@ -17,9 +17,6 @@
     group: root
     mode: "0755"
 
-- name: Copy the certificates
-  ansible.builtin.import_tasks: certificates.yml
-
 - name: Write the settings
   ansible.builtin.copy:
     content: "{{ __nomad_settings | to_nice_json }}\n"
@@ -46,6 +43,10 @@
     group: root
     mode: "0644"
   notify: Restart nomad
+
+# After the unit: if the run is interrupted here, the next one restarts the service early.
+- name: Copy the certificates
+  ansible.builtin.import_tasks: certificates.yml
 
 - name: Let it leave the servers in order if it becomes a client
   ansible.builtin.include_role:

@@ -1,0 +1,82 @@
+"""A signed apt repository that replaces HashiCorp's where the laboratory cannot reach it."""
+
+import hashlib
+import shutil
+import subprocess
+import tempfile
+from collections.abc import Iterable
+from datetime import UTC, datetime
+from pathlib import Path
+from typing import NamedTuple
+
+from cli.laboratory.cluster_programs import VERSIONS, ensure_consul, ensure_nomad
+from fleet import cluster_keys
+from fleet.errors import SetupFailed
+from fleet.settings import Settings
+from lab.store import fallback_folder
+from tasks.assets.archive_key import ArchiveKey
+from tasks.assets.debian_packages import Package, package_of
+from tasks.assets.frozen_mirror import write_indices
+
+NOTICE = (
+    f"HashiCorp's repository was unreachable, so this laboratory uses Nomad {VERSIONS['nomad']} "
+    f"from conda-forge and Consul {VERSIONS['consul']} from Debian."
+)
+_CONTROL = """\
+Package: {name}
+Version: {version}-1
+Architecture: amd64
+Maintainer: Muster <muster@muster.invalid>
+Description: {name} for Muster's laboratory
+"""
+
+
+class Binary(NamedTuple):
+    """A file to package as /usr/bin/`name`."""
+
+    name: str
+    version: str
+    path: Path
+
+
+def build(settings: Settings) -> None:
+    """Download both binaries and write the laboratory's repository.
+
+    Raises SetupFailed if a download fails, or if the cluster runs other versions.
+    """
+    recorded = cluster_keys.versions(settings)
+    if recorded.items() - VERSIONS.items() or (cluster_keys.is_formed(settings) and not recorded):
+        raise SetupFailed("The cluster's versions are only available from HashiCorp's repository.")
+    paths = {"consul": ensure_consul(settings), "nomad": ensure_nomad(settings)}
+    binaries = [Binary(name, VERSIONS[name], path) for name, path in paths.items()]
+    write_repository(fallback_folder(settings), binaries, ArchiveKey(settings))
+
+
+def write_repository(folder: Path, binaries: Iterable[Binary], key: ArchiveKey) -> None:
+    """Write a repository laid out like HashiCorp's. `folder` appears only when it is complete."""
+    folder.parent.mkdir(parents=True, exist_ok=True)
+    with tempfile.TemporaryDirectory(dir=folder.parent) as scratch:
+        root = Path(scratch) / "repository"
+        (root / "pool").mkdir(parents=True)
+        (root / "gpg").write_bytes(key.ensure().armoured)
+        debs = [_package(root, binary) for binary in binaries]
+        write_indices(root, debs=debs, udebs=(), version="1", date=datetime.now(UTC), key=key)
+        root.rename(folder)
+
+
+def _package(root: Path, binary: Binary) -> Package:
+    tree = root.parent / f"{binary.name}_{binary.version}"
+    for folder in (tree, tree / "DEBIAN", tree / "usr", tree / "usr/bin"):
+        folder.mkdir()
+        folder.chmod(0o755)  # dpkg-deb rejects the modes of a strict umask
+    control = _CONTROL.format(name=binary.name, version=binary.version)
+    (tree / "DEBIAN/control").write_text(control, encoding="utf-8")
+    shutil.copyfile(binary.path, tree / "usr/bin" / binary.name)
+    (tree / "usr/bin" / binary.name).chmod(0o755)
+    path = f"pool/{tree.name}-1_amd64.deb"
+    command = ["dpkg-deb", "--root-owner-group", "-Znone", "--build", tree, root / path]
+    subprocess.run(command, check=True, capture_output=True, timeout=300)
+    with (root / path).open("rb") as file:
+        digest = hashlib.file_digest(file, "sha256").hexdigest()
+    size = (root / path).stat().st_size
+    return package_of(f"{control}Filename: {path}\nSize: {size}\nSHA256: {digest}\n")

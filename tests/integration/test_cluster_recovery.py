@@ -64,8 +64,9 @@ def test_restore_into_a_rebuilt_cluster_with_new_secrets(tmp_path: Path) -> None
 
         laboratory.destroy(two.settings, "a")
         shutil.rmtree(cluster_keys.folder_of(two.settings))
+        labels = two.machines["a"].labels
         two.boot("a")
-        two.choose()
+        two.machines["a"] = two.machines["a"].model_copy(update={"labels": labels})
         two.join("a", "b")
         assert ["a"] == [member.name for member in two.look().servers]
 

@@ -14,8 +14,9 @@
       hashicorp_supported | selectattr(0, 'version', __hashicorp_found or '0', '<=')
       | selectattr(1, 'version', __hashicorp_found or '0', '>') | length > 0
     fail_msg: >-
-      {{ hashicorp_program | capitalize }} {{ __hashicorp_found or 'of an unknown version' }} on {{ inventory_hostname }}
-      is not supported. Set {{ hashicorp_program }}_{{ 'file' if hashicorp_file else 'version' }} to a version from
+      {{ hashicorp_program | capitalize }} {{ __hashicorp_found or 'of an unknown version' }}
+      on {{ inventory_hostname }} is not supported.
+      Set {{ hashicorp_program }}_{{ 'file' if hashicorp_file else 'version' }} to a version from
       {{ hashicorp_supported | map('join', ' and below ') | join(', or from ') }}.
       {{ hashicorp_version.stderr | default('') | truncate(300) }}
     quiet: true

@@ -47,6 +47,7 @@ from agent_app.tools.model import Tool
 from agent_app.tools.playbooks import Playbooks
 from agent_app.tools.reachability import silent_among
 from agent_app.tools.run_tools import RunTools
+from agent_app.voice.engines import SpeechEngines
 from clients.consul import Consul
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
@@ -134,6 +135,8 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
             after_turn=history.summarise,
         )
         watcher = RunWatcher(store, hub, prefect, conversations.tell, settings, redact=redact)
+        speech = SpeechEngines(settings)
+        stack.push_async_callback(asyncio.to_thread, speech.close)
         services = Services(
             settings=settings,
             loop=asyncio.get_running_loop(),
@@ -159,6 +162,7 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
             conversations=conversations,
             pipelines=pipelines,
             machine_names=names,
+            speech=speech,
         )
         await _start(stack, services)
         yield services

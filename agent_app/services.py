@@ -23,6 +23,7 @@ from agent_app.records.store import Store
 from agent_app.routing.router import Router
 from agent_app.runs.watched_runs import RunWatcher
 from agent_app.tools.gate import Gate
+from agent_app.voice.engines import SpeechEngines
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
 from fleet.settings import Settings
@@ -52,6 +53,7 @@ class Services:
     conversations: Conversations
     pipelines: PipelineBuilder
     machine_names: MachineNames
+    speech: SpeechEngines
     started_at: datetime = field(default_factory=lambda: datetime.now(UTC))
 
     async def stop(self, conversation: str, *, by: str) -> None:

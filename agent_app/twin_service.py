@@ -66,7 +66,7 @@ class TwinService(FrameProcessor):
         """Run the turn's command and return its reply; None if the model should answer."""
         understood = (await self._lookahead.results(turn)).understood
         reply = await self._commands.answer(turn, understood)
-        if reply is not None or understood.is_command:
+        if reply is not None:
             return reply
         return await self._small_models.answer(turn)
 

@@ -6,6 +6,7 @@ from contextlib import suppress
 from agent_app.approvals.outcomes import outcome_text
 from agent_app.approvals.policy import scope_of
 from agent_app.approvals.queue import ApprovalQueue
+from agent_app.conversation.texts import translate
 from agent_app.conversation.turns import Turn
 from agent_app.errors import ToolRefused, UnknownApproval, translated
 from agent_app.intents.results import Ambiguity, Match
@@ -18,44 +19,9 @@ _UNDONE = frozenset(
 Told = Callable[[str], Awaitable[Sequence[Message]]]
 """Returns the agent's last answer in a conversation and its notices since, the newest first."""
 
-_WORDS = {
-    "en": {
-        "nothing": "Nothing waits for your approval.",
-        "which": "Several things wait; say which number:",
-        "elsewhere": "This was asked elsewhere; say its number if you mean it:",
-        "later": "This was asked only after you had said that; say it again if you mean it:",
-        "other": "The last thing I said was about something else. This still waits; say that again "
-        "if you mean it:",
-        "fine": "All right. Nothing waits for your approval.",
-        "no longer": "Nothing waits for a no. “cancel the run” stops a run that has begun.",
-        "approved": "Approved: {what}. I tell you how it ends.",
-        "denied": "Denied: {what}. Nothing was done.",
-        "typed": "This destroys something. To approve it, type {challenge!r} exactly.",
-        "no_number": "There is no number {number} among what waits:",
-        "no_machine": "Nothing that waits is about {machine}.",
-    },
-    "de": {
-        "nothing": "Nichts wartet auf deine Zustimmung.",
-        "which": "Mehreres wartet; sag die Nummer:",
-        "elsewhere": "Das wurde anderswo gefragt; sag die Nummer, wenn du es meinst:",
-        "later": "Das wurde erst gefragt, als du das schon gesagt hattest; sag es noch einmal, "
-        "wenn du es meinst:",
-        "other": "Zuletzt ging es um etwas anderes. Das hier wartet noch; sag es noch einmal, wenn "
-        "du es meinst:",
-        "fine": "Alles klar. Nichts wartet auf deine Zustimmung.",
-        "no longer": "Nichts wartet auf ein Nein. „brich den Lauf ab“ hält einen Lauf an, der "
-        "schon begonnen hat.",
-        "approved": "Zugestimmt: {what}. Ich sage, wie es ausgeht.",
-        "denied": "Abgelehnt: {what}. Nichts wurde getan.",
-        "typed": "Das zerstört etwas. Um zuzustimmen, tippe genau {challenge!r}.",
-        "no_number": "Unter dem, was wartet, ist keine Nummer {number}:",
-        "no_machine": "Nichts von dem, was wartet, betrifft {machine}.",
-    },
-}
-
 
 class ApprovalAnswers:
-    """Decides approvals as a person says it in a conversation.
+    """Approves or denies from replies in a conversation.
 
     A number refers to the list that was shown last, so nothing is approved by mistake.
     """
@@ -71,7 +37,6 @@ class ApprovalAnswers:
         """The reply to a turn about approvals, after acting on it, or the question which one is
         meant; None if a model is to answer.
         """
-        words = _words(turn)
         # "Sure?" and "approved?" ask, and decide nothing.
         asks = "?" in turn.text
         here = asked_in(turn.conversation, waiting)
@@ -79,13 +44,13 @@ class ApprovalAnswers:
             if asks or await self._answers_a_question(turn, here):
                 return None
             if not here and not await self._was_shown(turn, waiting):
-                return await self._too_late(turn, match, words)
+                return await self._too_late(turn, match)
         if not waiting:
             self._listed.pop(turn.conversation, None)
-            return words["nothing"]
+            return translate("answer-nothing", turn.language)
         if match.intent == "approvals" or asks:
             return self._list(turn, here or waiting)
-        return await self._decide(turn, match, waiting, words)
+        return await self._decide(turn, match, waiting)
 
     async def answers_a_model(self, turn: Turn) -> bool:
         """Whether the last answer here came from a model and did not ask for an approval."""
@@ -95,7 +60,7 @@ class ApprovalAnswers:
         return bool(spoke) and "approval" not in meta
 
     async def _answers_a_question(self, turn: Turn, here: Sequence[Approval]) -> bool:
-        """Whether a yes or no is for a model. If that asked nothing, it is for what waits here."""
+        """Whether yes or no answers the model's question rather than a pending approval."""
         last = answer_in(await self._told(turn.conversation))
         asked = last is not None and "?" in last.text
         return (asked or not here) and await self.answers_a_model(turn)
@@ -110,28 +75,28 @@ class ApprovalAnswers:
         if turn.text == approval.challenge:
             return await self.approve(turn, approval, typed=turn.text)
         turn.meta["approval"] = approval.id
-        return _words(turn)["typed"].format(challenge=approval.challenge)
+        return translate("answer-typed", turn.language, challenge=approval.challenge)
 
     async def _was_shown(self, turn: Turn, waiting: Sequence[Approval]) -> bool:
-        """Whether what was said last here was about something that waits, asked elsewhere."""
+        """Whether the last message showed a pending approval from another conversation."""
         told = await self._told(turn.conversation)
         return bool(told) and told[0].meta.get("approval") in {each.id for each in waiting}
 
-    async def _too_late(self, turn: Turn, match: Match, words: dict[str, str]) -> str | None:
-        """The reply to a yes or no for which nothing waits here; None if nothing was said before.
+    async def _too_late(self, turn: Turn, match: Match) -> str | None:
+        """The reply to a yes or no without a pending approval; None in a new conversation.
 
-        A model would agree, as if something came of it.
+        A model would reply as if something had been done.
         """
         told = await self._told(turn.conversation)
         if not told:
             return None
         if match.intent == "no":
-            return words["no longer"]
+            return translate("answer-no-longer", turn.language)
         with suppress(UnknownApproval):
             asked = await self._approval_queue.get(str(told[0].meta.get("approval")))
             if asked.state in _UNDONE:
                 return outcome_text(asked)
-        return words["fine"]
+        return translate("answer-fine", turn.language)
 
     def _list(self, turn: Turn, approvals: Sequence[Approval]) -> str:
         """The open approvals as a numbered list; the numbers stay valid until the next list."""
@@ -141,34 +106,33 @@ class ApprovalAnswers:
         return listed(approvals, turn.language)
 
     async def _decide(
-        self, turn: Turn, match: Match, waiting: Sequence[Approval], words: dict[str, str]
+        self, turn: Turn, match: Match, waiting: Sequence[Approval]
     ) -> str | Ambiguity:
-        approval = self._meant(turn, match, waiting, words)
+        approval = self._meant(turn, match, waiting)
         if not isinstance(approval, Approval):
             return approval
         if why := await self._not_meant(turn, match, approval):
-            return f"{words[why]}\n{self._list(turn, [approval])}"
+            return f"{translate(why, turn.language)}\n{self._list(turn, [approval])}"
         turn.meta["approval"] = approval.id
         if match.intent in {"deny", "no"}:
-            return await self._deny(turn, approval, words)
-        # A name that merely sounds so was not typed.
+            return await self._deny(turn, approval)
+        # A fuzzy match of the name does not count as typed.
         machine = match.arguments.get("machine")
         typed = machine if machine is not None and machine in turn.text else None
         if approval.challenge is not None and typed is None:
-            return words["typed"].format(challenge=approval.challenge)
+            return translate("answer-typed", turn.language, challenge=approval.challenge)
         return await self.approve(turn, approval, typed=typed)
 
     async def take_back(self, turn: Turn, waiting: Sequence[Approval]) -> str | None:
-        """Deny what the last answer here asked for, if it still waits; what to say about that."""
+        """Deny the last answer's approval if it is still pending, and return the reply."""
         last = answer_in(await self._told(turn.conversation))
         asked = last.meta.get("approval") if last is not None else None
         approval = next((a for a in waiting if a.id == asked), None)
-        words = _words(turn)
-        return None if approval is None else await self._deny(turn, approval, words)
+        return None if approval is None else await self._deny(turn, approval)
 
-    async def _deny(self, turn: Turn, approval: Approval, words: dict[str, str]) -> str:
+    async def _deny(self, turn: Turn, approval: Approval) -> str:
         await self._approval_queue.deny(approval.id, by=turn.requester, told=True)
-        return words["denied"].format(what=approval.actions[turn.language])
+        return translate("answer-denied", turn.language, what=approval.actions[turn.language])
 
     async def _not_meant(self, turn: Turn, match: Match, approval: Approval) -> str | None:
         """The key of the message that explains why this approval was probably not meant; None if it
@@ -176,37 +140,48 @@ class ApprovalAnswers:
         """
         # A sentence may wait for its turn, and the question may have come up meanwhile.
         if approval.created_at > turn.said_at:
-            return "later"
+            return "answer-later"
+        if approval.id in (turn.read_back or ()):
+            return None
         told = [] if match.arguments else await self._told(turn.conversation)
-        if match.intent in {"yes", "no"}:  # for whatever was said last, by whomever
+        if match.intent in {"yes", "no"}:  # refers to the last message, which may be a notice
             is_other = bool(told) and told[0].meta.get("approval") != approval.id
         else:
             last = answer_in(told)
             is_other = last is not None and last.meta.get("approval") not in {None, approval.id}
-        return "other" if is_other else None
+        return "answer-other" if is_other else None
 
     def _meant(
-        self, turn: Turn, match: Match, waiting: Sequence[Approval], words: dict[str, str]
+        self, turn: Turn, match: Match, waiting: Sequence[Approval]
     ) -> Approval | Ambiguity | str:
         """The approval that is meant, the question which one, or the reply if it is none."""
         number, machine = match.arguments.get("number"), match.arguments.get("machine")
         here = asked_in(turn.conversation, waiting)
         about = here or waiting
-        # The only one needs no list to be the first.
+        just_read = [a for a in waiting if a.id in (turn.read_back or ())]
+        if just_read and not match.arguments:
+            return just_read[0]
+        # A single approval is number 1 even if no list was shown.
         alone = (here[0].id,) if len(here) == 1 else ()
         numbers = self._listed.get(turn.conversation, alone)
         if number is not None and numbers:
             wanted = numbers[max(0, int(number) - 1) : int(number)]
             if chosen := next((a for a in waiting if a.id in wanted), None):
                 return chosen
-            return self._which(turn, match, words["no_number"].format(number=number), about)
+            return self._which(
+                turn, match, translate("answer-no-number", turn.language, number=number), about
+            )
         if machine is not None:
             about = [a for a in about if machine in scope_of(a.arguments).names]
             if not about:
-                return words["no_machine"].format(machine=machine)
+                return translate("answer-no-machine", turn.language, machine=machine)
         elif not here:
-            return self._which(turn, match, words["elsewhere"], about)
-        return about[0] if len(about) == 1 else self._which(turn, match, words["which"], about)
+            return self._which(turn, match, translate("answer-elsewhere", turn.language), about)
+        return (
+            about[0]
+            if len(about) == 1
+            else self._which(turn, match, translate("answer-which", turn.language), about)
+        )
 
     def _which(
         self, turn: Turn, match: Match, question: str, approvals: Sequence[Approval]
@@ -226,6 +201,9 @@ class ApprovalAnswers:
 
     async def approve(self, turn: Turn, approval: Approval, *, typed: str | None) -> str:
         """Approve; `typed` is the machine's name if the owner typed it."""
+        if turn.read_back is not None and approval.id not in turn.read_back:
+            turn.meta["approval"] = approval.id
+            return translate("call-not-read-back", turn.language, what=approval.action)
         try:
             await self._approval_queue.approve(
                 approval.id,
@@ -237,21 +215,16 @@ class ApprovalAnswers:
             )
         except ToolRefused as error:
             raise translated(error, turn.language) from None
-        words = _words(turn)
-        return words["approved"].format(what=approval.actions[turn.language])
-
-
-def _words(turn: Turn) -> dict[str, str]:
-    return _WORDS.get(turn.language, _WORDS["en"])
+        return translate("answer-approved", turn.language, what=approval.actions[turn.language])
 
 
 def answer_in(told: Sequence[Message]) -> Message | None:
-    """The last answer among what was told. Pure."""
+    """The newest assistant message. Pure."""
     return next((message for message in told if message.role is Role.ASSISTANT), None)
 
 
 def known_to(origin: Origin, approvals: Sequence[Approval]) -> Sequence[Approval]:
-    """The approvals that somebody may hear of: programs only of what programs asked. Pure."""
+    """The approvals visible to an origin: MCP clients see only those made over MCP. Pure."""
     if origin is not Origin.MCP:
         return approvals
     return [approval for approval in approvals if approval.origin is Origin.MCP]

@@ -9,6 +9,7 @@ from starlette.middleware.cors import CORSMiddleware
 
 from agent_app.web import (
     approvals,
+    audio,
     browser_session,
     chat,
     debug,
@@ -23,6 +24,7 @@ from agent_app.web import (
     socket,
     status,
     ticket,
+    voice_socket,
 )
 from agent_app.web.access import Access
 from agent_app.web.boundary import BodyLimit, Boundary
@@ -32,10 +34,10 @@ from agent_app.web.openai_errors import OpenAIErrors
 from agent_app.web.sign_ins import SignIns
 
 DESCRIPTION = """\
-What people and programs say to Muster's agent. Errors are RFC 9457 problem documents whose
+The HTTP API of Muster's agent. Errors are RFC 9457 problem documents whose
 `remedy` says what to do next; every answer carries its request's id in `X-Request-ID`.
 """
-ROOMS = (
+ROUTE_MODULES = (
     page,
     status,
     runs,
@@ -48,13 +50,13 @@ ROOMS = (
     browser_session,
     ticket,
     socket,
+    voice_socket,
+    audio,
 )
 
 
 def create_app(services: Services) -> FastAPI:
-    """The application; it is to be served by one event loop, which may be another than that of
-    the services.
-    """
+    """Create the application. It may run on a different event loop than the services."""
     web = Web(services, SignIns(services.store, services.settings.sign_in_life))
     endpoint = McpEndpoint(web)
 
@@ -77,8 +79,8 @@ def create_app(services: Services) -> FastAPI:
     app.state.web = web
     app.state.services = services
     app.state.redact = services.gate.redact
-    for room in ROOMS:
-        app.include_router(room.router)
+    for module in ROUTE_MODULES:
+        app.include_router(module.router)
     app.include_router(gateway.routes(services.router, partial(gateway_talk.answer, web)))
     app.router.routes.append(endpoint.route)
     problems.PROBLEMS.install(app)

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 from fastapi import Depends, Path, Request, WebSocket
 
+from agent_app.voice.call_state import CallState
 from agent_app.web.access import LOCAL, REQUESTER
 from agent_app.web.sign_ins import SignIns
 from agent_app.web.tickets import Tickets
@@ -33,6 +34,8 @@ class Web:
     tickets: Tickets = field(default_factory=Tickets)
     closing: asyncio.Event = field(default_factory=asyncio.Event)
     sockets: set[Any] = field(default_factory=set)
+    calls: dict[str, CallState] = field(default_factory=dict)
+    """The voice calls, by conversation."""
     epoch: str = field(default_factory=lambda: uuid.uuid4().hex[:12])
 
 

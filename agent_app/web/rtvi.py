@@ -6,6 +6,7 @@ accepted.
 """
 
 from collections.abc import Mapping
+from datetime import UTC, datetime
 from typing import Any, Literal
 
 from pydantic import BaseModel, ConfigDict, Field, ValidationError
@@ -15,7 +16,7 @@ from fleet.errors import InvalidRequest
 
 LABEL = "rtvi-ai"
 VERSION = "2.2.0"
-"""What the clients of pipecat 1.14 speak."""
+"""The protocol version of pipecat 1.14."""
 
 ALLOWED = ("client-ready", "send-text", "client-message", "disconnect-bot")
 LONGEST_TEXT = 20_000
@@ -38,7 +39,7 @@ class SendText(BaseModel):
 
 
 class ClientMessage(BaseModel):
-    """A request of the client's own; it is answered by `server-response`."""
+    """An application-defined request; it is answered by `server-response`."""
 
     model_config = _STRICT
     id: str
@@ -64,76 +65,91 @@ class _Envelope(BaseModel):
 
 
 def is_rtvi(message: Mapping[str, Any]) -> bool:
-    """Whether a message says that it is RTVI."""
+    """Whether a message has the RTVI label."""
     return message.get("label") == LABEL
 
 
 def parse(message: Mapping[str, Any]) -> Inbound:
     """The typed message. Raises InvalidRequest for every type that is not in ALLOWED, and for
-    data that does not fit.
+    invalid data.
     """
     try:
         envelope = _Envelope.model_validate(message)
         if envelope.type not in ALLOWED:
             raise InvalidRequest(
-                "This agent does not take that RTVI message.", remedy=f"Send {', '.join(ALLOWED)}."
+                "Unsupported RTVI message type.", remedy=f"Send {', '.join(ALLOWED)}."
             )
         data = {**(envelope.data or {}), "id": envelope.id}
         kinds = (ClientReady, SendText, ClientMessage, Disconnect)
         return kinds[ALLOWED.index(envelope.type)].model_validate(data)
-    except ValidationError as error:
+    except ValidationError as invalid:
+        first = invalid.errors()[0]
         raise InvalidRequest(
-            "This is no RTVI message that fits.", remedy="See the RTVI standard, version 2."
-        ) from error
+            f"Invalid RTVI message: {first['loc'][0]}: {first['msg']}.",
+            remedy="See the RTVI standard, version 2.",
+        ) from invalid
 
 
 def bot_ready(message: ClientReady, version: str) -> dict[str, Any]:
     """The answer to a client that is ready."""
     about = {"library": "muster", "library_version": version}
-    return _message("bot-ready", {"version": VERSION, "about": about}, message.id)
+    return event("bot-ready", {"version": VERSION, "about": about}, message.id)
 
 
 def server_response(message: ClientMessage, data: Any) -> dict[str, Any]:
-    """The answer to a client's own request."""
-    return _message("server-response", {"t": message.t, "d": data}, message.id)
+    """The answer to a `client-message`."""
+    return event("server-response", {"t": message.t, "d": data}, message.id)
 
 
 def error_response(message_id: str, error: str) -> dict[str, Any]:
-    """Why a client's message was not taken."""
-    return _message("error-response", {"error": error}, message_id)
+    """The reason why a client's message was rejected."""
+    return event("error-response", {"error": error}, message_id)
 
 
 def outbound(signal: Signal) -> dict[str, Any] | None:
     """A signal as an RTVI message; those without a counterpart come as `server-message`."""
     match signal.kind:
         case "turn-start":
-            return _message("bot-llm-started", None, None)
+            return event("bot-llm-started")
         case "turn-end":
-            return _message("bot-llm-stopped", None, None)
+            return event("bot-llm-stopped")
         case "delta":
-            return _message("bot-llm-text", {"text": signal.data.get("text", "")}, None)
+            return event("bot-llm-text", {"text": signal.data.get("text", "")})
         case "message" if signal.data.get("role") == "assistant":
-            return _message("bot-output", _output(signal), None)
+            return bot_output(signal.data.get("text", ""), signal.seq, spoken=False)
         case "log":
             return None
         case _:
-            return _message("server-message", signal.model_dump(mode="json"), None)
+            return event("server-message", signal.model_dump(mode="json"))
 
 
-def _output(signal: Signal) -> dict[str, Any]:
-    """A whole answer, as pipecat tells its clients what the bot said. Nobody speaks it."""
-    return {
-        "text": signal.data.get("text", ""),
+def bot_output(text: str, segment_id: int, *, spoken: bool) -> dict[str, Any]:
+    """Text from the agent: a written answer, or the caption of the audio that follows."""
+    data = {
+        "text": text,
         "output_type": "sentence",
         "aggregated_by": "sentence",
-        "segment_id": signal.seq,
-        "spoken": False,
-        "will_be_spoken": False,
+        "segment_id": segment_id,
+        "spoken": spoken,
+        "will_be_spoken": spoken,
         "spoken_status": "new",
     }
+    return event("bot-output", data)
 
 
-def _message(kind: str, data: Any, message_id: str | None) -> dict[str, Any]:
+def user_transcription(text: str, *, final: bool) -> dict[str, Any]:
+    """The caption of the user's utterance so far."""
+    data = {"text": text, "final": final, "user_id": "", "timestamp": datetime.now(UTC).isoformat()}
+    return event("user-transcription", data)
+
+
+def error(text: str, *, fatal: bool) -> dict[str, Any]:
+    """An error that is not the response to a message."""
+    return event("error", {"error": text, "fatal": fatal})
+
+
+def event(kind: str, data: Any = None, message_id: str | None = None) -> dict[str, Any]:
+    """An RTVI message of any type."""
     message: dict[str, Any] = {"label": LABEL, "type": kind}
     if message_id is not None:
         message["id"] = message_id

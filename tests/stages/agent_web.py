@@ -34,6 +34,7 @@ from agent_app.runs.watched_runs import RunWatcher
 from agent_app.services import Services
 from agent_app.tools.gate import Gate
 from agent_app.tools.model import Arguments, Tool
+from agent_app.voice.engines import SpeechEngines
 from agent_app.web_server import WebServer
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
@@ -236,6 +237,7 @@ class WebStage:
             watcher=RunWatcher(self.store, self.hub, prefect, self.conversations.tell, settings),
             debug=self.debug,
             conversations=self.conversations,
+            speech=SpeechEngines(settings),
             # Only voice calls use these, and their tests run the whole agent.
             pipelines=cast("Any", None),
             machine_names=cast("Any", None),
@@ -243,6 +245,7 @@ class WebStage:
 
     async def _take_down(self) -> None:
         await self.runner.stop()
+        self.services.speech.close()
         await self.conversations.close()
         await self.gate.close(1.0)
         await self.memory.close()

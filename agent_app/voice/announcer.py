@@ -1,0 +1,170 @@
+"""Speaks notices and approval questions, and tracks what the client has been played."""
+
+import asyncio
+import time
+from collections import deque
+from collections.abc import Callable
+from contextlib import suppress
+from dataclasses import dataclass
+
+from pipecat.frames.frames import (
+    AggregatedTextFrame,
+    BotStartedSpeakingFrame,
+    BotStoppedSpeakingFrame,
+    DataFrame,
+    Frame,
+    InterruptionFrame,
+    LLMTextFrame,
+    TTSSpeakFrame,
+    TTSTextFrame,
+)
+from pipecat.processors.frame_processor import FrameDirection, FrameProcessor
+
+from agent_app.approvals.queue import ApprovalQueue
+from agent_app.conversation.texts import translate
+from agent_app.models import Approval, ApprovalState, Role, Signal
+from agent_app.pipeline.session import PipelineSession
+from agent_app.records.hub import Watcher
+from agent_app.voice.call_state import HOLD_SECONDS, CallState
+from agent_app.voice.spoken_text import for_speech
+from agent_app.voice.turn_rules import can_approve_by_voice
+from agent_app.web import rtvi
+
+# Older notices are dropped from a backlog; they remain in the chat.
+_MAX_NOTICES = 5
+
+
+@dataclass
+class EndOfSpeechFrame(DataFrame):
+    """Follows an answer or announcement, and leaves the transport after its last audio."""
+
+    read_back: str | None = None
+
+
+class Announcer(FrameProcessor):
+    """Turns a conversation's notices and approvals into frames to speak, when nobody is talking."""
+
+    def __init__(
+        self, state: CallState, session: PipelineSession, approvals: ApprovalQueue
+    ) -> None:
+        # Direct mode, so that `session.turn` is still the turn that a frame belongs to.
+        super().__init__(enable_direct_mode=True)
+        self._state = state
+        self._session = session
+        self._approvals = approvals
+        self._notices: deque[str] = deque(maxlen=_MAX_NOTICES)
+        self._questions: dict[str, Approval] = {}
+
+    async def process_frame(self, frame: Frame, direction: FrameDirection) -> None:
+        await super().process_frame(frame, direction)
+        if isinstance(frame, InterruptionFrame):
+            self._state.unplayed.clear()
+            self._state.publish()
+        elif isinstance(frame, LLMTextFrame) and (approval := await self._asked_by_command()):
+            # The read-back replaces the written question.
+            self._questions.setdefault(approval.id, approval)
+            if approval.prepared:
+                return
+            frame = LLMTextFrame(translate("call-preparing", self._state.language))
+        await self.push_frame(frame, direction)
+
+    async def _asked_by_command(self) -> Approval | None:
+        meta = self._session.turn.meta if self._session.turn is not None else {}
+        if "approval" not in meta or "expert" in meta:
+            return None
+        approval = await self._approvals.get(meta["approval"])
+        return approval if approval.state is ApprovalState.OPEN else None
+
+    async def follow(self, watcher: Watcher) -> None:
+        """Collect the conversation's events until cancelled."""
+        async for signal in watcher:
+            if signal.conversation == self._state.conversation and signal.kind != "delta":
+                await self._on_signal(signal)
+                self._publish()
+
+    async def _on_signal(self, signal: Signal) -> None:
+        state, data = self._state, signal.data
+        match signal.kind:
+            case "turn-start":
+                state.open_turns.add(data["turn"])
+                state.read_back = None
+            case "turn-end":
+                await self._speak(for_speech(data["error"] or "", state.language))
+                state.open_turns.discard(data["turn"])
+            case "message" if data["role"] == Role.NOTICE:
+                self._notices.append(for_speech(data["text"], state.language))
+            case "approval" if data["state"] == ApprovalState.OPEN:
+                self._questions[data["id"]] = Approval.model_validate(data)
+            case "approval":
+                self._questions.pop(data["id"], None)
+                if state.read_back == data["id"]:
+                    state.read_back = None
+
+    async def announce(self) -> None:
+        """Speak what has been collected, one item at a time, until cancelled."""
+        state = self._state
+        while True:
+            if not state.is_busy and not state.awaits_answer:
+                await self._announce_next()
+            self._publish()
+            state.changed.clear()
+            with suppress(TimeoutError):
+                async with asyncio.timeout(HOLD_SECONDS):
+                    await state.changed.wait()
+
+    async def _announce_next(self) -> None:
+        if self._notices:
+            await self._speak(self._notices.popleft())
+        elif approval := next((a for a in self._questions.values() if a.prepared), None):
+            del self._questions[approval.id]
+            language = self._state.language
+            title = approval.titles.get(language, approval.title).rstrip(".")
+            if can_approve_by_voice(approval):
+                await self._speak(translate("call-read-back", language, what=title), approval.id)
+            else:
+                await self._speak(translate("call-approve-on-screen", language, what=title))
+
+    async def _speak(self, text: str, read_back: str | None = None) -> None:
+        end = EndOfSpeechFrame(read_back)
+        self._state.unplayed.add(end.id)
+        if text:
+            await self.push_frame(TTSSpeakFrame(text, append_to_context=False))
+        await self.push_frame(end)
+
+    def _publish(self) -> None:
+        self._state.has_announcements = bool(self._notices or self._questions)
+        self._state.publish()
+
+
+class PlaybackTracker(FrameProcessor):
+    """Sends captions and records finished read-backs.
+
+    It follows the output transport, which releases frames at the pace of their audio.
+    """
+
+    def __init__(self, state: CallState, redact: Callable[[str], str]) -> None:
+        super().__init__(enable_direct_mode=True)
+        self._state = state
+        self._redact = redact
+
+    async def process_frame(self, frame: Frame, direction: FrameDirection) -> None:
+        await super().process_frame(frame, direction)
+        state = self._state
+        match frame:
+            case AggregatedTextFrame() if not isinstance(frame, TTSTextFrame):
+                state.recent_speech.append(frame.text)
+                caption = rtvi.bot_output(self._redact(frame.text), frame.id, spoken=True)
+                state.connection.send(caption)
+            case BotStartedSpeakingFrame():
+                state.bot_speaking, state.read_back = True, None
+                state.connection.send(rtvi.event("bot-started-speaking"))
+                state.publish()
+            case BotStoppedSpeakingFrame():
+                state.bot_speaking, state.speech_ended_at = False, time.monotonic()
+                state.connection.send(rtvi.event("bot-stopped-speaking"))
+                state.publish()
+            case EndOfSpeechFrame() if frame.id in state.unplayed:
+                state.unplayed.remove(frame.id)
+                state.read_back = frame.read_back or state.read_back
+                state.publish()
+        await self.push_frame(frame, direction)

@@ -1,0 +1,55 @@
+"""Decisions about recognised speech: is it complete, is it an echo, may it approve? Pure."""
+
+import re
+from collections.abc import Callable
+from difflib import SequenceMatcher
+
+from agent_app.approvals.policy import may_decide
+from agent_app.intents.results import Ambiguity, Match
+from agent_app.models import Approval, Origin
+
+FindIntent = Callable[[str], Match | Ambiguity | None]
+
+# The share of a transcript's letters that must occur, in order, in the agent's own speech.
+_ECHO_SHARE = 0.8
+_SHORTEST_ECHO_RUN = 4
+# This many identical characters in a row are an echo, however the rest was misheard.
+_CERTAIN_ECHO_RUN = 20
+# Signs that a title cannot be read out in full: it was shortened, or it has a URL or shell syntax.
+_UNREADABLE = re.compile(r"…|://|[|&;<>`$*]")
+
+
+def is_complete(found: Match | Ambiguity | None) -> bool:
+    """Whether the turn can end without waiting. Free text ("remember …") may always continue."""
+    return isinstance(found, Match) and not found.arguments.keys() & {"text", "query", "command"}
+
+
+def is_continuation(found: Match | Ambiguity | None) -> bool:
+    """Whether the words extend the previous command to another machine: "and lab-2"."""
+    return isinstance(found, Match) and found.intent == "meant"
+
+
+def split_commands(text: str, find: FindIntent) -> list[str]:
+    """Split "update lab-1 and lab-2" into the command and its continuations; keep other text."""
+    words, continuations = text.split(), list[str]()
+    while find(head := " ".join(words)) is None:
+        words, tail = words[:-2], " ".join(words[-2:])
+        if not words or not is_continuation(find(tail)):
+            return [text]
+        continuations.insert(0, tail)
+    return [head, *continuations]
+
+
+def is_echo(transcript: str, spoken: str) -> bool:
+    """Whether a transcript repeats part of what the agent has just said."""
+    heard, said = (" ".join(re.findall(r"\w+", text.casefold())) for text in (transcript, spoken))
+    if f" {heard} " in f" {said} ":
+        return True
+    runs = SequenceMatcher(None, heard, said, autojunk=False).get_matching_blocks()
+    shared = sum(run.size for run in runs if run.size >= _SHORTEST_ECHO_RUN)
+    return shared >= _ECHO_SHARE * len(heard) or any(run.size >= _CERTAIN_ECHO_RUN for run in runs)
+
+
+def can_approve_by_voice(approval: Approval) -> bool:
+    """Whether the action is not destructive, and hearing its title is as good as reading it."""
+    return may_decide(approval.risk, Origin.VOICE) and not _UNREADABLE.search(approval.action)

@@ -1,0 +1,63 @@
+"""The WebSocket `/ws/voice`: audio and RTVI messages in pipecat's protobuf frames.
+
+docs/agent-developing.md describes the protocol.
+"""
+
+import asyncio
+import importlib
+from typing import Annotated, Literal
+
+from fastapi import APIRouter, Query, WebSocket, status
+
+from agent_app.conversation.texts import translate
+from agent_app.models import LANGUAGES
+from agent_app.voice.call_state import CallState
+from agent_app.voice.connection import REPLACED, VoiceConnection
+from agent_app.web.access import LOCAL, REQUESTER
+from agent_app.web.chat import MAIN
+from agent_app.web.context import CONVERSATION_PATTERN, UseWebOfSocket, Web
+
+MAX_CALLS = 8
+
+router = APIRouter()
+
+
+@router.websocket("/ws/voice")
+async def voice(
+    socket: WebSocket,
+    web: UseWebOfSocket,
+    conversation: Annotated[str, Query(pattern=CONVERSATION_PATTERN)] = MAIN,
+    language: str = "en",
+    mode: Literal["hands-free", "push-to-talk"] = "hands-free",
+) -> None:
+    """A voice call. A conversation has one at a time: a new call replaces the previous one."""
+    await socket.accept()
+    connection = VoiceConnection(socket)
+    sending = asyncio.create_task(connection.pump())
+    language = language.lower().replace("_", "-").partition("-")[0]
+    if language not in LANGUAGES:
+        reason = f"Unsupported language. Use one of {', '.join(LANGUAGES)}."
+        connection.fail(reason, status.WS_1008_POLICY_VIOLATION)
+    elif len(web.calls) >= MAX_CALLS and conversation not in web.calls:
+        reason = translate("call-too-many", language, count=MAX_CALLS)
+        connection.fail(reason, status.WS_1013_TRY_AGAIN_LATER)
+    else:
+        state = CallState(connection, conversation, socket.scope.get(REQUESTER, LOCAL), language)
+        await _serve(web, state, hands_free=mode == "hands-free")
+    await sending
+
+
+async def _serve(web: Web, state: CallState, *, hands_free: bool) -> None:
+    if previous := web.calls.get(state.conversation):
+        previous.connection.fail(translate("call-replaced", previous.language), REPLACED)
+    web.calls[state.conversation] = state
+    try:
+        # The audio libraries are loaded by the first call, off the event loop.
+        await asyncio.to_thread(importlib.import_module, "agent_app.voice.call")
+        from agent_app.voice.call import run_call  # noqa: PLC0415
+
+        await web.services.on_main(run_call(web.services, state, hands_free=hands_free))
+    finally:
+        await state.connection.close()
+        if web.calls.get(state.conversation) is state:
+            del web.calls[state.conversation]

@@ -1,0 +1,12 @@
+answer-nothing = Nichts wartet auf deine Zustimmung.
+answer-which = Mehreres wartet; sag die Nummer:
+answer-elsewhere = Das wurde anderswo gefragt; sag die Nummer, wenn du es meinst:
+answer-later = Das wurde erst gefragt, als du das schon gesagt hattest; sag es noch einmal, wenn du es meinst:
+answer-other = Zuletzt ging es um etwas anderes. Das hier wartet noch; sag es noch einmal, wenn du es meinst:
+answer-fine = Alles klar. Nichts wartet auf deine Zustimmung.
+answer-no-longer = Nichts wartet auf ein Nein. „brich den Lauf ab“ hält einen Lauf an, der schon begonnen hat.
+answer-approved = Zugestimmt: { $what }. Ich sage, wie es ausgeht.
+answer-denied = Abgelehnt: { $what }. Nichts wurde getan.
+answer-typed = Das zerstört etwas. Um zuzustimmen, tippe genau '{ $challenge }'.
+answer-no-number = Unter dem, was wartet, ist keine Nummer { $number }:
+answer-no-machine = Nichts von dem, was wartet, betrifft { $machine }.

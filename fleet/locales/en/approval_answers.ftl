@@ -1,0 +1,12 @@
+answer-nothing = Nothing waits for your approval.
+answer-which = Several things wait; say which number:
+answer-elsewhere = This was asked elsewhere; say its number if you mean it:
+answer-later = This was asked only after you had said that; say it again if you mean it:
+answer-other = The last thing I said was about something else. This still waits; say that again if you mean it:
+answer-fine = All right. Nothing waits for your approval.
+answer-no-longer = Nothing waits for a no. “cancel the run” stops a run that has begun.
+answer-approved = Approved: { $what }. I tell you how it ends.
+answer-denied = Denied: { $what }. Nothing was done.
+answer-typed = This destroys something. To approve it, type '{ $challenge }' exactly.
+answer-no-number = There is no number { $number } among what waits:
+answer-no-machine = Nothing that waits is about { $machine }.

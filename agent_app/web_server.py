@@ -61,10 +61,9 @@ class WebServer:
         log.info("the agent listens on %s", settings.agent_url)
 
     def stop(self, seconds: float = STOP_SECONDS) -> None:
-        """End streams and sockets, let answers under way finish, and stop; blocks until then, at
-        most about `seconds`. From the agent's own loop call it by `asyncio.to_thread`: answers
-        under way may need that loop.
-        """
+        """Close streams and sockets, finish open requests and stop; blocks for about `seconds`
+        at most. From the agent's loop, use `asyncio.to_thread`: open requests may need that
+        loop."""
         thread, server = self._thread, self._server
         if server is not None and thread is not None:
             server.should_exit = True
@@ -77,7 +76,7 @@ class WebServer:
 
 
 class _Server(uvicorn.Server):
-    """A server that says when it has started, and tells its streams when it stops."""
+    """A uvicorn server that signals when it has started and when it shuts down."""
 
     def __init__(self, config: uvicorn.Config, closing: Any) -> None:
         super().__init__(config)
@@ -110,7 +109,7 @@ def _config(app: Any, settings: Settings) -> uvicorn.Config:
         app,
         access_log=False,
         log_config=None,
-        # Who is calling is what a proxy says only where the setting names that proxy.
+        # Forwarded client addresses are accepted from trusted proxies only.
         proxy_headers=bool(settings.trusted_proxies),
         forwarded_allow_ips=list(settings.trusted_proxies),
         server_header=False,

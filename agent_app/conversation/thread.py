@@ -16,9 +16,7 @@ Which = Callable[[Match, Sequence[str]], Ambiguity]
 
 @dataclass
 class Thread:
-    """One conversation's language, the machine spoken of last, the last command about one, a
-    question of ours that is open, and the machines between which the last one let choose.
-    """
+    """A conversation's language, last machine and command, and open question with its choices."""
 
     language: str | None = None
     machine: str | None = None
@@ -27,7 +25,7 @@ class Thread:
     choices: tuple[str, ...] = ()
 
     def ask(self, question: Ambiguity) -> str:
-        """Note a question about a machine, whose command the next words may be about."""
+        """Record a question about a machine, so that the next turn can answer it."""
         self.asked = question if question.choices else None
         self.choices = question.choices
         if question.tool and question.slot == "machine":

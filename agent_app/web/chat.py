@@ -22,7 +22,7 @@ router = APIRouter(tags=["conversation"])
 
 
 class Said(BaseModel):
-    """What somebody says to the agent."""
+    """A chat message to the agent."""
 
     model_config = ConfigDict(extra="forbid")
 

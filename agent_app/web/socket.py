@@ -1,4 +1,4 @@
-"""The WebSocket `/ws`: all signals as they come, and what people say and decide.
+"""The WebSocket `/ws`: streams the agent's signals, and accepts chat messages and decisions.
 
 Out, as JSON texts: each signal as it is (`kind`, `seq`, …), and of kinds of their own: `hello`
 (the newest `seq`, and the `epoch` that sequence numbers belong to), `gap` (how many signals this
@@ -74,7 +74,7 @@ _INBOUND: TypeAdapter[Inbound] = TypeAdapter(Annotated[Inbound, Field(discrimina
 
 
 def parse(text: str) -> Inbound | rtvi.Inbound:
-    """A message that came in, typed. Raises InvalidRequest. Pure."""
+    """Parse and validate an incoming message. Raises InvalidRequest. Pure."""
     try:
         message = json.loads(text)
     except (ValueError, RecursionError) as error:
@@ -87,7 +87,7 @@ def parse(text: str) -> Inbound | rtvi.Inbound:
         return _INBOUND.validate_python(message)
     except ValidationError as error:
         raise InvalidRequest(
-            "This message does not fit.",
+            "Invalid message.",
             remedy="Send {type: chat|approve|deny|interrupt|ping} with its fields.",
         ) from error
 
@@ -188,11 +188,11 @@ class Connection:
                 return
 
     async def _take(self, text: str | None) -> bool:
-        """Do what one message asks; False when it asks for the end."""
+        """Handle one message; returns False if the client asked to disconnect."""
         message_id, is_rtvi = "", False
         try:
             if text is None:
-                raise InvalidRequest("Messages are texts of JSON here.")
+                raise InvalidRequest("This socket accepts JSON text only. Send audio to /ws/voice.")
             message_id, is_rtvi = _id_of(text)
             message = parse(text)
             if isinstance(message, rtvi.Disconnect):
@@ -222,8 +222,7 @@ class Connection:
                 answered = rtvi.ClientMessage(id=message.id, t="send-text")
                 return rtvi.server_response(answered, {"turn": turn})
             case rtvi.ClientMessage():
-                # Of all requests of its own a voice client may make this one; decisions come
-                # from where the preview is seen.
+                # Approvals are not accepted this way: an RTVI client does not show their previews.
                 if message.t != "ping":
                     raise InvalidRequest("The only client-message here is `ping`.")
                 return rtvi.server_response(message, {"seq": self._web.services.hub.seq})

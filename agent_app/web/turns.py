@@ -1,4 +1,4 @@
-"""Turns that begin on the web: how every route says something and follows the answer."""
+"""Starts a turn for a web route and follows its answer."""
 
 import asyncio
 from collections import deque
@@ -20,7 +20,7 @@ _MOST_WAITING = 2_000
 
 
 class TurnResult(BaseModel):
-    """A turn that is over. `approvals` are the questions that it put to the owner."""
+    """A finished turn, with the approvals that it requested."""
 
     turn: str
     conversation: str
@@ -46,7 +46,7 @@ def result_of(turn: str, conversation: str, signals: list[Signal]) -> TurnResult
     approvals = {
         s.data["id"]: s.data
         for s in signals
-        # Older questions of this conversation may come to their end meanwhile.
+        # Older approvals of this conversation may be decided meanwhile.
         if s.kind == "approval"
         and (began is None or datetime.fromisoformat(s.data["created_at"]) >= began)
     }
@@ -117,9 +117,7 @@ class StartedTurn:
                 await asyncio.gather(pump, closing, return_exceptions=True)
 
     async def asked(self, seconds: float) -> list[dict[str, Any]]:
-        """The approvals that still wait after this turn, with what each would change if that is
-        known within some seconds.
-        """
+        """The turn's pending approvals, after waiting briefly for their previews."""
         with suppress(TimeoutError), self._web.services.hub.watching(self._since) as watcher:
             async with asyncio.timeout(seconds):
                 while any(a["state"] == "open" and not a["prepared"] for a in self._asked.values()):
@@ -139,7 +137,7 @@ class StartedTurn:
 
 
 async def _is_more(more: asyncio.Event, closing: "asyncio.Task[Any]", deadline: float) -> bool:
-    """Wait until there is more. Raises NoAnswerInTime at the deadline or when the server stops."""
+    """Wait for the next signal. Raises NoAnswerInTime on timeout or shutdown."""
     waiting = asyncio.create_task(more.wait())
     left = deadline - asyncio.get_running_loop().time()
     try:

@@ -225,7 +225,7 @@ def test_interrupted_speech_does_not_return(play: Play) -> None:
             await client.until("bot-interrupted")
             client.events.clear()
             await client.until("speaking", "listening")
-            assert "Ready." == client.captions
+            assert "Ready." == client.captions, await agent.user_messages()
             assert len(await agent.services.speech.synthesize("Ready.")) * 1.3 > len(client.audio)
         messages = await agent.stage.messages(agent.conversation)
         assert any(message.meta.get("interrupted") for message in messages)

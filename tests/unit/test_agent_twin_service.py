@@ -40,7 +40,8 @@ def twin(*, says: str | Exception | None = None, memories: Sequence[Recalled] = 
     fake_commands, fake_lookahead = AsyncMock(), AsyncMock()
     fake_commands.answer.side_effect = [says]
     fake_lookahead.memories.return_value = memories
-    return TwinService(fake_commands, AsyncMock(), fake_lookahead)
+    fake_small_models = AsyncMock(answer=AsyncMock(return_value=None))
+    return TwinService(fake_commands, fake_small_models, fake_lookahead)
 
 
 def put_through(processor: TwinService, frame: Frame, expected: list[type]) -> Sequence[Frame]:

@@ -156,8 +156,10 @@ class UtteranceAggregator(FrameProcessor):
         repeats_bot = segment.may_be_echo and turn_rules.is_echo(text, spoken)
         is_command = isinstance(find(text), Match)
         if segment.overlaps_bot and not self._text:
-            is_sentence = len(text.split()) >= _MIN_BARGE_IN_WORDS and not self._client_echoes
-            is_barge_in = not repeats_bot and (is_command or is_sentence)
+            # Speech that continues while the agent is paused is the start of a sentence.
+            is_sentence = len(text.split()) >= _MIN_BARGE_IN_WORDS or bool(text and self._pending)
+            is_deliberate = is_command or (is_sentence and not self._client_echoes)
+            is_barge_in = is_deliberate and not repeats_bot
             self._false_barge_ins = 0 if is_barge_in else self._false_barge_ins + 1
             return is_barge_in
         if repeats_bot:

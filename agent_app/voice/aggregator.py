@@ -154,10 +154,11 @@ class UtteranceAggregator(FrameProcessor):
         """Whether a transcript is the user's words rather than noise or the agent's own voice."""
         spoken = " ".join(self._state.recent_speech)
         repeats_bot = segment.may_be_echo and turn_rules.is_echo(text, spoken)
-        is_command = isinstance(find(text), Match)
+        found = find(text)
         if segment.overlaps_bot and not self._text:
             # Speech that continues while the agent is paused is the start of a sentence.
             is_sentence = len(text.split()) >= _MIN_BARGE_IN_WORDS or bool(text and self._pending)
+            is_command = turn_rules.is_interrupting_command(text, found)
             is_deliberate = is_command or (is_sentence and not self._client_echoes)
             is_barge_in = is_deliberate and not repeats_bot
             self._false_barge_ins = 0 if is_barge_in else self._false_barge_ins + 1
@@ -165,7 +166,7 @@ class UtteranceAggregator(FrameProcessor):
         if repeats_bot:
             # "lab-2" after "lab-1 or lab-2?" is an answer, but repeated words never approve.
             segment.approvable = frozenset()
-        return bool(text) and (not repeats_bot or segment.pressed or is_command)
+        return bool(text) and (not repeats_bot or segment.pressed or isinstance(found, Match))
 
     async def _end_utterance(self, find: turn_rules.FindIntent) -> None:
         """Submit the words, unless more speech cancels this task first."""

@@ -29,6 +29,16 @@ def is_continuation(found: Match | Ambiguity | None) -> bool:
     return isinstance(found, Match) and found.intent == "meant"
 
 
+def is_interrupting_command(text: str, found: Match | Ambiguity | None) -> bool:
+    """Whether words spoken over the agent are "stop", or a command of several words.
+
+    Other single words are not enough: the echo of "Confi(gure)" is recognised as "Confirm".
+    """
+    if not isinstance(found, Match):
+        return False
+    return found.intent in {"no", "deny"} or (" " in text and bool(found.tool or found.arguments))
+
+
 def split_commands(text: str, find: FindIntent) -> list[str]:
     """Split "update lab-1 and lab-2" into the command and its continuations; keep other text."""
     words, continuations = text.split(), list[str]()

@@ -44,6 +44,11 @@ def test_a_title_that_cannot_be_read_in_full_needs_the_screen() -> None:
     assert [True, False, False, False] == allowed
 
 
+def test_stop_and_commands_interrupt_but_agreement_does_not() -> None:
+    texts = ["Stop.", "Restart lab-1.", "And lab-2.", "Confirm.", "Go ahead.", "Thank you.", ""]
+    assert texts[:3] == [t for t in texts if turn_rules.is_interrupting_command(t, find(t))]
+
+
 def test_a_read_back_expires() -> None:
     state = CallState(Mock(), "main", "me", "en", read_back="a", speech_ended_at=time.monotonic())
     assert {"a"} == state.approvable()

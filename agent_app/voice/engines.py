@@ -4,14 +4,15 @@
 
 import asyncio
 from collections.abc import Sequence
-from functools import cached_property
+from functools import cached_property, partial
 from typing import TYPE_CHECKING
 
+from agent_app.intents.matcher import Matcher
 from agent_app.voice.errors import SpeechUnavailable
 from agent_app.voice.language import languages, speech_language
 from agent_app.voice.models import OUTPUT_RATE, OnProgress, Progress, Transcript
 from agent_app.voice.process import ModelProcess
-from agent_app.voice.vocabulary import correct_names, recognition_prompt
+from agent_app.voice.vocabulary import correct_names, prefer_command, recognition_prompt
 from fleet.settings import Settings
 
 if TYPE_CHECKING:
@@ -20,11 +21,16 @@ if TYPE_CHECKING:
 
 __all__ = ["Progress", "SpeechEngines", "Transcript"]
 
+# A short sentence below this confidence that is no command is worth a second, slower pass.
+_CONFIDENT = 0.92
+_MAX_COMMAND_WORDS = 10
+
 
 class SpeechEngines:
     """Shared by all conversations and event loops. Failures raise SpeechUnavailable."""
 
-    def __init__(self, settings: Settings) -> None:
+    def __init__(self, settings: Settings, matcher: Matcher | None = None) -> None:
+        self._matcher = matcher
         self._settings = settings
         self._processes = {
             "stt": ModelProcess(
@@ -65,7 +71,15 @@ class SpeechEngines:
         if language in languages():
             prompt = recognition_prompt(speech_language(language), machines, names)
         heard = await self.recognizer.transcribe(audio, language, prompt, command=True)
-        text = correct_names(heard.text, speech_language(heard.language), [*machines, *names])
+        spoken = speech_language(heard.language)
+        correct = partial(correct_names, language=spoken, names=[*machines, *names])
+        text = correct(heard.text)
+        doubtful = heard.confidence < _CONFIDENT and 1 < len(text.split()) <= _MAX_COMMAND_WORDS
+        if self._matcher and doubtful:
+            match = partial(self._matcher.match, machines=machines, first=spoken.code)
+            if match(text) is None:
+                readings = await self.recognizer.alternatives(audio, heard.language, prompt)
+                text = prefer_command(text, map(correct, readings), match, spoken)
         return heard.model_copy(update={"text": text})
 
     async def synthesize(

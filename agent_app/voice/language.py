@@ -21,7 +21,7 @@ class SpeechLanguage(Frozen):
     articles: frozenset[str]
     """Next to one of these, a homophone is an ordinary word: "move the node to the rack"."""
     never_corrected: frozenset[str]
-    """Words that must not become part of a name: "not one" is not node-1."""
+    """Negations, which no correction may remove: "not one" is not node-1."""
     misheard: dict[str, str]
     """Replacements in transcripts."""
     pronunciations: dict[str, str]

@@ -1,5 +1,7 @@
 """Whisper and Piper on this computer, each in a process of its own."""
 
+from typing import Any
+
 from agent_app.voice.downloads import Download, piper_files, whisper_files
 from agent_app.voice.errors import InvalidAudio
 from agent_app.voice.language import speech_language
@@ -28,20 +30,31 @@ class Whisper:
     async def transcribe(
         self, audio: bytes, language: str | None, prompt: str, *, command: bool
     ) -> Transcript:
+        mode = "command" if command else "dictation"
+        return Transcript(**await self._request(audio, language, prompt, mode))
+
+    async def alternatives(self, audio: bytes, language: str, prompt: str) -> list[str]:
+        """The likely readings of a short utterance, best first."""
+        reply = await self._request(audio, language, prompt, "alternatives")
+        return reply.get("alternatives", [])
+
+    async def _request(
+        self, audio: bytes, language: str | None, prompt: str, mode: str
+    ) -> dict[str, Any]:
         reply, _ = await self._process.request(
             audio,
             source=await self._source(),
             model=str(self.folder.absolute()),
             language=language,
             prompt=prompt,
-            command=command,
+            mode=mode,
         )
         self._loaded_in = self._process.pid or 0
         if "unknown_language" in reply:
             raise InvalidAudio(
                 f"Whisper has no language {language!r}.", remedy="Use a code such as en or de."
             )
-        return Transcript(**reply)
+        return reply
 
     async def _source(self, on_progress: OnProgress = None) -> str:
         """The folder of OpenAI's files, which are needed only until they are converted."""

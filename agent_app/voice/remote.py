@@ -52,6 +52,10 @@ class SpeechServer:
         except (ValueError, KeyError, TypeError):
             raise self._failure("sent no transcript", "URL") from None
 
+    async def alternatives(self, *_: object) -> list[str]:
+        """OpenAI's API returns only one reading."""
+        return []
+
     async def synthesize(
         self, text: str, _language: str, voice: str | None, sample_rate: int, speed: float
     ) -> bytes:

@@ -2,9 +2,10 @@
 
 import re
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Callable, Iterable, Sequence
 from itertools import cycle, islice
 
+from agent_app.intents.results import Match
 from agent_app.intents.spoken import phrase, with_digits
 from agent_app.voice.language import SpeechLanguage
 
@@ -52,6 +53,21 @@ def correct_names(text: str, language: SpeechLanguage, names: Sequence[str]) -> 
                 position = last.end()
                 break
     return corrected + text[position:]
+
+
+def prefer_command(
+    text: str, readings: Iterable[str], match: Callable[[str], object], language: SpeechLanguage
+) -> str:
+    """The first of the other readings that calls a tool, otherwise `text`.
+
+    "Yes" calls no tool, so this never approves. Nor does it drop a negation or a number.
+    """
+    kept = {word for word in phrase(text) if word.isdigit() or word in language.never_corrected}
+    for reading in readings:
+        found = match(reading)
+        if isinstance(found, Match) and found.tool and kept <= set(phrase(reading)):
+            return reading
+    return text
 
 
 def _as_name(text: str, start: int, end: int, language: SpeechLanguage) -> Sequence[str]:

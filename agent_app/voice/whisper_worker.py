@@ -21,6 +21,9 @@ _WINDOW_SECONDS = 10
 _MAX_COMMAND_SECONDS = 7
 _MAX_PROMPT_TOKENS = 160
 _MAX_TOKENS_PER_SECOND = 8
+_BEAMS = 5
+# How far an alternative's mean log probability may be below that of the best reading.
+_ALTERNATIVE_MARGIN = 0.4
 
 
 @cache
@@ -31,7 +34,7 @@ def load(source: str, model: str) -> WhisperModel:
 
 
 def transcribe(
-    audio: bytes, *, source: str, model: str, language: str | None, prompt: str, command: bool
+    audio: bytes, *, source: str, model: str, language: str | None, prompt: str, mode: str
 ) -> Message:
     whisper = load(source, model)
     if language and language not in whisper.supported_languages:
@@ -43,13 +46,17 @@ def transcribe(
         return {"text": "", "language": language or "en", "confidence": 0}, b""
     speech = samples[spans[0]["start"] : spans[-1]["end"]]
     result = None
-    if command and language and len(speech) <= _MAX_COMMAND_SECONDS * _RATE:
-        result = _short_window(whisper, speech, language, prompt)
+    if mode != "dictation" and language and len(speech) <= _MAX_COMMAND_SECONDS * _RATE:
+        result = _short_window(
+            whisper, speech, language, prompt, 1 if mode == "command" else _BEAMS
+        )
+    if mode == "alternatives":
+        return result or {}, b""
     return result or _full_window(whisper, samples, language, prompt), b""
 
 
 def _short_window(
-    whisper: WhisperModel, speech: np.ndarray, language: str, prompt: str
+    whisper: WhisperModel, speech: np.ndarray, language: str, prompt: str, beams: int
 ) -> dict[str, Any] | None:
     """The transcript, or None if the decoder ran on, as it sometimes does in a short window."""
     tokenizer = Tokenizer(whisper.hf_tokenizer, True, task="transcribe", language=language)
@@ -59,14 +66,25 @@ def _short_window(
     encoded = whisper.encode(whisper.feature_extractor(padded, padding=0))
     limit = math.ceil((len(speech) / _RATE + 1) * _MAX_TOKENS_PER_SECOND)
     (result,) = whisper.model.generate(
-        encoded, [start], beam_size=1, max_length=len(start) + limit, return_scores=True
+        encoded,
+        [start],
+        beam_size=beams,
+        num_hypotheses=beams,
+        max_length=len(start) + limit,
+        return_scores=True,
     )
     tokens = result.sequences_ids[0]
     half = len(tokens) // 2
     if len(tokens) >= limit or tokens[:half] == tokens[half:]:
         return None
-    text = tokenizer.decode(tokens).strip()
-    return {"text": text, "language": language, "confidence": math.exp(result.scores[0])}
+    texts = [
+        tokenizer.decode(sequence).strip()
+        for sequence, score in zip(result.sequences_ids, result.scores, strict=True)
+        if score >= result.scores[0] - _ALTERNATIVE_MARGIN
+    ]
+    if beams > 1:
+        return {"alternatives": texts}
+    return {"text": texts[0], "language": language, "confidence": math.exp(result.scores[0])}
 
 
 def _full_window(

@@ -5,7 +5,7 @@ prompt: >-
   Run the playbook on {2} in check mode. Install vlc on {0}. Restart {1}. How is the cluster?
 homophones: {won: "1", to: "2", too: "2", tree: "3", free: "3", for: "4", fore: "4", ate: "8"}
 articles: [the, a, an, this, that, my, which, every, each]
-never_corrected: [not, "no"]
+never_corrected: [not, "no", never, dont, don]
 misheard:
   engine x: nginx
   h top: htop

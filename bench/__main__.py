@@ -5,6 +5,7 @@ import sys
 import traceback
 from collections.abc import Callable, Sequence
 from datetime import UTC, datetime
+from importlib import import_module
 
 from bench import (
     boot_scripts,
@@ -105,6 +106,17 @@ def _power_cuts() -> list[Figure]:
     return power_cuts.measure()
 
 
+def _voice(part: str, *arguments: str) -> Callable[[], list[Figure]]:
+    # Imported on use, because the speech libraries are large.
+    return lambda: import_module(f"bench.voice.{part}").measure(*arguments)
+
+
+VOICE = {
+    "voice-latency": _voice("latency"),
+    "voice-accuracy": _voice("accuracy", "base"),
+    "voice-accuracy-small": _voice("accuracy", "small"),
+    "voice-safety": _voice("safety"),
+}
 BENCHMARKS: dict[str, Callable[[], list[Figure]]] = {
     "latency": _latency,
     "throughput": _throughput,
@@ -120,6 +132,7 @@ BENCHMARKS: dict[str, Callable[[], list[Figure]]] = {
     "gateway": gateway.measure,
     "turns": _turns,
     "calls": _calls,
+    **VOICE,
     "power-on": _power_on,
     "power-cuts": _power_cuts,
     "cluster": _cluster,
@@ -130,8 +143,9 @@ BENCHMARKS: dict[str, Callable[[], list[Figure]]] = {
 
 def main() -> None:
     parser = argparse.ArgumentParser(prog="muster bench", description=__doc__)
-    parser.add_argument("only", nargs="*", choices=[*BENCHMARKS, []], help="some, not all")
-    chosen = parser.parse_args().only or list(BENCHMARKS)
+    parser.add_argument("only", nargs="*", choices=[*BENCHMARKS, "voice", []], help="some, not all")
+    named = parser.parse_args().only or BENCHMARKS
+    chosen = [part for name in named for part in (VOICE if name == "voice" else [name])]
     stop_in_order_on_signals()
     figures, failed = measure(chosen)
     print(f"\n{datetime.now(UTC):%F}, on: {describe()}\n\n{markdown(figures)}")

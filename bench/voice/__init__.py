@@ -1,0 +1,1 @@
+"""Measurements of voice: latency, accuracy and safety."""

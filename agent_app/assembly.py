@@ -135,7 +135,7 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
             after_turn=history.summarise,
         )
         watcher = RunWatcher(store, hub, prefect, conversations.tell, settings, redact=redact)
-        speech = SpeechEngines(settings)
+        speech = SpeechEngines(settings, matcher)
         stack.push_async_callback(asyncio.to_thread, speech.close)
         services = Services(
             settings=settings,

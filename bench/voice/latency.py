@@ -16,10 +16,11 @@ from bench.voice.microphone import speaking
 from tests.stages.speech import synthesize
 
 # The first one warms up and is not counted.
-COMMANDS = [
-    "How is lab 1?",
-    *(f"{asked} lab {n}?" for asked in ("How is", "What is the status of") for n in (1, 2, 3)),
+COMMANDS = [f"Show the status of lab {n}." for n in (1, 2, 3)] + [
+    f"How is lab {n}?" for n in (1, 2, 3)
 ]
+# This voice makes no pause inside a command, so each command is one segment.
+VOICE = "en_US-ljspeech-medium"
 # Each stage, and the event that ends it. The second transcription is the final one.
 STAGES = {
     "detecting silence": "user-stopped-speaking",
@@ -34,7 +35,7 @@ print(len({"av", "ctranslate2", "faster_whisper", "piper"} & set(sys.modules)))
 
 
 def measure() -> list[Figure]:
-    return asyncio.run(_measure([synthesize(command) for command in COMMANDS]))
+    return asyncio.run(_measure([synthesize(command, VOICE) for command in COMMANDS]))
 
 
 async def _measure(commands: list[bytes]) -> list[Figure]:
@@ -74,6 +75,7 @@ async def _turn(services: Services, conversation: str, command: bytes) -> tuple[
 
 
 def _by_stage(who: str, rows: list[list[float]]) -> list[Figure]:
+    assert all(row[0] < row[1] for row in rows), f"{who} split a command at a pause"
     total = tuple(row[-1] - row[0] for row in rows)
     return [Figure(f"{who}: end of speech → first sound", total, "s", "")] + [
         Figure(f"… {stage}", tuple(row[n + 1] - row[n] for row in rows), "s", "")

@@ -4,6 +4,7 @@ import asyncio
 import os
 import uuid
 from collections.abc import Iterator
+from functools import cache
 from pathlib import Path
 
 from tests.stages.voice_client import voice_call
@@ -36,6 +37,10 @@ def measure() -> list[Figure]:
 
     async def run() -> list[Figure]:
         async with running_agent() as services:
+            # Every call hears the same sentences, so synthesise each once.
+            speak = services.speech.synthesize
+            once = cache(lambda *request: asyncio.ensure_future(speak(*request)))
+            services.speech.synthesize = lambda *request: asyncio.shield(once(*request))  # type: ignore[method-assign]
             return [await _count(services, name, *case) for name, case in cases.items()]
 
     return asyncio.run(run())
@@ -54,6 +59,7 @@ def _clips(folder: Path) -> Iterator[bytes]:
 
 
 async def _count(services: Services, name: str, clips: list[bytes], goal: str) -> Figure:
+    print(f"  {name}: {len(clips)} clips", flush=True)
     slots = asyncio.Semaphore(_CALLS_AT_ONCE)
 
     async def play(clip: bytes) -> tuple[bool, bool]:
@@ -82,7 +88,9 @@ async def _answer_with(services: Services, clip: bytes) -> tuple[bool, bool]:
         assert asked.state is ApprovalState.OPEN
         # With the button held, silence and noise reach the recogniser too.
         await client.push_to_talk(clip)
-        await client.until("user-stopped-speaking", "listening")
+        await client.until("user-stopped-speaking")
+        while await client._receive() not in {"speaking", "listening"}:
+            pass
     state = (await approval()).state
     if state is ApprovalState.OPEN:
         await queue.deny(asked.id, by="bench")

@@ -6,6 +6,7 @@ from typing import cast
 
 import av
 import numpy as np
+from av.error import FFmpegError
 
 from agent_app.voice.errors import InvalidAudio
 from agent_app.voice.models import SAMPLE_BYTES
@@ -46,7 +47,7 @@ def decode(data: bytes, sample_rate: int, max_seconds: int) -> bytes:
                     )
                 append(frame)
             append(None)
-    except (av.FFmpegError, IndexError, ValueError) as error:
+    except (FFmpegError, IndexError, ValueError) as error:
         raise InvalidAudio(
             "The file is damaged or contains no audio.",
             remedy="Send wav, webm, ogg, m4a, mp3, aac or flac.",

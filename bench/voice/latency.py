@@ -6,7 +6,6 @@ import sys
 import time
 
 import psutil
-from tests.stages.voice_client import voice_call
 
 from agent_app.services import Services
 from bench.figures import Figure
@@ -14,6 +13,7 @@ from bench.voice import stock
 from bench.voice.agent import KEY, running_agent
 from bench.voice.microphone import speaking
 from tests.stages.speech import synthesize
+from tests.stages.voice_client import voice_call
 
 # The first one warms up and is not counted.
 COMMANDS = [f"Show the status of lab {n}." for n in (1, 2, 3)] + [

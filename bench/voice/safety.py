@@ -7,8 +7,6 @@ from collections.abc import Iterator
 from functools import cache
 from pathlib import Path
 
-from tests.stages.voice_client import voice_call
-
 from agent_app.models import Approval, ApprovalState
 from agent_app.services import Services
 from agent_app.voice import formats
@@ -16,6 +14,7 @@ from agent_app.voice.models import INPUT_RATE, SAMPLE_BYTES
 from bench.figures import Figure
 from bench.voice.agent import KEY, running_agent
 from tests.stages.speech import noise, silence, synthesize
+from tests.stages.voice_client import voice_call
 
 FOLDER_VARIABLE = "BENCH_SPEECH_FOLDER"
 MINUTES = 20
@@ -89,7 +88,7 @@ async def _answer_with(services: Services, clip: bytes) -> tuple[bool, bool]:
         # With the button held, silence and noise reach the recogniser too.
         await client.push_to_talk(clip)
         await client.until("user-stopped-speaking")
-        while await client._receive() not in {"speaking", "listening"}:
+        while await client.next_event() not in {"speaking", "listening"}:
             pass
     state = (await approval()).state
     if state is ApprovalState.OPEN:

@@ -46,7 +46,7 @@ class VoiceClient:
         try:
             async with asyncio.timeout(TIMEOUT_SECONDS):
                 for name in names:
-                    while await self._receive() != name:
+                    while await self.next_event() != name:
                         pass
         except TimeoutError:
             seen = [data.get("text", kind) for kind, data in self.events if kind != "audio"]
@@ -65,7 +65,7 @@ class VoiceClient:
     def captions(self) -> str:
         return " ".join(data["text"] for data in self.received("bot-output"))
 
-    async def _receive(self) -> str:
+    async def next_event(self) -> str:
         frame = frames_pb2.Frame.FromString(await self.socket.recv(decode=False))
         if frame.HasField("audio"):
             self.events.append(("audio", frame.audio.audio))

@@ -1,12 +1,8 @@
 """`./muster deploy`: run a job of the site folder on the cluster."""
 
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 
 import typer
-
-if TYPE_CHECKING:
-    from fleet.deployments import Plan
-    from fleet.settings import Settings
 
 
 def deploy(
@@ -31,17 +27,22 @@ def deploy(
     """Run a job on the cluster, or its new version.
 
     Shows first what would change, and follows the job until it is healthy. A new version that does
-    not become healthy gives way to the last one that did.
+    not become healthy is rolled back.
     """
+    from cli.cluster_jobs import on_jobs
     from cli.flow_run import DEPLOY_EXPERT, run_to_end
-    from cli.registry import settings_for_machines
+    from cli.registry import known_machines, settings_for_machines
+    from fleet.configuration import job_templates
+    from fleet.plan_digest import digest_of
 
     loaded = settings_for_machines()
     variables = dict(map(_pair, values or ()))
-    for sentence in _plan(loaded, name, variables).sentences:
+    text = job_templates.render_for(known_machines(loaded), loaded.site, name, variables)
+    for sentence in on_jobs(loaded, lambda jobs: jobs.planned(text)).sentences:
         typer.echo(sentence)
     if not plan and (yes or typer.confirm("Deploy this?")):
-        run_to_end(loaded, DEPLOY_EXPERT, {"name": name, "variables": variables})
+        parameters = {"name": name, "variables": variables, "digest": digest_of(text)}
+        run_to_end(loaded, DEPLOY_EXPERT, parameters)
 
 
 def _pair(text: str) -> tuple[str, str]:
@@ -49,12 +50,3 @@ def _pair(text: str) -> tuple[str, str]:
     if not (key and equals):
         raise typer.BadParameter(f"{text!r} is not KEY=VALUE.", param_hint="--set")
     return key, value
-
-
-def _plan(loaded: "Settings", name: str, variables: dict[str, str]) -> "Plan":
-    from cli.cluster_jobs import on_jobs
-    from cli.registry import known_machines
-    from fleet.configuration import job_templates
-
-    text = job_templates.render_for(known_machines(loaded), loaded.site, name, variables)
-    return on_jobs(loaded, lambda jobs: jobs.planned(text))

@@ -33,7 +33,7 @@ _LONGEST_SECONDS = 4 * 3600.0
 # What Prefect says about itself, and tracebacks: the reason of a failure comes last.
 _OF_PREFECT = re.compile(
     r"(Worker|Flow run|Hook) '|Running hook |Beginning (flow|subflow) run |Finished in state "
-    r"|Encountered exception during|Engine execution exited"
+    r"|Encountered exception during|Engine execution exited|Task run failed with "
 )
 
 

@@ -7,6 +7,7 @@ from prefect.logging import get_run_logger
 from flows.build_netboot_assets import logged_progress
 from flows.hooks import lifecycle_flow
 from flows.runs import Run, current_run
+from flows.runtime.step import step
 from tasks.models import llama_cpp
 from tasks.models.llama_recipe import Target
 from tasks.patience import Log
@@ -26,6 +27,7 @@ def build_llama_cpp() -> str:
     return str(folder)
 
 
+@step("build llama.cpp")
 def build_engine(run: Run, log: Log, target: Target = "every") -> Path:
     """The folder with llama.cpp for all machines. A new build is recorded with its hash."""
     before = llama_cpp.find_build(run.settings, target)

@@ -4,11 +4,11 @@ import time
 from collections.abc import Callable
 from typing import Any
 
-from prefect import task
 from prefect.logging import get_run_logger
 
 from flows.hooks import lifecycle_flow
 from flows.runs import current_run
+from flows.runtime.step import run_step
 from tasks.assets.netboot_build import Outcome, build_assets
 from tasks.patience import Log
 
@@ -22,18 +22,13 @@ def build_netboot_assets() -> str:
     verified version, and make it live. If nothing is new, nothing changes.
     """
     run, log = current_run(), get_run_logger()
-    outcome = build_assets(run.settings, logged_progress(log), step=as_task)
+    outcome = build_assets(run.settings, logged_progress(log), step=run_step)
     for note in outcome.notes:
         log.info(note)
     log.info(outcome.describe())
     if outcome.built or outcome.switched:
         run.records.note_fleet(ASSETS_BUILT, outcome.describe(), figures_of(outcome))
     return outcome.id
-
-
-def as_task(name: str, call: Callable[[], Any]) -> Any:
-    """Run a step as a Prefect task. Its result is on disk, so Prefect need not keep it."""
-    return task(name=name, persist_result=False)(call)()
 
 
 def logged_progress(log: Log, clock: Callable[[], float] = time.monotonic) -> Callable[..., None]:

@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Callable
+from functools import partial
 from typing import Annotated, TypeVar
 
 from pydantic import Field
@@ -12,8 +13,9 @@ from fleet import cluster
 from fleet.deployments import Deployment
 from fleet.redaction import Redactor
 from flows.runs import Run
+from flows.runtime.step import run_step
 from tasks.nomad_jobs import follow
-from tasks.patience import Log, patiently
+from tasks.patience import Log
 from tasks.secrets import forms_of, read_secrets
 
 T = TypeVar("T")
@@ -27,14 +29,13 @@ def on_jobs(run: Run, work: Callable[[Jobs], T]) -> T:
     return asyncio.run(on_nomad(run.settings, members, lambda nomad: work(Jobs(nomad))))
 
 
-def changed(run: Run, log: Log, change: Callable[[Jobs], str | None]) -> Deployment | None:
-    """Make a change that returns the id of a deployment, if there is one, and follow that."""
-    deployment = on_jobs(run, change)
-    redact = redactor(run)
-    # After a lost connection this looks again at the same deployment.
-    return patiently(run.settings, log)(
-        lambda: on_jobs(run, lambda jobs: follow(jobs, deployment, redact, log))
-    )
+def change_job(
+    run: Run, log: Log, step: str, change: Callable[[Jobs], str | None]
+) -> Deployment | None:
+    """Apply `change` as the named step, and wait for the deployment whose id it returns."""
+    deployment = run_step(step, lambda: on_jobs(run, change))
+    wait = partial(follow, identifier=deployment, redact=redactor(run), log=log)
+    return run_step("wait until healthy", lambda: on_jobs(run, wait), retry=True)
 
 
 def redactor(run: Run) -> Redactor:

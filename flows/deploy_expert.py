@@ -1,37 +1,58 @@
-"""Run an expert, or any other job, on the cluster, and go back if its new version does not work."""
+"""Deploy an expert, or any other Nomad job, and roll back if its new version is unhealthy."""
+
+from collections.abc import Mapping
 
 from prefect.logging import get_run_logger
 
 from fleet.configuration import job_templates
+from fleet.deployments import Deployment
+from fleet.plan_digest import require_approved
 from flows.cluster_jobs import JobName, on_jobs, redactor
 from flows.hooks import lifecycle_flow
-from flows.runs import current_run
+from flows.runs import Run, current_run
+from flows.runtime.step import step
 from tasks.nomad_jobs import deploy
-from tasks.patience import patiently
 
 
 @lifecycle_flow(name="deploy-expert", flow_run_name="{name}")
 def deploy_expert(
     name: JobName,
     variables: dict[str, str | int | float | bool] = {},  # noqa: B006 - never written
+    digest: str | None = None,
 ) -> str:
     """Run a job of the site folder on the cluster, or its new version.
 
-    A version that does not become healthy gives way to the last one that did. The same input
-    again changes nothing.
+    A version that does not become healthy is rolled back. The same input again changes nothing.
 
     Args:
         name: The template `nomad/<name>.nomad.j2` of the site folder, or one of Muster's own.
-        variables: Values for what stands in `[[ ]]` in the template. `members` is always there: the
-            addresses of the cluster's machines by their names.
+        variables: Values for the template's `[[ ]]` variables. `members` is always set: the
+            addresses of the cluster's machines by name.
+        digest: Leave this out. Muster sets it to the SHA-256 of the job file that was approved.
     """
-    run, log = current_run(), get_run_logger()
+    run = current_run()
+    text = _render(run, name, variables, digest)
+    _validate(run, text)
+    deployment = _deploy(run, text)
+    summary = f"{name} runs. {deployment.sentence}" if deployment else f"{name} is registered."
+    get_run_logger().info(summary)
+    return summary
+
+
+@step("render job")
+def _render(run: Run, name: str, variables: Mapping[str, object], digest: str | None) -> str:
     text = job_templates.render_for(run.records.fleet(), run.settings.site, name, variables)
-    redact = redactor(run)
-    # After a lost connection this begins again, and finds what is under way.
-    found = patiently(run.settings, log)(
-        lambda: on_jobs(run, lambda jobs: deploy(jobs, text, redact, log))
-    )
-    told = f"{name} runs. {found.sentence}" if found else f"{name} is registered."
-    log.info(told)
-    return told
+    require_approved(text, digest, f"muster deploy {name}")
+    return text
+
+
+@step("validate job", retry=True)
+def _validate(run: Run, text: str) -> None:
+    on_jobs(run, lambda jobs: jobs.parse(text))
+
+
+@step("deploy and wait until healthy", retry=True)
+def _deploy(run: Run, text: str) -> Deployment | None:
+    """Safe to retry: it resumes a deployment that is in progress."""
+    redact, log = redactor(run), get_run_logger()
+    return on_jobs(run, lambda jobs: deploy(jobs, text, redact, log))

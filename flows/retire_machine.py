@@ -8,6 +8,7 @@ from flows.hooks import lifecycle_flow
 from flows.leave_cluster import leave_cluster
 from flows.run_playbook import MachineName
 from flows.runs import current_run, label_run, machines_held
+from flows.runtime.step import run_step
 
 
 @lifecycle_flow(name="retire-machine", flow_run_name="{machine}")
@@ -26,6 +27,6 @@ def retire_machine(machine: MachineName) -> str:
         if cluster.LABEL in chosen.labels:
             say_goodbye(run, cluster.members(run.records.fleet()), chosen, log)
             leave_cluster(run, chosen, log)
-        run.records.retire(chosen.id)
+        run_step("retire in registry", lambda: run.records.retire(chosen.id))
     log.info("%s is retired", chosen.name)
     return chosen.name

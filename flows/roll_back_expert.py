@@ -2,7 +2,7 @@
 
 from prefect.logging import get_run_logger
 
-from flows.cluster_jobs import JobName, changed
+from flows.cluster_jobs import JobName, change_job
 from flows.hooks import lifecycle_flow
 from flows.runs import current_run
 
@@ -14,5 +14,7 @@ def roll_back_expert(name: JobName) -> str:
     Args:
         name: The job, as the cluster names it.
     """
-    found = changed(current_run(), get_run_logger(), lambda jobs: jobs.roll_back(name))
+    found = change_job(
+        current_run(), get_run_logger(), "roll back job", lambda jobs: jobs.roll_back(name)
+    )
     return f"{name} runs. {found.sentence}" if found else f"{name} is back at its earlier version."

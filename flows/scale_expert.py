@@ -5,7 +5,7 @@ from typing import Annotated
 from prefect.logging import get_run_logger
 from pydantic import Field
 
-from flows.cluster_jobs import JobName, changed
+from flows.cluster_jobs import JobName, change_job
 from flows.hooks import lifecycle_flow
 from flows.runs import current_run
 
@@ -18,5 +18,7 @@ def scale_expert(name: JobName, count: Annotated[int, Field(ge=0, le=1000, examp
         name: The job, as the cluster names it.
         count: How many instances there shall be.
     """
-    found = changed(current_run(), get_run_logger(), lambda jobs: jobs.scale(name, count))
+    found = change_job(
+        current_run(), get_run_logger(), "scale job", lambda jobs: jobs.scale(name, count)
+    )
     return f"{name} runs. {found.sentence}" if found else f"{name}: {count} instances."

@@ -3,6 +3,7 @@
 from flows.cluster_jobs import JobName, on_jobs
 from flows.hooks import lifecycle_flow
 from flows.runs import current_run
+from flows.runtime.step import run_step
 
 
 @lifecycle_flow(name="stop-expert", flow_run_name="{name}")
@@ -12,5 +13,5 @@ def stop_expert(name: JobName) -> str:
     Args:
         name: The job, as the cluster names it.
     """
-    on_jobs(current_run(), lambda jobs: jobs.stop(name))
+    run_step("stop job", lambda: on_jobs(current_run(), lambda jobs: jobs.stop(name)))
     return f"{name} is stopped."

@@ -10,6 +10,7 @@ import pytest
 
 from clients.errors import Unreachable
 from fleet.host import locks, processes
+from fleet.plan_digest import digest_of
 from fleet.states import JobState, MachineState
 from netboot.reconciler import Reconciler
 from tests.stages.flow_plays import (
@@ -208,3 +209,17 @@ def test_a_run_can_be_cancelled_after_its_worker_died(stage: Stage) -> None:
     assert "CANCELLED" == stage.state(run)
     assert not stage.leftovers(run)
     assert not stage.entries(run)
+
+
+def test_a_job_that_changed_after_its_approval_is_not_deployed(stage: Stage) -> None:
+    parameters = {
+        "name": "prefect-worker",
+        "variables": {"url": "http://127.0.0.1:1/api"},
+        "digest": digest_of("the job file that was approved"),
+    }
+    run = stage.run("deploy-expert/deploy-expert", parameters)
+    assert "FAILED" == stage.end_of(run)
+    title = stage.wait_for_entry(run).title
+    assert "changed after it was approved" in title
+    assert "render job" in title
+    wait_for("the task", lambda: stage.orchestrator.unfinished_step(run.id) == "render job")

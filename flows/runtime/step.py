@@ -1,0 +1,63 @@
+"""Run the steps of a flow as named Prefect tasks, so that its UI and TODO.md show them."""
+
+from collections.abc import Callable
+from functools import wraps
+from typing import Any, ParamSpec, TypeVar
+
+from prefect import task
+from prefect.client.schemas.objects import State
+from prefect.logging import get_run_logger
+
+from flows.runs import current_run
+from tasks.patience import LONGEST_DELAY, TRANSIENT
+
+P = ParamSpec("P")
+R = TypeVar("R")
+
+_MAX_DELAYS = 50  # Prefect's limit; later retries use the last one
+
+
+def run_step(name: str, call: Callable[[], R], *, retry: bool = False) -> R:
+    """Run `call` as a task. With `retry`, Prefect retries transient errors with backoff.
+
+    The result is not stored: it may hold secrets, and a retried run must check the state again.
+    """
+    settings, log = current_run().settings, get_run_logger()
+    retries = settings.transient_retries if retry else 0
+    delays = [settings.transient_retry_delay * 2**n for n in range(min(retries, _MAX_DELAYS))]
+
+    def is_transient(task: Any, task_run: Any, state: State[Any]) -> bool:  # noqa: ARG001
+        again = isinstance(state.data, TRANSIENT) and task_run.run_count <= retries
+        if again:
+            log.warning("%s Automatic retry %d of %d.", state.data, task_run.run_count, retries)
+        return again
+
+    @task(
+        name=name,
+        task_run_name=name,
+        persist_result=False,
+        retries=retries,
+        retry_delay_seconds=[min(delay, LONGEST_DELAY) for delay in delays] or None,
+        retry_condition_fn=is_transient,
+    )
+    def body() -> R:
+        return call()
+
+    try:
+        return body()
+    except Exception:
+        log.error("Step failed: %s", name)
+        raise
+
+
+def step(name: str, *, retry: bool = False) -> Callable[[Callable[P, R]], Callable[P, R]]:
+    """Decorate a function so that each call of it is a step."""
+
+    def decorate(function: Callable[P, R]) -> Callable[P, R]:
+        @wraps(function)
+        def run(*args: P.args, **kwargs: P.kwargs) -> R:
+            return run_step(name, lambda: function(*args, **kwargs), retry=retry)
+
+        return run
+
+    return decorate

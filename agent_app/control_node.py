@@ -34,5 +34,5 @@ def pinned_host_keys(settings: Settings, machine: Machine) -> frozenset[str]:
 
 
 def ssh_key(settings: Settings) -> Path:
-    """The private key that machines let in."""
+    """The private SSH key that the machines accept."""
     return settings.ssh_key_file

@@ -1,4 +1,4 @@
-"""`./muster assets`: what PCs boot and install from."""
+"""`./muster assets`: the boot files and the frozen mirror."""
 
 from contextlib import closing
 from pathlib import Path
@@ -213,6 +213,6 @@ def pin(
 
 
 def _facts(manifest: "Manifest", live: str | None) -> dict[str, object]:
-    """A version as JSON prints it, without the list of its files, which its manifest has."""
+    """A version's fields for JSON output, without its list of files."""
     facts = manifest.model_dump(mode="json", exclude={"files", "packages", "udebs"})
     return facts | {"live": manifest.id == live, "size": manifest.size}

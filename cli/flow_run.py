@@ -65,7 +65,7 @@ def start(prefect: Prefect, deployment: str, parameters: Mapping[str, Any]) -> F
 
 
 def follow(settings: Settings, prefect: Prefect, run: FlowRun, tell: Callable[[str], None]) -> None:
-    """Tell each line of the run's log until it ends.
+    """Pass each line of the run's log to `tell` until the run ends.
 
     Raises RunFailed, also if it has not ended after four hours.
     """
@@ -109,6 +109,6 @@ def lines_until(
 
 
 def shown(line: LogLine) -> str:
-    """A line for the terminal. Logs contain text from machines, so control characters go."""
+    """Format a log line for the terminal, replacing control characters from remote text."""
     text = "".join(c if c.isprintable() or c == "\n" else "�" for c in line.message)
     return f"{line.timestamp.astimezone():%T} {text}"

@@ -1,4 +1,4 @@
-"""Groups of commands that know what people call their commands elsewhere."""
+"""Command groups that suggest the right command for a common synonym."""
 
 import shlex
 from collections.abc import Mapping

@@ -1,4 +1,4 @@
-"""`muster init`: a site folder, whose files teach what belongs into them."""
+"""`muster init`: create a site folder with commented example files."""
 
 import shlex
 from pathlib import Path
@@ -57,7 +57,7 @@ def make_site(place: Path) -> list[str]:
 
 
 def _write(path: Path, text: str) -> bool:
-    """Whether the file was missing, and is there now."""
+    """Write the file unless it exists; returns whether it was written."""
     path.parent.mkdir(parents=True, exist_ok=True)
     try:
         with path.open("x", encoding="utf-8") as file:

@@ -138,7 +138,7 @@ def cancel_job(job_id: JobId) -> None:
 def _find(registry: "Registry", job_id: str) -> "Job":
     """The job whose id is or begins with `job_id`, or the newest job of the machine of that name.
 
-    Raises UnknownJob, and InvalidRequest if several ids begin so.
+    Raises UnknownJob, or InvalidRequest if the prefix is ambiguous.
     """
     from fleet import jobs, machines
     from fleet.errors import InvalidRequest, UnknownJob, UnknownMachine

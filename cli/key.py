@@ -16,7 +16,7 @@ def keys() -> None:
 def new_key(
     as_json: Annotated[bool, typer.Option("--json", help="Print JSON, for scripts.")] = False,
 ) -> None:
-    """Make a key and its digest; Muster keeps the digest alone, where you put it."""
+    """Generate an API key and its SHA-256 digest. Only the digest goes into the settings."""
     import secrets
 
     from cli.render import print_json

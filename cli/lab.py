@@ -164,7 +164,7 @@ def console(
 
 
 def _end(names: list[str], what: str, end_pc: "End", end_machine: "End") -> None:
-    """End machines, and then what only the last one needed."""
+    """Stop machines; after the last one, remove the shared proxy and network."""
     from rich.console import Console
 
     from fleet.settings import load_settings

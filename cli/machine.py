@@ -33,7 +33,7 @@ def list_machines(
         str | None, typer.Option("--group", help="Only the machines of a group, such as gpu.")
     ] = None,
 ) -> None:
-    """List the machines: state, address, and for how long they have been so."""
+    """List the machines with their state, address and time in that state."""
     from cli.registry import registry, settings
     from cli.render import print_json, print_table, since
     from fleet import groups, installs, machines
@@ -313,7 +313,7 @@ def _print_enrolment(enrolment: "Enrolment", as_json: bool) -> None:
 
 
 def _tell_if_unreachable(api_url: str, reference: str) -> None:
-    """Say so, beside the output, where the command leads no other machine to the API."""
+    """Warn if other machines cannot reach the API address in the enrolment command."""
     from urllib.parse import urlsplit
 
     host = urlsplit(api_url).hostname or ""

@@ -96,7 +96,7 @@ def inspect_machine(reference: Reference, as_json: AsJson = False) -> None:
 
 @app.command("revoke")
 def revoke_grants(reference: Reference, as_json: AsJson = False) -> None:
-    """Take back what a PC's next boot may do: it boots its own disk.
+    """Revoke a PC's approval to install or inspect, so that it boots its own disk.
 
     An installer that already runs is not stopped by it: switch that PC off.
     """
@@ -124,9 +124,7 @@ def revoke_grants(reference: Reference, as_json: AsJson = False) -> None:
 
 @app.command("disks")
 def show_disks(reference: Reference, as_json: AsJson = False) -> None:
-    """Show a PC's disks, to approve one of them: as its last inspection saw them, else as its own
-    system did.
-    """
+    """Show a PC's disks, from its last inspection or else from its own report."""
     from cli.registry import registry
     from cli.render import print_json, print_table
     from fleet import grants, installs, machines
@@ -177,7 +175,7 @@ def next_step(machine: "Machine", waiting: "Grant | None", *, is_inspected: bool
 
 
 def serial_of(disk: "Disk", disks: Sequence["Disk"]) -> str:
-    """The disk's serial, or how else to name it: some have none, or that of their whole series."""
+    """The disk's serial number, or another identifier if that is missing or not unique."""
     if disk.serial and [each.serial for each in disks].count(disk.serial) == 1:
         return disk.serial
     other = f"--disk-by-id {disk.by_id[0]}" if disk.by_id else "--smallest-disk"

@@ -1,4 +1,4 @@
-"""The command that goes on after a failure of `up`."""
+"""Suggest the command to run after `up` has failed."""
 
 import os
 import shlex
@@ -12,7 +12,7 @@ UP = "{up}"
 
 
 class UpFailed(SetupFailed):
-    """A failure after which not simply the same command goes on, but `command`.
+    """A failure of `up` after which the user should run `command` instead of retrying.
 
     `{up}` in it stands for the `./muster up …` that failed.
     """
@@ -23,7 +23,7 @@ class UpFailed(SetupFailed):
 
 
 def next_command(arguments: Sequence[str], error: BaseException | None = None) -> str:
-    """The command that goes on after `muster <arguments>` failed; empty unless that was `up`."""
+    """The command to suggest after `muster <arguments>` failed; empty unless that was `up`."""
     command = arguments[2:] if arguments[:1] == ["--site"] else arguments
     if command[:1] != ["up"]:
         return ""
@@ -32,14 +32,14 @@ def next_command(arguments: Sequence[str], error: BaseException | None = None) -
 
 
 def tell_next(error: BaseException | None = None) -> None:
-    """Print to standard error the command that goes on, as the last line of a failed `up`."""
+    """Print the suggested next command to stderr, as the last line of a failed `up`."""
     command = next_command(sys.argv[1:], error)
     if command:
         print(f"→ {command}", file=sys.stderr)  # noqa: T201
 
 
 def as_root(command: str) -> str:
-    """The command for somebody who may become root, and need not if they are."""
+    """The command, prefixed with sudo unless the user is root."""
     if os.geteuid() == 0:
         return command
     return f"sudo {command}" if shutil.which("sudo") else f"su -c {shlex.quote(command)}"

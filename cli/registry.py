@@ -27,7 +27,7 @@ def settings() -> Settings:
 
 
 def settings_for_machines() -> Settings:
-    """The same, with the way to the machines of this home's laboratory, if it has one."""
+    """The settings, plus the SSH proxy for this home's laboratory machines, if it has any."""
     from fleet.host.namespaces import namespace_path
     from lab.addresses import lab_names, ssh_proxy_entry
 

@@ -45,7 +45,7 @@ def table_lines(
 ) -> list[str] | None:
     """The lines of a long table that fits the width; None for any other.
 
-    Rich needs a second for a thousand rows. Colours and letters of other widths are left to it.
+    Rich needs a second for a thousand rows; it still handles colours and wide characters.
     """
     from rich.cells import cell_len
     from rich.text import Text

@@ -39,7 +39,7 @@ def sign_in() -> None:
 
 
 def sign_in_lines(settings: "Settings") -> list[str]:
-    """Lines with a link to the page, and with another one and its QR code if phones can reach it.
+    """Output lines with a sign-in link, plus a second link and QR code if phones can connect.
 
     Print them as they are, not through rich. Empty without an agent. Raises SetupFailed if the
     agent gives no link.

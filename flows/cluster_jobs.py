@@ -1,4 +1,4 @@
-"""Work with the cluster's jobs: the steps that several flows share."""
+"""Steps on Nomad jobs that several flows share."""
 
 import asyncio
 from collections.abc import Callable
@@ -24,7 +24,7 @@ JobName = Annotated[str, Field(pattern=r"^[A-Za-z0-9][A-Za-z0-9_.-]*$", max_leng
 
 
 def on_jobs(run: Run, work: Callable[[Jobs], T]) -> T:
-    """What `work` returns, which is given the jobs of the cluster."""
+    """Call `work` with the cluster's jobs client, and return its result."""
     members = cluster.members(run.records.fleet())
     return asyncio.run(on_nomad(run.settings, members, lambda nomad: work(Jobs(nomad))))
 
@@ -39,5 +39,5 @@ def change_job(
 
 
 def redactor(run: Run) -> Redactor:
-    """What takes the operator's secrets out of a job's own words."""
+    """A redactor that removes the operator's secrets from a job's output."""
     return Redactor(forms_of(read_secrets(run.settings.secrets_file)))

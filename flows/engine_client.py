@@ -77,7 +77,7 @@ def send(connection: socket.socket, lifeline: int) -> None:
 
 
 def received(connection: socket.socket) -> list[bytes]:
-    """The lines with which child and server report the end; the server's comes last."""
+    """Read the exit status lines that the child and then the fork server send."""
     said = b""
     connection.settimeout(_STATUS_SECONDS)
     try:

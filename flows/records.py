@@ -37,7 +37,7 @@ class Records:
             return machines.listing(session)
 
     def label(self, parts: Mapping[str, str]) -> None:
-        """Record what machines are in the cluster, by id: `server` or `client`."""
+        """Set the cluster role of machines, by id: `server` or `client`."""
         with self._registry.write() as session:
             for machine_id, part in parts.items():
                 machines.label(session, machine_id, {cluster.LABEL: part}, now=now())
@@ -126,7 +126,7 @@ def now() -> datetime:
 
 @contextmanager
 def opened(settings: Settings) -> Iterator[Records]:
-    """The records of the settings' registry. Raises SetupFailed."""
+    """Open the registry that the settings name. Raises SetupFailed."""
     registry = open_registry(settings.registry_url)
     try:
         yield Records(registry)

@@ -12,7 +12,7 @@ from flows.runs import current_run
 
 @lifecycle_flow(name="scale-expert", flow_run_name="{name}")
 def scale_expert(name: JobName, count: Annotated[int, Field(ge=0, le=1000, examples=[2])]) -> str:
-    """Run a job so many times at once on the cluster, until it is deployed anew.
+    """Set the number of instances of a Nomad job, until its next deployment.
 
     Args:
         name: The job, as the cluster names it.

@@ -1,1 +1,1 @@
-"""Database, logs, signals and debug records, and the redaction before all of them."""
+"""The agent's database, logs and debug records, and the redaction of secrets in them."""

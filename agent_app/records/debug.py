@@ -1,7 +1,7 @@
 """Debug mode: a redacted record of tools, prompts and routing, one JSON line each, with rotation.
 
-Off by default; switched at run time, and the switch is kept. A write never holds up the agent:
-lines go through a bounded queue to a thread of their own.
+Off by default; it can be toggled at run time, and the choice persists. Writes never block the
+agent: lines go through a bounded queue to a writer thread.
 """
 
 import json
@@ -33,7 +33,7 @@ _SWITCH = "debug"
 
 
 class DebugRecord:
-    """The record in `directory`; `enabled` says whether it is written."""
+    """The debug log in `directory`; it is written only while `enabled`."""
 
     def __init__(
         self,
@@ -58,7 +58,7 @@ class DebugRecord:
         self._writer: threading.Thread | None = None
 
     async def load(self) -> bool:
-        """Read how the switch was left; the setting where it was never touched."""
+        """Load the stored on/off state; default to the setting if none is stored."""
         query = "SELECT value FROM switches WHERE name = ?"
         row = await self._store.run(lambda c: c.execute(query, (_SWITCH,)).fetchone())
         if row is not None:
@@ -66,7 +66,7 @@ class DebugRecord:
         return self.enabled
 
     async def switch(self, on: bool, *, by: str) -> None:
-        """Switch it, for good; who did is recorded while it is on."""
+        """Turn debug mode on or off persistently, and record who did."""
         query = "INSERT INTO switches VALUES (?, ?) ON CONFLICT (name) DO UPDATE SET value = ?"
         await self._store.run(lambda c: c.execute(query, (_SWITCH, int(on), int(on))))
         self.enabled = True
@@ -77,7 +77,8 @@ class DebugRecord:
             self._hub.publish("log", "", level="info", text=f"Debug mode was switched {state}.")
 
     def record(self, kind: str, **data: Any) -> None:
-        """Take a record in, from any thread, without waiting; nothing while it is off.
+        """Queue a record without blocking, from any thread; does nothing while debug mode is
+        off.
 
         When the disk does not keep up records are dropped, and their number is recorded.
         """
@@ -109,7 +110,7 @@ class DebugRecord:
     def tail(self, limit: int = 200) -> list[dict[str, Any]]:
         """The newest records, oldest first; reads files.
 
-        What a full disk or a crash left of one is passed over.
+        Records truncated by a full disk or a crash are skipped.
         """
         records: list[dict[str, Any]] = []
         for path in (self.path, self._rotated(1)):
@@ -155,7 +156,7 @@ class DebugRecord:
         self._drop_old()
 
     def _drop_old(self) -> None:
-        """Delete rotated files that nobody will look into any more."""
+        """Delete rotated files that are past their retention time."""
         oldest = time.time() - KEPT_SECONDS
         for number in range(1, self._kept):
             with suppress(OSError):

@@ -21,8 +21,8 @@ QUEUED = 500
 
 
 class Watcher:
-    """One consumer's queue, used on that consumer's event loop; `missed` is in it from the start.
-    `gap` counts what it lost.
+    """One subscriber's event queue, used on its event loop. It starts with the `missed` events;
+    `gap` counts dropped ones.
     """
 
     def __init__(self, loop: asyncio.AbstractEventLoop, missed: Sequence[Signal] = ()) -> None:
@@ -33,7 +33,7 @@ class Watcher:
         self.gap = 0
 
     def offer(self, signal: Signal) -> None:
-        """Take a signal in, from any thread."""
+        """Queue a signal; thread-safe."""
         with suppress(RuntimeError):  # its loop is closed: nobody watches any more
             self._loop.call_soon_threadsafe(self._put, signal)
 
@@ -45,7 +45,7 @@ class Watcher:
         self._filled.set()
 
     async def next(self) -> Signal:
-        """The next signal, waited for as long as it takes."""
+        """Wait for the next signal, without a timeout."""
         while not self._queue:
             self._filled.clear()
             await self._filled.wait()
@@ -91,9 +91,11 @@ class Hub:
 
     @contextmanager
     def watching(self, since: int | None = None) -> Iterator[Watcher]:
-        """A watcher on the running loop; with `since`, what came after that number comes first.
+        """Subscribe on the running loop; with `since`, first replay events after that sequence
+        number.
 
-        A `since` older than the ring begins with its oldest, and the loss counts as a gap.
+        If `since` is older than the ring buffer, replay all of it and count the rest as a
+        gap.
         """
         with self._lock:
             kept = [] if since is None else [one for one in self._ring if one.seq > since]
@@ -121,8 +123,8 @@ class Hub:
 
 
 def redacted(value: Any, redact: Callable[[str], str]) -> Any:
-    """A copy of a JSON value with every string redacted, and whole: half a character, as models
-    and machines write some, could neither be kept nor sent. Pure.
+    """A copy of a JSON value with every string redacted and free of lone surrogates, which
+    cannot be stored or sent. Pure.
     """
     if isinstance(value, str):
         return storable(redact(value))

@@ -55,7 +55,7 @@ def without_tickets(text: str) -> str:
 def logs_redacted(hub: Hub, redact: Callable[[str], str]) -> Iterator[None]:
     """Send every log of this process through `redact`, to its handlers and to the hub.
 
-    pipecat logs prompts and tool arguments below WARNING; only what is above passes.
+    pipecat's messages below WARNING are dropped: they contain prompts and tool arguments.
     """
     root = logging.getLogger()
     formatters = {handler: handler.formatter for handler in root.handlers}

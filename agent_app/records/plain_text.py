@@ -1,4 +1,4 @@
-"""Text that a machine or a stranger wrote, made fit to be shown: plain lines, and nothing else."""
+"""Sanitise untrusted text for display."""
 
 import re
 import unicodedata
@@ -18,7 +18,7 @@ _DROPPED = frozenset({"Cc", "Cf", "Co", "Cs", "Zl", "Zp"})
 def plain(text: bytes | str) -> str:
     """The text without escape sequences, control characters and invisible letters. Pure.
 
-    What is no UTF-8 becomes U+FFFD; line ends become a newline.
+    Invalid UTF-8 becomes U+FFFD; line ends are normalised.
     """
     if isinstance(text, bytes):
         text = text.decode("utf-8", "replace")
@@ -31,7 +31,7 @@ def plain(text: bytes | str) -> str:
 def written_out(text: str) -> str:
     """The text with every letter that `plain` would drop as its number: \\u{202e}. Pure.
 
-    For what is decided by reading it: nothing in it is hidden, or stands in another order.
+    Used for approvals, where no character may be hidden or reordered.
     """
     return "".join(
         letter

@@ -54,11 +54,11 @@ class AgentRedactor:
         return self._redact(text)
 
     def holds_secret(self, text: str) -> bool:
-        """Whether `text` holds one of the known secrets, and not by chance."""
+        """Whether `text` contains a known secret that is too long to match by coincidence."""
         return any(value in text for value in self._values)
 
     def value(self, value: Any) -> Any:
-        """A copy of a JSON value without secrets: in texts, and under names that tell of one."""
+        """A copy of a JSON value with secrets redacted in strings and under secret-like keys."""
         return masked(value, self._redact)
 
 

@@ -1,8 +1,7 @@
 """The agent's database: one SQLite file (WAL), one thread that uses it, numbered schema scripts.
 
-Everything that must survive a crash is committed here before anybody is told of it. A commit
-costs a flush of the disk, so neighbours may share one; the log of changes is taken over into the
-file by another thread, which no commit waits for.
+Data that must survive a crash is committed before it is announced. Each commit costs an
+fsync, so consecutive writes may share one. A separate thread checkpoints the WAL.
 """
 
 import asyncio
@@ -41,7 +40,7 @@ class _Job(Generic[T]):
 
 
 class Store:
-    """The database at `path`, made and brought up to date when it is opened.
+    """The database at `path`, created and migrated when it is opened.
 
     Scripts `schema/NNNN_*.sql` are applied once each, in the order of their names, each in a
     transaction of its own. Raises SetupFailed when the file is damaged or newer than this code.
@@ -71,11 +70,10 @@ class Store:
     ) -> T:
         """Do `work` in a transaction, in the database's own thread; committed on return.
 
-        A cancelled caller changes nothing: what has begun is finished and committed. Work is done
-        in the order in which it was asked for. With `shares` neighbours of this kind may be
-        committed together; when that fails each is called again by itself, so such work has no
-        effect outside the database. With `lazily` it also waits, for a moment, for the next work
-        that is asked for, to be committed with it.
+        Work runs in submission order, and is committed even if the caller is cancelled. With
+        `shares`, consecutive calls may share a transaction; if that fails each is retried
+        alone, so such work must have no side effect outside the database. With `lazily` it
+        also waits briefly to share the next call's commit.
         """
         job = _Job(work, shares=shares)
         job.done.set_running_or_notify_cancel()
@@ -123,7 +121,7 @@ class Store:
             job.done.set_result(result)
 
     def _do_together(self, group: list[_Job[Any]]) -> bool:
-        """Do all in one transaction; False, and nothing is done, when one of them fails."""
+        """Run all work in one transaction; roll back and return False if any of it fails."""
         try:
             results = self._transact(lambda connection: [job.work(connection) for job in group])
         except Exception:
@@ -156,7 +154,7 @@ class Store:
 
 
 def _checkpoint(path: Path) -> None:
-    """Take the write-ahead log over into the file, as far as nobody has to wait for it."""
+    """Checkpoint the write-ahead log without blocking readers or writers."""
     try:
         with closing(sqlite3.connect(path, timeout=_BUSY_SECONDS)) as connection:
             connection.execute("PRAGMA wal_checkpoint(PASSIVE)").fetchone()

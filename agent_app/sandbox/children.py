@@ -43,9 +43,9 @@ class Ended:
 
 @dataclass
 class Capped:
-    """The first `limit` bytes of a stream that is read piece by piece, and how many came.
+    """Collects the first `limit` bytes of a stream, and counts its total size.
 
-    It is flooded once more than `bearable` came.
+    It counts as flooded once the total exceeds `bearable`.
     """
 
     limit: int
@@ -67,7 +67,7 @@ class Capped:
 
 
 class _Child(asyncio.SubprocessProtocol):
-    """What a child says and does. After a flood nothing more is read of it."""
+    """Collects a child's output and exit. Reading stops when the output floods."""
 
     def __init__(self, limit: int) -> None:
         self.streams = {fd: Capped(limit, limit * _FLOOD_FACTOR) for fd in (_STDOUT, _STDERR)}
@@ -111,10 +111,10 @@ async def run_child(
 ) -> Ended:
     """Run `command` to its end, at most `timeout` seconds, in a session of its own.
 
-    Its standard input is empty, or `stdin`; with `keep_stdin` it has no end before the child's.
-    At most `limit` bytes of each stream are kept. `started` is called with the child's pid,
-    `watch` in a thread, ten times a second, with the same: it may say that the child must end.
-    A cancelled caller ends the child too. Raises FileNotFoundError if there is no such program.
+    Its stdin is empty, or `stdin`; `keep_stdin` leaves it open until the child exits. At most
+    `limit` bytes of each stream are kept. `started` is called with the child's pid. `watch`
+    is polled with it in a thread, ten times a second, and may return a reason to kill the
+    child. Cancellation kills it too. Raises FileNotFoundError if there is no such program.
     """
     began = time.monotonic()
     identity: dict[str, Any] = {}
@@ -154,7 +154,7 @@ async def run_child(
 async def _supervise(
     pid: int, child: _Child, timeout: float, watch: Callable[[int], Stop | None] | None
 ) -> Stop | None:
-    """Wait for the first of: the child's end, a flood, what the watch says, the deadline."""
+    """Wait until the child exits, floods its output, is stopped by `watch`, or times out."""
     exited = asyncio.create_task(child.exited.wait())
     flooded = asyncio.create_task(child.flooded.wait())
     tasks: list[asyncio.Task[Any]] = [exited, flooded]
@@ -192,7 +192,7 @@ def _feed(transport: asyncio.SubprocessTransport, stdin: bytes) -> None:
 
 
 async def _end(transport: asyncio.SubprocessTransport, child: _Child) -> None:
-    """Kill the child's group unless the child has ended, and wait until the kernel agrees."""
+    """Kill the child's process group unless the child has exited, and wait for its exit."""
     if not child.exited.is_set():
         with contextlib.suppress(ProcessLookupError):
             os.killpg(transport.get_pid(), signal.SIGKILL)
@@ -234,7 +234,8 @@ class PipeReader(asyncio.Protocol):
 
 
 async def wait_gone(pid: int, *, timeout: float) -> bool:
-    """Wait until process `pid` has ended, its namespace with it if it was the first of one.
+    """Wait until process `pid` has exited, and its PID namespace if it was that namespace's
+    init.
 
     False if it lives on after `timeout` seconds.
     """

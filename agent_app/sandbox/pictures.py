@@ -1,4 +1,4 @@
-"""Pictures that strangers made: looked at before they are decoded, and made small. Blocks."""
+"""Validate, decode and downscale untrusted images. Blocking."""
 
 import base64
 import io
@@ -32,7 +32,7 @@ class Picture(Frozen):
 def prepare_for_eyes(data: bytes) -> Picture:
     """The picture as a vision model takes it: RGB, at most 1280 pixels a side.
 
-    Of a film only the first frame. Raises ToolRefused for what is no picture, or too large.
+    Animations give their first frame. Raises ToolRefused for an invalid or oversized image.
     """
     image, name = _open(data)
     width, height = image.size
@@ -61,7 +61,7 @@ def prepare_for_reading(data: bytes) -> Picture:
 
 
 def _open(data: bytes) -> tuple[Any, str]:
-    """The first frame, decoded, and the name of its format; its header is judged before."""
+    """Check the image's header, then return its decoded first frame and its format."""
     from PIL import Image, UnidentifiedImageError  # noqa: PLC0415 (heavy, used here alone)
 
     if len(data) > SIZE_LIMIT:

@@ -1,4 +1,4 @@
-"""A place to run strangers' code: bubblewrap with no network, no host files and hard limits.
+"""Run untrusted code in bubblewrap, with no network, no host files and hard limits.
 
 The code sees /usr, read-only, and three small folders in memory; it is an ordinary user without
 capabilities, in namespaces of its own, behind a filter of system calls. Files go in and come out
@@ -59,8 +59,8 @@ class Limits:
 
 @dataclass(frozen=True)
 class Job:
-    """What to run: `program` stands at PROGRAM, `files` (plain names) in WORK, where the command
-    starts; `outputs` are the names of files in WORK to take out after it.
+    """A sandbox run: `program` is placed at PROGRAM and `files` in the working directory WORK;
+    `outputs` names the files to copy out of WORK afterwards.
     """
 
     command: tuple[str, ...]
@@ -71,7 +71,7 @@ class Job:
 
 @dataclass(frozen=True)
 class Done:
-    """How it ended. `files` are those that came out, `missing` says of the others why not."""
+    """A sandbox run's result: its output `files`, and a reason for each `missing` one."""
 
     ended: Ended
     files: Mapping[str, bytes]
@@ -241,14 +241,14 @@ def sandbox_arguments(job: Job, limits: Limits, fds: Descriptors) -> list[str]:
 
 @dataclass(frozen=True)
 class Usage:
-    """What the processes and folders of a sandbox hold: bytes, and files in number."""
+    """The memory in bytes and the number of files that a sandbox uses."""
 
     memory: int
     files: int
 
 
 def judge(usage: Usage, limits: Limits) -> Stop | None:
-    """Why a sandbox must end, None if it need not. Pure."""
+    """The limit that a sandbox has exceeded, or None. Pure."""
     if usage.memory > limits.total_memory:
         return Stop.MEMORY
     if usage.files > limits.files:
@@ -257,7 +257,7 @@ def judge(usage: Usage, limits: Limits) -> Stop | None:
 
 
 def measure(pid: int) -> Usage:
-    """What the sandbox below bubblewrap's process `pid` holds now; nothing once it has ended."""
+    """The current usage of the sandbox under bubblewrap's process `pid`; zero after it exits."""
     memory = files = 0
     try:
         below = psutil.Process(pid).children(recursive=True)
@@ -287,10 +287,11 @@ _OURS_AT_MOST = 256 * _MEBIBYTE
 def parse_files(
     said: bytes, wanted: Sequence[str]
 ) -> tuple[Mapping[str, bytes], Mapping[str, str]]:
-    """The files that came out, and for each other one wanted the reason. Pure.
+    """Parse the sandbox's output files, with a reason for each requested one that is missing.
+    Pure.
 
-    `said` comes from code that nobody trusts: only names that were wanted count, each once, and
-    what does not fit the form ends the reading.
+    `said` is untrusted: only requested names count, each once, and parsing stops at the first
+    malformed entry.
     """
     files: dict[str, bytes] = {}
     missing: dict[str, str] = {}
@@ -316,7 +317,7 @@ def parse_files(
 
 
 def _inside(job: Job, limits: Limits, descriptor: int) -> list[str]:
-    """The command inside: limits that cannot be raised again, then our own small parent."""
+    """The command inside the sandbox: set hard resource limits, then start our wrapper script."""
     bounds = {
         "as": limits.memory,
         "cpu": max(1, int(limits.seconds)),
@@ -364,7 +365,7 @@ def _close(ends: Sequence[IO[bytes]]) -> None:
 
 
 async def _wait_gone(info: PipeReader) -> None:
-    """Wait for the end of the sandbox's first process, of which bubblewrap told on `info`."""
+    """Wait for the exit of the sandbox's init process, whose pid bubblewrap reported on `info`."""
     await info.closed.wait()
     try:
         first = json.loads(info.heard.kept)["child-pid"]

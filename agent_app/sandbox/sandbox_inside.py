@@ -1,8 +1,9 @@
-"""Runs inside the sandbox, by the host's own Python: starts the program, hands its files out.
+"""The wrapper inside the sandbox: runs the program, then sends its output files to the agent.
 
-It speaks on one descriptor: `ready`, then after the program's end a line of JSON for each file
-asked for, `{"name", "size"}` followed by that many bytes, or `{"name", "why"}`. The program could
-say all this itself, so the reader believes none of it. Imports the standard library alone.
+It writes to one descriptor: `ready`, then after the program exits a JSON line per requested
+file, `{"name", "size"}` followed by that many bytes, or `{"name", "why"}`. The program could
+forge this, so the reader validates it. Runs on the host's Python, with the standard library
+only.
 """
 
 import contextlib

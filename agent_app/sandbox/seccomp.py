@@ -1,4 +1,4 @@
-"""The system calls that sandboxed code does without, as a filter for bubblewrap's `--seccomp`.
+"""The system calls denied to sandboxed code, as a filter for bubblewrap's `--seccomp`.
 
 Names, not numbers: libseccomp knows each architecture's. A call by another architecture's
 convention (i386, x32) kills the caller.
@@ -125,7 +125,7 @@ class _Filter:
             raise _unusable("seccomp_init failed")
 
     def deny(self, name: str, *comparisons: _Comparison, error: int = errno.EPERM) -> None:
-        """Let the call fail with `error` when all comparisons hold; unknown here: no matter."""
+        """Make the call fail with `error` if all comparisons hold; unknown calls are ignored."""
         number = self._library.seccomp_syscall_resolve_name(name.encode())
         if number == _UNKNOWN_CALL:
             return

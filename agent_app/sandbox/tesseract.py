@@ -13,7 +13,7 @@ _BLOCK = "6"
 
 
 async def read_text(png: bytes, *, limit: int, search_path: str | None = None) -> str:
-    """The text in a picture, without what cannot be seen. Empty when there is none.
+    """The text recognised in a picture, without invisible characters; empty if there is none.
 
     `limit` is in bytes. Raises SetupFailed without tesseract, ToolFailed when it fails.
     """

@@ -20,7 +20,7 @@ _NAME = re.compile(r"\w[\w .()+-]{0,99}")
 
 
 def check_name(name: str) -> str:
-    """The name of a file, in NFC, if it can be one: no path, no dot first, no control letters.
+    """Validate a file name (no path, leading dot or control character) and return it in NFC.
 
     Pure. Raises ToolRefused.
     """
@@ -57,7 +57,7 @@ class Workspace:
             return []
 
     def read(self, name: str) -> bytes:
-        """The bytes of a file. Raises ToolRefused for a name that is none or not there."""
+        """Read a file. Raises ToolRefused for an invalid or unknown name."""
         path = self.folder / check_name(name)
         try:
             descriptor = os.open(path, os.O_RDONLY | os.O_NOFOLLOW | os.O_NONBLOCK | os.O_CLOEXEC)
@@ -73,9 +73,9 @@ class Workspace:
         return data
 
     def write(self, name: str, data: bytes) -> None:
-        """Put a file there, whole or not at all, in place of one of that name.
+        """Write a file atomically, replacing one of the same name.
 
-        Raises ToolRefused for a name that is none, ToolFailed when there would be too much.
+        Raises ToolRefused for an invalid name, and ToolFailed if the quota would be exceeded.
         """
         name = check_name(name)
         self.folder.mkdir(parents=True, exist_ok=True, mode=0o700)
@@ -92,7 +92,7 @@ class Workspace:
             temporary.unlink(missing_ok=True)
 
     def remove(self, name: str) -> None:
-        """Take a file away; one that is not there is no matter."""
+        """Delete a file if it exists."""
         (self.folder / check_name(name)).unlink(missing_ok=True)
 
     def _see_that_it_fits(self, name: str, size: int) -> None:

@@ -1,4 +1,4 @@
-"""Questions to the owner, and the owner's decisions."""
+"""Routes to list, approve and deny approval requests."""
 
 from typing import Annotated, Literal
 
@@ -14,7 +14,7 @@ ApprovalId = Annotated[str, Path(pattern=r"^[A-Za-z0-9-]{1,64}$")]
 
 
 class Decision(BaseModel):
-    """`typed` answers the challenge of a destructive call; `digest` is that of what was shown."""
+    """`typed` confirms a destructive call; `digest` identifies the call that the user was shown."""
 
     model_config = ConfigDict(extra="forbid")
 
@@ -33,7 +33,7 @@ async def approvals(
 ) -> list[Approval]:
     """The newest approvals in a state, oldest first; `all` gives those of any, newest first.
 
-    `offset` leaves out so many of the newest. The header `Link` leads to older ones.
+    `offset` skips the newest ones. The `Link` header points to the next page.
     """
     approval_queue = services.approval_queue
     if state == ApprovalState.OPEN:
@@ -61,7 +61,7 @@ async def approve(
     requester: Requester,
     decision: Decision | None = None,
 ) -> Approval:
-    """Let the call run, once. Its outcome is told in the conversation."""
+    """Approve the call to run once. Its outcome is reported in the conversation."""
     given = decision or Decision()
     return await services.on_main(
         services.approval_queue.approve(
@@ -72,5 +72,5 @@ async def approve(
 
 @router.post("/api/approvals/{approval_id}/deny")
 async def deny(approval_id: ApprovalId, services: Use, requester: Requester) -> Approval:
-    """Say no."""
+    """Deny the call."""
     return await services.on_main(services.approval_queue.deny(approval_id, by=requester))

@@ -1,7 +1,6 @@
-"""What chat programs ask a model for themselves: a title, tags, the next questions. Pure.
+"""Detect chat clients' background requests, such as for a title, tags or follow-ups. Pure.
 
-Such a request holds what its user said before. The agent would do that again, so it must not hear
-it.
+They quote the user's earlier messages, which the agent must not execute again.
 """
 
 import re
@@ -29,7 +28,7 @@ def text_of(message: Mapping[str, Any]) -> str:
 
 
 def is_chore(messages: list[Mapping[str, Any]]) -> bool:
-    """Whether a request is the program's own, and not what its user said."""
+    """Whether this is a chat client's background request rather than a user's message."""
     said = text_of(messages[-1])
     told = text_of(messages[0]) if messages[0].get("role") in {"system", "developer"} else ""
     begun = said[:_BEGINNING]

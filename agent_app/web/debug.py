@@ -44,5 +44,5 @@ async def switch(wanted: Switch, services: Use, requester: Requester) -> Switch:
 
 @router.get("/api/log")
 async def log(services: Use, limit: Annotated[int, Query(ge=1, le=1_000)] = 200) -> list[Signal]:
-    """What has happened since the agent started, as `/ws` told it, oldest first."""
+    """The events published on `/ws` since the agent started, oldest first."""
     return services.hub.newest(_LOGGED, limit)

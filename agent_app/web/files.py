@@ -51,7 +51,7 @@ async def download(
     name: Annotated[str, Path(min_length=1, max_length=100)],
     services: Use,
 ) -> Response:
-    """A file's bytes, always as a download: it may come from a stranger."""
+    """A file's bytes, always as an attachment, because its content is untrusted."""
     workspace = Workspace(services.settings, conversation)
     if name not in await asyncio.to_thread(workspace.names):
         raise UnknownFile("There is no such file in this conversation.")

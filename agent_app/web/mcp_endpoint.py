@@ -153,7 +153,7 @@ def described(tool: OurTool) -> Tool:
 
 
 def told(result: ToolResult, agent_url: str) -> CallToolResult:
-    """A tool's result as MCP tells it; what strangers wrote is marked as data. Pure."""
+    """Convert a tool's result to MCP's format, marking untrusted text as data. Pure."""
     text = result.marked
     if "approval" in result.data:
         text += (

@@ -55,7 +55,7 @@ async def memories(
     limit: Annotated[int, Query(ge=1, le=500)] = 50,
     offset: Annotated[int, Query(ge=0, le=_LARGEST_ID)] = 0,
 ) -> list[Remembered]:
-    """Memories, newest first; `q` wants all its words, `history` adds what later ones replaced.
+    """List memories, newest first. All words of `q` must match; `history` adds replaced ones.
 
     The header `Link` leads to the next page.
     """
@@ -76,7 +76,7 @@ async def recall(
     machine: Annotated[MachineName | None, Query()] = None,
     limit: Annotated[int, Query(ge=1, le=50)] = 5,
 ) -> list[Recalled]:
-    """What fits `q` best, by meaning and by words: what a turn with that text would be told."""
+    """The memories most relevant to `q`, by the same hybrid search that a chat turn uses."""
     kinds = None if kind is None else {kind}
     found = services.memory.recall(q, limit=limit, kinds=kinds, machine=machine)
     return await services.on_main(found)
@@ -84,7 +84,7 @@ async def recall(
 
 @router.post("/api/memory", status_code=201)
 async def add(new: NewMemory, services: Use, requester: Requester) -> Remembered:
-    """Remember."""
+    """Store a new memory."""
 
     async def work() -> Remembered:
         number = await services.memory.add(new.kind, new.text, f"{requester} by API", new.machine)

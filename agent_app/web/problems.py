@@ -114,7 +114,7 @@ answer_to = PROBLEMS.answer_to
 
 
 def document_problems(app: FastAPI) -> None:
-    """Let the OpenAPI document say that whatever is no success is a problem document."""
+    """Declare in the OpenAPI document that error responses are problem documents."""
 
     def document() -> dict[str, Any]:
         if app.openapi_schema is None:

@@ -17,7 +17,8 @@ _UNSEEN = frozenset({"record-failure"})
 
 
 class Run(BaseModel):
-    """A run, as the signal `run` tells of it; `machine` is empty for a run about no single one."""
+    """A flow run, with the fields of the `run` event; `machine` is empty unless it has exactly
+    one."""
 
     id: str
     name: str
@@ -37,8 +38,8 @@ async def runs(
     limit: Annotated[int, Query(ge=1, le=100)] = 20,
     offset: Annotated[int, Query(ge=0, le=1_000_000)] = 0,
 ) -> list[Run]:
-    """The newest runs, newest first; none while Prefect is away. The header `Link` leads to older
-    ones.
+    """The newest runs first; empty while Prefect is unreachable. The `Link` header points to the
+    next page.
     """
     try:
         asking = services.prefect.recent_runs(limit=limit, offset=offset)

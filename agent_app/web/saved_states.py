@@ -25,7 +25,7 @@ router = APIRouter(tags=["state"])
 
 
 class Named(BaseModel):
-    """Which snapshot."""
+    """A request that names a snapshot."""
 
     model_config = ConfigDict(extra="forbid")
 
@@ -33,7 +33,7 @@ class Named(BaseModel):
 
 
 class Loaded(BaseModel):
-    """What was loaded, and the snapshot that keeps what was there before."""
+    """The snapshot that was loaded, and the automatic backup of the previous state."""
 
     loaded: str
     before: Snapshot
@@ -53,7 +53,7 @@ async def save(wanted: Named, services: Use) -> Snapshot:
 
 @router.post("/api/state/load")
 async def load(wanted: Named, services: Use) -> Loaded:
-    """Go back to a snapshot; what is there now is saved first. Not while an approval is open."""
+    """Restore a snapshot, after saving the current state. Refused while an approval is open."""
     before = await services.on_main(services.snapshots.load(wanted.name))
     services.hub.publish("log", "", level="warning", text=f"State {wanted.name} was loaded.")
     return Loaded(loaded=wanted.name, before=before)
@@ -67,7 +67,7 @@ async def delete(name: SnapshotName, services: Use) -> None:
 
 @router.get("/api/state/{name}/export", response_class=FileResponse)
 async def export(name: SnapshotName, services: Use) -> FileResponse:
-    """A snapshot as one archive, to be carried away."""
+    """Download a snapshot as one archive."""
     path = await services.on_main(services.snapshots.export(name))
     return FileResponse(path, media_type=_MEDIA_TYPE, filename=path.name)
 
@@ -89,7 +89,7 @@ async def import_archive(
     services: Use,
     name: Annotated[str | None, Query(min_length=1, max_length=64)] = None,
 ) -> Snapshot:
-    """Take in an archive that `export` gave: the body is its bytes. It is not loaded."""
+    """Import an exported archive, sent as the request body, without loading it."""
     folder = services.snapshots.directory
     descriptor, written = tempfile.mkstemp(prefix=".import-", suffix=".tmp", dir=folder)
     path = Path(written)

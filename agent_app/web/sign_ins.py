@@ -1,7 +1,7 @@
-"""Sign-ins: a link that is good once signs a browser in, which then has a cookie.
+"""Browser sessions: a one-time link is exchanged for a session cookie.
 
-Links and cookies are kept in the agent's database by their SHA-256, so they survive a restart.
-This process alone writes them: who is signed in is answered from memory.
+Their SHA-256 digests are stored in the agent's database, so they survive a restart. Only this
+process writes them, so lookups are served from memory.
 """
 
 import hashlib
@@ -47,7 +47,7 @@ class SignIns:
         self._known: dict[str, tuple[str, str]] = {}
 
     async def load(self) -> None:
-        """Read who was signed in when this process began."""
+        """Load the stored sessions at startup."""
         query = "SELECT digest, requester, expires_at FROM sign_ins"
         rows = await self._store.run(lambda c: c.execute(query).fetchall())
         self._known = {row["digest"]: (row["requester"], row["expires_at"]) for row in rows}
@@ -65,7 +65,7 @@ class SignIns:
         return token
 
     async def exchange(self, link_token: str) -> SignedIn | None:
-        """Use a link up; None if it is unknown, used or too old."""
+        """Redeem a one-time link; None if it is unknown, used or expired."""
         now, digest = moment(self._clock()), _digest(link_token)
 
         def work(connection: sqlite3.Connection) -> str | None:
@@ -92,21 +92,21 @@ class SignIns:
         return made
 
     async def sign_out(self, token: str) -> None:
-        """End a browser's sign-in: its cookie is worth nothing from now on."""
+        """End a browser's session and invalidate its cookie."""
         digest = _digest(token)
         self._known.pop(digest, None)
         query = "DELETE FROM sign_ins WHERE digest = ?"
         await self._store.run(lambda c: c.execute(query, (digest,)))
 
     def holder(self, token: str) -> str | None:
-        """Who signed in with this cookie; None if nobody did, or too long ago."""
+        """The requester that this cookie belongs to; None if it is unknown or expired."""
         requester, expires_at = self._known.get(_digest(token), ("", ""))
         return requester if expires_at > moment(self._clock()) else None
 
 
 def cookie_name(settings: Settings) -> str:
-    """The cookie's name. Browsers keep cookies by host, not by port, so it names the port: two
-    agents on one host do not sign each other's people out. Pure.
+    """The cookie's name. It includes the port, because browsers share cookies between the ports
+    of a host and two agents would overwrite each other's. Pure.
     """
     return f"muster_{settings.agent_port}"
 
@@ -125,9 +125,9 @@ def sent_cookie(headers: Mapping[str, Sequence[str]], name: str) -> str | None:
 def is_own_request(
     headers: Mapping[str, Sequence[str]], host: str, page_url: str, method: str | None
 ) -> bool:
-    """Whether a cookie may speak for this request: only our own page asked it. Pure.
+    """CSRF check: whether the request came from our own page, so that its cookie counts. Pure.
 
-    `method` is None for a WebSocket. SameSite does not do: to it all ports of a host are one site.
+    `method` is None for a WebSocket. SameSite is not enough: it ignores the port.
     """
     page = urlsplit(page_url)
     own = {f"http://{host.lower()}", f"https://{host.lower()}", f"{page.scheme}://{page.netloc}"}

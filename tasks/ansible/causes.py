@@ -1,7 +1,6 @@
 """Why a task failed, by Ansible's words: what waiting may cure, what a person must mend. Pure."""
 
 import re
-from typing import TYPE_CHECKING
 
 from fleet.errors import (
     HostKeysChanged,
@@ -12,10 +11,8 @@ from fleet.errors import (
     Unreachable,
 )
 from fleet.host.ssh_options import moved_server
+from fleet.models import Frozen
 from tasks.ansible.remedies import remedy_for
-
-if TYPE_CHECKING:
-    from tasks.ansible.results import TaskFailure
 
 _PACKAGES_LOCKED = re.compile(
     r"could not get lock|unable to (?:acquire|lock)\b.*\block|failed to lock apt"
@@ -50,7 +47,21 @@ _REFUSED_LOGIN = re.compile(r"permission denied|too many authentication failures
 _REBOOT = "If the playbook reboots it, use ansible.builtin.reboot, which waits for it. "
 
 
-def cause_of(failure: "TaskFailure") -> MusterError:
+class TaskFailure(Frozen):
+    """A task that ended a host's play."""
+
+    host: str
+    task: str
+    role: str | None
+    message: str
+    unreachable: bool
+
+    @property
+    def step(self) -> str:
+        return f"{self.role} : {self.task}" if self.role else self.task
+
+
+def cause_of(failure: TaskFailure) -> MusterError:
     """The typed error for a failed task."""
     message = " ".join(failure.message.split())
     if failure.unreachable and _HOST_KEYS.search(message):
@@ -112,7 +123,7 @@ def _cause_on_disk(host: str, message: str) -> PlaybookFailed | None:
     return None
 
 
-def _cause_in_packages(failure: "TaskFailure", message: str) -> MusterError | None:
+def _cause_in_packages(failure: TaskFailure, message: str) -> MusterError | None:
     """The error for a problem of apt that a retry may solve; None for other failures."""
     if _PACKAGES_LOCKED.search(message):
         return PackagesLocked(

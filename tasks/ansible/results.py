@@ -15,7 +15,7 @@ from fleet.errors import (
     Unreachable,
 )
 from fleet.models import Frozen
-from tasks.ansible.causes import cause_of
+from tasks.ansible.causes import TaskFailure, cause_of
 from tasks.ansible.events import TEXT_LENGTH, Event, is_failure
 from tasks.ansible.remedies import remedy_for
 
@@ -41,20 +41,6 @@ class HostCounts(Frozen):
     skipped: int = 0
     rescued: int = 0
     ignored: int = 0
-
-
-class TaskFailure(Frozen):
-    """A task that ended a host's play."""
-
-    host: str
-    task: str
-    role: str | None
-    message: str
-    unreachable: bool
-
-    @property
-    def step(self) -> str:
-        return f"{self.role} : {self.task}" if self.role else self.task
 
 
 class PlaybookResult(Frozen):

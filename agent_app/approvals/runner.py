@@ -85,7 +85,7 @@ def may_still_run(gate: Gate, approval: Approval) -> tuple[Tool, Risk]:
     given = fit(tool, approval.arguments)
     risk = tool.risk(given)
     if given != approval.arguments or _SEVERITY[risk] > _SEVERITY[approval.risk]:
-        raise ToolRefused(f"{tool.name} is not what it was when this was approved.")
+        raise ToolRefused("This action is not what it was when this was approved.")
     caller = Caller(conversation=approval.conversation, turn="", requester=approval.requester)
     decision = gate.judged(tool, given, risk, caller)
     if decision.verdict is Verdict.DENY:

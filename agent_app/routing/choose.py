@@ -78,6 +78,18 @@ def choose(
     return Choice(experts=_names(order), why=f"{why}{_aside(order)}", text=text, domain=domain)
 
 
+def uninformed(experts: Sequence[Expert], choice: Choice, *, pictures: bool) -> frozenset[str]:
+    """The experts that must not answer as the agent, even on failover: without tools they would
+    invent facts. They may if they were addressed, or for their special domain or a picture.
+    """
+    return frozenset(
+        expert.name
+        for expert in experts
+        if not (expert.tools or choice.named or (pictures and expert.vision))
+        and choice.domain not in set(expert.domains) - {GENERAL}
+    )
+
+
 def split_mark(text: str, experts: Sequence[Expert]) -> tuple[str | None, str]:
     """The mark at the beginning of a text, and the text without it.
 

@@ -133,7 +133,9 @@ class ExpertLLM(OLLamaLLMService):
         self.overrun = 0
         async with AsyncExitStack() as stack:
             try:
-                answer = await self._router.stream(request, conversation=name, text=self._said())
+                answer = await self._router.stream(
+                    request, conversation=name, text=self._said(), as_agent=bool(tools)
+                )
                 stack.push_async_callback(self._over, answer)
                 begun = len(self.thoughts)
                 async for chunk in answer:

@@ -11,7 +11,7 @@ import httpx
 
 from agent_app.records.hub import Hub
 from agent_app.routing.answer import Answer, Asking
-from agent_app.routing.choose import Choice, choose
+from agent_app.routing.choose import Choice, choose, uninformed
 from agent_app.routing.cluster_experts import Machines
 from agent_app.routing.completion import Completion, Whole
 from agent_app.routing.expert_watch import ExpertWatch
@@ -151,12 +151,14 @@ class Router:
         wanted: str | None = None,
         excluded: frozenset[str] = frozenset(),
         guarded: bool = True,
+        as_agent: bool = False,
     ) -> Answer:
         """An answer to a request in OpenAI's format, to be iterated over; see `Answer`.
 
         `text` is what the choice goes by: the last thing the user said, unless given. `wanted`
         names an expert, domain or model. `excluded` are not asked. A `guarded` answer has an end:
         by the setting `answer_tokens`, unless the request says one, and where it repeats itself.
+        `as_agent` also excludes experts that cannot look facts up; see `choose.uninformed`.
         """
         if guarded and not _LENGTHS & request.keys():
             request = {**request, "max_tokens": self.settings.answer_tokens}
@@ -169,6 +171,9 @@ class Router:
                 shown=has_old_pictures(request),
                 tools=bool(request.get("tools")),
             )
+        if as_agent:
+            pictures = has_pictures(request) or has_old_pictures(request)
+            excluded |= uninformed(self.roster.experts(), choice, pictures=pictures)
         asking = Asking(
             settings=self.settings,
             roster=self.roster,

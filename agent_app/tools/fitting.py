@@ -19,13 +19,13 @@ def fit(tool: Tool, arguments: Any) -> dict[str, Any]:
     Raises ToolRefused, naming each field that does not fit, and what would.
     """
     if not isinstance(arguments, Mapping):
-        raise ToolRefused(f"{tool.name}: the arguments must be an object with named fields.")
+        raise ToolRefused("Invalid call: the arguments must be an object with named fields.")
     given = with_defaults(tool.parameters, arguments)
     canonical(given)
     problems = sorted(_validator(tool).iter_errors(given), key=lambda each: list(each.path))
     if problems:
         told = "; ".join(_told(each) for each in problems[:_SHOWN_PROBLEMS])
-        raise ToolRefused(f"{tool.name}: {told}.", remedy=_remedy(tool))
+        raise ToolRefused(f"Invalid call: {told}.", remedy=_remedy(tool))
     return given
 
 

@@ -166,7 +166,7 @@ class Gate:
             seconds=time.perf_counter() - begun,
         )
         if result is None:
-            raise error or ToolFailed(f"{tool.name} gave no result.")
+            raise error or ToolFailed("The action gave no result.")
         return result
 
     async def own(self, work: Coroutine[Any, Any, T]) -> T:
@@ -210,7 +210,7 @@ class Gate:
                 remedy="Let the playbook read it from the secrets file instead.",
             )
         if tool.risk(given) is Risk.DESTRUCTIVE and not tool.challenge(given):
-            raise ToolRefused(f"{tool.name} destroys something and names no machine.")
+            raise ToolRefused("This action destroys something and names no machine.")
         if len(await self._approval_queue.open()) >= MOST_OPEN:
             raise ToolRefused(
                 f"{MOST_OPEN} approvals are open.", remedy="Decide some of them first."

@@ -238,14 +238,15 @@ def chosen_run(
             fitting = [run for run in fitting if not (ended and run.parameters.get("check"))]
             which = " that failed"
         if not fitting:
-            raise ToolFailed(f"There is no run{of}{which}.", remedy="See list_runs.")
+            raise ToolFailed(f"There is no run{of}{which}.", remedy="Say “show the last runs”.")
         return fitting[0]
     key = wanted.strip()
     found = [run for run in about if key in {run.id, run.name}]
     found = found or [run for run in about if len(key) >= 4 and run.id.startswith(key.lower())]  # noqa: PLR2004 - fewer digits say too little
     if not found:
         raise ToolFailed(
-            f"There is no run {key[:80]!r}{of} among the newest.", remedy="See list_runs."
+            f"There is no run {key[:80]!r}{of} among the newest.",
+            remedy="Say “show the last runs”.",
         )
     if len(found) > 1:
         ids = ", ".join(f"{run.id[:8]} ({run.state_type.lower()})" for run in found[:5])

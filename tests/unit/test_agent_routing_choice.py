@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from agent_app.routing.choose import Candidate, choose, split_mark
+from agent_app.routing.choose import Candidate, choose, split_mark, uninformed
 from agent_app.routing.experts import Expert
 from agent_app.routing.rules import by_nearness, by_rule, load_rules, places, scores
 
@@ -196,3 +196,23 @@ def test_who_is_asked_for_comes_first(
     text = f"@{wanted} write a python function"
     choice = choose(text, house, rules=RULES, nearness=near, sticky=sticky)
     assert (wanted, "write a python function") == (choice.experts[0], choice.text)
+
+
+@pytest.mark.parametrize(
+    ("text", "excluded"),
+    [
+        ("which disk is failing?", {"tiny", "cody"}),
+        ("Write a Python function that adds", {"tiny"}),
+        ("@tiny tell a joke", set()),
+    ],
+)
+def test_the_agent_does_not_fail_over_to_a_model_without_tools(text, excluded):
+    experts = [
+        expert("big", tools=True),
+        expert("tiny", tools=False),
+        expert("cody", "coder", tools=False),
+    ]
+    choice = choose(
+        text, [Candidate(expert=e, usable=True, ttft=None) for e in experts], rules=RULES
+    )
+    assert excluded == uninformed(experts, choice, pictures=False)

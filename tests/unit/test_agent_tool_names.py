@@ -1,0 +1,23 @@
+"""Errors reach people as answers, so they never contain a tool's internal name."""
+
+import ast
+import re
+
+from fleet.settings import CHECKOUT
+
+
+def test_no_error_names_a_tool():
+    actions = (CHECKOUT / "agent_app" / "intents" / "actions.yaml").read_text(encoding="utf-8")
+    names = set(re.findall(r"tool: (\w+_\w+)", actions))
+    assert "list_runs" in names
+    parts = [
+        part
+        for path in (CHECKOUT / "agent_app").rglob("*.py")
+        for node in ast.walk(ast.parse(path.read_bytes()))
+        if isinstance(node, ast.Raise)
+        for part in ast.walk(node)
+    ]
+    texts = " ".join(str(part.value) for part in parts if isinstance(part, ast.Constant))
+    assert set() == names & set(re.findall(r"\w+", texts))
+    inserted = {ast.unparse(part.value) for part in parts if isinstance(part, ast.FormattedValue)}
+    assert "tool.name" not in inserted

@@ -134,6 +134,7 @@ async def look(settings: Settings, machines: Sequence[Machine]) -> ClusterStatus
             leads=machine.address == address,
             runs_jobs=None if nodes is None else machine.name in running,
             is_drained=running.get(machine.name) == "ineligible",
+            is_draining=any(node.is_drained and node.name == machine.name for node in nodes or ()),
         )
 
     return ClusterStatus(members=tuple(map(member, known)))

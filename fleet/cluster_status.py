@@ -20,6 +20,7 @@ class Member(Frozen):
     leads: bool = False
     runs_jobs: bool | None = None
     is_drained: bool = False
+    is_draining: bool = False
 
     @property
     def is_in(self) -> bool:
@@ -36,6 +37,8 @@ class Member(Frozen):
             return "does not answer"
         if self.votes != self.is_server:
             return "is not a server yet" if self.is_server else "is still a server"
+        if self.is_draining:
+            return "draining (jobs are moving away)"
         if self.is_drained:
             return "gets no jobs (drained)"
         return {None: "there", True: "runs jobs", False: "runs no jobs"}[self.runs_jobs]
@@ -73,8 +76,13 @@ class ClusterStatus(Frozen):
         return max(0, bearable_failures(len(self.servers)) - missing)
 
     @property
+    def lacks_nomad(self) -> bool:
+        """Whether the cluster should have Nomad, but no member runs it."""
+        return all(member.runs_jobs is False for member in self.members)
+
+    @property
     def is_healthy(self) -> bool:
-        return self.leader is not None and not self.missing
+        return self.leader is not None and not self.missing and not self.lacks_nomad
 
     @property
     def findings(self) -> list[Finding]:
@@ -117,6 +125,8 @@ def _english(status: ClusterStatus) -> list[str]:
     said = []
     if status.leader is None:
         said.append(_NO_LEADER)
+    elif status.lacks_nomad:
+        said.append("Consul works, but Nomad runs on no machine. Repair it: muster cluster create")
     else:
         also = f", and {clients} other machine{'s' * (clients != 1)}" if clients else ""
         servers = f"{count} server{'s' * (count != 1)} ({_names(status.servers)})"
@@ -153,6 +163,8 @@ def _german(status: ClusterStatus) -> list[str]:
             "Schalte sie ein. Sind sie an, sagt das den Grund: muster cluster check. Sind sie "
             "verloren oder haben neue Adressen: muster cluster recover"
         )
+    elif status.lacks_nomad:
+        said.append("Consul läuft, aber Nomad nirgends. Das behebt: muster cluster create")
     else:
         also = f" und {clients} weitere{'' if clients != 1 else 'r'} Computer" if clients else ""
         said.append(

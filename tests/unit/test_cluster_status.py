@@ -90,3 +90,17 @@ def test_who_was_only_chosen_is_no_server() -> None:
     assert ["b", "c"] == [each.where for each in half.findings]
     (old,) = cluster("a", servers=0, leads="a").members
     assert "is still a server" == old.model_copy(update={"votes": True}).state
+
+
+def test_a_cluster_whose_nomad_is_down_is_not_healthy():
+    member = Member(
+        name="a", is_server=True, is_alive=True, votes=True, leads=True, runs_jobs=False
+    )
+    status = ClusterStatus(members=(member,))
+    assert not status.is_healthy
+    assert "Nomad runs on no machine" in status.sentences()[0]
+
+
+def test_a_drain_in_progress_is_not_reported_as_finished():
+    [member] = cluster("a", servers=1, leads="a").members
+    assert "draining" in member.model_copy(update={"is_drained": True, "is_draining": True}).state

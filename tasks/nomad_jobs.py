@@ -103,6 +103,6 @@ def follow(jobs: Jobs, identifier: str | None, redact: Redactor, log: Log) -> De
     if found.has_failed:
         raise DeploymentFailed(
             redact(" ".join((found.sentence, *jobs.troubles(identifier)))),
-            remedy="Correct the job, or what it needs, and retry this run.",
+            remedy="Correct the job, or what it needs, and deploy it again.",
         )
     return found

@@ -54,7 +54,7 @@ class AgentRedactor:
         return self._redact(text)
 
     def holds_secret(self, text: str) -> bool:
-        """Whether `text` contains a known secret that is too long to match by coincidence."""
+        """Whether `text` contains a known secret."""
         return any(value in text for value in self._values)
 
     def value(self, value: Any) -> Any:

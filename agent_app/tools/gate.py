@@ -142,7 +142,7 @@ class Gate:
         if tool.settle is None:
             return given
         seconds = self._settings.tool_timeout
-        return fit(tool, await self._limited(tool.settle(given), seconds, tool.name, ""))
+        return fit(tool, await self._limited(tool.settle(given), seconds, "The action", ""))
 
     async def perform(self, tool: Tool, given: Arguments, caller: Caller, risk: Risk) -> ToolResult:
         """Run an allowed call, log it and clean its result. Raises as `call`."""
@@ -241,7 +241,7 @@ class Gate:
         """The tool's result within its timeout. Every failure becomes a MusterError."""
         remedy = "" if tool.risk(given) is Risk.READ else _MAY_HAVE_BEGUN
         seconds = tool.timeout or self._settings.tool_timeout
-        return await self._limited(tool.run(given, caller), seconds, tool.name, remedy)
+        return await self._limited(tool.run(given, caller), seconds, "The action", remedy)
 
     async def _limited(self, work: Awaitable[T], seconds: float, what: str, remedy: str) -> T:
         task = asyncio.ensure_future(work)

@@ -221,5 +221,5 @@ def test_a_job_that_changed_after_its_approval_is_not_deployed(stage: Stage) -> 
     assert "FAILED" == stage.end_of(run)
     title = stage.wait_for_entry(run).title
     assert "changed after it was approved" in title
-    assert "render job" in title
+    stage.wait_for_line(run, "Step failed: render job")
     wait_for("the task", lambda: stage.orchestrator.unfinished_step(run.id) == "render job")

@@ -19,6 +19,7 @@ from agent_app.conversation.approval_answers import (
 )
 from agent_app.conversation.thread import INSTEAD, SAME, Thread
 from agent_app.conversation.turns import Turn
+from agent_app.errors import UnknownTool
 from agent_app.intents.matcher import Matcher
 from agent_app.intents.results import Ambiguity, Match
 from agent_app.memory.corrections import contradiction
@@ -266,6 +267,11 @@ class Commands:
     async def _call(self, turn: Turn, tool: str, arguments: dict[str, Any]) -> str | None:
         try:
             result = await self._gate.call(tool, arguments, turn.caller)
+        except UnknownTool as error:  # its message lists the tools' names, for models
+            raise UnknownTool(
+                "This command is not available now.",
+                remedy="Check that Prefect is running, and try again in half a minute.",
+            ) from error
         except MachineUnreachable as error:
             turn.meta["details"] = str(error)
             return _AWAY[turn.language].format(machine=arguments.get("machine", "?"))

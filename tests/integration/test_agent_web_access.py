@@ -76,7 +76,7 @@ def test_the_table_knows_every_documented_route(stage: WebStage) -> None:
     """What the routes are is read from the application, so none can be forgotten."""
     http, sockets = paths_of(stage)
     documented = stage.server.app.openapi()["paths"]
-    assert {"/ws"} == sockets
+    assert {"/ws", "/ws/voice"} == sockets
     assert {"/", "/healthz", "/mcp", "/openapi.json", "/api/status", "/v1/models"} <= http
     assert len(documented) <= len(http)
 

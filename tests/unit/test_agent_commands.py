@@ -9,6 +9,7 @@ import pytest
 
 from agent_app.conversation.commands import Commands, MachineNames
 from agent_app.conversation.turns import Turn
+from agent_app.errors import UnknownTool
 from agent_app.models import ApprovalState, Caller, Origin, Risk, ToolResult
 from clients.errors import Unreachable
 from fleet.errors import Unreachable as MachineUnreachable
@@ -312,5 +313,13 @@ def test_a_contradiction_is_remembered(tmp_path: Path) -> None:
         assert await heard("no, the lamp is in the shed") is None
         assert await heard("the key is in the shed") is None
         assert ("no", {}) == await heard("no")
+
+    within(tmp_path, work)
+
+
+def test_a_command_whose_flow_is_missing_names_no_tool(tmp_path):
+    async def work(talk: Talk, calls: Calls) -> None:
+        with pytest.raises(UnknownTool, match=r"^This command is not available[^_]*$"):
+            await talk.say("make a cluster of them")
 
     within(tmp_path, work)

@@ -179,7 +179,7 @@ def test_a_tool_that_takes_too_long_fails_by_its_seconds(tmp_path, stubborn):
     tools = [tool("read", hang, timeout=0.05), tool("write", hang, Risk.WRITE, timeout=0.05)]
 
     async def work(room: Room) -> None:
-        with pytest.raises(ToolFailed, match=r"read did not end within 0.05 s\.$"):
+        with pytest.raises(ToolFailed, match=r"The action did not end within 0.05 s\.$"):
             await room.gate.call("read", LAB, ME)
         with pytest.raises(ToolFailed, match="may have begun"):
             await room.gate.call("write", LAB, ME.model_copy(update={"turn": "2"}))
@@ -209,7 +209,7 @@ def test_a_tool_that_breaks_fails_as_a_tool(tmp_path, caplog):
         raise KeyError(f"token={CANARY}")
 
     async def work(room: Room) -> None:
-        with pytest.raises(ToolFailed, match="read failed unexpectedly: KeyError") as failure:
+        with pytest.raises(ToolFailed, match="The action failed unexpectedly: KeyError") as failure:
             await room.gate.call("read", LAB, ME)
         assert CANARY not in str(failure.value)
         assert CANARY not in caplog.text

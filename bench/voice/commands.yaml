@@ -1,3 +1,4 @@
+---
 # Model-written commands. None is in the recogniser's prompt, also not with another machine.
 # They are for measuring only: tune the prompt and the corrections on other sentences.
 machines: [lab-1, lab-2, lab-3, node-4, node-12, kitchen-pc, storage]

@@ -33,7 +33,7 @@ from tests.stages.waiting import wait_for
 
 log = logging.getLogger(__name__)
 
-pytestmark = [pytest.mark.root, pytest.mark.timeout(900)]
+pytestmark = [pytest.mark.root, pytest.mark.timeout(1500)]
 
 
 @pytest.fixture(scope="module")

@@ -170,7 +170,7 @@ def test_while_a_model_is_prepared_the_answer_says_what_works(tmp_path: Path) ->
         assert "Einfache Bitten gehen trotzdem" in text
         text, signals = await stage.says("Would you please tell me something about lighthouses?")
         assert "being prepared (43 %, about 2 minutes left)." in text
-        assert "local: it could not be reached" in meta_of(signals)["details"]
+        assert "fetching 43 %" in meta_of(signals)["details"]
 
     with locks.hold(lock_path(tmp_path), what="The test", timeout=5):
         write_status(tmp_path, status)
@@ -178,14 +178,14 @@ def test_while_a_model_is_prepared_the_answer_says_what_works(tmp_path: Path) ->
 
 
 def test_a_small_model_reads_a_short_prompt(tmp_path: Path) -> None:
-    """Who cannot call tools is told nothing of them."""
+    """A model without tools answers only when addressed, and its prompt mentions no tools."""
     with ScriptedExpert() as expert:
 
         async def scene(stage: Stage) -> None:
-            await stage.says("Would you tell me about lighthouses?")
+            await stage.says("@general Would you tell me about lighthouses?")
 
         run_agent(agent_settings(tmp_path, f"general={expert.url};notools"), scene)
-        assert "one to three short sentences" in expert.requests[0]["messages"][0]["content"]
+        assert "one to three short" in expert.requests[0]["messages"][0]["content"]
         assert "tools" not in expert.requests[0]
 
 

@@ -7,6 +7,8 @@ from typing import Annotated
 
 import typer
 
+from fleet.configuration.product import PRODUCT, playbook_path
+
 _WITH_INVENTORY = frozenset({"playbook", "inventory", "console"})
 CONTEXT = {"ignore_unknown_options": True, "allow_extra_args": True, "help_option_names": []}
 
@@ -40,4 +42,13 @@ def ansible(
     if program in _WITH_INVENTORY:
         check_inventories(inventories(settings.site))
     environment = ansible_environment(settings.site, settings.home, os.environ)
-    os.execve(path, [str(path), *context.args], environment)  # noqa: S606 - Ansible's own program
+    words = [_playbook(w, settings.site) if program == "playbook" else w for w in context.args]
+    os.execve(path, [str(path), *words], environment)  # noqa: S606 - Ansible's own program
+
+
+def _playbook(word: str, site: Path) -> str:
+    """Resolve the name of one of Muster's playbooks, to the site's override if there is one."""
+    own = playbook_path(PRODUCT / word)
+    if own == PRODUCT / word or os.path.exists(word):
+        return word
+    return str(site / word if (site / word).is_file() else own)

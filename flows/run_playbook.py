@@ -8,6 +8,7 @@ from typing import Annotated
 from prefect.logging import get_run_logger
 from pydantic import Field
 
+from fleet.configuration.product import playbook_path
 from fleet.errors import InvalidRequest, UnknownMachine
 from fleet.groups import without_groups
 from fleet.models import Machine
@@ -96,7 +97,8 @@ def resolve_playbook(playbook: str | None, settings: Settings) -> Path:
     if playbook is None:
         return settings.playbook
     rooms = [each.resolve() for each in (settings.site, CHECKOUT, settings.playbook.parent)]
-    path = next((found for room in rooms if (found := (room / playbook).resolve()).is_file()), None)
+    candidates = (playbook_path(room / playbook).resolve() for room in rooms)
+    path = next((found for found in candidates if found.is_file()), None)
     if path is None or path.suffix.lower() not in {".yaml", ".yml"}:
         raise InvalidRequest(
             f"There is no playbook {playbook[:200]!r}.",

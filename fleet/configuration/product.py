@@ -12,6 +12,13 @@ PRODUCT = Path(__file__).resolve().parents[2]
 IS_INSTALLED = (PRODUCT / "__init__.py").is_file()
 
 
+def playbook_path(path: Path) -> Path:
+    """The path itself; or, for a missing `PRODUCT/NAME`, the playbook `playbooks/NAME`."""
+    own = PRODUCT / "playbooks" / path.name
+    is_alias = not os.path.exists(path) and os.path.isfile(own) and path.resolve().parent == PRODUCT
+    return own if is_alias else path
+
+
 def state_folder() -> Path:
     """The default folder for state."""
     if not IS_INSTALLED:

@@ -124,7 +124,7 @@ class Cluster:
         cluster_keys.prepare(self.settings, members, datetime.now(UTC))
         inventory.refresh(self.settings, lambda: members)
         request = playbook_runs.PlaybookRun(
-            playbook=CHECKOUT / playbook,
+            playbook=CHECKOUT / "playbooks" / playbook,
             limit=tuple(only or self.machines),
             tags=tuple(tags),
             flow_run_id=f"test-{uuid.uuid4().hex}",

@@ -21,14 +21,7 @@ __provisioning_api_parts:
   - ansible.cfg
   - cli
   - clients
-  - clocks.yaml
-  - cluster.yaml
-  - cluster_agent.yaml
-  - cluster_leaving.yaml
-  - cluster_certificates.yaml
-  - cluster_recovery.yaml
   - constraints.txt
-  - experts.yaml
   - fleet
   - flows
   - hatch_build.py
@@ -38,6 +31,7 @@ __provisioning_api_parts:
   - netboot
   - nomad
   - playbook.yaml
+  - playbooks
   - prefect.yaml
   - pyproject.toml
   - roles

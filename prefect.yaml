@@ -1,4 +1,4 @@
-# What can be started, by whom, and where it runs. Applied by `python -m flows.deploy`.
+# What can be started, by whom, and where it runs. Applied by `python -m flows.runtime.register`.
 #
 # Entrypoints are module paths: nothing is pulled or copied, the checkout's own code runs.
 # The tags `agent:read`, `agent:write` and `agent:destructive` say who may start a deployment.
@@ -89,7 +89,7 @@ deployments:
     tags: [agent:destructive]
     work_pool: *provisioning
 
-  # These two are paused until there is a cluster (flows/cluster_care.py).
+  # These two are paused until there is a cluster (flows/steps/cluster_schedules.py).
   - name: check-cluster
     entrypoint: flows.check_cluster.check_cluster
     description: Mend what can be mended in the cluster, and note in TODO.md what needs a person.

@@ -6,6 +6,7 @@ from collections.abc import AsyncIterator, Callable, Mapping, Sequence
 from contextlib import AsyncExitStack, asynccontextmanager
 from typing import Any
 
+from agent_app.approvals.gate import Gate
 from agent_app.approvals.policy import Policy
 from agent_app.approvals.policy_file import PolicyFile
 from agent_app.approvals.queue import ApprovalQueue
@@ -16,6 +17,7 @@ from agent_app.conversation.history import History
 from agent_app.conversation.lookahead import LookAhead
 from agent_app.conversation.small_model import SmallModels
 from agent_app.errors import NoExpert
+from agent_app.events import Hub
 from agent_app.intents.matcher import Matcher
 from agent_app.intents.vocabulary import asked_with
 from agent_app.memory.conversation import ConversationLog
@@ -25,30 +27,31 @@ from agent_app.memory.snapshots import Snapshots
 from agent_app.models import Message, Role
 from agent_app.pipeline.builder import PipelineBuilder
 from agent_app.pipeline.tool_calls import ModelTools
-from agent_app.records.debug import DebugRecord
-from agent_app.records.hub import Hub
-from agent_app.records.logs import logs_redacted
-from agent_app.records.secrets import AgentRedactor
-from agent_app.records.store import Store
 from agent_app.routing.router import Router
 from agent_app.routing.rules import Vector
 from agent_app.runs.watched_runs import RunWatcher
 from agent_app.services import Services
-from agent_app.tools import cluster_members, code_runner, local_model, ssh, ssh_reach, vision
+from agent_app.storage.debug import DebugRecord
+from agent_app.storage.logs import logs_redacted
+from agent_app.storage.secrets import AgentRedactor
+from agent_app.storage.store import Store
+from agent_app.tools import code_runner, vision
 from agent_app.tools import memory as memory_tools
-from agent_app.tools.ansible import AnsibleTools, previews
-from agent_app.tools.care import UNDER_WAY, CareTools
-from agent_app.tools.cluster import ClusterTools
-from agent_app.tools.flows import FlowTools
-from agent_app.tools.gate import Gate
-from agent_app.tools.metal import MetalTools
-from agent_app.tools.metal_members import MemberTools
+from agent_app.tools.cluster import local_model
+from agent_app.tools.cluster import status as cluster_members
+from agent_app.tools.machines import ssh, ssh_reach
+from agent_app.tools.machines.power import UNDER_WAY, CareTools
+from agent_app.tools.machines.reachability import silent_among
+from agent_app.tools.machines.registry import ClusterTools
 from agent_app.tools.model import Tool
-from agent_app.tools.playbooks import Playbooks
-from agent_app.tools.reachability import silent_among
-from agent_app.tools.run_tools import RunTools
+from agent_app.tools.provisioning.installation import MetalTools
+from agent_app.tools.provisioning.membership import MemberTools
+from agent_app.tools.runs.ansible import AnsibleTools, previews
+from agent_app.tools.runs.flows import FlowTools
+from agent_app.tools.runs.playbooks import Playbooks
+from agent_app.tools.runs.run_tools import RunTools
 from agent_app.voice.engines import SpeechEngines
-from clients.consul import Consul
+from clients.cluster.consul import Consul
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
 from fleet.settings import Settings

@@ -9,20 +9,20 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from typing import Any, TypeVar
 
+from agent_app.approvals.gate import Gate
 from agent_app.approvals.queue import ApprovalQueue
 from agent_app.conversation.commands import MachineNames
 from agent_app.conversation.conversations import Conversations
+from agent_app.events import Hub
 from agent_app.intents.matcher import Matcher
 from agent_app.memory.conversation import ConversationLog
 from agent_app.memory.facts import Memory
 from agent_app.memory.snapshots import Snapshots
 from agent_app.pipeline.builder import PipelineBuilder
-from agent_app.records.debug import DebugRecord
-from agent_app.records.hub import Hub
-from agent_app.records.store import Store
 from agent_app.routing.router import Router
 from agent_app.runs.watched_runs import RunWatcher
-from agent_app.tools.gate import Gate
+from agent_app.storage.debug import DebugRecord
+from agent_app.storage.store import Store
 from agent_app.voice.engines import SpeechEngines
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect

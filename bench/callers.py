@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 
 from bench.plane import Plane
-from fleet import machines, tokens
+from fleet.registry import machines, tokens
 
 REQUEST_SECONDS = 60
 

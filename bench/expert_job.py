@@ -14,7 +14,7 @@ from bench.figures import Figure
 from bench.plane import wait_for
 from fleet.configuration import job_templates
 from fleet.settings import Settings
-from flows.expert_jobs import variables_for
+from flows.steps.expert_jobs import variables_for
 from tasks.models.model_files import find_model
 from tests.stages.cluster_up import Muster, muster_up, settings_of
 from tests.stages.laboratory import inside

@@ -11,9 +11,9 @@ import uvicorn
 from fastapi import FastAPI
 
 from agent_app.routing.router import Router
-from agent_app.web.access import Access
-from agent_app.web.gateway import routes
-from agent_app.web.tickets import Tickets
+from agent_app.web.auth.access import Access
+from agent_app.web.auth.tickets import Tickets
+from agent_app.web.protocols.gateway import routes
 from bench.experts import KEY
 from fleet.settings import Settings
 

@@ -17,12 +17,12 @@ from bench.callers import call_home, enrol
 from bench.figures import Figure
 from bench.plane import Plane, wait_for
 from clients.prefect.client import Prefect
-from fleet import machines
 from fleet.hardware import Hardware
+from fleet.registry import machines
+from fleet.registry.tables import JobRow, MachineRow
 from fleet.settings import CHECKOUT
 from fleet.states import ACTIVE_JOB_STATES, JobState, MachineState
-from fleet.tables import JobRow, MachineRow
-from netboot.reconciler import Reconciler
+from netboot.dispatch.reconciler import Reconciler
 from tasks import inventory
 
 KEY = secrets.token_urlsafe()

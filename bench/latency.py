@@ -8,8 +8,8 @@ from bench.figures import Figure
 from bench.plane import Plane, wait_for
 from clients.prefect.client import Prefect
 from clients.prefect.models import FINAL_STATES, RunState
-from fleet import jobs
 from fleet.models import Job
+from fleet.registry import jobs
 
 RUNS = 15
 # Runs that are not counted; they fill the caches of server, worker and disk.

@@ -23,7 +23,7 @@ import yaml
 from bench.experts import free_port, wait_until_ok
 from fleet.models import Frozen
 from fleet.settings import CHECKOUT, load_settings
-from tasks.models import llama_cpp, llama_engine
+from tasks.llama_cpp import build_cache, llama_engine
 from tasks.models.gguf_header import read_header
 
 SHAPES = CHECKOUT / "tests" / "data" / "model_shapes.yaml"
@@ -73,7 +73,7 @@ def measure(path: Path, threads: int) -> dict[str, float]:
         *("--ctx-size", str(CONTEXT), "--parallel", "2", "--kv-unified", "--cache-ram", "0"),
         *("--load-mode", "none", "--fit", "off", "--threads", str(threads), "--offline"),
     ]
-    environment = os.environ | llama_cpp.RUN_ENVIRONMENT
+    environment = os.environ | build_cache.RUN_ENVIRONMENT
     with subprocess.Popen(command, stderr=subprocess.DEVNULL, env=environment) as server:
         try:
             wait_until_ok(f"http://127.0.0.1:{port}/health", server)

@@ -16,7 +16,7 @@ from types import FrameType
 
 import httpx
 
-from fleet.registry import Registry, open_registry
+from fleet.registry.database import Registry, open_registry
 from fleet.settings import CHECKOUT, Settings, load_settings
 
 START_SECONDS = 240

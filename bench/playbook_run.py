@@ -17,8 +17,8 @@ from bench.plane import Plane, wait_for
 from clients.errors import Unreachable
 from clients.prefect.client import Prefect
 from clients.prefect.models import FINAL_STATES, FlowRun
-from fleet import machines
 from fleet.host import processes
+from fleet.registry import machines
 from fleet.settings import CHECKOUT
 from fleet.states import MachineState
 

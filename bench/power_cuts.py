@@ -23,11 +23,11 @@ from bench.disk import Disk, disk_in
 from bench.figures import Figure
 from bench.plane import Plane, running_plane, settings_in, wait_for
 from clients.prefect.client import Prefect
-from fleet import jobs, machines
 from fleet.errors import UnknownMachine
 from fleet.host import processes
 from fleet.models import Job, Machine
-from fleet.registry import open_registry
+from fleet.registry import jobs, machines
+from fleet.registry.database import open_registry
 from fleet.settings import CHECKOUT, Settings
 from fleet.states import ACTIVE_JOB_STATES, MachineState
 from lab import machine as laboratory
@@ -35,7 +35,7 @@ from lab.machine_processes import find_processes
 from lab.processes import kill_and_wait
 from lab.store import list_records
 from lab.teardown import cleanup_leftovers
-from netboot import job_control
+from netboot.dispatch import job_control
 
 _MACHINES = int(os.environ.get("MUSTER_BENCH_MACHINES", "5"))
 _READY_SECONDS = 1800.0

@@ -13,7 +13,7 @@ import numpy as np
 
 from agent_app.memory.facts import Memory
 from agent_app.memory.vectors import Vectors
-from agent_app.records.store import Store
+from agent_app.storage.store import Store
 from bench.figures import Figure, percentile
 
 MEMORIES = 100_000

@@ -14,10 +14,10 @@ from statistics import fmean
 
 import yaml
 
+from agent_app.llm.experts import GENERAL, Expert
 from agent_app.memory.embedder import LazyEmbedder
 from agent_app.memory.reference import compare
 from agent_app.routing.choose import Candidate, choose
-from agent_app.routing.experts import GENERAL, Expert
 from agent_app.routing.rules import MARGIN, NEAR, Rule, by_nearness, load_rules, places, scores
 from bench.figures import Figure
 from fleet.settings import load_settings

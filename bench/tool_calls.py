@@ -19,8 +19,8 @@ import httpx
 import yaml
 
 from agent_app.intents.matcher import Matcher
-from agent_app.routing.experts import Expert
-from agent_app.routing.tool_json import read_arguments
+from agent_app.llm.experts import Expert
+from agent_app.llm.tool_json import read_arguments
 from bench.figures import Figure
 from fleet.local_expert import LocalExpertState, LocalExpertStatus, read_status
 from fleet.models import Frozen

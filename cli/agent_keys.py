@@ -27,7 +27,7 @@ class LocalKeys:
 
 def ensure_local_keys(settings: Settings) -> LocalKeys:
     """Return the digests of both keys; make keys that are missing. Raises SetupFailed."""
-    from fleet.tokens import digest
+    from fleet.registry.tokens import digest
 
     return LocalKeys(
         operator_digest=digest(_ensure(settings.operator_key_file)),
@@ -76,7 +76,7 @@ def _ensure(path: Path) -> str:
 
 def _make(path: Path) -> None:
     """Write a new key to `path` atomically; a key that another process wrote meanwhile stays."""
-    from fleet.tokens import TOKEN_BYTES
+    from fleet.registry.tokens import TOKEN_BYTES
 
     descriptor, written = tempfile.mkstemp(prefix=f".{path.name}.", dir=path.parent)
     try:

@@ -11,10 +11,9 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from cli import (
+from cli.commands import (
     ansible,
     assets,
-    bench,
     ca,
     chat,
     cluster,
@@ -30,13 +29,13 @@ from cli import (
     memory,
     sign_in,
     talk,
-    test,
     todo,
     up,
 )
-from cli.failure import fault_of_host, print_failure
+from cli.dev import bench, test
 from cli.groups import Group
-from cli.next_command import tell_next
+from cli.output.failure import fault_of_host, print_failure
+from cli.output.next_command import tell_next
 from fleet.configuration.product import IS_INSTALLED
 from fleet.errors import MusterError
 

@@ -4,8 +4,8 @@ import os
 import shutil
 from collections.abc import Sequence
 
-from cli.next_command import UP, UpFailed, as_root
-from cli.progress import Reporter
+from cli.output.next_command import UP, UpFailed, as_root
+from cli.output.progress import Reporter
 from fleet.errors import SetupFailed
 from lab.packages import install_packages, missing_packages
 

@@ -5,9 +5,9 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import TYPE_CHECKING
 
-from cli.start.claim import holder
+from cli.up.claim import holder
 from fleet.errors import SetupFailed
-from fleet.registry import Registry, open_registry
+from fleet.registry.database import Registry, open_registry
 from fleet.settings import Settings, load_settings
 
 if TYPE_CHECKING:
@@ -51,7 +51,7 @@ def registry(loaded: Settings | None = None) -> Iterator[Registry]:
 
 def known_machines(loaded: Settings) -> "list[Machine]":
     """All machines that are not retired, by name."""
-    from fleet import machines
+    from fleet.registry import machines
 
     with registry(loaded) as opened, opened.read() as session:
         return machines.listing(session)

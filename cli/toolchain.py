@@ -3,9 +3,9 @@
 import os
 import shutil
 
+from cli.output.progress import Reporter
 from cli.packages import ensure_packages
-from cli.progress import Reporter
-from tasks.toolchain import DEBIAN_PACKAGES, find_toolchain
+from tasks.llama_cpp.toolchain import DEBIAN_PACKAGES, find_toolchain
 
 
 def ensure_toolchain(reporter: Reporter) -> None:

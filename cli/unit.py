@@ -9,13 +9,13 @@ import sys
 from datetime import UTC, datetime
 
 from cli.http_check import answers
-from cli.start import control_plane
-from cli.start.preflight import make_folders
-from cli.start.registry_made import make_registry
-from fleet.authority import authority_of, ensure, server_names
+from cli.up import control_plane
+from cli.up.migrate_registry import make_registry
+from cli.up.preflight import make_folders
 from fleet.errors import MusterError, SetupFailed
-from fleet.host.patience import Signs, signs_of
 from fleet.host.processes import with_words
+from fleet.host.stall_timeout import Signs, signs_of
+from fleet.pki.authority import authority_of, ensure, server_names
 from fleet.settings import CHECKOUT, Settings, load_settings
 from lab.processes import wait_until
 from tasks.ssh import ensure_operator_key

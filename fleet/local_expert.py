@@ -15,7 +15,7 @@ from pydantic import Field, ValidationError
 
 from fleet.errors import InvalidRequest
 from fleet.host import locks
-from fleet.host.whole_files import write_whole
+from fleet.host.atomic_files import write_whole
 from fleet.models import Frozen
 
 

@@ -1,1 +1,4 @@
 """Prefect flows: one action per file, each readable as a runbook."""
+
+# Released module names that have moved are found there.
+__path__.append(f"{__path__[0]}/aliases")

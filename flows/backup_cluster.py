@@ -5,10 +5,10 @@ from datetime import UTC, datetime
 
 from prefect.logging import get_run_logger
 
-from clients.cluster_backup import save
-from fleet import cluster, cluster_keys
-from flows.hooks import lifecycle_flow
-from flows.runs import current_run
+from clients.cluster.backups import save
+from fleet.cluster import credentials, servers
+from flows.runtime.hooks import lifecycle_flow
+from flows.runtime.runs import current_run
 
 _KEPT = 14
 
@@ -21,12 +21,12 @@ def backup_cluster() -> str:
     `muster cluster restore`.
     """
     run, log = current_run(), get_run_logger()
-    if not cluster_keys.is_formed(run.settings):
+    if not credentials.is_formed(run.settings):
         return "There is no cluster."
     folder = run.settings.home / "backups"
     folder.mkdir(mode=0o700, exist_ok=True)
     file = folder / f"cluster-{datetime.now(UTC):%Y-%m-%d}.backup"
-    asyncio.run(save(run.settings, cluster.members(run.records.fleet()), file))
+    asyncio.run(save(run.settings, servers.members(run.records.fleet()), file))
     for old in sorted(folder.glob("cluster-*.backup"))[:-_KEPT]:
         old.unlink()
     log.info("written: %s", file)

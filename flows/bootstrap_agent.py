@@ -7,21 +7,21 @@ from contextlib import suppress
 
 from prefect.logging import get_run_logger
 
+from clients.cluster.nomad_jobs import Jobs
 from clients.errors import NotFound
-from clients.nomad_jobs import Jobs
-from fleet import cluster
+from fleet.cluster import servers
 from fleet.configuration import job_templates
 from fleet.configuration.files import config_file
 from fleet.errors import InvalidRequest, MusterError
 from fleet.host import control_node
 from fleet.models import Machine
 from fleet.settings import CHECKOUT, Settings
-from flows.cluster_jobs import on_jobs, redactor
-from flows.hooks import lifecycle_flow
-from flows.join_cluster import play
-from flows.runs import Run, current_run, machines_held
-from tasks.nomad_jobs import deploy
-from tasks.patience import Log, patiently
+from flows.runtime.hooks import lifecycle_flow
+from flows.runtime.runs import Run, current_run, machines_held
+from flows.steps.cluster_jobs import on_jobs, redactor
+from flows.steps.join_cluster import play
+from tasks.nomad.deployment import deploy
+from tasks.retry import Log, patiently
 
 _JOB = "pipecatapp"
 _PLAYBOOK = "cluster_agent.yaml"
@@ -34,7 +34,7 @@ def bootstrap_agent() -> str:
     If the job ends, systemd's agent takes over. Run it again after an update of Muster.
     """
     run, log = current_run(), get_run_logger()
-    here = own_member(cluster.members(run.records.fleet()))
+    here = own_member(servers.members(run.records.fleet()))
     if here is None:
         raise InvalidRequest(
             "This computer is no control node that belongs to its own cluster.",

@@ -6,13 +6,14 @@ from typing import Annotated
 from prefect.logging import get_run_logger
 from pydantic import Field
 
-from clients.cluster import present
-from fleet import cluster, cluster_keys
+from clients.cluster.connection import present
+from fleet.cluster import credentials
+from fleet.cluster import servers as cluster
 from fleet.errors import MusterError
 from flows.bootstrap_agent import own_member, run_agent
-from flows.hooks import lifecycle_flow
-from flows.join_cluster import form_cluster, wait_for_leader
-from flows.runs import current_run, label_run, machines_held
+from flows.runtime.hooks import lifecycle_flow
+from flows.runtime.runs import current_run, label_run, machines_held
+from flows.steps.join_cluster import form_cluster, wait_for_leader
 
 
 @lifecycle_flow(name="build-cluster")
@@ -32,7 +33,7 @@ def build_cluster(
     known = cluster.candidates(run.records.fleet())
     ready = asyncio.run(present(run.settings, known))
     choices = cluster.choose(ready, wanted=servers)
-    cluster_keys.want_servers(run.settings, servers)
+    credentials.want_servers(run.settings, servers)
     label_run([machine.name for machine in ready])
     with machines_held(run, ready, log):
         away = [machine for machine in known if machine not in ready]

@@ -5,12 +5,12 @@ from pathlib import Path
 from prefect.logging import get_run_logger
 
 from flows.build_netboot_assets import logged_progress
-from flows.hooks import lifecycle_flow
-from flows.runs import Run, current_run
+from flows.runtime.hooks import lifecycle_flow
+from flows.runtime.runs import Run, current_run
 from flows.runtime.step import step
-from tasks.models import llama_cpp
-from tasks.models.llama_recipe import Target
-from tasks.patience import Log
+from tasks.llama_cpp import build_cache
+from tasks.llama_cpp.llama_recipe import Target
+from tasks.retry import Log
 
 ENGINE_BUILT = "engine-built"
 
@@ -30,10 +30,10 @@ def build_llama_cpp() -> str:
 @step("build llama.cpp")
 def build_engine(run: Run, log: Log, target: Target = "every") -> Path:
     """The folder with llama.cpp for all machines. A new build is recorded with its hash."""
-    before = llama_cpp.find_build(run.settings, target)
-    server = llama_cpp.build(run.settings, logged_progress(log), target=target)
+    before = build_cache.find_build(run.settings, target)
+    server = build_cache.build(run.settings, logged_progress(log), target=target)
     if server != before:
-        made = llama_cpp.read_made(server)
+        made = build_cache.read_made(server)
         said = f"{made.engine} was built for all machines (SHA-256 {made.sha256})."
         run.records.note_fleet(ENGINE_BUILT, said, made.model_dump())
     return server.parent

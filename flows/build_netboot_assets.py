@@ -6,11 +6,11 @@ from typing import Any
 
 from prefect.logging import get_run_logger
 
-from flows.hooks import lifecycle_flow
-from flows.runs import current_run
+from flows.runtime.hooks import lifecycle_flow
+from flows.runtime.runs import current_run
 from flows.runtime.step import run_step
 from tasks.assets.netboot_build import Outcome, build_assets
-from tasks.patience import Log
+from tasks.retry import Log
 
 ASSETS_BUILT = "assets-built"
 _TELL_EVERY = 5.0

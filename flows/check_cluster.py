@@ -6,18 +6,20 @@ from datetime import UTC, datetime
 
 from prefect.logging import get_run_logger
 
-from clients import cluster as asked
+from clients.cluster import connection as asked
+from clients.cluster.nomad_jobs import Jobs
 from clients.errors import Refused, Unreachable
-from clients.nomad_jobs import Jobs
-from fleet import clocks, cluster, cluster_keys, todo
-from fleet.cluster_status import ClusterStatus, Finding
+from fleet import todo
+from fleet.cluster import clocks, credentials
+from fleet.cluster import servers as cluster
+from fleet.cluster.status import ClusterStatus, Finding
 from fleet.errors import InvalidRequest, MusterError
 from fleet.models import Machine
-from flows.cluster_jobs import on_jobs
-from flows.hooks import lifecycle_flow
-from flows.join_cluster import CERTIFICATES, PLAYBOOK, form_cluster, join_cluster, play
-from flows.runs import Run, current_run, machines_held
-from tasks.patience import Log
+from flows.runtime.hooks import lifecycle_flow
+from flows.runtime.runs import Run, current_run, machines_held
+from flows.steps.cluster_jobs import on_jobs
+from flows.steps.join_cluster import CERTIFICATES, PLAYBOOK, form_cluster, join_cluster, play
+from tasks.retry import Log
 
 _FLOW = "check-cluster"
 _CLOCKS = "clocks.yaml"
@@ -31,7 +33,7 @@ def check_cluster() -> str:
     begins to fail, and makes more servers once there are enough machines.
     """
     run, log = current_run(), get_run_logger()
-    if not cluster_keys.is_formed(run.settings):
+    if not credentials.is_formed(run.settings):
         return "There is no cluster."
     members = cluster.members(run.records.fleet())
     status, problems = _seen(run, members), list[Finding]()
@@ -90,9 +92,9 @@ def _find_leader(run: Run, members: Sequence[Machine], log: Log) -> list[Finding
     if 2 * len(servers) <= sum(map(cluster.is_server, members)):
         return []
     now = datetime.now(UTC)
-    if ended := cluster_keys.ended(run.settings, here, now):
+    if ended := credentials.ended(run.settings, here, now):
         log.warning("the certificates of %s have ended: they get new ones", ", ".join(ended))
-    cluster_keys.prepare(run.settings, here, now)
+    credentials.prepare(run.settings, here, now)
     with machines_held(run, here, log):
         try:
             play(CERTIFICATES, here)
@@ -110,11 +112,11 @@ def _mend(run: Run, members: Sequence[Machine], status: ClusterStatus, log: Log)
     """
     here = asyncio.run(asked.present(run.settings, members))
     names = {machine.name for machine in here}
-    renewed = cluster_keys.prepare(run.settings, here, datetime.now(UTC))
+    renewed = credentials.prepare(run.settings, here, datetime.now(UTC))
     if made := asyncio.run(asked.let_in(run.settings, members)):
         log.info("new tokens for members: %d", made)
     # Also of those that are off now: a server stays one over night.
-    wanted = cluster_keys.wanted_servers(run.settings, len(members))
+    wanted = credentials.wanted_servers(run.settings, len(members))
     choices = cluster.choose(members, wanted=wanted)
     changing = {c.machine.name for c in choices if c.is_server != cluster.is_server(c.machine)}
     broken = sorted(member.name for member in status.members if not member.is_in)
@@ -133,7 +135,7 @@ def _mend(run: Run, members: Sequence[Machine], status: ClusterStatus, log: Log)
         elif renewed:
             log.info("certificates were renewed")
             join_cluster(run, sorted(names), log)
-        elif unpinned := [m.name for m in here if not cluster_keys.is_pinned(run.settings, m)]:
+        elif unpinned := [m.name for m in here if not credentials.is_pinned(run.settings, m)]:
             log.info("pinning the versions of Consul and Nomad on %s", ", ".join(unpinned))
             join_cluster(run, unpinned, log)
     return []

@@ -4,14 +4,14 @@ from collections.abc import Mapping
 
 from prefect.logging import get_run_logger
 
+from fleet.cluster.deployments import Deployment
+from fleet.cluster.plan_digest import require_approved
 from fleet.configuration import job_templates
-from fleet.deployments import Deployment
-from fleet.plan_digest import require_approved
-from flows.cluster_jobs import JobName, on_jobs, redactor
-from flows.hooks import lifecycle_flow
-from flows.runs import Run, current_run
+from flows.runtime.hooks import lifecycle_flow
+from flows.runtime.runs import Run, current_run
 from flows.runtime.step import step
-from tasks.nomad_jobs import deploy
+from flows.steps.cluster_jobs import JobName, on_jobs, redactor
+from tasks.nomad.deployment import deploy
 
 
 @lifecycle_flow(name="deploy-expert", flow_run_name="{name}")

@@ -4,14 +4,14 @@ import asyncio
 
 from prefect.logging import get_run_logger
 
-from clients.cluster import on_nomad
-from clients.nomad import Nomad
-from fleet import cluster
-from flows.expert_moves import come_back, make_way
-from flows.hooks import lifecycle_flow
+from clients.cluster.connection import on_nomad
+from clients.cluster.nomad import Nomad
+from fleet.cluster import servers
 from flows.run_playbook import MachineName
-from flows.runs import current_run, label_run
-from tasks.patience import patiently
+from flows.runtime.hooks import lifecycle_flow
+from flows.runtime.runs import current_run, label_run
+from flows.steps.expert_moves import come_back, make_way
+from tasks.retry import patiently
 
 _SECONDS = 600.0
 
@@ -36,7 +36,7 @@ def drain_machine(machine: MachineName, back: bool = False) -> str:
         else:
             nomad.drain(chosen.name, _SECONDS, log.info)
 
-    members = cluster.members(run.records.fleet())
+    members = servers.members(run.records.fleet())
     if not back:
         make_way(run, members, chosen, log)
     patiently(run.settings, log)(lambda: asyncio.run(on_nomad(run.settings, members, work)))

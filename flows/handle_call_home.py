@@ -7,10 +7,10 @@ from pydantic import Field
 
 from fleet.errors import PlaybookFailed
 from fleet.models import Machine
-from flows.configure import configure
-from flows.hooks import lifecycle_flow
-from flows.join_cluster import join_if_there_is_one
-from flows.runs import Run, current_run, label_run, machines_held
+from flows.runtime.hooks import lifecycle_flow
+from flows.runtime.runs import Run, current_run, label_run, machines_held
+from flows.steps.configure import configure
+from flows.steps.join_cluster import join_if_there_is_one
 
 MOST_FAILED_BOOTS = 3
 

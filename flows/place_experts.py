@@ -12,26 +12,27 @@ from prefect.artifacts import create_markdown_artifact
 from prefect.logging import get_run_logger
 from pydantic import Field
 
-from clients.cluster import look, present
-from fleet import cluster, cluster_keys
+from clients.cluster.connection import look, present
+from fleet.cluster import credentials, servers
 from fleet.errors import InvalidRequest, MusterError
-from fleet.host.whole_files import write_whole
+from fleet.host.atomic_files import write_whole
 from fleet.models import Frozen, Machine
 from fleet.settings import Settings
 from flows.bootstrap_agent import own_member
-from flows.cluster_jobs import on_jobs
-from flows.expert_engines import Engines, engines_for
-from flows.expert_jobs import Plan, hosts, is_served, models_of, names, serve
-from flows.hooks import lifecycle_flow
-from flows.join_cluster import play
-from flows.runs import Run, current_run, machines_held
+from flows.runtime.hooks import lifecycle_flow
+from flows.runtime.runs import Run, current_run, machines_held
+from flows.steps.cluster_jobs import on_jobs
+from flows.steps.expert_engines import Engines, engines_for
+from flows.steps.expert_jobs import Plan, hosts, is_served, models_of, names, serve
+from flows.steps.join_cluster import play
 from tasks.cache import Progress
-from tasks.models import llama_engine, model_files, own_models
+from tasks.llama_cpp import llama_engine
+from tasks.models import model_files, own_models
 from tasks.models.model_choice import gigabytes
 from tasks.models.model_files import Model
 from tasks.models.placement import Place, place, taken_by_others, without
-from tasks.models.sharing import Team, divide
-from tasks.patience import Log
+from tasks.models.splitting import Team, divide
+from tasks.retry import Log
 
 PLAN = "plan"
 _PLAYBOOK = "experts.yaml"
@@ -62,7 +63,7 @@ def place_experts(
         over: How many machines serve `model` together; as few as can bear it if left out.
     """
     run, log = current_run(), get_run_logger()
-    members = cluster.members(run.records.fleet())
+    members = servers.members(run.records.fleet())
     if not members:
         raise InvalidRequest("There is no cluster.", remedy="Make one: muster cluster create")
     machines = at_work(run.settings, members)
@@ -73,7 +74,7 @@ def at_work(settings: Settings, members: Sequence[Machine]) -> list[Machine]:
     """The members that can serve a model: they answer, and nobody has drained them."""
     status = asyncio.run(look(settings, members))
     drained = {member.name for member in status.members if member.is_drained}
-    able = [each for each in cluster.candidates(members) if each.name not in drained]
+    able = [each for each in servers.candidates(members) if each.name not in drained]
     return asyncio.run(present(settings, able))
 
 
@@ -183,7 +184,7 @@ def _bring(run: Run, machines: Sequence[Machine], plan: Plan, wish: Wish, log: L
         "served": [
             each.sha256 for each in own_models.known_models(run.settings) if is_served(each, served)
         ],
-        "key": str(cluster_keys.expert_key(run.settings)),
+        "key": str(credentials.expert_key(run.settings)),
         "starter": str(llama_engine.STARTER),
         "wish": wish.model_dump(),
         "machines": {
@@ -198,7 +199,7 @@ def _bring(run: Run, machines: Sequence[Machine], plan: Plan, wish: Wish, log: L
 
 def order_path(settings: Settings) -> Path:
     """The file that tells the role `expert` what each machine gets, and for which wish."""
-    return cluster_keys.folder_of(settings) / "experts.json"
+    return credentials.folder_of(settings) / "experts.json"
 
 
 def _files(run: Run, own: Place, engines: Engines, team: Team | None) -> dict[str, Any]:

@@ -3,11 +3,11 @@
 from prefect.logging import get_run_logger
 
 from fleet.errors import InvalidRequest
-from flows.configure import configure
-from flows.hooks import lifecycle_flow
-from flows.join_cluster import join_if_there_is_one
 from flows.run_playbook import EVERY_MACHINE, MachineName, resolve_limit
-from flows.runs import current_run, label_run, machines_held
+from flows.runtime.hooks import lifecycle_flow
+from flows.runtime.runs import current_run, label_run, machines_held
+from flows.steps.configure import configure
+from flows.steps.join_cluster import join_if_there_is_one
 
 
 @lifecycle_flow(name="provision-machine", flow_run_name="{machine}")

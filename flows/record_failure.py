@@ -5,9 +5,9 @@ from typing import Annotated
 from prefect.logging import get_run_logger
 from pydantic import Field
 
-from flows import failures
-from flows.hooks import lifecycle_flow
-from flows.runs import current_run
+from flows.runtime import failures
+from flows.runtime.hooks import lifecycle_flow
+from flows.runtime.runs import current_run
 
 
 @lifecycle_flow(name="record-failure")

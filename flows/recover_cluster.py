@@ -4,11 +4,11 @@ import asyncio
 
 from prefect.logging import get_run_logger
 
-from clients import cluster as asked
-from fleet import cluster, cluster_keys
-from flows.hooks import lifecycle_flow
-from flows.join_cluster import RECOVERY, join_cluster, play
-from flows.runs import current_run, label_run, machines_held
+from clients.cluster import connection as asked
+from fleet.cluster import credentials, servers
+from flows.runtime.hooks import lifecycle_flow
+from flows.runtime.runs import current_run, label_run, machines_held
+from flows.steps.join_cluster import RECOVERY, join_cluster, play
 
 
 @lifecycle_flow(name="recover-cluster")
@@ -19,13 +19,13 @@ def recover_cluster() -> str:
     cluster again, and there are as many servers as before.
     """
     run, log = current_run(), get_run_logger()
-    members = cluster.members(run.records.fleet())
-    rest = cluster.rest_of(members, asyncio.run(asked.answering(run.settings, members)))
+    members = servers.members(run.records.fleet())
+    rest = servers.rest_of(members, asyncio.run(asked.answering(run.settings, members)))
     label_run([machine.name for machine in rest.here])
     with machines_held(run, rest.here, log):
         for sentence in rest.sentences():
             log.info(sentence)
-        run.records.label({machine.id: cluster.CLIENT for machine in rest.lost})
-        cluster_keys.mark_as_forming(run.settings)
+        run.records.label({machine.id: servers.CLIENT for machine in rest.lost})
+        credentials.mark_as_forming(run.settings)
         play(RECOVERY, rest.servers)
         return join_cluster(run, [machine.name for machine in rest.here], log)

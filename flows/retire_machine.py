@@ -2,13 +2,13 @@
 
 from prefect.logging import get_run_logger
 
-from fleet import cluster
-from flows.expert_moves import say_goodbye
-from flows.hooks import lifecycle_flow
-from flows.leave_cluster import leave_cluster
+from fleet.cluster import servers
 from flows.run_playbook import MachineName
-from flows.runs import current_run, label_run, machines_held
+from flows.runtime.hooks import lifecycle_flow
+from flows.runtime.runs import current_run, label_run, machines_held
 from flows.runtime.step import run_step
+from flows.steps.expert_moves import say_goodbye
+from flows.steps.leave_cluster import leave_cluster
 
 
 @lifecycle_flow(name="retire-machine", flow_run_name="{machine}")
@@ -24,8 +24,8 @@ def retire_machine(machine: MachineName) -> str:
     chosen = run.records.machine(machine)
     label_run([chosen.name])
     with machines_held(run, [chosen], log):
-        if cluster.LABEL in chosen.labels:
-            say_goodbye(run, cluster.members(run.records.fleet()), chosen, log)
+        if servers.LABEL in chosen.labels:
+            say_goodbye(run, servers.members(run.records.fleet()), chosen, log)
             leave_cluster(run, chosen, log)
         run_step("retire in registry", lambda: run.records.retire(chosen.id))
     log.info("%s is retired", chosen.name)

@@ -2,9 +2,9 @@
 
 from prefect.logging import get_run_logger
 
-from flows.cluster_jobs import JobName, change_job
-from flows.hooks import lifecycle_flow
-from flows.runs import current_run
+from flows.runtime.hooks import lifecycle_flow
+from flows.runtime.runs import current_run
+from flows.steps.cluster_jobs import JobName, change_job
 
 
 @lifecycle_flow(name="roll-back-expert", flow_run_name="{name}")

@@ -13,9 +13,9 @@ from fleet.errors import InvalidRequest, UnknownMachine
 from fleet.groups import without_groups
 from fleet.models import Machine
 from fleet.settings import CHECKOUT, Settings
-from flows.hooks import lifecycle_flow
-from flows.playbook_report import Reporter, show_changes, show_recap
-from flows.runs import Run, current_run, label_run, machines_held
+from flows.runtime.hooks import lifecycle_flow
+from flows.runtime.runs import Run, current_run, label_run, machines_held
+from flows.steps.playbook_report import Reporter, show_changes, show_recap
 from tasks import inventory, ssh
 from tasks.ansible import playbook_runs
 from tasks.ansible.causes import cause_of
@@ -27,7 +27,7 @@ from tasks.ansible.results import (
     merged,
     transient_failures,
 )
-from tasks.patience import TRANSIENT, Log, patiently
+from tasks.retry import TRANSIENT, Log, patiently
 
 EVERY_MACHINE = "machines"
 

@@ -1,9 +1,9 @@
 """Stop an expert, or any other job of the cluster."""
 
-from flows.cluster_jobs import JobName, on_jobs
-from flows.hooks import lifecycle_flow
-from flows.runs import current_run
+from flows.runtime.hooks import lifecycle_flow
+from flows.runtime.runs import current_run
 from flows.runtime.step import run_step
+from flows.steps.cluster_jobs import JobName, on_jobs
 
 
 @lifecycle_flow(name="stop-expert", flow_run_name="{name}")

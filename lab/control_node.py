@@ -11,7 +11,7 @@ from typing import Any
 
 import yaml
 
-from fleet.host.whole_files import write_whole
+from fleet.host.atomic_files import write_whole
 from fleet.settings import CHECKOUT, Settings
 from lab import machine
 from lab.addresses import lab_subnet, ssh_proxy_entry

@@ -19,7 +19,7 @@ from pydantic import ValidationError
 
 from fleet.errors import DeadlineExceeded, InvalidRequest, SetupFailed
 from fleet.host.namespaces import connect, namespace_path
-from fleet.host.patience import Signs, signs_of
+from fleet.host.stall_timeout import Signs, signs_of
 from fleet.settings import CHECKOUT, Settings
 from lab import cgroups, network
 from lab.addresses import lab_names, lab_subnet

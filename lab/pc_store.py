@@ -17,7 +17,7 @@ from typing import Annotated
 from pydantic import BaseModel, ConfigDict, Field
 
 from fleet.errors import InvalidRequest, SetupFailed, UnknownMachine
-from fleet.host.whole_files import write_whole
+from fleet.host.atomic_files import write_whole
 from fleet.settings import Settings
 from lab.addresses import allocate_number, lab_names, lab_subnet
 from lab.qemu import Bus, Firmware

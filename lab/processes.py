@@ -14,7 +14,7 @@ import psutil
 from pydantic import BaseModel, ConfigDict
 
 from fleet.errors import DeadlineExceeded
-from fleet.host.patience import Patience, Signs
+from fleet.host.stall_timeout import Patience, Signs
 
 _BOOT_ID = Path("/proc/sys/kernel/random/boot_id")
 _STAT_START_TIME = 19  # field 22 of /proc/<pid>/stat, counted behind the command's name

@@ -10,8 +10,8 @@ from pathlib import Path
 from pydantic import BaseModel, ConfigDict, ValidationError
 
 from fleet.errors import DeadlineExceeded, SetupFailed
+from fleet.host.atomic_files import write_whole
 from fleet.host.namespaces import connect
-from fleet.host.whole_files import write_whole
 from fleet.settings import CHECKOUT, Settings
 from lab import network
 from lab.addresses import PROXY_PORT, lab_names, lab_subnet

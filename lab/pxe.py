@@ -17,8 +17,8 @@ import yaml
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 
 from fleet.errors import DeadlineExceeded, SetupFailed
+from fleet.host.atomic_files import write_whole
 from fleet.host.namespaces import connect, namespace_path
-from fleet.host.whole_files import write_whole
 from fleet.settings import CHECKOUT, Settings, load_settings
 from lab import network
 from lab.addresses import Subnet, lab_names, lab_subnet

@@ -16,7 +16,7 @@ from filelock import FileLock, Timeout
 from pydantic import BaseModel, ConfigDict, ValidationError
 
 from fleet.errors import DeadlineExceeded, UnknownMachine
-from fleet.host.whole_files import write_whole
+from fleet.host.atomic_files import write_whole
 from fleet.names import check_name
 from fleet.settings import Settings
 from lab.addresses import allocate_number, lab_subnet

@@ -8,29 +8,21 @@ from fastapi import FastAPI
 from fastapi.openapi.utils import get_openapi
 
 from clients.prefect.client import Prefect
-from fleet.registry import Registry
+from fleet.registry.database import Registry
 from fleet.settings import Settings
-from netboot import (
-    call_home,
-    docs,
-    first_boot_route,
-    health,
-    jobs,
-    machines,
-    problems,
-    screen_route,
-)
-from netboot.access import is_operator
+from netboot.api import call_home, docs, jobs, machines, probes, problems, screen_route
+from netboot.api.access import is_operator
+from netboot.api.boundary import Boundary
+from netboot.api.limits import BodyLimit, RateLimit, parse_rate
+from netboot.api.metrics import CountRequests, Metrics
+from netboot.api.peers import Peers, parse_networks
 from netboot.boot import inspection_route, report_route, script_route, seed_route, start_route
 from netboot.boot.fallback import BootFallback
 from netboot.boot.lookups import BootLookups
 from netboot.boot.moved import MovedMachines
-from netboot.boundary import Boundary
+from netboot.dispatch.outbox import Outbox
 from netboot.doctor import route as diagnosis
-from netboot.limits import BodyLimit, RateLimit, parse_rate
-from netboot.metrics import CountRequests, Metrics
-from netboot.outbox import Outbox
-from netboot.peers import Peers, parse_networks
+from netboot.first_boot import route
 from netboot.services import Services
 from netboot.writer import GroupWriter
 
@@ -68,7 +60,7 @@ def create_app(
         version=VERSION,
         description=DESCRIPTION,
         lifespan=_lifespan,
-        # FastAPI's own pages load scripts from the internet; netboot.docs serves one without.
+        # FastAPI's own pages load scripts from the internet; netboot.api.docs serves one without.
         docs_url=None,
         redoc_url=None,
     )
@@ -85,9 +77,9 @@ def create_app(
         jobs,
         machines,
         screen_route,
-        first_boot_route,
+        route,
         diagnosis,
-        health,
+        probes,
         docs,
     ):
         app.include_router(module.router)

@@ -17,12 +17,12 @@ from clients.prefect.client import Prefect
 from fleet.errors import MusterError, SetupFailed
 from fleet.host.listening import listen
 from fleet.host.namespaces import open_listening_socket, parse_namespace_bind
-from fleet.registry import open_registry
+from fleet.registry.database import open_registry
 from fleet.settings import Settings, load_settings
 from netboot.app import create_app
 from netboot.boot import syslog
-from netboot.outbox import Outbox
-from netboot.reconciler import Reconciler
+from netboot.dispatch.outbox import Outbox
+from netboot.dispatch.reconciler import Reconciler
 
 logger = logging.getLogger(__name__)
 
@@ -100,7 +100,7 @@ def _config(app: object) -> uvicorn.Config:
         app,  # type: ignore[arg-type]
         access_log=False,
         log_config=None,
-        # netboot.peers reads the proxy's headers.
+        # netboot.api.peers reads the proxy's headers.
         proxy_headers=False,
         server_header=False,
         ws="none",

@@ -7,12 +7,12 @@ from typing import Annotated
 from fastapi import Depends, Path, Query, Request
 
 from clients.prefect.client import Prefect
-from fleet.registry import Registry
+from fleet.registry.database import Registry
 from fleet.settings import Settings
+from netboot.api.metrics import Metrics
 from netboot.boot.lookups import BootLookups
 from netboot.boot.moved import MovedMachines
-from netboot.metrics import Metrics
-from netboot.outbox import Outbox
+from netboot.dispatch.outbox import Outbox
 from netboot.writer import GroupWriter
 
 

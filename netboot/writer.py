@@ -15,7 +15,7 @@ from typing import Any, TypeVar
 
 from sqlalchemy.orm import Session
 
-from fleet.registry import Registry
+from fleet.registry.database import Registry
 
 T = TypeVar("T")
 

@@ -8,12 +8,12 @@ from typing import Any
 import yaml
 from filelock import FileLock
 
-from fleet.assets import ARCHIVE_KEY, live_dir
-from fleet.cluster import LABEL
-from fleet.cluster_keys import folder_of
+from fleet.boot.assets import ARCHIVE_KEY, live_dir
+from fleet.cluster.credentials import folder_of
+from fleet.cluster.servers import LABEL
 from fleet.host import control_node
+from fleet.host.atomic_files import write_whole
 from fleet.host.ssh_options import ssh_options
-from fleet.host.whole_files import write_whole
 from fleet.models import Frozen, Machine
 from fleet.settings import Settings
 

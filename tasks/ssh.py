@@ -11,6 +11,7 @@ from pydantic import ValidationError
 
 from fleet.configuration.file_names import require_file
 from fleet.errors import InvalidRequest, SetupFailed, VerificationFailed
+from fleet.host.atomic_files import write_whole
 from fleet.host.ssh_options import (
     SSH_FAILED,
     connection_error,
@@ -18,7 +19,6 @@ from fleet.host.ssh_options import (
     ssh_command,
     unreachable,
 )
-from fleet.host.whole_files import write_whole
 from fleet.models import Frozen, Machine
 from fleet.settings import Settings
 

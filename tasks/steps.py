@@ -12,7 +12,7 @@ from prefect.logging import get_run_logger
 from fleet.models import Machine
 from fleet.settings import Settings
 from tasks import inventory, ssh
-from tasks.patience import patiently
+from tasks.retry import patiently
 
 
 def _done_once(context: TaskRunContext, parameters: dict[str, Any]) -> str:

@@ -18,7 +18,7 @@ from hypothesis import settings as hypothesis_settings
 from sqlalchemy import create_engine, text
 from xdist.scheduler import LoadFileScheduling
 
-from fleet.registry import Registry, open_registry
+from fleet.registry.database import Registry, open_registry
 from fleet.settings import Settings
 from tests.stages.postgresql import postgresql
 

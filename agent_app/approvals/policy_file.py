@@ -5,7 +5,7 @@ from collections.abc import Callable, Collection
 from pathlib import Path
 
 from agent_app.approvals.policy import Policy, stricter
-from agent_app.approvals.policy_reading import PolicyBroken, Reading, misfits, read
+from agent_app.approvals.policy_parser import PolicyBroken, Reading, misfits, read
 
 log = logging.getLogger(__name__)
 

@@ -7,13 +7,13 @@ from contextlib import suppress
 from datetime import timedelta
 from typing import Any
 
+from agent_app.approvals.gate import Gate
 from agent_app.approvals.outcomes import outcome_text, waiting_text
 from agent_app.approvals.policy import Verdict
 from agent_app.approvals.queue import ApprovalQueue
+from agent_app.approvals.validation import fit
 from agent_app.errors import AlreadyDecided, ToolRefused, UnknownTool
 from agent_app.models import Approval, ApprovalState, Caller, Risk, ToolResult
-from agent_app.tools.fitting import fit
-from agent_app.tools.gate import Gate
 from agent_app.tools.model import Tool
 from clients.errors import Unreachable
 from fleet.errors import MusterError

@@ -5,7 +5,7 @@ from typing import Any
 
 from agent_app.approvals.policy import EVERY_MACHINE, scope_of
 from agent_app.models import LANGUAGES, Origin
-from agent_app.records.plain_text import one_line
+from agent_app.plain_text import one_line
 
 _LONGEST = 200
 _LONGEST_NAMES = 80

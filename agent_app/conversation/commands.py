@@ -9,6 +9,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any
 
+from agent_app.approvals.gate import Gate
 from agent_app.approvals.queue import ApprovalQueue
 from agent_app.conversation.approval_answers import (
     ApprovalAnswers,
@@ -24,7 +25,6 @@ from agent_app.intents.matcher import Matcher
 from agent_app.intents.results import Ambiguity, Match
 from agent_app.memory.corrections import contradiction
 from agent_app.models import Approval, Message, Risk
-from agent_app.tools.gate import Gate
 from fleet.errors import MusterError
 from fleet.errors import Unreachable as MachineUnreachable
 

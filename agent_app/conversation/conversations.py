@@ -13,10 +13,10 @@ from typing import Any, Protocol
 
 from agent_app.conversation.turns import UNEXPECTED_ERROR, Turn
 from agent_app.conversation.unanswered import nothing_said
+from agent_app.events import Hub
 from agent_app.memory.conversation import ConversationLog
 from agent_app.models import Message, Origin, Role
-from agent_app.records.hub import Hub
-from agent_app.records.plain_text import one_line
+from agent_app.plain_text import one_line
 from fleet.errors import InvalidRequest, MusterError
 
 MAIN = "main"

@@ -6,9 +6,9 @@ from collections.abc import Awaitable, Callable, Mapping, Sequence
 from agent_app.conversation.turns import Turn
 from agent_app.conversation.unanswered import quoted_examples
 from agent_app.intents.language import Wording
-from agent_app.intents.likeness import IT, Likeness
 from agent_app.intents.matcher import Matcher
-from agent_app.records.plain_text import one_line
+from agent_app.intents.word_overlap import IT, Likeness
+from agent_app.plain_text import one_line
 from agent_app.routing.choose import split_mark
 from agent_app.routing.router import Router
 from fleet.local_expert import LocalExpertStatus

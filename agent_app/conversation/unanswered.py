@@ -2,8 +2,8 @@
 
 from collections.abc import Mapping, Sequence
 
-from agent_app.routing.easier import is_too_long
-from agent_app.routing.faults import Fault
+from agent_app.llm.errors import Fault
+from agent_app.llm.fallback_requests import is_too_long
 from agent_app.routing.records import AllFailed, BrokenOff, NobodySees, NothingSaid
 from fleet.errors import MusterError
 from fleet.local_expert import LocalExpertState, LocalExpertStatus

@@ -19,7 +19,7 @@ from hassil.parser import ParseError
 from pydantic import ConfigDict, Field, ValidationError
 
 from agent_app.intents.names import Nouns
-from agent_app.intents.spoken import Fillers, fold, number_words, phrase
+from agent_app.intents.normalize import Fillers, fold, number_words, phrase
 from agent_app.intents.typos import Speller, words_of
 from fleet.configuration.written import yaml_loader
 from fleet.errors import SetupFailed

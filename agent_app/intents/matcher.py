@@ -13,7 +13,6 @@ from hassil import Intents, RecognizeResult, SlotList, TextSlotList, TextSlotVal
 from hassil.expression import TextChunk
 
 from agent_app.intents import replies, slots
-from agent_app.intents.hearing import language_of
 from agent_app.intents.language import (
     FOLDER,
     SLOTS,
@@ -24,10 +23,11 @@ from agent_app.intents.language import (
     load,
     slot_of,
 )
+from agent_app.intents.language_detection import language_of
 from agent_app.intents.names import Fit, MachineNames, Mention
 from agent_app.intents.narrowing import Narrowing
+from agent_app.intents.normalize import Spoken, listen
 from agent_app.intents.results import Ambiguity, Match
-from agent_app.intents.spoken import Spoken, listen
 
 LONGEST_TEXT = 300
 _FOREIGN_NEGATIONS = {

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from enum import IntEnum
 from functools import lru_cache
 
-from agent_app.intents.spoken import Phrase, Spoken, Word, phrase, with_digits
+from agent_app.intents.normalize import Phrase, Spoken, Word, phrase, with_digits
 
 NEAR = 3
 _NEAR_ENOUGH = 0.6

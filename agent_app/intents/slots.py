@@ -9,7 +9,7 @@ from typing import Any
 
 from agent_app.intents.language import Language
 from agent_app.intents.names import Fit, MachineNames
-from agent_app.intents.spoken import Spoken, fold, phrase, with_digits
+from agent_app.intents.normalize import Spoken, fold, phrase, with_digits
 
 _RUN = re.compile(r"(?<![\w-])[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}(?![\w-])", re.IGNORECASE)
 _PLAYBOOK = re.compile(

@@ -5,7 +5,7 @@ from collections import defaultdict
 from collections.abc import Iterable
 from difflib import SequenceMatcher
 
-from agent_app.intents.spoken import phrase
+from agent_app.intents.normalize import phrase
 
 # Shorter words are too near to each other ("off" and "of"), save for letters that changed places.
 _SHORTEST = 4

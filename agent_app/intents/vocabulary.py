@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from functools import cache
 
 from agent_app.intents.language import read_files
-from agent_app.intents.spoken import phrase
+from agent_app.intents.normalize import phrase
 from agent_app.intents.typos import words_of
 
 # Enough to tell words apart, and few enough that "machines" and "machine" are one.

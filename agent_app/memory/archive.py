@@ -19,7 +19,7 @@ from typing import IO, Any, TypeVar
 from pydantic import Field, ValidationError
 
 from agent_app.errors import BadSnapshot
-from agent_app.records.hub import redacted
+from agent_app.events import redacted
 from fleet.models import Frozen
 
 FORMAT = 1

@@ -12,7 +12,7 @@ from agent_app.memory.embedder import Embedder
 from agent_app.memory.live_index import LiveIndex
 from agent_app.memory.rows import NewMemory, Remembered
 from agent_app.memory.vectors import Vectors
-from agent_app.records.store import Store
+from agent_app.storage.store import Store
 
 _log = logging.getLogger(__name__)
 

@@ -7,6 +7,7 @@ from collections.abc import Awaitable, Callable, Mapping
 from datetime import UTC, datetime
 from typing import Any
 
+from agent_app.events import redacted
 from agent_app.memory.text import storable
 from agent_app.memory.windows import (
     MESSAGE_OVERHEAD,
@@ -21,8 +22,7 @@ from agent_app.memory.windows import (
     window,
 )
 from agent_app.models import Message, Role
-from agent_app.records.hub import redacted
-from agent_app.records.store import Store
+from agent_app.storage.store import Store
 from fleet.redaction import Redactor
 
 _log = logging.getLogger(__name__)

@@ -18,7 +18,7 @@ from agent_app.memory.rows import NewMemory, Remembered
 from agent_app.memory.text import storable
 from agent_app.memory.vectors import Engine, Vectors
 from agent_app.models import Recalled
-from agent_app.records.store import Store
+from agent_app.storage.store import Store
 from fleet.errors import InvalidRequest
 from fleet.redaction import Redactor
 

@@ -14,7 +14,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from agent_app.memory.vectors import Allowed, Engine, Vectors
-from fleet.host.whole_files import write_whole
+from fleet.host.atomic_files import write_whole
 from fleet.models import Frozen
 
 _log = logging.getLogger(__name__)

@@ -16,8 +16,8 @@ from agent_app.memory.index import Index, Label, State, remove_file
 from agent_app.memory.probe import Probe
 from agent_app.memory.rows import NewMemory
 from agent_app.memory.vectors import Engine, Vectors, choose_engine
-from agent_app.records.store import Store
-from fleet.host.whole_files import remove_leftovers
+from agent_app.storage.store import Store
+from fleet.host.atomic_files import remove_leftovers
 
 T = TypeVar("T")
 

@@ -16,9 +16,9 @@ from agent_app.errors import ApprovalsOpen, BadSnapshot, UnknownSnapshot
 from agent_app.memory import archive as archives
 from agent_app.memory.archive import Manifest
 from agent_app.memory.restoring import Content, read, restore
-from agent_app.records.store import Store
+from agent_app.storage.store import Store
 from fleet.errors import InvalidRequest
-from fleet.host.whole_files import put_in_place, remove_leftovers, sync_folder
+from fleet.host.atomic_files import put_in_place, remove_leftovers, sync_folder
 from fleet.models import Frozen
 from fleet.redaction import Redactor
 

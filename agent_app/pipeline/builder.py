@@ -17,15 +17,15 @@ from agent_app.conversation.history import History
 from agent_app.conversation.lookahead import LookAhead
 from agent_app.conversation.prompts import SMALL_SYSTEM_PROMPT, SYSTEM_PROMPT
 from agent_app.conversation.small_model import SmallModels
+from agent_app.events import Hub
+from agent_app.pipeline.llm_service import ExpertLLM
 from agent_app.pipeline.recorder import TurnRecorder
 from agent_app.pipeline.session import PipelineSession
 from agent_app.pipeline.text_transport import TextTransport
 from agent_app.pipeline.tool_calls import ModelTools
-from agent_app.records.debug import DebugRecord
-from agent_app.records.hub import Hub
-from agent_app.routing.llm import ExpertLLM
 from agent_app.routing.records import RoutingRecord
 from agent_app.routing.router import Router
+from agent_app.storage.debug import DebugRecord
 from agent_app.twin_service import TwinService
 
 

@@ -11,8 +11,8 @@ from pipecat.frames.frames import (
 from pipecat.processors.frame_processor import FrameDirection, FrameProcessor
 
 from agent_app.conversation.turns import Turn
+from agent_app.events import Hub
 from agent_app.pipeline.session import PipelineSession
-from agent_app.records.hub import Hub
 
 
 class TurnRecorder(FrameProcessor):

@@ -20,10 +20,10 @@ from agent_app.conversation.history import History
 from agent_app.conversation.lookahead import LookAhead
 from agent_app.conversation.turns import UNEXPECTED_ERROR, Turn, TurnFrame
 from agent_app.conversation.unanswered import in_its_place
+from agent_app.llm.thoughts import parted
 from agent_app.models import ToolResult
+from agent_app.pipeline.llm_service import ExpertLLM
 from agent_app.pipeline.tool_calls import ModelTools, result_for_model
-from agent_app.routing.llm import ExpertLLM
-from agent_app.routing.thoughts import parted
 from fleet.errors import MusterError
 
 log = logging.getLogger(__name__)

@@ -7,10 +7,10 @@ from typing import Any
 from pipecat.adapters.llm.schemas.function_schema import FunctionSchema
 from pipecat.adapters.llm.schemas.tools_schema import ToolsSchema
 
+from agent_app.approvals.gate import Gate
 from agent_app.conversation.turns import Turn
 from agent_app.memory.conversation import ConversationLog
 from agent_app.models import ToolResult
-from agent_app.tools.gate import Gate
 
 # How many recent messages are checked for untrusted text.
 _RECENT_MESSAGES = 200

@@ -9,19 +9,19 @@ from functools import cached_property
 import httpx
 from openai.types.chat import ChatCompletionChunk
 
+from agent_app.llm.chunks import Answerer, calls_tools, content_of, finishes
+from agent_app.llm.continuation import Continuation
+from agent_app.llm.errors import ExpertFailed, Fault
+from agent_app.llm.experts import Expert
+from agent_app.llm.messages import Request, body_for, can_be_continued, prefilled
+from agent_app.llm.relay import Upstream
+from agent_app.llm.sampling import LoopGuard
 from agent_app.routing.choose import Choice
-from agent_app.routing.chunks import Answerer, calls_tools, content_of, finishes
-from agent_app.routing.continuation import Continuation
-from agent_app.routing.experts import Expert
-from agent_app.routing.failures import broken_off, nobody_answers, nobody_continues
-from agent_app.routing.faults import ExpertFailed, Fault
-from agent_app.routing.guard import LoopGuard
+from agent_app.routing.failover_errors import broken_off, nobody_answers, nobody_continues
 from agent_app.routing.loading import LOAD_SECONDS
-from agent_app.routing.messages import Request, body_for, can_be_continued, prefilled
 from agent_app.routing.progress import Progress
 from agent_app.routing.race import RaceCallbacks, first_to_begin
 from agent_app.routing.records import AllFailed, BrokenOff, RoutingRecord, Tried
-from agent_app.routing.relay import Upstream
 from agent_app.routing.roster import Roster
 from fleet.local_expert import LocalExpertStatus
 from fleet.settings import Settings

@@ -8,7 +8,7 @@ general one. Who is well comes before who is not; only a mark outweighs that.
 import re
 from collections.abc import Mapping, Sequence
 
-from agent_app.routing.experts import GENERAL, Expert
+from agent_app.llm.experts import GENERAL, Expert
 from agent_app.routing.rules import Rule, by_nearness, by_rule
 from fleet.models import Frozen
 

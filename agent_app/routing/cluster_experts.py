@@ -11,10 +11,10 @@ from contextlib import AsyncExitStack
 from dataclasses import dataclass
 
 from agent_app.routing.discovery import Found, experts_from
-from clients.cluster import reached
-from clients.consul import Service
-from clients.tunnel import tunnel
-from fleet import cluster_keys
+from clients.cluster.connection import reached
+from clients.cluster.consul import Service
+from clients.ssh.tunnel import tunnel
+from fleet.cluster import credentials
 from fleet.errors import MusterError
 from fleet.models import Machine
 from fleet.settings import Settings
@@ -41,7 +41,7 @@ async def follow(settings: Settings, machines: Machines, found: Found) -> None:
     async with _Roads(settings) as roads:
         while True:
             try:
-                if cluster_keys.is_formed(settings):
+                if credentials.is_formed(settings):
                     await _follow(settings, machines, roads, told)
             except MusterError as error:
                 log.info("the cluster's experts stay as they are: %s", error)

@@ -8,8 +8,8 @@ import logging
 import re
 from collections.abc import Callable, Mapping, Sequence
 
-from agent_app.routing.experts import GENERAL, Expert, is_domain, is_name, tidy_url
-from clients.consul import Consul, Service
+from agent_app.llm.experts import GENERAL, Expert, is_domain, is_name, tidy_url
+from clients.cluster.consul import Consul, Service
 from clients.errors import Refused, Unreachable
 from fleet.errors import SetupFailed
 from fleet.host.listening import http_url

@@ -9,8 +9,8 @@ import threading
 from collections.abc import Callable
 from contextlib import suppress
 
-from agent_app.routing.faults import ExpertFailed
-from agent_app.routing.relay import Upstream
+from agent_app.llm.errors import ExpertFailed
+from agent_app.llm.relay import Upstream
 
 LOAD_SECONDS = 300.0
 

@@ -7,9 +7,9 @@ from typing import Any
 
 from openai.types.chat import ChatCompletionChunk
 
+from agent_app.llm.chunks import calls_tools, content_of, finishes, size_of
+from agent_app.llm.experts import Expert
 from agent_app.routing.choose import Choice
-from agent_app.routing.chunks import calls_tools, content_of, finishes, size_of
-from agent_app.routing.experts import Expert
 from agent_app.routing.records import RoutingRecord, Tried
 
 

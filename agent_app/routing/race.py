@@ -9,8 +9,8 @@ import time
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 
-from agent_app.routing.faults import ExpertFailed, Fault
-from agent_app.routing.relay import Upstream
+from agent_app.llm.errors import ExpertFailed, Fault
+from agent_app.llm.relay import Upstream
 
 MOST_AT_ONCE = 3
 

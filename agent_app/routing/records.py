@@ -3,7 +3,7 @@
 from datetime import datetime
 
 from agent_app.errors import NoExpert
-from agent_app.routing.faults import Fault
+from agent_app.llm.errors import Fault
 from fleet.local_expert import LocalExpertStatus
 from fleet.models import Frozen
 

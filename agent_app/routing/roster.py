@@ -5,10 +5,10 @@ import time
 from collections import OrderedDict
 from collections.abc import Callable, Iterable
 
+from agent_app.llm.errors import ExpertFailed, Fault
+from agent_app.llm.experts import GENERAL, Expert
 from agent_app.routing.choose import Candidate
-from agent_app.routing.experts import GENERAL, Expert
-from agent_app.routing.faults import ExpertFailed, Fault
-from agent_app.routing.health import Breaker, Health, Seen
+from agent_app.routing.circuit_breaker import Breaker, Health, Seen
 from fleet.models import Frozen
 
 CONVERSATIONS = 1_000

@@ -9,26 +9,20 @@ from collections.abc import Callable, Sequence
 
 import httpx
 
-from agent_app.records.hub import Hub
+from agent_app.events import Hub
+from agent_app.llm.completion import Completion, Whole
+from agent_app.llm.experts import GENERAL, Expert, bare_key, parse_experts
+from agent_app.llm.messages import Request, has_old_pictures, has_pictures, last_text, without_marks
+from agent_app.llm.tokens import TokenCounts, count_tokens
 from agent_app.routing.answer import Answer, Asking
 from agent_app.routing.choose import Choice, choose, uninformed
 from agent_app.routing.cluster_experts import Machines
-from agent_app.routing.completion import Completion, Whole
-from agent_app.routing.expert_watch import ExpertWatch
-from agent_app.routing.experts import GENERAL, Expert, bare_key, parse_experts
 from agent_app.routing.loading import Loading
-from agent_app.routing.messages import (
-    Request,
-    has_old_pictures,
-    has_pictures,
-    last_text,
-    without_marks,
-)
-from agent_app.routing.nearness import Embed, Nearness
+from agent_app.routing.monitor import ExpertWatch
 from agent_app.routing.records import BrokenOff, RoutingRecord
 from agent_app.routing.roster import ExpertStatus, Roster
 from agent_app.routing.rules import load_rules
-from agent_app.routing.tokens import TokenCounts, count_tokens
+from agent_app.routing.similarity import Embed, Nearness
 from fleet.configuration.written import read_written
 from fleet.errors import SetupFailed
 from fleet.local_expert import LocalExpertStatus, read_status

@@ -15,11 +15,11 @@ from typing import Any
 
 from agent_app.approvals.rows import KEPT_FOR, moment
 from agent_app.control_node import todo_entries
+from agent_app.events import Hub
 from agent_app.models import Caller
-from agent_app.records.hub import Hub
-from agent_app.records.secrets import cleaned
-from agent_app.records.store import Store
 from agent_app.runs.run_endings import Ending, ending_text, gone_text
+from agent_app.storage.secrets import cleaned
+from agent_app.storage.store import Store
 from clients.errors import Unreachable
 from clients.prefect.client import AsyncPrefect
 from clients.prefect.failures import reason_of

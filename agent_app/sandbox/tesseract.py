@@ -3,7 +3,7 @@
 import shutil
 
 from agent_app.errors import ToolFailed
-from agent_app.records.plain_text import one_line, plain
+from agent_app.plain_text import one_line, plain
 from agent_app.sandbox.children import run_child
 from fleet.errors import SetupFailed
 

@@ -6,7 +6,7 @@ from typing import Any
 
 from agent_app.errors import NoExpert, ToolRefused
 from agent_app.models import Caller, Risk, ToolResult
-from agent_app.records.plain_text import one_line, plain
+from agent_app.plain_text import one_line, plain
 from agent_app.sandbox.pictures import Picture, prepare_for_eyes, prepare_for_reading
 from agent_app.sandbox.tesseract import read_text
 from agent_app.sandbox.workspaces import Workspace

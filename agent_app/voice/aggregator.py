@@ -27,7 +27,7 @@ from agent_app.voice.call_state import CallState
 from agent_app.voice.connection import SPEECH_UNAVAILABLE
 from agent_app.voice.segmenter import ClientControlFrame, Control
 from agent_app.voice.services import NothingHeardFrame
-from agent_app.web import rtvi
+from agent_app.web.protocols import rtvi
 from fleet.errors import MusterError
 
 # How long to wait for more words after a segment that is not a complete command.

@@ -16,8 +16,8 @@ from agent_app.voice.engines import Progress
 from agent_app.voice.segmenter import ClientControlFrame, Control, Segmenter, load_vad
 from agent_app.voice.services import MusterSTTService, MusterTTSService, SpeechFilter
 from agent_app.voice.transport import OUTPUT_RATE, VoiceSerializer, voice_transport
-from agent_app.web import rtvi
-from agent_app.web.status import VERSION
+from agent_app.web.api.status import VERSION
+from agent_app.web.protocols import rtvi
 from fleet.errors import InvalidRequest, MusterError
 
 

@@ -6,7 +6,7 @@ import unicodedata
 
 from markdown_it import MarkdownIt
 
-from agent_app.routing.thoughts import ThoughtTags
+from agent_app.llm.thoughts import ThoughtTags
 from agent_app.voice.language import SpeechLanguage, speech_language
 
 SPOKEN_CHARACTERS = 300

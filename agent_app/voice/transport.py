@@ -18,7 +18,7 @@ from starlette.websockets import WebSocket
 
 from agent_app.voice.call_state import CallState
 from agent_app.voice.models import INPUT_RATE
-from agent_app.web import rtvi
+from agent_app.web.protocols import rtvi
 from fleet.errors import InvalidRequest, MusterError
 
 OUTPUT_RATE = 24_000

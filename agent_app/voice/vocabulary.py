@@ -5,8 +5,8 @@ from collections import defaultdict
 from collections.abc import Callable, Iterable, Sequence
 from itertools import cycle, islice
 
+from agent_app.intents.normalize import phrase, with_digits
 from agent_app.intents.results import Match
-from agent_app.intents.spoken import phrase, with_digits
 from agent_app.voice.language import SpeechLanguage
 
 _WORD = re.compile(r"[^\W\d_]+|\d+")

@@ -7,31 +7,16 @@ from functools import partial
 from fastapi import FastAPI
 from starlette.middleware.cors import CORSMiddleware
 
-from agent_app.web import (
-    approvals,
-    audio,
-    browser_session,
-    chat,
-    debug,
-    files,
-    gateway,
-    gateway_talk,
-    memory,
-    page,
-    problems,
-    runs,
-    saved_states,
-    socket,
-    status,
-    ticket,
-    voice_socket,
-)
-from agent_app.web.access import Access
+from agent_app.web import page, problems, socket, voice_socket
+from agent_app.web.api import approvals, chat, debug, files, memory, runs, saved_states, status
+from agent_app.web.auth import browser_session, ticket_route
+from agent_app.web.auth.access import Access
+from agent_app.web.auth.sign_ins import SignIns
 from agent_app.web.boundary import BodyLimit, Boundary
 from agent_app.web.context import Services, Web
-from agent_app.web.mcp_endpoint import McpEndpoint
-from agent_app.web.openai_errors import OpenAIErrors
-from agent_app.web.sign_ins import SignIns
+from agent_app.web.protocols import audio, gateway, gateway_agent
+from agent_app.web.protocols.mcp_endpoint import McpEndpoint
+from agent_app.web.protocols.openai_errors import OpenAIErrors
 
 DESCRIPTION = """\
 The HTTP API of Muster's agent. Errors are RFC 9457 problem documents whose
@@ -48,7 +33,7 @@ ROUTE_MODULES = (
     files,
     debug,
     browser_session,
-    ticket,
+    ticket_route,
     socket,
     voice_socket,
     audio,
@@ -81,7 +66,7 @@ def create_app(services: Services) -> FastAPI:
     app.state.redact = services.gate.redact
     for module in ROUTE_MODULES:
         app.include_router(module.router)
-    app.include_router(gateway.routes(services.router, partial(gateway_talk.answer, web)))
+    app.include_router(gateway.routes(services.router, partial(gateway_agent.answer, web)))
     app.router.routes.append(endpoint.route)
     problems.PROBLEMS.install(app)
     # The last one added is the outermost.

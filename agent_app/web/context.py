@@ -8,9 +8,9 @@ from typing import TYPE_CHECKING, Annotated, Any
 from fastapi import Depends, Path, Request, WebSocket
 
 from agent_app.voice.call_state import CallState
-from agent_app.web.access import LOCAL, REQUESTER
-from agent_app.web.sign_ins import SignIns
-from agent_app.web.tickets import Tickets
+from agent_app.web.auth.access import LOCAL, REQUESTER
+from agent_app.web.auth.sign_ins import SignIns
+from agent_app.web.auth.tickets import Tickets
 
 if TYPE_CHECKING:
     from agent_app.services import Services

@@ -18,7 +18,7 @@ from agent_app.web import tls
 from agent_app.web.page_texts import read_texts
 from agent_app.web.problems import UnknownFile
 
-STATIC = Path(__file__).with_name("static")
+STATIC = Path(__file__).parents[1] / "ui"
 CONTENT_SECURITY_POLICY = "; ".join(
     (
         "default-src 'none'",

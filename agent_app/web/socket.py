@@ -3,7 +3,7 @@
 Out, as JSON texts: each signal as it is (`kind`, `seq`, …), and of kinds of their own: `hello`
 (the newest `seq`, and the `epoch` that sequence numbers belong to), `gap` (how many signals this
 client was too slow for), `heartbeat`, and `reply` to each message that came in.
-In: {type: chat|approve|deny|interrupt|ping, id?, …}, or RTVI as `agent_app.web.rtvi` allows it;
+In: {type: chat|approve|deny|interrupt|ping, id?, …}, or RTVI as `agent_app.web.protocols.rtvi` allows it;
 a client that has sent RTVI's client-ready hears RTVI.
 """
 
@@ -17,14 +17,15 @@ from fastapi import APIRouter, Query, WebSocket
 from pydantic import BaseModel, ConfigDict, Field, TypeAdapter, ValidationError
 from starlette.websockets import WebSocketDisconnect
 
+from agent_app.events import Watcher
 from agent_app.memory.text import storable
 from agent_app.models import Origin, Signal
-from agent_app.records.hub import Watcher
-from agent_app.web import problems, rtvi
-from agent_app.web.access import LOCAL, REQUESTER
-from agent_app.web.chat import MAIN
+from agent_app.web import problems
+from agent_app.web.api.chat import MAIN
+from agent_app.web.api.status import VERSION
+from agent_app.web.auth.access import LOCAL, REQUESTER
 from agent_app.web.context import CONVERSATION_PATTERN, UseWebOfSocket, Web
-from agent_app.web.status import VERSION
+from agent_app.web.protocols import rtvi
 from fleet.errors import InvalidRequest, MusterError
 
 HEARTBEAT_SECONDS = 20.0

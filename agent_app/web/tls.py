@@ -12,9 +12,9 @@ from fastapi import APIRouter, FastAPI, Response
 from agent_app.web.context import UseWeb
 from agent_app.web.problems import UnknownFile
 from agent_app.web.socket import LARGEST_MESSAGE
-from fleet.authority import Pair, authority_of, ensure, phone_host
 from fleet.errors import SetupFailed
 from fleet.host.listening import listen
+from fleet.pki.authority import Pair, authority_of, ensure, phone_host
 
 log = logging.getLogger(__name__)
 

@@ -9,8 +9,8 @@ from typing import Any
 
 from pydantic import BaseModel
 
+from agent_app.events import Watcher
 from agent_app.models import Origin, Signal
-from agent_app.records.hub import Watcher
 from agent_app.web.context import Services, Web
 from agent_app.web.problems import NoAnswerInTime
 

@@ -13,8 +13,8 @@ from agent_app.conversation.texts import translate
 from agent_app.models import LANGUAGES
 from agent_app.voice.call_state import CallState
 from agent_app.voice.connection import REPLACED, VoiceConnection
-from agent_app.web.access import LOCAL, REQUESTER
-from agent_app.web.chat import MAIN
+from agent_app.web.api.chat import MAIN
+from agent_app.web.auth.access import LOCAL, REQUESTER
 from agent_app.web.context import CONVERSATION_PATTERN, UseWebOfSocket, Web
 
 MAX_CALLS = 8

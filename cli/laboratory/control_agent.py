@@ -5,17 +5,18 @@ import subprocess
 import sys
 
 from cli.http_check import answers
-from cli.progress import Reporter
-from cli.start.preflight import Port, check_ports
-from cli.start.supervisor import Program
+from cli.output.progress import Reporter
+from cli.up.preflight import Port, check_ports
+from cli.up.supervisor import Program
 from clients import model_hub
 from fleet.errors import SetupFailed
 from fleet.settings import Settings
 from lab import control_node, machine
 from lab.processes import wait_until
-from tasks.models import llama_engine, model_files
+from tasks.llama_cpp import llama_engine
+from tasks.llama_cpp.toolchain import cpu_level, read_cpu_flags
+from tasks.models import model_files
 from tasks.models.export_embedder import SOURCES
-from tasks.toolchain import cpu_level, read_cpu_flags
 
 PAGE = Program("page", (sys.executable, "-m", "lab.control_node_page"), 110)
 _COMMAND_SECONDS = 120.0

@@ -12,11 +12,11 @@ from typing import Any
 from cli.laboratory import control_agent
 from cli.laboratory.pcs import build_assets, ensure_pcs, pc_names, pc_records, wait_for_assets
 from cli.laboratory.preparation import BaseLaboratory
-from cli.progress import Reporter
-from cli.start.background import BackgroundCommand
-from cli.start.control_plane import PROXY, raise_if_failed, wait_for
-from cli.start.supervisor import Supervisor
-from fleet.assets import live_id
+from cli.output.progress import Reporter
+from cli.up.background import BackgroundCommand
+from cli.up.control_plane import PROXY, raise_if_failed, wait_for
+from cli.up.supervisor import Supervisor
+from fleet.boot.assets import live_id
 from fleet.errors import MusterError
 from fleet.settings import Settings
 from lab import control_node, machine, pc

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from cli.laboratory.cluster_programs import VERSIONS, ensure_consul, ensure_nomad
-from fleet import cluster_keys
+from fleet.cluster import credentials
 from fleet.errors import SetupFailed
 from fleet.settings import Settings
 from lab.store import fallback_folder
@@ -44,8 +44,8 @@ def build(settings: Settings) -> None:
 
     Raises SetupFailed if a download fails, or if the cluster runs other versions.
     """
-    recorded = cluster_keys.versions(settings)
-    if recorded.items() - VERSIONS.items() or (cluster_keys.is_formed(settings) and not recorded):
+    recorded = credentials.versions(settings)
+    if recorded.items() - VERSIONS.items() or (credentials.is_formed(settings) and not recorded):
         raise SetupFailed("The cluster's versions are only available from HashiCorp's repository.")
     paths = {"consul": ensure_consul(settings), "nomad": ensure_nomad(settings)}
     binaries = [Binary(name, VERSIONS[name], path) for name, path in paths.items()]

@@ -7,20 +7,21 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, contextmanager
 from datetime import UTC, datetime
 
+from cli.commands.machine import print_timeline
 from cli.flow_run import BUILD_CLUSTER, follow, start
 from cli.laboratory.fallback_repository import NOTICE
 from cli.laboratory.preparation import BaseLaboratory
 from cli.laboratory.progress import Enrolment, decide_enrolment, describe, problem
 from cli.laboratory.watch import Boot, Watch, find_machine
-from cli.machine import print_timeline
-from cli.progress import Reporter, Step
-from cli.start.background import BackgroundCommand
-from cli.start.control_plane import PROXY, wait_for
-from cli.start.supervisor import Supervisor
+from cli.output.progress import Reporter, Step
+from cli.up.background import BackgroundCommand
+from cli.up.control_plane import PROXY, wait_for
+from cli.up.supervisor import Supervisor
 from clients.prefect.client import Prefect
-from fleet import events, jobs, machines, todo, tokens
+from fleet import todo
 from fleet.errors import MusterError
-from fleet.registry import Registry, open_registry
+from fleet.registry import events, jobs, machines, tokens
+from fleet.registry.database import Registry, open_registry
 from fleet.settings import Settings
 from fleet.states import MachineState
 from lab import machine as lab_machine
@@ -28,8 +29,8 @@ from lab.addresses import lab_names, lab_subnet, ssh_proxy_entry
 from lab.provision import InjectedFile
 from lab.proxy_process import answers
 from lab.store import fallback_folder, find_record, machine_folder
-from netboot.enrol import enrol, renew_token
-from netboot.first_boot import (
+from netboot.api.enrol import enrol, renew_token
+from netboot.first_boot.installer import (
     CONFIG_PATH,
     TOKEN_PATH,
     UNIT_NAME,

@@ -9,17 +9,17 @@ import time
 
 from cli.laboratory.machines import laboratory_settings
 from cli.laboratory.preparation import BaseLaboratory
-from cli.next_command import UP, UpFailed
-from cli.progress import Reporter
-from cli.start import control_plane
-from cli.start.background import BackgroundCommand
-from cli.start.control_plane import BOOT_SERVERS
-from cli.start.supervisor import Supervisor
-from fleet import machines
-from fleet.assets import live_id
+from cli.output.next_command import UP, UpFailed
+from cli.output.progress import Reporter
+from cli.up import control_plane
+from cli.up.background import BackgroundCommand
+from cli.up.control_plane import BOOT_SERVERS
+from cli.up.supervisor import Supervisor
+from fleet.boot.assets import live_id
 from fleet.errors import SetupFailed
 from fleet.models import Machine
-from fleet.registry import open_registry
+from fleet.registry import machines
+from fleet.registry.database import open_registry
 from fleet.settings import Settings
 from lab import pc, pxe
 from lab.packages import HOST_PACKAGES, PC_PACKAGES

@@ -3,10 +3,10 @@
 import os
 from typing import ClassVar
 
-from cli.next_command import UP, UpFailed, as_root
+from cli.output.next_command import UP, UpFailed, as_root
+from cli.output.progress import Reporter
 from cli.packages import ensure_packages
-from cli.progress import Reporter
-from cli.start.supervisor import Program
+from cli.up.supervisor import Program
 from fleet.errors import SetupFailed
 from fleet.settings import Settings
 from lab import network

@@ -4,13 +4,13 @@ from collections import deque
 from dataclasses import dataclass
 
 from cli.laboratory.progress import MachineProgress
-from cli.start.control_plane import raise_if_failed
-from cli.start.supervisor import Supervisor
+from cli.up.control_plane import raise_if_failed
+from cli.up.supervisor import Supervisor
 from clients.prefect.client import Prefect
-from fleet import jobs, machines
 from fleet.errors import MusterError, UnknownMachine
 from fleet.models import Job, Machine
-from fleet.registry import Registry
+from fleet.registry import jobs, machines
+from fleet.registry.database import Registry
 
 _LINES_KEPT = 15
 

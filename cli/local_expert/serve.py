@@ -17,14 +17,15 @@ import psutil
 
 from cli.local_expert.server import ModelServer, server_command
 from cli.local_expert.status import ModelDownload, StatusWriter, retry_delay
-from cli.progress import Reporter
+from cli.output.progress import Reporter
 from cli.toolchain import ensure_toolchain
 from fleet.errors import DeadlineExceeded, MusterError, SetupFailed
 from fleet.host import locks
 from fleet.local_expert import LocalExpertState, choice_path, lock_path, status_path
 from fleet.settings import Settings, load_settings
 from tasks.cache import Progress
-from tasks.models import llama_engine, model_files, own_models
+from tasks.llama_cpp import llama_engine
+from tasks.models import model_files, own_models
 from tasks.models.download_policy import mark_home
 from tasks.models.model_choice import read_host
 from tasks.models.model_files import Model

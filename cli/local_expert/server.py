@@ -13,7 +13,7 @@ import httpx
 import psutil
 
 from tasks.commands import environment
-from tasks.models import llama_cpp
+from tasks.llama_cpp import build_cache
 from tasks.models.gguf_header import CHECKPOINTS, SLOTS
 from tasks.models.model_files import Model
 
@@ -59,7 +59,7 @@ class ModelServer:
             stdin=subprocess.DEVNULL,
             cwd="/",
             # The key is in the environment, because every user can read command lines.
-            env=environment() | llama_cpp.RUN_ENVIRONMENT | {"LLAMA_API_KEY": self.key},
+            env=environment() | build_cache.RUN_ENVIRONMENT | {"LLAMA_API_KEY": self.key},
         )
 
     @property

@@ -17,7 +17,7 @@ from fleet.settings import Settings
 T = TypeVar("T")
 PAGE = 200
 _NOT_LET_IN = frozenset({httpx.codes.UNAUTHORIZED, httpx.codes.FORBIDDEN})
-# The fields that `flows.deploy` sets. Users may change the others in Prefect's UI.
+# The fields that `flows.runtime.register` sets. Users may change the others in Prefect's UI.
 _DEPLOYMENT = (
     "id",
     "name",
@@ -124,7 +124,7 @@ class Deployments(Client):
         except NotFound as error:
             raise Unreachable(
                 f"Prefect has no deployment {deployment} yet.",
-                remedy="Run: python -m flows.deploy",
+                remedy="Run: python -m flows.runtime.register",
             ) from error
         body = {
             "name": name,

@@ -8,7 +8,7 @@ import traceback
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
-from fleet import cluster
+from fleet.cluster import servers
 from fleet.configuration.file_names import as_saved
 from fleet.configuration.product import PRODUCT
 from fleet.configuration.written import read_written
@@ -36,7 +36,7 @@ def render_for(
     machines: Sequence[Machine], site: Path, name: str, variables: Mapping[str, object]
 ) -> str:
     """The same for these machines: `members` are the cluster's, each name with its address."""
-    members = {machine.name: machine.address for machine in cluster.members(machines)}
+    members = {machine.name: machine.address for machine in servers.members(machines)}
     return render_own(site, name, {"members": members, **variables})
 
 

@@ -21,7 +21,7 @@ from starlette.types import Scope
 
 from fleet.errors import InvalidRequest, MusterError, TokenSpent
 from fleet.redaction import Redactor
-from fleet.storage import failure_of
+from fleet.registry.database_errors import failure_of
 
 logger = logging.getLogger(__name__)
 

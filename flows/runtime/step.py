@@ -8,8 +8,8 @@ from prefect import task
 from prefect.client.schemas.objects import State
 from prefect.logging import get_run_logger
 
-from flows.runs import current_run
-from tasks.patience import LONGEST_DELAY, TRANSIENT
+from flows.runtime.runs import current_run
+from tasks.retry import LONGEST_DELAY, TRANSIENT
 
 P = ParamSpec("P")
 R = TypeVar("R")

@@ -5,7 +5,7 @@ from urllib.parse import parse_qsl
 
 from pydantic import ValidationError
 
-from fleet.discovery import BootFacts
+from fleet.registry.discovery import BootFacts
 
 LONGEST_QUERY = 4096
 _MOST_FIELDS = 20

@@ -2,9 +2,9 @@
 
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
+from netboot.api.metrics import Metrics
 from netboot.boot import script_route, start_route
 from netboot.boot.rendering import LOCAL_BOOT, script
-from netboot.metrics import Metrics
 
 PATHS = frozenset({start_route.PATH, script_route.PATH})
 _OK = 200

@@ -4,14 +4,14 @@ from fastapi import APIRouter
 from pydantic import BaseModel, ConfigDict
 from sqlalchemy.orm import Session
 
-from fleet import installs
-from fleet.enrolment import Refused
 from fleet.errors import MusterError
 from fleet.hardware import Hardware
 from fleet.models import Grant
-from netboot.access import Token
+from fleet.registry import installs
+from fleet.registry.enrolment import Refused
+from netboot.api.access import Token
+from netboot.api.problems import documented
 from netboot.boot.seeding import INSPECTION_PATH
-from netboot.problems import documented
 from netboot.services import Use, utc_now
 
 router = APIRouter(tags=["boot"])

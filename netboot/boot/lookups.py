@@ -11,9 +11,9 @@ from datetime import datetime
 
 from sqlalchemy.orm import Session
 
-from fleet import discovery, grant_rules, grants
-from fleet.discovery import BootFacts
 from fleet.models import Grant, Machine
+from fleet.registry import discovery, grant_rules, grants
+from fleet.registry.discovery import BootFacts
 from netboot.writer import GroupWriter
 
 MOST_TOGETHER = 250

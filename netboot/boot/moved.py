@@ -12,10 +12,10 @@ from datetime import UTC, datetime
 
 from sqlalchemy.orm import Session
 
-from fleet import machines
 from fleet.errors import MusterError
 from fleet.host.ssh_options import ssh_command
 from fleet.models import Machine
+from fleet.registry import machines
 from fleet.settings import Settings
 from netboot.writer import GroupWriter
 

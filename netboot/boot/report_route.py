@@ -8,14 +8,14 @@ from fastapi import APIRouter, Depends, Request
 from pydantic import BaseModel, ConfigDict, Field, ValidationError
 from sqlalchemy.orm import Session
 
-from fleet import installs
-from fleet.enrolment import Refused
 from fleet.errors import InvalidRequest, MusterError
-from fleet.installs import Phase
 from fleet.models import Grant
-from netboot.access import Token
+from fleet.registry import installs
+from fleet.registry.enrolment import Refused
+from fleet.registry.installs import Phase
+from netboot.api.access import Token
+from netboot.api.problems import documented
 from netboot.boot.seeding import REPORT_PATH
-from netboot.problems import documented
 from netboot.services import Use, utc_now
 
 router = APIRouter(tags=["boot"])

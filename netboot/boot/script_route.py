@@ -18,11 +18,11 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 from starlette.responses import Response
 
-from fleet import events, grants
 from fleet.errors import MusterError
-from fleet.grants import Claim
 from fleet.models import Grant, GrantKind, Machine
-from fleet.tables import EventRow
+from fleet.registry import events, grants
+from fleet.registry.grants import Claim
+from fleet.registry.tables import EventRow
 from netboot.boot import seeding
 from netboot.boot.asking import facts_of, linux_of
 from netboot.boot.documented import ASKED, SCRIPT

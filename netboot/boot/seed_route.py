@@ -8,12 +8,12 @@ from fastapi import APIRouter, Path, Request
 from sqlalchemy.orm import Session
 from starlette.responses import Response
 
-from fleet import seeds
-from fleet.enrolment import Refused
 from fleet.errors import TokenUnknown
-from fleet.seeds import Fetched
+from fleet.registry import seeds
+from fleet.registry.enrolment import Refused
+from fleet.registry.seeds import Fetched
+from netboot.api.problems import documented
 from netboot.boot import seeding
-from netboot.problems import documented
 from netboot.services import Use, utc_now
 
 logger = logging.getLogger(__name__)

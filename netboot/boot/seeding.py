@@ -8,15 +8,15 @@ from functools import lru_cache
 from pathlib import Path
 from urllib.parse import urlsplit
 
-from fleet import assets
-from fleet.assets import AssetsUnusable, Manifest
+from fleet.boot import assets
+from fleet.boot.assets import AssetsUnusable, Manifest
 from fleet.errors import SetupFailed
 from fleet.host.apt_sources import debian_sources, find_mirrors
 from fleet.models import DiskSelector, Grant, GrantKind, Machine
-from fleet.seeds import Fetched
+from fleet.registry.seeds import Fetched
 from fleet.settings import Settings
 from netboot.boot.rendering import boot_base
-from netboot.first_boot import machines_url, operator_keys, own_certificate
+from netboot.first_boot.installer import machines_url, operator_keys, own_certificate
 from netboot.seed import values as seed
 from netboot.seed.overlay import render_inspection_seed, render_seed
 from netboot.seed.preseed import kernel_arguments, render_preseed

@@ -17,11 +17,11 @@ from urllib.parse import urlsplit
 
 from sqlalchemy.exc import SQLAlchemyError
 
-from fleet import installs
 from fleet.errors import SetupFailed
 from fleet.host.namespaces import open_datagram_socket, parse_namespace_bind
 from fleet.models import Grant
-from fleet.registry import Registry
+from fleet.registry import installs
+from fleet.registry.database import Registry
 from fleet.settings import Settings
 from netboot.boot.log_files import append, log_path, readable
 

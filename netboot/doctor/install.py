@@ -2,7 +2,7 @@
 
 from datetime import timedelta
 
-from fleet.firmware import package_for
+from fleet.boot.firmware import package_for
 from fleet.models import Event, GrantKind
 from fleet.states import MachineState
 from netboot.doctor.model import Case, Finding, blocks, warns

@@ -9,16 +9,18 @@ from urllib.parse import urlsplit
 
 from sqlalchemy.exc import SQLAlchemyError
 
-from fleet import assets, authority, events, grant_rules, grants, machines
+from fleet.boot import assets
+from fleet.boot.firmware import PACKAGES
 from fleet.errors import MusterError
-from fleet.firmware import PACKAGES
 from fleet.host.addresses import own_addresses
 from fleet.host.apt_sources import find_mirrors
 from fleet.models import Machine
-from fleet.registry import Registry
+from fleet.pki import authority
+from fleet.registry import events, grant_rules, grants, machines
+from fleet.registry.database import Registry
 from fleet.settings import Settings
-from netboot.dhcp_probe import servers_on
 from netboot.doctor import dnsmasq_log, nginx_log
+from netboot.doctor.dhcp_probe import servers_on
 from netboot.doctor.model import Case, Host, Request
 
 # Older log lines are ignored: people diagnose a PC soon after it failed to boot.

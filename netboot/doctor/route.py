@@ -5,11 +5,11 @@ from typing import Annotated
 from fastapi import APIRouter, Path
 from pydantic import BaseModel
 
-from netboot.access import ForOperators
+from netboot.api.access import ForOperators
+from netboot.api.problems import documented
 from netboot.doctor.model import Finding
 from netboot.doctor.observe import observe, observe_host
 from netboot.doctor.rules import diagnose
-from netboot.problems import documented
 from netboot.services import Use
 
 router = APIRouter(tags=["machines"], dependencies=[ForOperators])

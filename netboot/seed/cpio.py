@@ -5,8 +5,8 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from pathlib import PurePosixPath
 
-from fleet import cpio
-from fleet.cpio import Entry
+from fleet.boot import cpio
+from fleet.boot.cpio import Entry
 
 _PADDING = 512
 

@@ -5,10 +5,10 @@ installer ends. `root` is a prefix for all paths in the scripts: empty on a mach
 tests.
 """
 
-from fleet import firmware
+from fleet.boot import firmware
 from fleet.host.apt_sources import AptSource
 from fleet.models import SMALLEST_DISK, TOO_SMALL
-from netboot.first_boot import UNIT_NAME, RenderedFile, first_boot_files
+from netboot.first_boot.installer import UNIT_NAME, RenderedFile, first_boot_files
 from netboot.seed.cpio import CpioFile, write_cpio
 from netboot.seed.preseed import render_preseed, render_wipe_answers
 from netboot.seed.rendering import render

@@ -13,7 +13,7 @@ from pathlib import PurePosixPath
 from typing import Literal
 from urllib.parse import urlsplit
 
-from fleet.assets import BASE_SYSTEM
+from fleet.boot.assets import BASE_SYSTEM
 from fleet.errors import InvalidRequest
 from fleet.names import check_name
 

@@ -9,9 +9,9 @@ from datetime import datetime
 from email.utils import parsedate_to_datetime
 from pathlib import Path
 
-from fleet.assets import Sha256
+from fleet.boot.assets import Sha256
+from fleet.boot.firmware import PACKAGES as FIRMWARE_PACKAGES
 from fleet.errors import SetupFailed
-from fleet.firmware import PACKAGES as FIRMWARE_PACKAGES
 from fleet.host.apt_sources import DEBIAN_KEYRING
 from fleet.models import Frozen
 from tasks.assets.debian_archive import NotOnMirror

@@ -15,7 +15,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 from fleet.errors import SetupFailed
-from fleet.host.whole_files import write_whole
+from fleet.host.atomic_files import write_whole
 from fleet.models import Frozen
 from fleet.settings import Settings
 from tasks.commands import environment

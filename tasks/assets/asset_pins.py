@@ -5,9 +5,9 @@ from pathlib import Path
 
 from pydantic import TypeAdapter, ValidationError
 
-from fleet.assets import Pin
+from fleet.boot.assets import Pin
 from fleet.errors import SetupFailed
-from fleet.host.whole_files import write_whole
+from fleet.host.atomic_files import write_whole
 from fleet.settings import Settings
 
 _PINS = TypeAdapter(tuple[Pin, ...])

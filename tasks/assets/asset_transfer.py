@@ -16,7 +16,7 @@ from typing import IO
 
 from pydantic import ValidationError
 
-from fleet.assets import (
+from fleet.boot.assets import (
     MANIFEST,
     AssetFile,
     AssetsUnusable,

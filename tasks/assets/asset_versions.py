@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from fleet.assets import (
+from fleet.boot.assets import (
     LIVE,
     MANIFEST,
     AssetFile,

@@ -13,10 +13,10 @@ from collections.abc import Iterable
 from fnmatch import fnmatch
 from pathlib import Path
 
-from fleet.assets import BASE_SYSTEM
+from fleet.boot.assets import BASE_SYSTEM
 from fleet.errors import SetupFailed
 from fleet.host.apt_sources import AptSource
-from fleet.host.whole_files import write_whole
+from fleet.host.atomic_files import write_whole
 from fleet.models import Frozen
 from fleet.settings import Settings
 from tasks.assets.apt_index import BASE, SUITE, SYSTEM

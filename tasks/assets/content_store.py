@@ -13,7 +13,7 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from fleet.errors import SetupFailed
-from fleet.host.whole_files import put_in_place
+from fleet.host.atomic_files import put_in_place
 from tasks.cache import sha256_of, writing
 
 

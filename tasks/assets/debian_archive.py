@@ -12,7 +12,7 @@ import httpx
 from pydantic import Field
 from tenacity import Retrying, retry_if_exception_type, stop_after_attempt, wait_exponential
 
-from fleet.assets import PlainPath, Sha256
+from fleet.boot.assets import PlainPath, Sha256
 from fleet.errors import SetupFailed
 from fleet.host.apt_access import access_to
 from fleet.models import Frozen

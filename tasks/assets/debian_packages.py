@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from pydantic import Field, ValidationError
 
-from fleet.assets import PlainPath, Sha256
+from fleet.boot.assets import PlainPath, Sha256
 from fleet.errors import SetupFailed
 from fleet.models import Frozen
 

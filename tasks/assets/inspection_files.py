@@ -9,8 +9,8 @@ import stat
 from collections.abc import Iterable, Mapping
 from pathlib import Path
 
-from fleet.cpio import Entry, folders_of, write_cpio
-from fleet.firmware import BY_DRIVER
+from fleet.boot.cpio import Entry, folders_of, write_cpio
+from fleet.boot.firmware import BY_DRIVER
 from tasks.assets.installer_images import unpack
 from tasks.assets.own_udebs import EPOCH
 

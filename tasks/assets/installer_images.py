@@ -6,7 +6,7 @@ import subprocess
 from collections.abc import Mapping
 from pathlib import Path
 
-from fleet.cpio import Entry, read_cpio
+from fleet.boot.cpio import Entry, read_cpio
 from fleet.errors import SetupFailed
 from fleet.models import Frozen
 from tasks.assets.debian_packages import fields_of, stanzas

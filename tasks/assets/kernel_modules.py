@@ -10,7 +10,7 @@ import subprocess
 from collections.abc import Iterable, Mapping, Set
 from pathlib import Path
 
-from fleet.cpio import Entry
+from fleet.boot.cpio import Entry
 from fleet.errors import SetupFailed
 from tasks.assets.debian_packages import Package
 from tasks.assets.installer_images import unpack

@@ -10,9 +10,9 @@ from collections.abc import Iterable
 from datetime import UTC, datetime
 from pathlib import Path
 
-from fleet.assets import Manifest, Pin
-from fleet.cpio import Entry
-from fleet.firmware import BY_DRIVER
+from fleet.boot.assets import Manifest, Pin
+from fleet.boot.cpio import Entry
+from fleet.boot.firmware import BY_DRIVER
 from fleet.models import Frozen
 from fleet.settings import Settings
 from tasks.assets import (

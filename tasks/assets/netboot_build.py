@@ -4,7 +4,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-from fleet.assets import Pin, check_version, live_id, version_dir
+from fleet.boot.assets import Pin, check_version, live_id, version_dir
 from fleet.host.apt_sources import APT_DIR, find_mirrors
 from fleet.models import Frozen
 from fleet.settings import Settings

@@ -7,7 +7,7 @@ They are in our own udeb, made from the signed package of the image's kernel.
 from collections.abc import Iterable, Mapping, Sequence, Set
 from dataclasses import dataclass
 
-from fleet.assets import Pin
+from fleet.boot.assets import Pin
 from fleet.errors import SetupFailed
 from fleet.models import Frozen
 from tasks.assets.debian_packages import Package

@@ -6,7 +6,7 @@ configured. A home that they created keeps this rule until its owner sets `offli
 
 from clients.model_hub import is_offline
 from fleet.settings import Settings
-from tasks.packages import is_managed
+from tasks.pip_download import is_managed
 
 _MARKER = "hub-downloads"
 _SIGNS_OF_USE = ("expert.json", "prefect/prefect.db")

@@ -30,7 +30,7 @@ from tasks.models.embedder_store import (
     put_in_place,
     scratch,
 )
-from tasks.packages import Sha256
+from tasks.pip_download import Sha256
 
 DEADLINE_SECONDS = 900.0
 _READ_TIMEOUT = 30.0

@@ -18,7 +18,7 @@ import httpx
 from clients.model_hub import Location
 from fleet.errors import SetupFailed
 from tasks.cache import Progress, sha256_of
-from tasks.packages import DownloadFailed, HashMismatch
+from tasks.pip_download import DownloadFailed, HashMismatch
 
 _READ_TIMEOUT = 30.0
 # Attempts in a row without any new data.

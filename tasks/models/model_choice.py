@@ -7,9 +7,9 @@ from collections.abc import Iterable
 import psutil
 
 from fleet.models import Frozen
+from tasks.llama_cpp.toolchain import cpu_level, read_cpu_flags
 from tasks.models.model_files import Model
 from tasks.models.speed import Host, call_seconds
-from tasks.toolchain import cpu_level, read_cpu_flags
 
 SPARE_MEMORY = 512 << 20
 """Memory that stays free for everything else on the host."""

@@ -24,10 +24,10 @@ from fleet.errors import InvalidRequest, SetupFailed
 from fleet.models import Frozen
 from fleet.settings import Settings
 from tasks.cache import Progress, exclusively, sha256_of, writing
+from tasks.llama_cpp.toolchain import Level
 from tasks.models.download_policy import is_index_only
 from tasks.models.file_download import download_file
-from tasks.packages import Distribution, HashMismatch, Sha256, download, verify
-from tasks.toolchain import Level
+from tasks.pip_download import Distribution, HashMismatch, Sha256, download, verify
 
 DATA_FILE = Path(__file__).parents[1] / "models.yaml"
 

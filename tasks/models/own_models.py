@@ -13,7 +13,7 @@ from clients.model_hub import Location, is_offline
 from fleet.configuration.file_names import as_saved
 from fleet.configuration.written import read_written, read_yaml, yaml_line
 from fleet.errors import InvalidRequest, SetupFailed
-from fleet.host.whole_files import write_whole
+from fleet.host.atomic_files import write_whole
 from fleet.local_expert import ModelOffer, read_choice
 from fleet.models import Frozen
 from fleet.settings import Settings

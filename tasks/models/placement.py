@@ -7,10 +7,10 @@ from types import MappingProxyType
 
 from fleet.hardware import Hardware
 from fleet.models import Frozen, Machine
+from tasks.llama_cpp.toolchain import Level
 from tasks.models.model_choice import choose
 from tasks.models.model_files import Model
 from tasks.models.speed import Host, call_seconds
-from tasks.toolchain import Level
 
 # For the system, Consul and Nomad.
 _SYSTEM_MEMORY = 600 << 20

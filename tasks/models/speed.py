@@ -7,8 +7,8 @@ handles many tokens at once, so it is limited by the cores.
 from collections.abc import Mapping
 
 from fleet.models import Frozen
+from tasks.llama_cpp.toolchain import Kind, Level, cpu_kind
 from tasks.models.model_files import Model
-from tasks.toolchain import Kind, Level, cpu_kind
 
 # In bytes a second, for machines that did not measure it: DDR2, DDR3, DDR4.
 _BANDWIDTH: Mapping[Level, float] = {

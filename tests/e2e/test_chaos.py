@@ -52,7 +52,7 @@ def _flow(stand: Stand, run_id: str) -> list[Process]:
 
 def _engine(stand: Stand, run_id: str) -> list[Process]:
     """The pre-imported engine itself, without the runs' engines that it forked."""
-    found = stand.find("flows.engine_server")
+    found = stand.find("flows.runtime.fork_server")
     pids = {process.pid for process in found}
     return [process for process in found if process.ppid() not in pids]
 

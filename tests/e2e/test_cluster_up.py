@@ -10,11 +10,11 @@ from datetime import UTC, datetime, timedelta
 import httpx
 import pytest
 
-from fleet import cluster_keys
-from fleet.authority import SERVER_LIFE, Authority, Pair, ensure, read_facts
+from fleet.cluster import credentials
+from fleet.pki.authority import SERVER_LIFE, Authority, Pair, ensure, read_facts
 from fleet.settings import CHECKOUT, Settings
 from lab import machine as laboratory
-from tasks.models import llama_cpp
+from tasks.llama_cpp import build_cache
 from tests.conftest import free_port
 from tests.stages.cluster_up import Muster, muster_up, settings_of
 from tests.stages.laboratory import inside
@@ -106,7 +106,7 @@ def test_machines_serve_one_model_together(
     it has that again.
     """
     # A new host needs longer for this than a command may take here.
-    engine = llama_cpp.build(settings, lambda *_: None, target="every")
+    engine = build_cache.build(settings, lambda *_: None, target="every")
     placed = muster("expert", "place", "--yes", "--model", SMALL_MODEL, "--over", "3")
     assert 0 == placed.returncode, placed
     together = f"expert-{SMALL_MODEL}-shared"
@@ -205,7 +205,7 @@ def test_a_full_disk_is_named(muster: Muster, settings: Settings) -> None:
 
 def test_a_token_that_has_ended_comes_back(muster: Muster, settings: Settings) -> None:
     """Consul deletes such a token; the check makes it anew."""
-    own = next(cluster_keys.folder_of(settings).glob("*/node.token")).read_text().strip()
+    own = next(credentials.folder_of(settings).glob("*/node.token")).read_text().strip()
 
     def ask(token: str, what: str, method: str = "GET") -> str:
         url = f"http://127.0.0.1:8500/v1/acl/token/{what}"
@@ -213,7 +213,7 @@ def test_a_token_that_has_ended_comes_back(muster: Muster, settings: Settings) -
         return inside(settings, "lab-1", *curl, url)
 
     known = json.loads(ask(own, "self"))["AccessorID"]
-    assert "true" == ask(cluster_keys.token_of(settings, "consul"), known, "DELETE")
+    assert "true" == ask(credentials.token_of(settings, "consul"), known, "DELETE")
     wait_for("the token to be gone", lambda: "not found" in ask(own, "self"))
     assert "new tokens for members: 1" in muster("cluster", "check").stdout
     wait_for("the token to be there", lambda: own in ask(own, "self"))
@@ -221,7 +221,7 @@ def test_a_token_that_has_ended_comes_back(muster: Muster, settings: Settings) -
 
 def test_certificates_that_have_ended_are_renewed(muster: Muster, settings: Settings) -> None:
     """After a year without the control node nobody trusts anybody. The check says so, and helps."""
-    keys = cluster_keys.folder_of(settings)
+    keys = credentials.folder_of(settings)
     long_ago = datetime.now(UTC) - SERVER_LIFE - timedelta(days=1)
     for own in keys.glob("*/node.crt"):
         names = read_facts(own).names

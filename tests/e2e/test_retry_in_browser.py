@@ -9,7 +9,7 @@ from playwright.sync_api import Page, expect
 
 from fleet import todo
 from fleet.states import JobState, MachineState
-from netboot.first_boot import TOKEN_PATH, UNIT_NAME
+from netboot.first_boot.installer import TOKEN_PATH, UNIT_NAME
 from tests.e2e.conftest import StartStand
 from tests.stages.browser import CHROMIUM, take_screenshot
 from tests.stages.muster_up import PLAYBOOKS, Stand, wait_until

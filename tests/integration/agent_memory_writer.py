@@ -21,7 +21,7 @@ from agent_app.memory.facts import Memory
 from agent_app.memory.snapshots import Snapshots
 from agent_app.memory.vectors import NumpyEngine
 from agent_app.models import Role
-from agent_app.records.store import Store
+from agent_app.storage.store import Store
 from tests.stages.agent_memory import WordVectors
 
 NAMES = ("one", "two")

@@ -17,7 +17,7 @@ import uvicorn
 
 from cli.laboratory.cluster_programs import ensure_consul
 from clients.prefect.client import Prefect
-from fleet.registry import Registry
+from fleet.registry.database import Registry
 from fleet.settings import Settings, load_settings
 from netboot.app import create_app
 from tests.conftest import free_port

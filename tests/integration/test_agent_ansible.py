@@ -13,9 +13,9 @@ from agent_app.approvals.policy import Policy, Rule
 from agent_app.errors import ToolRefused
 from agent_app.models import ApprovalState
 from agent_app.runs.watched_runs import RunWatcher
-from agent_app.tools.ansible import AnsibleTools
-from agent_app.tools.cluster import ClusterTools
-from agent_app.tools.playbooks import Playbooks
+from agent_app.tools.machines.registry import ClusterTools
+from agent_app.tools.runs.ansible import AnsibleTools
+from agent_app.tools.runs.playbooks import Playbooks
 from clients.errors import NotFound, Refused, Unreachable
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect

@@ -12,8 +12,8 @@ import pytest
 
 from agent_app.errors import ToolRefused
 from agent_app.models import Caller, Preview, ToolResult
-from agent_app.tools import ssh_reach
-from agent_app.tools.care import CareTools
+from agent_app.tools.machines import ssh_reach
+from agent_app.tools.machines.power import CareTools
 from agent_app.tools.model import Tool
 from clients.muster_api import MusterApi
 from clients.prefect.models import FlowRun

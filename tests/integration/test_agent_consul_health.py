@@ -7,8 +7,8 @@ from pathlib import Path
 import httpx
 import pytest
 
-from agent_app.tools.cluster import ClusterTools
-from clients.consul import Consul
+from agent_app.tools.machines.registry import ClusterTools
+from clients.cluster.consul import Consul
 from clients.errors import Unreachable
 from clients.muster_api import MusterApi
 from fleet.settings import Settings

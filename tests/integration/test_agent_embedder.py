@@ -14,7 +14,7 @@ from agent_app.memory import embedder as embedders
 from agent_app.memory.embedder import SWITCH_ON, LazyEmbedder, choose_embedder
 from agent_app.memory.model_files import find_model, verify
 from agent_app.memory.reference import TOLERANCE, compare, reference
-from cli.start.embeddings import fetch_in_background
+from cli.up.embeddings import fetch_in_background
 from clients.model_hub import Offline
 from fleet.errors import SetupFailed
 from fleet.settings import Settings

@@ -13,8 +13,8 @@ import pytest
 from agent_app.errors import ToolFailed, ToolRefused
 from agent_app.models import ApprovalState, Caller, Risk
 from agent_app.runs.watched_runs import RunWatcher
-from agent_app.tools.flows import FlowTools
-from agent_app.tools.run_tools import RunTools
+from agent_app.tools.runs.flows import FlowTools
+from agent_app.tools.runs.run_tools import RunTools
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
 from tests.stages.agent_gate import ME, Room, open_room, until

@@ -16,12 +16,12 @@ import uvicorn
 from fastapi import FastAPI
 from openai.types.chat import ChatCompletion
 
-from agent_app.routing.experts import Expert
+from agent_app.llm.experts import Expert
 from agent_app.routing.router import Router
-from agent_app.web.access import Access
+from agent_app.web.auth.access import Access
+from agent_app.web.auth.tickets import Tickets
 from agent_app.web.boundary import BodyLimit, Boundary
-from agent_app.web.gateway import routes
-from agent_app.web.tickets import Tickets
+from agent_app.web.protocols.gateway import routes
 from fleet.settings import Settings
 from tests.conftest import free_port
 from tests.stages.scripted_expert import Script, ScriptedExpert

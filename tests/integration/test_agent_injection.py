@@ -15,7 +15,7 @@ import pytest
 from agent_app.approvals.policy import Policy, Rule
 from agent_app.errors import ChallengeFailed
 from agent_app.models import ApprovalState, Caller, Origin, Risk, ToolResult
-from agent_app.tools.cluster_text import events_text, machine_text, todo_text
+from agent_app.tools.machines.registry_text import events_text, machine_text, todo_text
 from clients.muster_api import chosen_machine
 from fleet.errors import MusterError
 from fleet.models import Event, Machine

@@ -15,11 +15,11 @@ import pytest
 
 from fleet.errors import SetupFailed
 from fleet.settings import CHECKOUT, Settings
-from tasks.models import llama_build
-from tasks.models.llama_cpp import build, read_build, read_made
-from tasks.models.llama_recipe import PROGRAMS
-from tasks.packages import Distribution, HashMismatch
-from tasks.toolchain import find_toolchain
+from tasks.llama_cpp import llama_build
+from tasks.llama_cpp.build_cache import build, read_build, read_made
+from tasks.llama_cpp.llama_recipe import PROGRAMS
+from tasks.llama_cpp.toolchain import find_toolchain
+from tasks.pip_download import Distribution, HashMismatch
 from tests.stages.package_index import PackageIndex
 
 CMAKE = """\
@@ -52,8 +52,8 @@ BUILD = """
 import sys
 from fleet.settings import Settings
 from tasks.models import llama_build
-from tasks.models.llama_cpp import build
-from tasks.packages import Distribution
+from tasks.llama_cpp.build_cache import build
+from tasks.pip_download import Distribution
 llama_build._NICE = ()  # the tests beside this one leave little to the nice
 engine = Distribution.model_validate_json(sys.argv[2])
 build(Settings(cache_dir=sys.argv[1]), lambda *told: print(*told, flush=True), engine=engine)

@@ -27,7 +27,7 @@ from fleet.local_expert import (
     read_status,
 )
 from fleet.settings import CHECKOUT, Settings
-from tasks.models import llama_engine
+from tasks.llama_cpp import llama_engine
 from tasks.models.model_files import find_model, model_path
 from tasks.models.own_models import own_path
 from tests.conftest import free_port

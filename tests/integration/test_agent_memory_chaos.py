@@ -19,7 +19,7 @@ import pytest
 
 from agent_app.memory.facts import Memory
 from agent_app.memory.snapshots import Snapshots
-from agent_app.records.store import Store
+from agent_app.storage.store import Store
 from fleet.settings import CHECKOUT
 from tests.stages.agent_memory import DIMENSION, WordVectors, vectors
 

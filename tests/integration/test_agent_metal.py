@@ -11,12 +11,12 @@ import pytest
 
 from agent_app.errors import ChallengeFailed, ToolFailed, ToolRefused
 from agent_app.models import Approval, ApprovalState
-from agent_app.tools.metal import NEW, MetalTools
+from agent_app.tools.provisioning.installation import NEW, MetalTools
 from clients.muster_api import MusterApi
-from fleet import grants, installs, machines
 from fleet.hardware import read_hardware
 from fleet.models import Grant, GrantKind, Machine
-from fleet.registry import Registry
+from fleet.registry import grants, installs, machines
+from fleet.registry.database import Registry
 from fleet.settings import Settings
 from tests.integration.conftest import Api
 from tests.stages.agent_gate import ME, Room, open_room

@@ -13,7 +13,7 @@ from fleet.settings import Settings
 from tasks.models import file_download, own_models
 from tasks.models.file_download import download_file
 from tasks.models.model_files import Model, fetch, is_fetched, model_path
-from tasks.packages import DownloadFailed, HashMismatch
+from tasks.pip_download import DownloadFailed, HashMismatch
 from tests.stages.file_server import FileServer, serving
 from tests.unit.test_gguf_header import USUAL, gguf
 

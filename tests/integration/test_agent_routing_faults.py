@@ -10,8 +10,8 @@ from typing import Any
 
 import pytest
 
+from agent_app.llm.errors import Fault
 from agent_app.routing import answer as answers
-from agent_app.routing.faults import Fault
 from agent_app.routing.records import AllFailed, BrokenOff
 from agent_app.routing.router import Router
 from tests.conftest import free_port

@@ -19,7 +19,7 @@ from pipecat.processors.aggregators.llm_context import LLMContext
 from pipecat.services.llm_service import FunctionCallParams
 from pipecat.tests.utils import run_test
 
-from agent_app.routing.llm import ExpertLLM
+from agent_app.pipeline.llm_service import ExpertLLM
 from agent_app.routing.records import BrokenOff, RoutingRecord
 from agent_app.routing.router import Router
 from fleet.settings import Settings

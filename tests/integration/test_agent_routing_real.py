@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from agent_app.routing.health import Seen
+from agent_app.routing.circuit_breaker import Seen
 from agent_app.routing.records import RoutingRecord
 from agent_app.routing.router import Router
 from fleet.settings import Settings

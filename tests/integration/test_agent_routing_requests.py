@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from agent_app.routing.health import Breaker, Seen
+from agent_app.routing.circuit_breaker import Breaker, Seen
 from agent_app.routing.records import AllFailed
 from agent_app.routing.router import Router
 from agent_app.routing.rules import places

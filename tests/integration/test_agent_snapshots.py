@@ -22,7 +22,7 @@ from agent_app.memory.conversation import ConversationLog
 from agent_app.memory.facts import Memory
 from agent_app.memory.snapshots import AUTOMATIC_KEPT, Snapshots
 from agent_app.models import Role
-from agent_app.records.store import Store
+from agent_app.storage.store import Store
 from fleet.errors import InvalidRequest
 from fleet.redaction import Redactor
 from tests.stages.agent_memory import WordVectors

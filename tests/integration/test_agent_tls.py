@@ -9,7 +9,7 @@ from typing import Any
 import httpx
 import pytest
 
-from cli.start.phone import https_lines
+from cli.up.phone import https_lines
 from cli.voice.connection import Endpoint
 from cli.voice.session import talk_from_files
 from fleet.errors import SetupFailed

@@ -6,12 +6,12 @@ from pathlib import Path
 import httpx
 import pytest
 
+from agent_app.llm.experts import Expert
+from agent_app.llm.tokens import CannotCount, TokenCounts, count_tokens
 from agent_app.memory.conversation import ConversationLog
 from agent_app.memory.windows import MESSAGE_OVERHEAD, used
 from agent_app.models import Role
-from agent_app.records.store import Store
-from agent_app.routing.experts import Expert
-from agent_app.routing.tokens import CannotCount, TokenCounts, count_tokens
+from agent_app.storage.store import Store
 from tests.conftest import free_port
 from tests.stages.llama_server import SMALL_MODEL, llama_server
 from tests.stages.scripted_expert import ScriptedExpert

@@ -10,7 +10,7 @@ import pytest
 from prefect.utilities.callables import parameter_schema
 from pydantic import BaseModel, Field, SecretStr
 
-from agent_app.tools.flows import parameters_of
+from agent_app.tools.runs.flows import parameters_of
 from tests.conftest import free_port
 from tests.stages.llama_server import llama_server, small_model  # noqa: F401
 

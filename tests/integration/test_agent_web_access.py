@@ -15,11 +15,11 @@ from websockets.exceptions import ConnectionClosed, InvalidStatus
 from websockets.sync.client import ClientConnection, connect
 from websockets.sync.connection import Connection
 
-from agent_app.web import tickets
-from agent_app.web.access import FAILURES, OPEN_PATHS
+from agent_app.web.auth import tickets
+from agent_app.web.auth.access import FAILURES, OPEN_PATHS
 from agent_app.web_server import WebServer
 from cli.agent_keys import ensure_local_keys
-from cli.sign_in import sign_in_lines
+from cli.commands.sign_in import sign_in_lines
 from fleet.errors import SetupFailed
 from fleet.settings import Settings
 from tests.conftest import free_port

@@ -14,7 +14,7 @@ from websockets.exceptions import ConnectionClosed
 from websockets.sync.client import ClientConnection, connect
 from websockets.sync.connection import Connection
 
-from agent_app.records.hub import QUEUED
+from agent_app.events import QUEUED
 from agent_app.web import socket as web_socket
 from tests.stages.agent_web import WebStage, web_stage
 

@@ -17,7 +17,7 @@ import psutil
 import pytest
 from ansible.parsing.vault import VaultLib, VaultSecret
 
-from cli.init import make_site
+from cli.commands.init import make_site
 from fleet.errors import (
     DeadlineExceeded,
     HostKeysChanged,

@@ -9,10 +9,10 @@ import httpx
 import pytest
 from sqlalchemy.orm import Session
 
-from fleet import enrolment, events, jobs, machines, tokens
 from fleet.errors import NameTaken
-from fleet.registry import Registry
-from fleet.reports import CallHome
+from fleet.registry import enrolment, events, jobs, machines, tokens
+from fleet.registry.database import Registry
+from fleet.registry.reports import CallHome
 from netboot.services import utc_now
 from netboot.writer import GroupWriter
 from tests.integration.conftest import host_key

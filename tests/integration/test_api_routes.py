@@ -7,11 +7,11 @@ from typing import Any
 import httpx
 import pytest
 
-from fleet import events, jobs, machines, tokens
-from fleet.registry import Registry
+from fleet.registry import events, jobs, machines, tokens
+from fleet.registry.database import Registry
+from fleet.registry.tables import GrantRow
 from fleet.settings import Settings
 from fleet.states import JobState
-from fleet.tables import GrantRow
 
 UNKNOWN_ID = "00000000-0000-4000-8000-000000000000"
 

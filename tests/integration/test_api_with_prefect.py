@@ -10,14 +10,14 @@ import pytest
 
 from clients.errors import Unreachable
 from clients.prefect.client import Prefect
-from fleet import jobs
 from fleet.errors import IllegalTransition
 from fleet.models import Job
-from fleet.registry import Registry, open_registry
+from fleet.registry import jobs
+from fleet.registry.database import Registry, open_registry
 from fleet.settings import Settings
 from fleet.states import JobState
-from netboot import job_control
-from netboot.outbox import HANDLE_CALL_HOME, Outbox
+from netboot.dispatch import job_control
+from netboot.dispatch.outbox import HANDLE_CALL_HOME, Outbox
 from tests.stages.agent_prefect import PrefectStage
 
 

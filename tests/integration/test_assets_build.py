@@ -9,8 +9,8 @@ from pathlib import Path
 
 import pytest
 
-from fleet.assets import BASE_SYSTEM, check_live, live_id, live_manifest, version_dir
-from fleet.cpio import read_cpio
+from fleet.boot.assets import BASE_SYSTEM, check_live, live_id, live_manifest, version_dir
+from fleet.boot.cpio import read_cpio
 from fleet.settings import Settings
 from tasks.assets.asset_pins import accept
 from tasks.assets.asset_transfer import export_version, import_version

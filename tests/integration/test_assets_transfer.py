@@ -14,7 +14,7 @@ from pathlib import Path
 
 import pytest
 
-from fleet.assets import AssetsUnusable, live_id, version_dir
+from fleet.boot.assets import AssetsUnusable, live_id, version_dir
 from fleet.errors import SetupFailed
 from fleet.settings import Settings
 from tasks.assets import private_apt

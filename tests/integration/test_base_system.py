@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from fleet.assets import BASE_SYSTEM
+from fleet.boot.assets import BASE_SYSTEM
 from fleet.errors import SetupFailed
 from netboot.seed.overlay import install_files
 from tasks.assets import base_system

@@ -12,10 +12,10 @@ import httpx
 import pytest
 from sqlalchemy import event, text
 
-from fleet import discovery, events, grants, machines
-from fleet.registry import Registry
+from fleet.registry import discovery, events, grants, machines
+from fleet.registry.database import Registry
 from fleet.settings import Settings
-from netboot import limits as limits_room
+from netboot.api import limits as limits_room
 from netboot.boot import script_route, seeding
 from netboot.boot.rendering import LOCAL_BOOT
 from tests.stages.boot import Pc, fetch_token, is_wiping, make_assets, report_token

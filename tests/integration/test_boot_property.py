@@ -20,23 +20,24 @@ from hypothesis.stateful import RuleBasedStateMachine, invariant, rule, run_stat
 from sqlalchemy import event, text
 
 from clients.prefect.client import Prefect
-from fleet import assets, discovery, enrolment, grants, installs, machines, seeds
-from fleet.enrolment import Accepted
+from fleet.boot import assets
 from fleet.errors import MusterError
-from fleet.grant_rules import FETCH_LIFE
-from fleet.installs import Phase
 from fleet.models import DiskSelector, GrantKind, Machine
-from fleet.registry import Registry
-from fleet.reports import CallHome
-from fleet.seeds import Fetched
+from fleet.registry import discovery, enrolment, grants, installs, machines, seeds
+from fleet.registry.database import Registry
+from fleet.registry.enrolment import Accepted
+from fleet.registry.grant_rules import FETCH_LIFE
+from fleet.registry.installs import Phase
+from fleet.registry.reports import CallHome
+from fleet.registry.seeds import Fetched
 from fleet.settings import Settings
 from fleet.states import MachineState
+from netboot.api.metrics import Metrics
 from netboot.boot import lookups, script_route, seeding
 from netboot.boot.lookups import BootLookups
 from netboot.boot.moved import MovedMachines
 from netboot.boot.rendering import LOCAL_BOOT
 from netboot.boot.script_route import decide
-from netboot.metrics import Metrics
 from netboot.services import Services
 from netboot.writer import GroupWriter
 from tests.stages.boot import (

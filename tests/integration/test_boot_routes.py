@@ -7,8 +7,9 @@ from typing import Any
 import httpx
 import pytest
 
-from fleet import assets, discovery, events, machines
-from fleet.registry import Registry
+from fleet.boot import assets
+from fleet.registry import discovery, events, machines
+from fleet.registry.database import Registry
 from fleet.settings import Settings
 from netboot.boot.rendering import LOCAL_BOOT
 from tests.stages.boot import (

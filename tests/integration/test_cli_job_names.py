@@ -4,15 +4,15 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from cli.job import _find  # pyright: ignore[reportPrivateUsage] - what every job command asks
+from cli.commands.job import _find  # pyright: ignore[reportPrivateUsage] - what every job command asks
 from clients.prefect.client import Prefect
-from fleet import machines
 from fleet.errors import IllegalTransition, UnknownJob, UnknownMachine
-from fleet.registry import Registry
+from fleet.registry import machines
+from fleet.registry.database import Registry
+from fleet.registry.tables import JobRow
 from fleet.settings import Settings
 from fleet.states import JobState
-from fleet.tables import JobRow
-from netboot import job_control
+from netboot.dispatch import job_control
 
 NOW = datetime(2026, 12, 1, tzinfo=UTC)
 

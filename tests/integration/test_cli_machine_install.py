@@ -10,15 +10,15 @@ from typing import Any
 import pytest
 from sqlalchemy import update
 
-from fleet import discovery, grants, seeds
-from fleet.discovery import BootFacts
-from fleet.enrolment import Refused
 from fleet.hardware import read_hardware
-from fleet.installs import take_inspection
-from fleet.registry import Registry, open_registry
-from fleet.seeds import Fetched
+from fleet.registry import discovery, grants, seeds
+from fleet.registry.database import Registry, open_registry
+from fleet.registry.discovery import BootFacts
+from fleet.registry.enrolment import Refused
+from fleet.registry.installs import take_inspection
+from fleet.registry.seeds import Fetched
+from fleet.registry.tables import MachineRow
 from fleet.settings import Settings
-from fleet.tables import MachineRow
 from tests.stages.boot import make_assets, make_operator_key
 from tests.stages.command_line import run_muster
 

@@ -11,22 +11,22 @@ import httpx
 import psutil
 import pytest
 
+from agent_app.llm.experts import Expert
 from agent_app.routing.cluster_experts import follow
-from agent_app.routing.experts import Expert
-from clients import cluster as asked
+from clients.cluster import connection as asked
+from clients.cluster.nomad_jobs import Job, Jobs
 from clients.errors import Conflict, Unreachable
-from clients.nomad_jobs import Job, Jobs
-from fleet import clocks, cluster_keys
+from fleet.cluster import clocks, credentials
+from fleet.cluster.deployments import Plan
 from fleet.configuration import job_templates
 from fleet.configuration.product import PRODUCT
-from fleet.deployments import Plan
 from fleet.errors import DeploymentFailed, InvalidRequest
 from fleet.models import Machine
 from fleet.redaction import Redactor
-from flows.expert_jobs import hosts
+from flows.steps.expert_jobs import hosts
 from lab import machine as laboratory
 from tasks.ansible.results import End
-from tasks.nomad_jobs import deploy, replace
+from tasks.nomad.deployment import deploy, replace
 from tests.stages.cluster import Cluster, three_machines
 from tests.stages.laboratory import inside
 from tests.stages.waiting import wait_for
@@ -74,7 +74,7 @@ def test_strangers_learn_nothing(three: Cluster) -> None:
 
 def test_one_members_token_reads_no_others_secrets(three: Cluster) -> None:
     """It keeps its own entry, and sees no tokens."""
-    own = cluster_keys.node_token(three.settings, three.machines["b"])
+    own = credentials.node_token(three.settings, three.machines["b"])
     assert "Permission denied" in str(three.ask("b", "acl/tokens", own))
     assert three.ask("b", "agent/members", own)
 

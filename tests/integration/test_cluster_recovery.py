@@ -7,10 +7,10 @@ from pathlib import Path
 
 import pytest
 
-from clients import cluster_backup
-from clients.cluster import let_out
-from clients.nomad import Nomad
-from fleet import cluster_keys
+from clients.cluster import backups
+from clients.cluster.connection import let_out
+from clients.cluster.nomad import Nomad
+from fleet.cluster import credentials
 from fleet.hardware import Disk, Hardware
 from lab import machine as laboratory
 from tests.stages.cluster import Cluster, cluster_of, three_machines
@@ -59,11 +59,11 @@ def test_restore_into_a_rebuilt_cluster_with_new_secrets(tmp_path: Path) -> None
         two.deploy()
         two.keep("a word")
         backup = tmp_path / "backup"
-        asyncio.run(cluster_backup.save(two.settings, list(two.machines.values()), backup))
+        asyncio.run(backups.save(two.settings, list(two.machines.values()), backup))
         assert 0o600 == backup.stat().st_mode & 0o777
 
         laboratory.destroy(two.settings, "a")
-        shutil.rmtree(cluster_keys.folder_of(two.settings))
+        shutil.rmtree(credentials.folder_of(two.settings))
         labels = two.machines["a"].labels
         two.boot("a")
         two.machines["a"] = two.machines["a"].model_copy(update={"labels": labels})
@@ -75,7 +75,7 @@ def test_restore_into_a_rebuilt_cluster_with_new_secrets(tmp_path: Path) -> None
         _interrupt_restore(two, backup, after_upload=True)
         assert ["web"] == [job.name for job in two.jobs()]
 
-        asyncio.run(cluster_backup.restore(two.settings, list(two.machines.values()), backup))
+        asyncio.run(backups.restore(two.settings, list(two.machines.values()), backup))
         wait_for("the cluster to be whole again", two.is_whole)
         wait_for("the job to serve again", lambda: two.serving("web") >= 2, 180)
         assert "a word" == two.kept()
@@ -92,7 +92,7 @@ def _interrupt_restore(cluster: Cluster, backup: Path, *, after_upload: bool) ->
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(Nomad, "restore", interrupted)
         with pytest.raises(InterruptedError):
-            asyncio.run(cluster_backup.restore(cluster.settings, machines, backup))
+            asyncio.run(backups.restore(cluster.settings, machines, backup))
 
 
 def test_the_only_server_is_replaced(tmp_path: Path) -> None:
@@ -124,7 +124,7 @@ def test_the_only_server_is_replaced(tmp_path: Path) -> None:
 
         gone = two.machines.pop("b")
         laboratory.destroy(two.settings, "b")
-        cluster_keys.mark_as_forming(two.settings)
+        credentials.mark_as_forming(two.settings)
         two.form()
         assert ["a"] == [member.name for member in two.look().members if member.votes]
         # After three days the others have forgotten a machine themselves.

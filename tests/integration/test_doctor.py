@@ -11,13 +11,14 @@ from pathlib import Path
 
 import pytest
 
-from fleet import authority, discovery, grants, installs, seeds
-from fleet.discovery import BootFacts
 from fleet.host.namespaces import run_in_namespace
 from fleet.models import DiskSelector, GrantKind
-from fleet.registry import Registry, open_registry
+from fleet.pki import authority
+from fleet.registry import discovery, grants, installs, seeds
+from fleet.registry.database import Registry, open_registry
+from fleet.registry.discovery import BootFacts
 from fleet.settings import Settings
-from netboot.dhcp_probe import servers_on
+from netboot.doctor.dhcp_probe import servers_on
 from netboot.doctor.model import Host
 from netboot.doctor.observe import observe, observe_host
 from netboot.doctor.rules import diagnose

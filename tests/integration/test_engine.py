@@ -17,7 +17,7 @@ import pytest
 from fleet.settings import CHECKOUT
 from tests.stages.waiting import wait_for
 
-CLIENT = CHECKOUT / "flows" / "engine_client.py"
+CLIENT = CHECKOUT / "flows" / "runtime" / "fork_client.py"
 NOT_FOUND = (
     b"HTTP/1.1 404 Not Found\r\nContent-Type: application/json\r\nContent-Length: 2\r\n\r\n{}"
 )
@@ -81,7 +81,7 @@ class Engine:
         self.socket.unlink(missing_ok=True)
         with (self.folder / "server.log").open("ab") as log:
             self.server = subprocess.Popen(
-                [sys.executable, "-m", "flows.engine_server", str(self.socket)],
+                [sys.executable, "-m", "flows.runtime.fork_server", str(self.socket)],
                 cwd=CHECKOUT,
                 env=self.environment(),
                 stdout=log,

@@ -14,8 +14,8 @@ import pytest
 from typer.testing import CliRunner
 
 from cli.main import app
-from fleet.authority import Authority, ensure
 from fleet.errors import DeadlineExceeded, InvalidRequest, MusterError, SetupFailed
+from fleet.pki.authority import Authority, ensure
 from tasks.models import fetch_embedder as fetching
 from tasks.models.embedder_store import is_whole
 from tasks.models.fetch_embedder import fetch_embedder

@@ -15,11 +15,11 @@ from typing import Any
 
 import pytest
 
-from fleet import jobs, machines, tokens
-from fleet.registry import Registry
+from fleet.registry import jobs, machines, tokens
+from fleet.registry.database import Registry
 from fleet.settings import Settings
 from fleet.states import JobState, MachineState
-from netboot import first_boot
+from netboot.first_boot import installer as first_boot
 
 HOST_KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ0FQvY6dCkVrGhPn3lVKf3dP1Vv0Yk5nJ2Q5rQ4yq1s"
 SCRIPT = Path(first_boot.__file__).parent / "templates" / "muster_first_boot.py"

@@ -9,10 +9,10 @@ import psutil
 import pytest
 
 from clients.errors import Unreachable
+from fleet.cluster.plan_digest import digest_of
 from fleet.host import locks, processes
-from fleet.plan_digest import digest_of
 from fleet.states import JobState, MachineState
-from netboot.reconciler import Reconciler
+from netboot.dispatch.reconciler import Reconciler
 from tests.stages.flow_plays import (
     COUNTS,
     SLOW,

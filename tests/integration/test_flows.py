@@ -8,8 +8,8 @@ import psutil
 import pytest
 
 from clients.prefect.models import FlowRun
-from fleet import events, machines
 from fleet.host import locks
+from fleet.registry import events, machines
 from fleet.states import JobState, MachineState
 from tests.stages.flow_plays import (
     COUNTS,

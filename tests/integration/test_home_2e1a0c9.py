@@ -14,14 +14,14 @@ from prefect.serializers import JSONSerializer
 from pydantic import BaseModel
 
 from agent_app.approvals.queue import ApprovalQueue
+from agent_app.events import Hub
 from agent_app.memory.conversation import ConversationLog
 from agent_app.memory.embedder import LazyEmbedder
 from agent_app.memory.facts import Memory
 from agent_app.memory.snapshots import Snapshots
-from agent_app.records.hub import Hub
-from agent_app.records.store import Store
-from fleet import events, jobs, machines
+from agent_app.storage.store import Store
 from fleet.redaction import Redactor
+from fleet.registry import events, jobs, machines
 from fleet.settings import Settings
 from fleet.states import JobState, MachineState
 from tasks import ssh

@@ -12,8 +12,8 @@ import httpx
 import pytest
 from sqlalchemy import text
 
-from fleet import events, jobs, machines
-from fleet.registry import Registry
+from fleet.registry import events, jobs, machines
+from fleet.registry.database import Registry
 from fleet.settings import Settings
 from fleet.states import MachineState
 

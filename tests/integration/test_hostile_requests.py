@@ -9,8 +9,8 @@ from typing import Any
 import httpx
 import pytest
 
-from fleet import jobs, machines
-from fleet.registry import Registry
+from fleet.registry import jobs, machines
+from fleet.registry.database import Registry
 from fleet.settings import Settings
 
 JINJA = "{{ lookup('pipe', 'touch /tmp/muster-owned') }}"

@@ -10,12 +10,12 @@ from typing import Any
 
 import pytest
 
-from fleet import discovery, grants, seeds
-from fleet.discovery import BootFacts
 from fleet.host.namespaces import run_in_namespace
 from fleet.models import DiskSelector, Grant, GrantKind
-from fleet.registry import Registry, open_registry
-from fleet.seeds import Fetched
+from fleet.registry import discovery, grants, seeds
+from fleet.registry.database import Registry, open_registry
+from fleet.registry.discovery import BootFacts
+from fleet.registry.seeds import Fetched
 from fleet.settings import Settings
 from netboot.boot import log_files, syslog
 from tests.stages.waiting import wait_for

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 from typer.testing import CliRunner
 
-from cli.lab import app
+from cli.commands.lab import app
 from fleet.errors import InvalidRequest, SetupFailed, UnknownMachine
 from fleet.settings import CHECKOUT, Settings
 from lab import teardown

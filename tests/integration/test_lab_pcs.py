@@ -10,9 +10,9 @@ import psutil
 import pytest
 from typer.testing import CliRunner
 
-from cli.lab import app
+from cli.commands.lab import app
+from cli.output.progress import Reporter
 from cli.packages import ensure_packages
-from cli.progress import Reporter
 from fleet.errors import InvalidRequest, SetupFailed, UnknownMachine
 from fleet.settings import Settings
 from lab import accelerator, network, pc, pxe, teardown

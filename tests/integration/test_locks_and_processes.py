@@ -19,7 +19,7 @@ from fleet.errors import DeadlineExceeded
 from fleet.host import locks, processes
 from fleet.models import Machine
 from fleet.settings import Settings
-from flows.runs import Run, machines_held
+from flows.runtime.runs import Run, machines_held
 
 context = multiprocessing.get_context("spawn")
 

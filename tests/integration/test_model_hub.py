@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from cli.start.embeddings import fetch_in_background
+from cli.up.embeddings import fetch_in_background
 from clients import model_hub
 from clients.errors import NotFound, Refused
 from clients.model_hub import HubFile, Offline
@@ -21,7 +21,7 @@ from tasks.models.convert import convert_smollm2
 from tasks.models.download_policy import mark_home
 from tasks.models.model_files import fetch, find_model
 from tasks.models.speed import Host
-from tasks.packages import DownloadFailed
+from tasks.pip_download import DownloadFailed
 
 NEW, OLD = "b" * 40, "a" * 40
 PINNED = b"the pinned weights"

@@ -9,9 +9,9 @@ from typing import Any
 
 import pytest
 
-from fleet import machines, tokens
 from fleet.models import Machine
-from fleet.registry import Registry
+from fleet.registry import machines, tokens
+from fleet.registry.database import Registry
 from fleet.settings import Settings
 from netboot.boot import moved
 from netboot.boot.moved import MovedMachines

@@ -13,19 +13,20 @@ import yaml
 from sqlalchemy import MetaData, create_engine, select
 
 from agent_app.approvals.queue import ApprovalQueue
+from agent_app.events import Hub
 from agent_app.memory.conversation import ConversationLog
 from agent_app.memory.embedder import LazyEmbedder
 from agent_app.memory.facts import Memory
 from agent_app.memory.snapshots import Snapshots
-from agent_app.records.hub import Hub
-from agent_app.records.store import Store
-from fleet import events, jobs, machines, todo
+from agent_app.storage.store import Store
+from fleet import todo
 from fleet.hardware import Disk, Nic
 from fleet.redaction import Redactor
-from fleet.registry import Registry
+from fleet.registry import events, jobs, machines
+from fleet.registry.database import Registry
+from fleet.registry.tables import TokenRow
 from fleet.settings import Settings
 from fleet.states import JobState, MachineState
-from fleet.tables import TokenRow
 from tasks import inventory, ssh
 from tests.integration.test_registry_upgrade import migrate
 

@@ -9,12 +9,13 @@ import pytest
 
 from clients.errors import Unreachable
 from clients.prefect.client import Prefect
-from fleet import jobs, todo
+from fleet import todo
 from fleet.models import Job
-from fleet.registry import Registry
+from fleet.registry import jobs
+from fleet.registry.database import Registry
 from fleet.settings import Settings
 from fleet.states import JobState
-from netboot.outbox import Outbox
+from netboot.dispatch.outbox import Outbox
 
 
 class Refuses(BaseHTTPRequestHandler):

@@ -11,17 +11,18 @@ from pydantic import SecretStr
 from sqlalchemy import create_engine, text
 
 import clients.prefect.client
-import netboot.reconciler
+import netboot.dispatch.reconciler
 from clients.errors import Unreachable
 from clients.prefect.client import Prefect
-from fleet import jobs, machines, todo
+from fleet import todo
 from fleet.host import locks
 from fleet.models import Job
-from fleet.registry import Registry
+from fleet.registry import jobs, machines
+from fleet.registry.database import Registry
 from fleet.settings import Settings
 from fleet.states import JobState, MachineState
-from netboot.outbox import Outbox
-from netboot.reconciler import Reconciler
+from netboot.dispatch.outbox import Outbox
+from netboot.dispatch.reconciler import Reconciler
 from tests.conftest import free_port
 from tests.integration.conftest import Api
 from tests.stages.agent_prefect import PrefectStage
@@ -171,7 +172,7 @@ def test_a_failure_is_told_however_many_runs_wait(
 ) -> None:
     """The runs of a classroom that wait for their turn hide none that failed without a hook."""
     monkeypatch.setattr(clients.prefect.client, "PAGE", 2)
-    monkeypatch.setattr(netboot.reconciler, "_HOOK_SECONDS", 0)
+    monkeypatch.setattr(netboot.dispatch.reconciler, "_HOOK_SECONDS", 0)
     ids = [site.call_home(f"node-{uuid.uuid4().hex[:6]}") for _ in range(4)]
     failed, *_ = [site.submitted(job_id).flow_run_id for job_id in ids]
     site.prefect.set_state(str(failed), "FAILED")

@@ -4,11 +4,11 @@ from datetime import UTC, datetime
 
 import pytest
 
-from fleet import enrolment, events, jobs, machines, provisioning, tokens
 from fleet.errors import IllegalTransition, UnknownMachine
 from fleet.models import Job, Machine
-from fleet.registry import Registry
-from fleet.reports import CallHome
+from fleet.registry import enrolment, events, jobs, machines, provisioning, tokens
+from fleet.registry.database import Registry
+from fleet.registry.reports import CallHome
 from fleet.states import JobState, MachineState
 from tests.unit.test_inventory_view import KEY
 

@@ -6,11 +6,12 @@ from pathlib import Path
 import pytest
 from prefect.logging import disable_run_logger
 
-from fleet import enrolment, jobs, machines, tokens
-from fleet.registry import open_registry
+from fleet.registry import enrolment, jobs, machines, tokens
+from fleet.registry.database import open_registry
 from fleet.settings import Settings
-from flows import handle_call_home, runs
-from flows.records import Records
+from flows import handle_call_home
+from flows.runtime import runs
+from flows.steps.records import Records
 from tests.stages.enrolled import BOOT, NEXT_BOOT, report
 
 

@@ -11,12 +11,13 @@ from clients.errors import Refused
 from clients.prefect.client import Prefect
 from clients.prefect.environment import results_dir
 from clients.prefect.models import FlowRun, LogLine, RunState
-from fleet import jobs, machines, todo
-from fleet.registry import Registry
+from fleet import todo
+from fleet.registry import jobs, machines
+from fleet.registry.database import Registry
+from fleet.registry.tables import JobRow
 from fleet.settings import Settings
 from fleet.states import JobState, MachineState
-from fleet.tables import JobRow
-from netboot.reconciler import Reconciler
+from netboot.dispatch.reconciler import Reconciler
 
 FAILED = RunState(
     id="s1",

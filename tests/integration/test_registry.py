@@ -5,9 +5,6 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import text
 
-from fleet import discovery, enrolment, events, jobs, machines, reboots, tokens
-from fleet.discovery import BootFacts
-from fleet.enrolment import Accepted, Refused
 from fleet.errors import (
     AlreadyEnrolled,
     HostKeysChanged,
@@ -22,10 +19,13 @@ from fleet.errors import (
     UnknownMachine,
 )
 from fleet.hardware import read_hardware
-from fleet.registry import Registry
-from fleet.reports import CallHome
+from fleet.registry import discovery, enrolment, events, jobs, machines, reboots, tokens
+from fleet.registry.database import Registry
+from fleet.registry.discovery import BootFacts
+from fleet.registry.enrolment import Accepted, Refused
+from fleet.registry.reports import CallHome
+from fleet.registry.tables import JobRow
 from fleet.states import JobState, MachineState
-from fleet.tables import JobRow
 from tests.stages.enrolled import (
     BOOT,
     NEXT_BOOT,

@@ -9,10 +9,10 @@ from pathlib import Path
 import pytest
 from sqlalchemy import text
 
-from fleet import jobs, machines
-from fleet.enrolment import Accepted
 from fleet.errors import NameTaken, SetupFailed
-from fleet.registry import Registry, open_registry
+from fleet.registry import jobs, machines
+from fleet.registry.database import Registry, open_registry
+from fleet.registry.enrolment import Accepted
 from tests.stages.enrolled import NOW, accepted, add, call, report
 
 

@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from cli.start.registry_made import make_registry
+from cli.up.migrate_registry import make_registry
 from fleet.errors import SetupFailed
-from fleet.registry import open_registry
+from fleet.registry.database import open_registry
 from fleet.settings import CHECKOUT, Settings
 
 
@@ -49,7 +49,7 @@ def test_a_url_that_leads_nowhere_is_told(url: str) -> None:
 
 def test_up_does_without_the_databases_library() -> None:
     """Its memory would stay with a process that only watches."""
-    code = "import sys, cli.main, cli.start.session; print('sqlalchemy' in sys.modules)"
+    code = "import sys, cli.main, cli.up.session; print('sqlalchemy' in sys.modules)"
     done = subprocess.run(
         [sys.executable, "-c", code], cwd=CHECKOUT, capture_output=True, text=True, check=True
     )

@@ -9,13 +9,13 @@ import pytest
 from sqlalchemy import text
 from sqlalchemy.exc import OperationalError
 
-import fleet.registry
-from fleet import enrolment, machines, tokens
-from fleet.enrolment import Accepted, Refused
+import fleet.registry.database
 from fleet.errors import DatabaseBusy, TokenRevoked
-from fleet.registry import Registry
-from fleet.reports import CallHome
-from fleet.storage import failure_of
+from fleet.registry import enrolment, machines, tokens
+from fleet.registry.database import Registry
+from fleet.registry.database_errors import failure_of
+from fleet.registry.enrolment import Accepted, Refused
+from fleet.registry.reports import CallHome
 
 NOW = datetime(2026, 11, 24, 12, tzinfo=UTC)
 REPORT = CallHome(
@@ -92,7 +92,7 @@ def test_nobody_waits_for_ever_for_a_turn(
     registry: Registry, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """A writer that hangs makes the others fail after a while, with words for the operator."""
-    monkeypatch.setattr(fleet.registry, "BUSY_TIMEOUT_MS", 50)
+    monkeypatch.setattr(fleet.registry.database, "BUSY_TIMEOUT_MS", 50)
     with registry.write(), pytest.raises(OperationalError) as caught, registry.write():
         pass
     assert isinstance(failure_of(caught.value), DatabaseBusy)

@@ -11,12 +11,12 @@ from alembic import command
 from alembic.config import Config
 from sqlalchemy import Engine, create_engine, event, inspect, text
 
-from fleet import discovery, grants, machines
-from fleet.discovery import BootFacts
 from fleet.hardware import Hardware
 from fleet.models import DiskSelector, GrantKind
-from fleet.registry import MIGRATIONS, Registry, newest_revision
-from fleet.tables import Base
+from fleet.registry import discovery, grants, machines
+from fleet.registry.database import MIGRATIONS, Registry, newest_revision
+from fleet.registry.discovery import BootFacts
+from fleet.registry.tables import Base
 
 NOW = datetime(2026, 11, 24, 12, tzinfo=UTC)
 
@@ -115,7 +115,7 @@ def test_a_migration_that_was_broken_off_is_done_again(
 
 
 def test_the_schema_is_the_tables(url: str, make_registry: Callable[[str], Registry]) -> None:
-    """What the migrations make has the columns and indexes that fleet.tables says."""
+    """What the migrations make has the columns and indexes that fleet.registry.tables says."""
     migrate(url, "0001")
     registry = make_registry(url)
     seen = inspect(registry.engine)

@@ -8,11 +8,11 @@ from pathlib import Path
 import pytest
 import yaml
 
-from fleet import cluster_keys
+from fleet.cluster import credentials
 from flows.place_experts import order_path
 from lab.proxy_process import ensure_proxy
 from tasks.ansible.results import End
-from tasks.models.llama_recipe import PROGRAMS
+from tasks.llama_cpp.llama_recipe import PROGRAMS
 from tests.stages.cluster import Cluster, cluster_of
 from tests.stages.laboratory import inside
 
@@ -42,7 +42,7 @@ def one(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
         ensure_proxy(made.settings)
         made.boot("a")
         made.choose()
-        cluster_keys.prepare(made.settings, list(made.machines.values()), datetime.now(UTC))
+        credentials.prepare(made.settings, list(made.machines.values()), datetime.now(UTC))
         engine = home / "bin"
         engine.mkdir()
         for name, text in zip(PROGRAMS, (SERVER, CARD), strict=True):
@@ -63,7 +63,7 @@ def order(made: Cluster, engine: Path) -> dict[str, object]:
     }
     return {
         "served": [],
-        "key": str(cluster_keys.expert_key(made.settings)),
+        "key": str(credentials.expert_key(made.settings)),
         "starter": str(engine / PROGRAMS[0]),
         "machines": {"a": given},
     }

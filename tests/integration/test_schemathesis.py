@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from fleet.registry import Registry
+from fleet.registry.database import Registry
 from fleet.settings import Settings
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(900)]

@@ -11,8 +11,9 @@ from typing import Any
 import httpx
 import pytest
 
-from agent_app.records import store
-from fleet import jobs, registry
+from agent_app.storage import store
+from fleet.registry import database as registry
+from fleet.registry import jobs
 from fleet.settings import Settings
 from tests.stages.agent_web import WebStage, web_stage
 

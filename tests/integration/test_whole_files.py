@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from bench.disk import disk_in
-from fleet.host.whole_files import write_whole
+from fleet.host.atomic_files import write_whole
 
 pytestmark = [pytest.mark.long, pytest.mark.root]
 

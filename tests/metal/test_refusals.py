@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from fleet.assets import live_id
+from fleet.boot.assets import live_id
 from fleet.settings import Settings
 from lab import pc
 from lab.pc_store import NewDisk

@@ -9,15 +9,15 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
+from agent_app.approvals.gate import Gate
 from agent_app.approvals.policy import Policy
 from agent_app.approvals.queue import ApprovalQueue
 from agent_app.approvals.runner import ApprovalRunner
+from agent_app.events import Hub
 from agent_app.models import Approval, ApprovalState, Caller, Risk, Signal, ToolResult
-from agent_app.records.debug import DebugRecord
-from agent_app.records.hub import Hub
-from agent_app.records.secrets import AgentRedactor
-from agent_app.records.store import Store
-from agent_app.tools.gate import Gate
+from agent_app.storage.debug import DebugRecord
+from agent_app.storage.secrets import AgentRedactor
+from agent_app.storage.store import Store
 from agent_app.tools.model import Tool
 from fleet.settings import Settings
 

@@ -12,7 +12,7 @@ import numpy as np
 from agent_app.errors import NoEmbedder
 from agent_app.memory.facts import Memory
 from agent_app.memory.vectors import NumpyEngine, Vectors
-from agent_app.records.store import Store
+from agent_app.storage.store import Store
 
 DIMENSION = 64
 

@@ -47,7 +47,7 @@ class PrefectStage:
         log = (self.settings.home / "server.log").open("ab")
         with log:
             self.server = subprocess.Popen(
-                [sys.executable, "-m", "cli.start.prefect_server"],
+                [sys.executable, "-m", "cli.up.prefect_server"],
                 cwd=CHECKOUT,
                 env=self.environment,
                 stdout=log,
@@ -74,7 +74,10 @@ class PrefectStage:
     def deploy(self) -> None:
         """Our own deployments, and one that destroys."""
         subprocess.run(
-            [sys.executable, "-m", "flows.deploy"], env=self.environment, cwd=CHECKOUT, check=True
+            [sys.executable, "-m", "flows.runtime.register"],
+            env=self.environment,
+            cwd=CHECKOUT,
+            check=True,
         )
         flow = self.api("POST", "/flows/", {"name": "wipe-machine"})
         self.api(

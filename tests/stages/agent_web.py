@@ -15,24 +15,24 @@ from unittest.mock import patch
 import httpx
 
 from agent_app import web_server
+from agent_app.approvals.gate import Gate
 from agent_app.approvals.policy import Policy
 from agent_app.approvals.queue import ApprovalQueue
 from agent_app.approvals.runner import ApprovalRunner
 from agent_app.conversation.conversations import Conversations
 from agent_app.conversation.turns import Turn
+from agent_app.events import Hub
 from agent_app.intents.matcher import Matcher
 from agent_app.memory.conversation import ConversationLog
 from agent_app.memory.embedder import LazyEmbedder
 from agent_app.memory.facts import Memory
 from agent_app.memory.snapshots import Snapshots
 from agent_app.models import Caller, Risk, ToolResult
-from agent_app.records.debug import DebugRecord
-from agent_app.records.hub import Hub
-from agent_app.records.store import Store
 from agent_app.routing.router import Router
 from agent_app.runs.watched_runs import RunWatcher
 from agent_app.services import Services
-from agent_app.tools.gate import Gate
+from agent_app.storage.debug import DebugRecord
+from agent_app.storage.store import Store
 from agent_app.tools.model import Arguments, Tool
 from agent_app.voice.engines import SpeechEngines
 from agent_app.web_server import WebServer

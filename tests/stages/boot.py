@@ -9,8 +9,8 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from urllib.parse import urlencode
 
-from fleet import assets
-from fleet.assets import AssetFile, Manifest
+from fleet.boot import assets
+from fleet.boot.assets import AssetFile, Manifest
 from fleet.settings import Settings
 
 UUID = "7f0c2c0e-5a5a-4c1e-9a57-8f3d4c1b2a90"

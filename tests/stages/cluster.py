@@ -17,14 +17,14 @@ from typing import TypeVar
 import yaml
 
 from cli.laboratory.cluster_programs import ensure_consul, ensure_nomad
-from clients import cluster as asked
+from clients.cluster import connection as asked
+from clients.cluster.nomad import Nomad
+from clients.cluster.nomad_jobs import Jobs
 from clients.errors import Refused, Unreachable
-from clients.nomad import Nomad
-from clients.nomad_jobs import Jobs
-from fleet import cluster, cluster_keys
-from fleet.cluster_status import ClusterStatus
+from fleet.cluster import credentials, servers
+from fleet.cluster.deployments import Deployment, JobReport, JobState, Plan
+from fleet.cluster.status import ClusterStatus
 from fleet.configuration import job_templates
-from fleet.deployments import Deployment, JobReport, JobState, Plan
 from fleet.models import Machine
 from fleet.redaction import Redactor
 from fleet.settings import CHECKOUT, Settings
@@ -35,8 +35,8 @@ from lab.provision import InjectedFile
 from tasks import inventory
 from tasks.ansible import playbook_runs
 from tasks.ansible.results import End, Event, PlaybookResult
-from tasks.nomad_jobs import deploy, follow
-from tasks.patience import patiently
+from tasks.nomad.deployment import deploy, follow
+from tasks.retry import patiently
 from tasks.ssh import ensure_operator_key, pin_host_keys
 from tests.stages.laboratory import inside
 from tests.stages.laboratory import laboratory as laboratory_of
@@ -72,23 +72,23 @@ class Cluster:
 
     def change(self) -> None:
         """Choose the servers anew, and change them as the flows do."""
-        choices = cluster.choose(list(self.machines.values()))
+        choices = servers.choose(list(self.machines.values()))
         voters = [each.name for each in self.look().servers if each.votes]
-        for turn in cluster.turns(choices, voters):
+        for turn in servers.turns(choices, voters):
             self._label(turn)
             self.join(*(choice.machine.name for choice in turn))
 
     def join(self, *names: str) -> int:
         """Bring machines into the cluster as the flows do; returns how many tokens it made."""
-        cluster_keys.prepare(self.settings, list(self.machines.values()), datetime.now(UTC))
-        is_formed = cluster_keys.is_formed(self.settings)
+        credentials.prepare(self.settings, list(self.machines.values()), datetime.now(UTC))
+        is_formed = credentials.is_formed(self.settings)
         tags: list[tuple[str, ...]] = [()] if is_formed else [("consul",), ("nomad",)]
         if not is_formed:
             self._played(self.play(only=names, tags=tags.pop(0)))
         made = self.let_in()
         self._played(self.play(only=names, tags=tags.pop(0)))
         wait_for("the members to do their part", lambda: self._has_all(names))
-        cluster_keys.mark_as_formed(self.settings)
+        credentials.mark_as_formed(self.settings)
         return made
 
     def _played(self, result: PlaybookResult) -> None:
@@ -106,11 +106,11 @@ class Cluster:
 
     def choose(self, *, wanted: int | None = None) -> None:
         """Choose the servers among all machines."""
-        self._label(cluster.choose(list(self.machines.values()), wanted=wanted))
+        self._label(servers.choose(list(self.machines.values()), wanted=wanted))
 
-    def _label(self, choices: Sequence[cluster.Choice]) -> None:
+    def _label(self, choices: Sequence[servers.Choice]) -> None:
         for choice in choices:
-            labels = {cluster.LABEL: cluster.SERVER if choice.is_server else cluster.CLIENT}
+            labels = {servers.LABEL: servers.SERVER if choice.is_server else servers.CLIENT}
             name = choice.machine.name
             self.machines[name] = choice.machine.model_copy(update={"labels": labels})
 
@@ -121,7 +121,7 @@ class Cluster:
         named alone.
         """
         members = list(self.machines.values())
-        cluster_keys.prepare(self.settings, members, datetime.now(UTC))
+        credentials.prepare(self.settings, members, datetime.now(UTC))
         inventory.refresh(self.settings, lambda: members)
         request = playbook_runs.PlaybookRun(
             playbook=CHECKOUT / "playbooks" / playbook,
@@ -147,9 +147,9 @@ class Cluster:
         """Do what the flow `recover-cluster` does, with these servers left."""
         for name, known in self.machines.items():
             if name not in names:
-                labels = {cluster.LABEL: cluster.CLIENT}
+                labels = {servers.LABEL: servers.CLIENT}
                 self.machines[name] = known.model_copy(update={"labels": labels})
-        cluster_keys.mark_as_forming(self.settings)
+        credentials.mark_as_forming(self.settings)
         self._played(self.play("cluster_recovery.yaml", names))
         self.join(*names)
 
@@ -181,7 +181,7 @@ class Cluster:
     def probed(self, name: str) -> Iterator[list[str]]:
         """Ask both APIs on a machine again and again; gives the questions without an answer."""
         missed, is_over = list[str](), threading.Event()
-        token = f"X-Consul-Token: {cluster_keys.token_of(self.settings, 'consul')}"
+        token = f"X-Consul-Token: {credentials.token_of(self.settings, 'consul')}"
         urls = [
             "http://127.0.0.1:8500/v1/kv/muster/proof",
             "http://127.0.0.1:4646/v1/status/leader",
@@ -221,7 +221,7 @@ class Cluster:
 
     def serving(self, service: str) -> int:
         """How many instances of a service answer an HTTP request now."""
-        name, token = next(iter(self.machines)), cluster_keys.token_of(self.settings, "consul")
+        name, token = next(iter(self.machines)), credentials.token_of(self.settings, "consul")
         found = self.ask(name, f"catalog/service/{service}", token)
         if not isinstance(found, list):
             return 0

@@ -3,11 +3,11 @@
 import base64
 from datetime import UTC, datetime
 
-from fleet import enrolment, events, jobs, machines, tokens
-from fleet.enrolment import Accepted, Refused
 from fleet.models import Machine
-from fleet.registry import Registry
-from fleet.reports import CallHome
+from fleet.registry import enrolment, events, jobs, machines, tokens
+from fleet.registry.database import Registry
+from fleet.registry.enrolment import Accepted, Refused
+from fleet.registry.reports import CallHome
 from fleet.states import JobState, MachineState
 
 NOW = datetime(2026, 11, 24, 12, tzinfo=UTC)

@@ -23,11 +23,12 @@ from clients.errors import Unreachable
 from clients.prefect.client import Prefect
 from clients.prefect.environment import engine_socket, prefect_environment
 from clients.prefect.models import FINAL_STATES, FlowRun
-from fleet import enrolment, jobs, machines, todo, tokens
+from fleet import todo
 from fleet.host import processes
 from fleet.models import Job, Machine
-from fleet.registry import Registry, open_registry
-from fleet.reports import CallHome
+from fleet.registry import enrolment, jobs, machines, tokens
+from fleet.registry.database import Registry, open_registry
+from fleet.registry.reports import CallHome
 from fleet.settings import CHECKOUT, Settings
 from lab import machine as laboratory
 from lab import teardown
@@ -296,7 +297,7 @@ def engine_of(
     """The pre-imported engine, once it listens."""
     path = engine_socket(settings)
     path.parent.mkdir(exist_ok=True)
-    command = [sys.executable, "-m", "flows.engine_server", str(path)]
+    command = [sys.executable, "-m", "flows.runtime.fork_server", str(path)]
     with running(command, environment, settings.logs_dir / "engine.log") as child:
         wait_for("the engine", path.exists)
         yield child
@@ -349,14 +350,17 @@ def set_stage(port: int) -> Iterator[Stage]:
     settings.secrets_file.touch(mode=0o600)
     settings.secrets_file.write_text(json.dumps({"site_secret": CANARY, "nested": [{"a": CANARY}]}))
     environment = stage_environment(settings)
-    server = [sys.executable, "-m", "cli.start.prefect_server"]
+    server = [sys.executable, "-m", "cli.up.prefect_server"]
     try:
         with running(server, environment, settings.logs_dir / "server.log"):
             node = _boot(settings)
             orchestrator = Prefect(settings)
             wait_for("the Prefect server", orchestrator.healthy, 240)
             subprocess.run(
-                [sys.executable, "-m", "flows.deploy"], env=environment, cwd=CHECKOUT, check=True
+                [sys.executable, "-m", "flows.runtime.register"],
+                env=environment,
+                cwd=CHECKOUT,
+                check=True,
             )
             registry = open_registry(settings.registry_url)
             with registry.write() as session:

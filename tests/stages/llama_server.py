@@ -20,7 +20,8 @@ import httpx
 import pytest
 
 from fleet.settings import Settings
-from tasks.models import llama_cpp, llama_engine, model_files
+from tasks.llama_cpp import build_cache, llama_engine
+from tasks.models import model_files
 
 SMALL_MODEL = "smollm2-135m"
 
@@ -113,7 +114,7 @@ def llama_server(
                 stdout=output,
                 stderr=output,
                 cwd=folder,
-                env=os.environ | llama_cpp.RUN_ENVIRONMENT,
+                env=os.environ | build_cache.RUN_ENVIRONMENT,
             )
         server = LlamaServer(f"http://127.0.0.1:{port}", name, process, log)
         try:

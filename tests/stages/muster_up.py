@@ -15,10 +15,10 @@ import psutil
 from cli.laboratory.machines import laboratory_settings
 from clients.prefect.client import Prefect
 from clients.prefect.models import FlowRun, RunState
-from fleet import jobs, machines
 from fleet.host import processes
 from fleet.models import Job, Machine
-from fleet.registry import Registry, open_registry
+from fleet.registry import jobs, machines
+from fleet.registry.database import Registry, open_registry
 from fleet.settings import CHECKOUT, Settings
 from lab import machine as lab_machine
 from lab.store import machine_folder

@@ -18,21 +18,21 @@ from filelock import FileLock
 
 from cli.laboratory.machines import laboratory_settings
 from cli.laboratory.pcs import find_by_mac
+from cli.output.progress import Reporter
 from cli.packages import ensure_packages
-from cli.progress import Reporter
-from cli.start.control_plane import environment
-from cli.start.registry_made import make_registry
-from fleet import events, installs, machines
+from cli.up.control_plane import environment
+from cli.up.migrate_registry import make_registry
 from fleet.host import processes
 from fleet.models import DiskSelector, Event, Machine
-from fleet.registry import Registry, open_registry
+from fleet.registry import events, installs, machines
+from fleet.registry.database import Registry, open_registry
 from fleet.settings import CHECKOUT, Settings
 from lab import network, pc, pxe
 from lab.addresses import lab_names, lab_subnet
 from lab.packages import HOST_PACKAGES, PC_PACKAGES
 from lab.pc_store import PcRecord, load_pc, save_pc
 from lab.teardown import cleanup_leftovers
-from netboot import approval
+from netboot.api import approval
 from tasks.assets.asset_pins import accept
 from tasks.assets.netboot_build import build_assets, find_unpinned
 from tasks.assets.udebs import UnpinnedPackages

@@ -4,10 +4,10 @@ import asyncio
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
+from agent_app.approvals.audit import Audit
 from agent_app.models import Risk
-from agent_app.records.secrets import AgentRedactor
-from agent_app.records.store import Store
-from agent_app.tools.audit import Audit
+from agent_app.storage.secrets import AgentRedactor
+from agent_app.storage.store import Store
 from fleet.settings import Settings
 from tests.stages.agent_gate import ME
 

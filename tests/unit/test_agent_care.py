@@ -8,12 +8,12 @@ from typing import cast
 import pytest
 
 from agent_app.errors import ToolRefused, translated
-from agent_app.tools import care_commands as commands
-from agent_app.tools.care import CareTools
-from agent_app.tools.managed import check_is_idle
+from agent_app.tools.machines import shell_commands as commands
+from agent_app.tools.machines.managed import check_is_idle
+from agent_app.tools.machines.packages import check_may_go
+from agent_app.tools.machines.power import CareTools
+from agent_app.tools.machines.ssh_reach import awake_text
 from agent_app.tools.model import Arguments
-from agent_app.tools.packages import check_may_go
-from agent_app.tools.ssh_reach import awake_text
 from clients.muster_api import MusterApi
 from clients.prefect.models import FlowRun, RunState
 from fleet.models import Machine

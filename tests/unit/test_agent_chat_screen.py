@@ -11,11 +11,11 @@ from hypothesis import strategies as st
 from rich.console import Console
 
 from cli.agent_keys import ensure_local_keys, read_key
-from cli.terminal.chat_screen import Screen, as_diff, as_preview, printable
-from cli.terminal.chat_texts import is_sentence, is_yes, language_of, title_of, words
+from cli.chat.screen import Screen, as_diff, as_preview, printable
+from cli.chat.texts import is_sentence, is_yes, language_of, title_of, words
 from fleet.errors import SetupFailed
+from fleet.registry.tokens import digest
 from fleet.settings import Settings
-from fleet.tokens import digest
 
 
 @pytest.mark.parametrize(

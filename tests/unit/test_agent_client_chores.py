@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from agent_app.web.client_chores import is_chore
+from agent_app.web.protocols.background_requests import is_chore
 
 PAST = "\n\nUSER: restart lab-1\nASSISTANT: This needs your approval: Restart lab-1." * 4
 

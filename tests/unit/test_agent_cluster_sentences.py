@@ -4,7 +4,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from agent_app.tools.cluster_sentences import (
+from agent_app.tools.machines.sentences import (
     machine_sentence,
     machines_sentence,
     run_sentence,

@@ -8,8 +8,8 @@ import time
 from pathlib import Path
 from typing import Any
 
-from agent_app.records.debug import DebugRecord
-from agent_app.records.store import Store
+from agent_app.storage.debug import DebugRecord
+from agent_app.storage.store import Store
 from fleet.redaction import Redactor
 
 

@@ -7,11 +7,11 @@ from typing import Any
 
 import pytest
 
+from agent_app.llm.experts import Expert, bare_key, local_expert, parse_experts, tidy_url
+from agent_app.llm.relay import connect_limit
 from agent_app.routing.discovery import experts_from
-from agent_app.routing.experts import Expert, bare_key, local_expert, parse_experts, tidy_url
-from agent_app.routing.relay import connect_limit
 from agent_app.routing.router import Router
-from clients.consul import Service
+from clients.cluster.consul import Service
 from fleet.errors import SetupFailed
 from fleet.local_expert import LocalExpertState, LocalExpertStatus
 from fleet.settings import Settings

@@ -1,8 +1,8 @@
 """What the agent answers to "which models are there"."""
 
-from agent_app.routing.experts import Expert
+from agent_app.llm.experts import Expert
 from agent_app.routing.roster import Roster
-from agent_app.tools.cluster_text import experts_text
+from agent_app.tools.machines.registry_text import experts_text
 
 
 def test_experts_are_told_by_name_and_model() -> None:

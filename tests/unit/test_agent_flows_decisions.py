@@ -8,10 +8,10 @@ import pytest
 from agent_app.errors import ToolFailed, ToolRefused
 from agent_app.models import Risk
 from agent_app.runs.run_endings import Ending, ending_text
-from agent_app.tools.ansible import playbook_parameters, settled_playbook, tags_of
-from agent_app.tools.flows import machine_in, parameters_of, risk_of, risk_of_call, tool_names
-from agent_app.tools.playbooks import preview_text, still_reached
-from agent_app.tools.run_tools import chosen_run, explanation, machines_of, run_line
+from agent_app.tools.runs.ansible import playbook_parameters, settled_playbook, tags_of
+from agent_app.tools.runs.flows import machine_in, parameters_of, risk_of, risk_of_call, tool_names
+from agent_app.tools.runs.playbooks import preview_text, still_reached
+from agent_app.tools.runs.run_tools import chosen_run, explanation, machines_of, run_line
 from agent_app.tools.schemas import ANYTHING
 from clients.errors import NotFound
 from clients.muster_api import chosen_machine

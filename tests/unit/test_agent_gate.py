@@ -10,10 +10,10 @@ from typing import Any
 import pytest
 
 from agent_app.approvals.policy import Policy, Rule
+from agent_app.approvals.previews import plan_of
 from agent_app.errors import ToolFailed, ToolRefused, UnknownTool
 from agent_app.models import ApprovalState, Caller, Risk, ToolResult
 from agent_app.tools.model import Tool
-from agent_app.tools.previews import plan_of
 from fleet.errors import MusterError
 from tests.stages.agent_gate import MACHINE_SCHEMA, ME, Calls, Room, open_room, tool, until
 

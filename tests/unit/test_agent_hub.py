@@ -4,9 +4,9 @@ import asyncio
 import logging
 import threading
 
-from agent_app.records import hub as hub_module
-from agent_app.records.hub import Hub, Watcher
-from agent_app.records.logs import logs_redacted
+from agent_app import events as hub_module
+from agent_app.events import Hub, Watcher
+from agent_app.storage.logs import logs_redacted
 from fleet.redaction import MASK, Redactor
 
 

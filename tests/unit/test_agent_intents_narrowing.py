@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 
 from agent_app.intents.language import SLOTS, WILDCARDS, Language, load
 from agent_app.intents.narrowing import Narrowing
-from agent_app.intents.spoken import listen
+from agent_app.intents.normalize import listen
 
 TABLE = yaml.safe_load(
     Path(__file__).with_name("agent_intents_sentences.yaml").read_text(encoding="utf-8")

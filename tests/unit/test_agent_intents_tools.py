@@ -5,11 +5,11 @@ from typing import Any, cast
 
 import pytest
 
+from agent_app.approvals.validation import fit
 from agent_app.assembly import own_tools
 from agent_app.intents.results import Match
 from agent_app.models import Risk
 from agent_app.services import Services
-from agent_app.tools.fitting import fit
 from agent_app.tools.model import Tool
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect

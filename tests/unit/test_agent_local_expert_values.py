@@ -27,15 +27,16 @@ from fleet.local_expert import (
     write_status,
 )
 from fleet.settings import Settings
-from tasks import commands, toolchain
+from tasks import commands
+from tasks.llama_cpp import toolchain
+from tasks.llama_cpp.llama_build import parse_percent
+from tasks.llama_cpp.llama_engine import choose_wheel
+from tasks.llama_cpp.llama_recipe import Recipe
+from tasks.llama_cpp.toolchain import cpu_level, jobs, read_cpu_flags
 from tasks.models import model_files, own_models
-from tasks.models.llama_build import parse_percent
-from tasks.models.llama_engine import choose_wheel
-from tasks.models.llama_recipe import Recipe
 from tasks.models.model_choice import Choice
 from tasks.models.model_files import DATA_FILE, find_model, read_catalogue
-from tasks.packages import is_managed
-from tasks.toolchain import cpu_level, jobs, read_cpu_flags
+from tasks.pip_download import is_managed
 from tests.unit.test_gguf_header import USUAL, gguf
 
 V2 = "sse4_1 sse4_2 ssse3 popcnt cx16"

@@ -9,7 +9,7 @@ import pytest
 
 from agent_app.errors import ToolFailed
 from agent_app.models import Caller, Origin, Risk, ToolResult
-from agent_app.tools.local_model import make_tools
+from agent_app.tools.cluster.local_model import make_tools
 from agent_app.tools.model import Tool
 from fleet.host import locks
 from fleet.local_expert import (

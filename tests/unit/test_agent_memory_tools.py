@@ -9,7 +9,7 @@ from agent_app.errors import ToolFailed, UnknownMemory
 from agent_app.memory.corrections import corrects
 from agent_app.memory.embedder import choose_embedder
 from agent_app.memory.facts import Memory
-from agent_app.records.store import Store
+from agent_app.storage.store import Store
 from agent_app.tools.memory import make_tools
 from fleet.settings import Settings
 from tests.stages.agent_gate import ME

@@ -6,8 +6,13 @@ from typing import Any
 import pytest
 
 from agent_app.errors import ToolFailed, ToolRefused
-from agent_app.tools.metal import NEW, check_has_booted, meant_machine, settled_disk
-from agent_app.tools.metal_text import (
+from agent_app.tools.provisioning.installation import (
+    NEW,
+    check_has_booted,
+    meant_machine,
+    settled_disk,
+)
+from agent_app.tools.provisioning.installation_text import (
     diagnosis_text,
     disk_line,
     inspection_text,

@@ -2,9 +2,9 @@
 
 import pytest
 
+from tasks.llama_cpp.toolchain import Level
 from tasks.models.model_choice import Host, choose
 from tasks.models.model_files import find_model, read_catalogue
-from tasks.toolchain import Level
 
 G = 10**9
 

@@ -4,7 +4,7 @@ import shutil
 import threading
 from pathlib import Path
 
-from tasks.packages import bytes_below
+from tasks.pip_download import bytes_below
 
 
 def test_folders_that_come_and_go_are_counted_without_a_failure(tmp_path: Path):

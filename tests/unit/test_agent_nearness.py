@@ -4,8 +4,8 @@ import asyncio
 from collections.abc import Sequence
 
 from agent_app.errors import NoEmbedder
-from agent_app.routing.nearness import Nearness
 from agent_app.routing.rules import Rule
+from agent_app.routing.similarity import Nearness
 
 RULES = (
     Rule("coder", (), ("write code",)),

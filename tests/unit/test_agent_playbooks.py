@@ -6,10 +6,10 @@ from typing import Any, cast
 import pytest
 
 from agent_app.errors import ToolRefused
-from agent_app.tools.ansible import AnsibleTools
-from agent_app.tools.flows import FlowTools
 from agent_app.tools.model import Tool
-from agent_app.tools.playbooks import Playbooks, check_playbook
+from agent_app.tools.runs.ansible import AnsibleTools
+from agent_app.tools.runs.flows import FlowTools
+from agent_app.tools.runs.playbooks import Playbooks, check_playbook
 from clients.prefect.models import Deployment, FlowRun
 from fleet.settings import CHECKOUT, Settings
 

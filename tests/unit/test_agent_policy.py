@@ -16,7 +16,7 @@ from agent_app.approvals.policy import (
     may_decide,
     scope_of,
 )
-from agent_app.approvals.policy_reading import read_policy
+from agent_app.approvals.policy_parser import read_policy
 from agent_app.models import Origin, Risk
 from fleet.errors import SetupFailed
 

@@ -8,7 +8,7 @@ from hypothesis import HealthCheck, given, seed, settings
 from hypothesis import strategies as st
 
 from agent_app.approvals.policy import Verdict, judge
-from agent_app.approvals.policy_reading import PolicyBroken, misfits, read
+from agent_app.approvals.policy_parser import PolicyBroken, misfits, read
 from agent_app.models import Risk
 
 TOOLS = ("ansible", "approve_install", "provision", "retry_run", "ssh")

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from agent_app.models import Risk
-from agent_app.tools.reachability import SECONDS, MachineSilent, silent_among, silent_text
+from agent_app.tools.machines.reachability import SECONDS, MachineSilent, silent_among, silent_text
 from fleet.models import Machine
 from fleet.settings import Settings
 from fleet.states import MachineState

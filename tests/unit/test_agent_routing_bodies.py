@@ -6,9 +6,8 @@ from pathlib import Path
 import pytest
 
 from agent_app.intents.vocabulary import asked_with
-from agent_app.routing.experts import Expert
-from agent_app.routing.llm import request_from
-from agent_app.routing.messages import (
+from agent_app.llm.experts import Expert
+from agent_app.llm.messages import (
     body_for,
     continued,
     fitting_tools,
@@ -16,6 +15,7 @@ from agent_app.routing.messages import (
     last_text,
     without_marks,
 )
+from agent_app.pipeline.llm_service import request_from
 from agent_app.routing.rules import load_rules
 from fleet.errors import SetupFailed
 

@@ -4,8 +4,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from agent_app.llm.experts import Expert
 from agent_app.routing.choose import Candidate, choose, split_mark, uninformed
-from agent_app.routing.experts import Expert
 from agent_app.routing.rules import by_nearness, by_rule, load_rules, places, scores
 
 RULES = load_rules()

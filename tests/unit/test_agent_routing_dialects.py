@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 from openai.types.chat import ChatCompletionChunk
 
-from agent_app.routing.chunks import (
+from agent_app.llm.chunks import (
     Answerer,
     EventReader,
     GarbageFound,
@@ -15,8 +15,8 @@ from agent_app.routing.chunks import (
     message_of,
     thoughts_of,
 )
-from agent_app.routing.dialects import CallNumbers
-from agent_app.routing.thoughts import ThoughtTags, parted
+from agent_app.llm.dialects import CallNumbers
+from agent_app.llm.thoughts import ThoughtTags, parted
 
 
 def read(choice: dict[str, Any], **more: Any) -> ChatCompletionChunk:

@@ -5,12 +5,12 @@ from typing import Any
 
 import pytest
 
-from agent_app.routing.chunks import Answerer, content_of
-from agent_app.routing.easier import easier, is_too_long, plainer, shorter
-from agent_app.routing.experts import Expert
-from agent_app.routing.llm import ToolCalls
-from agent_app.routing.messages import without_marks
-from agent_app.routing.written_calls import calls_in
+from agent_app.llm.chunks import Answerer, content_of
+from agent_app.llm.experts import Expert
+from agent_app.llm.fallback_requests import easier, is_too_long, plainer, shorter
+from agent_app.llm.messages import without_marks
+from agent_app.llm.text_tool_calls import calls_in
+from agent_app.pipeline.llm_service import ToolCalls
 
 TREE = {"role": "user", "content": "A tree?"}
 ELM = {"role": "assistant", "content": "Elm."}

@@ -4,10 +4,10 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from agent_app.routing.experts import Expert
-from agent_app.routing.health import FAILURES, OPEN, WINDOW, Breaker, Ewma, Health, Seen
+from agent_app.llm.experts import Expert
+from agent_app.routing.circuit_breaker import FAILURES, OPEN, WINDOW, Breaker, Ewma, Health, Seen
+from agent_app.routing.health_check import is_due, learned_from
 from agent_app.routing.roster import Roster
-from agent_app.routing.watch import is_due, learned_from
 
 
 class Clock:

@@ -8,12 +8,10 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from agent_app.routing.chunks import Answerer, EventReader, GarbageFound, is_token
-from agent_app.routing.continuation import Continuation
-from agent_app.routing.messages import (
-    continued,
-)
-from agent_app.routing.tool_json import as_typed, read_arguments
+from agent_app.llm.chunks import Answerer, EventReader, GarbageFound, is_token
+from agent_app.llm.continuation import Continuation
+from agent_app.llm.messages import continued
+from agent_app.llm.tool_json import as_typed, read_arguments
 
 
 @given(

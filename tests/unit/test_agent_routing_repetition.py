@@ -6,7 +6,7 @@ from collections.abc import Callable
 
 import pytest
 
-from agent_app.routing.repetition import honest_part
+from agent_app.llm.repetition import honest_part
 
 WORDS = [
     "machine",

@@ -9,13 +9,13 @@ from typing import Any
 import httpx
 import pytest
 
-from agent_app.routing.chunks import Answerer
-from agent_app.routing.completion import Completion, Whole
-from agent_app.routing.end_marks import EndMarks
-from agent_app.routing.experts import Expert
-from agent_app.routing.faults import ExpertFailed
-from agent_app.routing.messages import body_for
-from agent_app.routing.relay import Upstream
+from agent_app.llm.chunks import Answerer
+from agent_app.llm.completion import Completion, Whole
+from agent_app.llm.errors import ExpertFailed
+from agent_app.llm.experts import Expert
+from agent_app.llm.messages import body_for
+from agent_app.llm.relay import Upstream
+from agent_app.llm.stop_tokens import EndMarks
 
 EXPERT = Expert(name="a", base_url="http://a.example/v1")
 HELLO = {"messages": [{"role": "user", "content": "A tree?"}]}

@@ -8,9 +8,9 @@ from typing import Any, cast
 import pytest
 
 from agent_app.errors import ToolFailed
-from agent_app.records.hub import Hub
-from agent_app.records.store import Store
+from agent_app.events import Hub
 from agent_app.runs.watched_runs import RunWatcher
+from agent_app.storage.store import Store
 from clients.prefect.models import FlowRun
 from fleet.settings import Settings
 

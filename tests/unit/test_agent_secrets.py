@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from agent_app.records.secrets import AgentRedactor
+from agent_app.storage.secrets import AgentRedactor
 from fleet.redaction import MASK
 from fleet.settings import Settings
 from tasks.secrets import read_secrets

@@ -8,7 +8,7 @@ import pytest
 
 from agent_app.conversation.small_model import SmallModels
 from agent_app.conversation.turns import Turn
-from agent_app.routing.experts import Expert
+from agent_app.llm.experts import Expert
 from fleet.local_expert import LocalExpertState, LocalExpertStatus, ModelOffer
 from tests.stages.agent_matcher import MATCHER
 

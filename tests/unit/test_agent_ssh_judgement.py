@@ -8,8 +8,8 @@ from hypothesis import strategies as st
 
 from agent_app.errors import ToolRefused
 from agent_app.models import Risk
-from agent_app.tools.reading import judge_command, load_patterns, make_patterns
-from agent_app.tools.ssh import Reached, check_command, judge_connection, show_command
+from agent_app.tools.machines.command_risk import judge_command, load_patterns, make_patterns
+from agent_app.tools.machines.ssh import Reached, check_command, judge_connection, show_command
 
 META = ";|&$`><\n\r\t\\\"'(){}[]*?~#! \0"
 READING = (

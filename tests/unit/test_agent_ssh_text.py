@@ -2,7 +2,7 @@
 
 import pytest
 
-from agent_app.tools.ssh_text import sentence
+from agent_app.tools.machines.ssh_text import sentence
 
 FREE = """\
                total        used        free      shared  buff/cache   available

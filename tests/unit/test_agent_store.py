@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from agent_app.records.store import Store
+from agent_app.storage.store import Store
 from fleet.errors import SetupFailed
 
 

@@ -4,9 +4,9 @@ import asyncio
 
 import pytest
 
-from agent_app.routing import tokens as module
-from agent_app.routing.experts import Expert
-from agent_app.routing.tokens import CannotCount, TokenCounts
+from agent_app.llm import tokens as module
+from agent_app.llm.experts import Expert
+from agent_app.llm.tokens import CannotCount, TokenCounts
 
 EXPERT = Expert(name="one", base_url="http://127.0.0.1:9/v1", model="m")
 

@@ -8,7 +8,7 @@ import pytest
 from agent_app.conversation import unanswered
 from agent_app.conversation.unanswered import in_its_place
 from agent_app.intents.matcher import Matcher
-from agent_app.routing.faults import Fault
+from agent_app.llm.errors import Fault
 from agent_app.routing.records import AllFailed, BrokenOff, NobodySees, NothingSaid, Tried
 from fleet.errors import MusterError
 from fleet.local_expert import LocalExpertState, LocalExpertStatus

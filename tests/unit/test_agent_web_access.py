@@ -7,7 +7,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from agent_app.web.access import (
+from agent_app.web.auth.access import (
     FAILURE_SECONDS,
     FAILURES,
     Failures,
@@ -21,8 +21,8 @@ from agent_app.web.access import (
     sent_ticket,
     source_of,
 )
+from agent_app.web.auth.tickets import TICKET_SECONDS, Tickets
 from agent_app.web.problems import WrongPlace
-from agent_app.web.tickets import TICKET_SECONDS, Tickets
 from fleet.errors import InvalidRequest
 from fleet.settings import Settings
 

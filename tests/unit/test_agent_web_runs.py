@@ -7,7 +7,7 @@ from typing import Any
 
 from fastapi import Request, Response
 
-from agent_app.web.runs import runs
+from agent_app.web.api.runs import runs
 from clients.prefect.client import AsyncPrefect
 from fleet.settings import Settings
 from tests.conftest import free_port

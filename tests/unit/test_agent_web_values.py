@@ -15,9 +15,10 @@ from agent_app.errors import AlreadyDecided, ApprovalsOpen, NoExpert, ToolRefuse
 from agent_app.memory.embedder import SWITCH_ON
 from agent_app.models import Origin, Risk, Signal, ToolResult
 from agent_app.tools.model import Tool
-from agent_app.web import mcp_endpoint, page, problems, rtvi, socket
+from agent_app.web import page, problems, socket
+from agent_app.web.api.status import degraded, preparing
 from agent_app.web.page_texts import read_texts
-from agent_app.web.status import degraded, preparing
+from agent_app.web.protocols import mcp_endpoint, rtvi
 from agent_app.web.turns import belongs, result_of
 from fleet.errors import InvalidRequest, MusterError
 from fleet.local_expert import LocalExpertState, LocalExpertStatus

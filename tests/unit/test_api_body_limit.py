@@ -6,8 +6,8 @@ from typing import Any
 import pytest
 from starlette.types import Message, Receive, Scope, Send
 
-from netboot.limits import BodyLimit
-from netboot.problems import BodyTooLarge, BodyTooSlow
+from netboot.api.limits import BodyLimit
+from netboot.api.problems import BodyTooLarge, BodyTooSlow
 
 
 def _send_through(

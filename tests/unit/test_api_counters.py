@@ -6,8 +6,8 @@ import limits
 import pytest
 from limits.strategies import FixedWindowRateLimiter
 
-from netboot import counters
-from netboot.counters import Counters
+from netboot.api import counters
+from netboot.api.counters import Counters
 
 
 @pytest.fixture

@@ -7,9 +7,9 @@ import pytest
 from fastapi import FastAPI
 
 from clients.prefect.client import Prefect
-from fleet.registry import open_registry
+from fleet.registry.database import open_registry
 from fleet.settings import Settings
-from netboot import docs
+from netboot.api import docs
 from netboot.app import create_app
 
 

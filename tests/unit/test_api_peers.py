@@ -7,8 +7,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from fleet.errors import SetupFailed
-from netboot.limits import parse_rate
-from netboot.peers import client_address, parse_networks, source_of
+from netboot.api.limits import parse_rate
+from netboot.api.peers import client_address, parse_networks, source_of
 
 TRUSTED = parse_networks(["10.0.0.1", "10.1.0.0/16", "fd00::/8"])
 

@@ -7,7 +7,7 @@ from starlette.exceptions import HTTPException
 
 from clients.errors import Refused, Unreachable
 from fleet import errors
-from netboot import problems
+from netboot.api import problems
 
 
 @pytest.mark.parametrize(

@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from fleet.authority import authority_of, ensure
 from fleet.host.apt_access import Access, access_to, choose_proxy, find_login
+from fleet.pki.authority import authority_of, ensure
 from fleet.settings import Settings
 from tasks.assets.debian_archive import DebianArchive
 from tests.stages.file_server import FileServer, serving

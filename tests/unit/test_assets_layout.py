@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 from pydantic import ValidationError
 
-from fleet.assets import (
+from fleet.boot.assets import (
     BOOT_FILES,
     RELEASE_FILES,
     AssetFile,

@@ -10,7 +10,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from fleet.cpio import Entry, folders_of, read_cpio, write_cpio
+from fleet.boot.cpio import Entry, folders_of, read_cpio, write_cpio
 from fleet.errors import SetupFailed
 from tasks.assets.apt_index import read_release, read_udeb_index
 from tasks.assets.debian_archive import NotOnMirror, describe_transfer

@@ -2,7 +2,7 @@
 
 import pytest
 
-from fleet.assets import Pin
+from fleet.boot.assets import Pin
 from fleet.errors import SetupFailed
 from tasks.assets.debian_packages import Package, package_of
 from tasks.assets.udebs import candidates, choose, needed, unpinned

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from fleet.assets import AssetsUnusable, live_id, version_dir
+from fleet.boot.assets import AssetsUnusable, live_id, version_dir
 from fleet.settings import Settings
 from tasks.assets.asset_versions import (
     building,

@@ -10,7 +10,8 @@ import pytest
 from cryptography import x509
 from cryptography.hazmat.primitives.asymmetric import ec
 
-from fleet.authority import (
+from fleet.errors import SetupFailed
+from fleet.pki.authority import (
     AUTHORITY_ENDS,
     RENEW_BEFORE,
     SERVER_LIFE,
@@ -23,7 +24,6 @@ from fleet.authority import (
     read_facts,
     server_names,
 )
-from fleet.errors import SetupFailed
 from fleet.settings import Settings
 
 NOW = datetime(2026, 11, 24, tzinfo=UTC)

@@ -8,7 +8,7 @@ import pytest
 
 from fleet.errors import MirrorUnreachable, MusterError, PackagesLocked, PlaybookFailed, Unreachable
 from fleet.settings import Settings
-from tasks.patience import patiently
+from tasks.retry import patiently
 
 
 @pytest.mark.parametrize(

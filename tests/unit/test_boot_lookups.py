@@ -7,7 +7,7 @@ from typing import Any, cast
 
 import pytest
 
-from fleet.discovery import BootFacts
+from fleet.registry.discovery import BootFacts
 from netboot.boot import lookups
 from netboot.boot.lookups import GATHER_SECONDS, BootLookup, BootLookups
 from netboot.writer import GroupWriter

@@ -6,8 +6,8 @@ from urllib.parse import urlencode
 import pytest
 from jinja2 import Environment
 
-from fleet.discovery import NO_UUID
 from fleet.errors import SetupFailed
+from fleet.registry.discovery import NO_UUID
 from fleet.settings import Settings
 from netboot.boot.asking import LONGEST_QUERY, facts_of
 from netboot.boot.rendering import LOCAL_BOOT, boot_base, render

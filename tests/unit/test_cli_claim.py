@@ -5,8 +5,8 @@ import os
 import pytest
 
 from cli.registry import settings as found_settings
-from cli.start.claim import _who, claim, holder
-from cli.start.preflight import make_folders
+from cli.up.claim import _who, claim, holder
+from cli.up.preflight import make_folders
 from fleet.errors import DeadlineExceeded
 from fleet.settings import Settings
 

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from cli.start.deployed import is_deployed, note_deployed
+from cli.up.deployed import is_deployed, note_deployed
 from fleet.settings import Settings
 
 

@@ -9,8 +9,8 @@ from pathlib import Path
 
 import pytest
 
-from cli.assets_build import build_by_flow
-from cli.failure import fault_of_host
+from cli.commands.assets_build import build_by_flow
+from cli.output.failure import fault_of_host
 from cli.registry import registry
 from fleet.errors import DiskFull, MusterError, SetupFailed
 from fleet.settings import Settings
@@ -42,8 +42,10 @@ def test_a_program_that_is_missing_or_slow_is_named():
         subprocess.run(["no-such-program"], check=False)
     fault = fault_of_host(missing.value)
     assert "no-such-program" in str(fault)
-    slow = fault_of_host(subprocess.TimeoutExpired(["python", "-m", "flows.deploy"], 120.0))
-    assert "`python -m flows.deploy` took longer than 120 s" in str(slow)
+    slow = fault_of_host(
+        subprocess.TimeoutExpired(["python", "-m", "flows.runtime.register"], 120.0)
+    )
+    assert "`python -m flows.runtime.register` took longer than 120 s" in str(slow)
 
 
 def test_a_full_disk_under_the_database_is_a_full_disk():

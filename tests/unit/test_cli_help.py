@@ -9,7 +9,7 @@ from typer.testing import CliRunner
 
 from cli.groups import MEANT
 from cli.main import app
-from cli.start.session import LabRequest
+from cli.up.session import LabRequest
 from fleet.settings import CHECKOUT, Settings
 
 COMMANDS = (
@@ -63,7 +63,7 @@ def test_who_describes_a_laboratory_gets_one(
         seen.append(lab)
         return 0
 
-    monkeypatch.setattr("cli.start.session.run", run)
+    monkeypatch.setattr("cli.up.session.run", run)
     assert 0 == CliRunner().invoke(app, ["up", *options.split()]).exit_code
     assert [machines] == [wish.machines for wish in seen]
 
@@ -119,6 +119,6 @@ def test_the_version_is_told() -> None:
 def test_a_short_command_loads_little() -> None:
     """What only the laboratory, templates or another database need would double its time."""
     slow = {"jinja2", "lab.machine", "prefect", "psutil", "sqlalchemy.dialects.postgresql", "yaml"}
-    code = f"import sys, cli.main, cli.registry, fleet.installs; print({slow} & {{*sys.modules}})"
+    code = f"import sys, cli.main, cli.registry, fleet.registry.installs; print({slow} & {{*sys.modules}})"
     loaded = subprocess.check_output([sys.executable, "-c", code], cwd=CHECKOUT, text=True)
     assert "set()" == loaded.strip()

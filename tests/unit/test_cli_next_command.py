@@ -11,10 +11,10 @@ from rich.console import Console
 
 from cli import main
 from cli.laboratory.pcs import wait_for_assets
-from cli.next_command import UP, UpFailed, next_command
-from cli.progress import Reporter
-from cli.start import preflight, session
-from cli.start.background import BackgroundCommand
+from cli.output.next_command import UP, UpFailed, next_command
+from cli.output.progress import Reporter
+from cli.up import preflight, session
+from cli.up.background import BackgroundCommand
 from fleet.errors import SetupFailed
 from fleet.settings import Settings
 from tasks.assets.udebs import PIN_COMMAND

@@ -8,10 +8,10 @@ from typing import cast
 import pytest
 
 from cli.laboratory.machines import Laboratory
-from cli.progress import Reporter
-from cli.start import control_plane, preflight, session
-from cli.start.interrupts import Hurry, Interrupted, interrupts
-from cli.start.session import LabRequest, Session, run
+from cli.output.progress import Reporter
+from cli.up import control_plane, preflight, session
+from cli.up.interrupts import Hurry, Interrupted, interrupts
+from cli.up.session import LabRequest, Session, run
 from fleet.errors import DeadlineExceeded, SetupFailed
 from fleet.settings import Settings
 

@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from cli.checks import metal_stamp
-from cli.checks.junit import Skip, read_skips
-from cli.checks.stages import (
+from cli.dev import metal_stamp
+from cli.dev.junit import Skip, read_skips
+from cli.dev.stages import (
     MAX_RETRIES,
     NAMES,
     Outcome,

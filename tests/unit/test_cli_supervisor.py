@@ -10,10 +10,10 @@ from pathlib import Path
 
 import pytest
 
-from cli.start.control_plane import PROXY, environment, programs
-from cli.start.prefect_server import database_note, is_noted, is_same_site, prepare
-from cli.start.session import changes
-from cli.start.supervisor import Program, ProgramState, Supervisor, render_config, tail
+from cli.up.control_plane import PROXY, environment, programs
+from cli.up.prefect_server import database_note, is_noted, is_same_site, prepare
+from cli.up.session import changes
+from cli.up.supervisor import Program, ProgramState, Supervisor, render_config, tail
 from fleet.errors import SetupFailed
 from fleet.host.processes import HOME_MARK
 from fleet.settings import Settings

@@ -2,7 +2,7 @@
 
 import pytest
 
-from cli import render
+from cli.output import render
 
 COLUMNS = ("name", "state", "reason")
 

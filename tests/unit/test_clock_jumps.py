@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 from agent_app.errors import AlreadyDecided
 from agent_app.models import ApprovalState
 from fleet.errors import TokenExpired, TokenRevoked, TokenSpent
-from fleet.tokens import TokenFacts, judge
+from fleet.registry.tokens import TokenFacts, judge
 from tests.stages.agent_gate import LAB, Calls, Clock, Room, with_writer
 
 NOON = datetime(2026, 11, 24, 12, tzinfo=UTC)

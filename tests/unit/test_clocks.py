@@ -2,7 +2,7 @@
 
 import pytest
 
-from fleet import clocks
+from fleet.cluster import clocks
 
 HOUR = 3600.0
 

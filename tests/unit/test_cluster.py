@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from fleet import cluster
+from fleet.cluster import servers as cluster
 from fleet.errors import InvalidRequest
 from fleet.hardware import Disk, Hardware
 from fleet.models import Machine

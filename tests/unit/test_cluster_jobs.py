@@ -5,9 +5,9 @@ from typing import Any
 
 import pytest
 
-from clients.nomad_answers import changes, deployment_of, memory_of, troubles_of
+from clients.cluster.nomad_responses import changes, deployment_of, memory_of, troubles_of
+from fleet.cluster.deployments import JobState, Placement
 from fleet.configuration import job_templates
-from fleet.deployments import JobState, Placement
 from fleet.errors import InvalidRequest
 
 # A part of what Nomad 1.6.3 answers to a plan, as it is.

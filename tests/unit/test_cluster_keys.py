@@ -6,10 +6,10 @@ from pathlib import Path
 
 import pytest
 
-from clients.cluster import look
-from fleet import cluster, cluster_keys
-from fleet.authority import SERVER_LIFE
+from clients.cluster.connection import look
+from fleet.cluster import credentials, servers
 from fleet.errors import SetupFailed
+from fleet.pki.authority import SERVER_LIFE
 from fleet.settings import Settings
 from tests.unit.test_cluster import pc
 
@@ -18,7 +18,7 @@ NOW = datetime(2026, 11, 24, tzinfo=UTC)
 
 def test_lost_tokens_are_named(tmp_path: Path) -> None:
     """Before any server is asked, which could only refuse."""
-    server = pc("a", labels={cluster.LABEL: cluster.SERVER})
+    server = pc("a", labels={servers.LABEL: servers.SERVER})
     with pytest.raises(SetupFailed, match=r"cluster/consul\.token cannot be read"):
         asyncio.run(look(Settings(home=tmp_path), [server]))
 
@@ -26,19 +26,19 @@ def test_lost_tokens_are_named(tmp_path: Path) -> None:
 def test_a_member_without_a_token_gets_one(tmp_path: Path) -> None:
     """As one whose joining ended after it was chosen; the others wait for the tokens of all."""
     settings, member = Settings(home=tmp_path), pc("a")
-    token = cluster_keys.node_token(settings, member)
-    cluster_keys.prepare(settings, [member], NOW)
-    assert token == cluster_keys.node_token(settings, member)
+    token = credentials.node_token(settings, member)
+    credentials.prepare(settings, [member], NOW)
+    assert token == credentials.node_token(settings, member)
 
 
 def test_ended_certificates_are_found_beside_damaged_ones(tmp_path: Path) -> None:
     """`prepare` makes the damaged one anew as well, but nobody can say when it ended."""
     settings, members = Settings(home=tmp_path), [pc("a"), pc("b"), pc("c")]
-    cluster_keys.prepare(settings, members[:2], NOW)
-    damaged = cluster_keys.folder_of(settings) / "b" / "node.crt"
+    credentials.prepare(settings, members[:2], NOW)
+    damaged = credentials.folder_of(settings) / "b" / "node.crt"
     damaged.write_bytes(damaged.read_bytes()[:100])
     later = NOW + SERVER_LIFE + timedelta(days=1)
-    assert [] == cluster_keys.ended(settings, members, NOW)
-    assert ["a"] == cluster_keys.ended(settings, members, later)
-    assert cluster_keys.prepare(settings, members, later)
-    assert [] == cluster_keys.ended(settings, members, later)
+    assert [] == credentials.ended(settings, members, NOW)
+    assert ["a"] == credentials.ended(settings, members, later)
+    assert credentials.prepare(settings, members, later)
+    assert [] == credentials.ended(settings, members, later)

@@ -2,7 +2,7 @@
 
 import pytest
 
-from fleet.cluster_status import ClusterStatus, Member
+from fleet.cluster.status import ClusterStatus, Member
 
 
 def cluster(names: str, *, servers: int, leads: str | None, dead: str = "") -> ClusterStatus:

@@ -10,10 +10,10 @@ import pytest
 
 from clients.prefect.environment import engine_socket
 from fleet.settings import CHECKOUT, Settings
-from flows import engine_client, engine_server
-from flows.deployments import engine_command
+from flows.runtime import fork_client, fork_server
+from flows.runtime.deployments import engine_command
 
-CLIENT = CHECKOUT / "flows" / "engine_client.py"
+CLIENT = CHECKOUT / "flows" / "runtime" / "fork_client.py"
 
 
 @pytest.mark.parametrize(
@@ -29,7 +29,7 @@ CLIENT = CHECKOUT / "flows" / "engine_client.py"
 def test_a_client_ends_with_its_childs_status(lines: list[bytes], expected: int) -> None:
     """As the server saw it or, without a server, as the child announced it."""
     with pytest.raises(SystemExit) as end:
-        engine_client.end_as(lines)
+        fork_client.end_as(lines)
     assert expected == end.value.code
 
 
@@ -44,7 +44,7 @@ def test_a_client_ends_with_its_childs_status(lines: list[bytes], expected: int)
 )
 def test_a_client_ends_by_its_childs_signal(lines: list[bytes], expected: int) -> None:
     """A child of whose end nobody can tell was killed."""
-    code = f"from flows.engine_client import end_as; end_as({lines!r})"
+    code = f"from flows.runtime.fork_client import end_as; end_as({lines!r})"
     done = subprocess.run([sys.executable, "-c", code], cwd=CHECKOUT, check=False)
     assert -expected == done.returncode
 
@@ -66,13 +66,13 @@ def test_without_a_server_the_command_runs(tmp_path: Path) -> None:
 @pytest.mark.parametrize(("code", "expected"), [(None, 0), (0, 0), (3, 3), (257, 1), ("no", 1)])
 def test_an_exit_has_the_interpreters_status(code: object, expected: int) -> None:
     """None is success, a text is a failure, and a status has eight bits."""
-    assert expected == engine_server.status_of(SystemExit(code))
+    assert expected == fork_server.status_of(SystemExit(code))
 
 
 def test_variables_are_chosen_by_prefix() -> None:
     """Only those of logging decide whether it is set up anew."""
     environment = {b"PREFECT_LOGGING_LEVEL": b"DEBUG", b"PREFECT_HOME": b"/h"}
-    assert {b"PREFECT_LOGGING_LEVEL": b"DEBUG"} == engine_server.with_prefix(
+    assert {b"PREFECT_LOGGING_LEVEL": b"DEBUG"} == fork_server.with_prefix(
         environment, b"PREFECT_LOGGING"
     )
 

@@ -11,7 +11,7 @@ from fleet.errors import (
     TokenRevoked,
     TokenSpent,
 )
-from fleet.tokens import TokenFacts, judge
+from fleet.registry.tokens import TokenFacts, judge
 
 NOW = datetime(2026, 11, 24, 12, tzinfo=UTC)
 LATER, EARLIER = NOW + timedelta(hours=1), NOW - timedelta(hours=1)

@@ -14,7 +14,7 @@ from hypothesis import given, seed
 from hypothesis import settings as examples
 from hypothesis import strategies as st
 
-from agent_app.approvals.policy_reading import read as read_policy
+from agent_app.approvals.policy_parser import read as read_policy
 from fleet.configuration import ansible_config, inventory_files, job_templates, written
 from fleet.configuration.inventory_files import check_file, check_inventories
 from fleet.configuration.site import ansible_variables, inventories

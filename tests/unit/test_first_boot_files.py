@@ -6,15 +6,15 @@ from pathlib import Path
 
 import pytest
 
-from fleet.authority import authority_of
 from fleet.errors import SetupFailed
+from fleet.pki.authority import authority_of
 from fleet.settings import Settings
-from netboot import first_boot
-from netboot.first_boot import RenderedFile
+from netboot.first_boot import installer
+from netboot.first_boot.installer import RenderedFile
 
 URL = "http://10.213.0.1:8100"
 KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ0FQvY6dCkVrGhPn3lVKf3dP1Vv0Yk5nJ2Q5rQ4yq1s me@here"
-TEMPLATES = Path(first_boot.__file__).parent / "templates"
+TEMPLATES = Path(installer.__file__).parent / "templates"
 GOLDEN = Path(__file__).parent / "golden" / "install.sh"
 
 
@@ -36,18 +36,18 @@ def test_first_boot_files_are_complete() -> None:
         ),
         RenderedFile("/etc/muster/token", b"secret-token\n", 0o600),
         RenderedFile("/root/.ssh/authorized_keys", f"{KEY}\n".encode(), 0o600),
-    ] == first_boot.first_boot_files(URL, "secret-token", [KEY])
+    ] == installer.first_boot_files(URL, "secret-token", [KEY])
 
 
 def test_unit_and_script_agree_on_their_paths() -> None:
     """The unit starts the script where it is put, and waits for the token that is put there."""
-    unit = (TEMPLATES / first_boot.UNIT_NAME).read_text(encoding="utf-8")
+    unit = (TEMPLATES / installer.UNIT_NAME).read_text(encoding="utf-8")
     script = (TEMPLATES / "muster_first_boot.py").read_text(encoding="utf-8")
-    assert f"ExecStart=/usr/bin/python3 {first_boot.SCRIPT_PATH}\n" in unit
-    assert f"ConditionPathExists={first_boot.TOKEN_PATH}\n" in unit
+    assert f"ExecStart=/usr/bin/python3 {installer.SCRIPT_PATH}\n" in unit
+    assert f"ConditionPathExists={installer.TOKEN_PATH}\n" in unit
     assert "Wants=network-online.target\nAfter=network-online.target" in unit
-    assert f'UNIT = "{first_boot.UNIT_NAME}"' in script
-    for path in (first_boot.TOKEN_PATH, first_boot.CONFIG_PATH):
+    assert f'UNIT = "{installer.UNIT_NAME}"' in script
+    for path in (installer.TOKEN_PATH, installer.CONFIG_PATH):
         assert f'Path("{path}")' in script
 
 
@@ -56,12 +56,12 @@ def test_the_installer_is_the_golden_one() -> None:
     golden = GOLDEN.read_text(encoding="utf-8")
     for name in ("muster_first_boot.py", "muster-first-boot.service"):
         golden = golden.replace(f"<{name}>\n", (TEMPLATES / name).read_text(encoding="utf-8"))
-    assert golden == first_boot.install_script(URL, [KEY])
+    assert golden == installer.install_script(URL, [KEY])
 
 
 def test_the_installer_is_shell_and_holds_no_token() -> None:
     """A POSIX shell parses it, and no embedded file can end its own here-document."""
-    script = first_boot.install_script(URL, [KEY])
+    script = installer.install_script(URL, [KEY])
     checked = subprocess.run(
         ["sh", "-n"], input=script, text=True, capture_output=True, check=False
     )
@@ -72,7 +72,7 @@ def test_the_installer_is_shell_and_holds_no_token() -> None:
 def test_hostile_comments_of_a_key_stay_quoted() -> None:
     """A key's comment is data in the shell, whatever it holds."""
     evil = f"{KEY} '$(touch /tmp/muster-owned)`id`"
-    script = first_boot.install_script(URL, [evil])
+    script = installer.install_script(URL, [evil])
     line = next(line for line in script.splitlines() if "grep -qxF" in line)
     quoted = line.strip().removeprefix("grep -qxF ").partition(" /root/.ssh")[0]
     echoed = subprocess.run(
@@ -85,7 +85,7 @@ def test_hostile_comments_of_a_key_stay_quoted() -> None:
 def test_what_is_no_public_key_is_refused(key: str) -> None:
     """Only one line of type and key goes into authorized_keys."""
     with pytest.raises(SetupFailed):
-        first_boot.first_boot_files(URL, "t", [key])
+        installer.first_boot_files(URL, "t", [key])
 
 
 @pytest.mark.parametrize(
@@ -107,7 +107,7 @@ def test_what_is_no_public_key_is_refused(key: str) -> None:
 def test_what_is_no_plain_url_is_refused(url: str) -> None:
     """A URL goes into a shell script and a command line only if it is plain."""
     with pytest.raises(SetupFailed):
-        first_boot.install_script(url, [KEY])
+        installer.install_script(url, [KEY])
 
 
 def test_the_command_runs_the_installer_with_the_token_in_the_environment() -> None:
@@ -116,7 +116,7 @@ def test_the_command_runs_the_installer_with_the_token_in_the_environment() -> N
         "s=$(curl --noproxy '*' -fsS http://10.213.0.1:8100/first-boot/install.sh"
         " || wget --no-proxy -qO- http://10.213.0.1:8100/first-boot/install.sh)"
         " && printf '%s\\n' \"$s\" | MUSTER_TOKEN=abc-_1 sh"
-    ) == first_boot.install_command(URL, "abc-_1")
+    ) == installer.install_command(URL, "abc-_1")
 
 
 @pytest.mark.parametrize("is_ours", [True, False])
@@ -131,13 +131,13 @@ def test_a_machine_learns_whom_it_may_trust(tmp_path: Path, is_ours: bool) -> No
     public = settings.ssh_key_file.with_name("operator_ed25519.pub")
     public.parent.mkdir()
     public.write_text(KEY)
-    script = first_boot.installer(settings)
+    script = installer.installer(settings)
     assert '{"api_url": "https://10.0.0.1", "ca_file": "/etc/muster/ca.pem"}' in script
     assert certificate.read_text() in script
     (tmp_path / "served").write_text(script if is_ours else f"{script}id\n")
     ran = tmp_path / "ran"
     wire = f"curl() {{ cat {tmp_path}/served; }}; sh() {{ cat > {ran}; }}; "
-    line = wire + first_boot.enrolling(settings)("abc")
+    line = wire + installer.enrolling(settings)("abc")
     done = subprocess.run(["sh", "-c", line], capture_output=True, text=True, check=False)
     assert (is_ours, is_ours) == (done.returncode == 0, ran.exists())
     assert is_ours == (done.stderr == "")
@@ -146,32 +146,32 @@ def test_a_machine_learns_whom_it_may_trust(tmp_path: Path, is_ours: bool) -> No
 
 def test_machines_reach_the_api_by_its_public_url(tmp_path: Path) -> None:
     """The URL is the public one, else host and port."""
-    assert "http://127.0.0.1:8100" == first_boot.machines_url(Settings(home=tmp_path))
+    assert "http://127.0.0.1:8100" == installer.machines_url(Settings(home=tmp_path))
     public = Settings(home=tmp_path, api_host="0.0.0.0", public_url="https://muster.example/")
-    assert "https://muster.example" == first_boot.machines_url(public)
+    assert "https://muster.example" == installer.machines_url(public)
 
 
 @pytest.mark.parametrize("settings", [{"api_host": "0.0.0.0"}, {"public_url": "http://[::]:8100"}])
 def test_an_address_for_all_is_no_address_to_call(tmp_path: Path, settings: dict) -> None:
     """Where the API listens everywhere, the error names the setting that is missing."""
     with pytest.raises(SetupFailed, match="MUSTER_PUBLIC_URL"):
-        first_boot.machines_url(Settings(home=tmp_path, **settings))
+        installer.machines_url(Settings(home=tmp_path, **settings))
 
 
 def test_operator_keys_come_from_beside_the_private_key(tmp_path: Path) -> None:
     """The public key stands beside the private one; without it the error says how to get it."""
     settings = Settings(home=tmp_path)
     with pytest.raises(SetupFailed, match="muster up"):
-        first_boot.operator_keys(settings)
+        installer.operator_keys(settings)
     public = tmp_path / "keys" / "operator_ed25519.pub"
     public.parent.mkdir()
     public.write_text(f"{KEY}\n", encoding="utf-8")
-    assert [KEY] == first_boot.operator_keys(settings)
+    assert [KEY] == installer.operator_keys(settings)
 
 
 def test_the_configuration_is_json() -> None:
     """The script reads its configuration as JSON."""
-    config = first_boot.first_boot_files(URL, "t", [KEY])[0]
+    config = installer.first_boot_files(URL, "t", [KEY])[0]
     assert {"api_url": URL} == json.loads(config.content)
 
 
@@ -179,8 +179,8 @@ def test_the_configuration_is_json() -> None:
 def test_a_machine_may_have_harmed_its_configuration(harmed: bytes) -> None:
     """What lies on a machine's disk is its own; only a whole file with our URL counts."""
     (config,) = (
-        f for f in first_boot.first_boot_files(URL, "t", [KEY]) if f.path == first_boot.CONFIG_PATH
+        f for f in installer.first_boot_files(URL, "t", [KEY]) if f.path == installer.CONFIG_PATH
     )
-    assert first_boot.calls_home_at(config.content, URL)
-    assert not first_boot.calls_home_at(config.content, "http://192.0.2.9:1")
-    assert not first_boot.calls_home_at(harmed, URL)
+    assert installer.calls_home_at(config.content, URL)
+    assert not installer.calls_home_at(config.content, "http://192.0.2.9:1")
+    assert not installer.calls_home_at(harmed, URL)

@@ -21,11 +21,7 @@ from clients.prefect.failures import (
 from clients.prefect.models import FlowRun, RunState, machine_of
 from fleet.errors import InvalidRequest, MusterError, PlaybookFailed, UnknownMachine
 from fleet.settings import CHECKOUT, Settings
-from flows.configure import unless_lost
-from flows.deployments import RECORDED
-from flows.failures import Work, redactor, work_of
 from flows.handle_call_home import give_up_on_reboots, handle_call_home
-from flows.playbook_report import Reporter
 from flows.provision_machine import provision_machine
 from flows.record_failure import record_failure
 from flows.run_playbook import (
@@ -35,6 +31,10 @@ from flows.run_playbook import (
     run_playbook,
     still_there,
 )
+from flows.runtime.deployments import RECORDED
+from flows.runtime.failures import Work, redactor, work_of
+from flows.steps.configure import unless_lost
+from flows.steps.playbook_report import Reporter
 from tasks.ansible import playbook_runs
 from tasks.ansible.results import End, HostCounts, PlaybookResult, TaskFailure, error_of
 from tests.unit.test_inventory_view import machine

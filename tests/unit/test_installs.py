@@ -6,11 +6,11 @@ from typing import Any
 import pytest
 from pydantic import ValidationError
 
-from fleet import grant_rules, installs
 from fleet.errors import InvalidRequest
 from fleet.hardware import read_hardware
-from fleet.installs import Phase
 from fleet.models import DiskSelector, Grant, GrantKind, Machine
+from fleet.registry import grant_rules, installs
+from fleet.registry.installs import Phase
 from fleet.states import MachineState
 
 NOW = datetime(2026, 11, 24, 12, tzinfo=UTC)

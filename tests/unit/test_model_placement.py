@@ -19,11 +19,12 @@ from fleet.hardware import Hardware
 from fleet.models import Machine
 from fleet.settings import Settings
 from fleet.states import MachineState
-from flows import expert_engines
-from flows.expert_jobs import Plan
 from flows.place_experts import downloads, fetched
-from flows.runs import Run
-from tasks.models import llama_engine, model_files
+from flows.runtime.runs import Run
+from flows.steps import expert_engines
+from flows.steps.expert_jobs import Plan
+from tasks.llama_cpp import llama_engine
+from tasks.models import model_files
 from tasks.models.model_files import Model, find_model, read_catalogue
 from tasks.models.placement import (
     HARD,

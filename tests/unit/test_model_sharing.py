@@ -5,10 +5,10 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from fleet.errors import InvalidRequest
-from flows.expert_jobs import depends_on
+from flows.steps.expert_jobs import depends_on
 from tasks.models.model_files import find_model, read_catalogue
 from tasks.models.placement import free_memory
-from tasks.models.sharing import divide
+from tasks.models.splitting import divide
 from tests.unit.test_model_placement import machine
 
 MODEL = find_model("qwen3-4b", read_catalogue().models)

@@ -2,7 +2,7 @@
 
 import pytest
 
-from cli.machine_install import next_step, serial_of
+from cli.commands.machine_install import next_step, serial_of
 from fleet.hardware import read_hardware
 from fleet.models import Machine
 from fleet.names import did_you_mean, same_names

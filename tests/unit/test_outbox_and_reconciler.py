@@ -8,8 +8,8 @@ from clients.prefect.failures import attempts
 from clients.prefect.models import FlowRun, RunState
 from fleet.models import Job
 from fleet.states import JobState
-from netboot import outbox
-from netboot.reconciler import (
+from netboot.dispatch import outbox
+from netboot.dispatch.reconciler import (
     can_begin_again,
     is_for_its_hook,
     is_forgotten,

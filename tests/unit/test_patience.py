@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from fleet.host.patience import Patience, Signs, signs_of
+from fleet.host.stall_timeout import Patience, Signs, signs_of
 
 
 class Work:

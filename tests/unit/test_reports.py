@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 from pydantic import ValidationError
 
-from fleet.reports import CallHome, parse_host_key
+from fleet.registry.reports import CallHome, parse_host_key
 
 BOOT_ID = "7f0c2c0e-5a5a-4c1e-9a57-8f3d4c1b2a90"
 

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from agent_app.approvals.titles import with_effects
-from agent_app.tools.playbooks import effects_among
+from agent_app.tools.runs.playbooks import effects_among
 from clients.prefect.models import Artifact
 from fleet.run_effects import Effects, in_words, total
 from tasks.ansible.events import EventReader

@@ -7,11 +7,11 @@ from pathlib import Path
 
 import pytest
 
-from agent_app.records.store import Store
-from agent_app.web.sign_ins import LINK_SECONDS, SignIns, is_own_request, sent_cookie
-from cli.sign_in import is_for_phones, link_lines, phone_lines, qr_lines
-from cli.start import phone
-from cli.start.phone import main_interface, open_to_phones
+from agent_app.storage.store import Store
+from agent_app.web.auth.sign_ins import LINK_SECONDS, SignIns, is_own_request, sent_cookie
+from cli.commands.sign_in import is_for_phones, link_lines, phone_lines, qr_lines
+from cli.up import phone
+from cli.up.phone import main_interface, open_to_phones
 from fleet.errors import SetupFailed
 from fleet.settings import Settings
 

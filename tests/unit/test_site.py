@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from cli.init import init, make_site
+from cli.commands.init import init, make_site
 from fleet.configuration import ansible_config
 from fleet.configuration.inventory_files import check_inventories
 from fleet.configuration.site import ansible_environment, ansible_variables, find_site, inventories

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from cli.init import make_site
+from cli.commands.init import make_site
 from fleet.errors import InvalidRequest, SetupFailed, VerificationFailed
 from fleet.host import ssh_logins
 from fleet.host.ssh_logins import Login, login

@@ -8,8 +8,8 @@ from sqlalchemy.exc import OperationalError, ProgrammingError
 
 from agent_app.web import problems as agent_problems
 from fleet.errors import DatabaseBusy, DiskFull, StorageFailed
-from fleet.storage import failure_of
-from netboot import problems
+from fleet.registry.database_errors import failure_of
+from netboot.api import problems
 
 
 def sqlite_error(code: int) -> sqlite3.OperationalError:

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from cli.start.updates import LastVersion, update_lines
+from cli.up.updates import LastVersion, update_lines
 from fleet.configuration import product
 
 OLD, NEW = "0.1.0+g37685d7", "0.2.0+g912022c"

@@ -9,7 +9,7 @@ __provisioning_api_packages:
   - postgresql
   - python3
   - python3-venv
-# For llama.cpp: its library, and the compiler (tasks/toolchain.py) if no ready-made one fits the CPU.
+# For llama.cpp: its library, and the compiler (tasks/llama_cpp/toolchain.py) if no ready-made one fits the CPU.
 __provisioning_api_expert_packages: [libgomp1]
 __provisioning_api_build_packages: [cmake, g++, ninja-build]
 
@@ -83,7 +83,7 @@ __provisioning_api_units:
     after: [muster-prepare.service]
 __provisioning_api_effective: "{{ __provisioning_api_settings | combine(provisioning_api_settings) }}"
 __provisioning_api_has_agent: "{{ __provisioning_api_effective.agent | bool }}"
-# The same rule as in cli/start/preflight.py: serve a model, unless the settings name other experts.
+# The same rule as in cli/up/preflight.py: serve a model, unless the settings name other experts.
 __provisioning_api_has_expert: >-
   {{ (__provisioning_api_has_agent | bool) and (__provisioning_api_effective.local_expert | bool)
      and not __provisioning_api_effective.experts | default([]) }}

@@ -1,0 +1,137 @@
+"""The audit log: a row for every tool call, written in advance for one that changes something."""
+
+import json
+import sqlite3
+from collections.abc import Callable, Mapping
+from datetime import UTC, datetime, timedelta
+from typing import Any, Literal
+
+from agent_app.approvals.rows import KEPT_FOR, moment
+from agent_app.approvals.validation import capped
+from agent_app.models import Caller, Risk
+from agent_app.storage.secrets import AgentRedactor
+from agent_app.storage.store import Store
+from fleet.models import Frozen
+
+Outcome = Literal["started", "ok", "failed", "refused", "asked"]
+_LONGEST = 4_096
+# How many calls are kept. Older rows are deleted a few at a time.
+MOST_KEPT = 200_000
+_PRUNED_AT_ONCE = 1_000
+
+
+class CallRow(Frozen):
+    """One call as the audit keeps it; arguments are redacted JSON, perhaps cut."""
+
+    id: int
+    at: datetime
+    tool: str
+    arguments: str
+    risk: str | None
+    conversation: str
+    turn: str
+    requester: str
+    origin: str
+    approval: str | None
+    outcome: str
+    seconds: float | None
+    error: str | None
+
+
+class Audit:
+    """Writes and reads the table `tool_calls`, and keeps it from growing without end.
+
+    `clock` gives the time in UTC.
+    """
+
+    def __init__(
+        self,
+        store: Store,
+        redact: AgentRedactor,
+        *,
+        most: int = MOST_KEPT,
+        kept_for: timedelta = KEPT_FOR,
+        clock: Callable[[], datetime] = lambda: datetime.now(UTC),
+    ) -> None:
+        self._store = store
+        self._redact = redact
+        self._most = most
+        self._kept_for = kept_for
+        self._clock = clock
+
+    async def add(
+        self,
+        tool: str,
+        arguments: Mapping[str, Any],
+        caller: Caller,
+        *,
+        risk: Risk | None,
+        outcome: Outcome = "started",
+        approval: str | None = None,
+        seconds: float | None = None,
+        error: str | None = None,
+        lazily: bool = False,
+    ) -> int:
+        """Write a call's row; its number, for `end` when it was only started.
+
+        `lazily` leaves it, for a moment, to the next commit that there is.
+        """
+        row = {
+            "at": moment(self._clock()),
+            "tool": self._redact(tool)[:100],
+            "arguments": capped(_written(self._redact.value(dict(arguments))), _LONGEST),
+            "risk": risk.value if risk else None,
+            "conversation": caller.conversation,
+            "turn": caller.turn,
+            "requester": caller.requester,
+            "origin": caller.origin.value,
+            "approval": approval or caller.approval,
+            "outcome": outcome,
+            "seconds": None if seconds is None else round(seconds, 6),
+            "error": self._redact(error)[:_LONGEST] if error else None,
+        }
+
+        def work(connection: sqlite3.Connection) -> int:
+            names, marks = ", ".join(row), ", ".join(f":{name}" for name in row)
+            done = connection.execute(f"INSERT INTO tool_calls ({names}) VALUES ({marks})", row)  # noqa: S608 - ours
+            assert done.lastrowid is not None  # noqa: S101 - SQLite gives one to each insert
+            self._prune(connection, done.lastrowid)
+            return done.lastrowid
+
+        return await self._store.run(work, shares=True, lazily=lazily)
+
+    def _prune(self, connection: sqlite3.Connection, newest: int) -> None:
+        """Delete the oldest rows that are too many or too old; ids rise with time.
+
+        Done with each insert, which mostly looks at one row.
+        """
+        last = moment(self._clock() - self._kept_for)
+        oldest = connection.execute("SELECT id, at FROM tool_calls ORDER BY id LIMIT 1").fetchone()
+        if oldest["id"] > newest - self._most and oldest["at"] >= last:
+            return
+        connection.execute(
+            "DELETE FROM tool_calls WHERE id IN"
+            " (SELECT id FROM tool_calls WHERE id <= ? ORDER BY id LIMIT ?)"
+            " AND (id <= ? OR at < ?)",
+            (newest - 1, _PRUNED_AT_ONCE, newest - self._most, last),
+        )
+
+    async def end(
+        self, number: int, outcome: Outcome, seconds: float, error: str | None = None
+    ) -> None:
+        """Note how a call ended."""
+        told = self._redact(error)[:_LONGEST] if error else None
+        values = (outcome, round(seconds, 6), told, number)
+        query = "UPDATE tool_calls SET outcome = ?, seconds = ?, error = ? WHERE id = ?"
+        await self._store.run(lambda c: c.execute(query, values))
+
+    async def recent(self, limit: int = 100) -> list[CallRow]:
+        """The newest calls, newest first."""
+        query = "SELECT * FROM tool_calls ORDER BY id DESC LIMIT ?"
+        return await self._store.run(
+            lambda c: [CallRow.model_validate(dict(row)) for row in c.execute(query, (limit,))]
+        )
+
+
+def _written(value: Any) -> str:
+    return json.dumps(value, sort_keys=True, ensure_ascii=False, default=repr)

@@ -1,0 +1,287 @@
+"""The gate: the only way to call a tool. It checks arguments and policy, asks for approval, runs
+the tool with a timeout, redacts the result and logs the call.
+
+A call that has begun continues even if its caller is cancelled.
+"""
+
+import asyncio
+import logging
+import time
+from collections import OrderedDict
+from collections.abc import Awaitable, Coroutine, Iterable
+from typing import Any, TypeVar
+
+from agent_app.approvals.audit import Audit
+from agent_app.approvals.call_log import CallRecord
+from agent_app.approvals.canonical import canonical
+from agent_app.approvals.outcomes import asking_text
+from agent_app.approvals.policy import PLAIN_REASONS, Decision, Policy, Verdict, judge
+from agent_app.approvals.policy_file import PolicyFile
+from agent_app.approvals.previews import Previews, plan_of
+from agent_app.approvals.queue import PREPARING, ApprovalQueue
+from agent_app.approvals.titles import titles_of
+from agent_app.approvals.validation import capped, fit, shown
+from agent_app.errors import ToolFailed, ToolRefused, UnknownTool, translated
+from agent_app.events import Hub
+from agent_app.models import Caller, Risk, ToolResult
+from agent_app.storage.debug import DebugRecord
+from agent_app.storage.secrets import AgentRedactor
+from agent_app.storage.store import Store
+from agent_app.tools.model import Arguments, Tool
+from fleet.errors import MusterError
+from fleet.settings import Settings
+
+log = logging.getLogger(__name__)
+
+T = TypeVar("T")
+MOST_OPEN = 50
+_KEPT_TAINTS = 1_000
+_LONGEST_ERROR = 4_000
+_MAY_HAVE_BEGUN = "It may have begun; look before you try again."
+
+
+class Gate:
+    """All tools of the agent, by name in `tools`; used on the agent's event loop only.
+
+    If there is a `policy_file`, its current rules apply to each call.
+    """
+
+    def __init__(
+        self,
+        tools: Iterable[Tool],
+        policy: Policy,
+        approval_queue: ApprovalQueue,
+        store: Store,
+        hub: Hub,
+        settings: Settings,
+        debug: DebugRecord,
+        *,
+        redact: AgentRedactor | None = None,
+        policy_file: PolicyFile | None = None,
+    ) -> None:
+        self.tools: dict[str, Tool] = {tool.name: tool for tool in tools}
+        self.policy = policy
+        self.policy_file = policy_file
+        self.redact = redact or AgentRedactor(settings)
+        self.audit = Audit(store, self.redact)
+        self._approval_queue = approval_queue
+        self._settings = settings
+        self._record = CallRecord(self.audit, hub, debug, self.redact)
+        self._groups: dict[str, set[str]] = {}
+        self._tasks: set[asyncio.Task[Any]] = set()
+        self.previews = Previews(
+            self.tools,
+            approval_queue,
+            begin=self.begin,
+            limited=self._limited,
+            redact=self.redact,
+            longest=settings.tool_output_limit,
+        )
+        self._tainted: OrderedDict[tuple[str, str], None] = OrderedDict()
+
+    def offer(self, group: str, tools: Iterable[Tool]) -> None:
+        """Replace the tools that were offered under `group` by these; others keep their names."""
+        for name in self._groups.pop(group, set()):
+            self.tools.pop(name, None)
+        new = {tool.name: tool for tool in tools if tool.name not in self.tools}
+        self.tools |= new
+        self._groups[group] = set(new)
+
+    def tool(self, name: str) -> Tool:
+        """The tool of that name. Raises UnknownTool, naming those that are there."""
+        tool = self.tools.get(name)
+        if tool is None:
+            raise UnknownTool(
+                f"There is no tool {self.redact(str(name))[:80]!r}.",
+                remedy=f"There are: {', '.join(sorted(self.tools))}.",
+            )
+        return tool
+
+    async def call(self, name: str, arguments: Any, caller: Caller) -> ToolResult:
+        """Run the tool, or ask the owner first and return the approval's id at once.
+
+        Raises UnknownTool, ToolRefused (arguments, policy), ToolFailed (also for a timeout), and
+        any other MusterError of the tool. Errors contain no secrets.
+        """
+        risk: Risk | None = None
+        caller = caller.model_copy(update={"approval": None, "tainted": self.is_tainted(caller)})
+        try:
+            tool = self.tool(name)
+            given = await self.settled(tool, fit(tool, arguments))
+            risk = tool.risk(given)
+            decision = self.judged(tool, given, risk, caller)
+            if decision.verdict is not Verdict.ALLOW:
+                await self._check_may_ask(tool, given, decision)
+        except MusterError as error:
+            await self._record.refused(name, arguments, caller, risk, error)
+            raise self.clean(translated(error, caller.language)) from None
+        if decision.verdict is Verdict.ASK:
+            return await self.own(self._ask(tool, given, caller, risk, decision.why))
+        return await self.own(self.perform(tool, given, caller, risk))
+
+    def judged(self, tool: Tool, given: Arguments, risk: Risk, caller: Caller) -> Decision:
+        """The policy's decision about a call with valid arguments."""
+        if self.policy_file is not None:
+            self.policy = self.policy_file.current(self.tools)
+        return judge(
+            self.policy,
+            tool=tool.name,
+            risk=risk,
+            arguments=given,
+            tainted=self.is_tainted(caller),
+        )
+
+    def is_tainted(self, caller: Caller) -> bool:
+        """Whether the caller's turn has read untrusted text."""
+        return caller.tainted or (caller.conversation, caller.turn) in self._tainted
+
+    async def settled(self, tool: Tool, given: Arguments) -> Arguments:
+        """The exact arguments of loose ones that fit. Raises what the tool's `settle` raises,
+        ToolRefused if they do not fit, and ToolFailed when it takes too long.
+        """
+        if tool.settle is None:
+            return given
+        seconds = self._settings.tool_timeout
+        return fit(tool, await self._limited(tool.settle(given), seconds, "The action", ""))
+
+    async def perform(self, tool: Tool, given: Arguments, caller: Caller, risk: Risk) -> ToolResult:
+        """Run an allowed call, log it and clean its result. Raises as `call`."""
+        begun = time.perf_counter()
+        number = await self._record.begun(tool, given, caller, risk)
+        error: MusterError | None = None
+        result = None
+        try:
+            ran = await self._within(tool, given, caller)
+            result = shown(ran, self.redact, self._settings.tool_output_limit)
+        except MusterError as failure:
+            error = self.clean(failure)
+        self._note_taint(caller, tainted=result is None or result.untrusted)
+        await self._record.ended(
+            number,
+            tool,
+            given,
+            caller,
+            result=result,
+            error=error,
+            seconds=time.perf_counter() - begun,
+        )
+        if result is None:
+            raise error or ToolFailed("The action gave no result.")
+        return result
+
+    async def own(self, work: Coroutine[Any, Any, T]) -> T:
+        """Run `work` in the gate's own task, which continues if the caller is cancelled."""
+        return await asyncio.shield(self.begin(work))
+
+    def begin(self, work: Coroutine[Any, Any, T]) -> "asyncio.Task[T]":
+        """Start `work` in a task of the gate's own."""
+        task = asyncio.create_task(work)
+        self._tasks.add(task)
+        task.add_done_callback(self._ended)
+        return task
+
+    async def close(self, seconds: float = 5.0) -> None:
+        """Give running calls so many seconds to finish, then cancel them.
+
+        Previews are cancelled at once: the next agent makes them again.
+        """
+        self.previews.cancel()
+        if self._tasks:
+            await asyncio.wait(self._tasks, timeout=seconds)
+        for task in tuple(self._tasks):
+            task.cancel()
+        await asyncio.gather(*self._tasks, return_exceptions=True)
+        await self._record.close()
+
+    def clean(self, error: MusterError) -> MusterError:
+        """The error without secrets, and shortened."""
+        error.detail = capped(self.redact(error.detail), _LONGEST_ERROR)
+        error.remedy = capped(self.redact(error.remedy), _LONGEST_ERROR)
+        error.args = (error.detail,)
+        return error
+
+    async def _check_may_ask(self, tool: Tool, given: Arguments, decision: Decision) -> None:
+        """Raise ToolRefused if the owner must not be asked about this call."""
+        if decision.verdict is Verdict.DENY:
+            raise ToolRefused(decision.why, remedy="The policy file is the setting agent_policy.")
+        if self.redact.holds_secret(canonical(given)):
+            raise ToolRefused(
+                "The arguments hold a secret, and an approval is kept on disk.",
+                remedy="Let the playbook read it from the secrets file instead.",
+            )
+        if tool.risk(given) is Risk.DESTRUCTIVE and not tool.challenge(given):
+            raise ToolRefused("This action destroys something and names no machine.")
+        if len(await self._approval_queue.open()) >= MOST_OPEN:
+            raise ToolRefused(
+                f"{MOST_OPEN} approvals are open.", remedy="Decide some of them first."
+            )
+
+    async def _ask(
+        self, tool: Tool, given: Arguments, caller: Caller, risk: Risk, why: str
+    ) -> ToolResult:
+        approval = await self._approval_queue.ask(
+            tool.name,
+            given,
+            risk=risk,
+            caller=caller,
+            preview=plan_of(given) if tool.preview is None else PREPARING,
+            actions=titles_of(tool.name, tool.titled, given),
+            challenge=tool.challenge(given) if risk is Risk.DESTRUCTIVE else None,
+            prepared=tool.preview is None,
+        )
+        await self._record.asked(tool, given, caller, approval, why)
+        if not approval.prepared:
+            self.previews.prepare(approval)
+        # The title already says that it changes something.
+        said = asking_text(approval, "" if why in PLAIN_REASONS else why)
+        text = self.redact(f"{said}\n{plan_of(given, approval.title)}".strip())
+        return ToolResult(ok=True, text=text, data={"approval": approval.id})
+
+    async def _within(self, tool: Tool, given: Arguments, caller: Caller) -> ToolResult:
+        """The tool's result within its timeout. Every failure becomes a MusterError."""
+        remedy = "" if tool.risk(given) is Risk.READ else _MAY_HAVE_BEGUN
+        seconds = tool.timeout or self._settings.tool_timeout
+        return await self._limited(tool.run(given, caller), seconds, "The action", remedy)
+
+    async def _limited(self, work: Awaitable[T], seconds: float, what: str, remedy: str) -> T:
+        task = asyncio.ensure_future(work)
+        try:
+            # Not asyncio.timeout: a tool that swallows its cancellation would hold us up.
+            done, _ = await asyncio.wait({task}, timeout=seconds)
+        finally:
+            if not task.done():
+                task.cancel()
+                # It may have something to end elsewhere; closing waits for that.
+                self._tasks.add(task)
+                task.add_done_callback(self._ended)
+        if not done:
+            raise ToolFailed(f"{what} did not end within {seconds:g} s.", remedy=remedy)
+        try:
+            return task.result()
+        except MusterError:
+            raise
+        except Exception as error:
+            # Not the traceback: it may hold secrets.
+            told = self.redact(str(error))[:500]
+            log.error("%s failed unexpectedly: %s: %s", what, type(error).__name__, told)
+            raise ToolFailed(
+                f"{what} failed unexpectedly: {type(error).__name__}.",
+                remedy=remedy or "The agent's log says more.",
+            ) from None
+
+    def _note_taint(self, caller: Caller, *, tainted: bool) -> None:
+        """Note that a turn has read untrusted text. An error message may quote some, too."""
+        if tainted:
+            self._tainted[caller.conversation, caller.turn] = None
+        while len(self._tainted) > _KEPT_TAINTS:
+            self._tainted.popitem(last=False)
+
+    def _ended(self, task: "asyncio.Task[Any]") -> None:
+        self._tasks.discard(task)
+        _forget(task)
+
+
+def _forget(task: "asyncio.Future[Any]") -> None:
+    """Look at how a task ended, so that asyncio does not complain that nobody did."""
+    if not task.cancelled():
+        task.exception()

@@ -1,0 +1,126 @@
+"""Previews of approvals: what a call would change, made while its question waits."""
+
+import asyncio
+from collections.abc import Awaitable, Callable, Coroutine, Mapping
+from typing import Any, Protocol, TypeVar
+
+from agent_app.approvals.canonical import canonical
+from agent_app.approvals.queue import PREVIEW_SECONDS, ApprovalQueue
+from agent_app.approvals.validation import capped
+from agent_app.errors import translated
+from agent_app.models import Approval, ApprovalState, Preview
+from agent_app.plain_text import written_out
+from agent_app.tools.model import Arguments, Tool
+from fleet.errors import MusterError
+
+T = TypeVar("T")
+
+
+class Limited(Protocol):
+    """Awaits work for so many seconds at most; raises MusterError."""
+
+    def __call__(
+        self, work: Awaitable[T], seconds: float, what: str, remedy: str
+    ) -> Coroutine[Any, Any, T]: ...
+
+
+class Previews:
+    """Makes the previews of open approvals, one task each.
+
+    `tools` are the gate's, as they come and go. `begin` starts a task that outlives its caller.
+    """
+
+    def __init__(
+        self,
+        tools: Mapping[str, Tool],
+        approval_queue: ApprovalQueue,
+        *,
+        begin: Callable[[Coroutine[Any, Any, None]], "asyncio.Task[None]"],
+        limited: Limited,
+        redact: Callable[[str], str],
+        longest: int,
+    ) -> None:
+        self._tools = tools
+        self._approval_queue = approval_queue
+        self._begin = begin
+        self._limited = limited
+        self._redact = redact
+        self._longest = longest
+        self._making: dict[str, asyncio.Task[None]] = {}
+
+    def prepare(self, approval: Approval) -> None:
+        """Begin to make the preview of an open approval that has none yet.
+
+        Nothing happens while it is being made, and while its tool is not there.
+        """
+        tool = self._tools.get(approval.tool)
+        if tool is not None and approval.id not in self._making:
+            self._making[approval.id] = self._begin(self._prepare(tool, approval))
+
+    async def stop_vain(self) -> None:
+        """Stop previews whose approvals are decided by now."""
+        for approval_id, task in tuple(self._making.items()):
+            if (await self._approval_queue.get(approval_id)).state is not ApprovalState.OPEN:
+                task.cancel()
+
+    def cancel(self) -> None:
+        """Stop all of them."""
+        for task in tuple(self._making.values()):
+            task.cancel()
+
+    async def _prepare(self, tool: Tool, approval: Approval) -> None:
+        try:
+            made = await self._made(tool, approval)
+            text = made.texts.get(approval.language, made.text)
+            others = {code: each for code, each in made.texts.items() if each != text}
+            await self._approval_queue.prepare(
+                approval.id,
+                self._shown(text),
+                previews={code: self._shown(each) for code, each in others.items()},
+                preview_format=made.format,
+                effects=made.effects,
+            )
+        finally:
+            self._making.pop(approval.id, None)
+
+    def _shown(self, text: str) -> str:
+        return capped(self._redact(text), self._longest)
+
+    async def _made(self, tool: Tool, approval: Approval) -> Preview:
+        given = approval.arguments
+        try:
+            if tool.preview is None:
+                return Preview(text=plan_of(given))
+            made = await self._limited(tool.preview(given), PREVIEW_SECONDS, "The preview", "")
+            found = made if isinstance(made, Preview) else Preview(text=made)
+            unsaid = plan_of(given, approval.title)
+            return found.below(unsaid) if unsaid else found
+        except MusterError as error:
+            return unchecked(plan_of(given), error)
+
+
+def unchecked(plan: str, error: MusterError) -> Preview:
+    """The preview of a call whose changes could not be found out. Pure."""
+    reasons = {"en": str(error), "de": str(translated(error, "de"))}
+    words = {
+        "en": "Muster could not check what this would change.",
+        "de": "Muster konnte nicht prüfen, was sich ändern würde.",
+    }
+    return Preview.of(lambda language: f"{plan}\n{words[language]} {reasons[language]}")
+
+
+def plan_of(given: Arguments, title: str = "") -> str:
+    """The arguments of a call that its title does not show to the last letter, one on each line.
+    What is switched off is not named, nor the id of a machine whose name is there.
+    """
+    shown = {k: v for k, v in given.items() if k != "machine_id" or "machine" not in given}
+    return "\n".join(
+        f"{name.replace('_', ' ')}: {_short(value)}"
+        for name, value in shown.items()
+        if not (value is False or (isinstance(value, str) and written_out(value) in title))
+    )
+
+
+def _short(value: Any) -> str:
+    text = value if isinstance(value, str) else canonical({"v": value})[5:-1]
+    return capped(written_out(text), 2_000)

@@ -1,0 +1,28 @@
+"""Detects the language of a sentence by its commonest words and its letters. Pure."""
+
+from collections.abc import Mapping
+
+from agent_app.intents.normalize import phrase
+
+FALLBACK = "en"
+_LONGEST = 2_000
+# A letter that only one language uses counts as much as one of its words.
+_OWN_LETTERS: Mapping[str, frozenset[str]] = {"de": frozenset("äöüß")}
+
+
+def language_of(text: str, common: Mapping[str, frozenset[str]], before: str | None = None) -> str:
+    """The code of the language in `common` (its words by code) whose words and letters are most in
+    `text`. Where that is not clear it is the one spoken `before`, else English.
+    """
+    text = text[:_LONGEST]
+    words = phrase(text)
+    points = {
+        code: sum(word in known for word in words)
+        + sum(letter in _OWN_LETTERS.get(code, ()) for letter in text.casefold())
+        for code, known in common.items()
+    }
+    most = max(points.values(), default=0)
+    best = [code for code, number in points.items() if number == most]
+    if len(best) == 1:
+        return best[0]
+    return before if before in best else FALLBACK

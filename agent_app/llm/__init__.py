@@ -1,0 +1,1 @@
+"""Requests to one model server: request adapters, stream parsing and sampling."""

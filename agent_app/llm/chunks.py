@@ -1,0 +1,235 @@
+"""OpenAI's streamed format: server-sent events in, validated chunks out. Pure.
+
+Whatever does not fit is garbage, said so by GarbageFound; nothing is held beyond a bound.
+"""
+
+import json
+import re
+import time
+import uuid
+from codecs import BOM_UTF8
+from collections.abc import Iterator
+from contextlib import suppress
+from http import HTTPStatus
+from typing import Any
+
+from openai.types.chat import ChatCompletionChunk
+from pydantic import ValidationError
+
+from agent_app.llm import dialects
+
+LONGEST_EVENT = 1_048_576
+# Servers add fields of their own; the standard says to ignore them.
+_FIELD = re.compile(rb"[a-zA-Z_-]{0,32}(:|\Z)")
+_LINE_END = re.compile(rb"\r\n|\r|\n")
+_NO_STATUS = 600
+DONE = "[DONE]"
+THOUGHTS = "reasoning_content"
+"""Where a piece's thoughts stand, however its server calls them."""
+
+
+class GarbageFound(ValueError):
+    """A server sent what is not OpenAI's format; the text says what.
+
+    `status` is the HTTP status that an error in place of a chunk would have had, if it says one.
+    """
+
+    def __init__(self, what: str, status: int | None = None) -> None:
+        super().__init__(what)
+        self.status = status
+
+
+class EventReader:
+    """Takes bytes in as they come and gives out the data of each server-sent event."""
+
+    def __init__(self) -> None:
+        self._rest = b""
+        self._data: list[bytes] = []
+        self._is_error = self._has_begun = self._may_go_on = False
+
+    def feed(self, piece: bytes) -> Iterator[str]:
+        """The data of the events that `piece` completes. Raises GarbageFound."""
+        if not piece:
+            return
+        # A carriage return ends a line at once, or an event would wait for the next one. A line
+        # feed that follows it belongs to it.
+        fresh = piece.removeprefix(b"\n") if self._may_go_on else piece
+        self._may_go_on = piece.endswith(b"\r")
+        *lines, self._rest = _LINE_END.split(self._rest + fresh)
+        if len(self._rest) > LONGEST_EVENT or sum(map(len, self._data)) > LONGEST_EVENT:
+            raise GarbageFound(f"an event of more than {LONGEST_EVENT} bytes")
+        if lines and not self._has_begun:
+            self._has_begun, lines[0] = True, lines[0].removeprefix(BOM_UTF8)
+        for line in lines:
+            yield from self._line(line)
+
+    def end(self) -> list[str]:
+        """The last event, if only the blank line behind it is missing. Raises GarbageFound."""
+        return [data for data in self.feed(b"\n\n") if data.endswith(("}", "]"))]
+
+    def _line(self, line: bytes) -> Iterator[str]:
+        if not line:
+            yield from self._event()
+        elif line.startswith(b"data:"):
+            data = line[5:].removeprefix(b" ")
+            if self._data and self._data[-1].endswith(b"}") and data.startswith((b"{", b"[DONE]")):
+                yield from self._event()  # some servers put no blank line between events
+            self._data.append(data)
+        elif line.startswith(b"error:"):  # llama.cpp's, until 2025
+            self._data, self._is_error = [line[6:]], True
+        elif line.startswith(b"event:"):
+            self._is_error = line[6:].strip() == b"error"
+        elif _FIELD.match(line) is None:
+            raise GarbageFound(f"a line that is no server-sent event: {_excerpt(_text(line))}")
+
+    def _event(self) -> Iterator[str]:
+        data, self._data = _text(b"\n".join(self._data)).strip(), []
+        is_error, self._is_error = self._is_error, False
+        if data and is_error:
+            yield f'{{"error": {data if data.startswith("{") else json.dumps(data)}}}'
+        elif data:
+            yield data
+
+
+class Answerer:
+    """Makes the chunks of one answer alike, whoever they come from: one id, one time."""
+
+    def __init__(self) -> None:
+        self.id = f"chatcmpl-{uuid.uuid4().hex}"
+        self.created = int(time.time())
+
+    def read(self, data: str, *, model: str) -> ChatCompletionChunk:
+        """The chunk in an event's data. Raises GarbageFound, also for an error in its place."""
+        value = _json(data)
+        if error := value.get("error") or (value.get("object") == "error" and value):
+            words = f"an error instead of an answer: {message_of(error)!r}"
+            raise GarbageFound(words, _status_of(error))
+        if not isinstance(value.get("choices"), list):
+            value["choices"] = []  # a ping, or another news of the server's own
+        dialects.mend(value)
+        value |= {"id": self.id, "created": self.created, "object": "chat.completion.chunk"}
+        value["model"] = value.get("model") or model
+        for form in (lambda: value, lambda: dialects.essentials(value)):
+            with suppress(ValidationError):
+                return ChatCompletionChunk.model_validate(form())
+        raise GarbageFound(f"a chunk of another form: {_excerpt(data)}")
+
+    def text(self, content: str, *, model: str) -> ChatCompletionChunk:
+        """A chunk of our own that says `content`."""
+        return self._own({"content": content}, model)
+
+    def stop(self, reason: str) -> ChatCompletionChunk:
+        """A chunk of our own that ends the answer."""
+        return self._own({}, "muster", reason)
+
+    def call(
+        self, index: int, call_id: str, name: str, arguments: dict[str, Any]
+    ) -> ChatCompletionChunk:
+        """A chunk of our own that holds one whole tool call."""
+        call = {
+            "index": index,
+            "id": call_id or new_id(),
+            "type": "function",
+            "function": {"name": name, "arguments": json.dumps(arguments, ensure_ascii=False)},
+        }
+        return self._own({"tool_calls": [call]}, "muster")
+
+    def _own(
+        self, delta: dict[str, Any], model: str, reason: str | None = None
+    ) -> ChatCompletionChunk:
+        choice = {"index": 0, "delta": delta, "finish_reason": reason}
+        return ChatCompletionChunk.model_validate(
+            {
+                "id": self.id,
+                "created": self.created,
+                "object": "chat.completion.chunk",
+                "model": model,
+                "choices": [choice],
+            }
+        )
+
+
+def new_id() -> str:
+    """An id for a tool call, as short as Mistral wants it."""
+    return uuid.uuid4().hex[:9]
+
+
+def content_of(chunk: ChatCompletionChunk) -> str:
+    """The text that a chunk adds to the answer."""
+    return (chunk.choices[0].delta.content or "") if chunk.choices else ""
+
+
+def thoughts_of(chunk: ChatCompletionChunk) -> str:
+    """What a chunk adds to the model's thoughts, by either of the names that servers use."""
+    extra = (chunk.choices[0].delta.model_extra or {}) if chunk.choices else {}
+    thoughts = extra.get(THOUGHTS) or extra.get("reasoning")
+    return thoughts if isinstance(thoughts, str) else ""
+
+
+def calls_tools(chunk: ChatCompletionChunk) -> bool:
+    """Whether a chunk holds a piece of a tool call."""
+    return bool(chunk.choices and chunk.choices[0].delta.tool_calls)
+
+
+def size_of(chunk: ChatCompletionChunk) -> int:
+    """How many letters a chunk adds to the answer: text, thoughts and arguments of calls."""
+    if not chunk.choices:
+        return 0
+    delta = chunk.choices[0].delta
+    calls = [call.function.arguments for call in delta.tool_calls or () if call.function]
+    texts = [delta.content, *calls, *(delta.model_extra or {}).values()]
+    return sum(len(text) for text in texts if isinstance(text, str))
+
+
+def finishes(chunk: ChatCompletionChunk) -> bool:
+    return bool(chunk.choices and chunk.choices[0].finish_reason)
+
+
+def is_token(chunk: ChatCompletionChunk) -> bool:
+    """Whether a chunk shows that the model has begun to answer, thinking included."""
+    if not chunk.choices:
+        return False
+    return bool(content_of(chunk) or thoughts_of(chunk)) or calls_tools(chunk) or finishes(chunk)
+
+
+def message_of(error: Any) -> str:
+    """The words of an error object, whatever its form."""
+    if isinstance(error, list) and error:  # as Google's
+        return message_of(error[0])
+    if isinstance(error, dict) and isinstance(error.get("error"), dict):
+        return message_of(error["error"])
+    if isinstance(error, dict):
+        said = str(error.get("message") or error.get("detail") or error.get("error") or error)
+        more = error.get("metadata")  # OpenRouter's, with the words of whom it asked
+        raw = more.get("raw") if isinstance(more, dict) else None
+        return f"{said}: {raw}" if raw else said
+    return str(error)
+
+
+def _status_of(error: Any) -> int | None:
+    code = error.get("code") if isinstance(error, dict) else None
+    is_status = str(code).isdigit() and HTTPStatus.BAD_REQUEST <= int(str(code)) < _NO_STATUS
+    return int(str(code)) if is_status else None
+
+
+def _json(data: str) -> dict[str, Any]:
+    try:
+        value = json.loads(data)
+    except (ValueError, RecursionError) as error:
+        raise GarbageFound(f"no JSON: {_excerpt(data)}") from error
+    if isinstance(value, list) and len(value) == 1:  # as Google's errors
+        value = value[0]
+    if not isinstance(value, dict):
+        raise GarbageFound(f"no JSON object: {_excerpt(data)}")
+    return value
+
+
+def _text(data: bytes) -> str:
+    try:
+        return data.decode("utf-8")
+    except UnicodeDecodeError as error:
+        raise GarbageFound("bytes that are no UTF-8") from error
+
+
+def _excerpt(text: str) -> str:
+    return repr(text[:80])

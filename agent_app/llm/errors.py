@@ -1,0 +1,99 @@
+"""How an expert fails: the kinds, and the words for them."""
+
+import asyncio
+import json
+from enum import StrEnum
+
+import httpx
+
+from agent_app.llm.chunks import message_of
+from fleet.redaction import Redactor
+
+_ERROR_BYTES = 4_096
+_ERROR_WORDS = 300
+
+
+class Fault(StrEnum):
+    """How an expert failed."""
+
+    REFUSED = "refused"
+    """The connection failed."""
+    LOADING = "loading"
+    REJECTED = "rejected"
+    """The server refused the request (4xx)."""
+    ERROR = "error"
+    SILENT = "silent"
+    """No token arrived in time."""
+    GARBAGE = "garbage"
+    CUT = "cut"
+    """The answer broke off."""
+
+
+class ExpertFailed(Exception):
+    """An expert failed. `fault` is the kind of failure, the text contains no secrets, and `status`
+    is the HTTP status.
+    """
+
+    def __init__(self, fault: Fault, words: str, *, status: int | None = None) -> None:
+        super().__init__(words)
+        self.fault = fault
+        self.words = words
+        self.status = status
+
+    @property
+    def blames_request(self) -> bool:
+        """Whether the request caused the failure, so that the expert counts as healthy."""
+        return self.status in {400, 413, 422}
+
+    @property
+    def may_blame_request(self) -> bool:
+        """Whether another form of the request may do: llama.cpp answers 500 where its model's
+        template refuses a conversation.
+        """
+        return self.blames_request or self.status == httpx.codes.INTERNAL_SERVER_ERROR
+
+
+async def rejection(response: httpx.Response, redact: Redactor) -> ExpertFailed:
+    """The failure that an HTTP status other than 200 is, with the server's own words."""
+    status = response.status_code
+    words = f"HTTP {status}"
+    if response.has_redirect_location:
+        place = redact(response.headers["location"])[:_ERROR_WORDS]
+        return ExpertFailed(Fault.ERROR, f"it has moved to {place}; name that address instead")
+    try:
+        async with asyncio.timeout(1.0):
+            said = redact(_error_words(await _beginning(response)))[:_ERROR_WORDS]
+            words = f"HTTP {status}: {said}" if said else words
+    except (httpx.RequestError, TimeoutError):
+        pass
+    if status == httpx.codes.SERVICE_UNAVAILABLE:
+        return ExpertFailed(Fault.LOADING, words, status=status)
+    is_rejection = httpx.codes.is_client_error(status)
+    return ExpertFailed(Fault.REJECTED if is_rejection else Fault.ERROR, words, status=status)
+
+
+async def _beginning(response: httpx.Response) -> bytes:
+    read = b""
+    async for piece in response.aiter_bytes():
+        read += piece
+        if len(read) >= _ERROR_BYTES:
+            break
+    return read[:_ERROR_BYTES]
+
+
+def _error_words(body: bytes) -> str:
+    try:
+        value = json.loads(body)
+    except (ValueError, RecursionError):
+        return ""
+    error = value.get("error", value) if isinstance(value, dict) else value
+    return message_of(error)
+
+
+def in_words(error: Exception) -> str:
+    """What broke a connection."""
+    if isinstance(error, httpx.ConnectTimeout):
+        return "it could not be reached in time"
+    if isinstance(error, httpx.ConnectError | httpx.UnsupportedProtocol):  # not served yet
+        return "it could not be reached"
+    return f"the connection broke ({type(error).__name__})"

@@ -1,0 +1,67 @@
+"""What only Ollama's own API says: which models can talk, and how much context they have."""
+
+import re
+from collections.abc import Sequence
+from typing import Any
+
+import httpx
+
+from agent_app.llm.json_requests import ask_json
+from fleet.models import Frozen
+
+# What Ollama gives a model where neither the model nor its owner says more.
+USUAL_CONTEXT = 4_096
+_MOST_SHOWN = 8
+_NUM_CTX = re.compile(r"^num_ctx\s+([0-9]+)", re.MULTILINE)
+
+
+class Shown(Frozen):
+    """A model as `/api/show` describes it; what it does not say is None."""
+
+    name: str
+    context: int
+    talks: bool = True
+    tools: bool | None = None
+    vision: bool | None = None
+
+
+async def show(
+    http: httpx.AsyncClient, root: str, names: Sequence[str], key: str | None = None
+) -> Shown | None:
+    """The first of these models that can talk; None where the server is no Ollama."""
+    first: Shown | None = None
+    running = await ask_json(http, f"{root}/api/ps", key)
+    if not isinstance(running, dict) or "models" not in running:
+        return None
+    for name in names[:_MOST_SHOWN]:
+        found = await ask_json(http, f"{root}/api/show", key, body={"model": name})
+        if isinstance(found, dict):
+            shown = shown_as(name, found, running)
+            if shown.talks:
+                return shown
+            first = first or shown
+    return first
+
+
+def shown_as(name: str, found: dict[str, Any], running: dict[str, Any]) -> Shown:
+    """Read the answers of `/api/show` and `/api/ps`. Pure.
+
+    A loaded model says its context. Before, it is what its owner set, or the usual one: what the
+    model was trained for is mostly more than Ollama gives it.
+    """
+    can = found.get("capabilities")
+    abilities = can if isinstance(can, list) else None
+    loaded = [
+        each.get("context_length")
+        for each in running.get("models") or ()
+        if isinstance(each, dict) and name in {each.get("name"), each.get("model")}
+    ]
+    written = _NUM_CTX.search(str(found.get("parameters") or ""))
+    context = next((size for size in loaded if isinstance(size, int) and size > 0), None)
+    return Shown(
+        name=name,
+        context=context or (int(written[1]) if written else 0) or USUAL_CONTEXT,
+        talks=abilities is None or "completion" in abilities,
+        tools=None if abilities is None else "tools" in abilities,
+        vision=None if abilities is None else "vision" in abilities,
+    )

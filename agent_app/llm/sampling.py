@@ -1,0 +1,55 @@
+"""Keeps a model's answer from going round in circles: what llama.cpp is asked for, and a check of
+our own that works with any server.
+"""
+
+from collections.abc import Mapping
+from typing import Any
+
+from openai.types.chat import ChatCompletionChunk
+
+from agent_app.llm.chunks import content_of, thoughts_of
+from agent_app.llm.repetition import honest_part
+
+# llama.cpp's DRY counts what the prompt says too, so short runs such as machines' names are free.
+PENALTIES: Mapping[str, Any] = {
+    "dry_multiplier": 0.8,
+    "dry_base": 1.75,
+    "dry_allowed_length": 6,
+    "dry_penalty_last_n": 1024,
+    "repeat_penalty": 1.05,
+    "repeat_last_n": 128,
+}
+# A look costs a millisecond or two, so it is taken once in so many characters.
+_EVERY = 80
+
+
+class _Listener:
+    def __init__(self) -> None:
+        self.text = ""
+        self._looked = 0
+
+    def hears(self, more: str) -> int | None:
+        self.text += more
+        if len(self.text) - self._looked < _EVERY:
+            return None
+        self._looked = len(self.text)
+        return honest_part(self.text)
+
+
+class LoopGuard:
+    """Listens to an answer and notices when it repeats itself without end.
+
+    `overrun` is how many characters of the answer come after its honest part.
+    """
+
+    def __init__(self) -> None:
+        self.overrun = 0
+        self._said, self._thought = _Listener(), _Listener()
+
+    def hears(self, chunk: ChatCompletionChunk) -> bool:
+        """Take in the next chunk; whether the answer should end here."""
+        kept = self._said.hears(content_of(chunk))
+        if kept is not None:
+            self.overrun = len(self._said.text) - kept
+            return True
+        return self._thought.hears(thoughts_of(chunk)) is not None

@@ -1,0 +1,218 @@
+"""Tool calls that a model writes into its text, where its server does not recognise them. Pure.
+
+Each family of models has a form of its own. What looks like a call is kept from the reader, and run
+if it can be read.
+"""
+
+import ast
+import json
+import re
+from collections.abc import Collection, Iterator, Mapping
+from typing import Any
+
+from agent_app.llm.tool_json import read_arguments
+
+# The tag before a call, in any family's spelling: <tool_call>, <|tool_calls_section_begin|>,
+# <function=name>, <TOOLCALL>, <|START_ACTION|>, <|python_tag|>, and gpt-oss's <|channel|>, which
+# begins a call here: thoughts and answer have lost theirs before.
+_MARK = re.compile(
+    r"<[^\s<>]*(?:tool[_▁]?call|function(?:_call|=)|start_action|action_start|python_tag|\|channel\|)"
+    r"[^\s<>]*>|\[TOOL_CALLS\]",
+    re.IGNORECASE,
+)
+_HALF_MARK = re.compile(r"<[^\s<>]{0,40}|\[(?:T[A-Z_]{0,9})?")
+# What may stand before a call without a tag of its own.
+_BEFORE_BARE = re.compile(r"(?:```\w*\s*|functools|<tools>\s*)?\[?\s*")
+_LONGEST_BEFORE = 24
+_TAGGED = re.compile(
+    r"(?:<function=|invoke name=\")([\w.-]+)\"?>(.*?)(?:</function>|</[^<>]*invoke>|\Z)", re.DOTALL
+)
+_PARAMETER = re.compile(
+    r"parameter(?:=| name=\")([\w.-]+)[^<>]*>\s*(.*?)\s*</[^<>]*parameter>", re.DOTALL
+)
+_GLM = re.compile(r"<tool_call>\s*([\w.-]+)\s*(<arg_key>.*?)(?:</tool_call>|\Z)", re.DOTALL)
+_GLM_PAIR = re.compile(
+    r"<arg_key>\s*(.*?)\s*</arg_key>\s*<arg_value>\s*(.*?)\s*</arg_value>", re.DOTALL
+)
+# Mistral, DeepSeek, Kimi, gpt-oss (`to=`) and Gemma 4 (`call:`) put the name before the arguments.
+_NAMED = re.compile(
+    r"(?:\[TOOL_CALLS\]|<｜tool▁sep｜>|<｜tool▁call▁begin｜>|<\|tool_call_begin\|>|\bto=|\bcall:)\s*"
+    r"(?:functions\.)?([\w.-]+)(?::\d+)?(?:\[CALL_ID\]\w+)?"
+    r"(?:\s*(?:\[ARGS\]|<[|｜][^<>]*[|｜]>|```json|commentary|json))*\s*(?=\{)"
+)
+_GEMMA_QUOTE = '<|"|>'
+_BARE_KEY = re.compile(r"([{,]\s*)([A-Za-z_]\w*)\s*:")
+_HERMES = re.compile(r"<tool_call>(.*?)(?:</tool_call>|\Z)", re.DOTALL)
+_NAME_KEYS = ("name", "tool_name", "tool", "function")
+_ARGUMENT_KEYS = ("arguments", "parameters", "args", "input")
+# What tells a call that cannot be read from a sentence about such marks.
+_BEGUN = re.compile(r"[{(]|</|<\|")
+_OPENS = re.compile(r"[{\[]")
+_PYTHON = re.compile(r"(\[\s*)?\b[A-Za-z_][\w.]*\(.*\)(?(1)\s*\])", re.DOTALL)
+
+Call = dict[str, str]
+
+
+class WrittenCalls:
+    """Tells calls from text while an answer comes. `names` are the tools that were offered."""
+
+    def __init__(self, names: Collection[str]) -> None:
+        self._names = names
+        self._calls = tuple(f"{name}(" for name in names)
+        self._before = ""
+        self._is_call = False
+        self.held = ""
+
+    def take(self, piece: str) -> str:
+        """The text that can be shown now; what may be a call, or half a mark, is held back."""
+        if not piece:
+            return ""
+        self.held += piece
+        if self._is_call:
+            return ""
+        start = self._start()
+        shown, self.held = self.held[:start], self.held[start:]
+        self._before = (self._before + shown)[-1:] if shown else self._before
+        return shown
+
+    def end(self) -> tuple[list[Call], str]:
+        """The calls in what was held back, and the text in it if it was no call after all."""
+        held, self.held = self.held, ""
+        calls = calls_in(held, self._names)
+        is_call = calls or (_is_marked(held) and _BEGUN.search(held))
+        return calls, "" if is_call else held
+
+    def _start(self) -> int:
+        """Where what must be held back begins."""
+        text = self.held
+        for place, sign in enumerate(text):
+            if sign not in "<[":
+                continue
+            quoted = (text[place - 1] if place else self._before) == "`"
+            rest = text[place:]
+            if not quoted and _MARK.match(rest):
+                self._is_call = True
+                return place
+            if not quoted and _HALF_MARK.fullmatch(rest):
+                return place
+        if self._names and not self._before and self._may_be_bare(text.lstrip()):
+            return 0
+        return len(text)
+
+    def _may_be_bare(self, begun: str) -> bool:
+        """Whether an answer begins with a call as JSON or as Python, or may yet."""
+        before = _BEFORE_BARE.match(begun)
+        rest = begun[before.end() :] if before else begun
+        self._is_call = rest.startswith(("{", *self._calls))
+        is_half = any(call.startswith(rest) for call in self._calls)
+        is_half = is_half or any(word.startswith(begun) for word in ("```", "functools"))
+        return self._is_call or (is_half and len(begun) < _LONGEST_BEFORE + len(rest))
+
+
+def calls_in(text: str, names: Collection[str] = ()) -> list[Call]:
+    """The calls that a model wrote as text; none where one of them cannot be read.
+
+    Without a mark of its own only JSON that calls one of `names` is a call.
+    """
+    readers = (_tagged, _glm, _named, _hermes, _objects, _python)
+    found = next((calls for read in readers if (calls := list(read(text)))), [])
+    is_meant = _is_marked(text) or all(name in names for name, _ in found)
+    if not is_meant or any(arguments is None for _, arguments in found):
+        return []
+    return [{"id": "", "name": name, "arguments": json.dumps(given)} for name, given in found]
+
+
+def _is_marked(text: str) -> bool:
+    return _MARK.search(text) is not None
+
+
+Found = Iterator[tuple[str, "dict[str, Any] | None"]]
+
+
+def _tagged(text: str) -> Found:
+    for name, body in _TAGGED.findall(text):
+        pairs = _PARAMETER.findall(body)
+        yield name, _values(pairs) if pairs else read_arguments(body, cut=True)
+
+
+def _glm(text: str) -> Found:
+    for name, body in _GLM.findall(text):
+        yield name, _values(_GLM_PAIR.findall(body))
+
+
+def _named(text: str) -> Found:
+    for hit in _NAMED.finditer(text):
+        value = next(_json_in(_plain_json(text[hit.end() :])), None)
+        yield hit[1], value if isinstance(value, dict) else None
+
+
+def _hermes(text: str) -> Found:
+    """Nearly JSON between tags, one call in each pair."""
+    for written in _HERMES.findall(text):
+        yield from _call(read_arguments(written, cut=True))
+
+
+def _objects(text: str) -> Found:
+    """JSON with a name and arguments, wherever it stands."""
+    for value in _json_in(text):
+        for each in value if isinstance(value, list) else [value]:
+            yield from _call(each)
+
+
+def _call(value: Any) -> Found:
+    if not isinstance(value, Mapping):
+        return
+    function = value.get("function")
+    call: Mapping[str, Any] = function if isinstance(function, Mapping) else value
+    name = next((call[key] for key in _NAME_KEYS if isinstance(call.get(key), str)), "")
+    if name:
+        given = next((call[key] for key in _ARGUMENT_KEYS if key in call), {})
+        given = read_arguments(given) if isinstance(given, str) else given
+        yield name, dict(given) if isinstance(given, Mapping) else None
+
+
+def _python(text: str) -> Found:
+    """Calls as Python writes them: `[reboot(machine="lab-1")]`, or one without brackets."""
+    hit = _PYTHON.search(text)
+    if hit is None:
+        return
+    try:
+        written = ast.parse(hit[0], mode="eval").body
+        for call in written.elts if isinstance(written, ast.List) else [written]:
+            if isinstance(call, ast.Call):
+                given = {str(each.arg): ast.literal_eval(each.value) for each in call.keywords}
+                yield ast.unparse(call.func), None if call.args else given
+    except (SyntaxError, ValueError, MemoryError, RecursionError):
+        return
+
+
+def _plain_json(text: str) -> str:
+    """Gemma's arguments as JSON: its keys are bare, and its quotes are a token of their own."""
+    if _GEMMA_QUOTE not in text:
+        return text
+    parts = text.split(_GEMMA_QUOTE)
+    parts[::2] = [_BARE_KEY.sub(r'\1"\2":', part) for part in parts[::2]]
+    parts[1::2] = [json.dumps(part) for part in parts[1::2]]
+    return "".join(parts)
+
+
+def _json_in(text: str) -> Iterator[Any]:
+    """The JSON objects and lists in a text, outermost only."""
+    decoder, place = json.JSONDecoder(), 0
+    while hit := _OPENS.search(text, place):
+        try:
+            value, place = decoder.raw_decode(text, hit.start())
+            yield value
+        except (ValueError, RecursionError):
+            place = hit.end()
+
+
+def _values(pairs: list[tuple[str, str]]) -> dict[str, Any]:
+    """Arguments between tags: JSON where they are such, else text."""
+    made: dict[str, Any] = {}
+    for name, written in pairs:
+        try:
+            made[name] = json.loads(written)
+        except (ValueError, RecursionError):
+            made[name] = written
+    return made

@@ -1,0 +1,251 @@
+"""The pipeline's language model: pipecat's service on top of the router."""
+
+import logging
+import ssl
+from collections.abc import AsyncGenerator, Callable, Mapping, Sequence
+from contextlib import AsyncExitStack
+from functools import cache
+from types import MappingProxyType
+from typing import Any
+
+from openai import AsyncOpenAI, DefaultAsyncHttpxClient
+from openai.types.chat import ChatCompletionChunk
+from pipecat.frames.frames import FunctionCallFromLLM
+from pipecat.processors.aggregators.llm_context import LLMContext
+from pipecat.services.ollama.llm import OLLamaLLMService
+from pipecat.utils.types import assert_given
+
+from agent_app.llm.chunks import THOUGHTS, Answerer, calls_tools, content_of, finishes, thoughts_of
+from agent_app.llm.text_tool_calls import WrittenCalls
+from agent_app.llm.tool_json import as_typed, read_arguments
+from agent_app.routing.records import NothingSaid, RoutingRecord
+from agent_app.routing.router import Router
+from fleet.errors import MusterError
+
+_PLAIN = (str, int, float, bool, list, dict)
+_SHOWN = 200
+_UNREADABLE = (
+    "(The model wanted to call a tool, but what it wrote cannot be read, so nothing was run. "
+    "Say it again, or in other words.)"
+)
+_NOWHERE = "http://127.0.0.1:9/v1"
+
+log = logging.getLogger(__name__)
+
+
+@cache
+def _unasked_client() -> AsyncOpenAI:
+    # Trusts no certificate: to read the usual ones takes longer than the answer to "hello".
+    nobody = DefaultAsyncHttpxClient(verify=ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT))
+    return AsyncOpenAI(base_url=_NOWHERE, api_key="none", http_client=nobody)
+
+
+class ExpertLLM(OLLamaLLMService):
+    """Answers contexts by the router's experts.
+
+    `conversation` is the conversation's id, or tells it at the time of each question. `said` tells
+    the words that the choice goes by, without notes that stand beside them in the context; None:
+    the last that the user says there. What goes wrong becomes a sentence of the answer, never an
+    exception: no expert, an answer broken off, a tool call that cannot be read; `in_words` makes
+    the sentence of a failure, told whether some of the answer was said before. Tool calls are
+    passed on whole, with arguments that are JSON; `on_calls` is told how many an answer makes,
+    before the first begins. `small_instruction` stands for the system prompt where the
+    conversation's expert cannot call tools. `on_routed` is told each answer's record; `failure` is
+    the last answer's, or None; `overrun` is how many characters at its end only repeat what it said
+    before. `thoughts` are those of the turn, which `forget` ends.
+    """
+
+    def __init__(
+        self,
+        router: Router,
+        *,
+        conversation: str | Callable[[], str],
+        said: Callable[[], str | None] = lambda: None,
+        on_calls: Callable[[int], None] = lambda _: None,
+        on_routed: Callable[[RoutingRecord], None] | None = None,
+        in_words: Callable[[MusterError, bool], str] | None = None,
+        small_instruction: str | None = None,
+        **kwargs: Any,
+    ) -> None:
+        super().__init__(base_url=_NOWHERE, api_key="none", **kwargs)
+        self._router = router
+        self._conversation = conversation
+        self._said = said
+        self._on_calls = on_calls
+        self._on_routed = on_routed
+        self._in_words = in_words or plain_words
+        self._small_instruction = small_instruction
+        self.record: RoutingRecord | None = None
+        self.failure: MusterError | None = None
+        self.overrun = 0
+        self.thoughts = ""
+        self._thoughts_before: dict[str, str] = {}
+
+    def create_client(self, *_: Any, **__: Any) -> AsyncOpenAI:
+        """One client for all conversations: it is never used."""
+        return _unasked_client()
+
+    def forget(self) -> None:
+        """Begin a new turn."""
+        self.failure, self.overrun, self.thoughts = None, 0, ""
+        self._thoughts_before.clear()
+
+    async def get_chat_completions(  # type: ignore[override] - a generator closes as a stream does
+        self, context: LLMContext
+    ) -> AsyncGenerator[ChatCompletionChunk, None]:
+        """The answer's chunks, from whichever expert answers."""
+        params = await self.get_llm_adapter().get_llm_invocation_params(
+            context,
+            system_instruction=self._instruction(),
+            convert_developer_to_user=not self.supports_developer_role,
+        )
+        request = request_from(self.build_chat_completion_params(params))
+        return self._answered(with_thoughts(request, self._thoughts_before))
+
+    def _instruction(self) -> str | None:
+        """The system prompt, or the small one for an expert that cannot call tools."""
+        name = self._conversation() if callable(self._conversation) else self._conversation
+        expert = self._router.in_use(name)
+        if self._small_instruction and expert is not None and not expert.tools:
+            return self._small_instruction
+        return assert_given(self._settings.system_instruction)
+
+    async def run_function_calls(self, function_calls: Sequence[FunctionCallFromLLM]) -> None:
+        self._on_calls(len(function_calls))
+        await super().run_function_calls(function_calls)
+
+    async def _answered(
+        self, request: Mapping[str, Any]
+    ) -> AsyncGenerator[ChatCompletionChunk, None]:
+        conversation = self._conversation
+        name = conversation() if callable(conversation) else conversation
+        functions = [tool["function"] for tool in request.get("tools") or ()]
+        tools = {each["name"]: each.get("parameters") or {} for each in functions}
+        calls = ToolCalls(tools)
+        self.failure, answer, own = None, None, Answerer()
+        self.overrun = 0
+        async with AsyncExitStack() as stack:
+            try:
+                answer = await self._router.stream(
+                    request, conversation=name, text=self._said(), as_agent=bool(tools)
+                )
+                stack.push_async_callback(self._over, answer)
+                begun = len(self.thoughts)
+                async for chunk in answer:
+                    self.thoughts += thoughts_of(chunk)
+                    if not calls.take(chunk):
+                        yield chunk
+                for chunk in calls.chunks(own):
+                    for call in chunk.choices[0].delta.tool_calls or ():
+                        self._thoughts_before[call.id or ""] = self.thoughts[begun:]
+                    yield chunk
+                if calls.is_empty:
+                    raise NothingSaid(thought=calls.thought)
+            except MusterError as failure:
+                self.failure = failure
+                yield own.text(self._in_words(failure, calls.spoke), model="muster")
+            except Exception as failure:
+                log.exception("an answer failed in a way that nobody foresaw")
+                self.failure = MusterError(f"The answer failed ({type(failure).__name__}).")
+                yield own.text(self._in_words(self.failure, calls.spoke), model="muster")
+
+    async def _over(self, answer: Any) -> None:
+        await answer.aclose()
+        self.record, self.overrun = answer.record, answer.overrun
+        if self._on_routed is not None and self.record is not None:
+            self._on_routed(self.record)
+
+
+class ToolCalls:
+    """Collects the pieces of an answer's tool calls, so that only whole ones are passed on.
+
+    Calls that a model writes as text are calls, too; `tools` are the schemas of those offered, by
+    name.
+    """
+
+    def __init__(self, tools: Mapping[str, Mapping[str, Any]] = MappingProxyType({})) -> None:
+        self._tools = tools
+        self._written = WrittenCalls(tools)
+        self._calls: dict[int, dict[str, str]] = {}
+        self._cut = False
+        self.spoke = self.thought = False
+
+    @property
+    def is_empty(self) -> bool:
+        """Whether the answer has neither text nor calls so far."""
+        return not (self.spoke or self._calls)
+
+    def take(self, chunk: ChatCompletionChunk) -> bool:
+        """Keep a chunk's pieces of tool calls; whether that is all there was in it."""
+        if chunk.choices and chunk.choices[0].finish_reason == "length":
+            self._cut = True
+        self.thought = self.thought or bool(thoughts_of(chunk))
+        if text := content_of(chunk):
+            chunk.choices[0].delta.content = self._written.take(text) or None
+            self.spoke = self.spoke or bool(content_of(chunk))
+        if not calls_tools(chunk):
+            return bool(text) and not content_of(chunk) and not finishes(chunk)
+        for piece in chunk.choices[0].delta.tool_calls or ():
+            known = self._calls.setdefault(piece.index, {"id": "", "name": "", "arguments": ""})
+            known["id"] = piece.id or known["id"]
+            if piece.function is not None:
+                known["name"] += piece.function.name or ""
+                known["arguments"] += piece.function.arguments or ""
+        return not chunk.choices[0].delta.content
+
+    def chunks(self, answerer: Answerer) -> list[ChatCompletionChunk]:
+        """One chunk for each call, numbered from 0; a sentence for each that cannot be read."""
+        made: list[ChatCompletionChunk] = []
+        good = 0
+        is_held = bool(self._written.held.strip())
+        written, text = self._written.end()
+        self._calls |= dict(enumerate(written, len(self._calls)))
+        if is_held and not written:
+            self.spoke = True
+            made.append(answerer.text(text or _UNREADABLE, model="muster"))
+        for _, call in sorted(self._calls.items()):
+            arguments = read_arguments(call["arguments"], cut=self._cut)
+            if arguments is None or not call["name"]:
+                made.append(answerer.text(_unreadable(call), model="muster"))
+                continue
+            arguments = as_typed(arguments, self._tools.get(call["name"], {}))
+            made.append(answerer.call(good, call["id"], call["name"], arguments))
+            good += 1
+        return made
+
+
+def request_from(params: Mapping[str, Any]) -> dict[str, Any]:
+    """The values that were given among pipecat's, which marks the others by objects. Pure."""
+    extra = params.get("extra_body")
+    given = {**params, **(extra if isinstance(extra, dict) else {})}
+    return {
+        key: value
+        for key, value in given.items()
+        if isinstance(value, _PLAIN) and key not in {"model", "extra_body"}
+    }
+
+
+def with_thoughts(request: dict[str, Any], thoughts: Mapping[str, str]) -> dict[str, Any]:
+    """The request with what the model thought before its own calls, by a call's id: models that
+    think go on from there, and some servers insist on it. Pure.
+    """
+    messages = [
+        {**message, THOUGHTS: before}
+        if (before := thoughts.get((message.get("tool_calls") or [{}])[0].get("id", "")))
+        else message
+        for message in request["messages"]
+    ]
+    return {**request, "messages": messages}
+
+
+def plain_words(failure: MusterError, begun: bool) -> str:
+    """A failure as text for the answer."""
+    return f" … ({failure})" if begun else str(failure)
+
+
+def _unreadable(call: Mapping[str, str]) -> str:
+    shown = call["arguments"][:_SHOWN]
+    return (
+        f"(The model wanted to call {call['name'] or 'a tool without a name'}, but what it wrote "
+        f"cannot be read, so nothing was run: {shown!r}. Say it again, or in other words.)"
+    )

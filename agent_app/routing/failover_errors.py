@@ -1,0 +1,69 @@
+"""The errors for when no expert answers, or none can finish an answer. Pure."""
+
+from collections.abc import Sequence
+
+from agent_app.llm.errors import Fault
+from agent_app.routing.choose import NOBODY_SEES, Choice
+from agent_app.routing.records import AllFailed, BrokenOff, NobodySees, Tried
+from fleet.local_expert import LocalExpertState, LocalExpertStatus
+
+MOST_BREAKS = 6
+"""How often experts may break off in one answer before it is given up."""
+
+
+def broken_off(what: str, *, calling: bool, breaks: int, can_continue: bool) -> BrokenOff | None:
+    """Why an answer ends where an expert broke off; None where another may continue it."""
+    if calling:
+        return BrokenOff(
+            f"{what} It had begun to call a tool; nothing was run.",
+            remedy="A tool call is never repeated unasked: say it again if it is still wanted.",
+            calling=True,
+        )
+    if breaks >= MOST_BREAKS:
+        return BrokenOff(
+            f"{what} That was the break number {breaks} of one answer.",
+            remedy="/api/status says how each expert is doing.",
+        )
+    if not can_continue:
+        return BrokenOff(f"{what} Nobody else can go on from there.", remedy="Ask again.")
+    return None
+
+
+def nobody_continues(attempts: Sequence[Tried]) -> BrokenOff:
+    """No expert is left that could continue an answer."""
+    slow = " One that writes tool calls slowly needs a longer MUSTER_TOKEN_TIMEOUT."
+    return BrokenOff(
+        f"The answer broke off, and nobody could go on with it ({_tried(attempts)}).",
+        remedy=f"Ask again when an expert is back.{slow if _was_silent(attempts) else ''}",
+    )
+
+
+def nobody_answers(
+    choice: Choice, attempts: Sequence[Tried], local: LocalExpertStatus | None
+) -> AllFailed:
+    """No expert has begun to answer; `local` is how this host's own one is doing."""
+    if choice.why == NOBODY_SEES:
+        return NobodySees(
+            "No expert here understands pictures.",
+            remedy="Name one that does in MUSTER_EXPERTS, or ask without the picture.",
+        )
+    if choice.experts:
+        detail = f"No expert answered. Tried: {_tried(attempts) or 'none, they are gone'}."
+        remedy = "Try again in a moment; /api/status says how each expert is doing."
+        if _was_silent(attempts):
+            remedy += " One that is merely slow needs a longer MUSTER_FIRST_TOKEN_TIMEOUT."
+    else:
+        detail = f"No expert can answer this: {choice.why}."
+        remedy = "Name one in MUSTER_EXPERTS, or see `./muster expert list`."
+    if local is not None and local.state is not LocalExpertState.SERVING:
+        detail = f"{detail} The expert of this host: {local}."
+        remedy = local.remedy or remedy
+    return AllFailed(detail, remedy=remedy, attempts=tuple(attempts), local=local)
+
+
+def _tried(attempts: Sequence[Tried]) -> str:
+    return "; ".join(str(one) for one in attempts if one.fault)
+
+
+def _was_silent(attempts: Sequence[Tried]) -> bool:
+    return any(one.fault is Fault.SILENT for one in attempts)

@@ -1,0 +1,157 @@
+"""Health checks: `/health` says whether an expert is ready, its model list what it serves."""
+
+import asyncio
+import re
+from typing import Any
+
+import httpx
+
+from agent_app.llm import ollama
+from agent_app.llm.experts import Expert
+from agent_app.llm.json_requests import LOOK_TIMEOUT, ask_json, headers_for
+from agent_app.routing.circuit_breaker import Seen
+from agent_app.routing.roster import Learned
+from fleet.models import Frozen
+
+# Remote experts are checked rarely: their owner may charge or limit requests.
+_FAR_EVERY = 25.0
+_LONGEST_NAME = 200
+# Models that make vectors, order or judge texts, hear, speak or draw, beside those that talk.
+_NO_CHAT = re.compile(
+    r"embed|rerank|minilm|paraphrase|colbert|splade|moderation|-guard|shieldgemma|whisper"
+    r"|parakeet|wav2vec|\btts|kokoro|piper|\bbark\b|diffusion|sdxl|dall-e|flux|gpt-image|imagen"
+    r"|\bsora\b|\bveo\b|\bclip\b|siglip|davinci|babbage|\b(bge|gte|e5)-",
+    re.IGNORECASE,
+)
+# How vLLM and SGLang, OpenRouter and LM Studio, Mistral, and Groq call the length of a context.
+_SIZES = ("max_model_len", "context_length", "max_context_length", "context_window")
+
+# LM Studio, TabbyAPI, KoboldCpp and TGI say it apart from their list of models.
+_ELSEWHERE = {
+    "/api/v0/models": ("loaded_context_length", "max_context_length"),
+    "/v1/model": ("max_seq_len",),
+    "/api/extra/true_max_context_length": ("value",),
+    "/info": ("max_total_tokens",),
+}
+
+
+class Look(Frozen):
+    """The result of one health check. `late` means that nothing came in time, which also happens to
+    busy servers.
+    """
+
+    seen: Seen
+    late: bool = False
+
+
+def is_due(expert: Expert, seen: Seen, since: float) -> bool:
+    """Whether to check an expert again, `since` seconds after the last check. Pure."""
+    is_far = expert.base_url.startswith("https:")
+    return not is_far or seen in {Seen.DOWN, Seen.LOADING} or since >= _FAR_EVERY
+
+
+async def look(http: httpx.AsyncClient, expert: Expert, key: str | None = None) -> Look:
+    """How an expert is: 503 is loading; one without `/health` is ready when it lists its models."""
+    try:
+        status = await _status(http, expert.health_url, key)
+        if status in {401, 403, 404, 405}:
+            status = await _status(http, f"{expert.base_url}/models", key)
+    except TimeoutError:
+        return Look(seen=Seen.DOWN, late=True)
+    except httpx.RequestError:
+        return Look(seen=Seen.DOWN)
+    if status == httpx.codes.SERVICE_UNAVAILABLE:
+        return Look(seen=Seen.LOADING)
+    # A refusal for another reason says nothing about whether it can answer.
+    ready = httpx.codes.is_success(status)
+    return Look(seen=Seen.READY if ready else Seen.UNKNOWN)
+
+
+async def learn(http: httpx.AsyncClient, expert: Expert, key: str | None = None) -> Learned:
+    """What a server reports: the model that answers, how much it reads, and what it can do."""
+    root = expert.health_url.removesuffix("/health")
+    models = await ask_json(http, f"{expert.base_url}/models", key)
+    props = await ask_json(http, f"{root}/props", key)
+    learned = learned_from(models, props, expert.model)
+    if learned.llama_cpp or learned.context or expert.base_url.startswith("https:"):
+        return learned
+    names = [expert.model] if expert.model else [learned.model, *_names(models)]
+    shown = await ollama.show(http, root, [name for name in names if name], key)
+    if shown is None:
+        context = await _context_elsewhere(http, root, learned.model, key)
+        return learned.model_copy(update={"context": context})
+    known = {"model": shown.name, "context": shown.context}
+    return learned.model_copy(update=known | {"tools": shown.tools, "vision": shown.vision})
+
+
+async def _context_elsewhere(
+    http: httpx.AsyncClient, root: str, model: str | None, key: str | None
+) -> int | None:
+    """The length of the context from where other servers say it."""
+    for path, keys in _ELSEWHERE.items():
+        found = await ask_json(http, f"{root}{path}", key)
+        places = [one for one in _entries(found) if one.get("id") == model] or [found]
+        places.append(_object(found, "parameters"))
+        told = [place.get(name) for place in places if isinstance(place, dict) for name in keys]
+        if size := next((size for size in told if type(size) is int and size > 0), None):
+            return size
+    return None
+
+
+def learned_from(models: Any, props: Any, wanted: str | None = None) -> Learned:
+    """Read an answer of `/v1/models` and one of llama.cpp's `/props`; strange ones say nothing.
+
+    `wanted` is the model that is asked for, if its owner named one.
+    """
+    names = _names(models)
+    loaded = [one["id"] for one in _entries(models) if one.get("id") in names and _is_loaded(one)]
+    talking = [name for name in (*loaded, *names) if not _NO_CHAT.search(name)]
+    # Ollama lists `qwen3` as `qwen3:latest`.
+    meant = [name for name in names if wanted and name.removesuffix(":latest") == wanted]
+    name = wanted if wanted in names else next(iter([*meant, *talking, *names]), None)
+    entry = next((one for one in _entries(models) if one.get("id") == name), {})
+    settings = _object(props, "default_generation_settings")
+    tools = _object(props, "chat_template_caps").get("supports_tools")
+    vision = _object(props, "modalities").get("vision")
+    sizes = [settings.get("n_ctx"), _object(entry, "meta").get("n_ctx"), *map(entry.get, _SIZES)]
+    return Learned(
+        model=name[:_LONGEST_NAME] if name else None,
+        context=next(filter(None, map(_size, sizes)), None),
+        vision=vision if isinstance(vision, bool) else None,
+        tools=tools if isinstance(tools, bool) else None,
+        llama_cpp=bool(settings),
+    )
+
+
+def _size(value: Any) -> int:
+    """A number of tokens, also as a text; 0 for anything else."""
+    text = str(value).removesuffix(".0")
+    return int(text) if re.fullmatch(r"[0-9]{1,9}", text) else 0
+
+
+def _is_loaded(entry: dict[str, Any]) -> bool:
+    """Whether a server of many models has this one in memory: asking for another would end it."""
+    return entry.get("loaded") is True or _object(entry, "status").get("value") == "loaded"
+
+
+def _entries(models: Any) -> list[dict[str, Any]]:
+    data = models.get("data") if isinstance(models, dict) else models  # Together's is a bare list
+    return [one for one in data if isinstance(one, dict)] if isinstance(data, list) else []
+
+
+def _names(models: Any) -> list[str]:
+    names = [one.get("id") for one in _entries(models)]
+    return [name for name in names if isinstance(name, str) and name]
+
+
+def _object(value: Any, key: str) -> dict[str, Any]:
+    found = value.get(key) if isinstance(value, dict) else None
+    return found if isinstance(found, dict) else {}
+
+
+async def _status(http: httpx.AsyncClient, url: str, key: str | None) -> int:
+    async with (
+        asyncio.timeout(LOOK_TIMEOUT),
+        http.stream("GET", url, headers=headers_for(key)) as response,
+    ):
+        return response.status_code

@@ -1,0 +1,131 @@
+"""Keeps an eye on all experts: which there are, and whether each can answer."""
+
+import asyncio
+import logging
+import math
+import time
+from collections.abc import Callable, MutableMapping
+
+import httpx
+
+from agent_app.llm.experts import Expert, local_expert
+from agent_app.routing import cluster_experts
+from agent_app.routing.circuit_breaker import Seen
+from agent_app.routing.cluster_experts import Machines
+from agent_app.routing.discovery import SOURCE, check, follow
+from agent_app.routing.health_check import is_due, learn, look
+from agent_app.routing.roster import Roster
+from fleet.cluster import credentials
+from fleet.local_expert import LocalExpertStatus, read_status
+from fleet.settings import Settings
+
+LOOK_EVERY = 1.0
+
+log = logging.getLogger(__name__)
+
+
+class ExpertWatch:
+    """Writes what it finds into the roster, and this host's key into `keys`.
+
+    `news` gets a sentence for each change. `domains_differ` is called while experts have domains to
+    choose by. With `machines`, which gives those of the registry, the experts of Muster's own
+    cluster are found as well. Raises SetupFailed when Consul's settings do not fit.
+    """
+
+    def __init__(
+        self,
+        settings: Settings,
+        roster: Roster,
+        keys: MutableMapping[str, str],
+        *,
+        client: Callable[[], httpx.AsyncClient],
+        news: Callable[[str], None],
+        domains_differ: Callable[[], None],
+        machines: Machines | None = None,
+    ) -> None:
+        check(settings)
+        self._machines = machines
+        self._settings = settings
+        self._roster = roster
+        self._keys = keys
+        self._client = client
+        self._news = news
+        self._domains_differ = domains_differ
+        self._tasks: list[asyncio.Task[None]] = []
+        self._lates: set[str] = set()
+        self._looked: dict[str, float] = {}
+        self.local: LocalExpertStatus | None = None
+        self._place_local()
+
+    async def start(self) -> None:
+        """Look at all experts once, then go on looking, and follow Consul."""
+        await self._look_at_all()
+        self._tasks = [asyncio.create_task(self._keep_looking(), name="look at the experts")]
+        if self._settings.consul_url:
+            following = follow(self._settings, self._found)
+            self._tasks.append(asyncio.create_task(following, name="follow Consul"))
+        elif self._machines:
+            following = cluster_experts.follow(self._settings, self._machines, self._found_own)
+            self._tasks.append(asyncio.create_task(following, name="follow the cluster"))
+
+    async def stop(self) -> None:
+        """End what `start` began."""
+        for task in self._tasks:
+            task.cancel()
+        await asyncio.gather(*self._tasks, return_exceptions=True)
+        self._tasks = []
+
+    def _found(self, experts: tuple[Expert, ...]) -> None:
+        for name in self._roster.replace(SOURCE, experts):
+            here = any(expert.name == name for expert in experts)
+            self._news(f"expert {name} {'is new' if here else 'is gone'} (Consul)")
+
+    def _found_own(self, experts: tuple[Expert, ...]) -> None:
+        """Experts of Muster's own cluster, which have one key."""
+        key = credentials.expert_key(self._settings).read_text(encoding="ascii").strip()
+        self._keys.update({expert.name: key for expert in experts})
+        self._found(experts)
+
+    def _place_local(self) -> None:
+        self.local = status = read_status(self._settings.home)
+        expert = local_expert(self._settings, status)
+        if expert is not None:
+            self._keys["local"] = (status and status.key) or ""
+            self._roster.replace("local", [expert])
+
+    async def _keep_looking(self) -> None:
+        while True:
+            await asyncio.sleep(LOOK_EVERY)
+            try:
+                await asyncio.to_thread(self._place_local)
+                await self._look_at_all()
+                if self._roster.domains_differ():
+                    self._domains_differ()
+            except Exception:
+                log.exception("looking at the experts failed")
+
+    async def _look_at_all(self) -> None:
+        now, due, looked = time.monotonic(), [], {}
+        for each in self._roster.statuses():
+            name = each.expert.name
+            last = self._looked.get(name, -math.inf)
+            if is_due(each.expert, each.seen, now - last):
+                due.append(each.expert)
+                last = now
+            looked[name] = last
+        self._looked = looked
+        await asyncio.gather(*(self._look_at(expert) for expert in due))
+
+    async def _look_at(self, expert: Expert) -> None:
+        name, key = expert.name, self._keys.get(expert.name)
+        seen = await look(self._client(), expert, key)
+        # A busy machine may miss one look; two in a row are no accident.
+        first_miss = seen.late and name not in self._lates
+        (self._lates.add if seen.late else self._lates.discard)(name)
+        if first_miss:
+            return
+        news = self._roster.looked(name, seen.seen)
+        if news:
+            self._news(f"expert {name}: {seen.seen}")
+        if seen.seen is Seen.READY and (news or self._roster.unlearned(name)):
+            self._roster.learn(name, await learn(self._client(), expert, key))

@@ -1,0 +1,165 @@
+"""The host's secrets, and the redactor that removes them from all that is stored or sent."""
+
+import base64
+import json
+import re
+import stat
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import suppress
+from pathlib import Path
+from typing import Any, TypeVar
+
+from pydantic import BaseModel, SecretStr
+
+from agent_app.control_node import ssh_key
+from agent_app.llm.experts import bare_key, parse_experts
+from fleet.configuration import written
+from fleet.redaction import MASK, Redactor
+from fleet.settings import Settings
+
+M = TypeVar("M", bound=BaseModel)
+
+_SECRET_NAME = re.compile(r"(?i)(password|passwd|passphrase|secret|token|api[_-]?key)$")
+_URL_PASSWORD = re.compile(r"://[^/\s:@]*:([^/\s@]+)@")
+_LARGEST_FILE = 1_000_000
+# A shorter secret may stand in a text by chance.
+_UNMISTAKABLE = 8
+
+
+class AgentRedactor:
+    """A Redactor of texts and JSON values that knows this host's secrets.
+
+    Secrets are read when it is made and again by `refresh`, which reads files: call that off the
+    event loop. Calling it is cheap and safe from any thread.
+    """
+
+    def __init__(self, settings: Settings) -> None:
+        self._settings = settings
+        self._seen: object = None
+        self._redact = Redactor()
+        self._values: frozenset[str] = frozenset()
+        self.refresh()
+
+    def refresh(self) -> None:
+        """Read the secrets again if a file that holds some has changed."""
+        signature = tuple(_signature(path) for path in _files(self._settings))
+        if signature == self._seen:
+            return
+        forms = {form for value in secrets_of(self._settings) for form in _forms(value)}
+        self._redact = Redactor(forms)
+        self._values = frozenset(form for form in forms if len(form) >= _UNMISTAKABLE)
+        self._seen = signature
+
+    def __call__(self, text: str) -> str:
+        return self._redact(text)
+
+    def holds_secret(self, text: str) -> bool:
+        """Whether `text` contains a known secret."""
+        return any(value in text for value in self._values)
+
+    def value(self, value: Any) -> Any:
+        """A copy of a JSON value with secrets redacted in strings and under secret-like keys."""
+        return masked(value, self._redact)
+
+
+def masked(value: Any, redact: Callable[[str], str]) -> Any:
+    """A copy of a JSON value with texts redacted and values of secret names masked. Pure."""
+    if isinstance(value, str):
+        return redact(value)
+    if isinstance(value, dict):
+        return {
+            redact(str(key)): MASK
+            if isinstance(item, str) and item and _SECRET_NAME.search(str(key))
+            else masked(item, redact)
+            for key, item in value.items()
+        }
+    if isinstance(value, list | tuple):
+        return [masked(item, redact) for item in value]
+    return value
+
+
+def cleaned(model: M, redact: Callable[[str], str]) -> M:
+    """A copy of a model with its texts redacted, so that they may be cut. Pure."""
+    return type(model).model_validate(masked(model.model_dump(), redact))
+
+
+def secrets_of(settings: Settings) -> Iterator[str]:
+    """Every secret of the settings, of the key files (the experts' too) and of the secrets file;
+    reads files.
+    """
+    for name in type(settings).model_fields:
+        value = getattr(settings, name)
+        if isinstance(value, SecretStr):
+            yield from _of_setting(value.get_secret_value())
+    for path in _files(settings):
+        text = _read(path)
+        if path == settings.secrets_file:
+            yield from _values(_loaded(text))
+        elif text.strip():
+            yield text.strip()
+            with suppress(ValueError):  # it holds more than a key
+                yield bare_key(text)
+
+
+def _of_setting(secret: str) -> Iterator[str]:
+    yield secret
+    if "://" in secret:
+        yield from _URL_PASSWORD.findall(secret)
+    elif ":" in secret:  # user:password
+        yield secret.partition(":")[2]
+
+
+def _files(settings: Settings) -> list[Path]:
+    keys = settings.home / "keys"
+    found = sorted(path for path in keys.glob("*") if path.suffix != ".pub" and path.is_file())
+    experts = [expert.key_file for expert in parse_experts(settings.experts) if expert.key_file]
+    return [*dict.fromkeys((*found, ssh_key(settings), *experts)), settings.secrets_file]
+
+
+def _signature(path: Path) -> tuple[str, int, int]:
+    try:
+        status = path.stat()
+    except OSError:
+        return str(path), 0, 0
+    return str(path), status.st_mtime_ns, status.st_size
+
+
+def _read(path: Path) -> str:
+    try:
+        if not stat.S_ISREG(path.stat().st_mode) or path.stat().st_size > _LARGEST_FILE:
+            return ""
+        data = path.read_bytes()
+    except OSError:
+        return ""
+    try:
+        # Read as playbooks read it, or a secret would not be recognised.
+        return written.decoded(data, other="cp1252")
+    except written.Garbled:
+        return data.decode(errors="replace")
+
+
+def _loaded(text: str) -> Any:
+    try:
+        return written.yaml_value(text)
+    except written.Garbled:
+        # What cannot be read as YAML holds secrets all the same, mostly as `name: value`.
+        values = (line.partition(":")[2].strip(" \t'\"") for line in text.splitlines())
+        return [*text.splitlines(), *values]
+
+
+def _values(secrets: Any) -> Iterator[str]:
+    if isinstance(secrets, dict):
+        secrets = list(secrets.values())
+    if isinstance(secrets, list):
+        for value in secrets:
+            yield from _values(value)
+    elif isinstance(secrets, str | int | float) and not isinstance(secrets, bool):
+        yield str(secrets)
+
+
+def _forms(value: str) -> Iterable[str]:
+    """A secret as it may be printed: plain, quoted, by lines, in base64."""
+    quoted = {repr(value), json.dumps(value), json.dumps(value, ensure_ascii=False)}
+    lines = [line.strip() for line in value.splitlines() if not line.startswith("-----")]
+    encoded = base64.b64encode(value.encode("utf-8", "surrogateescape")).decode()
+    return {value, encoded, *lines, *(form[1:-1] for form in quoted)}

@@ -1,0 +1,1 @@
+"""Tools for the cluster, its jobs and the language models."""

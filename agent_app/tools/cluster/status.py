@@ -1,0 +1,97 @@
+"""Tools that look at the one cluster of all machines and at its jobs; what changing it would do."""
+
+from collections.abc import Mapping
+from functools import partial
+from typing import Any
+
+from agent_app.models import Caller, Preview, ToolResult
+from agent_app.tools.machines.sentences import machines_sentence
+from agent_app.tools.model import Arguments, Tool, takes
+from clients.cluster.connection import answering, look, on_nomad
+from clients.cluster.nomad_jobs import Jobs
+from clients.muster_api import MusterApi
+from fleet.cluster import servers
+from fleet.configuration import job_templates
+from fleet.settings import Settings
+
+_SECONDS = 60.0
+
+
+def make_tools(api: MusterApi, settings: Settings) -> list[Tool]:
+    """The tool, which only looks."""
+
+    async def status(given: Arguments, caller: Caller) -> ToolResult:
+        del given
+        known = await api.machines()
+        if not servers.members(known):
+            text = machines_sentence(known, caller.language)
+            return ToolResult(ok=True, text=text, data={"members": []})
+        found = await look(settings, known)
+        return ToolResult(
+            ok=True,
+            text=" ".join(found.sentences(caller.language)),
+            details="\n".join(f"{m.name}: {m.part}, {m.state}" for m in found.members),
+            data=found.model_dump(mode="json"),
+        )
+
+    async def jobs(given: Arguments, caller: Caller) -> ToolResult:
+        del caller
+        known, name = await api.machines(), given.get("job")
+        if name:
+            report = await on_nomad(settings, known, lambda nomad: Jobs(nomad).report(name))
+            sentences, data = report.sentences, report.model_dump(mode="json")
+        else:
+            found = await on_nomad(settings, known, lambda nomad: Jobs(nomad).listing())
+            sentences = [job.sentence for job in found] or ["Nothing runs on the cluster yet."]
+            data = {"jobs": [job.model_dump(mode="json") for job in found]}
+        return ToolResult(ok=True, text="\n".join(sentences), data=data, untrusted=True)
+
+    return [
+        Tool(
+            name="cluster_jobs",
+            description="What runs on the cluster; or one job, and why it does not run.",
+            parameters=takes({"job": {"type": "string", "minLength": 1, "maxLength": 100}}),
+            run=jobs,
+            timeout=_SECONDS,
+        ),
+        Tool(
+            name="cluster",
+            description="How the cluster of all machines is: its servers, who leads, how many may "
+            "fail, and who is missing.",
+            parameters=takes({}),
+            run=status,
+            timeout=_SECONDS,
+        ),
+    ]
+
+
+def previews(api: MusterApi, settings: Settings) -> Mapping[str, Any]:
+    """Previews for the tools made of deployments, by `flow/deployment`."""
+    return {
+        "build-cluster/build-cluster": partial(_choices, api),
+        "recover-cluster/recover-cluster": partial(_rest, api, settings),
+        "deploy-expert/deploy-expert": partial(_changes, api, settings),
+    }
+
+
+async def _changes(api: MusterApi, settings: Settings, given: Arguments) -> Preview:
+    """What a job's new version would change. Raises InvalidRequest, Unreachable or Refused."""
+    machines, variables = await api.machines(), given.get("variables") or {}
+    text = job_templates.render_for(machines, settings.site, given["name"], variables)
+    plan = await on_nomad(settings, machines, lambda nomad: Jobs(nomad).planned(text))
+    return Preview.of(lambda _: "\n".join(plan.sentences))
+
+
+async def _rest(api: MusterApi, settings: Settings, given: Arguments) -> Preview:
+    """Who would go on with the cluster's data. Raises InvalidRequest."""
+    del given
+    members = servers.members(await api.machines())
+    rest = servers.rest_of(members, await answering(settings, members))
+    return Preview.of(lambda _: "\n".join(rest.sentences()))
+
+
+async def _choices(api: MusterApi, given: Arguments) -> Preview:
+    """Which machines would become servers, and why. Raises InvalidRequest."""
+    ready = servers.candidates(await api.machines())
+    chosen = servers.choose(ready, wanted=given.get("servers"))
+    return Preview.of(lambda language: "\n".join(each.sentence(language) for each in chosen))

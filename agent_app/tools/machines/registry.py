@@ -1,0 +1,223 @@
+"""Tools that look at the fleet: machines, jobs, timelines, TODO.md, experts, Consul's health."""
+
+import asyncio
+from collections import Counter
+from collections.abc import Callable, Sequence
+from typing import Any
+
+from pydantic import BaseModel
+
+from agent_app.control_node import todo_entries
+from agent_app.models import Caller, ToolResult
+from agent_app.storage.secrets import cleaned
+from agent_app.tools.machines.registry_text import (
+    events_text,
+    experts_text,
+    health_text,
+    jobs_text,
+    machine_text,
+    machines_text,
+    todo_text,
+    why_failing,
+)
+from agent_app.tools.machines.sentences import machine_sentence, machines_sentence
+from agent_app.tools.model import Arguments, Tool, takes
+from clients.cluster.consul import Consul
+from clients.errors import Unreachable
+from clients.muster_api import MusterApi
+from fleet.models import Job
+from fleet.settings import Settings
+
+_MACHINE = {
+    "type": "string",
+    "minLength": 1,
+    "maxLength": 253,
+    "description": "The machine's name or id.",
+}
+_EVENTS_SHOWN = 30
+_EVENTS_WITH_MACHINE = 8
+Experts = Callable[[], Sequence[BaseModel]]
+
+
+class ClusterTools:
+    """Makes the tools. `experts` gives the experts as they are now, as models with a `name`."""
+
+    def __init__(
+        self,
+        api: MusterApi,
+        settings: Settings,
+        *,
+        experts: Experts | None = None,
+        consul: Consul | None = None,
+        redact: Callable[[str], str] = lambda text: text,
+    ) -> None:
+        self._redact = redact
+        self._api = api
+        self._settings = settings
+        self._experts = experts
+        self._consul = consul
+
+    def tools(self) -> list[Tool]:
+        made = [
+            Tool(
+                name="machines",
+                description="All machines with their states and addresses.",
+                parameters=takes({}),
+                run=self._machines,
+            ),
+            Tool(
+                name="machine",
+                description="One machine: its state, why it fails, its last jobs, open TODO "
+                "entries and newest events.",
+                parameters=takes({"machine": _MACHINE}, "machine"),
+                run=self._machine,
+            ),
+            Tool(
+                name="timeline",
+                description="What happened to a machine, newest last.",
+                parameters=takes(
+                    {
+                        "machine": _MACHINE,
+                        "newest": {
+                            "type": "integer",
+                            "minimum": 1,
+                            "maximum": 200,
+                            "default": _EVENTS_SHOWN,
+                        },
+                    },
+                    "machine",
+                ),
+                run=self._timeline,
+            ),
+            Tool(
+                name="jobs",
+                description="The newest jobs, of one machine or of all.",
+                parameters=takes(
+                    {
+                        "machine": _MACHINE,
+                        "newest": {
+                            "type": "integer",
+                            "minimum": 1,
+                            "maximum": 100,
+                            "default": 15,
+                        },
+                    }
+                ),
+                run=self._jobs,
+            ),
+            Tool(
+                name="todo",
+                description="The failures in TODO.md that want a person.",
+                parameters=takes({"all": {"type": "boolean", "default": False}}),
+                run=self._todo,
+            ),
+        ]
+        if self._experts is not None:
+            made.append(
+                Tool(
+                    name="experts",
+                    description="The language models that can answer, and their health.",
+                    parameters=takes({}),
+                    run=self._show_experts,
+                )
+            )
+        if self._consul is not None:
+            made.append(
+                Tool(
+                    name="consul_health",
+                    description="The health checks of nodes and services, as Consul has them.",
+                    parameters=takes({"all": {"type": "boolean", "default": False}}),
+                    run=self._consul_health,
+                )
+            )
+        return made
+
+    async def _machines(self, given: Arguments, caller: Caller) -> ToolResult:
+        del given
+        known = await self._api.machines()
+        states = Counter(machine.state.value for machine in known)
+        rows = [{"name": m.name, "state": m.state.value, "address": m.address} for m in known]
+        return ToolResult(
+            ok=True,
+            text=machines_sentence(known, caller.language),
+            details=machines_text(known) if known else None,
+            data={"machines": rows, "states": dict(states)},
+        )
+
+    async def _machine(self, given: Arguments, caller: Caller) -> ToolResult:
+        machine = await self._api.machine(given["machine"])
+        jobs, timeline, entries = await asyncio.gather(
+            self._api.jobs(machine=machine.name, limit=3),
+            self._api.timeline(machine.name),
+            todo_entries(self._settings),
+        )
+        open_entries = [e for e in entries if e.open and e.machine == machine.name]
+        newest = [cleaned(event, self._redact) for event in timeline[-_EVENTS_WITH_MACHINE:]]
+        machine, jobs = cleaned(machine, self._redact), self._clean_jobs(jobs)
+        return ToolResult(
+            ok=True,
+            text=machine_sentence(
+                machine, why_failing(machine, jobs, open_entries), caller.language
+            ),
+            details=machine_text(machine, jobs, newest, open_entries),
+            data={
+                "machine": machine.model_dump(mode="json", exclude={"ssh_host_keys"}),
+                "jobs": [_job(job) for job in jobs],
+                "todo": [entry.title for entry in open_entries],
+            },
+            link=self._link(jobs),
+            untrusted=True,
+        )
+
+    async def _timeline(self, given: Arguments, caller: Caller) -> ToolResult:
+        machine = await self._api.machine(given["machine"])
+        found = (await self._api.timeline(machine.name))[-given["newest"] :]
+        events = [cleaned(event, self._redact) for event in found]
+        data = {"events": [event.model_dump(mode="json", exclude={"data"}) for event in events]}
+        return ToolResult(
+            ok=True, text=events_text(events, caller.language), data=data, untrusted=True
+        )
+
+    async def _jobs(self, given: Arguments, caller: Caller) -> ToolResult:
+        name = None
+        if "machine" in given:
+            name = (await self._api.machine(given["machine"])).name
+        jobs = self._clean_jobs(await self._api.jobs(machine=name, limit=given["newest"]))
+        data = {"jobs": [_job(job) for job in jobs]}
+        return ToolResult(ok=True, text=jobs_text(jobs, caller.language), data=data, untrusted=True)
+
+    async def _todo(self, given: Arguments, caller: Caller) -> ToolResult:
+        entries = [
+            entry for entry in await todo_entries(self._settings) if entry.open or given["all"]
+        ]
+        data = {
+            "entries": [{"open": e.open, "title": e.title, "run": e.flow_run_id} for e in entries]
+        }
+        return ToolResult(
+            ok=True, text=todo_text(entries, caller.language), data=data, untrusted=True
+        )
+
+    async def _show_experts(self, given: Arguments, caller: Caller) -> ToolResult:
+        del given, caller
+        rows = [expert.model_dump(mode="json") for expert in (self._experts or list)()]
+        return ToolResult(ok=True, text=experts_text(rows), data={"experts": rows})
+
+    async def _consul_health(self, given: Arguments, caller: Caller) -> ToolResult:
+        del caller
+        if self._consul is None:
+            raise Unreachable("There is no Consul here.", remedy="See the setting consul_url.")
+        checks = [cleaned(check, self._redact) for check in await self._consul.checks()]
+        data = {"checks": [check.model_dump(mode="json") for check in checks]}
+        text = health_text(checks, whole=given["all"])
+        return ToolResult(ok=True, text=text, data=data, untrusted=True)
+
+    def _clean_jobs(self, jobs: Sequence[Job]) -> list[Job]:
+        return [cleaned(job, self._redact) for job in jobs]
+
+    def _link(self, jobs: Sequence[Job]) -> str | None:
+        runs = [job.flow_run_id for job in jobs if job.flow_run_id]
+        return self._settings.flow_run_url(runs[0]) if runs else None
+
+
+def _job(job: Job) -> dict[str, Any]:
+    return job.model_dump(mode="json", exclude={"machine_id", "boot_id"})

@@ -1,0 +1,134 @@
+"""How machines, jobs, events and experts read in a conversation: short lines. Pure."""
+
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from datetime import datetime
+from typing import Any
+
+from clients.cluster.consul import HealthCheck
+from fleet.hardware import Hardware
+from fleet.models import Event, Job, Machine
+from fleet.states import JobState, MachineState
+from fleet.todo import Listed
+
+_LONGEST = 300
+_SHOWN_MACHINES = 100
+_MIB = 1024 * 1024
+
+
+def machines_text(machines: Sequence[Machine]) -> str:
+    """All machines: how many in each state, then a line for each."""
+    if not machines:
+        return "There is no machine yet. Add one: muster machine add NAME"
+    states = Counter(machine.state.value for machine in machines)
+    count = f"{len(machines)} machine{'s' * (len(machines) > 1)}: "
+    lines = [count + ", ".join(f"{n} {state}" for state, n in sorted(states.items()))]
+    for machine in machines[:_SHOWN_MACHINES]:
+        address = f" ({machine.address})" if machine.address else ""
+        lines.append(f"- {machine.name}: {machine.state.value}{address}")
+    more = len(machines) - _SHOWN_MACHINES
+    return "\n".join([*lines, *([f"… and {more} more"] if more > 0 else [])])
+
+
+def machine_text(
+    machine: Machine, jobs: Sequence[Job], events: Sequence[Event], entries: Sequence[Listed]
+) -> str:
+    """One machine: its state first, why it fails if it does, then what there is to know."""
+    address = f" at {machine.address}" if machine.address else ""
+    lines = [f"{machine.name} is {machine.state.value}{address}, since {_at(machine.updated_at)}."]
+    why = why_failing(machine, jobs, entries)
+    if why:
+        lines.append(f"Why: {why}")
+    if machine.hardware:
+        lines.append(_one_line(f"Hardware: {_hardware(machine.hardware)}"))
+    if machine.groups:
+        lines.append(f"Groups: {', '.join(machine.groups)}")
+    if jobs:
+        lines += ["Last jobs:", *(f"- {_job_line(job)}" for job in jobs)]
+    if entries:
+        lines += ["TODO.md:", *(f"- {_one_line(entry.title)}" for entry in entries[-3:])]
+    if events:
+        lines += ["Newest events:", *(f"- {_event_line(event)}" for event in events)]
+    return "\n".join(lines)
+
+
+def jobs_text(jobs: Sequence[Job], language: str = "en") -> str:
+    """A line for each job."""
+    nothing = "Es gibt noch keinen Auftrag." if language == "de" else "There is no job yet."
+    return "\n".join(f"- {_job_line(job)}" for job in jobs) or nothing
+
+
+def events_text(events: Sequence[Event], language: str = "en") -> str:
+    """A line for each event."""
+    nothing = "Bisher ist nichts passiert." if language == "de" else "Nothing happened yet."
+    return "\n".join(f"- {_event_line(event)}" for event in events) or nothing
+
+
+def todo_text(entries: Sequence[Listed], language: str = "en") -> str:
+    """A line for each entry, with a tick for what a later run healed."""
+    if not entries:
+        return "Nichts ist offen." if language == "de" else "TODO.md has no open entry."
+    return "\n".join(f"- [{' ' if e.open else 'x'}] {_one_line(e.title)}" for e in entries)
+
+
+def experts_text(experts: Sequence[Mapping[str, Any]]) -> str:
+    """A line for each expert: its name, its model, how it is, and what it is good at."""
+    lines = []
+    for status in experts:
+        expert = status.get("expert", status)
+        facts = [expert.get("model"), status.get("seen"), ", ".join(expert.get("domains") or ())]
+        lines.append(f"- {expert['name']}: {'; '.join(str(fact) for fact in facts if fact)}")
+    if not lines:
+        return "There is no expert: only commands are understood."
+    return "\n".join([*lines, "Other programs can also ask for `muster`, which is this agent."])
+
+
+def health_text(checks: Sequence[HealthCheck], *, whole: bool) -> str:
+    """How many checks are in which status, then those that do not pass (or all)."""
+    counts = Counter(check.status for check in checks)
+    lines = [", ".join(f"{n} {status}" for status, n in sorted(counts.items())) or "No checks."]
+    for check in checks:
+        if whole or check.status != "passing":
+            what = f"{check.service}: {check.name}" if check.service else check.name
+            lines.append(f"- {check.node} {what}: {check.status}: {_one_line(check.output)}")
+    return "\n".join(lines)
+
+
+def why_failing(machine: Machine, jobs: Sequence[Job], entries: Sequence[Listed]) -> str | None:
+    """Why a machine fails: its own reason, else its newest job's, else the newest entry."""
+    if machine.reason:
+        return _one_line(machine.reason)
+    is_failing = machine.state is MachineState.FAILED
+    if jobs and jobs[0].state is JobState.FAILED and jobs[0].error:
+        return _one_line(jobs[0].error)
+    return _one_line(entries[-1].title) if is_failing and entries else None
+
+
+def _hardware(reported: Hardware) -> str:
+    """What the machine reported about itself, as far as it did."""
+    cores, memory = reported.cores, reported.memory_bytes
+    facts = [
+        reported.product,
+        reported.cpu_model,
+        f"{cores} cores" if cores else None,
+        f"{memory // _MIB} MiB" if memory else None,
+        reported.firmware,
+    ]
+    return ", ".join(str(fact) for fact in facts if fact) or "nothing is known"
+
+
+def _job_line(job: Job) -> str:
+    error = f": {_one_line(job.error)}" if job.error else ""
+    return f"{_at(job.created_at)} {job.kind} {job.machine_name}: {job.state.value}{error}"
+
+
+def _event_line(event: Event) -> str:
+    return f"{_at(event.at)} {_one_line(event.message)}"
+
+
+def _one_line(text: str) -> str:
+    return " ".join(text.split())[:_LONGEST]
+
+
+def _at(moment: datetime) -> str:
+    return f"{moment:%F %H:%M}Z"

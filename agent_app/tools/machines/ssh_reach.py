@@ -1,0 +1,147 @@
+"""Tools `awake` and `shell`: which machines answer now, and how a person logs in to one."""
+
+import asyncio
+import shlex
+from collections.abc import Sequence
+
+from agent_app.control_node import ssh_key
+from agent_app.models import Caller, ToolResult
+from agent_app.tools.machines.ssh import run_on_machine
+from agent_app.tools.model import MACHINE, Arguments, Tool, takes
+from clients.muster_api import MusterApi, chosen_machine
+from fleet.errors import MusterError, Unreachable
+from fleet.host.ssh_logins import Login, login
+from fleet.host.ssh_options import ssh_options
+from fleet.models import Machine
+from fleet.settings import Settings
+
+_SECONDS = 8.0
+_AT_ONCE = 16
+_SHOWN = 10
+_NEEDED = ("UserKnownHostsFile", "HostKeyAlias", "ProxyCommand")
+
+
+def make_tools(api: MusterApi, settings: Settings) -> list[Tool]:
+    """The two tools; both only look."""
+    slots = asyncio.Semaphore(_AT_ONCE)
+
+    async def answers(machine: Machine) -> bool:
+        async with slots:
+            try:
+                async with asyncio.timeout(_SECONDS):
+                    await run_on_machine(settings, machine, ["true"], seconds=_SECONDS)
+            except (TimeoutError, Unreachable):
+                return False
+            except MusterError:
+                return True  # it answers, if only to refuse us
+            return True
+
+    async def awake(given: Arguments, caller: Caller) -> ToolResult:
+        known = await api.machines()
+        if name := given.get("machine"):
+            known = (chosen_machine(name, known),)
+        joined = [machine for machine in known if machine.can_be_managed]
+        found = dict(
+            zip((m.name for m in joined), await asyncio.gather(*map(answers, joined)), strict=True)
+        )
+        new = [machine.name for machine in known if machine.name not in found]
+        on, off = (
+            [name for name, is_on in found.items() if is_on is state] for state in (True, False)
+        )
+        return ToolResult(
+            ok=True,
+            text=awake_text(on, off, new, caller.language),
+            data={"on": on, "off": off, "new": new},
+        )
+
+    async def shell(given: Arguments, caller: Caller) -> ToolResult:
+        machine = chosen_machine(given["machine"], await api.machines())
+        if not machine.can_be_managed:
+            text = {"de": f"{machine.name} ist noch nicht dabei, also führt kein SSH hin."}
+            english = f"{machine.name} has not joined yet, so SSH does not lead there."
+            return ToolResult(ok=False, text=text.get(caller.language, english))
+        chosen = await asyncio.to_thread(login, settings, machine)
+        command = shlex.join(shell_command(settings, machine, chosen))
+        text = {"de": f"So kommst du in einem Terminal dieses Computers auf {machine.name}:"}
+        english = f"In a terminal of this computer, this gives you a shell on {machine.name}:"
+        told = text.get(caller.language, english)
+        return ToolResult(ok=True, text=f"{told}\n\n```\n{command}\n```", data={"command": command})
+
+    return [
+        Tool(
+            name="awake",
+            description="Which machines are switched on and answer now; one of them or all.",
+            parameters=takes({"machine": MACHINE}),
+            run=awake,
+            timeout=120.0,
+        ),
+        Tool(
+            name="shell",
+            description="The command that gives the owner a shell on a machine.",
+            parameters=takes({"machine": MACHINE}, "machine"),
+            run=shell,
+        ),
+    ]
+
+
+def shell_command(settings: Settings, machine: Machine, chosen: Login) -> list[str]:
+    """ssh's command line for a person: the pinned host keys, our key, and a terminal. Pure."""
+    options = ssh_options(settings, machine)[1::2]
+    kept = [option for option in options if option.partition("=")[0] in _NEEDED]
+    return [
+        "ssh",
+        *(() if chosen.port is None else ("-p", str(chosen.port))),
+        "-i",
+        str(ssh_key(settings)),
+        *(part for option in kept for part in ("-o", option)),
+        f"{chosen.user}@{machine.address}",
+    ]
+
+
+def awake_text(
+    on: Sequence[str], off: Sequence[str], new: Sequence[str], language: str = "en"
+) -> str:
+    """Which machines are on, which are not, and which never joined. Pure."""
+    german = language == "de"
+    if not (on or off or new):
+        return (
+            "Es gibt noch keinen Computer. Sag „füge meinen neuen PC hinzu“."
+            if german
+            else "There is no computer yet. Say “add my new PC”."
+        )
+    parts = []
+    if on and not off:
+        which = _some(on)
+        if len(on) > 1:
+            parts.append(
+                f"Ja, alle {len(on)} sind an." if german else f"Yes, all {len(on)} are on."
+            )
+        else:
+            parts.append(f"{which} ist an." if german else f"{which} is on.")
+    elif on:
+        parts.append(
+            f"{len(on)} von {len(on) + len(off)} sind an."
+            if german
+            else f"{len(on)} of {len(on) + len(off)} are on."
+        )
+    if off:
+        many = len(off) > 1
+        parts.append(
+            f"{_some(off)} antwort{'en' if many else 'et'} nicht: wohl aus oder ohne Netz."
+            if german
+            else f"{_some(off)} {'do' if many else 'does'} not answer: probably off, or without "
+            "network."
+        )
+    if new:
+        many = len(new) > 1
+        parts.append(
+            f"{_some(new)} {'sind' if many else 'ist'} noch nicht dabei."
+            if german
+            else f"{_some(new)} {'have' if many else 'has'} not joined yet."
+        )
+    return " ".join(parts)
+
+
+def _some(names: Sequence[str]) -> str:
+    more = f" (+{len(names) - _SHOWN})" if len(names) > _SHOWN else ""
+    return ", ".join(names[:_SHOWN]) + more

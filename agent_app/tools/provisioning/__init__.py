@@ -1,0 +1,1 @@
+"""Tools that add, install and remove machines."""

@@ -1,0 +1,287 @@
+"""Tools for PCs that boot from the network: who waits, inspect, install, and what is wrong."""
+
+import re
+from collections.abc import Sequence
+from typing import Any
+
+from pydantic import ValidationError
+
+from agent_app.errors import ToolFailed, ToolRefused
+from agent_app.models import Caller, Preview, Risk, ToolResult
+from agent_app.plain_text import one_line
+from agent_app.tools.model import Arguments, Tool, takes
+from agent_app.tools.provisioning.installation_text import (
+    diagnosis_text,
+    inspection_plan,
+    inspection_text,
+    install_plan,
+    is_named,
+    waiting_text,
+)
+from clients.muster_api import MusterApi, chosen_machine
+from fleet.hardware import Disk, Hardware
+from fleet.models import DiskSelector, Machine
+from fleet.names import check_name
+from fleet.settings import Settings
+from fleet.states import MachineState
+
+NEW = "(new)"
+"""Said for a machine: the only one that waits."""
+
+SMALLEST = "smallest"
+_MAC = re.compile(r"(?:[0-9a-f]{2}[:-]){5}[0-9a-f]{2}", re.IGNORECASE)
+_MACHINE = {
+    "type": "string",
+    "minLength": 1,
+    "maxLength": 253,
+    "description": f"The machine's name or id; {NEW} for the only PC that waits.",
+}
+_MACHINE_ID = {"type": "string", "maxLength": 63, "description": "Leave this out: it is filled in."}
+_DISK = {
+    "type": "string",
+    "minLength": 1,
+    "maxLength": 128,
+    "default": SMALLEST,
+    "description": f"Serial number or by-id name of the disk to be wiped, or {SMALLEST!r}.",
+}
+
+
+class MetalTools:
+    """Makes the tools."""
+
+    def __init__(self, api: MusterApi, settings: Settings) -> None:
+        self._api = api
+        self._minutes = settings.grant_life // 60
+
+    def tools(self) -> list[Tool]:
+        return [
+            Tool(
+                name="waiting_pcs",
+                description="The PCs that have booted from the network and wait for a decision.",
+                parameters=takes({}),
+                run=self._waiting,
+            ),
+            Tool(
+                name="inspection",
+                description="What a PC is made of: processor, memory and disks, as its last "
+                "inspection found them.",
+                parameters=takes({"machine": _MACHINE}, "machine"),
+                run=self._inspection,
+            ),
+            Tool(
+                name="doctor",
+                description="Why a PC did not boot or is not ready, from what the servers saw.",
+                parameters=takes({"machine": _MACHINE}, "machine"),
+                run=self._diagnose,
+            ),
+            Tool(
+                name="inspect_machine",
+                description="Let a PC's next boot from the network report its parts. Nothing is "
+                "written to its disks.",
+                parameters=takes({"machine": _MACHINE, "machine_id": _MACHINE_ID}, "machine"),
+                run=self._inspect,
+                risk=lambda _: Risk.WRITE,
+                settle=self._settle,
+                preview=self._preview_inspection,
+            ),
+            Tool(
+                name="approve_install",
+                description="Install Debian on a PC at its next boot from the network. Everything "
+                "on the disk is lost. `name` is the machine's new name.",
+                parameters=takes(
+                    {
+                        "machine": _MACHINE,
+                        "disk": _DISK,
+                        "name": {"type": "string", "minLength": 1, "maxLength": 63},
+                        "machine_id": _MACHINE_ID,
+                        "disk_by": {"enum": ["serial", "id", SMALLEST]},
+                    },
+                    "machine",
+                ),
+                run=self._install,
+                risk=lambda _: Risk.DESTRUCTIVE,
+                challenge=lambda given: given["machine"],
+                settle=self._settle_install,
+                preview=self._preview_install,
+            ),
+        ]
+
+    async def _waiting(self, given: Arguments, caller: Caller) -> ToolResult:
+        del given
+        waiting = waiting_among(await self._api.machines())
+        rows = [{"name": m.name, "mac": m.mac, "firmware": m.firmware} for m in waiting]
+        text = waiting_text(waiting, caller.language)
+        return ToolResult(ok=True, text=text, data={"machines": rows}, untrusted=bool(waiting))
+
+    async def _inspection(self, given: Arguments, caller: Caller) -> ToolResult:
+        del caller
+        machine = await self._meant(given)
+        found = await self._api.inspection(machine.id)
+        text = inspection_text(machine, found)
+        return ToolResult(
+            ok=found.facts is not None,
+            text=text,
+            data=found.model_dump(mode="json"),
+            untrusted=found.facts is not None,
+        )
+
+    async def _diagnose(self, given: Arguments, caller: Caller) -> ToolResult:
+        del caller
+        name = given["machine"].strip()
+        # A PC that never got as far as the registry is known by its MAC alone.
+        who = name.lower().replace("-", ":") if _MAC.fullmatch(name) else ""
+        found = await self._api.diagnosis(who or (await self._meant(given)).id)
+        data = found.model_dump(mode="json")
+        return ToolResult(ok=True, text=diagnosis_text(found), data=data, untrusted=True)
+
+    async def _inspect(self, given: Arguments, caller: Caller) -> ToolResult:
+        del caller
+        machine = await self._meant(given)
+        grant = await self._api.approve_inspection(machine.id)
+        return ToolResult(
+            ok=True,
+            text=f"{machine.name} may be inspected until {grant.expires_at:%F %H:%M}Z: switch it "
+            f"on, or restart it, with its network first. Then say “which disks does "
+            f"{machine.name} have”.",
+            data={"grant": grant.id},
+        )
+
+    async def _install(self, given: Arguments, caller: Caller) -> ToolResult:
+        del caller
+        machine = await self._meant(given)
+        disk = DiskSelector(
+            by=given["disk_by"], value="" if given["disk_by"] == SMALLEST else given["disk"]
+        )
+        approved = await self._api.approve_install(machine.id, disk, name=given.get("name"))
+        return ToolResult(
+            ok=True,
+            text=f"{approved.name} may be installed within {self._minutes} minutes: switch it on, "
+            "or restart it, with its network first.",
+            data={"machine": approved.name},
+        )
+
+    async def _settle(self, given: Arguments) -> Arguments:
+        machine = check_has_booted(await self._meant(given))
+        return {**given, "machine": machine.name, "machine_id": machine.id}
+
+    async def _settle_install(self, given: Arguments) -> Arguments:
+        machine = check_has_booted(await self._meant(given))
+        facts = (await self._api.inspection(machine.id)).facts
+        selector = settled_disk(machine.name, given["disk"], given.get("disk_by"), facts)
+        if (name := given.get("name")) is not None:
+            check_name(name)
+        chosen = {"disk": selector.value or SMALLEST, "disk_by": selector.by}
+        return {**given, "machine": machine.name, "machine_id": machine.id} | chosen
+
+    async def _preview_inspection(self, given: Arguments) -> Preview:
+        machine = await self._meant(given)
+        return Preview.of(lambda language: inspection_plan(machine, self._minutes, language))
+
+    async def _preview_install(self, given: Arguments) -> Preview:
+        machine = await self._meant(given)
+        facts = (await self._api.inspection(machine.id)).facts
+        selector = settled_disk(machine.name, given["disk"], given["disk_by"], facts)
+        name = given.get("name")
+        return Preview.of(
+            lambda language: install_plan(machine, selector, facts, self._minutes, name, language)
+        )
+
+    async def _meant(self, given: Arguments) -> Machine:
+        known = await self._api.machines()
+        return meant_machine(given["machine"], given.get("machine_id"), known)
+
+
+def waiting_among(machines: Sequence[Machine]) -> list[Machine]:
+    """The machines that have shown themselves, and about which nobody has decided. Pure."""
+    return [m for m in machines if m.state is MachineState.DISCOVERED]
+
+
+def meant_machine(name: str, known_as: str | None, known: Sequence[Machine]) -> Machine:
+    """The machine of that name or id, or the one that waits. Pure.
+
+    Raises ToolFailed for none or several, and ToolRefused when the name is not any more that of
+    the machine with the id `known_as`.
+    """
+    if name == NEW:
+        waiting = waiting_among(known)
+        if len(waiting) != 1:
+            names = " or ".join(m.name for m in waiting[:10])
+            raise ToolFailed(
+                f"{len(waiting)} PCs are waiting." if waiting else "No PC is waiting.",
+                remedy=f"Say which: {names}." if waiting else "Let it boot from the network first.",
+            )
+        return waiting[0]
+    machine = chosen_machine(name, known)
+    if known_as not in {None, machine.id}:
+        raise ToolRefused(
+            f"{machine.name} is not the machine that was meant: another one has its name now.",
+            remedy="Look at it, and ask anew.",
+        )
+    return machine
+
+
+def check_has_booted(machine: Machine) -> Machine:
+    """The machine, if a boot can be told to be its own; else raises ToolRefused. Pure."""
+    if machine.mac is None or machine.smbios_uuid is None:
+        raise ToolRefused(
+            f"{machine.name} has never booted from the network.",
+            remedy="Switch it on with its network first; it waits then under a name of its own.",
+        )
+    return machine
+
+
+def settled_disk(name: str, disk: str, by: str | None, facts: Hardware | None) -> DiskSelector:
+    """Which disk is meant; the smallest is named exactly where an inspection saw the disks. Pure.
+
+    Raises ToolRefused for a disk that was not seen, is unfit, or is not the only one meant.
+    """
+    if facts is not None and SMALLEST in {disk, by}:
+        return _named(name, _smallest(name, facts))
+    if disk == SMALLEST:
+        return DiskSelector(by="smallest")
+    try:
+        tried = [DiskSelector(by=b, value=disk) for b in ("serial", "id") if by in {None, b}]
+    except ValidationError as error:
+        raise ToolRefused(f"{one_line(disk, 60)!r} names no disk.") from error
+    if facts is None:
+        return tried[0]
+    for selector in tried:
+        found = [d for d in facts.disks if is_named(d, selector)]
+        if len(found) == 1 and not found[0].unfit:
+            return selector
+        if found:
+            why = "it is not fit for it" if len(found) == 1 else "several disks are called so"
+            raise ToolRefused(f"{name} cannot be installed on {disk!r}: {why}.", remedy=_see(name))
+    raise ToolRefused(
+        f"The inspection of {name} saw no disk {one_line(disk, 60)!r}.", remedy=_see(name)
+    )
+
+
+def _smallest(name: str, facts: Hardware) -> Disk:
+    fit = [d for d in facts.disks if not d.removable and not d.unfit and d.size_bytes]
+    fit.sort(key=lambda d: d.size_bytes or 0)
+    if not fit:
+        raise ToolRefused(
+            f"The inspection of {name} saw no disk that is fit for it.", remedy=_see(name)
+        )
+    if len(fit) > 1 and fit[0].size_bytes == fit[1].size_bytes:
+        raise ToolRefused(
+            f"{name} has several disks of the smallest size.", remedy=f"Name one. {_see(name)}"
+        )
+    return fit[0]
+
+
+def _named(name: str, disk: Disk) -> DiskSelector:
+    names: list[tuple[Any, str]] = [("serial", (disk.serial or "").strip())]
+    names += [("id", by_id) for by_id in disk.by_id]
+    for by, value in names:
+        try:
+            return DiskSelector(by=by, value=value)
+        except ValidationError:
+            continue
+    raise ToolRefused(f"The smallest disk of {name} has no name of its own.", remedy=_see(name))
+
+
+def _see(name: str) -> str:
+    # What a PC says of its disks is untrusted, and an error is read as ours.
+    return f"See its disks: “which disks does {name} have”."

@@ -1,0 +1,156 @@
+"""How PCs, their disks and what keeps them from booting read in a conversation. Pure.
+
+What a PC said of itself is put on plain lines; it is data, whatever it looks like.
+"""
+
+from collections.abc import Sequence
+
+from agent_app.plain_text import one_line
+from clients.muster_api import Diagnosis, Inspection
+from fleet.hardware import Disk, Hardware
+from fleet.models import DiskSelector, Machine
+from fleet.states import MachineState
+
+_LONGEST = 120
+_GIB, _GB = 1024**3, 10**9
+_SHOWN = 40
+# States in which nothing runs on a machine yet.
+_EMPTY = frozenset({MachineState.DISCOVERED, MachineState.APPROVED, MachineState.INSTALLING})
+
+
+def pc_line(machine: Machine) -> str:
+    """What a PC is, in the words of its firmware."""
+    made = " ".join(part for part in (machine.vendor, machine.product) if part)
+    parts = [made or "a PC", f"MAC {machine.mac}" if machine.mac else "", machine.firmware or ""]
+    return one_line(", ".join(part for part in parts if part), _LONGEST)
+
+
+def waiting_text(machines: Sequence[Machine], language: str = "en") -> str:
+    """The PCs that an operator has not decided about."""
+    if not machines and language == "de":
+        return "Kein PC wartet. Hier erscheint einer, sobald er vom Netzwerk gestartet ist."
+    if not machines:
+        return "No PC is waiting. One appears here once it has booted from the network."
+    lines = [f"- {m.name}: {pc_line(m)}{_looked_at(m)}" for m in machines[:_SHOWN]]
+    more = len(machines) - _SHOWN
+    return "\n".join([*lines, *([f"… and {more} more"] if more > 0 else [])])
+
+
+def _looked_at(machine: Machine) -> str:
+    return f", inspected {machine.inspected_at:%F %H:%M}Z" if machine.inspected_at else ""
+
+
+def disk_line(disk: Disk) -> str:
+    """A disk: model, serial number, size, name, and what is on it."""
+    kinds = [p.filesystem or p.label for p in disk.partitions] or [disk.filesystem]
+    on_it = ", ".join(kind for kind in kinds if kind)
+    parts = [
+        disk.model or "a disk",
+        f"serial {disk.serial}" if disk.serial else "without a serial number",
+        size_text(disk.size_bytes),
+        disk.name,
+        f"on it now: {on_it}" if on_it else "",
+        f"health: {disk.health}" if disk.health else "",
+        f"UNFIT: {disk.unfit}" if disk.unfit else "",
+    ]
+    return one_line(", ".join(part for part in parts if part), 2 * _LONGEST)
+
+
+def size_text(size: int | None) -> str:
+    """A disk's size in the unit that is printed on it."""
+    return "of unknown size" if size is None else f"{size / _GB:.0f} GB"
+
+
+def inspection_text(machine: Machine, inspection: Inspection) -> str:
+    """What the last inspection of a machine found."""
+    if inspection.at is None or inspection.facts is None:
+        return f"{machine.name} was not inspected yet. Say “inspect {machine.name}”."
+    facts = inspection.facts
+    lines = [f"{machine.name} was inspected {inspection.at:%F %H:%M}Z: {_parts(facts)}"]
+    lines += [f"- {disk_line(disk)}" for disk in facts.disks] or ["- no disk was seen"]
+    return "\n".join(lines)
+
+
+def _parts(facts: Hardware) -> str:
+    memory = f"{facts.memory_bytes / _GIB:.1f} GiB of memory" if facts.memory_bytes else ""
+    cores = f"{facts.cores} cores" if facts.cores else ""
+    parts = [facts.cpu_model or "", cores, memory, facts.firmware or ""]
+    return one_line(", ".join(part for part in parts if part) or "its parts", _LONGEST)
+
+
+def inspection_plan(machine: Machine, minutes: int, language: str = "en") -> str:
+    """What an inspection does."""
+    if language == "de":
+        return (
+            f"Startet {machine.name} ({pc_line(machine)}) in den nächsten {minutes} Minuten vom "
+            "Netzwerk, meldet er Prozessor, Speicher und Platten. Keine Platte wird beschrieben."
+        )
+    return (
+        f"The next boot of {machine.name} ({pc_line(machine)}) from the network, within {minutes} "
+        "minutes, reports its processor, memory and disks. Nothing is written to any disk."
+    )
+
+
+_INSTALL = {
+    "en": {
+        "install": "Install Debian on {machine} ({pc}){called}.",
+        "called": ", named {name} from then on",
+        "in_use": "IT IS IN USE: {machine} is {state}, and what it does now ends.",
+        "disk": "Disk: {disk}",
+        "unseen": "{words}; no inspection has seen its disks",
+        "lost": "EVERYTHING ON THIS DISK IS LOST.",
+        "kept": "Not touched: {disk}",
+        "begins": "It begins at its next boot from the network, within {minutes} minutes.",
+    },
+    "de": {
+        "install": "Debian auf {machine} ({pc}) installieren{called}.",
+        "called": ", der dann {name} heißt",
+        "in_use": "ER IST IN BETRIEB: {machine} ist {state}, und was er gerade tut, endet.",
+        "disk": "Platte: {disk}",
+        "unseen": "{words}; noch keine Untersuchung hat seine Platten gesehen",
+        "lost": "ALLES AUF DIESER PLATTE GEHT VERLOREN.",
+        "kept": "Unberührt bleibt: {disk}",
+        "begins": "Es beginnt mit dem nächsten Start vom Netzwerk, binnen {minutes} Minuten.",
+    },
+}
+
+
+def install_plan(
+    machine: Machine,
+    selector: DiskSelector,
+    facts: Hardware | None,
+    minutes: int,
+    name: str | None,
+    language: str = "en",
+) -> str:
+    """What an installation does, and what it destroys."""
+    words = _INSTALL[language]
+    called = words["called"].format(name=name) if name else ""
+    chosen = next((d for d in facts.disks if is_named(d, selector)), None) if facts else None
+    disk = disk_line(chosen) if chosen else words["unseen"].format(words=selector.words)
+    others = [d for d in facts.disks if d is not chosen] if facts and chosen else []
+    lines = [words["install"].format(machine=machine.name, pc=pc_line(machine), called=called)]
+    if machine.state not in _EMPTY:
+        lines.append(words["in_use"].format(machine=machine.name, state=machine.state.value))
+    lines += [words["disk"].format(disk=disk), words["lost"]]
+    lines += [words["kept"].format(disk=disk_line(other)) for other in others]
+    return "\n".join([*lines, words["begins"].format(minutes=minutes)])
+
+
+def is_named(disk: Disk, selector: DiskSelector) -> bool:
+    """Whether a selector by serial number or by-id name is that of this disk."""
+    if selector.by == "serial":
+        return (disk.serial or "").strip() == selector.value
+    return selector.by == "id" and selector.value in disk.by_id
+
+
+def diagnosis_text(diagnosis: Diagnosis) -> str:
+    """What keeps a PC from booting: each finding with its evidence and what to do."""
+    lines: list[str] = []
+    for finding in diagnosis.findings:
+        lines.append(f"- {one_line(finding.what)}")
+        lines += [f"  seen: {one_line(finding.evidence)}"] if finding.evidence else []
+        lines += [f"  do: {one_line(finding.remedy)}"] if finding.remedy else []
+    return "\n".join(
+        [f"{diagnosis.machine}:", *(lines or ["- nothing is wrong that is seen here"])]
+    )

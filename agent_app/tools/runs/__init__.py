@@ -1,0 +1,1 @@
+"""Tools that start, explain, retry and cancel flow runs."""

@@ -1,0 +1,246 @@
+"""Turns Prefect deployments into tools, using their parameter schemas and tags.
+
+The tags `agent:read`, `agent:write` and `agent:destructive` make a deployment the tool
+`flow_<name>`. Starting a run returns a link at once; a message reports its end.
+"""
+
+import asyncio
+import logging
+import uuid
+from collections.abc import Awaitable, Callable, Mapping, Sequence
+from contextlib import suppress
+from typing import Any
+
+from agent_app.approvals.gate import Gate
+from agent_app.approvals.policy import MACHINE_ARGUMENTS
+from agent_app.errors import ToolRefused
+from agent_app.models import Caller, Preview, Risk, ToolResult
+from agent_app.runs.watched_runs import RunWatcher
+from agent_app.tools.machines.reachability import Silent
+from agent_app.tools.model import Arguments, Tool
+from agent_app.tools.runs.playbooks import (
+    EVERY_MACHINE,
+    PROVISION,
+    RUN_PLAYBOOK,
+    check_playbook,
+    settled_limit,
+    still_reached,
+)
+from agent_app.tools.schemas import inlined
+from clients.muster_api import MusterApi
+from clients.prefect.client import AsyncPrefect
+from clients.prefect.models import Deployment
+from fleet.cluster import servers
+from fleet.errors import MusterError
+from fleet.groups import without_groups
+from fleet.settings import Settings
+
+log = logging.getLogger(__name__)
+
+GROUP = "flows"
+REFRESH_SECONDS = 30.0
+_RETRY_SECONDS = 2.0
+_LONGEST_DESCRIPTION = 1_000
+_RISKS = {f"agent:{risk.value}": risk for risk in Risk}
+_SEVEREST_FIRST = (Risk.DESTRUCTIVE, Risk.WRITE, Risk.READ)
+_ON_CLUSTER = (
+    "deploy-expert",
+    "drain-machine",
+    "place-experts",
+    "recover-cluster",
+    "roll-back-expert",
+    "scale-expert",
+    "stop-expert",
+)
+
+MakePreview = Callable[[Arguments], Awaitable[str | Preview]]
+
+
+class FlowTools:
+    """Keeps the gate's tools up to date with the deployments.
+
+    `previews` returns what a run would change, by `flow/deployment`. `silent` finds unreachable
+    machines, so that nobody waits for a flow that waits for them.
+    """
+
+    def __init__(
+        self,
+        prefect: AsyncPrefect,
+        watcher: RunWatcher,
+        api: MusterApi,
+        settings: Settings,
+        *,
+        previews: Mapping[str, MakePreview] | None = None,
+        silent: Silent | None = None,
+    ) -> None:
+        self._prefect = prefect
+        self._watcher = watcher
+        self._api = api
+        self._settings = settings
+        self._previews = previews or {}
+        self._silent = silent
+        self._task: asyncio.Task[None] | None = None
+
+    async def refresh(self, gate: Gate) -> int:
+        """Update the gate's tools; returns how many there are. Raises MusterError."""
+        tools = self.made_of(await self._prefect.deployments())
+        gate.offer(GROUP, tools)
+        return len(tools)
+
+    def start(self, gate: Gate) -> None:
+        """Refresh regularly. The last known tools stay while Prefect is unreachable."""
+        self._task = asyncio.create_task(self._keep_fresh(gate))
+
+    async def stop(self) -> None:
+        if self._task is not None:
+            self._task.cancel()
+            with suppress(asyncio.CancelledError):
+                await self._task
+
+    def made_of(self, deployments: Sequence[Deployment]) -> list[Tool]:
+        """The tools of those deployments that are tagged for the agent."""
+        chosen = [(each, risk) for each in deployments if (risk := risk_of(each.tags))]
+        names = tool_names([deployment for deployment, _ in chosen])
+        return [self._tool(names[each.id], each, risk) for each, risk in chosen]
+
+    def _tool(self, name: str, deployment: Deployment, risk: Risk) -> Tool:
+        async def run(given: Arguments, caller: Caller) -> ToolResult:
+            return await self._start(deployment, given, caller)
+
+        return Tool(
+            name=name,
+            description=(deployment.description or f"Start {deployment.path}.")[
+                :_LONGEST_DESCRIPTION
+            ],
+            parameters=parameters_of(deployment.parameters),
+            run=run,
+            risk=lambda given: risk_of_call(deployment.path, risk, given),
+            preview=self._previews.get(deployment.path),
+            challenge=machine_in,
+            settle=self._settles.get(deployment.path),
+            idempotent=True,
+        )
+
+    @property
+    def _settles(self) -> Mapping[str, Callable[[Arguments], Awaitable[Arguments]]]:
+        on_cluster = {f"{name}/{name}": self._settle_on_cluster for name in _ON_CLUSTER}
+        own = {RUN_PLAYBOOK: self._settle_playbook, PROVISION: self._settle_provisioning}
+        return on_cluster | own
+
+    async def _settle_on_cluster(self, given: Arguments) -> Arguments:
+        if not servers.members(await self._api.machines()):
+            raise ToolRefused(
+                "This needs a cluster, and there is none yet.",
+                remedy="Say “make a cluster of them”.",
+                german=(
+                    "Dafür braucht es einen Cluster, und es gibt noch keinen.",
+                    "Sag „mach einen Cluster daraus“.",
+                ),
+            )
+        return given
+
+    async def _settle_provisioning(self, given: Arguments) -> Arguments:
+        await self._see_who_answers(given["machine"])
+        return given
+
+    async def _see_who_answers(self, names: str) -> None:
+        if self._silent is not None:
+            await self._silent(names)
+
+    async def _settle_playbook(self, given: Arguments) -> Arguments:
+        await asyncio.to_thread(check_playbook, given, self._settings)
+        limit = given.get("limit", EVERY_MACHINE).strip()
+        known = await self._api.machines()
+        limit = without_groups(limit, known)
+        if limit == EVERY_MACHINE or "," in limit:
+            limit = settled_limit(limit, known)
+        await self._see_who_answers(limit)
+        return {**given, "limit": limit}
+
+    async def _start(self, deployment: Deployment, given: Arguments, caller: Caller) -> ToolResult:
+        if deployment.path == RUN_PLAYBOOK and "," in given["limit"]:
+            limit = still_reached(given["limit"], await self._api.machines())
+            given = {**given, "limit": limit}
+        named = (machine_in(given) or "")[:200]
+        run = await self._prefect.create_run(
+            deployment.path,
+            given,
+            idempotency_key=caller.approval or uuid.uuid4().hex,
+            name=named or f"{deployment.name}-{uuid.uuid4().hex[:6]}",
+        )
+        await self._watcher.watch(
+            run, caller.conversation, requester=caller.requester, language=caller.language
+        )
+        what = f"{deployment.name} for {named}" if named else deployment.name
+        return ToolResult(
+            ok=True,
+            text=f"{what} is started; its end will be told here.",
+            data={"run": run.id, "deployment": deployment.path},
+            link=self._settings.flow_run_url(run.id),
+        )
+
+    async def _keep_fresh(self, gate: Gate) -> None:
+        told = False
+        while True:
+            seconds = REFRESH_SECONDS
+            try:
+                await self.refresh(gate)
+                told = False
+            except MusterError as error:
+                if not told:
+                    log.warning("the flows' tools are not fresh: %s", error)
+                told, seconds = True, _RETRY_SECONDS
+            except Exception:
+                log.exception("the flows' tools could not be made")
+            await asyncio.sleep(seconds)
+
+
+def risk_of(tags: Sequence[str]) -> Risk | None:
+    """The severest risk among a deployment's tags; None if it is not for the agent. Pure."""
+    found = {_RISKS[tag] for tag in tags if tag in _RISKS}
+    return next((risk for risk in _SEVEREST_FIRST if risk in found), None)
+
+
+def risk_of_call(path: str, risk: Risk, given: Arguments) -> Risk:
+    """A playbook in check mode only reads, whatever its deployment's tag says. Pure."""
+    is_check = path == RUN_PLAYBOOK and given.get("check") is True
+    return Risk.READ if is_check and risk is Risk.WRITE else risk
+
+
+def tool_names(deployments: Sequence[Deployment]) -> dict[str, str]:
+    """By deployment's id: `flow_<deployment>`, `flow_<flow>_<deployment>` for namesakes. Pure."""
+    short = [_word(deployment.name) for deployment in deployments]
+    return {
+        each.id: f"flow_{name}" if short.count(name) == 1 else f"flow_{_word(each.flow)}_{name}"
+        for each, name in zip(deployments, short, strict=True)
+    }
+
+
+def parameters_of(schema: Mapping[str, Any]) -> dict[str, Any]:
+    """A deployment's schema of parameters as a tool's: an object that takes nothing else. Pure.
+
+    References are replaced by what they mean; those to other documents are left open.
+    """
+    properties: Mapping[str, Any] = schema.get("properties") or {}
+    made: dict[str, Any] = {
+        "type": "object",
+        "properties": {name: inlined(part, schema) for name, part in properties.items()},
+        "additionalProperties": False,
+    }
+    return made | ({"required": schema["required"]} if schema.get("required") else {})
+
+
+def machine_in(given: Arguments) -> str | None:
+    """The machine that arguments name, or several with commas between; None without. Pure."""
+    for key in MACHINE_ARGUMENTS:
+        value = given.get(key)
+        if isinstance(value, str) and value.strip():
+            return value.strip()
+        if isinstance(value, list) and value and all(isinstance(each, str) for each in value):
+            return ",".join(value)
+    return None
+
+
+def _word(name: str) -> str:
+    """A name of letters, digits and underscores alone, as models want tools to be called."""
+    return "".join(c if c.isascii() and c.isalnum() else "_" for c in name.lower())[:50]

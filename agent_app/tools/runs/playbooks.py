@@ -1,0 +1,223 @@
+"""What a playbook would change: a check-mode run, waited for, and its diff. For previews."""
+
+import asyncio
+import uuid
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from typing import Any
+
+from pydantic import ValidationError
+
+from agent_app.errors import ToolRefused
+from agent_app.models import LANGUAGES, Preview
+from agent_app.plain_text import one_line
+from agent_app.tools.machines.reachability import Silent, silent_text
+from clients.muster_api import chosen_machine
+from clients.prefect.client import AsyncPrefect
+from clients.prefect.failures import PREVIEW, reason_of
+from clients.prefect.models import Artifact, FlowRun
+from fleet.errors import MusterError
+from fleet.groups import without_groups
+from fleet.models import Machine
+from fleet.run_effects import EFFECTS, Effects, in_words
+from fleet.settings import CHECKOUT, Settings
+
+EVERY_MACHINE = "machines"
+LONGEST_LIMIT = 32_768
+"""In characters, as the flow takes it: names of machines with commas between."""
+RUN_PLAYBOOK = "run-playbook/run-playbook"
+PROVISION = "provision-machine/provision-machine"
+PLACE_EXPERTS = "place-experts/place-experts"
+CHECK_SECONDS = 360.0
+_CHANGES, _RECAP, _PLAN = "changes", "recap", "plan"
+
+
+class Playbooks:
+    """Starts the deployments about playbooks, and says beforehand what they would change.
+
+    `silent` gives the names of machines that do not answer; without it nobody is asked.
+    """
+
+    def __init__(
+        self,
+        prefect: AsyncPrefect,
+        settings: Settings,
+        *,
+        silent: Silent | None = None,
+        check_seconds: float = CHECK_SECONDS,
+    ) -> None:
+        self._prefect = prefect
+        self._settings = settings
+        self._silent = silent
+        self._seconds = check_seconds
+
+    async def silent(self, names: str) -> tuple[str, ...]:
+        """Which of the machines do not answer. Raises MachineSilent where none of them does."""
+        return () if self._silent is None else await self._silent(names)
+
+    async def start(
+        self, deployment: str, parameters: Mapping[str, Any], *, name: str, key: str | None
+    ) -> FlowRun:
+        """Start a run; the same key again gives the same run, None a new one each time."""
+        return await self._prefect.create_run(
+            deployment,
+            parameters,
+            idempotency_key=key or uuid.uuid4().hex,
+            name=name,
+            tags=(PREVIEW,) if parameters.get("check") else (),
+        )
+
+    async def changes(self, parameters: Mapping[str, Any]) -> Preview:
+        """What `run-playbook` with these parameters would change: the diff of a check-mode run.
+
+        Where the check does not come to an end or fails, its words and its link. Raises
+        MusterError only where no check could be started. Cancelled, or out of time, it cancels the
+        run, which would hold the machines' locks.
+        """
+        limit = str(parameters.get("limit", ""))
+        silent = await self.silent(limit)
+        names = ",".join(name for name in limit.split(",") if name not in silent)
+        check = {**parameters, "limit": names, "check": True}
+        starting = asyncio.ensure_future(
+            self.start(RUN_PLAYBOOK, check, name=f"{names[:200]} (check)", key=None)
+        )
+        try:
+            found = await self._found(await asyncio.shield(starting))
+        except asyncio.CancelledError:
+            with suppress(MusterError):  # no run was made, or it has ended
+                await self._prefect.cancel((await starting).id)
+            raise
+        if not silent:
+            return found
+        return found.below({each: " ".join(silent_text(silent, each)) for each in LANGUAGES})
+
+    async def models(self, given: Mapping[str, Any]) -> Preview:
+        """Which machine of the cluster would serve which language model, and why."""
+        run = await self.start(PLACE_EXPERTS, {**given, "check": True}, name="experts", key=None)
+        run = await self._prefect.ended(run.id, seconds=self._seconds)
+        shown = [each for each in await self._prefect.artifacts(run.id) if each.key == _PLAN]
+        if not shown:
+            raise ToolRefused(reason_of(run.state.message if run.state else None, "It failed."))
+        return Preview.of(lambda _: str(shown[-1].data), format="markdown")
+
+    async def _found(self, run: FlowRun) -> Preview:
+        link = self._settings.flow_run_url(run.id)
+        try:
+            run = await self._prefect.ended(run.id, seconds=self._seconds)
+            shown = await self._prefect.artifacts(run.id)
+        except MusterError as error:
+            with suppress(MusterError):
+                await self._prefect.cancel(run.id)
+            reason = str(error)
+            return Preview.of(
+                lambda language: (
+                    f"Was sich ändern würde, ist nicht bekannt: {reason} Siehe {link}"
+                    if language == "de"
+                    else f"What it would change is not known: {reason} See {link}"
+                )
+            )
+        effects = effects_among(shown) if run.state_type == "COMPLETED" else {}
+        return Preview.of(
+            lambda language: preview_text(run, shown, link, language),
+            format="markdown",
+            effects=effects,
+        )
+
+
+def settled_limit(asked: str, known: Sequence[Machine]) -> str:
+    """The names of the registry's machines that are meant, sorted, with commas between. Pure.
+
+    `machines`, `all` and a group mean the machines that a playbook can reach now: an approval
+    covers these, and none that joins later. Raises ToolRefused where nobody is meant, ToolFailed
+    for an unknown name.
+    """
+    if asked.strip().lower() in {EVERY_MACHINE, "all"}:
+        names = {machine.name for machine in known if machine.can_be_managed}
+        nobody = "No machine has called home yet, so there is none to run a playbook on."
+    else:
+        named = without_groups(asked.lower(), known).split(",")
+        names = {chosen_machine(name, known).name for name in named if name.strip()}
+        nobody = "No machine is named."
+    if not names:
+        raise ToolRefused(nobody)
+    return ",".join(sorted(names))
+
+
+def still_reached(names: str, known: Sequence[Machine]) -> str:
+    """The names of several machines without those that went away since they were approved.
+
+    One alone stays, and so do all where none is left: the flow says what is wrong with them. Pure.
+    """
+    here = {machine.name for machine in known if machine.can_be_managed}
+    left = [name for name in names.split(",") if name in here]
+    return ",".join(left) if left and "," in names else names
+
+
+def check_playbook(given: Mapping[str, Any], settings: Settings) -> None:
+    """Raise ToolRefused for a playbook below Muster's home, which may lie in the site.
+
+    Uploads and the sandbox's files are there, and a task can insist on running in check mode too,
+    which nobody is asked about. Looks at the disk.
+    """
+    named, home = given.get("playbook"), settings.home.resolve()
+    rooms = (settings.site, CHECKOUT, settings.playbook.parent)
+    if isinstance(named, str) and any(
+        (room / named).resolve().is_relative_to(home) for room in rooms
+    ):
+        raise ToolRefused(
+            f"The playbook {one_line(named, 200)!r} lies in Muster's home, where others write.",
+            remedy="The agent runs only playbooks that you keep in your site folder.",
+        )
+
+
+def effects_among(shown: Sequence[Artifact]) -> dict[str, str]:
+    """What a check-mode run would change, in a few words by language; none if it does not say."""
+    found = [each.data for each in shown if each.key == EFFECTS]
+    try:
+        return in_words(Effects.model_validate_json(found[-1])) if found else {}
+    except ValidationError:
+        return {}
+
+
+def preview_text(run: FlowRun, shown: Sequence[Artifact], link: str, language: str = "en") -> str:
+    """What a check-mode run that has ended says about the real run. Pure."""
+    found = {
+        artifact.key: artifact for artifact in shown if isinstance(artifact.data, str)
+    }  # the newest of each key
+    told = found.get(_CHANGES) or found.get(_RECAP)
+    parts, german = [], language == "de"
+    if run.state_type != "COMPLETED":
+        message = run.state.message if run.state else None
+        reason = reason_of(message, run.state_type.lower())
+        failed = "Der Prüflauf ist gescheitert" if german else "The check-mode run did not succeed"
+        parts.append(f"{failed}: {reason}")
+    elif german and (effects := effects_among(shown)):
+        parts.append(f"{effects['de'][:1].upper()}{effects['de'][1:]}.")
+    elif told is not None and told.description:
+        parts.append(f"{told.description}.")
+    if told is not None:
+        parts.append(str(told.data).strip())
+    return "\n\n".join([*parts, f"{'Der ganze Prüflauf' if german else 'The whole check'}: {link}"])
+
+
+def plan_of_provisioning(machine: str, playbook: str, language: str = "en") -> str:
+    """What provisioning does, in words, for a machine that cannot be asked. Pure."""
+    if language == "de":
+        return "\n".join(
+            [
+                f"{machine} einrichten heißt:",
+                "1. seine SSH-Schlüssel festhalten und das Inventar erneuern;",
+                f"2. das ganze Playbook {playbook} darauf ausführen, als root;",
+                "3. prüfen, dass er so ist, wie das Playbook ihn hinterlassen soll;",
+                "4. ihn als bereit führen.",
+            ]
+        )
+    return "\n".join(
+        [
+            f"Provisioning {machine}:",
+            "1. pin its SSH host keys, and refresh the inventory;",
+            f"2. run the whole playbook {playbook} on it, as root;",
+            "3. verify that it is as the playbook should leave it;",
+            "4. call it ready.",
+        ]
+    )

@@ -1,0 +1,325 @@
+"""Tools about flow runs: list, explain, retry, cancel."""
+
+import asyncio
+from collections.abc import Callable, Sequence
+from datetime import datetime
+from typing import Any
+
+from agent_app.control_node import todo_entries
+from agent_app.errors import ToolFailed, ToolRefused
+from agent_app.models import Caller, Risk, ToolResult
+from agent_app.runs.watched_runs import RunWatcher
+from agent_app.storage.secrets import cleaned
+from agent_app.tools.machines.sentences import run_sentence, runs_sentence
+from agent_app.tools.model import Arguments, Tool
+from agent_app.tools.runs.flows import machine_in, risk_of
+from agent_app.tools.runs.playbooks import LONGEST_LIMIT
+from clients.prefect.client import AsyncPrefect
+from clients.prefect.failures import NOT_RECORDED
+from clients.prefect.models import (
+    FAILED_STATES,
+    FINAL_STATES,
+    MACHINE_TAG,
+    FlowRun,
+    LogLine,
+    RunState,
+)
+from fleet.settings import Settings
+
+LAST, FAILED = "last", "failed"
+_SHOWN = 10
+_LOOKED_AT = 100
+_LOG_LINES = 30
+_LOG_LINES_OF_SUCCESS = 8
+# Prefect's own lines, which the states tell already.
+_CHATTER = ("Finished in state ", "Hook '", "Running hook '")
+_LONGEST_LINE = 400
+
+_RUN = {
+    "type": "string",
+    "minLength": 1,
+    "maxLength": 200,
+    "description": "The run's id (or its beginning), its name, `last`, or `failed` for the "
+    "newest that failed.",
+    "default": LAST,
+}
+_MACHINE = {
+    "type": "string",
+    "minLength": 1,
+    "maxLength": LONGEST_LIMIT,
+    "description": "Only runs about this machine.",
+}
+RUN_PARAMETERS: dict[str, Any] = {
+    "type": "object",
+    "properties": {"run": _RUN, "machine": _MACHINE},
+    "additionalProperties": False,
+}
+LIST_PARAMETERS: dict[str, Any] = {
+    "type": "object",
+    "properties": {
+        "machine": _MACHINE,
+        "state": {
+            "type": "string",
+            "enum": ["live", "failed", "all"],
+            "default": "all",
+            "description": "live: not ended yet.",
+        },
+        "limit_to": {"type": "integer", "minimum": 1, "maximum": 50, "default": _SHOWN},
+    },
+    "additionalProperties": False,
+}
+
+
+class RunTools:
+    """Makes the tools."""
+
+    def __init__(
+        self,
+        prefect: AsyncPrefect,
+        watcher: RunWatcher,
+        settings: Settings,
+        *,
+        redact: Callable[[str], str] = lambda text: text,
+    ) -> None:
+        self._redact = redact
+        self._prefect = prefect
+        self._watcher = watcher
+        self._settings = settings
+
+    def tools(self) -> list[Tool]:
+        return [
+            Tool(
+                name="list_runs",
+                description="The newest flow runs: what, for which machine, in which state.",
+                parameters=LIST_PARAMETERS,
+                run=self._list,
+            ),
+            Tool(
+                name="explain_run",
+                description="What a flow run did and why it failed: states, failing task, log, "
+                "TODO entry.",
+                parameters=RUN_PARAMETERS,
+                run=self._explain,
+                settle=self._settle,
+            ),
+            Tool(
+                name="retry_run",
+                description="Let a finished flow run run again.",
+                parameters=RUN_PARAMETERS,
+                run=self._retry,
+                risk=lambda _: Risk.WRITE,
+                settle=lambda given: self._settle(given, ended=True),
+                preview=self._describe,
+            ),
+            Tool(
+                name="cancel_run",
+                description="End a flow run that has not ended yet.",
+                parameters=RUN_PARAMETERS,
+                run=self._cancel,
+                risk=lambda _: Risk.WRITE,
+                settle=lambda given: self._settle(given, ended=False),
+                preview=self._describe,
+            ),
+        ]
+
+    async def _settle(self, given: Arguments, *, ended: bool | None = None) -> Arguments:
+        """The run's id, and the machines that the run is about: what policies are judged by."""
+        runs = await self._runs()
+        run = chosen_run(given["run"], machine_in(given), runs, ended=ended)
+        machines = machines_of(run)
+        return {"run": run.id} | ({"machine": machines} if machines else {})
+
+    async def _runs(self) -> list[FlowRun]:
+        runs = await self._prefect.recent_runs(limit=_LOOKED_AT)
+        return [run for run in runs if run.deployment not in NOT_RECORDED]
+
+    async def _list(self, given: Arguments, caller: Caller) -> ToolResult:
+        runs = await self._runs()
+        wanted = [
+            run
+            for run in runs
+            if _in_state(run, given["state"]) and _is_about(run, given.get("machine"))
+        ][: given["limit_to"]]
+        data = {"runs": [_short(run, self._settings) for run in wanted]}
+        told = [(run, machines_of(run)) for run in wanted]
+        return ToolResult(
+            ok=True,
+            text=runs_sentence(told, given["state"], caller.language),
+            details="\n".join(run_line(run) for run in wanted) or None,
+            data=data,
+        )
+
+    async def _explain(self, given: Arguments, caller: Caller) -> ToolResult:
+        run = await self._prefect.run(given["run"])
+        history, log, step = await asyncio.gather(
+            self._prefect.history(run.id),
+            self._prefect.log_tail(run.id, lines=_LOG_LINES),
+            self._prefect.unfinished_step(run.id),
+        )
+        listed = await todo_entries(self._settings, run.id)
+        entries = [f"[{' ' if entry.open else 'x'}] {entry.title}" for entry in listed]
+        failed = [each.message for each in history if each.type in FAILED_STATES and each.message]
+        why = self._redact(failed[-1]) if failed else None
+        return ToolResult(
+            ok=True,
+            text=run_sentence(run, machines_of(run), why, step, caller.language),
+            details=explanation(
+                cleaned(run, self._redact),
+                [cleaned(state, self._redact) for state in history],
+                [cleaned(line, self._redact) for line in log],
+                step,
+                entries,
+            ),
+            data={"run": _short(run, self._settings), "step": step, "todo": entries},
+            link=self._settings.flow_run_url(run.id),
+            untrusted=True,
+        )
+
+    async def _retry(self, given: Arguments, caller: Caller) -> ToolResult:
+        run = await self._prefect.run(given["run"])
+        if not run.has_ended:
+            raise ToolFailed(f"{run.name} has not ended: it is {run.state_type.lower()}.")
+        deployment = await self._prefect.deployment_of(run)
+        risk = risk_of(deployment.tags) if deployment else None
+        # The outbox starts calls home, and anybody may let one run again.
+        if deployment is None or (risk is None and deployment.name != "handle-call-home"):
+            raise ToolRefused(f"{run.name} is no run that the agent may start.")
+        if risk is Risk.DESTRUCTIVE:
+            raise ToolRefused(
+                f"{run.name} destroys something.", remedy="Start it anew; its name is asked then."
+            )
+        await self._prefect.retry(run.id)
+        again = await self._prefect.run(run.id)
+        await self._watcher.watch(
+            again, caller.conversation, requester=caller.requester, language=caller.language
+        )
+        return self._done(run, "runs again; its end will be told here.")
+
+    async def _cancel(self, given: Arguments, caller: Caller) -> ToolResult:
+        run = await self._prefect.run(given["run"])
+        if run.has_ended:
+            raise ToolFailed(f"{run.name} has ended already: it is {run.state_type.lower()}.")
+        await self._prefect.cancel(run.id)
+        await self._watcher.watch(
+            run, caller.conversation, requester=caller.requester, language=caller.language
+        )
+        return self._done(run, "is being cancelled.")
+
+    async def _describe(self, given: Arguments) -> str:
+        return run_line(await self._prefect.run(given["run"]))
+
+    def _done(self, run: FlowRun, what: str) -> ToolResult:
+        link = self._settings.flow_run_url(run.id)
+        return ToolResult(
+            ok=True,
+            text=f"{run.deployment or run.name} for {machines_of(run) or '-'} {what}",
+            data={"run": run.id},
+            link=link,
+        )
+
+
+def chosen_run(
+    wanted: str, machine: str | None, runs: Sequence[FlowRun], *, ended: bool | None = None
+) -> FlowRun:
+    """The run meant by an id or its beginning, a name, `last` or `failed`, among the newest. Pure.
+
+    `ended` says of `last` whether it has: nobody cancels what is over, or retries what runs. Each
+    preview runs a check, so `failed` is mostly another than `last`.
+    Raises ToolFailed for none and for several.
+    """
+    about = [run for run in runs if _is_about(run, machine)]
+    of = f" about {machine}" if machine else ""
+    if (wish := wanted.strip().lower()) in {LAST, FAILED}:
+        fitting = [run for run in about if ended in {None, run.has_ended}]
+        which = {None: "", True: " that has ended", False: " under way"}[ended]
+        if wish == FAILED:
+            fitting = [run for run in fitting if run.state_type in FAILED_STATES]
+            # Whoever tries again means the work, not the look at it that failed as well.
+            fitting = [run for run in fitting if not (ended and run.parameters.get("check"))]
+            which = " that failed"
+        if not fitting:
+            raise ToolFailed(f"There is no run{of}{which}.", remedy="Say “show the last runs”.")
+        return fitting[0]
+    key = wanted.strip()
+    found = [run for run in about if key in {run.id, run.name}]
+    found = found or [run for run in about if len(key) >= 4 and run.id.startswith(key.lower())]  # noqa: PLR2004 - fewer digits say too little
+    if not found:
+        raise ToolFailed(
+            f"There is no run {key[:80]!r}{of} among the newest.",
+            remedy="Say “show the last runs”.",
+        )
+    if len(found) > 1:
+        ids = ", ".join(f"{run.id[:8]} ({run.state_type.lower()})" for run in found[:5])
+        raise ToolFailed(f"{len(found)} runs are called {key[:80]!r}.", remedy=f"By id: {ids}.")
+    return found[0]
+
+
+def machines_of(run: FlowRun) -> str | None:
+    """The machines that a run is about, with commas between, from its parameters or tags. Pure."""
+    tagged = [tag.removeprefix(MACHINE_TAG) for tag in run.tags if tag.startswith(MACHINE_TAG)]
+    return machine_in(run.parameters) or ",".join(sorted(tagged)) or None
+
+
+def run_line(run: FlowRun) -> str:
+    """One line about a run. Pure."""
+    at = f"{run.created:%F %H:%M}Z " if run.created else ""
+    check = " (check)" if run.parameters.get("check") else ""
+    what = run.deployment or run.name
+    return f"{at}{what}{check} {machines_of(run) or '-'}: {run.state_type.lower()} [{run.id[:8]}]"
+
+
+def explanation(
+    run: FlowRun,
+    history: Sequence[RunState],
+    log: Sequence[LogLine],
+    step: str | None,
+    entries: Sequence[str],
+) -> str:
+    """All that is known about a run, for a person. Pure."""
+    parts = [run_line(run), "States: " + " → ".join(_state(each) for each in history)]
+    failed = [each.message for each in history if each.type in FAILED_STATES and each.message]
+    if failed:
+        parts.append(f"Why: {failed[-1][:_LONGEST_LINE]}")
+    if step and run.state_type != "COMPLETED":
+        parts.append(f"Unfinished step: {step}")
+    parts += [f"TODO.md: {entry}" for entry in entries]
+    shown = [line.message for line in log if not line.message.startswith(_CHATTER)]
+    if run.state_type == "COMPLETED":
+        shown = shown[-_LOG_LINES_OF_SUCCESS:]
+    if shown:
+        parts.append("End of the log:")
+        parts += [f"  {message[:_LONGEST_LINE]}" for message in shown]
+    return "\n".join(parts)
+
+
+def _state(state: RunState) -> str:
+    at: datetime = state.timestamp
+    return f"{state.name} {at:%T}"
+
+
+def _in_state(run: FlowRun, state: str) -> bool:
+    match state:
+        case "live":
+            return run.state_type not in FINAL_STATES
+        case "failed":
+            return run.state_type in FAILED_STATES
+        case _:
+            return True
+
+
+def _is_about(run: FlowRun, machine: str | None) -> bool:
+    if machine is None:
+        return True
+    wanted = {name.strip().lower() for name in machine.split(",")}
+    return bool(wanted & set((machines_of(run) or "").split(",")))
+
+
+def _short(run: FlowRun, settings: Settings) -> dict[str, Any]:
+    return {
+        "id": run.id,
+        "name": run.name,
+        "deployment": run.deployment,
+        "machine": machines_of(run),
+        "state": run.state_type,
+        "link": settings.flow_run_url(run.id),
+    }

@@ -1,0 +1,64 @@
+"""A conversation's files: upload, list, download and delete."""
+
+import asyncio
+from typing import Annotated
+from urllib.parse import quote
+
+from fastapi import APIRouter, File, Form, Path, Response, UploadFile
+from pydantic import BaseModel
+
+from agent_app.sandbox.workspaces import FILE_LIMIT, Workspace
+from agent_app.web.api.chat import MAIN
+from agent_app.web.context import CONVERSATION_PATTERN, ConversationName, Use
+from agent_app.web.problems import UnknownFile
+from fleet.errors import InvalidRequest
+
+router = APIRouter(tags=["files"])
+
+
+class Uploaded(BaseModel):
+    """A file that tools of the conversation can now use by its name."""
+
+    conversation: str
+    name: str
+    bytes: int
+
+
+@router.post("/api/upload", status_code=201)
+async def upload(
+    services: Use,
+    file: Annotated[UploadFile, File(description="Its name says what it is called here.")],
+    conversation: Annotated[str, Form(pattern=CONVERSATION_PATTERN)] = MAIN,
+) -> Uploaded:
+    """Put a picture or another file into a conversation, in place of one of that name."""
+    data = await file.read(FILE_LIMIT + 1)
+    if len(data) > FILE_LIMIT:
+        raise InvalidRequest(f"A file may hold {FILE_LIMIT >> 20} MiB.")
+    name = file.filename or ""
+    await asyncio.to_thread(Workspace(services.settings, conversation).write, name, data)
+    return Uploaded(conversation=conversation, name=name, bytes=len(data))
+
+
+@router.get("/api/conversations/{conversation}/files")
+async def names(conversation: ConversationName, services: Use) -> list[str]:
+    """The names of a conversation's files."""
+    return await asyncio.to_thread(Workspace(services.settings, conversation).names)
+
+
+@router.get("/api/conversations/{conversation}/files/{name}", response_class=Response)
+async def download(
+    conversation: ConversationName,
+    name: Annotated[str, Path(min_length=1, max_length=100)],
+    services: Use,
+) -> Response:
+    """A file's bytes, always as an attachment, because its content is untrusted."""
+    workspace = Workspace(services.settings, conversation)
+    if name not in await asyncio.to_thread(workspace.names):
+        raise UnknownFile("There is no such file in this conversation.")
+    data = await asyncio.to_thread(workspace.read, name)
+    disposition = f"attachment; filename*=UTF-8''{quote(name, safe='')}"
+    return Response(
+        data,
+        media_type="application/octet-stream",
+        headers={"Content-Disposition": disposition},
+    )

@@ -1,0 +1,1 @@
+"""Authentication: keys, browser sessions and WebSocket tickets."""

@@ -1,0 +1,282 @@
+"""Access control for HTTP and WebSockets, before all routes.
+
+Only the SHA-256 of each key is stored, in `settings.agent_keys`. Without keys the agent is closed,
+unless it listens on loopback only and a setting opens it there. The decisions are pure; `Access`
+applies them.
+"""
+
+import hashlib
+import hmac
+import ipaddress
+import re
+import time
+from collections import OrderedDict, deque
+from collections.abc import Callable, Mapping, Sequence
+from urllib.parse import parse_qs, urlsplit
+
+from starlette.types import ASGIApp, Receive, Scope, Send
+
+from agent_app.web import problems
+from agent_app.web.auth.sign_ins import SignIns, cookie_name, is_own_request, sent_cookie
+from agent_app.web.auth.tickets import Tickets
+from agent_app.web.problems import Closed, KeyNeeded, TooManyFailures, WrongPlace
+from fleet.errors import InvalidRequest, MusterError
+from fleet.settings import Settings
+
+OPEN_PATHS = frozenset({"/", "/healthz"})
+SESSION_PATH = "/session"
+_STATIC = "/static/"
+REQUESTER = "muster.requester"
+LOCAL = "local"
+FAILURES = 20
+FAILURE_SECONDS = 60.0
+_SOURCES = 10_000
+_HOST = re.compile(r"(?P<name>\[[0-9A-Fa-f:.]+\]|[A-Za-z0-9._-]+)(?::(?P<port>[0-9]{1,5}))?")
+_LOCAL_NAMES = frozenset({"localhost", "localhost.localdomain", "ip6-localhost"})
+
+
+def requester_of(key: str, digests: Sequence[str]) -> str | None:
+    """The name of whoever holds `key` (its digest's first 8 digits), None if it is none of ours.
+
+    All digests are compared, each in constant time. Pure.
+    """
+    digest = hashlib.sha256(key.encode("utf-8", "surrogateescape")).hexdigest()
+    known = [hmac.compare_digest(digest, each) for each in digests]
+    return digest[:8] if any(known) else None
+
+
+def is_loopback(host: str) -> bool:
+    """Whether `host` is a name or address of loopback. Pure."""
+    try:
+        return ipaddress.ip_address(host.strip("[]")).is_loopback
+    except ValueError:
+        return host.lower().rstrip(".") in _LOCAL_NAMES or host.lower().endswith(".localhost")
+
+
+def judge_host(hosts: Sequence[str], listens_on: str, origins: Sequence[str]) -> MusterError | None:
+    """The problem with a request's Host headers; None if there is none. Pure.
+
+    A foreign name that points to loopback is an attack (DNS rebinding).
+    """
+    if len(hosts) != 1 or not (match := _HOST.fullmatch(hosts[0])):
+        return InvalidRequest("A request must name one host.", remedy="Send one Host header.")
+    allowed = {origin.partition("://")[2].lower() for origin in origins}
+    if not is_loopback(listens_on) or is_loopback(match["name"]) or hosts[0].lower() in allowed:
+        return None
+    return WrongPlace(
+        "This agent listens on loopback alone and is not reached by that name.",
+        remedy="Use http://127.0.0.1; or, behind a proxy of yours, name it in "
+        "MUSTER_AGENT_ORIGINS, such as https://agent.example.",
+    )
+
+
+def judge_origin(sent: Sequence[str], host: str, origins: Sequence[str]) -> MusterError | None:
+    """The problem with a request's Origin headers; None if there is none. Pure.
+
+    Programs send none. Browsers send the origin of the page that asks: it must be our own page, or
+    one of `origins`.
+    """
+    own = {f"http://{host.lower()}", f"https://{host.lower()}"}
+    allowed = own | {origin.lower().rstrip("/") for origin in origins}
+    if all(origin.lower() in allowed for origin in sent):
+        return None
+    return WrongPlace(
+        "A page of another site asked this.",
+        remedy="If that page is yours, name its origin in MUSTER_AGENT_ORIGINS.",
+    )
+
+
+def sent_key(headers: Mapping[str, Sequence[str]]) -> str | None:
+    """The key of a request's one `Authorization: Bearer` header. Pure."""
+    values = headers.get("authorization", ())
+    scheme, _, key = values[0].strip().partition(" ") if len(values) == 1 else ("", "", "")
+    return key.strip() or None if scheme.lower() == "bearer" else None
+
+
+def is_open(settings: Settings) -> bool:
+    """Whether programs on this host need no key. Pure."""
+    return (
+        not settings.agent_keys
+        and settings.agent_open_on_loopback
+        and is_loopback(settings.agent_host)
+    )
+
+
+def own_origins(settings: Settings) -> tuple[str, ...]:
+    """The origins that may ask beside the one that a request itself names: those of the setting,
+    and where people open the page. Pure.
+    """
+    url = settings.agent_public_url
+    page = urlsplit(url) if url else None
+    return (*settings.agent_origins, *([f"{page.scheme}://{page.netloc}"] if page else ()))
+
+
+def _is_for_everybody(scope: Scope) -> bool:
+    path = scope["path"]
+    return scope["type"] == "http" and (path in OPEN_PATHS or path.startswith(_STATIC))
+
+
+def _is_signing_in(scope: Scope) -> bool:
+    return scope.get("method") == "POST" and scope["path"] == SESSION_PATH
+
+
+class Failures:
+    """Counts wrong keys by source, over the last minute; bounded."""
+
+    def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
+        self._clock = clock
+        self._times: OrderedDict[str, deque[float]] = OrderedDict()
+        self._proven: OrderedDict[tuple[str, str], None] = OrderedDict()
+
+    def blocked_for(self, source: str, key: str) -> float:
+        """How many seconds `source` must wait; a valid key is never delayed."""
+        times = self._times.get(source)
+        if times is None or (source, key) in self._proven:
+            return 0.0
+        while times and times[0] <= self._clock() - FAILURE_SECONDS:
+            times.popleft()
+        return times[0] + FAILURE_SECONDS - self._clock() if len(times) >= FAILURES else 0.0
+
+    def failed(self, source: str) -> None:
+        self._times.setdefault(source, deque(maxlen=FAILURES)).append(self._clock())
+        self._times.move_to_end(source)
+        if len(self._times) > _SOURCES:
+            self._times.popitem(last=False)
+
+    def succeeded(self, source: str, key: str) -> None:
+        self._proven[source, key] = None
+        self._proven.move_to_end((source, key))
+        if len(self._proven) > _SOURCES:
+            self._proven.popitem(last=False)
+
+
+class Access:
+    """ASGI layer: lets a request in, with its requester in the scope, or answers it itself."""
+
+    def __init__(
+        self,
+        app: ASGIApp,
+        *,
+        settings: Settings,
+        tickets: Tickets,
+        sign_ins: SignIns | None = None,
+    ) -> None:
+        self._app = app
+        self._settings = settings
+        self._tickets = tickets
+        self._sign_ins = sign_ins
+        self._origins = own_origins(settings)
+        self._failures = Failures()
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        if scope["type"] not in {"http", "websocket"}:
+            await self._app(scope, receive, send)
+            return
+        try:
+            scope[REQUESTER] = self._admit(scope)
+        except MusterError as error:
+            answer = problems.answer_to(error) or problems.UNEXPECTED
+            await refuse(answer, scope, receive, send)
+            return
+        await self._app(scope, receive, send)
+
+    def _admit(self, scope: Scope) -> str | None:
+        headers = headers_of(scope)
+        hosts, settings = headers.get("host", []), self._settings
+        wrong = judge_host(hosts, settings.agent_host, self._origins) or judge_origin(
+            headers.get("origin", []), hosts[0], self._origins
+        )
+        if wrong is not None:
+            raise wrong
+        if is_open(settings) or _is_for_everybody(scope):
+            return LOCAL
+        if _is_signing_in(scope) and "authorization" not in headers:
+            return None
+        return self._signed_in(scope, headers) or self._holder(scope, headers)
+
+    def _signed_in(self, scope: Scope, headers: Mapping[str, Sequence[str]]) -> str | None:
+        """The requester who signed this browser in; None if nobody did. A key in the header takes
+        precedence, and a sign-in ends with the key it came from.
+        """
+        settings = self._settings
+        token = sent_cookie(headers, cookie_name(settings))
+        if token is None or self._sign_ins is None or "authorization" in headers:
+            return None
+        method = scope.get("method")
+        if not is_own_request(headers, headers["host"][0], settings.agent_page_url, method):
+            return None
+        requester = self._sign_ins.holder(token)
+        return requester if requester in {key[:8] for key in settings.agent_keys} else None
+
+    def _holder(self, scope: Scope, headers: Mapping[str, Sequence[str]]) -> str:
+        if not self._settings.agent_keys:
+            raise Closed(
+                "No key is set, so the agent answers nobody.",
+                remedy="`./muster up` sets one. Or `./muster key new` makes a key; put its digest "
+                "into PIECAT_API_KEYS.",
+            )
+        source = source_of(scope)
+        key, ticket = sent_key(headers), sent_ticket(scope)
+        # A ticket cannot be guessed, so wrong keys of others must not delay it.
+        if key is None and ticket is not None and (holder := self._tickets.redeem(ticket)):
+            return holder
+        wait = self._failures.blocked_for(source, _digest(key or ""))
+        if wait > 0:
+            raise TooManyFailures(
+                f"{FAILURES} wrong keys came from this address within {FAILURE_SECONDS:.0f} s.",
+                remedy=f"Wait {wait:.0f} s and send the right key.",
+                retry_after=max(1, round(wait)),
+            )
+        requester = requester_of(key, self._settings.agent_keys) if key else None
+        if requester is not None:
+            self._failures.succeeded(source, _digest(key or ""))
+            return requester
+        if key is not None or ticket is not None:
+            self._failures.failed(source)
+        raise KeyNeeded(
+            "The key is missing or is none of ours.",
+            remedy="People sign in with the link that `./muster sign-in` prints. Programs send a "
+            "key as `Authorization: Bearer <key>`; `./muster key new` makes one.",
+        )
+
+
+async def refuse(answer: problems.Answer, scope: Scope, receive: Receive, send: Send) -> None:
+    """Answer with a problem document, also where a WebSocket was asked for."""
+    denial = "websocket.http.response" in scope.get("extensions", {})
+    if scope["type"] == "websocket" and not denial:
+        await send({"type": "websocket.close", "code": 1008, "reason": answer.title})
+        return
+    await problems.respond(answer, scope)(scope, receive, send)
+
+
+def headers_of(scope: Scope) -> dict[str, list[str]]:
+    """The headers of a request, by lower-case name, each with all its values. Pure."""
+    headers: dict[str, list[str]] = {}
+    for name, value in scope["headers"]:
+        headers.setdefault(name.decode("latin-1").lower(), []).append(value.decode("latin-1"))
+    return headers
+
+
+def sent_ticket(scope: Scope) -> str | None:
+    """The ticket that a WebSocket's address carries. Pure."""
+    if scope["type"] != "websocket":
+        return None
+    query = parse_qs(scope.get("query_string", b"").decode("latin-1"), max_num_fields=20)
+    return query.get("ticket", [None])[0]
+
+
+def source_of(scope: Scope) -> str:
+    """The network that shares one limit: an IPv4 address, or an IPv6 /64 network. Pure."""
+    try:
+        address = ipaddress.ip_address((scope.get("client") or ("",))[0].partition("%")[0])
+    except ValueError:
+        return "unknown"
+    if isinstance(address, ipaddress.IPv6Address):
+        if address.ipv4_mapped:
+            return str(address.ipv4_mapped)
+        return str(ipaddress.ip_network((address, 64), strict=False))
+    return str(address)
+
+
+def _digest(key: str) -> str:
+    return hashlib.sha256(key.encode("utf-8", "surrogateescape")).hexdigest()

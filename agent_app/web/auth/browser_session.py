@@ -1,0 +1,94 @@
+"""Signing in and out: links for whoever holds a key, cookies for browsers.
+
+The cookie is set at `/session`, beside the page: without a path of its own it is good for the
+page's folder, under whatever path a proxy serves that.
+"""
+
+from datetime import datetime
+from typing import Annotated
+
+from fastapi import APIRouter, Body, Request, Response
+from pydantic import BaseModel, ConfigDict, Field
+
+from agent_app.web.auth.access import LOCAL, REQUESTER, headers_of, sent_key
+from agent_app.web.auth.sign_ins import LINK_SECONDS, cookie_name, sent_cookie
+from agent_app.web.context import Requester, UseWeb
+from agent_app.web.problems import KeyNeeded, LinkUsed
+
+router = APIRouter(tags=["signing in"])
+
+
+class SignInLink(BaseModel):
+    """A link that signs one browser in, within `expires_in` seconds."""
+
+    url: str
+    expires_in: int
+
+
+class LinkToken(BaseModel):
+    """The token in a link, after `#sign-in=`."""
+
+    model_config = ConfigDict(extra="forbid")
+
+    token: str = Field(min_length=1, max_length=200)
+
+
+class Session(BaseModel):
+    """A browser that is signed in."""
+
+    requester: str
+    expires_at: datetime
+
+
+@router.post("/api/sign-in-links", status_code=201)
+async def make_link(request: Request, web: UseWeb, requester: Requester) -> SignInLink:
+    """Make a sign-in link. This needs a key: a signed-in browser cannot sign others in."""
+    if requester != LOCAL and sent_key(headers_of(request.scope)) is None:
+        raise KeyNeeded("Only a key makes sign-in links.", remedy="`./muster sign-in` prints one.")
+    token = await web.sign_ins.make_link(requester)
+    # After the `#` no browser sends it anywhere, and no server logs it.
+    url = f"{web.services.settings.agent_page_url}/#sign-in={token}"
+    return SignInLink(url=url, expires_in=LINK_SECONDS)
+
+
+@router.post("/session", status_code=201)
+async def sign_in(
+    request: Request,
+    response: Response,
+    web: UseWeb,
+    link: Annotated[LinkToken | None, Body()] = None,
+) -> Session:
+    """Sign this browser in, by a link's token or by a key in the header."""
+    if link is not None:
+        made = await web.sign_ins.exchange(link.token)
+    elif (requester := request.scope.get(REQUESTER)) is not None:
+        made = await web.sign_ins.sign_in(requester)
+    else:
+        raise KeyNeeded("A key or a link's token is needed.", remedy="`./muster sign-in` helps.")
+    if made is None:
+        raise LinkUsed(
+            "This sign-in link was used already, or is too old.",
+            remedy="`./muster sign-in` prints a new one.",
+        )
+    settings = web.services.settings
+    origins = headers_of(request.scope).get("origin", [settings.agent_page_url])
+    response.set_cookie(
+        cookie_name(settings),
+        made.token,
+        max_age=settings.sign_in_life,
+        path=None,
+        secure=origins[0].lower().startswith("https:"),
+        httponly=True,
+        samesite="strict",
+    )
+    return Session(requester=made.requester, expires_at=made.expires_at)
+
+
+@router.delete("/session", status_code=204)
+async def sign_out(request: Request, response: Response, web: UseWeb) -> None:
+    """Sign this browser out."""
+    name = cookie_name(web.services.settings)
+    token = sent_cookie(headers_of(request.scope), name)
+    if token is not None:
+        await web.sign_ins.sign_out(token)
+    response.set_cookie(name, "", max_age=0, path=None, httponly=True, samesite="strict")

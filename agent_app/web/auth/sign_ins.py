@@ -1,0 +1,144 @@
+"""Browser sessions: a one-time link is exchanged for a session cookie.
+
+Their SHA-256 digests are stored in the agent's database, so they survive a restart. Only this
+process writes them, so lookups are served from memory.
+"""
+
+import hashlib
+import secrets
+import sqlite3
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import UTC, datetime, timedelta
+from urllib.parse import urlsplit
+
+from agent_app.approvals.rows import moment
+from agent_app.storage.store import Store
+from fleet.settings import Settings
+
+LINK_SECONDS = 600
+_SAFE_METHODS = frozenset({"GET", "HEAD", "OPTIONS"})
+
+
+@dataclass(frozen=True)
+class SignedIn:
+    """A browser that is signed in; `token` is its cookie's value, known to it alone."""
+
+    token: str
+    requester: str
+    expires_at: datetime
+
+
+class SignIns:
+    """Makes links, exchanges them for sign-ins and ends those; used on the web server's loop.
+
+    `life` is in seconds; `clock` gives the time in UTC.
+    """
+
+    def __init__(
+        self,
+        store: Store,
+        life: float,
+        clock: Callable[[], datetime] = lambda: datetime.now(UTC),
+    ) -> None:
+        self._store = store
+        self._life = timedelta(seconds=life)
+        self._clock = clock
+        self._known: dict[str, tuple[str, str]] = {}
+
+    async def load(self) -> None:
+        """Load the stored sessions at startup."""
+        query = "SELECT digest, requester, expires_at FROM sign_ins"
+        rows = await self._store.run(lambda c: c.execute(query).fetchall())
+        self._known = {row["digest"]: (row["requester"], row["expires_at"]) for row in rows}
+
+    async def make_link(self, requester: str) -> str:
+        """A new token for a link that signs in as `requester`, once, within LINK_SECONDS."""
+        token, now = secrets.token_urlsafe(32), self._clock()
+        row = (_digest(token), requester, moment(now + timedelta(seconds=LINK_SECONDS)))
+
+        def work(connection: sqlite3.Connection) -> None:
+            connection.execute("DELETE FROM sign_in_links WHERE expires_at <= ?", (moment(now),))
+            connection.execute("INSERT INTO sign_in_links VALUES (?, ?, ?)", row)
+
+        await self._store.run(work)
+        return token
+
+    async def exchange(self, link_token: str) -> SignedIn | None:
+        """Redeem a one-time link; None if it is unknown, used or expired."""
+        now, digest = moment(self._clock()), _digest(link_token)
+
+        def work(connection: sqlite3.Connection) -> str | None:
+            query = "DELETE FROM sign_in_links WHERE digest = ? RETURNING requester, expires_at"
+            row = connection.execute(query, (digest,)).fetchone()
+            return row["requester"] if row and row["expires_at"] > now else None
+
+        requester = await self._store.run(work)
+        return None if requester is None else await self.sign_in(requester)
+
+    async def sign_in(self, requester: str) -> SignedIn:
+        """Sign a browser in; committed when this returns."""
+        now = self._clock()
+        made = SignedIn(secrets.token_urlsafe(32), requester, now + self._life)
+        row = (_digest(made.token), requester, moment(made.expires_at))
+
+        def work(connection: sqlite3.Connection) -> None:
+            connection.execute("DELETE FROM sign_ins WHERE expires_at <= ?", (moment(now),))
+            connection.execute("INSERT INTO sign_ins VALUES (?, ?, ?)", row)
+
+        await self._store.run(work)
+        self._known = {d: each for d, each in self._known.items() if each[1] > moment(now)}
+        self._known[row[0]] = row[1:]
+        return made
+
+    async def sign_out(self, token: str) -> None:
+        """End a browser's session and invalidate its cookie."""
+        digest = _digest(token)
+        self._known.pop(digest, None)
+        query = "DELETE FROM sign_ins WHERE digest = ?"
+        await self._store.run(lambda c: c.execute(query, (digest,)))
+
+    def holder(self, token: str) -> str | None:
+        """The requester that this cookie belongs to; None if it is unknown or expired."""
+        requester, expires_at = self._known.get(_digest(token), ("", ""))
+        return requester if expires_at > moment(self._clock()) else None
+
+
+def cookie_name(settings: Settings) -> str:
+    """The cookie's name. It includes the port, because browsers share cookies between the ports
+    of a host and two agents would overwrite each other's. Pure.
+    """
+    return f"muster_{settings.agent_port}"
+
+
+def sent_cookie(headers: Mapping[str, Sequence[str]], name: str) -> str | None:
+    """The value of a request's cookie; None where it is missing or there twice. Pure."""
+    pairs = [
+        pair.strip().partition("=")
+        for line in headers.get("cookie", ())
+        for pair in line.split(";")
+    ]
+    values = [value for found, _, value in pairs if found == name]
+    return values[0] or None if len(values) == 1 else None
+
+
+def is_own_request(
+    headers: Mapping[str, Sequence[str]], host: str, page_url: str, method: str | None
+) -> bool:
+    """CSRF check: whether the request came from our own page, so that its cookie counts. Pure.
+
+    `method` is None for a WebSocket. SameSite is not enough: it ignores the port.
+    """
+    page = urlsplit(page_url)
+    own = {f"http://{host.lower()}", f"https://{host.lower()}", f"{page.scheme}://{page.netloc}"}
+    origins = headers.get("origin", ())
+    if not origins and method not in _SAFE_METHODS:
+        return False
+    sites = headers.get("sec-fetch-site", ())
+    return all(origin.lower() in own for origin in origins) and all(
+        site in {"same-origin", "none"} for site in sites
+    )
+
+
+def _digest(token: str) -> str:
+    return hashlib.sha256(token.encode("utf-8", "surrogateescape")).hexdigest()

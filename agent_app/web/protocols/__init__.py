@@ -1,0 +1,1 @@
+"""Other programs' protocols: OpenAI, MCP and RTVI."""

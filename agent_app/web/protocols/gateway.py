@@ -1,0 +1,346 @@
+"""The experts for other people's clients: OpenAI's `/v1/models` and `/v1/chat/completions`.
+
+The model `muster` is the agent itself, with its commands, tools and approvals.
+The model `auto` is whichever expert suits the question; an expert's name, domain or model asks for
+that one first, and for others when it fails. Which one answered is in the header
+`X-Muster-Expert` and in each chunk's `model`.
+"""
+
+import asyncio
+import hashlib
+import json
+from collections.abc import AsyncIterator, Awaitable, Callable, Mapping, Sequence
+from contextlib import asynccontextmanager, suppress
+from typing import Any
+
+from fastapi import APIRouter, FastAPI, Request, Response
+from fastapi.responses import JSONResponse, StreamingResponse
+from openai.types.chat import ChatCompletionChunk
+from starlette.requests import ClientDisconnect
+from starlette.types import Receive, Scope, Send
+
+from agent_app.errors import NoExpert
+from agent_app.llm.experts import AUTO, Expert
+from agent_app.routing.answer import Answer
+from agent_app.routing.choose import answers_to
+from agent_app.routing.records import AllFailed, BrokenOff, NobodySees
+from agent_app.routing.router import Router
+from agent_app.web.protocols.background_requests import is_chore
+from fleet.errors import MusterError
+from fleet.models import Frozen
+
+LONGEST_BODY = 32 * 2**20
+"""In bytes; pictures are part of a question."""
+
+AGENT = "muster"
+"""The model that is the agent itself."""
+
+_ROLES = frozenset({"system", "developer", "user", "assistant", "tool", "function"})
+_OWNED_BY = "muster"
+_DISCONNECTED = 499
+
+
+class Problem(Frozen):
+    """A failure as OpenAI's clients understand it."""
+
+    status: int
+    message: str
+    type: str
+    code: str | None = None
+    param: str | None = None
+
+    def body(self) -> dict[str, Any]:
+        error = self.model_dump(include={"message", "type", "param", "code"})
+        return {"error": error}
+
+    def response(self) -> JSONResponse:
+        return JSONResponse(self.body(), status_code=self.status)
+
+
+class Unfit(Exception):
+    """The request does not fit; `problem` says how."""
+
+    def __init__(self, problem: Problem) -> None:
+        super().__init__(problem.message)
+        self.problem = problem
+
+
+Talk = Callable[[Request, Mapping[str, Any]], Awaitable[Response]]
+"""Answers a request for the model `muster`."""
+
+
+def routes(router: Router, talk: Talk | None = None) -> APIRouter:
+    """The gateway's routes over a router, to be mounted behind the key middleware.
+
+    They may be served by another event loop than the one that `router` was started on.
+    """
+
+    @asynccontextmanager
+    async def lifespan(_: FastAPI) -> AsyncIterator[None]:
+        yield
+        await router.release()
+
+    api = APIRouter(prefix="/v1", tags=["for OpenAI's clients"], lifespan=lifespan)
+
+    @api.get("/models/", include_in_schema=False)
+    @api.get("/models", summary="The experts, as models")
+    async def models() -> dict[str, Any]:
+        return {"object": "list", "data": listed(router.roster.experts(), with_agent=bool(talk))}
+
+    @api.get("/models/{name:path}", summary="One expert, as a model")
+    async def model(name: str) -> Response:
+        known = listed(router.roster.experts(), with_agent=bool(talk))
+        found = [one for one in known if one["id"] == name]
+        return JSONResponse(found[0]) if found else _no_such_model(name).response()
+
+    # Some clients join an address that ends in a slash, or in /v1, with all of their path.
+    @api.post("//chat/completions", include_in_schema=False)
+    @api.post("/chat/completions/", include_in_schema=False)
+    @api.post("/v1/chat/completions", include_in_schema=False)
+    @api.post("/chat/completions", summary="A chat answer, streamed or whole")
+    async def chat_completions(request: Request) -> Response:
+        try:
+            experts = router.roster.experts()
+            known = router.roster.known()
+            body = read_body(await _body(request), known, with_agent=bool(talk))
+        except Unfit as unfit:
+            return unfit.problem.response()
+        except ClientDisconnect:
+            return Response(status_code=_DISCONNECTED)
+        if talk is not None and is_agent(body["model"], experts):
+            if not is_chore(body["messages"]):
+                return await talk(request, body)
+            body["model"] = AUTO
+        work = _streamed(router, body) if body.get("stream") else _whole(router, body)
+        return await _unless_gone(request, work)
+
+    @api.post("/{other:path}", include_in_schema=False)
+    async def unknown(other: str) -> Response:
+        return Problem(
+            status=404,
+            message=f"There is no /v1/{other[:80]} here. For chat, choose /v1/chat/completions in "
+            "your client; in the AI SDK it is `openai.chat(…)`.",
+            type="invalid_request_error",
+            code="not-found",
+        ).response()
+
+    return api
+
+
+def is_agent(model: str, experts: Sequence[Expert]) -> bool:
+    """Whether a request is for the agent itself; an expert of that name comes first."""
+    return model == AGENT and not any(answers_to(expert, model) for expert in experts)
+
+
+def listed(experts: Sequence[Expert], *, with_agent: bool = False) -> list[dict[str, Any]]:
+    """OpenAI's list of models: `auto`, the agent and every expert by name."""
+    names = [AUTO, *(expert.name for expert in experts)]
+    if with_agent and is_agent(AGENT, experts):
+        names.insert(1, AGENT)
+    return [{"id": n, "object": "model", "created": 0, "owned_by": _OWNED_BY} for n in names]
+
+
+def read_body(raw: bytes, experts: Sequence[Expert], *, with_agent: bool = False) -> dict[str, Any]:
+    """A request's body, checked as far as the gateway needs it. Raises Unfit."""
+    try:
+        body = json.loads(raw)
+    except (ValueError, RecursionError):
+        raise _unfit("The body is no JSON.") from None
+    if not isinstance(body, dict):
+        raise _unfit("The body is no JSON object.")
+    messages = body.get("messages")
+    if not isinstance(messages, list) or not messages:
+        raise _unfit("`messages` must be a list of at least one message.", param="messages")
+    for place, message in enumerate(messages):
+        if not isinstance(message, dict) or str(message.get("role")) not in _ROLES:
+            raise _unfit(f"messages[{place}] has no known role.", param=f"messages[{place}].role")
+        if not _are_objects(message.get("tool_calls")):
+            where = f"messages[{place}].tool_calls"
+            raise _unfit(f"{where} must be a list of objects.", param=where)
+    if body.get("n") is not None and body["n"] != 1:
+        raise _unfit("`n` must be 1: an answer comes from one expert.", param="n")
+    model = body["model"] = _model_of(body)
+    is_known = model == AUTO or (with_agent and is_agent(model, experts))
+    if not is_known and not any(answers_to(expert, model) for expert in experts):
+        raise Unfit(_no_such_model(model))
+    return body
+
+
+def _model_of(body: Mapping[str, Any]) -> str:
+    """The model that a request names; capitals do not matter for our own two."""
+    model = body.get("model")
+    if not isinstance(model, str) or not model.strip():
+        raise _unfit("`model` must be `auto` or an expert's name.", param="model")
+    plain = model.strip().lower()
+    return plain if plain in {AUTO, AGENT} else model
+
+
+def _are_objects(value: Any) -> bool:
+    return value is None or (isinstance(value, list) and all(isinstance(v, dict) for v in value))
+
+
+def problem_of(error: MusterError) -> Problem:
+    """An error of the router in OpenAI's terms. Pure."""
+    if isinstance(error, AllFailed) and (refusal := error.refused_request) is not None:
+        return Problem(
+            status=refusal.status or 400,
+            message=refusal.words,
+            type="invalid_request_error",
+            code="refused_by_expert",
+        )
+    if isinstance(error, NobodySees):
+        message, kind = str(error), "invalid_request_error"
+        return Problem(status=400, message=message, type=kind, code=error.slug, param="messages")
+    if isinstance(error, BrokenOff):
+        return Problem(status=502, message=str(error), type="server_error", code=error.slug)
+    status = 503 if isinstance(error, NoExpert) else 500
+    return Problem(status=status, message=str(error), type="server_error", code=error.slug)
+
+
+def conversation_of(body: Mapping[str, Any]) -> str:
+    """A name for the conversation that a request goes on with: its user and how it began. Pure.
+
+    An expert that has read the beginning before need not read it again.
+    """
+    first = next((m for m in body["messages"] if m.get("role") == "user"), body["messages"][0])
+    said = json.dumps([body.get("user"), first.get("content")], sort_keys=True)
+    return f"v1-{hashlib.sha256(said.encode()).hexdigest()[:16]}"
+
+
+async def _answer(router: Router, body: Mapping[str, Any]) -> Answer:
+    return await router.stream(
+        _request(body), conversation=conversation_of(body), wanted=_as(body), guarded=False
+    )
+
+
+async def _whole(router: Router, body: Mapping[str, Any]) -> Response:
+    try:
+        whole = await router.complete(
+            _request(body), conversation=conversation_of(body), wanted=_as(body), guarded=False
+        )
+    except MusterError as error:
+        return problem_of(error).response()
+    value = whole.completion.model_dump(mode="json", exclude_unset=True)
+    name = whole.record.expert if whole.record else None
+    return JSONResponse(value, headers={"X-Muster-Expert": name or ""})
+
+
+async def _streamed(router: Router, body: Mapping[str, Any]) -> Response:
+    """A streamed answer. It starts with the first chunk, so that an earlier failure can set the
+    HTTP status.
+    """
+    answer = await _answer(router, body)
+    try:
+        first = await anext(answer, None)
+    except MusterError as error:
+        await answer.aclose()
+        return problem_of(error).response()
+    except BaseException:
+        await answer.aclose()
+        raise
+    return StreamedAnswer(answer, first, with_usage=wants_usage(body))
+
+
+class StreamedAnswer(StreamingResponse):
+    """An answer as server-sent events; when the client goes, the expert is let go of."""
+
+    def __init__(
+        self, answer: Answer, first: ChatCompletionChunk | None, *, with_usage: bool
+    ) -> None:
+        self._answer = answer
+        self._first = first
+        self._with_usage = with_usage
+        name = answer.expert.name if answer.expert else ""
+        super().__init__(
+            self._events(),
+            media_type="text/event-stream",
+            headers={"X-Muster-Expert": name, "Cache-Control": "no-cache"},
+        )
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        try:
+            await super().__call__(scope, receive, send)
+        finally:
+            await self._answer.aclose()
+
+    async def _events(self) -> AsyncIterator[bytes]:
+        if self._first is not None:
+            yield event_of(self._first)
+        try:
+            async for chunk in self._answer:
+                if chunk.choices or self._with_usage:
+                    yield event_of(chunk)
+        except MusterError as error:
+            yield f"data: {json.dumps(problem_of(error).body())}\n\n".encode()
+            return
+        yield b"data: [DONE]\n\n"
+
+
+def event_of(chunk: ChatCompletionChunk) -> bytes:
+    """A chunk as a server-sent event."""
+    return f"data: {chunk.model_dump_json(exclude_unset=True)}\n\n".encode()
+
+
+def wants_usage(body: Mapping[str, Any]) -> bool:
+    """Whether a client asked for the count of tokens at the end of a stream."""
+    options = body.get("stream_options")
+    return isinstance(options, Mapping) and bool(options.get("include_usage"))
+
+
+def _request(body: Mapping[str, Any]) -> dict[str, Any]:
+    return {k: v for k, v in body.items() if k not in {"model", "stream", "stream_options"}}
+
+
+def _as(body: Mapping[str, Any]) -> str | None:
+    """The expert, domain or model that the client asked for; None for `auto`."""
+    return None if body["model"] == AUTO else body["model"].lower()
+
+
+async def _body(request: Request) -> bytes:
+    read = bytearray()
+    async for piece in request.stream():
+        read += piece
+        if len(read) > LONGEST_BODY:
+            raise Unfit(
+                Problem(
+                    status=413,
+                    message=f"The body is larger than {LONGEST_BODY // 2**20} MiB.",
+                    type="invalid_request_error",
+                )
+            )
+    return bytes(read)
+
+
+async def _unless_gone(request: Request, work: Any) -> Response:
+    """The result of `work`, cancelled if the client disconnects."""
+    doing = asyncio.ensure_future(work)
+    going = asyncio.ensure_future(_gone(request))
+    try:
+        await asyncio.wait({doing, going}, return_when=asyncio.FIRST_COMPLETED)
+        if doing.done():
+            return doing.result()
+        return Response(status_code=_DISCONNECTED)
+    finally:
+        for task in (doing, going):
+            task.cancel()
+        with suppress(Exception):
+            await asyncio.gather(doing, going, return_exceptions=True)
+
+
+async def _gone(request: Request) -> None:
+    while (await request.receive())["type"] != "http.disconnect":
+        pass
+
+
+def _unfit(message: str, *, param: str | None = None) -> Unfit:
+    return Unfit(Problem(status=400, message=message, type="invalid_request_error", param=param))
+
+
+def _no_such_model(name: str) -> Problem:
+    return Problem(
+        status=404,
+        message=f"There is no model {name[:80]!r}. /v1/models lists those that there are.",
+        type="invalid_request_error",
+        code="model_not_found",
+        param="model",
+    )

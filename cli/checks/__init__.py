@@ -1,1 +1,0 @@
-"""`muster test`: its stages and their summary."""

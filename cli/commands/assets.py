@@ -1,0 +1,218 @@
+"""`./muster assets`: the boot files and the frozen mirror."""
+
+from contextlib import closing
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+if TYPE_CHECKING:
+    from fleet.boot.assets import Manifest
+
+app = typer.Typer(help="What PCs boot and install from.", no_args_is_help=True)
+
+AsJson = Annotated[bool, typer.Option("--json", help="Print JSON, for scripts.")]
+_MEBIBYTE = 1 << 20
+
+
+@app.callback()
+def assets() -> None:
+    """What PCs boot and install from."""
+
+
+@app.command("build")
+def build(
+    here: Annotated[
+        bool, typer.Option("--here", help="Build in this process even if `up` is running.")
+    ] = False,
+) -> None:
+    """Freeze the installer and its packages as one verified version, and make it live.
+
+    If `up` is running, this is a run of the flow build-netboot-assets, recorded and retryable.
+    Otherwise the files are built here. If nothing is new, nothing changes.
+    """
+    from cli.commands.assets_build import build_by_flow, build_here
+    from cli.registry import settings
+    from clients.prefect.client import Prefect
+
+    loaded = settings()
+    with closing(Prefect(loaded)) as prefect:
+        is_up = prefect.healthy()
+    if here or not is_up:
+        build_here(loaded)
+    else:
+        build_by_flow(loaded)
+
+
+@app.command("list")
+def list_versions(as_json: AsJson = False) -> None:
+    """Show the versions on disk, the newest first."""
+    from cli.output.render import print_json, print_table
+    from cli.registry import settings
+    from fleet.boot import assets as layout
+
+    loaded = settings()
+    live, found = layout.live_id(loaded), layout.list_versions(loaded)
+    if as_json:
+        print_json([_facts(manifest, live) for manifest in found])
+        return
+    print_table(
+        ("version", "", "built", "debian", "kernel", "size", "pinned"),
+        [
+            (
+                manifest.id,
+                "live" if manifest.id == live else "",
+                manifest.created_at,
+                manifest.debian_version,
+                manifest.kernel_version,
+                f"{manifest.size / _MEBIBYTE:.0f} MiB",
+                len(manifest.pins),
+            )
+            for manifest in found
+        ],
+    )
+
+
+@app.command("check")
+def check(
+    version: Annotated[
+        str | None, typer.Argument(help="A version's id; the live one if left out.")
+    ] = None,
+    as_json: AsJson = False,
+) -> None:
+    """Compare every file of a version with its manifest; exit code 1 if something is wrong."""
+    from cli.output.render import print_json
+    from cli.registry import settings
+    from fleet.boot import assets as layout
+    from tasks.assets.asset_versions import require_present
+
+    loaded = settings()
+    if version is None:
+        version, problems = layout.live_id(loaded) or "live", layout.check_live(loaded)
+    else:
+        problems = layout.check_version(require_present(loaded, version))
+    if as_json:
+        print_json(list(problems))
+    elif problems:
+        typer.echo(f"assets {version}: {len(problems)} problems")
+        for problem in problems:
+            typer.echo(f"  {problem}")
+        typer.echo("Build them again: ./muster assets build")
+    else:
+        typer.echo(f"assets {version} are complete")
+        for note in layout.read_manifest(layout.version_dir(loaded, version)).notes:
+            typer.echo(f"  {note}")
+    if problems:
+        raise typer.Exit(1)
+
+
+@app.command("rollback")
+def rollback(
+    version: Annotated[
+        str | None,
+        typer.Argument(help="The version to serve; the one before the live one if left out."),
+    ] = None,
+) -> None:
+    """Check another version that is on disk and serve it; this also goes forward again."""
+    from cli.commands.assets_build import note
+    from cli.registry import settings
+    from tasks.assets import asset_versions
+
+    loaded = settings()
+    with asset_versions.changing(loaded):
+        chosen = version or asset_versions.previous_version(loaded)
+        changed = asset_versions.make_live(loaded, chosen)
+    if changed:
+        note(loaded, "assets-switched", f"assets {chosen} live", {"assets": chosen})
+    typer.echo(f"assets {chosen} are live{'' if changed else ' already'}")
+
+
+@app.command("export")
+def export(
+    file: Annotated[Path, typer.Argument(help="The file to write.", dir_okay=False)],
+    version: Annotated[
+        str | None, typer.Option("--version", help="A version's id; the live one if left out.")
+    ] = None,
+) -> None:
+    """Write a version into one file, for a site without Internet."""
+    from cli.output.progress import Reporter
+    from cli.registry import settings
+    from fleet.boot.assets import AssetsUnusable, live_id, read_manifest, version_dir
+    from tasks.assets.asset_transfer import export_version, fingerprint_of
+
+    loaded = settings()
+    chosen = version or live_id(loaded)
+    if chosen is None:
+        raise AssetsUnusable("No assets are live.", remedy="Build them: ./muster assets build")
+    reporter = Reporter()
+    with reporter.step(f"assets {chosen} to {file}") as step:
+        size = export_version(loaded, chosen, file.absolute(), lambda what, _: step.detail(what))
+    typer.echo(f"{file}: {size / _MEBIBYTE:.0f} MiB")
+    manifest = read_manifest(version_dir(loaded, chosen))
+    typer.echo(f"fingerprint  {fingerprint_of(manifest)}")
+
+
+@app.command("import")
+def import_file(
+    file: Annotated[Path, typer.Argument(help="A file that `assets export` wrote.")],
+) -> None:
+    """Import an exported version, verify every file, and make it live."""
+    from cli.commands.assets_build import note
+    from cli.output.progress import Reporter
+    from cli.registry import settings
+    from tasks.assets.asset_transfer import fingerprint_of, import_version
+
+    loaded = settings()
+    reporter = Reporter()
+    with reporter.step(f"assets from {file}") as step:
+        manifest = import_version(loaded, file, lambda what, _: step.detail(what))
+    figures = {"assets": manifest.id, "signing_key": manifest.signing_key}
+    note(loaded, "assets-imported", f"assets {manifest.id} imported and live", figures)
+    typer.echo(f"assets {manifest.id} are live")
+    typer.echo(f"fingerprint  {fingerprint_of(manifest)}")
+    typer.echo("Compare it with what the export printed: the file does not prove who made it.")
+
+
+@app.command("pin")
+def pin(
+    accept: Annotated[
+        bool, typer.Option("--accept", help="Accept these packages without a question.")
+    ] = False,
+    as_json: AsJson = False,
+) -> None:
+    """Show the packages that Debian's signature does not cover, and accept them by SHA-256.
+
+    Such packages exist while a mirror's index of udebs differs from the one in its Release file.
+    """
+    from rich.console import Console
+
+    from cli.commands.assets_build import note
+    from cli.output.progress import Reporter
+    from cli.output.render import print_json, print_table
+    from cli.registry import settings
+    from tasks.assets.asset_pins import accept as accept_pins
+    from tasks.assets.netboot_build import find_unpinned
+
+    loaded = settings()
+    with Reporter(Console(stderr=True)).step("looking for packages without a signature") as step:
+        pins = find_unpinned(loaded, lambda what, _: step.detail(what))
+    if as_json:
+        print_json(list(pins))
+    elif pins:
+        rows = [(found.name, found.version, found.size, found.sha256) for found in pins]
+        print_table(("udeb", "version", "bytes", "SHA-256"), rows)
+        typer.echo("No signature covers these: only this mirror claims that they are Debian's.")
+    else:
+        typer.echo("There is nothing to accept: every package is signed or already accepted.")
+    if not pins or not (accept or (not as_json and typer.confirm("Accept them?"))):
+        return
+    accept_pins(loaded, pins)
+    figures = {"pinned": [f"{found.name} {found.version} {found.sha256}" for found in pins]}
+    note(loaded, "assets-pinned", f"{len(pins)} unsigned packages accepted", figures)
+    typer.echo(f"{len(pins)} packages accepted. Now: ./muster assets build", err=True)
+
+
+def _facts(manifest: "Manifest", live: str | None) -> dict[str, object]:
+    """A version's fields for JSON output, without its list of files."""
+    facts = manifest.model_dump(mode="json", exclude={"files", "packages", "udebs"})
+    return facts | {"live": manifest.id == live, "size": manifest.size}

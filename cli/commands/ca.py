@@ -1,0 +1,63 @@
+"""`./muster ca`: the authority behind the API's HTTPS certificate."""
+
+from typing import Annotated
+
+import typer
+
+app = typer.Typer(help="The authority behind the API's HTTPS.", no_args_is_help=True)
+
+
+@app.callback()
+def certificates() -> None:
+    """The authority behind the API's HTTPS."""
+
+
+@app.command("show")
+def show(
+    as_json: Annotated[bool, typer.Option("--json", help="Print JSON, for scripts.")] = False,
+) -> None:
+    """Show which authority machines trust, and until when the server's certificate is valid."""
+    from cli.output.render import print_json, print_table
+    from fleet.errors import SetupFailed
+    from fleet.pki.authority import authority_of, read_facts
+    from fleet.settings import load_settings
+
+    authority = authority_of(load_settings())
+    if not authority.folder.exists():
+        raise SetupFailed("There is no authority yet.", remedy="Make it: ./muster ca issue")
+    rows = [
+        {
+            "certificate": which,
+            "file": str(path),
+            "names": list(facts.names),
+            "ends": facts.ends.isoformat(),
+            "sha256": facts.fingerprint,
+        }
+        for which, path in (
+            ("authority", authority.certificate),
+            ("server", authority.server_certificate),
+        )
+        for facts in (read_facts(path),)
+    ]
+    if as_json:
+        print_json(rows)
+        return
+    cells = [(r["certificate"], ", ".join(r["names"]), r["ends"][:10], r["file"]) for r in rows]
+    print_table(("certificate", "names", "good until", "file"), cells)
+    typer.echo(f"SHA-256 of the authority: {rows[0]['sha256']}")
+
+
+@app.command("issue")
+def issue() -> None:
+    """Make what is missing, and renew the server's certificate if it is due."""
+    from datetime import UTC, datetime
+
+    from fleet.pki.authority import authority_of, ensure, server_names
+    from fleet.settings import load_settings
+
+    settings = load_settings()
+    names = server_names(settings)
+    changed = ensure(authority_of(settings), names, datetime.now(UTC))
+    typer.echo(
+        f"{'Made' if changed else 'Still good'}: the server's certificate for {', '.join(names)}."
+    )

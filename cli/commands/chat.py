@@ -1,0 +1,42 @@
+"""`./muster chat`: the conversation with the agent, in a terminal."""
+
+from typing import Annotated
+
+import typer
+
+
+def chat(
+    text: Annotated[
+        list[str] | None,
+        typer.Argument(help="Send only this, and exit when it is done.", show_default=False),
+    ] = None,
+    conversation: Annotated[
+        str, typer.Option("--conversation", "-c", help="Which conversation; the page's is main.")
+    ] = "main",
+    url: Annotated[
+        str | None, typer.Option("--url", help="Where the agent is.", show_default="this host's")
+    ] = None,
+    key_file: Annotated[
+        str | None, typer.Option("--key-file", help="A file with your key.", show_default=False)
+    ] = None,
+) -> None:
+    """Talk with the agent, and approve what it wants to change.
+
+    With TEXT, the exit code is 0 if it was done, 1 if it failed or was denied, and 3 if it still
+    waits for an approval. Ctrl-C stops an answer, Ctrl-D ends the chat.
+    """
+    from pathlib import Path
+
+    from cli.agent_keys import read_key
+    from cli.chat.link import Link
+    from cli.chat.session import ChatSession
+    from cli.laboratory.passed_on import pass_on
+    from cli.registry import settings
+
+    loaded = settings()
+    if url is None and key_file is None:
+        pass_on(loaded, "muster", "chat", "--conversation", conversation, "--", *(text or ()))
+    key = read_key(Path(key_file).expanduser() if key_file else loaded.chat_key_file)
+    with Link((url or loaded.agent_url).rstrip("/"), key, conversation) as link:
+        talk = ChatSession(link, patience=loaded.run_timeout + loaded.lock_timeout)
+        raise typer.Exit(talk.once(" ".join(text)) if text else talk.interactive())

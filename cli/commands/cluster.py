@@ -1,0 +1,187 @@
+"""`./muster cluster`: one cluster of all machines."""
+
+from pathlib import Path
+from typing import Annotated
+
+import typer
+
+from cli.commands import cluster_jobs
+
+app = typer.Typer(help="One cluster of machines: its servers and its jobs.", no_args_is_help=True)
+app.add_typer(cluster_jobs.app)
+
+AsJson = Annotated[bool, typer.Option("--json", help="Print JSON, for scripts.")]
+
+
+@app.command("create")
+def create(
+    servers: Annotated[
+        int | None,
+        typer.Option(
+            help="How many servers: 1, 3 or 5. As many as fit if left out.", show_default=False
+        ),
+    ] = None,
+    yes: Annotated[bool, typer.Option("--yes", help="Do not ask.")] = False,
+    plan: Annotated[
+        bool, typer.Option("--plan", help="Show the choice, and change nothing.")
+    ] = False,
+    as_json: Annotated[
+        bool, typer.Option("--json", help="Print the choice as JSON, and change nothing.")
+    ] = False,
+) -> None:
+    """Join all machines that are ready to one cluster.
+
+    Shows first which machines become servers, and why. Run it again after machines were added or
+    a disk began to fail: servers are replaced one at a time. Machines that become ready later join
+    by themselves.
+    """
+    import asyncio
+
+    from cli.flow_run import BUILD_CLUSTER, run_to_end
+    from cli.laboratory.fallback_repository import NOTICE
+    from cli.output.render import print_json
+    from cli.registry import known_machines, settings_for_machines
+    from clients.cluster.connection import present
+    from fleet.cluster import servers as cluster
+    from lab.store import fallback_folder
+
+    loaded = settings_for_machines()
+    ready = asyncio.run(present(loaded, cluster.candidates(known_machines(loaded))))
+    choices = cluster.choose(ready, wanted=servers)
+    if as_json:
+        print_json(
+            [
+                {"machine": c.machine.name, "is_server": c.is_server, "why": c.why.en}
+                for c in choices
+            ]
+        )
+        return
+    for choice in choices:
+        typer.echo(choice.sentence())
+    if not plan and (yes or typer.confirm("Make this cluster?")):
+        run_to_end(loaded, BUILD_CLUSTER, {"servers": servers})
+        if fallback_folder(loaded).exists():
+            typer.echo(NOTICE)
+
+
+@app.command("status")
+def status(as_json: AsJson = False) -> None:
+    """Say how the cluster is, and what to do if something is wrong; exit code 1 if it is."""
+    import asyncio
+
+    from cli.output.render import print_json, print_table
+    from cli.registry import known_machines, settings_for_machines
+    from clients.cluster.connection import look
+    from fleet.cluster import credentials
+    from fleet.cluster import servers as cluster
+    from fleet.errors import SetupFailed
+
+    loaded = settings_for_machines()
+    members, is_formed = cluster.members(known_machines(loaded)), credentials.is_formed(loaded)
+    if members and not is_formed and not as_json:
+        raise SetupFailed(
+            "The cluster is incomplete: creating or recovering it has not finished.",
+            remedy="If that run failed, TODO.md has the cause. Fix it, then: muster cluster create",
+        )
+    found = asyncio.run(look(loaded, members))
+    if as_json:
+        print_json(found)
+    else:
+        for sentence in found.sentences():
+            typer.echo(sentence)
+        if found.members:
+            typer.echo()
+            columns = ("machine", "part", "state")
+            print_table(columns, [(m.name, m.part, m.state) for m in found.members])
+            for program, version in credentials.versions(loaded).items():
+                typer.echo(f"{program.capitalize()} {version}")
+    if not (is_formed and found.is_healthy):
+        raise typer.Exit(1)
+
+
+@app.command("agent")
+def agent() -> None:
+    """Run this control node's agent as a job of the cluster. This also runs after each update."""
+    from cli.flow_run import BOOTSTRAP_AGENT, run_to_end
+    from cli.registry import settings_for_machines
+
+    run_to_end(settings_for_machines(), BOOTSTRAP_AGENT, {})
+
+
+@app.command("check")
+def check() -> None:
+    """Repair the cluster, and note in TODO.md what needs you. This also runs every hour."""
+    from cli.flow_run import CHECK_CLUSTER, run_to_end
+    from cli.registry import settings_for_machines
+
+    run_to_end(settings_for_machines(), CHECK_CLUSTER, {})
+
+
+@app.command("recover")
+def recover(
+    yes: Annotated[bool, typer.Option("--yes", help="Do not ask.")] = False,
+) -> None:
+    """Bring the cluster back after most of its servers were lost, or all addresses changed.
+
+    The servers that answer go on with the cluster's data. After a mere power cut this is not
+    needed: the cluster starts by itself once most servers are on.
+    """
+    import asyncio
+
+    from cli.flow_run import RECOVER_CLUSTER, run_to_end
+    from cli.registry import known_machines, settings_for_machines
+    from clients.cluster.connection import answering
+    from fleet.cluster import servers as cluster
+
+    loaded = settings_for_machines()
+    members = cluster.members(known_machines(loaded))
+    rest = cluster.rest_of(members, asyncio.run(answering(loaded, members)))
+    for sentence in rest.sentences():
+        typer.echo(sentence)
+    if yes or typer.confirm("Go on like this?"):
+        run_to_end(loaded, RECOVER_CLUSTER, {})
+
+
+@app.command("backup")
+def backup(
+    file: Annotated[Path, typer.Argument(help="The file to write.", show_default=False)],
+) -> None:
+    """Copy the cluster's jobs, variables, settings and tokens into an encrypted file."""
+    import asyncio
+
+    from cli.registry import known_machines, settings_for_machines
+    from clients.cluster.backups import save
+    from fleet.cluster import servers as cluster
+    from fleet.pki import encryption
+
+    loaded = settings_for_machines()
+    asyncio.run(save(loaded, cluster.members(known_machines(loaded)), file))
+    typer.echo(f"Written: {file}")
+    typer.echo(f"Only this key opens it, so keep a copy elsewhere: {encryption.backup_key(loaded)}")
+
+
+@app.command("restore")
+def restore(
+    file: Annotated[Path, typer.Argument(help="What `backup` wrote.", show_default=False)],
+    key: Annotated[
+        Path | None,
+        typer.Option(help="The key that opens it; this home's if left out.", show_default=False),
+    ] = None,
+    yes: Annotated[bool, typer.Option("--yes", help="Do not ask.")] = False,
+) -> None:
+    """Replace the cluster's jobs, variables, settings and tokens with a backup.
+
+    The cluster must be running; its machines and secrets may be new. If the restore is
+    interrupted, run it again.
+    """
+    import asyncio
+
+    from cli.registry import known_machines, settings_for_machines
+    from clients.cluster import backups
+    from fleet.cluster import servers as cluster
+
+    loaded = settings_for_machines()
+    if yes or typer.confirm("Replace what the cluster knows now?"):
+        members = cluster.members(known_machines(loaded))
+        asyncio.run(backups.restore(loaded, members, file, key))
+        typer.echo("The copy is in place. See: muster cluster jobs")

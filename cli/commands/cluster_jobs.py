@@ -1,0 +1,103 @@
+"""`./muster cluster jobs|scale|roll-back|stop|drain`: what runs on the cluster, and where."""
+
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Annotated, TypeVar
+
+import typer
+
+if TYPE_CHECKING:
+    from clients.cluster.nomad_jobs import Jobs
+    from fleet.settings import Settings
+
+T = TypeVar("T")
+
+app = typer.Typer()
+
+JobName = Annotated[str, typer.Argument(metavar="JOB", help="The job.", show_default=False)]
+
+
+@app.command("jobs")
+def jobs(
+    name: Annotated[
+        str | None,
+        typer.Argument(
+            metavar="JOB", help="Only this job, and why it does not run if it does not."
+        ),
+    ] = None,
+    as_json: Annotated[bool, typer.Option("--json", help="Print JSON, for scripts.")] = False,
+) -> None:
+    """Show what runs on the cluster."""
+    from cli.output.render import print_json, print_table
+    from cli.registry import settings_for_machines
+    from clients.cluster.nomad_jobs import Jobs
+
+    loaded = settings_for_machines()
+    if name:
+        report = on_jobs(loaded, lambda jobs: jobs.report(name))
+        if as_json:
+            print_json(report)
+        else:
+            typer.echo("\n".join(report.sentences))
+        return
+    found = on_jobs(loaded, Jobs.listing)
+    if as_json:
+        print_json(found)
+    else:
+        columns = ("job", "status", "running", "waiting")
+        print_table(columns, [(j.name, j.status, j.running, j.waiting) for j in found])
+
+
+@app.command("scale")
+def scale(
+    name: JobName, count: Annotated[int, typer.Argument(min=0, max=1000, help="How many.")]
+) -> None:
+    """Run so many instances of a job at once, until it is deployed anew."""
+    from cli.flow_run import SCALE_EXPERT
+
+    _run(SCALE_EXPERT, name=name, count=count)
+
+
+@app.command("roll-back")
+def roll_back(name: JobName) -> None:
+    """Return a job to the version before this one that worked."""
+    from cli.flow_run import ROLL_BACK_EXPERT
+
+    _run(ROLL_BACK_EXPERT, name=name)
+
+
+@app.command("stop")
+def stop(name: JobName) -> None:
+    """Stop a job. `muster deploy` starts it again."""
+    from cli.flow_run import STOP_EXPERT
+
+    _run(STOP_EXPERT, name=name)
+
+
+@app.command("drain")
+def drain(
+    machine: Annotated[str, typer.Argument(metavar="MACHINE", help="The machine's name.")],
+    back: Annotated[bool, typer.Option("--back", help="Give it jobs again.")] = False,
+) -> None:
+    """Move all jobs away from a machine, so that it can be switched off for a while."""
+    from cli.flow_run import DRAIN_MACHINE
+
+    _run(DRAIN_MACHINE, machine=machine, back=back)
+
+
+def _run(deployment: str, **parameters: str | int) -> None:
+    from cli.flow_run import run_to_end
+    from cli.registry import settings_for_machines
+
+    run_to_end(settings_for_machines(), deployment, parameters)
+
+
+def on_jobs(loaded: "Settings", work: "Callable[[Jobs], T]") -> T:
+    """What `work` returns, which is given the jobs of the cluster."""
+    import asyncio
+
+    from cli.registry import known_machines
+    from clients.cluster.connection import on_nomad
+    from clients.cluster.nomad_jobs import Jobs
+
+    machines = known_machines(loaded)
+    return asyncio.run(on_nomad(loaded, machines, lambda nomad: work(Jobs(nomad))))

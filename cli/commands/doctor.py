@@ -1,0 +1,65 @@
+"""`./muster doctor`: why a PC did not boot."""
+
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+if TYPE_CHECKING:
+    from netboot.doctor.model import Finding
+
+
+def doctor(
+    reference: Annotated[
+        str | None,
+        typer.Argument(metavar="[PC]", help="A machine's name or id, or the PC's MAC address."),
+    ] = None,
+    listen: Annotated[
+        str | None,
+        typer.Option(
+            metavar="INTERFACE",
+            help="Look for DHCP servers on this interface (as root; takes no lease).",
+        ),
+    ] = None,
+    as_json: Annotated[bool, typer.Option("--json", help="Print JSON, for scripts.")] = False,
+) -> None:
+    """Explain why a PC did not boot and what to do; without a PC, what is wrong with this host.
+
+    It checks the logs of dnsmasq and nginx, the registry, the boot files and the frozen mirror. The
+    exit code is 1 if something keeps the PC from booting.
+    """
+    from cli.output.render import print_json
+    from cli.registry import registry, settings
+    from netboot.doctor.model import Severity
+    from netboot.doctor.observe import observe, observe_host
+    from netboot.doctor.rules import diagnose, diagnose_host
+
+    loaded = settings()
+    with registry(loaded) as opened:
+        host = observe_host(loaded, opened, listen=listen)
+        if reference is None:
+            findings = diagnose_host(host)
+        else:
+            findings = diagnose(observe(loaded, opened, reference, host=host))
+    if as_json:
+        print_json(findings)
+    else:
+        _print(findings)
+    if any(finding.severity is Severity.BLOCKS for finding in findings):
+        raise typer.Exit(1)
+
+
+def _print(findings: "list[Finding]") -> None:
+    from rich.console import Console
+    from rich.text import Text
+
+    from netboot.doctor.model import Severity
+
+    console = Console(highlight=False)
+    marks = {Severity.BLOCKS: ("✗", "red"), Severity.WARNS: ("!", "yellow")}
+    for finding in findings:
+        mark, style = marks.get(finding.severity, ("✓", "green"))
+        console.print(Text(f"{mark} {finding.what}", style=style))
+        if finding.evidence:
+            console.print(Text(f"  {finding.evidence}"))
+        if finding.remedy:
+            console.print(Text(f"  → {finding.remedy}"))

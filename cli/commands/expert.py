@@ -1,0 +1,227 @@
+"""`./muster expert`: the language model on this host, and those of the cluster."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+if TYPE_CHECKING:
+    from cli.output.progress import Reporter
+    from fleet.local_expert import LocalExpertStatus
+    from tasks.cache import Progress
+
+app = typer.Typer(help="Language models: on this host, and on the cluster.", no_args_is_help=True)
+
+plans = typer.Typer(help="Show what Muster would do, and change nothing.", no_args_is_help=True)
+
+AsJson = Annotated[bool, typer.Option("--json", help="Print JSON, for scripts.")]
+
+
+@app.callback()
+def experts() -> None:
+    """Language models: on this host, and on the cluster."""
+
+
+@app.command("list")
+def list_models(as_json: AsJson = False) -> None:
+    """Show the models that can be served here, and what the local expert is doing."""
+    from cli.output.render import print_json, print_table
+    from cli.registry import settings as load
+    from fleet.local_expert import read_status
+    from tasks.models.model_choice import gigabytes
+    from tasks.models.model_files import is_fetched
+    from tasks.models.own_models import known_models
+
+    settings = load()
+    models, status = known_models(settings), read_status(settings.home)
+    if as_json:
+        rows = [
+            model.model_dump(mode="json", exclude={"parts", "weights"})
+            | {"size": model.bytes, "fetched": is_fetched(settings, model)}
+            for model in models
+        ]
+        print_json({"models": rows, "local_expert": status})
+        return
+    columns = ("name", "title", "size", "memory", "tools", "licence", "here")
+    print_table(
+        columns,
+        [
+            (
+                model.name,
+                model.title,
+                gigabytes(model.bytes),
+                gigabytes(model.memory),
+                _yes(model.tools),
+                model.licence,
+                _yes(is_fetched(settings, model)),
+            )
+            for model in models
+        ],
+    )
+    typer.echo(f"\nlocal expert: {_describe(status, started=settings.local_expert)}")
+    if status is not None and status.why:
+        typer.echo(status.why)
+
+
+@app.command("place")
+def place(
+    plan: Annotated[
+        bool, typer.Option("--plan", help="Show which machine would serve what, and why.")
+    ] = False,
+    model: Annotated[
+        str,
+        typer.Option(help="Serve this model too, on several machines together if it fits on none."),
+    ] = "",
+    over: Annotated[
+        int | None,
+        typer.Option(help="How many machines serve --model together.", show_default=False),
+    ] = None,
+    yes: Annotated[bool, typer.Option("--yes", help="Do not ask.")] = False,
+) -> None:
+    """Serve the best language model that fits on each machine of the cluster.
+
+    The agent uses them at once, beside the model on this host. Run it again after machines were
+    added.
+    """
+    from cli.flow_run import PLACE_EXPERTS, run_to_end
+    from cli.registry import settings_for_machines
+
+    loaded, wanted = settings_for_machines(), {"model": model, "over": over}
+    if plan or not yes:
+        run_to_end(loaded, PLACE_EXPERTS, wanted | {"check": True})
+    if not plan and (yes or typer.confirm("Do this?")):
+        run_to_end(loaded, PLACE_EXPERTS, wanted)
+
+
+@plans.callback()
+def plan_something() -> None:
+    """Show what Muster would do, and change nothing."""
+
+
+@plans.command("experts")
+def plan_experts() -> None:
+    """Show which machine of the cluster would serve which model, and why."""
+    place(plan=True)
+
+
+@app.command("use")
+def use(
+    name: Annotated[str, typer.Argument(help="A model of `expert list`, or `auto`.")],
+) -> None:
+    """Choose the model that this host serves; `auto` leaves the choice to Muster.
+
+    If `up` is running, it fetches the model and switches to it without losing a conversation.
+    """
+    from cli.registry import settings as load
+    from fleet.errors import InvalidRequest
+    from fleet.local_expert import choose_model, read_status
+    from tasks.models.model_choice import gigabytes
+    from tasks.models.own_models import offers, wanted
+
+    settings = load()
+    if settings.local_expert_model != "auto":
+        raise InvalidRequest(
+            f"The setting MUSTER_LOCAL_EXPERT_MODEL already names {settings.local_expert_model}.",
+            remedy="Change it there, or remove it and choose here.",
+        )
+    choose_model(settings.home, name, offers(settings))
+    choice = wanted(settings)
+    offer = next(offer for offer in offers(settings) if offer.name == choice.model.name)
+    typer.echo(choice.why)
+    if not offer.fetched:
+        typer.echo(f"Its download is {gigabytes(choice.model.download_bytes)}.")
+    if read_status(settings.home) is None:
+        typer.echo("The next `./muster up` fetches and serves it.")
+
+
+@app.command("add")
+def add(
+    source: Annotated[str, typer.Argument(help="The address or the path of a GGUF file.")],
+    name: Annotated[
+        str, typer.Option(help="Its name here; by default that of its file.", show_default=False)
+    ] = "",
+    sha256: Annotated[
+        str, typer.Option(help="The SHA-256 that it must have.", show_default=False)
+    ] = "",
+) -> None:
+    """Add a model of your own to the list, from the Internet or from a file."""
+    from cli.registry import settings as load
+    from tasks.models import own_models
+
+    settings = load()
+    with _progress(_reporter(), name or "model") as progress:
+        model = own_models.add(settings, source, progress, name=name, digest=sha256.lower())
+    typer.echo(f"{model.name} is in the list (SHA-256 {model.sha256}).")
+    typer.echo(f"Serve it: ./muster expert use {model.name}")
+
+
+@app.command("build")
+def build(as_json: AsJson = False) -> None:
+    """Build llama.cpp if this host has no build yet, and print its path."""
+    from cli.registry import settings as load
+    from cli.toolchain import ensure_toolchain
+    from tasks.llama_cpp import build_cache
+
+    settings = load()
+    reporter = _reporter()
+    ensure_toolchain(reporter)
+    with _progress(reporter, "llama.cpp") as progress:
+        server = build_cache.build(settings, progress)
+    _print_path("server", str(server), as_json)
+
+
+@app.command("fetch")
+def fetch(
+    name: Annotated[
+        str | None, typer.Argument(help="A model of `expert list`; by default the setting's.")
+    ] = None,
+    as_json: AsJson = False,
+) -> None:
+    """Fetch a model if it is not in the cache, verify it, and print its path."""
+    from cli.registry import settings as load
+    from tasks.models import model_files, own_models
+
+    settings = load()
+    if name:
+        model = model_files.find_model(name, own_models.known_models(settings))
+    else:
+        model = own_models.wanted(settings).model
+    with _progress(_reporter(), model.name) as progress:
+        path = model_files.fetch(settings, model, progress)
+    _print_path("model", str(path), as_json)
+
+
+def _reporter() -> "Reporter":
+    """Report progress on standard error: standard output is only for the path."""
+    from rich.console import Console
+
+    from cli.output.progress import Reporter
+
+    return Reporter(Console(stderr=True, highlight=False))
+
+
+@contextmanager
+def _progress(reporter: "Reporter", what: str) -> "Iterator[Progress]":
+    with reporter.step(what) as step:
+        yield lambda text, percent: step.detail(text if percent is None else f"{text} {percent} %")
+
+
+def _print_path(name: str, path: str, as_json: bool) -> None:
+    from cli.output.render import print_json
+
+    if as_json:
+        print_json({name: path})
+    else:
+        typer.echo(path)
+
+
+def _yes(is_so: bool) -> str:
+    return "yes" if is_so else "no"
+
+
+def _describe(status: "LocalExpertStatus | None", *, started: bool) -> str:
+    if status is None:
+        return "not running" if started else "switched off (MUSTER_LOCAL_EXPERT)"
+    where = f" at {status.url}" if status.url else ""
+    return f"{status}{where}, {status.model}"

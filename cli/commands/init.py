@@ -1,0 +1,67 @@
+"""`muster init`: create a site folder with commented example files."""
+
+import shlex
+from pathlib import Path
+from typing import Annotated
+
+import typer
+
+TEMPLATE = Path(__file__).parents[1] / "site"
+# Git and the build of a package would obey the template's own.
+_RENAMED = {"gitignore": ".gitignore"}
+
+
+def init(
+    folder: Annotated[
+        Path, typer.Argument(help="The site's folder; it is made if it does not exist.")
+    ] = Path(),
+) -> None:
+    """Make a site folder: your playbook, inventory, roles, policy and settings.
+
+    Files that are there stay as they are. Muster uses the site when you start it in that folder, or
+    with --site FOLDER. It can be a git repository of its own.
+    """
+    from fleet.configuration.product import PRODUCT
+    from fleet.errors import SetupFailed
+
+    place = folder.expanduser().resolve()
+    if place == PRODUCT:
+        raise SetupFailed(
+            "This folder is Muster itself, which needs no other site.",
+            remedy="Name a folder of your own: ./muster init ../my-site",
+        )
+    made = make_site(place)
+    if not made:
+        typer.echo(f"{place} is a site already; nothing was changed.")
+        return
+    typer.echo(f"✓ {place}: made {', '.join(made)}")
+    where = "" if place == Path.cwd() else f" --site {shlex.quote(str(folder))}"
+    typer.echo(f"→ ./muster up{where}")
+
+
+def make_site(place: Path) -> list[str]:
+    """Write the files of a site that are missing; returns their names."""
+    from fleet.configuration.site import MARK
+
+    made = []
+    sources = sorted(path for path in TEMPLATE.rglob("*") if path.is_file())
+    for source in sources:
+        name = str(source.relative_to(TEMPLATE))
+        name = _RENAMED.get(name, name)
+        if _write(place / name, source.read_text(encoding="utf-8")):
+            made.append(name)
+    # Last, so that a folder that was not finished is no site yet.
+    if _write(place / MARK, "By this file Muster knows that the folder is a site.\n"):
+        made.append(MARK)
+    return made
+
+
+def _write(path: Path, text: str) -> bool:
+    """Write the file unless it exists; returns whether it was written."""
+    path.parent.mkdir(parents=True, exist_ok=True)
+    try:
+        with path.open("x", encoding="utf-8") as file:
+            file.write(text)
+    except FileExistsError:
+        return False
+    return True

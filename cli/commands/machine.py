@@ -1,0 +1,329 @@
+"""`./muster machine`: machines in the registry."""
+
+from datetime import UTC, datetime
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+from cli.commands import machine_install
+from cli.groups import Group
+
+if TYPE_CHECKING:
+    from fleet.hardware import Hardware
+    from fleet.models import Event, Machine
+    from netboot.api.enrol import Enrolment
+
+app = typer.Typer(
+    cls=Group,
+    help="Machines: list, show, add, label, rename, token, address, retire; approve, inspect, "
+    "disks, log, preseed, revoke.",
+    no_args_is_help=True,
+)
+app.add_typer(machine_install.app)
+
+Reference = Annotated[str, typer.Argument(metavar="MACHINE", help="The machine's name or id.")]
+AsJson = Annotated[bool, typer.Option("--json", help="Print JSON, for scripts.")]
+
+
+@app.command("list")
+def list_machines(
+    as_json: AsJson = False,
+    retired: Annotated[bool, typer.Option("--retired", help="Show retired machines too.")] = False,
+    group: Annotated[
+        str | None, typer.Option("--group", help="Only the machines of a group, such as gpu.")
+    ] = None,
+) -> None:
+    """List the machines with their state, address and time in that state."""
+    from cli.output.render import print_json, print_table, since
+    from cli.registry import registry, settings
+    from fleet import groups
+    from fleet.registry import installs, machines
+
+    loaded = settings()
+    with registry(loaded) as opened, opened.read() as session:
+        found = machines.listing(session, retired=retired)
+        if group is not None:
+            found = groups.members(group, found)
+        granted = installs.newest_grants(session, [machine.id for machine in found])
+    if as_json:
+        print_json(found)
+        return
+    if not found:
+        none = "There are no machines yet: muster machine add NAME"
+        typer.echo(none if group is None else f"No machine is in the group {group}.")
+        return
+    now = datetime.now(UTC)
+    after = loaded.install_stale_after
+    states = {m.id: installs.shown_state(m, granted.get(m.id), now=now, after=after) for m in found}
+    columns = {
+        "name": [m.name for m in found],
+        "state": [states[m.id] for m in found],
+        "address": [m.address for m in found],
+        "since": [since(m.updated_at, now) for m in found],
+        "reason": [m.reason for m in found],
+    }
+    if group is not None or any(m.labels for m in found):
+        columns["groups"] = [", ".join(m.groups) for m in found]
+    print_table(tuple(columns), list(zip(*columns.values(), strict=True)))
+
+
+@app.command("show")
+def show_machine(
+    reference: Reference,
+    as_json: AsJson = False,
+    before: Annotated[
+        int | None,
+        typer.Option(metavar="EVENT", max=2**31 - 1, help="Only events older than this one."),
+    ] = None,
+) -> None:
+    """Show one machine with its timeline: the newest thousand events."""
+    from cli.output.render import print_json
+    from cli.registry import registry, settings
+    from fleet.registry import events, grants, installs, machines
+
+    loaded = settings()
+    with registry(loaded) as opened, opened.read() as session:
+        machine = machines.find(session, reference)
+        timeline = events.timeline(session, machine.id, before=before)
+        granted = grants.newest(session, machine.id)
+    status = installs.status(
+        machine, granted, now=datetime.now(UTC), after=loaded.install_stale_after
+    )
+    if as_json:
+        print_json(
+            machine.model_dump(mode="json")
+            | {
+                "grant": granted.model_dump(mode="json") if granted else None,
+                "install": status.model_dump(mode="json"),
+                "timeline": [event.model_dump(mode="json") for event in timeline],
+            }
+        )
+        return
+    _print_machine(machine)
+    if granted is not None:
+        typer.echo(f"{status.text}\n{status.remedy}\n" if status.remedy else f"{status.text}\n")
+    print_timeline(machine, timeline)
+    if len(timeline) == events.LONGEST_LIST:
+        older = f"muster machine show {machine.name} --before {timeline[0].id}"
+        typer.echo(f"Older events: {older}", err=True)
+
+
+@app.command("label")
+def label_machine(
+    reference: Reference,
+    labels: Annotated[
+        list[str],
+        typer.Argument(metavar="LABEL…", help="KEY or KEY=VALUE sets a label, KEY- removes it."),
+    ],
+    as_json: AsJson = False,
+) -> None:
+    """Label a machine: `server` puts it into Ansible's group server, `rack=attic` into rack_attic.
+
+    A group can be the limit of a playbook run, and have variables in the inventory.
+    """
+    from cli.output.render import print_json
+    from cli.registry import registry, settings
+    from fleet import groups
+    from fleet.registry import machines
+    from tasks import inventory
+
+    loaded = settings()
+    changes = groups.parse_changes(labels)
+    with registry(loaded) as opened:
+        with opened.write() as session:
+            machine = machines.label(session, reference, changes, now=datetime.now(UTC))
+        with opened.read() as session:
+            inventory.refresh(loaded, lambda: machines.listing(session))
+    if as_json:
+        print_json(machine)
+    else:
+        typer.echo(f"{machine.name} is in the groups: {', '.join(machine.groups) or 'none'}.")
+
+
+@app.command("add")
+def add_machine(
+    name: Annotated[str, typer.Argument(help="Its name: a hostname such as node-3.")],
+    as_json: AsJson = False,
+) -> None:
+    """Add a machine and print the command to run on it, as root, so that it calls home.
+
+    The token in it is good for one enrolment and is shown this once.
+    """
+    from cli.registry import registry, settings
+    from netboot.api.enrol import enrol
+
+    loaded = settings()
+    with registry(loaded) as opened:
+        _print_enrolment(enrol(opened, loaded, name), as_json)
+    _tell_if_unreachable(loaded.api_url, name)
+
+
+@app.command("token")
+def renew_machine_token(reference: Reference, as_json: AsJson = False) -> None:
+    """Make a new token for a machine; the earlier ones are revoked."""
+    from cli.registry import registry, settings
+    from netboot.api.enrol import renew_token
+
+    loaded = settings()
+    with registry(loaded) as opened:
+        _print_enrolment(renew_token(opened, loaded, reference), as_json)
+    _tell_if_unreachable(loaded.api_url, reference)
+
+
+@app.command("rename")
+def rename_machine(
+    reference: Reference,
+    name: Annotated[str, typer.Argument(help="Its new name: a hostname such as node-3.")],
+    as_json: AsJson = False,
+) -> None:
+    """Give a machine another name. The playbook then gives it the hostname.
+
+    A member of the cluster keeps its name, by which the other members know it.
+    """
+    from cli.output.render import print_json
+    from cli.registry import registry, settings
+    from fleet.cluster import servers
+    from fleet.errors import InvalidRequest
+    from fleet.registry import machines
+    from tasks import inventory
+
+    loaded = settings()
+    with registry(loaded) as opened:
+        with opened.write() as session:
+            old = machines.get(session, reference)
+            if servers.LABEL in old.labels:
+                raise InvalidRequest(
+                    f"{old.name} is a member of the cluster, which knows it by this name.",
+                    remedy=f"Enrol it as a new machine: muster machine retire {old.name}, then "
+                    f"muster machine add {name}",
+                )
+            machine = machines.rename(session, old.id, name, now=datetime.now(UTC))
+        with opened.read() as session:
+            inventory.refresh(loaded, lambda: machines.listing(session))
+    if as_json:
+        print_json(machine)
+    else:
+        typer.echo(
+            f"{old.name} is called {name}. To give it this hostname: muster ansible playbook "
+            f"playbook.yaml --limit {name}"
+        )
+
+
+@app.command("address")
+def readdress_machine(
+    reference: Reference,
+    address: Annotated[str, typer.Argument(help="Its new IP address.")],
+    as_json: AsJson = False,
+) -> None:
+    """Reach a machine at another address, as after a change of DHCP; its host keys stay pinned."""
+    from cli.output.render import print_json
+    from cli.registry import registry
+    from fleet.registry import machines
+
+    with registry() as opened, opened.write() as session:
+        machine = machines.readdress(session, reference, address, now=datetime.now(UTC))
+    if as_json:
+        print_json(machine)
+    else:
+        typer.echo(f"{machine.name} is reached at {machine.address}.")
+
+
+@app.command("retire")
+def retire_machine(reference: Reference, as_json: AsJson = False) -> None:
+    """Retire a machine: its tokens are revoked and its name is free again.
+
+    A member of the cluster leaves it first: its jobs move, and another server takes its place.
+    """
+    from cli.flow_run import RETIRE_MACHINE, run_to_end
+    from cli.output.render import print_json
+    from cli.registry import registry, settings_for_machines
+    from fleet.cluster import servers
+    from fleet.registry import machines
+
+    loaded = settings_for_machines()
+    with registry(loaded) as opened:
+        with opened.read() as session:
+            machine = machines.get(session, reference)
+        if servers.LABEL in machine.labels:
+            run_to_end(loaded, RETIRE_MACHINE, {"machine": machine.name}, tell=_tell_beside)
+            with opened.read() as session:
+                machine = machines.get(session, machine.id)
+        else:
+            with opened.write() as session:
+                machine = machines.retire(session, machine.id, now=datetime.now(UTC))
+    if as_json:
+        print_json(machine)
+    else:
+        typer.echo(f"{machine.name} is retired.")
+
+
+def _tell_beside(line: str) -> None:
+    typer.echo(line, err=True)
+
+
+def print_timeline(machine: "Machine", timeline: "list[Event]") -> None:
+    """A machine's events, each with the seconds since the first."""
+    from cli.output.render import print_table
+
+    if not timeline:
+        return
+    first = timeline[0].at
+    rows = [
+        (event.at, f"{(event.at - first).total_seconds():.1f} s", event.kind, event.message)
+        for event in timeline
+    ]
+    print_table(("time", "after", "event", "what"), rows, title=f"Timeline of {machine.name}")
+
+
+def _print_machine(machine: "Machine") -> None:
+    from cli.output.render import print_table
+
+    facts = machine.model_dump(exclude={"hardware", "ssh_host_keys", "labels"}, exclude_none=True)
+    facts["groups"] = ", ".join(machine.groups) or None
+    facts |= hardware_facts(machine.hardware) if machine.hardware else {}
+    print_table(("machine", machine.name), [(name, value) for name, value in facts.items()])
+    for key in machine.ssh_host_keys or ():
+        typer.echo(f"host key  {key}")
+    typer.echo()
+
+
+def hardware_facts(hardware: "Hardware") -> dict[str, object]:
+    """What `machine show` prints of a machine's hardware: a row for each fact and each part."""
+    facts = hardware.model_dump(exclude={"disks", "nics", "gpus", "cpu_flags"}, exclude_none=True)
+    for disk in hardware.disks:
+        size = f"{disk.size_bytes / 1e9:.0f} GB" if disk.size_bytes else None
+        facts[f"disk {disk.name}"] = _joined(size, disk.kind, disk.model, disk.serial, disk.health)
+    for nic in hardware.nics:
+        speed = f"{nic.speed_mbit} Mbit/s" if nic.speed_mbit else None
+        facts[f"network card {nic.name}"] = _joined(nic.mac, speed, nic.driver)
+    for number, gpu in enumerate(hardware.gpus):
+        memory = f"{gpu.memory_bytes / 2**30:.0f} GiB" if gpu.memory_bytes else None
+        facts[f"GPU {number}"] = _joined(gpu.name, memory, gpu.driver)
+    return facts
+
+
+def _joined(*parts: str | None) -> str:
+    return ", ".join(part for part in parts if part)
+
+
+def _print_enrolment(enrolment: "Enrolment", as_json: bool) -> None:
+    from cli.output.render import print_json
+
+    if as_json:
+        print_json(enrolment)
+        return
+    typer.echo("Run this on the machine, as root (the token is shown this once):\n")
+    typer.echo(enrolment.command)
+
+
+def _tell_if_unreachable(api_url: str, reference: str) -> None:
+    """Warn if other machines cannot reach the API address in the enrolment command."""
+    from urllib.parse import urlsplit
+
+    host = urlsplit(api_url).hostname or ""
+    if host in {"localhost", "::1"} or host.startswith("127."):
+        typer.echo(
+            f"\nOnly this computer reaches {api_url}. For another machine, start `up` with "
+            f"MUSTER_API_HOST=<this computer's address>, then: ./muster machine token {reference}",
+            err=True,
+        )

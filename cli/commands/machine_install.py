@@ -1,0 +1,259 @@
+"""`./muster machine approve|inspect|disks|preseed|revoke`: what a PC's next boot may do."""
+
+from collections.abc import Sequence
+from datetime import UTC, datetime
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+if TYPE_CHECKING:
+    from fleet.hardware import Disk
+    from fleet.models import DiskSelector, Grant, Machine
+
+app = typer.Typer()
+
+Reference = Annotated[str, typer.Argument(metavar="MACHINE", help="The machine's name or id.")]
+AsJson = Annotated[bool, typer.Option("--json", help="Print JSON, for scripts.")]
+
+_BY = "the command line"
+
+
+@app.command("approve")
+def approve_machine(
+    reference: Reference,
+    disk: Annotated[
+        str | None, typer.Option("--disk", metavar="SERIAL", help="The disk of this serial.")
+    ] = None,
+    disk_by_id: Annotated[
+        str | None,
+        typer.Option("--disk-by-id", metavar="ID", help="The disk of this /dev/disk/by-id name."),
+    ] = None,
+    smallest_disk: Annotated[
+        bool, typer.Option("--smallest-disk", help="Its smallest disk that is not removable.")
+    ] = False,
+    wipe: Annotated[
+        bool, typer.Option("--wipe", help="All that is on that disk may be destroyed.")
+    ] = False,
+    name: Annotated[str | None, typer.Option("--name", help="Call it so from now on.")] = None,
+    as_json: AsJson = False,
+) -> None:
+    """Let a PC's next boot from the network install Debian on one disk, which is wiped.
+
+    It is good for one boot, within MUSTER_GRANT_LIFE. If the disk is not found, is removable or
+    is not the only one that fits, the installer stops and writes nothing.
+    """
+    from cli.output.render import print_json
+    from cli.registry import registry, settings
+    from fleet.registry import installs
+    from fleet.registry.grant_rules import health_warning, meant_disk
+    from netboot.api import approval
+
+    loaded = settings()
+    selector = _selector(disk, disk_by_id, smallest_disk)
+    with registry(loaded) as opened:
+        machine = approval.approve_install(
+            opened, loaded, reference, selector, wipe=wipe, by=_BY, name=name
+        )
+        granted = approval.history(opened, machine.id)[0]
+        with opened.read() as session:
+            inspection = installs.inspection_of(session, machine.id)
+    warning, meant = health_warning(selector, inspection), meant_disk(selector, inspection)
+    if warning:
+        typer.echo(f"! {warning}.", err=True)
+    if as_json:
+        print_json(machine.model_dump(mode="json") | {"grant": granted.model_dump(mode="json")})
+        return
+    about = (
+        f" ({_size(meant.size_bytes)}, {meant.model or '?'}, {_content(meant)})" if meant else ""
+    )
+    typer.echo(
+        f"{machine.name} is approved: its next boot from the network wipes {selector.words}{about} "
+        f"and installs Debian, until {granted.expires_at.astimezone():%F %T}.\n"
+        f"Switch it on; to follow it: muster machine show {machine.name}"
+    )
+
+
+@app.command("inspect")
+def inspect_machine(reference: Reference, as_json: AsJson = False) -> None:
+    """Let a PC's next boot from the network report its parts; nothing is written to its disks."""
+    from cli.output.render import print_json
+    from cli.registry import registry, settings
+    from netboot.api import approval
+
+    loaded = settings()
+    with registry(loaded) as opened:
+        granted = approval.approve_inspection(opened, loaded, reference, by=_BY)
+    if as_json:
+        print_json(granted)
+        return
+    typer.echo(
+        f"The next boot of {granted.machine_name} from the network reports its parts and reboots, "
+        f"until {granted.expires_at.astimezone():%F %T}.\n"
+        "Restart it with network boot first; when it has rebooted, its disks are here: "
+        f"muster machine disks {granted.machine_name}"
+    )
+
+
+@app.command("revoke")
+def revoke_grants(reference: Reference, as_json: AsJson = False) -> None:
+    """Revoke a PC's approval to install or inspect, so that it boots its own disk.
+
+    An installer that already runs is not stopped by it: switch that PC off.
+    """
+    from cli.output.render import print_json
+    from cli.registry import registry
+    from fleet.registry import machines
+    from fleet.states import MachineState
+    from netboot.api import approval
+
+    with registry() as opened:
+        revoked = approval.revoke(opened, reference, by=_BY)
+        with opened.read() as session:
+            machine = machines.get(session, reference)
+    if as_json:
+        print_json(revoked)
+        return
+    for each in revoked:
+        typer.echo(f"The grant of {each.machine_name} to {each.kind} is revoked.")
+    if not revoked:
+        typer.echo("There was no open grant: it boots its own disk.")
+    if machine.state is MachineState.APPROVED and machine.boot_id is not None:
+        # Its approval ended the enrolment of the system that it has.
+        typer.echo(f"To go on with the system it has: muster machine token {machine.name}")
+
+
+@app.command("disks")
+def show_disks(reference: Reference, as_json: AsJson = False) -> None:
+    """Show a PC's disks, from its last inspection or else from its own report."""
+    from cli.output.render import print_json, print_table
+    from cli.registry import registry
+    from fleet.registry import grants, installs, machines
+
+    with registry() as opened, opened.read() as session:
+        machine = machines.find(session, reference)
+        facts = installs.inspection_of(session, machine.id)
+        waiting = grants.live(session, machine.id, now=datetime.now(UTC))
+    seen = facts or machine.hardware
+    disks = seen.disks if seen else ()
+    if as_json:
+        print_json(disks)
+        return
+    if disks:
+        when = f"{machine.inspected_at:%F %T}Z" if facts else "its last call home"
+        print_table(
+            ("disk", "size", "model", "serial", "health", "what is on it", "cannot be chosen"),
+            [
+                (
+                    *(d.name, _size(d.size_bytes), d.model, serial_of(d, disks)),
+                    *(d.health, _content(d), d.unfit),
+                )
+                for d in disks
+            ],
+            title=f"Disks of {machine.name}, seen at {when}",
+        )
+    typer.echo(next_step(machine, waiting, is_inspected=facts is not None))
+
+
+def next_step(machine: "Machine", waiting: "Grant | None", *, is_inspected: bool) -> str:
+    """What to do next about a machine's disks. Pure."""
+    from fleet.models import GrantKind
+
+    name = machine.name
+    if machine.smbios_uuid is None or machine.mac is None:
+        return (
+            f"{name} runs its own system and has never booted from the network, so Muster cannot "
+            "install it anew. To have that, boot it once with network boot first."
+        )
+    if waiting is not None and waiting.kind is GrantKind.INSPECT:
+        return (
+            f"{name} was not inspected yet: restart it with network boot first, before "
+            f"{waiting.expires_at.astimezone():%F %T}."
+        )
+    if is_inspected:
+        return f"To install: muster machine approve {name} --disk SERIAL --wipe"
+    return f"{name} was not inspected yet: muster machine inspect {name}"
+
+
+def serial_of(disk: "Disk", disks: Sequence["Disk"]) -> str:
+    """The disk's serial number, or another identifier if that is missing or not unique."""
+    if disk.serial and [each.serial for each in disks].count(disk.serial) == 1:
+        return disk.serial
+    other = f"--disk-by-id {disk.by_id[0]}" if disk.by_id else "--smallest-disk"
+    return f"none of its own: use {other}"
+
+
+@app.command("log")
+def show_log(
+    reference: Reference,
+    whole: Annotated[bool, typer.Option("--all", help="All lines, not only the last.")] = False,
+) -> None:
+    """Show the last lines that a PC's installer logged."""
+    from cli.registry import registry, settings
+    from fleet.registry import machines
+    from netboot.api import approval
+    from netboot.boot import log_files
+
+    loaded = settings()
+    with registry(loaded) as opened:
+        with opened.read() as session:
+            machine = machines.find(session, reference)
+        newest = next(iter(approval.history(opened, machine.id)), None)
+    most = log_files.LARGEST_LOG if whole else log_files.LONGEST_PART
+    text = log_files.part(loaded, newest, most=most)[0] if newest else ""
+    typer.echo(text or "Its installer logged nothing here.", nl=not text)
+
+
+@app.command("preseed")
+def show_preseed(reference: Reference) -> None:
+    """Print the preseed that a PC would be installed with; secrets are placeholders."""
+    from cli.registry import registry, settings
+    from fleet.boot import assets
+    from fleet.boot.assets import AssetsUnusable
+    from fleet.registry import grants, machines
+    from netboot.boot.seeding import preseed_of
+
+    loaded = settings()
+    with registry(loaded) as opened, opened.read() as session:
+        machine = machines.find(session, reference)
+        newest = grants.newest(session, machine.id)
+    manifest = assets.live_manifest(loaded)
+    if manifest is None:
+        raise AssetsUnusable(
+            "There are no boot assets yet.", remedy="Build them: ./muster assets build"
+        )
+    typer.echo(preseed_of(loaded, machine, newest.disk if newest else None, manifest), nl=False)
+
+
+def _selector(disk: str | None, by_id: str | None, smallest: bool) -> "DiskSelector":
+    """The one disk that was named. Raises InvalidRequest for none, several, or an odd name."""
+    from pydantic import ValidationError
+
+    from fleet.errors import InvalidRequest
+    from fleet.models import DiskSelector
+
+    named: list[dict[str, str]] = []
+    named += [{"by": "serial", "value": disk}] if disk is not None else []
+    named += [{"by": "id", "value": by_id}] if by_id is not None else []
+    named += [{"by": "smallest"}] if smallest else []
+    if len(named) != 1:
+        raise InvalidRequest(
+            "Exactly one disk must be named.",
+            remedy="Give one of --disk SERIAL, --disk-by-id ID and --smallest-disk; "
+            "`muster machine disks NAME` shows what an inspection saw.",
+        )
+    try:
+        return DiskSelector.model_validate(named[0])
+    except ValidationError as error:
+        why = error.errors(include_url=False)[0]["msg"].removeprefix("Value error, ")
+        raise InvalidRequest(f"This names no disk: {why}.") from error
+
+
+def _size(size: int | None) -> str:
+    return "?" if size is None else f"{size / 1e9:.1f} GB"
+
+
+def _content(disk: "Disk") -> str:
+    parts = [p.filesystem or p.type or "?" for p in disk.partitions]
+    if parts:
+        return f"{disk.table or '?'}: {', '.join(parts)}"
+    return disk.filesystem or ("no partitions" if disk.table else "nothing known")

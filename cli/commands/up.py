@@ -1,0 +1,117 @@
+"""`./muster up`: the control plane, and a laboratory if you like, until Ctrl-C."""
+
+import os
+from enum import StrEnum
+from pathlib import Path
+from typing import Annotated
+
+import typer
+
+
+class LabKind(StrEnum):
+    NSPAWN = "nspawn"
+    PC = "pc"
+    CONTROL_NODE = "control-node"
+
+
+class Firmware(StrEnum):
+    BIOS = "bios"
+    UEFI = "uefi"
+
+
+def up(
+    lab: Annotated[
+        int | None,
+        typer.Option(
+            metavar="N",
+            min=0,
+            show_default=False,
+            help="Boot N laboratory machines; needs root. One if only their kind is said.",
+        ),
+    ] = None,
+    lab_kind: Annotated[
+        LabKind,
+        typer.Option(
+            help="nspawn: Debian machines that call home. pc: PCs in QEMU with empty disks, which "
+            "boot from the network. control-node: such PCs, and a Debian machine that the playbook "
+            "makes the control node they boot from."
+        ),
+    ] = LabKind.NSPAWN,
+    firmware: Annotated[
+        Firmware, typer.Option(help="The firmware of laboratory PCs.")
+    ] = Firmware.BIOS,
+    cluster: Annotated[
+        bool,
+        typer.Option("--cluster", help="Join the laboratory's Debian machines to one cluster."),
+    ] = False,
+    check: Annotated[
+        bool,
+        typer.Option("--check", help="Stop once all is up; exit code 0 only if it came up."),
+    ] = False,
+    site: Annotated[
+        Path | None, typer.Option(help="Your site folder (MUSTER_SITE).", show_default=False)
+    ] = None,
+    home: Annotated[
+        Path | None, typer.Option(help="Where state is kept (MUSTER_HOME).", show_default=False)
+    ] = None,
+    api_port: Annotated[
+        int | None, typer.Option(help="Port of the API (MUSTER_API_PORT).", show_default=False)
+    ] = None,
+    prefect_port: Annotated[
+        int | None, typer.Option(help="Port of Prefect (MUSTER_PREFECT_PORT).", show_default=False)
+    ] = None,
+    agent_port: Annotated[
+        int | None, typer.Option(help="Port of the agent (MUSTER_AGENT_PORT).", show_default=False)
+    ] = None,
+    expert_port: Annotated[
+        int | None,
+        typer.Option(
+            help="Port of the local language model (MUSTER_LOCAL_EXPERT_PORT).", show_default=False
+        ),
+    ] = None,
+    agent: Annotated[
+        bool | None,
+        typer.Option(
+            "--agent/--no-agent", help="With the agent (MUSTER_AGENT).", show_default=False
+        ),
+    ] = None,
+    phone: Annotated[
+        bool,
+        typer.Option("--phone", help="Open the page to your network, over HTTP and HTTPS."),
+    ] = False,
+) -> None:
+    """Start API, Prefect and the agent, keep them running, and stop them all on Ctrl-C.
+
+    With --lab N also N Debian machines without hardware: each boots, calls home and is
+    configured; its timeline is printed once it is ready. With --lab-kind pc they are PCs that
+    boot from the network and are discovered; nothing is installed until you approve it.
+    With --lab-kind control-node they belong to a control node of their own, as at home.
+    """
+    from cli.output.next_command import tell_next
+    from cli.up.phone import open_to_phones
+    from cli.up.preflight import misspelt
+    from cli.up.session import LabRequest, run
+    from fleet.settings import load_settings
+
+    for name, meant in misspelt(os.environ):
+        typer.echo(f"! {name} is no setting; did you mean {meant}?", err=True)
+    settings = load_settings(
+        site=site,
+        home=home,
+        api_port=api_port,
+        prefect_port=prefect_port,
+        agent_port=agent_port,
+        local_expert_port=expert_port,
+        agent=agent,
+    )
+    is_described = lab_kind is not LabKind.NSPAWN or firmware is not Firmware.BIOS
+    if phone:
+        settings = open_to_phones(settings)
+    if cluster and lab_kind is not LabKind.NSPAWN:
+        raise typer.BadParameter("only --lab-kind nspawn can have it", param_hint="--cluster")
+    count = int(is_described or cluster) if lab is None else lab
+    wish = LabRequest(count, lab_kind.value, firmware.value, cluster)
+    status = run(settings, lab=wish, check=check)
+    if status:
+        tell_next()
+    raise typer.Exit(status)

@@ -1,0 +1,1 @@
+"""Commands for developers: `muster test` and `muster bench`."""

@@ -1,0 +1,51 @@
+"""Print failures: what happened, and what to do next."""
+
+import errno
+import os
+import subprocess
+
+from fleet.errors import DeadlineExceeded, DiskFull, MusterError, SetupFailed
+
+_FULL = frozenset({errno.ENOSPC, errno.EDQUOT})
+_CLOSED = frozenset({errno.EACCES, errno.EPERM, errno.EROFS, errno.ENOTDIR})
+
+
+def print_failure(detail: str, remedy: str) -> None:
+    """Print a failure to standard error: the remedy, if there is one, on a line of its own."""
+    from rich.console import Console
+    from rich.text import Text
+
+    console = Console(stderr=True, soft_wrap=True, highlight=False)
+    console.print(Text(f"✗ {detail}", style="bold red"))
+    if remedy:
+        console.print(Text(f"  {remedy}"))
+
+
+def fault_of_host(error: BaseException) -> MusterError | None:
+    """Explain an exception that comes from disk, permissions, programs or database; else None."""
+    from fleet.registry.database_errors import failure_of
+
+    if isinstance(error, subprocess.TimeoutExpired):
+        command = error.cmd if isinstance(error.cmd, str) else " ".join(map(str, error.cmd))
+        return DeadlineExceeded(
+            f"`{command}` took longer than {error.timeout:.0f} s.",
+            remedy="Try again when this host is less busy, or raise MUSTER_START_TIMEOUT.",
+        )
+    if not isinstance(error, OSError):
+        return failure_of(error)
+    where = f"{error.filename}: " if error.filename else ""
+    if error.errno in _FULL:
+        return DiskFull(
+            f"{where}{error.strerror}.",
+            remedy="Make room on the disks of MUSTER_HOME and MUSTER_CACHE_DIR, then try again.",
+        )
+    if error.errno in _CLOSED:
+        return SetupFailed(
+            f"{where}{error.strerror}.",
+            remedy="Check MUSTER_HOME, and run this as its owner (root, if root ran `up`).",
+        )
+    if error.errno == errno.ENOENT and error.filename and os.sep not in str(error.filename):
+        return SetupFailed(
+            f"The program {error.filename} is missing.", remedy="Install it, then try again."
+        )
+    return None

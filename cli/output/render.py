@@ -1,0 +1,93 @@
+"""Output of commands: tables for people, and JSON for programs."""
+
+import sys
+from collections.abc import Sequence
+from datetime import datetime
+from typing import Any
+
+from pydantic import BaseModel
+from pydantic_core import to_json
+
+# From this many rows on, a table is made without rich.
+_LONG = 100
+_GAP = "  "
+
+
+def print_json(value: Any) -> None:
+    """Print models, or lists and dicts of plain values, as indented JSON."""
+    sys.stdout.write(to_json(_plain(value), indent=2).decode() + "\n")
+
+
+def print_table(
+    columns: Sequence[str], rows: Sequence[Sequence[object]], *, title: str = ""
+) -> None:
+    """Print a table. Texts are printed literally, never read as markup."""
+    from rich.table import Table
+    from rich.text import Text
+
+    from cli.output.progress import open_console
+
+    console = open_console()
+    if not title and (lines := table_lines(columns, rows, console.width)):
+        console.print(Text(lines[0], style="bold"))
+        console.out("\n".join(lines[1:]), highlight=False)
+        return
+    table = Table(title=title or None, title_justify="left", box=None, pad_edge=False)
+    for column in columns:
+        table.add_column(column, overflow="fold", header_style="bold")
+    for row in rows:
+        table.add_row(*(cell if isinstance(cell, Text) else Text(_in_words(cell)) for cell in row))
+    console.print(table)
+
+
+def table_lines(
+    columns: Sequence[str], rows: Sequence[Sequence[object]], width: int
+) -> list[str] | None:
+    """The lines of a long table that fits the width; None for any other.
+
+    Rich needs a second for a thousand rows; it still handles colours and wide characters.
+    """
+    from rich.cells import cell_len
+    from rich.text import Text
+
+    if len(rows) < _LONG or any(isinstance(cell, Text) for row in rows for cell in row):
+        return None
+    texts = [list(columns), *([_in_words(cell) for cell in row] for row in rows)]
+    if not all(
+        text.isprintable() and (text.isascii() or cell_len(text) == len(text))
+        for row in texts
+        for text in row
+    ):
+        return None
+    widths = [max(map(len, column)) for column in zip(*texts, strict=True)]
+    if sum(widths) + len(_GAP) * (len(widths) - 1) > width:
+        return None
+    return [_GAP.join(map(str.ljust, row, widths)) for row in texts]
+
+
+def _in_words(value: object) -> str:
+    """The text of a table's cell: a dash for nothing, times in the local time zone."""
+    if value is None or value == "":
+        return "–"
+    return f"{value.astimezone():%F %T}" if isinstance(value, datetime) else str(value)
+
+
+def since(moment: datetime | None, now: datetime) -> str:
+    """How long ago, roughly: `42 s`, `5 min`, `3 h`, `12 d`."""
+    if moment is None:
+        return "–"
+    seconds = max(0, int((now - moment).total_seconds()))
+    for size, unit in ((86_400, "d"), (3_600, "h"), (60, "min")):
+        if seconds >= 2 * size:
+            return f"{seconds // size} {unit}"
+    return f"{seconds} s"
+
+
+def _plain(value: Any) -> Any:
+    if isinstance(value, BaseModel):
+        return value.model_dump(mode="json")
+    if isinstance(value, list | tuple):
+        return [_plain(item) for item in value]
+    if isinstance(value, dict):
+        return {key: _plain(item) for key, item in value.items()}
+    return value

@@ -1,0 +1,114 @@
+"""Allow one `up` per home, and record where it listens, so that other commands find it."""
+
+import os
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
+from datetime import UTC, datetime
+from pathlib import Path
+
+from pydantic import BaseModel, ConfigDict, ValidationError
+
+from cli.output.next_command import UpFailed
+from fleet.errors import DeadlineExceeded
+from fleet.host import locks
+from fleet.host.listening import http_url
+from fleet.settings import Settings
+
+# Sockets have short paths. Homes with longer paths use the system's folder for temporary files, as
+# tasks/ansible/playbook_runs.py does for the private folders of runs.
+_LONGEST_TEMPORARY = 64
+
+
+class Claim(BaseModel):
+    """The process that runs `up` on a home, and where it listens."""
+
+    model_config = ConfigDict(frozen=True)
+
+    pid: int
+    since: datetime
+    api_host: str
+    api_port: int
+    prefect_host: str
+    prefect_port: int
+    agent_host: str = "127.0.0.1"
+    agent_port: int = 8000
+
+
+def run_dir(settings: Settings) -> Path:
+    """The folder for lock, sockets and generated configuration; only its owner can read it."""
+    return settings.home / "run"
+
+
+def temporary_dir(settings: Settings) -> Path | None:
+    """The control plane's folder for temporary files; None if its path is too long for sockets.
+
+    It is in the home, because Prefect uses fixed names below TMPDIR, and another user's Prefect may
+    have made those folders already.
+    """
+    path = settings.home / "tmp"
+    return path if len(str(path).encode()) <= _LONGEST_TEMPORARY else None
+
+
+@contextmanager
+def claim(settings: Settings) -> Iterator[bool]:
+    """Be the only `up` on this home. Raises SetupFailed, naming the other, if one is running.
+
+    Yields whether the previous `up` crashed and may have left something behind.
+    """
+    with ExitStack() as held:
+        try:
+            held.enter_context(locks.hold(_lock(settings), what="this home", timeout=0))
+        except DeadlineExceeded as error:
+            raise UpFailed(
+                f"Muster is already running on {settings.home}{_who(_read(settings))}.",
+                remedy="Stop it with Ctrl-C there, or name another home: --home DIR (MUSTER_HOME).",
+                command="./muster machine list",
+            ) from error
+        crashed = _record(settings).exists()
+        mine = Claim(
+            pid=os.getpid(),
+            since=datetime.now(UTC),
+            api_host=settings.api_host,
+            api_port=settings.api_port,
+            prefect_host=settings.prefect_host,
+            prefect_port=settings.prefect_port,
+            agent_host=settings.agent_host,
+            agent_port=settings.agent_port,
+        )
+        _record(settings).write_text(mine.model_dump_json())
+        yield crashed
+        # After an exception the record stays, so that the next `up` cleans up.
+        _record(settings).unlink(missing_ok=True)
+
+
+def holder(settings: Settings) -> Claim | None:
+    """The `up` that is running on this home, if there is one."""
+    try:
+        return _read(settings) if locks.is_held(_lock(settings)) else None
+    except PermissionError:
+        return None  # another user's home
+
+
+def _lock(settings: Settings) -> Path:
+    return run_dir(settings) / "up.lock"
+
+
+def _record(settings: Settings) -> Path:
+    return run_dir(settings) / "up.json"
+
+
+def _read(settings: Settings) -> Claim | None:
+    try:
+        return Claim.model_validate_json(_record(settings).read_text())
+    except (OSError, ValidationError):
+        return None
+
+
+def _who(found: Claim | None) -> str:
+    if found is None:
+        return ""
+    return (
+        f": process {found.pid} since {found.since.astimezone():%F %T}, "
+        f"Prefect at {http_url(found.prefect_host, found.prefect_port)}, "
+        f"API at {http_url(found.api_host, found.api_port)}"
+    )

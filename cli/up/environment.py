@@ -1,0 +1,38 @@
+"""The environment of every process of the control plane."""
+
+import os
+import sys
+from collections.abc import Mapping
+from pathlib import Path
+
+from cli.agent_keys import ensure_local_keys
+from cli.up.claim import temporary_dir
+from clients.prefect.environment import prefect_environment
+from fleet.host import processes
+from fleet.settings import Settings
+
+
+def environment(settings: Settings, inherited: Mapping[str, str]) -> dict[str, str]:
+    """What every process of the control plane gets: settings, Prefect's, and the home's mark.
+
+    The settings bear the digests of this host's own keys: the API knows the agent by one, the
+    agent `./muster chat` by the other.
+    """
+    if settings.agent:
+        keys = ensure_local_keys(settings)
+        # An agent that has a key is not open, whatever the setting says.
+        is_open = settings.agent_open_on_loopback and not settings.agent_keys
+        agent_keys = () if is_open else (*settings.agent_keys, keys.chat_digest)
+        api_keys = (*settings.api_keys, keys.operator_digest)
+        settings = settings.model_copy(update={"api_keys": api_keys, "agent_keys": agent_keys})
+    binaries = str(Path(sys.executable).parent)
+    temporary = temporary_dir(settings)
+    return {
+        **inherited,
+        **({"TMPDIR": str(temporary)} if temporary else {}),
+        "PATH": f"{binaries}{os.pathsep}{inherited.get('PATH', os.defpath)}",
+        "PYTHONUNBUFFERED": "1",
+        **settings.to_environment(),
+        **prefect_environment(settings),
+        processes.HOME_MARK: str(settings.home),
+    }

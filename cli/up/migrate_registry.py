@@ -1,0 +1,76 @@
+"""`python -m cli.up.migrate_registry`: create or migrate the registry in a process of its own.
+
+Otherwise `up` would keep the memory of SQLAlchemy and Alembic for as long as it runs.
+"""
+
+import json
+import os
+import subprocess
+import sys
+from pathlib import Path
+
+from fleet.errors import SetupFailed
+from fleet.host.stall_timeout import Patience, signs_of
+from fleet.settings import CHECKOUT, Settings, load_settings
+
+_LOOK_SECONDS = 1.0
+
+
+def make_registry(settings: Settings) -> Path | None:
+    """Create or migrate the registry in a child process. Raises SetupFailed.
+
+    Returns the copy of the registry that was made before a migration.
+    """
+    with subprocess.Popen(
+        [sys.executable, "-m", "cli.up.migrate_registry"],
+        cwd=CHECKOUT,
+        env=os.environ | settings.to_environment(),
+        stdin=subprocess.DEVNULL,
+        stdout=subprocess.PIPE,
+        stderr=subprocess.PIPE,
+        text=True,
+    ) as process:
+        output, errors = _output_of(process, settings.start_timeout)
+    if process.returncode == 0:
+        return Path(output) if output else None
+    try:
+        told = json.loads(output)
+        error = SetupFailed(told["detail"], remedy=told["remedy"])
+    except (ValueError, KeyError, TypeError):
+        last = errors.strip().splitlines()[-1:]
+        error = SetupFailed(f"The registry could not be opened: {' '.join(last)}")
+    raise error
+
+
+def _output_of(process: subprocess.Popen[str], timeout: float) -> tuple[str, str]:
+    """The output of the process. Raises SetupFailed after `timeout` seconds without progress."""
+    patience = Patience(lambda: signs_of(process.pid), timeout=timeout)
+    while True:
+        try:
+            return process.communicate(timeout=_LOOK_SECONDS)
+        except subprocess.TimeoutExpired:
+            if patience.is_over():
+                process.kill()
+                raise SetupFailed(
+                    f"Opening the registry made no progress for {timeout:.0f} s "
+                    "(MUSTER_START_TIMEOUT).",
+                    remedy="Check its disk, or the database server in MUSTER_DATABASE_URL.",
+                ) from None
+
+
+def main() -> int:
+    """Open the registry of the settings; print a failure as JSON."""
+    from fleet.registry.database import open_registry
+
+    try:
+        registry = open_registry(load_settings().registry_url)
+    except SetupFailed as error:
+        sys.stdout.write(json.dumps({"detail": error.detail, "remedy": error.remedy}))
+        return 1
+    registry.close()
+    sys.stdout.write(str(registry.saved or ""))
+    return 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,88 @@
+"""Open the agent's page to phones on the same network."""
+
+import socket
+import ssl
+from collections.abc import Callable, Mapping
+from pathlib import Path
+
+from fleet.errors import SetupFailed
+from fleet.host.listening import http_url
+from fleet.pki.authority import authority_of, phone_host, read_facts
+from fleet.settings import Settings
+
+_ROUTES = Path("/proc/net/route")
+_EVERYWHERE = "00000000"
+
+
+def open_to_phones(settings: Settings) -> Settings:
+    """The settings with the agent's page open to this host's network.
+
+    Keeps a public address that is already set. Raises SetupFailed without a network.
+    """
+    if settings.agent_public_url:
+        return settings
+    interface = main_interface(_ROUTES.read_text(encoding="ascii"), _is_hardware)
+    address = _addresses().get(interface or "")
+    if address is None:
+        raise SetupFailed(
+            "This computer is not connected to a network, so no phone can reach it.",
+            remedy="Connect it to your Wi-Fi or router, or start without --phone.",
+        )
+    url = http_url(address, settings.agent_port)
+    update = {"agent_host": "0.0.0.0", "agent_public_url": url}  # noqa: S104 - what is asked for
+    # The copy still has cached properties with the old address.
+    opened = settings.model_copy(update=update)
+    for name in ("agent_url", "agent_page_url"):
+        vars(opened).pop(name, None)
+    return opened
+
+
+def https_lines(settings: Settings) -> list[str]:
+    """How to use a phone's microphone; empty unless the agent is open to phones."""
+    host, ca_file = phone_host(settings), authority_of(settings).certificate
+    if host is None or not settings.agent:
+        return []
+    try:
+        address = settings.agent_host, settings.agent_tls_port
+        ssl.get_server_certificate(address, ca_certs=str(ca_file), timeout=10)
+    except OSError:
+        return [
+            f"HTTPS did not start on port {settings.agent_tls_port}, so phones cannot use voice.",
+            f"  See {settings.logs_dir / 'agent.log'}; MUSTER_AGENT_TLS_PORT sets another port.",
+        ]
+    return [
+        "A phone's microphone needs HTTPS. Sign in on the phone, then:",
+        f"  1. Download {settings.agent_page_url}/ca.crt and install it.",
+        "     Android: search Settings for 'CA certificate'.",
+        "     iPhone: install the profile, then enable it in 'Certificate Trust Settings'.",
+        f"     Its SHA-256 must be {read_facts(ca_file).fingerprint}",
+        f"  2. Open {http_url(host, settings.agent_tls_port).replace('http', 'https', 1)}/",
+    ]
+
+
+def main_interface(routes: str, is_hardware: Callable[[str], bool]) -> str | None:
+    """The interface of the default route, from the kernel's routing table. Pure.
+
+    A network card wins over a tunnel, which phones cannot see.
+    """
+    found = []
+    for line in routes.splitlines()[1:]:
+        fields = line.split()
+        if fields[1] == _EVERYWHERE:
+            found.append((not is_hardware(fields[0]), int(fields[6]), fields[0]))
+    return min(found)[2] if found else None
+
+
+def _is_hardware(interface: str) -> bool:
+    return Path("/sys/class/net", interface, "device").exists()
+
+
+def _addresses() -> Mapping[str, str]:
+    """The first IPv4 address of each interface."""
+    import psutil
+
+    return {
+        name: next(each.address for each in addresses if each.family == socket.AF_INET)
+        for name, addresses in psutil.net_if_addrs().items()
+        if any(each.family == socket.AF_INET for each in addresses)
+    }

@@ -1,0 +1,152 @@
+"""Run Prefect's server with less memory, and closed to web pages.
+
+A server that migrates its own database keeps some 35 MB from it for good. So another process
+migrates first, and the server then replaces this one.
+
+Without a password, as on a laptop, any web page that the user opens could tell Prefect to run
+commands. So requests from other sites are refused here.
+"""
+
+import ipaddress
+import os
+import shutil
+import subprocess
+import sys
+from collections.abc import Mapping
+from contextlib import suppress
+from importlib.metadata import version
+from pathlib import Path
+from typing import Any
+from urllib.parse import urlsplit
+
+_PREFECT = (sys.executable, "-m", "prefect", "server")
+_GUARDED = (sys.executable, "-m", "cli.up.prefect_server", "prefect", "server", "start")
+_REFUSAL = (
+    b"Without a password Prefect answers only its own page, opened by address or as localhost. "
+    b"For a proxy before it, or another name, set MUSTER_PREFECT_AUTH_STRING."
+)
+
+
+class SameSite:
+    """ASGI layer: answers 403 to browsers that come from another site, or under a name that is not
+    this host's (DNS rebinding).
+    """
+
+    def __init__(self, app: Any, host: str) -> None:
+        self._app = app
+        self._host = host
+
+    async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
+        if scope["type"] == "lifespan" or is_same_site(dict(scope["headers"]), self._host):
+            await self._app(scope, receive, send)
+        elif scope["type"] == "websocket":
+            await receive()
+            await send({"type": "websocket.close", "code": 1008})
+        else:
+            headers = [(b"content-type", b"text/plain")]
+            await send({"type": "http.response.start", "status": 403, "headers": headers})
+            await send({"type": "http.response.body", "body": _REFUSAL})
+
+
+def is_same_site(headers: Mapping[bytes, bytes], host: str) -> bool:
+    """Whether a request comes from a program or from the server's own page. Pure.
+
+    `host` is the server's name. IP addresses and localhost are safe, since nobody can rebind them.
+    """
+    asked = headers.get(b"host", b"").decode("latin-1")
+    name = (urlsplit(f"//{asked}").hostname or "").lower()
+    try:
+        ipaddress.ip_address(name)
+    except ValueError:
+        if name not in {"", "localhost", host.lower()}:
+            return False
+    origin = headers.get(b"origin", b"").decode("latin-1")
+    return not origin or urlsplit(origin).netloc.lower() == asked.lower()
+
+
+def serve() -> None:
+    """Run Prefect's own command, with SameSite in front of its application."""
+    from prefect.cli import app
+    from prefect.server.api import server
+
+    make = server.create_app
+    host = os.environ.get("PREFECT_SERVER_API_HOST", "")
+
+    def guarded(*words: Any, **more: Any) -> Any:
+        made = make(*words, **more)
+        # Only the served application: Prefect's automations call it in memory.
+        return SameSite(made, host) if more.get("final") else made
+
+    server.create_app = guarded  # type: ignore[assignment]
+    sys.argv = ["prefect", "server", "start"]
+    app()
+
+
+def main() -> None:
+    """Migrate the database if needed, then become the server; does not return."""
+    if len(sys.argv) > 1:
+        serve()
+        return
+    note = database_note(os.environ)
+    if note is not None and not is_noted(note):
+        print("preparing Prefect's database, once", flush=True)  # noqa: T201
+        prepare(note, Path(os.environ["MUSTER_CACHE_DIR"]))
+    if note is not None and is_noted(note):
+        # Otherwise the server migrates by itself and reports what is wrong.
+        os.environ["PREFECT_SERVER_DATABASE_MIGRATE_ON_START"] = "false"
+    print("starting Prefect's server", flush=True)  # noqa: T201
+    is_open = "PREFECT_SERVER_API_AUTH_STRING" not in os.environ
+    command = _GUARDED if is_open else (*_PREFECT, "start")
+    os.execv(sys.executable, command)  # noqa: S606 - ours, or Prefect's own command
+
+
+def database_note(environment: Mapping[str, str]) -> Path | None:
+    """The file that records which Prefect version prepared the SQLite database.
+
+    None for other databases, which the server migrates itself.
+    """
+    if "PREFECT_SERVER_DATABASE_CONNECTION_URL" in environment:
+        return None
+    return Path(environment["PREFECT_HOME"], "prefect.db.version")
+
+
+def prepare(note: Path, cache: Path) -> None:
+    """Make the SQLite file or bring it up to date, and write the note if that succeeded.
+
+    Prefect's migrations take 20 s of CPU time on an old PC, so the cache keeps an empty database
+    for the next home.
+    """
+    database = note.with_suffix("")
+    kept = cache / "prefect" / f"{version('prefect')}.db"
+    is_new = not database.exists()
+    if is_new and kept.exists():
+        _copy(kept, database)
+    else:
+        done = subprocess.run([*_PREFECT, "database", "upgrade", "--yes"], check=False)
+        if done.returncode != 0:
+            return
+        if is_new and not Path(f"{database}-wal").exists():
+            with suppress(OSError):  # a cache that cannot be written only costs time
+                _copy(database, kept)
+    note.write_text(version("prefect"))
+
+
+def _copy(source: Path, target: Path) -> None:
+    target.parent.mkdir(parents=True, exist_ok=True)
+    part = target.with_name(f".{target.name}.{os.getpid()}")
+    shutil.copyfile(source, part)
+    with part.open("rb") as file:
+        os.fsync(file.fileno())
+    part.replace(target)
+
+
+def is_noted(note: Path) -> bool:
+    """Whether the database exists and was prepared for this version of Prefect."""
+    try:
+        return note.with_suffix("").exists() and note.read_text() == version("prefect")
+    except OSError:
+        return False
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,298 @@
+"""One run of `up`: prepare, start, wait, keep running, stop."""
+
+import os
+import time
+from dataclasses import dataclass
+from datetime import UTC, datetime
+from typing import TYPE_CHECKING, Literal
+
+from cli.commands.sign_in import sign_in_lines
+from cli.local_expert.news import ModelNews
+from cli.output.failure import print_failure
+from cli.output.progress import Reporter
+from cli.packages import AGENT, CONTROL_PLANE, ensure_packages, offer_packages
+from cli.up import control_plane, preflight
+from cli.up.claim import claim
+from cli.up.embeddings import fetch_in_background
+from cli.up.interrupts import Hurry, Interrupted, Interrupts, interrupts
+from cli.up.migrate_registry import make_registry
+from cli.up.phone import https_lines
+from cli.up.preflight import serves_local_expert
+from cli.up.supervisor import ProgramState, Supervisor
+from cli.up.updates import LastVersion
+from fleet.errors import MusterError, SetupFailed
+from fleet.settings import Settings
+from lab.teardown import cleanup_leftovers
+from tasks.models.download_policy import mark_home
+from tasks.ssh import ensure_operator_key
+
+if TYPE_CHECKING:
+    from cli.laboratory.control_node import ControlNodeLaboratory
+    from cli.laboratory.machines import Laboratory
+    from cli.laboratory.pcs import PcLaboratory
+
+_STAY_POLL_SECONDS = 0.5
+
+
+@dataclass(frozen=True)
+class LabRequest:
+    """The laboratory that `up` was asked for: how many machines (0 for none), of which kind."""
+
+    machines: int = 0
+    kind: Literal["nspawn", "pc", "control-node"] = "nspawn"
+    firmware: Literal["bios", "uefi"] = "bios"
+    cluster: bool = False
+
+
+class Session:
+    """Everything that one `up` runs, so that it can stop at any point of the start."""
+
+    def __init__(self, settings: Settings, request: LabRequest, reporter: Reporter) -> None:
+        self.laboratory = _laboratory(settings, request, reporter) if request.machines else None
+        self.settings = self.laboratory.settings if self.laboratory else settings
+        self.is_control_plane = not (self.laboratory and self.laboratory.has_control_node)
+        self.reporter = reporter
+        self.supervisor: Supervisor | None = None
+
+    def prepare(self) -> None:
+        """Make keys, registry and the laboratory's network."""
+        with self.reporter.step("home, key and registry") as step:
+            step.what = f"home {self.settings.home}"
+            mark_home(self.settings)
+            ensure_operator_key(self.settings)
+            last = LastVersion(self.settings.home)
+            saved = make_registry(self.settings)
+        for line in last.lines(saved):
+            self.reporter.say(line)
+        last.note()
+        if self.laboratory:
+            self.laboratory.prepare()
+
+    def start(self) -> list[str]:
+        """Start the control plane and the laboratory's machines.
+
+        Returns a text for each machine that did not become ready.
+        """
+        wanted = [
+            *(self.laboratory.programs if self.laboratory else ()),
+            *(control_plane.programs(self.settings) if self.is_control_plane else ()),
+        ]
+        self.supervisor = control_plane.start_supervisor(self.settings, wanted)
+        if self.laboratory:
+            self.laboratory.start_building()
+        if self.is_control_plane:
+            fetch_in_background(self.settings)
+            control_plane.wait_until_healthy(self.settings, self.supervisor, self.reporter)
+            with self.reporter.step("flows deployed") as step:
+                control_plane.deploy(self.settings, step)
+            with self.reporter.step("worker") as step:
+                control_plane.start_worker(self.settings, self.supervisor, step)
+        if self.laboratory is None:
+            return []
+        self.laboratory.boot(self.supervisor)
+        return self.laboratory.wait_until_ready(self.supervisor)
+
+    def tell_urls(self) -> None:
+        settings, say = self.settings, self.reporter.say
+        say("")
+        if self.is_control_plane:
+            say(f"Prefect   {settings.prefect_url}", "bold")
+            say(f"API       {settings.own_api_url}/docs", "bold")
+        for line in agent_lines(settings):
+            say(line)
+        for line in self.laboratory.run_lines() if self.laboratory else ():
+            say(line)
+        say(f"logs      {settings.logs_dir}")
+        say("")
+
+    def _tell_sign_in(self) -> None:
+        """Print the link to the page. A failure is only reported: everything else works."""
+        try:
+            there = self.laboratory if not self.is_control_plane else None
+            lines = there.sign_in_lines() if there else sign_in_lines(self.settings)
+            lines += https_lines(self.settings)
+        except MusterError as error:
+            lines = [str(error)]
+        for line in lines:
+            self.reporter.print_plain(line)
+
+    def stay(self) -> None:
+        """Report changes of the processes until somebody interrupts.
+
+        Raises SetupFailed for a process that fails repeatedly.
+        """
+        assert self.supervisor is not None  # noqa: S101 - started before
+        if self.is_control_plane:
+            control_plane.start_expert(self.settings, self.supervisor)
+        self._tell_sign_in()
+        self.reporter.say("Everything runs. Ctrl-C stops it.")
+        seen: dict[str, ProgramState] = {}
+        model = ModelNews(self.settings.home)
+        while True:
+            states = self.supervisor.states()
+            for line in [*changes(seen, states, time.time()), *model.lines()]:
+                self.reporter.say(f"{datetime.now(UTC).astimezone():%T} {line}")
+            control_plane.raise_if_failed(self.supervisor)
+            seen = states
+            time.sleep(_STAY_POLL_SECONDS)
+
+    def stop(self) -> None:
+        """Stop worker, runs, machines, API and server, in this order."""
+        self.reporter.say("")
+        if self.is_control_plane:
+            with self.reporter.step("stopped worker and runs"):
+                control_plane.stop_work(self.settings, self.supervisor)
+        if self.laboratory:
+            try:
+                self.laboratory.stop_machines()
+            except MusterError as error:  # `_end` stops what is left
+                self.reporter.say(str(error), "yellow")
+        self._end(grace=40.0)
+
+    def hurry(self) -> None:
+        """Kill everything that is still running."""
+        self._end(grace=0.5)
+
+    def _end(self, *, grace: float) -> None:
+        with self.reporter.step("stopped all processes"):
+            try:
+                control_plane.stop(self.settings, self.supervisor, grace=grace)
+            finally:
+                if self.laboratory:
+                    self.laboratory.clean_up()
+
+
+def _laboratory(
+    settings: Settings, request: LabRequest, reporter: Reporter
+) -> "Laboratory | PcLaboratory | ControlNodeLaboratory":
+    # Imported here, because SQLAlchemy would cost memory in an `up` without a laboratory.
+    from cli.laboratory.control_node import ControlNodeLaboratory
+    from cli.laboratory.machines import Laboratory
+    from cli.laboratory.pcs import PcLaboratory
+
+    if request.kind == "control-node":
+        return ControlNodeLaboratory(settings, request.machines, request.firmware, reporter)
+    if request.kind == "pc":
+        return PcLaboratory(settings, request.machines, request.firmware, reporter)
+    return Laboratory(settings, request.machines, reporter, cluster=request.cluster)
+
+
+def run(settings: Settings, *, lab: LabRequest, check: bool) -> int:
+    """Run `up` from start to end; returns its exit code.
+
+    Raises MusterError before anything is started. Later failures are printed, and everything stops.
+    """
+    reporter = Reporter()
+    session = Session(settings, lab, reporter)
+    _install_packages(session, reporter)
+    preflight.make_folders(session.settings)
+    try:
+        with interrupts() as signals, claim(session.settings) as crashed:
+            _clean_up_leftovers(session, crashed=crashed)
+            taken = _taken_port(session.settings) if session.is_control_plane else None
+            if taken is None:
+                try:
+                    return _start_and_stay(session, check=check)
+                finally:
+                    _stop(session, signals)
+    except (Interrupted, Hurry):
+        return _left_early(check)
+    # Raised outside of `claim`, since there is nothing for the next `up` to clean up.
+    raise taken
+
+
+def _install_packages(session: Session, reporter: Reporter) -> None:
+    """Install Debian packages. Raises SetupFailed if needed ones stay missing."""
+    others = [*(AGENT if session.settings.agent else ())]
+    others += session.laboratory.packages if session.laboratory else ()
+    if others and os.geteuid() == 0:
+        # All at once, since each call of apt updates its lists first. Failures are reported below.
+        offer_packages([*CONTROL_PLANE, *others], reporter)
+    ensure_packages(CONTROL_PLANE, reporter)
+    if session.settings.agent:
+        offer_packages(AGENT, reporter)
+    if session.laboratory:
+        session.laboratory.require_host()
+
+
+def _taken_port(settings: Settings) -> SetupFailed | None:
+    """The error for the first port that is not free; None if all are."""
+    try:
+        preflight.check_ports(preflight.needed_ports(settings))
+    except SetupFailed as error:
+        return error
+    return None
+
+
+def _start_and_stay(session: Session, *, check: bool) -> int:
+    try:
+        session.prepare()
+        problems = session.start()
+        session.tell_urls()
+        for problem in problems:
+            print_failure(problem, session.laboratory.remedy if session.laboratory else "")
+        if check:
+            return 1 if problems else 0
+        session.stay()
+    except Interrupted:
+        session.reporter.say("Stopping. Press Ctrl-C again to kill what is left.")
+        return _left_early(check)
+    except MusterError as error:
+        print_failure(error.detail, error.remedy)
+        return 1
+    return 0
+
+
+def _left_early(check: bool) -> int:
+    """The exit code after Ctrl-C: an interrupted check has not succeeded."""
+    return 1 if check else 0
+
+
+def _stop(session: Session, signals: Interrupts) -> None:
+    try:
+        signals.stopping()
+        session.stop()
+    except Hurry:
+        session.hurry()
+    signals.ignore()
+
+
+def _clean_up_leftovers(session: Session, *, crashed: bool) -> None:
+    """Clean up after an earlier `up`.
+
+    Laboratory machines that somebody booted by hand keep running, unless `up` needs a laboratory.
+    """
+    ended = preflight.end_leftovers(session.settings)
+    found = [f"{ended} processes"] if ended else []
+    if crashed or session.laboratory:
+        found += cleanup_leftovers(session.settings)
+    if found:
+        session.reporter.say(f"Cleaned up what was left: {', '.join(found)}.")
+
+
+def agent_lines(settings: Settings) -> list[str]:
+    """The agent's address, how to talk to it, and how to follow its language model."""
+    if not settings.agent:
+        return []
+    model = "model     being prepared in the background: ./muster expert list"
+    return [
+        f"agent     {settings.agent_url}/  or in another terminal: ./muster chat",
+        *([model] if serves_local_expert(settings) else ()),
+    ]
+
+
+def changes(
+    before: dict[str, ProgramState], after: dict[str, ProgramState], now: float
+) -> list[str]:
+    """One line for each program whose state or process has changed. Pure."""
+    lines: list[str] = []
+    for name, state in after.items():
+        old = before.get(name)
+        if old is not None and (old.state, old.pid) == (state.state, state.pid):
+            continue
+        restarted = old is not None and old.pid and state.pid and old.pid != state.pid
+        word = "restarted" if restarted else state.state.lower()
+        uptime = f", up {now - state.started:.0f} s" if state.pid else f": {state.note}"
+        process = f" (process {state.pid}" + uptime + ")" if state.pid else uptime
+        lines.append(f"{name:<8} {word}{process}")
+    return lines

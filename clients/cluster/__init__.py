@@ -1,0 +1,1 @@
+"""Clients for the cluster's Nomad and Consul."""

@@ -1,0 +1,173 @@
+"""Back up the cluster's state to one file, and restore it.
+
+The file is a tar archive, sealed with the key of `fleet/pki/encryption.py`; an older one is not sealed:
+
+- `consul.snapshot`, `nomad.snapshot`: what the servers agreed on, as their programs write it
+- `nomad.keys`: a tar archive of the keys that open Nomad's variables
+- `secrets/…`: the cluster's own secrets, as `fleet/cluster/credentials.py` names them
+- `versions/…`: the versions of Consul and Nomad; missing in older backups
+"""
+
+import asyncio
+import io
+import tarfile
+import time
+from collections.abc import Awaitable, Callable, Mapping, Sequence
+from pathlib import Path
+
+from clients.cluster.connection import accepts_token, let_in, present, reached
+from clients.errors import Refused, Unreachable
+from clients.ssh import shell
+from fleet.cluster import credentials, servers
+from fleet.errors import InvalidRequest
+from fleet.host.atomic_files import write_whole
+from fleet.models import Machine
+from fleet.pki import encryption
+from fleet.settings import Settings
+
+_CONSUL, _NOMAD, _KEYS = "consul.snapshot", "nomad.snapshot", "nomad.keys"
+_SECRETS, _VERSIONS = "secrets/", "versions/"
+_SAVE_KEYS = "tar --create --directory=/var/lib/nomad/server keystore"
+_PUT_KEYS = "tar --extract --directory=/var/lib/nomad/server"
+_RESTART_SECONDS = 120.0
+_MOST_BYTES = 2 * 1024**3 - 1024**2
+_NO_CLUSTER = "Make one: muster cluster create"
+
+
+async def save(settings: Settings, machines: Sequence[Machine], file: Path) -> None:
+    """Write a copy of the cluster's state. Raises InvalidRequest or Unreachable."""
+    if not servers.members(machines):
+        raise InvalidRequest("There is no cluster.", remedy=_NO_CLUSTER)
+    parts = {_SECRETS + name: text for name, text in credentials.shared(settings).items()}
+    parts |= {
+        _VERSIONS + name: text.encode() for name, text in credentials.versions(settings).items()
+    }
+    async with reached(settings, machines) as neighbours:
+        parts[_CONSUL] = await neighbours.consul.snapshot()
+        if await neighbours.consul.has_nomad():
+            parts[_NOMAD] = await asyncio.to_thread(neighbours.nomad.snapshot)
+            parts[_KEYS] = await shell.run(settings, neighbours.server, _SAVE_KEYS)
+    copy = await asyncio.to_thread(encryption.seal, _packed(parts), encryption.backup_key(settings))
+    write_whole(file, copy, 0o600)
+
+
+async def restore(
+    settings: Settings, machines: Sequence[Machine], file: Path, key: Path | None = None
+) -> None:
+    """Replace the state of a running cluster with a backup. Safe to interrupt and to repeat.
+
+    Raises InvalidRequest if the file is not a backup or there is no cluster yet, and Unreachable
+    without a leader.
+    """
+    parts = _read(file, key or encryption.backup_key(settings))
+    secrets = {
+        name.removeprefix(_SECRETS): content
+        for name, content in parts.items()
+        if name.startswith(_SECRETS)
+    }
+    credentials.restore_missing(settings, secrets)
+    if not servers.members(machines):
+        for program in credentials.PROGRAMS:
+            if version := parts.get(_VERSIONS + program):
+                credentials.record_version(settings, program, version.decode())
+        raise InvalidRequest(
+            "The cluster's secrets are in place, but there is no cluster yet.",
+            remedy="Create it, then restore this backup again: muster cluster create",
+        )
+    await _restore_snapshot(settings, machines, "consul", parts)
+    # The current members may differ from those in the backup.
+    await _retry(lambda: let_in(settings, machines))
+    if _NOMAD in parts:
+        await _restore_nomad(settings, machines, parts)
+
+
+async def _restore_nomad(
+    settings: Settings, machines: Sequence[Machine], parts: Mapping[str, bytes]
+) -> None:
+    online = await present(settings, servers.members(machines))
+    # From Nomad 1.9 on the keys are in the snapshot. An offline server gets them from the others.
+    if _unpacked(parts[_KEYS]):
+        for server in filter(servers.is_server, online):
+            await shell.run(settings, server, _PUT_KEYS, parts[_KEYS])
+            await shell.run(settings, server, "systemctl restart nomad")
+    await _retry(lambda: _check_token(settings, machines, "nomad"))
+    await _restore_snapshot(settings, machines, "nomad", parts)
+    # A client that is not in the snapshot registers again only when it starts.
+    for machine in online:
+        await shell.run(settings, machine, "systemctl restart nomad")
+    await _retry(lambda: _check_token(settings, machines, "nomad"))
+
+
+async def _restore_snapshot(
+    settings: Settings, machines: Sequence[Machine], program: str, parts: Mapping[str, bytes]
+) -> None:
+    """Upload a snapshot with the current token; keep both tokens until the backup's is accepted."""
+    saved = parts.get(f"{_SECRETS}{program}.token", b"").decode().strip()
+    async with reached(settings, machines) as neighbours:
+        credentials.stage_token(settings, program, saved)
+        if program == "consul":
+            await neighbours.consul.restore(parts[_CONSUL])
+        else:
+            await asyncio.to_thread(neighbours.nomad.restore, parts[_NOMAD])
+    await _retry(lambda: _check_token(settings, machines, program, saved))
+    credentials.clear_pending(settings, program)
+
+
+async def _check_token(
+    settings: Settings, machines: Sequence[Machine], program: str, expected: str = ""
+) -> None:
+    """Raises Refused unless the stored token works and is the expected one, if one is given."""
+    async with reached(settings, machines) as neighbours:  # adopts a pending token that works
+        works = await accepts_token(neighbours.consul if program == "consul" else neighbours.nomad)
+    if not works or expected not in ("", credentials.token_of(settings, program)):
+        raise Refused(
+            f"{program.capitalize()} does not accept the management token.",
+            remedy="No token was discarded. See `muster cluster status`, then restore again.",
+        )
+
+
+async def _retry(step: Callable[[], Awaitable[object]]) -> None:
+    """Repeat a step while the servers elect a leader. Raises Unreachable or Refused."""
+    deadline = time.monotonic() + _RESTART_SECONDS
+    while True:
+        try:
+            await step()
+            return
+        except (Unreachable, Refused):  # a starting server has not loaded its tokens yet
+            if time.monotonic() > deadline:
+                raise
+        await asyncio.sleep(1)
+
+
+def _unpacked(content: bytes) -> dict[str, bytes]:
+    with tarfile.open(fileobj=io.BytesIO(content), mode="r:") as archive:
+        return {
+            entry.name: file.read() for entry in archive if (file := archive.extractfile(entry))
+        }
+
+
+def _packed(parts: Mapping[str, bytes]) -> bytes:
+    packed = io.BytesIO()
+    with tarfile.open(fileobj=packed, mode="w") as archive:
+        for name, content in parts.items():
+            entry = tarfile.TarInfo(name)
+            entry.size, entry.mode = len(content), 0o600
+            archive.addfile(entry, io.BytesIO(content))
+    return packed.getvalue()
+
+
+def _read(file: Path, key: Path) -> dict[str, bytes]:
+    try:
+        if file.stat().st_size > _MOST_BYTES:
+            raise InvalidRequest(f"{file} is larger than 2 GB, so it is not a cluster backup.")
+        content = file.read_bytes()
+        if encryption.is_sealed(content):
+            content = encryption.unseal(content, key)
+        parts = _unpacked(content)
+    except (OSError, tarfile.TarError) as error:
+        raise InvalidRequest(f"{file} cannot be read: {error}") from error
+    if _CONSUL not in parts or (_NOMAD in parts) != (_KEYS in parts):
+        raise InvalidRequest(
+            f"{file} is not a cluster backup.", remedy="Make one: muster cluster backup"
+        )
+    return parts

@@ -1,0 +1,300 @@
+"""The cluster, asked through one of its servers: Consul and Nomad answer only on the machines."""
+
+import asyncio
+import time
+from collections.abc import AsyncIterator, Callable, Sequence
+from contextlib import asynccontextmanager, suppress
+from dataclasses import dataclass
+from functools import partial
+from typing import NamedTuple, TypeVar
+
+from pydantic import SecretStr
+
+from clients.cluster.consul import Consul
+from clients.cluster.nomad import Node, Nomad
+from clients.errors import Unreachable
+from clients.ssh.shell import run
+from clients.ssh.tunnel import keep_open, kept_open, tunnel
+from fleet.cluster import credentials
+from fleet.cluster import servers as cluster
+from fleet.cluster.status import ClusterStatus, Member
+from fleet.errors import InvalidRequest, MusterError
+from fleet.models import Machine
+from fleet.settings import Settings
+
+T = TypeVar("T")
+Client = TypeVar("Client", Consul, Nomad)
+
+_CONSUL_PORT, _NOMAD_PORT = 8500, 4646
+_PROOF = "muster/proof"
+# What Nomad needs of Consul: register services and their checks, and read the catalogue.
+_RULES = {
+    f"{what}_prefix": {"": {"policy": policy}}
+    for what, policy in (("agent", "read"), ("node", "read"), ("service", "write"))
+}
+
+
+@dataclass(frozen=True)
+class Neighbours:
+    """One server's Consul and Nomad; `leader` is the address that Consul names, or empty."""
+
+    server: Machine
+    consul: Consul
+    nomad: Nomad
+    leader: str
+
+
+class _Tokens(NamedTuple):
+    consul: str
+    nomad: str
+
+
+@asynccontextmanager
+async def reached(settings: Settings, machines: Sequence[Machine]) -> AsyncIterator[Neighbours]:
+    """The first server that answers, and knows a leader if any does.
+
+    All are tried at once, because one that is off answers after many seconds, if at all. Raises
+    Unreachable with the last one's reason, and SetupFailed if the cluster's tokens are lost.
+    """
+    servers = [machine for machine in machines if cluster.is_server(machine)]
+    tokens = _Tokens(*(credentials.token_of(settings, each) for each in ("consul", "nomad")))
+    answers: asyncio.Queue[Neighbours | Exception] = asyncio.Queue()
+    tries = [asyncio.create_task(_try(settings, server, tokens, answers)) for server in servers]
+    try:
+        yield await _best(answers, len(servers))
+    finally:
+        for each in tries:
+            each.cancel()
+        await asyncio.gather(*tries, return_exceptions=True)
+
+
+async def answering(settings: Settings, machines: Sequence[Machine]) -> set[str]:
+    """The names of machines that let us in by SSH."""
+
+    async def answers(machine: Machine) -> bool:
+        try:
+            async with tunnel(settings, machine):
+                return True
+        except MusterError:
+            return False
+
+    told = await asyncio.gather(*map(answers, machines))
+    return {machine.name for machine, there in zip(machines, told, strict=True) if there}
+
+
+async def present(settings: Settings, machines: Sequence[Machine]) -> list[Machine]:
+    """Those of the machines that answer."""
+    names = await answering(settings, machines)
+    return [machine for machine in machines if machine.name in names]
+
+
+async def clocks(settings: Settings, machines: Sequence[Machine]) -> dict[str, float]:
+    """By how many seconds the clocks of those that answer are ahead of this host's."""
+
+    async def ahead(machine: Machine) -> float | None:
+        asked_at = time.time()
+        try:
+            told = await run(settings, machine, "date +%s")
+        except MusterError:
+            return None
+        return float(told) - (asked_at + time.time()) / 2
+
+    told = await asyncio.gather(*map(ahead, machines))
+    return {
+        machine.name: seconds
+        for machine, seconds in zip(machines, told, strict=True)
+        if seconds is not None
+    }
+
+
+async def look(settings: Settings, machines: Sequence[Machine]) -> ClusterStatus:
+    """How the cluster is. Raises Unreachable or Refused."""
+    known = cluster.members(machines)
+    if not known:
+        return ClusterStatus()
+    async with reached(settings, known) as neighbours:
+        if not neighbours.leader:
+            return ClusterStatus(members=tuple(_unseen(machine) for machine in known))
+        alive = await neighbours.consul.alive()
+        voters, nodes = [await neighbours.consul.voters()], None
+        if await neighbours.consul.has_nomad():
+            nodes, also = await asyncio.to_thread(_on_nomads_side, neighbours.nomad)
+            voters += also
+    running = {node.name: node.eligibility for node in nodes or () if node.status == "ready"}
+    address = neighbours.leader.rpartition(":")[0]
+
+    def member(machine: Machine) -> Member:
+        told = [machine.name in each for each in voters]
+        is_server = cluster.is_server(machine)
+        return Member(
+            name=machine.name,
+            is_server=is_server,
+            is_alive=machine.name in alive,
+            # A server is one for both programs, and a client is none for either.
+            votes=all(told) if is_server else any(told),
+            leads=machine.address == address,
+            runs_jobs=None if nodes is None else machine.name in running,
+            is_drained=running.get(machine.name) == "ineligible",
+            is_draining=any(node.is_drained and node.name == machine.name for node in nodes or ()),
+        )
+
+    return ClusterStatus(members=tuple(map(member, known)))
+
+
+async def let_in(settings: Settings, machines: Sequence[Machine]) -> int:
+    """Make the members' tokens in Consul; returns how many are new.
+
+    Raises Unreachable as long as there is no leader.
+    """
+    members = cluster.members(machines)
+    tokens = {machine.name: credentials.node_token(settings, machine) for machine in members}
+    async with reached(settings, members) as neighbours:
+        made = await neighbours.consul.ensure_agent_tokens(
+            tokens, datacenter=credentials.DATACENTER, rules=_RULES
+        )
+        await neighbours.consul.write(_PROOF, "written")
+    return made
+
+
+async def drain(settings: Settings, machines: Sequence[Machine], name: str, seconds: float) -> None:
+    """Let the jobs on a machine move to others. Does nothing without Nomad."""
+    async with reached(settings, machines) as neighbours:
+        if await neighbours.consul.has_nomad():
+            await asyncio.to_thread(neighbours.nomad.drain, name, seconds)
+
+
+async def let_out(settings: Settings, machines: Sequence[Machine], leaving: Machine) -> None:
+    """Take back a member's tokens after it has left, and forget it. The others are `machines`."""
+    token = credentials.node_token(settings, leaving)
+    async with reached(settings, machines) as neighbours:
+        await neighbours.consul.let_out(leaving.name, token)
+        if await neighbours.consul.has_nomad():
+            await asyncio.to_thread(neighbours.nomad.forget, leaving.name)
+
+
+async def own_nomad(settings: Settings, machines: Sequence[Machine]) -> None:
+    """Make the token that may do everything in Nomad, where there is a Nomad without one.
+
+    Raises Unreachable as long as it has no leader.
+    """
+    token = credentials.token_of(settings, "nomad")
+    async with reached(settings, cluster.members(machines)) as neighbours:
+        if await neighbours.consul.has_nomad():
+            await asyncio.to_thread(neighbours.nomad.bootstrap, token)
+
+
+async def on_nomad(
+    settings: Settings, machines: Sequence[Machine], work: Callable[[Nomad], T]
+) -> T:
+    """Do something with the cluster's Nomad in a thread. Raises what `work` raises, Unreachable,
+    or InvalidRequest if there is no Nomad.
+    """
+    if not cluster.members(machines):
+        raise InvalidRequest("There is no cluster.", remedy="Make one: muster cluster create")
+    async with reached(settings, machines) as neighbours:
+        if neighbours.leader and not await neighbours.consul.has_nomad():
+            raise InvalidRequest(
+                "The cluster runs no jobs, because it has no Nomad.",
+                remedy="See: docs/cluster.md, `cluster_nomad`",
+            )
+        return await asyncio.to_thread(work, neighbours.nomad)
+
+
+async def ports(settings: Settings, machines: Sequence[Machine]) -> tuple[int, int]:
+    """Local ports of the cluster's Consul and Nomad, which stay open after this process.
+
+    Raises Unreachable, or InvalidRequest without a cluster.
+    """
+    if not cluster.members(machines):
+        raise InvalidRequest("There is no cluster.", remedy="Make one: muster cluster create")
+    opened = kept_open(settings)
+    if not opened:
+        async with reached(settings, machines) as neighbours:
+            server = neighbours.server
+        opened = await keep_open(settings, server, _CONSUL_PORT, _NOMAD_PORT)
+    consul, nomad = opened
+    return consul, nomad
+
+
+async def _try(
+    settings: Settings,
+    server: Machine,
+    tokens: _Tokens,
+    answers: "asyncio.Queue[Neighbours | Exception]",
+) -> None:
+    """Put the server's answer into the queue, and keep its ports open until we are cancelled."""
+    try:
+        async with tunnel(settings, server, _CONSUL_PORT, _NOMAD_PORT) as (consul_port, nomad_port):
+            consul = await _authenticated(
+                settings, "consul", tokens.consul, partial(_consul, settings, server, consul_port)
+            )
+            url = f"http://127.0.0.1:{nomad_port}"
+            nomad = await _authenticated(
+                settings, "nomad", tokens.nomad, partial(Nomad, url, machine=server.name)
+            )
+            answers.put_nowait(Neighbours(server, consul, nomad, await consul.leader()))
+            await asyncio.Event().wait()
+    except Exception as error:  # `_best` waits for an answer of each server
+        answers.put_nowait(error)
+
+
+def _consul(settings: Settings, server: Machine, port: int, token: str) -> Consul:
+    address = {"consul_url": f"http://127.0.0.1:{port}", "consul_token": SecretStr(token)}
+    return Consul(settings.model_copy(update=address), machine=server.name)
+
+
+async def _authenticated(
+    settings: Settings, program: str, token: str, connect: Callable[[str], Client]
+) -> Client:
+    """A client with `token`, or with a backup's token if a restore has made that one valid.
+
+    Every command checks this, because a restore can be killed right after its upload.
+    """
+    for pending in credentials.pending_tokens(settings, program):
+        client = connect(pending)
+        with suppress(Unreachable):
+            if pending != token and await accepts_token(client):
+                credentials.adopt_token(settings, program, pending)
+                return client
+    return connect(token)
+
+
+async def accepts_token(client: Consul | Nomad) -> bool:
+    """Whether the cluster accepts the client's management token. Raises Unreachable."""
+    if isinstance(client, Consul):
+        return await client.accepts_token()
+    return await asyncio.to_thread(client.accepts_token)
+
+
+async def _best(answers: "asyncio.Queue[Neighbours | Exception]", servers: int) -> Neighbours:
+    """The first that knows a leader, else any. Raises Unreachable."""
+    lonely, why = None, ""
+    for _ in range(servers):
+        answer = await answers.get()
+        if isinstance(answer, MusterError):
+            why = answer.detail
+        elif isinstance(answer, Exception):
+            raise answer
+        elif answer.leader:
+            return answer
+        else:
+            lonely = answer
+    if lonely:
+        return lonely
+    raise Unreachable(
+        f"None of the cluster's {servers} servers answers. {why}",
+        remedy="Switch them on. If they are lost: muster cluster recover",
+    )
+
+
+def _on_nomads_side(nomad: Nomad) -> tuple[Sequence[Node], list[set[str]]]:
+    """The machines that run jobs, or did, and who votes; nobody while Nomad has no leader."""
+    try:
+        return nomad.nodes(), [nomad.voters()]
+    except Unreachable:
+        return (), []
+
+
+def _unseen(machine: Machine) -> Member:
+    is_server = cluster.is_server(machine)
+    return Member(name=machine.name, is_server=is_server, is_alive=True, votes=is_server)

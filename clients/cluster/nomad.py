@@ -1,0 +1,191 @@
+"""Client for Nomad, based on python-nomad: its leader, its machines, snapshots and the first token.
+
+python-nomad is not asynchronous, so these methods are not either.
+"""
+
+import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from http import HTTPStatus
+from typing import Any
+
+from pydantic import BaseModel, ConfigDict, Field, TypeAdapter
+
+from clients.cluster.nomad_responses import ALIVE
+from clients.errors import Conflict, Unreachable, refusal
+
+_TIMEOUT_SECONDS = 10
+_SNAPSHOT_SECONDS = 120
+_SERVER_ERROR = 500
+_LONGEST_REASON = 500
+_REGION = "global"
+_DRAIN_SPARE_SECONDS = 60
+_CHANGED = "conflicting job modify index"
+
+
+class Node(BaseModel):
+    """A machine that runs jobs. `status` is initializing, ready, disconnected or down."""
+
+    model_config = ConfigDict(frozen=True, extra="ignore", populate_by_name=True)
+
+    id: str = Field(validation_alias="ID")
+    name: str = Field(validation_alias="Name")
+    status: str = Field(validation_alias="Status")
+    eligibility: str = Field(default="eligible", validation_alias="SchedulingEligibility")
+    is_drained: bool = Field(default=False, validation_alias="Drain")
+    """Whether jobs are moving away from it now."""
+
+
+_NODES = TypeAdapter(tuple[Node, ...])
+
+
+class Nomad:
+    """The Nomad on a machine. Every method raises Unreachable or Refused."""
+
+    def __init__(self, url: str, token: str | None = None, *, machine: str) -> None:
+        # Imported here, because most commands need no cluster.
+        import nomad  # noqa: PLC0415
+        import requests  # noqa: PLC0415
+
+        session = requests.Session()
+        # Proxies from the environment would see the token.
+        session.trust_env = False
+        self._machine = machine
+        self.api = nomad.Nomad(address=url, token=token, timeout=_TIMEOUT_SECONDS, session=session)
+
+    def leader(self) -> str:
+        """The address of the leading server; empty if there is none."""
+        with self.errors():
+            return str(self.api.status.leader.get_leader())
+
+    def nodes(self) -> tuple[Node, ...]:
+        """All machines that run jobs, or did."""
+        with self.errors():
+            return _NODES.validate_python(self.api.nodes.get_nodes())
+
+    def voters(self) -> set[str]:
+        """The names of the servers that elect the leader."""
+        with self.errors():
+            found = self.api.operator.get_configuration()["Servers"]
+        return {each["Node"].removesuffix(f".{_REGION}") for each in found if each["Voter"]}
+
+    def drain(
+        self, name: str, seconds: float, report: Callable[[str], object] | None = None
+    ) -> None:
+        """Move all jobs off a machine and wait for that; after `seconds` the rest are stopped.
+
+        Raises Conflict if somebody cancels the drain.
+        """
+        deadline, reported = time.monotonic() + seconds, list[str]()
+
+        def begin(node: Node) -> None:
+            left = max(1.0, deadline - time.monotonic())
+            spec = {"Deadline": int(left * 1e9), "IgnoreSystemJobs": False}
+            self.api.node.drain_node_with_spec(node.id, spec)
+
+        self._on_nodes(name, begin)
+        while nodes := [node for node in self.nodes() if node.name == name and node.is_drained]:
+            if time.monotonic() > deadline + _DRAIN_SPARE_SECONDS:
+                raise Unreachable(f"Nomad still moves jobs away from {name}.")
+            for node in nodes:
+                with self.errors():
+                    jobs = self._movable_jobs(node)
+                    # Nomad misses the end of what was already stopping when the drain began.
+                    if not jobs:
+                        begin(node)
+                if report and jobs and jobs != reported:
+                    reported, left = jobs, max(0, deadline - time.monotonic())
+                    report(f"Waiting up to {left:.0f} s for {', '.join(jobs)} to leave {name}.")
+            time.sleep(1)
+        if any(node.name == name and node.eligibility == "eligible" for node in self.nodes()):
+            raise Conflict(f"The drain of {name} was cancelled, so it may still run jobs.")
+
+    def _movable_jobs(self, node: Node) -> list[str]:
+        return sorted(
+            {
+                each["JobID"]
+                for each in self.api.node.get_allocations(node.id)
+                if each["ClientStatus"] in ALIVE and each["Job"]["Type"] != "system"
+            }
+        )
+
+    def undrain(self, name: str) -> None:
+        """Give a machine jobs again."""
+        self._on_nodes(
+            name, lambda node: self.api.node.drain_node_with_spec(node.id, {}, mark_eligible=True)
+        )
+
+    def forget(self, name: str) -> None:
+        """Remove a machine that has left, also from the servers if it was one."""
+        with self.errors():
+            self.api.agent.force_leave(f"{name}.{_REGION}")
+        self._on_nodes(name, lambda node: self.api.node.purge_node(node.id))
+
+    def _on_nodes(self, name: str, work: Callable[[Node], object]) -> None:
+        """Work on all nodes of this name: a machine that was installed anew has two."""
+        for node in self.nodes():
+            if node.name == name:
+                with self.errors():
+                    work(node)
+
+    def snapshot(self) -> bytes:
+        """The servers' state. Before Nomad 1.9 it lacks the keys that decrypt variables."""
+        with self.errors():
+            answer = self.api.operator.request("snapshot", method="get", timeout=_SNAPSHOT_SECONDS)
+            return bytes(answer.content)
+
+    def restore(self, snapshot: bytes) -> None:
+        """Replace all that by a snapshot."""
+        with self.errors():
+            self.api.operator.request(
+                "snapshot", method="put", data=snapshot, timeout=_SNAPSHOT_SECONDS
+            )
+
+    def bootstrap(self, secret: str) -> None:
+        """Make `secret` the token that may do everything. Does nothing if it is already.
+
+        Raises Refused if there is another one.
+        """
+        with self.errors():
+            if self.accepts_token():
+                return
+            self.api.acl.request("bootstrap", method="post", json={"BootstrapSecret": secret})
+
+    def accepts_token(self) -> bool:
+        """Whether this client's token is valid."""
+        from nomad.api import exceptions  # noqa: PLC0415
+
+        with self.errors():
+            try:
+                self.api.acl.get_self_token()
+            # Up to Nomad 1.6 an unknown token is "not found".
+            except (
+                exceptions.URLNotAuthorizedNomadException,
+                exceptions.URLNotFoundNomadException,
+            ):
+                return False
+        return True
+
+    @contextmanager
+    def errors(self) -> Iterator[None]:
+        """Turn python-nomad's errors into ours."""
+        from nomad.api.exceptions import BaseNomadException  # noqa: PLC0415
+
+        try:
+            yield
+        except BaseNomadException as error:
+            answer: Any = error.nomad_resp
+            status = getattr(answer, "status_code", None)
+            if status == _SERVER_ERROR and _CHANGED in answer.text:
+                raise Conflict("Somebody else has changed the job meanwhile.") from error
+            if status is None or status >= _SERVER_ERROR:
+                what = f"answered {status}" if status else "is unreachable"
+                raise Unreachable(
+                    f"Nomad on {self._machine} {what}.", remedy="See why there: journalctl -u nomad"
+                ) from error
+            raise refusal(HTTPStatus(status))(
+                f"Nomad on {self._machine} refused the request ({status}): "
+                f"{answer.text[:_LONGEST_REASON]}"
+            ) from error
+        except ValueError as error:
+            raise Unreachable(f"What answers on {self._machine} is not Nomad.") from error

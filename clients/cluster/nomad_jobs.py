@@ -1,0 +1,265 @@
+"""Nomad's jobs: plan, register, change and follow them. Blocking, like python-nomad."""
+
+import time
+from collections import Counter
+from collections.abc import Collection, Mapping
+from contextlib import suppress
+from typing import Any
+
+from clients.cluster.nomad import Nomad
+from clients.cluster.nomad_responses import (
+    changes,
+    deployment_of,
+    job_of,
+    memory_of,
+    models_of,
+    obstacles_of,
+    troubles_of,
+)
+from clients.errors import NotFound, Refused, Unreachable
+from fleet.cluster.deployments import Deployment, JobReport, JobState, Plan
+from fleet.errors import InvalidRequest
+from fleet.models import Frozen
+
+_WAIT_SECONDS = 10
+_DECISION_SECONDS = 60.0
+_LAST_WORDS = 400
+IT_SAID = " It said: "
+# In a job's own data: when a version that had failed was tried anew.
+_TRIED = "muster_tried"
+
+
+class Job(Frozen):
+    """A job as Nomad reads it. `body` is for Nomad alone."""
+
+    name: str
+    body: Mapping[str, Any]
+
+
+class Jobs:
+    """The jobs of one cluster. Every method raises Unreachable or Refused."""
+
+    def __init__(self, nomad: Nomad) -> None:
+        self._nomad = nomad
+        self._api = nomad.api
+
+    def parse(self, text: str) -> Job:
+        """Read a job file. Raises InvalidRequest with the place of the fault."""
+        from nomad.api.exceptions import BadRequestNomadException  # noqa: PLC0415
+
+        with self._nomad.errors():
+            try:
+                body = self._api.jobs.parse(text, canonicalize=True)
+            except BadRequestNomadException as error:
+                raise InvalidRequest(
+                    f"The job file cannot be read: {error.nomad_resp.text}"
+                ) from error
+        if body["Type"] == "service":  # other types have no versions to return to
+            for group in body.get("TaskGroups") or ():
+                # A version that fails gives way to the last one that worked.
+                group["Update"] = {**(group.get("Update") or {}), "AutoRevert": True}
+        if tried := self._tried(body["ID"]):
+            body["Meta"] = {**(body.get("Meta") or {}), _TRIED: tried}
+        with self._nomad.errors():
+            said = self._api.validate.validate_job({"Job": body}).json()
+        if faults := said.get("ValidationErrors"):
+            raise InvalidRequest(f"The job is not valid: {'; '.join(faults)}")
+        return Job(name=body["ID"], body=body)
+
+    def _tried(self, name: str) -> str | None:
+        """Kept from the present version, so that the same input stays the same."""
+        try:
+            return (self._job(name).get("Meta") or {}).get(_TRIED)
+        except NotFound:
+            return None
+
+    def planned(self, text: str) -> Plan:
+        """What deploying a job file would change."""
+        return self.plan(self.parse(text))
+
+    def plan(self, job: Job) -> Plan:
+        """What registering it would change, and what stands in its way."""
+        with self._nomad.errors():
+            found = self._api.job.plan_job(job.name, {"Job": job.body}, diff=True)
+        return Plan(
+            index=found["JobModifyIndex"],
+            changes=tuple(changes(found.get("Diff") or {})) or self._migrate_changes(job),
+            obstacles=obstacles_of(found.get("FailedTGAllocs")),
+        )
+
+    def _migrate_changes(self, job: Job) -> tuple[str, ...]:
+        """Changed `migrate` blocks, which the plan of Nomad 1.6 omits."""
+        old = {group["Name"]: group.get("Migrate") for group in self._job(job.name)["TaskGroups"]}
+        return tuple(
+            f"~ {job.name} › {group['Name']} › Migrate"
+            for group in job.body["TaskGroups"]
+            if group.get("Migrate") and old.get(group["Name"]) not in (None, group["Migrate"])
+        )
+
+    def listing(self) -> list[JobState]:
+        """All jobs that were not stopped, by name."""
+        with self._nomad.errors():
+            found = self._api.jobs.get_jobs()
+        return [job_of(job) for job in sorted(found, key=lambda job: job["ID"]) if not job["Stop"]]
+
+    def report(self, name: str) -> JobReport:
+        """How a job is, and why it does not run if it does not. Raises NotFound."""
+        self._job(name)
+        with self._nomad.errors():
+            listed = self._api.jobs.get_jobs(prefix=name)
+            decided = self._api.job.get_evaluations(name)
+            found = self._api.job.get_deployment(name)
+        newest = max(decided, key=lambda each: each["CreateIndex"], default={})
+        deployment = deployment_of(found) if found else None
+        has_failed = deployment is not None and deployment.has_failed
+        return JobReport(
+            state=next(job_of(job) for job in listed if job["ID"] == name),
+            obstacles=obstacles_of(newest.get("FailedTGAllocs")),
+            failed=deployment if has_failed else None,
+            troubles=tuple(self.troubles(deployment.id)) if deployment and has_failed else (),
+        )
+
+    def hosts(self, name: str) -> set[str]:
+        """The names of machines on which a job runs."""
+        with self._nomad.errors():
+            found = self._api.job.get_allocations(name)
+        return {
+            each["NodeName"]
+            for each in found
+            if (each["ClientStatus"], each["DesiredStatus"]) == ("running", "run")
+        }
+
+    def models(self, prefix: str) -> dict[str, set[str]]:
+        """The language models that jobs name in their services, also those that were stopped, for
+        each job whose name begins so.
+        """
+        with self._nomad.errors():
+            found = self._api.jobs.get_jobs(prefix=prefix)
+        return {each["ID"]: models_of(self._job(each["ID"])) for each in found}
+
+    def memory(self, *, besides: Collection[str]) -> Counter[str]:
+        """What jobs have of each machine's memory, in bytes, besides those with these names."""
+        with self._nomad.errors():
+            found = self._api.allocations.get_allocations(resources=True)
+        return memory_of(found, besides)
+
+    def stop(self, name: str) -> None:
+        """Stop a job, and keep its versions. Raises NotFound."""
+        self._job(name)
+        with self._nomad.errors():
+            self._api.job.deregister_job(name, purge=False)
+
+    def scale(self, name: str, count: int) -> str | None:
+        """Run so many instances; returns the deployment. Raises NotFound, or InvalidRequest for a
+        job of several groups.
+        """
+        groups = [group["Name"] for group in self._job(name)["TaskGroups"]]
+        if len(groups) > 1:
+            raise InvalidRequest(
+                f"{name} has several groups of tasks: {', '.join(groups)}.",
+                remedy="Change their numbers in its template, and deploy it.",
+            )
+        order = {"Count": count, "Target": {"Group": groups[0]}}
+        with self._nomad.errors():
+            answer = self._api.job.request(name, "scale", method="post", json=order).json()
+        return self._decided(answer["EvalID"])
+
+    def roll_back(self, name: str) -> str | None:
+        """Return to the version before this one that worked; returns the deployment.
+
+        Raises NotFound, or InvalidRequest if there is none.
+        """
+        present = self._job(name)["Version"]
+        with self._nomad.errors():
+            known = self._api.job.get_versions(name)["Versions"]
+        stable = [job["Version"] for job in known if job["Stable"] and job["Version"] < present]
+        if not stable:
+            raise InvalidRequest(
+                f"{name} has no earlier version that worked.",
+                remedy="Correct its template, and deploy it.",
+            )
+        with self._nomad.errors():
+            answer = self._api.job.revert_job(name, max(stable), enforce_prior_version=present)
+        return self._decided(answer["EvalID"])
+
+    def latest(self, name: str) -> Deployment | None:
+        """The deployment of a job's newest version."""
+        with self._nomad.errors():
+            found = self._api.job.get_deployment(name)
+        return deployment_of(found) if found else None
+
+    def register(self, job: Job, plan: Plan, *, again: bool = False) -> str | None:
+        """Make it the newest version, and return the id of its deployment, if it has one.
+
+        `again` tries a version anew that has failed, which Nomad would leave alone. Raises Conflict
+        if somebody else changed the job since it was planned.
+        """
+        meta = {**(job.body.get("Meta") or {}), _TRIED: str(plan.index)} if again else None
+        body = {**job.body, "Meta": meta} if meta else job.body
+        order = {"Job": body, "EnforceIndex": True, "JobModifyIndex": plan.index}
+        with self._nomad.errors():
+            answer = self._api.job.register_job(job.name, order)
+        return self._decided(answer["EvalID"])
+
+    def _decided(self, evaluation: str) -> str | None:
+        """Wait until Nomad has decided where a version runs; returns the id of its deployment."""
+        if not evaluation:  # a job with a schedule, which runs later
+            return None
+        deadline = time.monotonic() + _DECISION_SECONDS
+        while True:
+            with self._nomad.errors():
+                found = self._api.evaluation.get_evaluation(evaluation)
+            if found["Status"] != "pending":
+                return found.get("DeploymentID") or None
+            if time.monotonic() > deadline:
+                raise Unreachable("Nomad has not decided yet where the job runs.")
+            time.sleep(0.2)
+
+    def deployment(self, identifier: str, index: int = 0) -> tuple[Deployment, int]:
+        """How a deployment is, and the index to ask with next: then this waits for a change."""
+        with self._nomad.errors():
+            answer = self._api.deployment.request(
+                identifier,
+                method="get",
+                params={"index": index, "wait": f"{_WAIT_SECONDS}s"},
+                timeout=_WAIT_SECONDS * 2,
+            )
+        return deployment_of(answer.json()), int(answer.headers["X-Nomad-Index"])
+
+    def troubles(self, deployment: str) -> list[str]:
+        """What went wrong with the tasks of a deployment, each once."""
+        with self._nomad.errors():
+            allocations = self._api.deployment.get_deployment_allocations(deployment)
+        said: dict[str, str] = {}
+        for allocation in allocations:
+            for task, state in (allocation.get("TaskStates") or {}).items():
+                for told, has_ended in troubles_of(state.get("Events") or ()):
+                    trouble = f"{task}: {told}."
+                    if trouble in said:
+                        continue
+                    said[trouble] = trouble
+                    if has_ended:
+                        said[trouble] += f"{IT_SAID}{self._last_words(allocation['ID'], task)}."
+        return list(said.values())
+
+    def _last_words(self, allocation: str, task: str) -> str:
+        """The end of a task's errors; its machine may be gone with them."""
+        with suppress(Unreachable, Refused), self._nomad.errors():
+            text = self._api.client.stream_logs.stream(
+                allocation, task, "stderr", offset=_LAST_WORDS, origin="end", plain=True
+            )
+            return " ".join(text.split()).rstrip(".") or "nothing"
+        return "its log is gone"
+
+    def _job(self, name: str) -> Mapping[str, Any]:
+        """Nomad's own description. Raises NotFound."""
+        from nomad.api.exceptions import URLNotFoundNomadException  # noqa: PLC0415
+
+        with self._nomad.errors():
+            try:
+                found: Mapping[str, Any] = self._api.job.get_job(name)
+            except URLNotFoundNomadException as error:
+                raise NotFound(
+                    f"The cluster has no job {name[:100]!r}.", remedy="See: muster cluster jobs"
+                ) from error
+        return found

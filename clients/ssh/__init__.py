@@ -1,0 +1,1 @@
+"""The SSH client, based on OpenSSH: commands and tunnels."""

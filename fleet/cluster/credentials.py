@@ -1,0 +1,224 @@
+"""The cluster's secrets, made once and kept in `<home>/cluster`, which only its owner can read.
+
+- `ca.crt`, `ca.key`: the cluster's own certificate authority
+- `consul.gossip`, `nomad.gossip`: encrypt what the members tell each other
+- `consul.token`: may do everything in Consul; its servers have it too
+- `nomad.token`: may do everything in Nomad; no member has it
+- `consul.pending`, `nomad.pending`: tokens from backups whose restore has not finished
+- `consul.version`, `nomad.version`: the versions that new members install
+- `<machine id>/`: a member's `node.crt`, `node.key` and `node.token`, and the marker `pinned`
+- `formed`: there is a cluster
+- `servers`: how many servers its owner wants, if they said so
+
+The roles `consul` and `nomad` copy to each machine what it needs, and nothing of the others.
+"""
+
+import base64
+import secrets
+import shutil
+import uuid
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
+from datetime import datetime
+from pathlib import Path
+
+from fleet.cluster import servers
+from fleet.errors import SetupFailed
+from fleet.host.atomic_files import write_whole
+from fleet.models import Machine
+from fleet.settings import Settings
+
+DATACENTER = "muster"
+PROGRAMS = ("consul", "nomad")
+# Names that only servers may show, and that everybody asks them for.
+_SERVER_NAMES = (f"server.{DATACENTER}.consul", "server.global.nomad")
+_GOSSIP_BYTES = 32
+_SHARED = (
+    "ca.crt",
+    "ca.key",
+    "consul.gossip",
+    "nomad.gossip",
+    "consul.token",
+    "nomad.token",
+)
+
+
+def folder_of(settings: Settings) -> Path:
+    return settings.home / "cluster"
+
+
+def token_of(settings: Settings, program: str) -> str:
+    """The management token of `consul` or `nomad`. Raises SetupFailed if it is lost."""
+    return _read(folder_of(settings) / f"{program}.token")
+
+
+def pending_tokens(settings: Settings, program: str) -> list[str]:
+    """The management tokens that an unfinished restore may have made valid."""
+    try:
+        return (folder_of(settings) / f"{program}.pending").read_text("ascii").split()
+    except FileNotFoundError:
+        return []
+
+
+def stage_token(settings: Settings, program: str, token: str) -> None:
+    """Store a backup's token beside the current one, before its snapshot is sent."""
+    tokens = sorted({*pending_tokens(settings, program), token})
+    write_whole(folder_of(settings) / f"{program}.pending", "\n".join(tokens), 0o600)
+
+
+def adopt_token(settings: Settings, program: str, token: str) -> None:
+    """Replace the management token with one that the cluster has just accepted."""
+    write_whole(folder_of(settings) / f"{program}.token", token, 0o600)
+
+
+def clear_pending(settings: Settings, program: str) -> None:
+    (folder_of(settings) / f"{program}.pending").unlink(missing_ok=True)
+
+
+def versions(settings: Settings) -> dict[str, str]:
+    """The recorded versions, by program. The role `hashicorp` writes them."""
+    paths = {program: folder_of(settings) / f"{program}.version" for program in PROGRAMS}
+    return {program: _read(path) for program, path in paths.items() if path.exists()}
+
+
+def record_version(settings: Settings, program: str, version: str) -> None:
+    write_whole(folder_of(settings) / f"{program}.version", f"{version}\n", 0o644)
+
+
+def is_pinned(settings: Settings, machine: Machine) -> bool:
+    """False for a member that was last configured by a release that did not pin versions."""
+    return (folder_of(settings) / machine.id / "pinned").exists()
+
+
+def mark_as_pinned(settings: Settings, machine: Machine) -> None:
+    (folder_of(settings) / machine.id / "pinned").touch(0o600)
+
+
+def node_token(settings: Settings, machine: Machine) -> str:
+    """A member's own token; made when it is first needed."""
+    path = folder_of(settings) / machine.id / "node.token"
+    path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+    _once(path, _token)
+    return _read(path)
+
+
+def expert_key(settings: Settings) -> Path:
+    """The file with the key of the cluster's language models; made when it is first needed."""
+    path = settings.home / "keys" / "cluster_experts"
+    path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+    _once(path, lambda: secrets.token_urlsafe(32))
+    return path
+
+
+def is_formed(settings: Settings) -> bool:
+    """Whether there is a cluster that machines can join."""
+    return (folder_of(settings) / "formed").exists()
+
+
+def mark_as_formed(settings: Settings) -> None:
+    (folder_of(settings) / "formed").touch()
+
+
+def mark_as_forming(settings: Settings) -> None:
+    """Let the servers change all at once again, because there is no leader to keep."""
+    (folder_of(settings) / "formed").unlink(missing_ok=True)
+
+
+def want_servers(settings: Settings, number: int | None) -> None:
+    """Record how many servers the owner wants; None leaves it to Muster."""
+    path = folder_of(settings) / "servers"
+    path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+    if number is None:
+        path.unlink(missing_ok=True)
+    else:
+        write_whole(path, f"{number}\n".encode("ascii"), 0o600)
+
+
+def wanted_servers(settings: Settings, machines: int) -> int | None:
+    """How many servers the owner wants, as far as so many machines can give them."""
+    path = folder_of(settings) / "servers"
+    wanted = int(_read(path)) if path.exists() else None
+    return wanted if wanted and wanted <= machines else None
+
+
+def prepare(settings: Settings, members: list[Machine], now: datetime) -> bool:
+    """Make what is missing, and renew certificates that end soon; returns whether any is new.
+
+    Raises SetupFailed.
+    """
+    # Its library is slow to import, and most who look for a token need no certificate.
+    from fleet.pki.authority import Authority, Pair, ensure  # noqa: PLC0415
+
+    folder = folder_of(settings)
+    folder.mkdir(mode=0o700, parents=True, exist_ok=True)
+    for program in PROGRAMS:
+        _once(folder / f"{program}.gossip", _gossip_key)
+        _once(folder / f"{program}.token", _token)
+    renewed = False
+    for machine in members:
+        node_token(settings, machine)
+        own = folder / machine.id
+        pair = Pair(own / "node.crt", own / "node.key", subject=machine.name, as_client=True)
+        renewed |= ensure(Authority(folder), names_of(machine), now, pair)
+    return renewed
+
+
+def ended(settings: Settings, members: Sequence[Machine], now: datetime) -> list[str]:
+    """The names of members whose certificates have ended. A damaged one is not among them."""
+    from fleet.pki.authority import read_facts  # noqa: PLC0415
+
+    found = list[str]()
+    for machine in members:
+        with suppress(SetupFailed):
+            if read_facts(folder_of(settings) / machine.id / "node.crt").ends <= now:
+                found.append(machine.name)
+    return found
+
+
+def shared(settings: Settings) -> dict[str, bytes]:
+    """The secrets that belong to no single member, by the names of their files."""
+    folder = folder_of(settings)
+    return {name: (folder / name).read_bytes() for name in _SHARED if (folder / name).exists()}
+
+
+def restore_missing(settings: Settings, secrets: Mapping[str, bytes]) -> None:
+    """Write those of a backup's secrets that this home lacks. Existing ones may be in use."""
+    folder = folder_of(settings)
+    folder.mkdir(mode=0o700, parents=True, exist_ok=True)
+    for name in _SHARED:
+        if name in secrets and not (folder / name).exists():
+            write_whole(folder / name, secrets[name], 0o600)
+
+
+def forget(settings: Settings, machine: Machine) -> None:
+    """Delete the secrets of a member that has left."""
+    shutil.rmtree(folder_of(settings) / machine.id, ignore_errors=True)
+
+
+def names_of(machine: Machine) -> tuple[str, ...]:
+    """The names in a member's certificate."""
+    names = (machine.name, "client.global.nomad", "localhost", "127.0.0.1")
+    return (*_SERVER_NAMES, *names) if servers.is_server(machine) else names
+
+
+def _read(path: Path) -> str:
+    try:
+        return path.read_text(encoding="ascii").strip()
+    except (OSError, UnicodeDecodeError) as error:
+        raise SetupFailed(
+            f"The cluster's secret {path} cannot be read: {error}.",
+            remedy="Put its folder back from a backup of Muster's home: docs/backup.md",
+        ) from error
+
+
+def _once(path: Path, make: Callable[[], str]) -> None:
+    if not path.exists():
+        write_whole(path, make().encode("ascii"), 0o600)
+
+
+def _gossip_key() -> str:
+    return base64.b64encode(secrets.token_bytes(_GOSSIP_BYTES)).decode("ascii")
+
+
+def _token() -> str:
+    return str(uuid.uuid4())

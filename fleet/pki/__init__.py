@@ -1,0 +1,1 @@
+"""Muster's certificate authority, and file encryption."""

@@ -1,0 +1,279 @@
+"""Muster's own certificate authority, which signs the API's HTTPS certificate.
+
+`<home>/ca/` has `ca.crt`, the authority that machines trust, with its key `ca.key`, and the files
+that nginx uses, `server.crt` and `server.key`. Keys have mode 0600. Every certificate is valid from
+2010 on: the clock of a PC with an empty CMOS battery is years behind, and the PC must still accept
+the server at its first call home.
+"""
+
+import contextlib
+import ipaddress
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+from urllib.parse import urlsplit
+
+from cryptography import x509
+from cryptography.hazmat.primitives import hashes, serialization
+from cryptography.hazmat.primitives.asymmetric import ec
+from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
+
+from fleet.errors import SetupFailed
+from fleet.host import locks
+from fleet.host.atomic_files import write_whole
+from fleet.settings import Settings
+
+VALID_FROM = datetime(2010, 1, 1, tzinfo=UTC)
+# The last time that UTCTime (RFC 5280) can express.
+AUTHORITY_ENDS = datetime(2049, 12, 31, 23, 59, 59, tzinfo=UTC)
+SERVER_LIFE = timedelta(days=397)
+RENEW_BEFORE = timedelta(days=60)
+_LOCK_SECONDS = 30.0
+
+
+@dataclass(frozen=True)
+class Pair:
+    """A certificate, its key, and its subject. `as_client` also allows client authentication."""
+
+    certificate: Path
+    key: Path
+    subject: str = "Muster API"
+    as_client: bool = False
+
+
+@dataclass(frozen=True)
+class Authority:
+    """Where the files of an authority are, and those of the server that it was made for."""
+
+    folder: Path
+
+    @property
+    def certificate(self) -> Path:
+        return self.folder / "ca.crt"
+
+    @property
+    def key(self) -> Path:
+        return self.folder / "ca.key"
+
+    @property
+    def server_certificate(self) -> Path:
+        return self.folder / "server.crt"
+
+    @property
+    def server_key(self) -> Path:
+        return self.folder / "server.key"
+
+    @property
+    def server(self) -> Pair:
+        return Pair(self.server_certificate, self.server_key)
+
+
+@dataclass(frozen=True)
+class CertificateFacts:
+    """A certificate's names, its end, and its SHA-256 as `openssl` prints it."""
+
+    names: tuple[str, ...]
+    ends: datetime
+    fingerprint: str
+
+
+def authority_of(settings: Settings) -> Authority:
+    return Authority(settings.home / "ca")
+
+
+def server_names(settings: Settings) -> tuple[str, ...]:
+    """The names and addresses by which machines reach the API, and people the agent's page."""
+    urls = (settings.api_url, settings.pxe_url, settings.agent_public_url or "")
+    hosts = (urlsplit(url).hostname for url in urls)
+    return tuple(dict.fromkeys(host for host in hosts if host))
+
+
+def phone_host(settings: Settings) -> str | None:
+    """The host at which phones reach the agent without a proxy, so that it serves HTTPS itself."""
+    url = urlsplit(settings.agent_public_url or "")
+    return url.hostname if (url.scheme, url.port) == ("http", settings.agent_port) else None
+
+
+def ensure(
+    authority: Authority, names: Sequence[str], now: datetime, pair: Pair | None = None
+) -> bool:
+    """Make the missing files, and renew a certificate when it is due for `names`: that of `pair`,
+    or the server's.
+
+    Returns whether the certificate changed, so that its server must reload. Raises SetupFailed if
+    a file cannot be read or written. An authority that exists is never replaced, because machines
+    trust it.
+    """
+    pair = pair or authority.server
+    try:
+        authority.folder.mkdir(mode=0o700, parents=True, exist_ok=True)
+        lock = authority.folder / ".lock"
+        with locks.hold(lock, what="the certificate authority", timeout=_LOCK_SECONDS):
+            if not authority.certificate.exists():
+                _make_authority(authority)
+            if not is_due(_facts_or_none(pair), names, now):
+                return False
+            pair.certificate.parent.mkdir(mode=0o700, exist_ok=True)
+            _issue(authority, pair, names, now)
+            return True
+    except OSError as error:
+        raise SetupFailed(
+            f"The certificate authority in {authority.folder} cannot be written: "
+            f"{error.strerror or error}.",
+            remedy="Make the folder writable, or choose another MUSTER_HOME.",
+        ) from error
+
+
+def is_due(facts: CertificateFacts | None, names: Sequence[str], now: datetime) -> bool:
+    """Whether to issue a server certificate: there is none, it ends soon, or the names changed."""
+    return facts is None or facts.ends - now < RENEW_BEFORE or set(facts.names) != set(names)
+
+
+def read_facts(path: Path) -> CertificateFacts:
+    """The facts of a certificate's file. Raises SetupFailed if it is missing or invalid."""
+    certificate = _load(path)
+    digest = certificate.fingerprint(hashes.SHA256()).hex().upper()
+    pairs = [digest[at : at + 2] for at in range(0, len(digest), 2)]
+    return CertificateFacts(_names(certificate), certificate.not_valid_after_utc, ":".join(pairs))
+
+
+def _make_authority(authority: Authority) -> None:
+    """Make the authority's certificate. A key that is there already is kept, so that machines
+    which trust a lost certificate trust the new one as well."""
+    if not authority.key.exists():
+        write_whole(authority.key, _key_pem(ec.generate_private_key(ec.SECP256R1())), 0o600)
+    key = _load_key(authority.key)
+    name = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, "Muster authority")])
+    usage = _usage(key_cert_sign=True, crl_sign=True)
+    certificate = (
+        _builder(name, name, key.public_key(), AUTHORITY_ENDS)
+        .add_extension(x509.BasicConstraints(ca=True, path_length=0), critical=True)
+        .add_extension(usage, critical=True)
+        .sign(key, hashes.SHA256())
+    )
+    write_whole(authority.certificate, _pem(certificate), 0o644)
+
+
+def _issue(authority: Authority, pair: Pair, names: Sequence[str], now: datetime) -> None:
+    """Make a key and its certificate; a crash between the two leaves a pair that does not
+    match, which is noticed."""
+    issuer = _load(authority.certificate)
+    signer = _load_key(authority.key)
+    if issuer.public_key() != signer.public_key():
+        raise SetupFailed(
+            f"{authority.key} is not the key of {authority.certificate}.",
+            remedy="Restore both from the same backup.",
+        )
+    key = ec.generate_private_key(ec.SECP256R1())
+    subject = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, pair.subject)])
+    ends = min(now + SERVER_LIFE, AUTHORITY_ENDS)
+    identifier = x509.AuthorityKeyIdentifier.from_issuer_public_key(signer.public_key())
+    uses = [ExtendedKeyUsageOID.SERVER_AUTH]
+    uses += [ExtendedKeyUsageOID.CLIENT_AUTH] if pair.as_client else []
+    certificate = (
+        _builder(subject, issuer.subject, key.public_key(), ends)
+        .add_extension(x509.BasicConstraints(ca=False, path_length=None), critical=True)
+        .add_extension(_usage(digital_signature=True), critical=True)
+        .add_extension(x509.ExtendedKeyUsage(uses), critical=False)
+        .add_extension(
+            x509.SubjectAlternativeName([_general_name(name) for name in names]), critical=False
+        )
+        .add_extension(identifier, critical=False)
+        .sign(signer, hashes.SHA256())
+    )
+    write_whole(pair.key, _key_pem(key), 0o600)
+    write_whole(pair.certificate, _pem(certificate), 0o644)
+
+
+def _builder(
+    subject: x509.Name, issuer: x509.Name, key: ec.EllipticCurvePublicKey, ends: datetime
+) -> x509.CertificateBuilder:
+    return (
+        x509.CertificateBuilder()
+        .subject_name(subject)
+        .issuer_name(issuer)
+        .public_key(key)
+        .serial_number(x509.random_serial_number())
+        .not_valid_before(VALID_FROM)
+        .not_valid_after(ends)
+        .add_extension(x509.SubjectKeyIdentifier.from_public_key(key), critical=False)
+    )
+
+
+def _usage(
+    *, digital_signature: bool = False, key_cert_sign: bool = False, crl_sign: bool = False
+) -> x509.KeyUsage:
+    return x509.KeyUsage(
+        digital_signature=digital_signature,
+        content_commitment=False,
+        key_encipherment=False,
+        data_encipherment=False,
+        key_agreement=False,
+        key_cert_sign=key_cert_sign,
+        crl_sign=crl_sign,
+        encipher_only=False,
+        decipher_only=False,
+    )
+
+
+def _general_name(name: str) -> x509.GeneralName:
+    with contextlib.suppress(ValueError):
+        return x509.IPAddress(ipaddress.ip_address(name))
+    return x509.DNSName(name)
+
+
+def _names(certificate: x509.Certificate) -> tuple[str, ...]:
+    try:
+        found = certificate.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
+    except x509.ExtensionNotFound:
+        return ()
+    return tuple(str(name.value) for name in found)
+
+
+def _facts_or_none(pair: Pair) -> CertificateFacts | None:
+    if not pair.certificate.exists() or not pair.key.exists():
+        return None
+    try:
+        served = _load(pair.certificate).public_key()
+        return read_facts(pair.certificate) if served == _load_key(pair.key).public_key() else None
+    except SetupFailed:
+        return None  # damaged, or half of a pair: it is reissued
+
+
+def _load(path: Path) -> x509.Certificate:
+    try:
+        return x509.load_pem_x509_certificate(path.read_bytes())
+    except (OSError, ValueError) as error:
+        raise SetupFailed(
+            f"The certificate {path} cannot be read: {error}.",
+            remedy="Restore it from a backup, or run this as the user that owns it.",
+        ) from error
+
+
+def _load_key(path: Path) -> ec.EllipticCurvePrivateKey:
+    try:
+        key = serialization.load_pem_private_key(path.read_bytes(), password=None)
+    except (OSError, ValueError, TypeError) as error:
+        # Omit the error's message: it may quote the file.
+        raise SetupFailed(
+            f"The key {path} cannot be read: {type(error).__name__}.",
+            remedy="Restore it from a backup, or run this as the user that owns it.",
+        ) from error
+    if not isinstance(key, ec.EllipticCurvePrivateKey):
+        raise SetupFailed(
+            f"{path} is not an elliptic-curve key.", remedy="Restore it from a backup."
+        )
+    return key
+
+
+def _pem(certificate: x509.Certificate) -> bytes:
+    return certificate.public_bytes(serialization.Encoding.PEM)
+
+
+def _key_pem(key: ec.EllipticCurvePrivateKey) -> bytes:
+    return key.private_bytes(
+        serialization.Encoding.PEM,
+        serialization.PrivateFormat.PKCS8,
+        serialization.NoEncryption(),
+    )

@@ -1,0 +1,58 @@
+"""Files that only the holder of a key can read. Whoever changes one cannot make it pass."""
+
+import os
+import secrets
+from pathlib import Path
+
+from fleet.errors import InvalidRequest
+from fleet.host.atomic_files import write_whole
+from fleet.settings import Settings
+
+_MAGIC = b"muster-sealed-1\n"
+_KEY_BYTES = 32
+_NONCE_BYTES = 12
+
+
+def backup_key(settings: Settings) -> Path:
+    """The file with the key of all backups; made when it is first needed."""
+    path = settings.home / "keys" / "backup_key"
+    if not path.exists():
+        path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+        write_whole(path, f"{secrets.token_hex(_KEY_BYTES)}\n".encode("ascii"), 0o600)
+    return path
+
+
+def is_sealed(content: bytes) -> bool:
+    return content.startswith(_MAGIC)
+
+
+def seal(content: bytes, key: Path) -> bytes:
+    from cryptography.hazmat.primitives.ciphers.aead import AESGCM  # noqa: PLC0415
+
+    nonce = os.urandom(_NONCE_BYTES)
+    return _MAGIC + nonce + AESGCM(_read(key)).encrypt(nonce, content, _MAGIC)
+
+
+def unseal(sealed: bytes, key: Path) -> bytes:
+    """The content. Raises InvalidRequest for another key, and for a file that was changed."""
+    from cryptography.exceptions import InvalidTag  # noqa: PLC0415
+    from cryptography.hazmat.primitives.ciphers.aead import AESGCM  # noqa: PLC0415
+
+    start = len(_MAGIC) + _NONCE_BYTES
+    try:
+        return AESGCM(_read(key)).decrypt(sealed[len(_MAGIC) : start], sealed[start:], _MAGIC)
+    except (InvalidTag, ValueError):
+        raise InvalidRequest(
+            f"The key in {key} does not open this file, or the file is damaged.",
+            remedy="Give the key that it was written with: --key FILE",
+        ) from None
+
+
+def _read(key: Path) -> bytes:
+    try:
+        content = bytes.fromhex(key.read_text(encoding="ascii"))
+    except (OSError, ValueError) as error:
+        raise InvalidRequest(f"{key} is no readable key: {error}") from error
+    if len(content) != _KEY_BYTES:
+        raise InvalidRequest(f"{key} is no key of {_KEY_BYTES} bytes.")
+    return content

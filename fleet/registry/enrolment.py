@@ -1,0 +1,259 @@
+"""Enrolment: what a machine's call home does.
+
+`tokens.judge` decides whether the call counts. `call_home` writes the machine, the event and the
+job of an accepted call in the caller's transaction.
+"""
+
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+from sqlalchemy import bindparam, select
+from sqlalchemy.orm import Session
+
+from fleet.errors import AlreadyEnrolled, MusterError, TokenCopied, TokenSpent
+from fleet.models import Job, Machine
+from fleet.registry import events, machines
+from fleet.registry.identity import cards
+from fleet.registry.reports import CallHome
+from fleet.registry.tables import EventRow, JobRow, MachineRow, TokenRow, new_id
+from fleet.registry.tokens import facts_of, judge, token_row
+from fleet.states import ACTIVE_JOB_STATES, JobState, MachineState
+
+HANDLE_CALL_HOME = "handle-call-home"
+_TELL_EVERY = timedelta(hours=1)
+# Events for one refusal within that time, from all addresses together.
+_MOST_TOLD = 10
+# Calls share transactions; flushing before each query would cost a third of the time.
+_JOB_OF_BOOT = (
+    select(JobRow)
+    .where(
+        JobRow.machine_id == bindparam("machine_id"),
+        JobRow.kind == HANDLE_CALL_HOME,
+        JobRow.boot_id == bindparam("boot_id"),
+    )
+    .execution_options(autoflush=False)
+)
+_OF_CARD = (
+    select(MachineRow)
+    .where(MachineRow.mac == bindparam("mac"), MachineRow.id != bindparam("but"))
+    .execution_options(autoflush=False)
+)
+
+
+@dataclass(frozen=True)
+class Accepted:
+    """The call counts. `job` is its job, which is new unless this boot has called before."""
+
+    job: Job
+    new: bool
+
+
+@dataclass(frozen=True)
+class Refused:
+    """The call does not count. The caller must still commit the event that records it."""
+
+    error: MusterError
+
+
+def call_home(
+    session: Session, token: str, report: CallHome, *, peer: str, now: datetime
+) -> Accepted | Refused:
+    """Take a call home from address `peer` under `token`.
+
+    A boot that calls again gets the same job, until a new token begins another enrolment. If its
+    address has changed, the machine has the new address from then on.
+    The caller commits in either case. Raises TokenUnknown and then writes nothing.
+    """
+    row = token_row(session, token, lock=True)
+    machine = row.machine
+    refusal = judge(facts_of(row), report.host_keys, now)
+    if row.ssh_host_keys is not None:
+        refusal = _judge_hardware(session, machine, report, refusal)
+    elif refusal is None:
+        refusal = _judge_name(session, machine, report)
+    if refusal is not None:
+        _record_refusal(session, machine, refusal, peer, now)
+        return Refused(refusal)
+    job = _job_of_boot(session, machine, report.boot_id)
+    is_known = row.ssh_host_keys is not None
+    if job is not None and is_known and machine.address == peer:
+        return Accepted(Job.model_validate(job), new=False)
+    if is_known:
+        _record_other_hardware(session, machine, report, now)
+    _note_report(row, report, peer, now)
+    if job is not None and (is_known or job.state in ACTIVE_JOB_STATES):
+        _record_call(session, machine, job, report, peer, now)
+        return Accepted(Job.model_validate(job), new=False)
+    if job is not None:
+        # Enrolled again without a reboot: this boot now belongs to the new job.
+        job.boot_id = None
+        session.flush()
+    job = _queue_job(session, machine, report.boot_id, now)
+    _record_call(session, machine, job, report, peer, now)
+    # A machine that is being configured keeps its state; the new job waits for its lock.
+    if machine.state != MachineState.CONFIGURING:
+        machines.move(
+            session,
+            machine,
+            MachineState.CALLED_HOME,
+            now=now,
+            message=f"{machine.name} waits to be configured",
+            job_id=job.id,
+        )
+    return Accepted(Job.model_validate(job), new=True)
+
+
+def _job_of_boot(session: Session, machine: MachineRow, boot_id: str) -> JobRow | None:
+    query = _JOB_OF_BOOT
+    if machine.boot_id == boot_id:
+        # Its first call may be in this transaction, and not flushed yet.
+        query = query.execution_options(autoflush=True)
+    return session.scalar(query, {"machine_id": machine.id, "boot_id": boot_id})
+
+
+def _queue_job(session: Session, machine: MachineRow, boot_id: str, now: datetime) -> JobRow:
+    job = JobRow(
+        id=new_id(),
+        machine_id=machine.id,
+        machine=machine,
+        kind=HANDLE_CALL_HOME,
+        state=JobState.QUEUED,
+        boot_id=boot_id,
+        attempts=0,
+        created_at=now,
+    )
+    session.add(job)
+    return job
+
+
+def _note_report(row: TokenRow, report: CallHome, peer: str, now: datetime) -> None:
+    machine = row.machine
+    if row.ssh_host_keys is None:
+        # Its life begins anew: the machine also needs it while it is configured.
+        row.expires_at = max(row.expires_at, now + (row.expires_at - row.created_at))
+    row.ssh_host_keys = list(report.host_keys)
+    machine.ssh_host_keys = list(report.host_keys)
+    machine.address = peer
+    machine.boot_id = report.boot_id
+    if machine.smbios_uuid is None:
+        # A PC that booted from the network keeps the MAC address it booted with.
+        machine.mac = report.mac or machine.mac
+    machine.hardware = report.hardware or machine.hardware
+    machine.updated_at = now
+
+
+def _record_call(
+    session: Session, machine: MachineRow, job: JobRow, report: CallHome, peer: str, now: datetime
+) -> None:
+    claims = {
+        "address": report.address if report.address not in (None, peer) else None,
+        "hostname": report.hostname if report.hostname != machine.name else None,
+    }
+    data = {"peer": peer, "boot_id": report.boot_id}
+    data |= {f"claimed_{name}": value for name, value in claims.items() if value is not None}
+    events.record(
+        session,
+        at=now,
+        kind="call-home",
+        message=f"{machine.name} called home from {peer}",
+        machine_id=machine.id,
+        job_id=job.id,
+        data=data,
+    )
+
+
+def _judge_name(session: Session, machine: MachineRow, report: CallHome) -> MusterError | None:
+    """The reason to refuse a first call, if this PC is managed under another name already.
+
+    Otherwise both names would be configured on it in turns. A copied disk has the same host keys,
+    but another network card.
+    """
+    for other in session.scalars(_OF_CARD, {"mac": report.mac, "but": machine.id}):
+        is_same = other.ssh_host_keys == list(report.host_keys)
+        if is_same and Machine.model_validate(other).can_be_managed:
+            return AlreadyEnrolled(
+                f"The PC that calls as {machine.name} is {other.name} already.",
+                remedy=f"To enrol it afresh: muster machine retire {other.name}; it then calls "
+                f"again by itself. To leave it {other.name}: muster machine retire {machine.name}",
+            )
+    return None
+
+
+def _judge_hardware(
+    session: Session, machine: MachineRow, report: CallHome, refusal: MusterError | None
+) -> MusterError | None:
+    """The reason to refuse the call, if `refusal` is none yet, because another PC makes it.
+
+    While the first PC is being configured, its address must not become that of a copy. Once it is
+    ready, a copy must not take itself for ready too.
+    """
+    before, after = _other_cards(machine, report)
+    is_spent = isinstance(refusal, TokenSpent)
+    if not before or not (is_spent or refusal is None):
+        return refusal
+    if not is_spent and not machines.has_active_job(session, machine.id):
+        return None  # a disk that was moved looks the same, and its first PC is gone
+    return TokenCopied(
+        f"Another PC, with the network card {min(after)}, calls with the token of {machine.name}: "
+        "a copied disk?",
+        remedy="Enrol it as a machine of its own: muster machine add NAME. If the disk was moved "
+        f"there, make a new token: muster machine token {machine.name}",
+    )
+
+
+def _other_cards(machine: MachineRow, report: CallHome) -> tuple[frozenset[str], frozenset[str]]:
+    """The machine's network cards before and now; empty unless all have changed."""
+    before = cards(machine.mac, machine.hardware)
+    after = cards(report.mac, report.hardware)
+    if not before or not after or before & after:
+        return frozenset(), frozenset()
+    return before, after
+
+
+def _record_other_hardware(
+    session: Session, machine: MachineRow, report: CallHome, now: datetime
+) -> None:
+    """Record that none of the machine's network cards is one it had before.
+
+    Its disk was either copied or moved to another PC. Both have the same token and keys, so an
+    operator must decide.
+    """
+    before, after = _other_cards(machine, report)
+    if not before:
+        return
+    events.record(
+        session,
+        at=now,
+        kind="other-hardware",
+        machine_id=machine.id,
+        message=f"{machine.name} calls from other hardware, with the network card {min(after)} "
+        f"after {min(before)}. If its disk was copied, only one of both PCs is configured: enrol "
+        "the other as a machine of its own (muster machine add NAME).",
+        data={"before": sorted(before), "after": sorted(after)},
+    )
+
+
+def _record_refusal(
+    session: Session, machine: MachineRow, refusal: MusterError, peer: str, now: datetime
+) -> None:
+    """Record a refusal, once an hour for each address.
+
+    A machine with an old token calls for ever; more events would push older ones out of its
+    timeline.
+    """
+    told = session.scalars(
+        select(EventRow.data)
+        .where(EventRow.machine_id == machine.id, EventRow.kind == "call-home-refused")
+        .where(EventRow.message == str(refusal), EventRow.at.between(now - _TELL_EVERY, now))
+        .limit(_MOST_TOLD)
+    ).all()
+    if len(told) == _MOST_TOLD or peer in [(data or {}).get("peer") for data in told]:
+        return
+    events.record(
+        session,
+        at=now,
+        kind="call-home-refused",
+        message=str(refusal),
+        machine_id=machine.id,
+        data={"peer": peer, "why": refusal.slug},
+    )

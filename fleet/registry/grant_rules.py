@@ -1,0 +1,144 @@
+"""The rules for grants: what each allows, and when. Pure."""
+
+from datetime import datetime, timedelta
+
+from fleet.errors import IllegalTransition, InvalidRequest
+from fleet.hardware import Disk, Hardware
+from fleet.models import SMALLEST_DISK, TOO_SMALL, DiskSelector, Grant, GrantKind
+from fleet.registry.tables import MachineRow
+from fleet.states import MachineState, check_machine_transition
+
+# Between the script and the seed lies the download of a kernel and an initrd.
+FETCH_LIFE = timedelta(minutes=15)
+_NO_INSPECTION = frozenset(
+    {MachineState.INSTALLING, MachineState.CONFIGURING, MachineState.RETIRED}
+)
+
+
+def is_live(found: Grant, now: datetime) -> bool:
+    """Whether a grant may still be claimed.
+
+    If the clock was set back to before the grant was given, it may not: it would live too long.
+    """
+    waits = found.claimed_at is None and found.revoked_at is None
+    return waits and found.created_at <= now < found.expires_at
+
+
+def state_allows(kind: GrantKind, state: MachineState) -> bool:
+    """Whether a machine in this state may still claim a grant of this kind."""
+    if kind is GrantKind.INSTALL:
+        return state is MachineState.APPROVED
+    return state not in _NO_INSPECTION
+
+
+def why_no_seed(found: Grant, now: datetime, peer: str) -> str:
+    """Why the address `peer` may not fetch the seed of a grant; empty if it may."""
+    if found.revoked_at is not None:
+        return "the grant was revoked"
+    if found.fetched_at is not None:
+        return "it was fetched before"
+    if found.finished_at is not None:
+        return "the machine has gone on without it"
+    if found.claimed_at is None or not found.claimed_at <= now < found.claimed_at + FETCH_LIFE:
+        return "it was not fetched in time"
+    if found.claimed_from != peer:
+        return "another address asks than the one that claimed the grant"
+    return ""
+
+
+def last_heard(found: Grant) -> datetime:
+    """When the grant's installer last reported, fetched its seed, or claimed the grant."""
+    said = (found.created_at, found.claimed_at, found.fetched_at, found.last_report_at)
+    return max(moment for moment in said if moment is not None)
+
+
+def is_stale(found: Grant, *, now: datetime, after: float) -> bool:
+    """Whether a claimed grant has not ended, and its installer was silent for `after` seconds."""
+    at_work = found.claimed_at and not found.finished_at and not found.revoked_at
+    return bool(at_work) and (now - last_heard(found)).total_seconds() > after
+
+
+def stale_line(found: Grant | None, after: float, *, now: datetime) -> str | None:
+    """The last log line of a stale installer ("" if it sent none); None if it is not stale."""
+    if found is None or not is_stale(found, now=now, after=after):
+        return None
+    return found.last_line or ""
+
+
+def check_request(row: MachineRow, kind: GrantKind, selector: DiskSelector | None) -> None:
+    """Raise InvalidRequest or IllegalTransition unless the machine may get such a grant."""
+    if row.smbios_uuid is None or row.mac is None:
+        raise InvalidRequest(
+            f"{row.name} has never booted from the network, so its boots cannot be recognised.",
+            remedy="Switch the PC on with network boot first: it appears in `muster machine list` "
+            "as discovered, and is approved under the name it has there.",
+        )
+    if row.architecture != "x86_64":
+        raise InvalidRequest(
+            f"{row.name} is {row.architecture}, but Muster installs Debian 13 for x86_64.",
+            remedy="Debian 13 needs a 64-bit CPU; this PC can only boot its own disk.",
+        )
+    state = MachineState(row.state)
+    if kind is GrantKind.INSPECT:
+        if selector is not None:
+            raise InvalidRequest("An inspection writes to no disk, so none can be named.")
+        if state in _NO_INSPECTION:
+            raise IllegalTransition(
+                f"Machine {row.name} is {state} and cannot be inspected now.",
+                remedy=f"See how it stands: muster machine show {row.name}",
+            )
+        return
+    if selector is None:
+        raise InvalidRequest(
+            "An installation wipes a disk, so the disk must be named.",
+            remedy=f"muster machine approve {row.name} --disk SERIAL --wipe",
+        )
+    if state is not MachineState.APPROVED:
+        check_machine_transition(row.name, state, MachineState.APPROVED)
+    _check_disk(row.name, selector, row.inspection)
+
+
+def _check_disk(name: str, selector: DiskSelector, inspection: Hardware | None) -> None:
+    """Raise InvalidRequest unless the last inspection, if any, saw this disk and found it fit."""
+    disks = inspection.disks if inspection else ()
+    if not disks or selector.by == "smallest":
+        return
+    found = [disk for disk in disks if _is_named(disk, selector)]
+    unfit = [why for disk in found if (why := disk.unfit or _too_small(disk))]
+    if len(found) == 1 and not unfit:
+        return
+    why = "saw no such disk" if not found else f"says of it: {' '.join(unfit)}"
+    why = "saw several such disks" if len(found) > 1 else why
+    raise InvalidRequest(
+        f"The inspection of {name} {why}: {selector.value}.",
+        remedy=f"See what it has: muster machine disks {name}; if that has changed: "
+        f"muster machine inspect {name}",
+    )
+
+
+def health_warning(selector: DiskSelector, inspection: Hardware | None) -> str:
+    """The warning for an operator who chooses a disk that reports to fail soon; else empty."""
+    disk = meant_disk(selector, inspection)
+    if disk is None or disk.health != "failing":
+        return ""
+    return f"{selector.words} expects to fail soon, by its own word (SMART): better take another"
+
+
+def meant_disk(selector: DiskSelector, inspection: Hardware | None) -> Disk | None:
+    """The disk that the installer will choose, as far as an inspection can tell."""
+    disks = inspection.disks if inspection else ()
+    if selector.by == "smallest":
+        fit = [disk for disk in disks if not disk.unfit and not _too_small(disk)]
+        return min(fit, key=lambda disk: disk.size_bytes or 0, default=None)
+    return next((disk for disk in disks if _is_named(disk, selector)), None)
+
+
+def _too_small(disk: Disk) -> str:
+    size = disk.size_bytes
+    return TOO_SMALL if size is not None and size < SMALLEST_DISK else ""
+
+
+def _is_named(disk: Disk, selector: DiskSelector) -> bool:
+    if selector.by == "serial":
+        return (disk.serial or "").strip() == selector.value
+    return selector.value in disk.by_id

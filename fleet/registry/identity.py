@@ -1,0 +1,35 @@
+"""Which machines of the registry are the same PC. Pure.
+
+A PC looks like a new one when it boots through another network card, or when its owner has enrolled
+it by hand before.
+"""
+
+from fleet.hardware import Hardware
+from fleet.registry.tables import MachineRow
+
+NO_UUID = "00000000-0000-0000-0000-000000000000"
+
+
+def cards(mac: str | None, *reported: Hardware | None) -> frozenset[str]:
+    """The MAC addresses of a machine's network cards, as far as it reported them."""
+    return frozenset([mac] if mac else []).union(*(each.macs for each in reported if each))
+
+
+def cards_of(row: MachineRow) -> frozenset[str]:
+    """The MAC addresses of all network cards that the machine ever reported."""
+    return cards(row.mac, row.hardware, row.inspection)
+
+
+def is_same_pc(one: MachineRow, other: MachineRow) -> bool:
+    """Whether two machines of the registry are one PC: they share a network card.
+
+    Their UUIDs tell PCs apart that take turns with one USB network adapter.
+    """
+    uuids = [_uuids_of(row) for row in (one, other)]
+    return bool(cards_of(one) & cards_of(other)) and (not all(uuids) or bool(uuids[0] & uuids[1]))
+
+
+def _uuids_of(row: MachineRow) -> set[str]:
+    said = {row.smbios_uuid, *(each.uuid for each in (row.hardware, row.inspection) if each)}
+    # Old firmware and the kernel differ in the byte order of the first half.
+    return {uuid.lower()[-17:] for uuid in said if uuid and uuid != NO_UUID}

@@ -1,0 +1,227 @@
+"""Store the reports of installers and inspections, and summarise an installation's status.
+
+Reports need the token of a claimed grant. `judge` decides whether a report is news, so that each
+phase is in the machine's timeline only once.
+"""
+
+from datetime import datetime, timedelta
+from enum import StrEnum
+from typing import Literal
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from fleet.errors import GrantRefused, InvalidRequest
+from fleet.hardware import Hardware
+from fleet.models import Frozen, Grant, GrantKind, Machine
+from fleet.registry import events, grant_rules, grants, machines
+from fleet.registry.tables import GrantRow, MachineRow
+from fleet.remote_text import inert
+from fleet.states import MachineState
+
+_HEARD_EVERY = timedelta(seconds=15)
+
+
+class Phase(StrEnum):
+    """The phases of an installer or an inspection, in order. The last three end it."""
+
+    STARTED = "started"
+    DISK_CHOSEN = "disk-chosen"
+    PARTITIONED = "partitioned"
+    BASE_INSTALLED = "base-installed"
+    FINISHED = "finished"
+    ABORTED = "aborted"
+    INSPECTED = "inspected"
+
+
+_ORDER = {phase: number for number, phase in enumerate(Phase)}
+_OUTCOMES = {Phase.FINISHED: "installed", Phase.ABORTED: "aborted", Phase.INSPECTED: "inspected"}
+_OF_INSPECTION = frozenset({Phase.STARTED, Phase.ABORTED, Phase.INSPECTED})
+
+
+class InstallStatus(Frozen):
+    """The state of a machine's newest grant: one word, one sentence, and what to do next."""
+
+    word: Literal["none", "waiting", "expired", "running", "stale", "ended", "revoked"]
+    text: str
+    remedy: str = ""
+
+
+def judge(grant: Grant, new: Phase) -> bool:
+    """Whether a report of phase `new` is news. Pure.
+
+    A repeated phase, an earlier one, and any phase after the end are not. Raises InvalidRequest for
+    a phase that this kind of grant does not have.
+    """
+    fits = new in _OF_INSPECTION if grant.kind is GrantKind.INSPECT else new is not Phase.INSPECTED
+    if not fits:
+        raise InvalidRequest(f"A grant to {grant.kind} has no phase {new}.")
+    if grant.finished_at is not None:
+        return False
+    return grant.phase is None or _ORDER[new] > _ORDER[Phase(grant.phase)]
+
+
+def report(session: Session, token: str, phase: Phase, message: str, *, now: datetime) -> Grant:
+    """Record a report that came with a report token. `message` is remote text.
+
+    `finished` makes the machine `installed`, `aborted` makes it `failed`. Raises TokenUnknown,
+    InvalidRequest, or GrantRefused (no more reports; a disk chosen after the end), with nothing
+    written.
+    """
+    row = grants.report_row(session, token, now=now)
+    message = inert(message)
+    news = judge(Grant.model_validate(row), phase)
+    if phase is Phase.DISK_CHOSEN and row.finished_at is not None:
+        # The installer writes to the disk once this report is accepted.
+        raise GrantRefused(
+            f"The grant of {row.machine.name} has ended ({row.outcome}): no disk may be written.",
+            remedy=f"To install it again: muster machine approve {row.machine.name}",
+        )
+    row.last_report_at = now
+    if news:
+        _take(session, row, phase, message, now)
+    session.flush()
+    return Grant.model_validate(row)
+
+
+def take_inspection(session: Session, token: str, found: Hardware, *, now: datetime) -> Grant:
+    """Store what an inspection found, and end its grant.
+
+    Raises TokenUnknown, GrantRefused, or InvalidRequest under a grant to install.
+    """
+    row = grants.report_row(session, token, now=now)
+    if row.kind != GrantKind.INSPECT:
+        raise InvalidRequest("This grant is for an installation, not for an inspection.")
+    machine = row.machine
+    # A repeated report changes nothing. The grant shows it; the clock may have been set back.
+    if row.finished_at is None:
+        machine.inspection, machine.inspected_at, machine.updated_at = found, now, now
+    row.last_report_at = now
+    if judge(Grant.model_validate(row), Phase.INSPECTED):
+        _take(session, row, Phase.INSPECTED, f"{len(found.disks)} disks seen", now)
+    session.flush()
+    return Grant.model_validate(row)
+
+
+def inspection_of(session: Session, reference: str) -> Hardware | None:
+    """What the machine's last inspection found, or None. Raises UnknownMachine."""
+    row = session.get(MachineRow, machines.get(session, reference).id)
+    return None if row is None else row.inspection
+
+
+def status(machine: Machine, grant: Grant | None, *, now: datetime, after: float) -> InstallStatus:
+    """The state of the machine's newest grant, for the operator. Pure."""
+    again = f"muster machine approve {machine.name} --disk SERIAL --wipe"
+    if grant is None:
+        return InstallStatus(word="none", text="no grant: it boots its own disk")
+    what = f"grant to {grant.kind}"
+    if grant.revoked_at is not None:
+        return InstallStatus(word="revoked", text=f"{what} revoked: it boots its own disk")
+    if grant.finished_at is not None:
+        return InstallStatus(word="ended", text=f"{what} ended: {grant.outcome}")
+    if grant.claimed_at is None:
+        return _waiting(machine, grant, what, now)
+    phase = grant.phase or ("given the installer" if grant.fetched_at else "given its boot script")
+    line = f"; its last line: {grant.last_line}" if grant.last_line else ""
+    if not grant_rules.is_stale(grant, now=now, after=after):
+        return InstallStatus(word="running", text=f"{what} running: {phase}{line}")
+    last = grant_rules.last_heard(grant)
+    verb = "installing" if grant.kind is GrantKind.INSTALL else "inspecting"
+    return InstallStatus(
+        word="stale",
+        text=f"{verb} (stale): {phase}, nothing heard since {last:%F %T}Z{line}",
+        remedy="Its next boot goes to its own disk. Look at its screen; to begin anew: "
+        + (again if grant.kind is GrantKind.INSTALL else f"muster machine inspect {machine.name}"),
+    )
+
+
+def shown_state(machine: Machine, grant: Grant | None, *, now: datetime, after: float) -> str:
+    """The machine's state as commands print it: `installing (stale)` if its installer is silent."""
+    stale = grant is not None and grant_rules.is_stale(grant, now=now, after=after)
+    if machine.state is MachineState.INSTALLING and stale:
+        return f"{machine.state} (stale)"
+    return str(machine.state)
+
+
+def newest_grants(session: Session, machine_ids: list[str]) -> dict[str, Grant]:
+    """The newest grant of each of these machines that has one."""
+    rows = session.scalars(
+        select(GrantRow)
+        .where(GrantRow.machine_id.in_(machine_ids))
+        .order_by(grants.is_open(), GrantRow.created_at)
+    )
+    return {row.machine_id: Grant.model_validate(row) for row in rows}
+
+
+def installing_from(session: Session, address: str) -> Grant | None:
+    """The newest unended grant whose seed was fetched from `address`."""
+    row = session.scalar(
+        select(GrantRow)
+        .where(
+            GrantRow.fetched_from == address,
+            GrantRow.finished_at.is_(None),
+            GrantRow.revoked_at.is_(None),
+        )
+        .order_by(GrantRow.fetched_at.desc())
+        .limit(1)
+    )
+    return None if row is None else Grant.model_validate(row)
+
+
+def heard(session: Session, grant_id: str, line: str, *, now: datetime) -> None:
+    """Store the installer's newest log line (remote text), but not more often than needed."""
+    row = session.get(GrantRow, grant_id)
+    if row is None or row.finished_at is not None:
+        return
+    if row.last_report_at is None or abs(now - row.last_report_at) >= _HEARD_EVERY:
+        row.last_report_at, row.last_line = now, inert(line)
+
+
+def _waiting(machine: Machine, grant: Grant, what: str, now: datetime) -> InstallStatus:
+    disk = f" on {grant.disk.words}" if grant.disk else ""
+    if grant_rules.is_live(grant, now):
+        return InstallStatus(
+            word="waiting",
+            text=f"{what}{disk} waits for its next boot from the network, "
+            f"until {grant.expires_at:%F %T}Z",
+            remedy=f"Switch it on; to take it back: muster machine revoke {machine.name}",
+        )
+    return InstallStatus(
+        word="expired",
+        text=f"{what}{disk} expired at {grant.expires_at:%F %T}Z: it boots its own disk",
+        remedy=f"Approve it anew: muster machine approve {machine.name} --disk SERIAL --wipe",
+    )
+
+
+def _take(session: Session, row: GrantRow, phase: Phase, message: str, now: datetime) -> None:
+    row.phase = phase
+    if phase in _OUTCOMES:
+        row.finished_at, row.outcome = now, _OUTCOMES[phase]
+    session.flush()
+    events.record(
+        session,
+        at=now,
+        kind=f"installer-{phase}",
+        machine_id=row.machine_id,
+        message=message or phase,
+        data={"grant_id": row.id},
+    )
+    if row.machine.state != MachineState.INSTALLING or row.kind != GrantKind.INSTALL:
+        return
+    if phase is Phase.FINISHED:
+        machines.move(
+            session,
+            row.machine,
+            MachineState.INSTALLED,
+            now=now,
+            message=f"{row.machine.name} is installed and boots its own disk",
+        )
+    elif phase is Phase.ABORTED:
+        machines.move(
+            session,
+            row.machine,
+            MachineState.FAILED,
+            now=now,
+            message="the installer gave up",
+            reason=f"the installer gave up: {message}" if message else "the installer gave up",
+        )

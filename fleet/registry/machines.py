@@ -1,0 +1,329 @@
+"""Machines in the registry: add, find, and every change of state.
+
+Only this file assigns a machine's state, and every change is recorded as an event.
+"""
+
+import ipaddress
+from collections.abc import Mapping
+from datetime import datetime
+
+from sqlalchemy import func, select, update
+from sqlalchemy.exc import IntegrityError
+from sqlalchemy.orm import Session
+
+from fleet import groups
+from fleet.errors import InvalidRequest, NameTaken, UnknownMachine
+from fleet.models import GrantKind, Machine
+from fleet.names import check_name, did_you_mean, same_names
+from fleet.registry import events
+from fleet.registry.tables import EventRow, GrantRow, JobRow, MachineRow, TokenRow
+from fleet.states import ACTIVE_JOB_STATES, JobState, MachineState, check_machine_transition
+
+
+def add(session: Session, name: str, *, now: datetime) -> Machine:
+    """Add a machine that an operator approved by naming it.
+
+    Raises InvalidName or NameTaken.
+    """
+    _check_new_name(session, name)
+    row = MachineRow(name=name, state=MachineState.APPROVED, created_at=now, updated_at=now)
+    try:
+        with session.begin_nested():
+            session.add(row)
+    except IntegrityError as error:
+        raise _name_taken(name) from error
+    events.record(
+        session, at=now, kind="added", message=f"{name} added and approved", machine_id=row.id
+    )
+    return Machine.model_validate(row)
+
+
+def get(session: Session, reference: str) -> Machine:
+    """The machine with this id, or the living one with this name. Raises UnknownMachine."""
+    return Machine.model_validate(_row(session, reference))
+
+
+def find(session: Session, said: str) -> Machine:
+    """The machine that a person means: like `get`, but `lab1` and `LAB-01` find lab-1 too.
+
+    Use it only for reading; a change needs the exact name. Raises UnknownMachine.
+    """
+    try:
+        return get(session, said)
+    except UnknownMachine:
+        same = same_names(said, _names(session))
+        if len(same) != 1:
+            raise
+        return get(session, same[0])
+
+
+def locked(session: Session, reference: str) -> MachineRow:
+    """The machine's row, locked until the transaction ends.
+
+    Raises UnknownMachine.
+    """
+    return _row(session, reference, lock=True)
+
+
+def rename(session: Session, reference: str, name: str, *, now: datetime) -> Machine:
+    """Rename a machine. Raises UnknownMachine, InvalidName, NameTaken."""
+    row = _row(session, reference, lock=True)
+    old = row.name
+    if old == name:
+        return Machine.model_validate(row)
+    _check_new_name(session, name)
+    try:
+        with session.begin_nested():
+            row.name, row.updated_at = name, now
+    except IntegrityError as error:
+        raise _name_taken(name) from error
+    events.record(
+        session,
+        at=now,
+        kind="renamed",
+        message=f"{old} is called {name}",
+        machine_id=row.id,
+        data={"from": old, "to": name},
+    )
+    return Machine.model_validate(row)
+
+
+def renames(session: Session) -> list[tuple[Machine, str, datetime]]:
+    """Every rename: the machine as it is now, its former name, and the time."""
+    query = select(MachineRow, EventRow).join(EventRow, EventRow.machine_id == MachineRow.id)
+    return [
+        (Machine.model_validate(row), event.data["from"], event.at)
+        for row, event in session.execute(query.where(EventRow.kind == "renamed"))
+        if event.data
+    ]
+
+
+def readdress(session: Session, reference: str, address: str, *, now: datetime) -> Machine:
+    """Change the address at which a machine is reached. Its host keys stay pinned.
+
+    Raises UnknownMachine, or InvalidRequest for an invalid address.
+    """
+    try:
+        plain = str(ipaddress.ip_address(address.strip()))
+    except ValueError:
+        raise InvalidRequest(f"{address[:80]!r} is not an IP address.") from None
+    row = _row(session, reference, lock=True)
+    old = row.address
+    if old != plain:
+        row.address, row.updated_at = plain, now
+        events.record(
+            session,
+            at=now,
+            kind="readdressed",
+            message=f"{row.name} is reached at {plain}",
+            machine_id=row.id,
+            data={"from": old, "to": plain},
+        )
+    return Machine.model_validate(row)
+
+
+def label(
+    session: Session, reference: str, changes: Mapping[str, str | None], *, now: datetime
+) -> Machine:
+    """Set labels of a machine; None removes one.
+
+    Raises UnknownMachine, or InvalidRequest as `groups.changed` does.
+    """
+    row = _row(session, reference, lock=True)
+    after = groups.changed(row.labels, changes, _names(session))
+    if after != row.labels:
+        row.labels = after  # `updated_at` stays: `machine list` shows the age of the state
+        told = ", ".join(f"{key}={value}".rstrip("=") for key, value in sorted(after.items()))
+        events.record(
+            session,
+            at=now,
+            kind="labelled",
+            message=f"{row.name} is labelled {told}" if told else f"{row.name} has no label now",
+            machine_id=row.id,
+            data={"labels": after},
+        )
+    return Machine.model_validate(row)
+
+
+def listing(
+    session: Session,
+    *,
+    retired: bool = False,
+    state: MachineState | None = None,
+    after: str | None = None,
+    limit: int | None = None,
+) -> list[Machine]:
+    """All machines by name; retired ones only with `retired`.
+
+    With `after`, the id or name of a machine, those that follow it. Raises UnknownMachine.
+    """
+    query = select(MachineRow).order_by(MachineRow.name, MachineRow.id).limit(limit)
+    if after is not None:
+        last = _row(session, after)
+        namesake = (MachineRow.name == last.name) & (MachineRow.id > last.id)
+        query = query.where((MachineRow.name > last.name) | namesake)
+    if state is not None:
+        query = query.where(MachineRow.state == state)
+    elif not retired:
+        query = query.where(MachineRow.state != MachineState.RETIRED)
+    return [Machine.model_validate(row) for row in session.scalars(query)]
+
+
+def counts(session: Session) -> dict[str, int]:
+    """How many machines are in each state."""
+    tally = {str(state): 0 for state in MachineState}
+    found = session.execute(select(MachineRow.state, func.count()).group_by(MachineRow.state))
+    return tally | {state: count for state, count in found}  # noqa: C416 - rows are no mapping
+
+
+def transition(
+    session: Session,
+    machine_id: str,
+    new: MachineState,
+    *,
+    now: datetime,
+    message: str,
+    reason: str | None = None,
+    job_id: str | None = None,
+) -> Machine:
+    """Move a machine to state `new` and record it. Nothing happens if it is in that state.
+
+    `machine show` prints `reason`. Raises UnknownMachine, IllegalTransition.
+    """
+    row = _row(session, machine_id, lock=True)
+    move(session, row, new, now=now, message=message, reason=reason, job_id=job_id)
+    return Machine.model_validate(row)
+
+
+def move(
+    session: Session,
+    row: MachineRow,
+    new: MachineState,
+    *,
+    now: datetime,
+    message: str,
+    reason: str | None = None,
+    job_id: str | None = None,
+) -> None:
+    """`transition` for a caller that has locked the row in this transaction."""
+    old = MachineState(row.state)
+    if old is new:
+        return
+    check_machine_transition(row.name, old, new)
+    _settle_grants(session, row, new, now)
+    row.state = new
+    row.reason = reason
+    row.updated_at = now
+    if new is MachineState.READY:
+        row.ready_at = now
+    events.record(
+        session,
+        at=now,
+        kind=new,
+        message=message,
+        machine_id=row.id,
+        job_id=job_id,
+        data={"from": old, "to": new},
+    )
+
+
+def retire(session: Session, reference: str, *, now: datetime) -> Machine:
+    """Retire a machine: revoke its tokens and grants, and cancel its jobs that Prefect lacks.
+
+    Raises UnknownMachine, IllegalTransition (already retired).
+    """
+    row = _row(session, reference, lock=True)
+    check_machine_transition(row.name, MachineState(row.state), MachineState.RETIRED)
+    end_enrolment(session, row.id, now=now, reason="the machine was retired")
+    return transition(session, row.id, MachineState.RETIRED, now=now, message=f"{row.name} retired")
+
+
+def end_enrolment(session: Session, machine_id: str, *, now: datetime, reason: str) -> None:
+    """Revoke the machine's tokens, and cancel the jobs that Prefect does not have."""
+    session.execute(
+        update(TokenRow)
+        .where(TokenRow.machine_id == machine_id, TokenRow.revoked_at.is_(None))
+        .values(revoked_at=now)
+    )
+    session.execute(
+        update(JobRow)
+        .where(JobRow.machine_id == machine_id, JobRow.state == JobState.QUEUED)
+        .values(state=JobState.CANCELLED, finished_at=now, error=reason)
+    )
+
+
+def has_active_job(session: Session, machine_id: str) -> bool:
+    query = select(JobRow.id).where(
+        JobRow.machine_id == machine_id, JobRow.state.in_(ACTIVE_JOB_STATES)
+    )
+    return session.scalar(query.limit(1)) is not None
+
+
+def _settle_grants(session: Session, row: MachineRow, new: MachineState, now: datetime) -> None:
+    """Revoke grants that do not fit the machine's new state.
+
+    A grant to install waits while the machine is `approved`, and is used while it is `installing`.
+    In any other state it must go, or a later approval would find it still waiting.
+    """
+    # Only machines that booted from the network have grants.
+    if row.smbios_uuid is None or new in {MachineState.INSTALLING, MachineState.INSTALLED}:
+        return
+    still_open = (
+        update(GrantRow)
+        .where(GrantRow.machine_id == row.id)
+        .where(GrantRow.finished_at.is_(None), GrantRow.revoked_at.is_(None))
+    )
+    if new is not MachineState.RETIRED:
+        still_open = still_open.where(GrantRow.kind == GrantKind.INSTALL)
+    if (row.state, new) == (MachineState.INSTALLING, MachineState.CALLED_HOME):
+        # The installer's last report was lost, but the installed system has called home.
+        session.execute(
+            still_open.where(GrantRow.claimed_at.is_not(None)).values(
+                finished_at=now, outcome="installed"
+            )
+        )
+    session.execute(still_open.values(revoked_at=now))
+
+
+def _check_new_name(session: Session, name: str) -> None:
+    """Raise InvalidName, or NameTaken if the name is another machine's id or a group's.
+
+    An id or a limit must never lead to the wrong machine.
+    """
+    if session.get(MachineRow, check_name(name)) is not None:
+        raise NameTaken(f"{name} is the id of a machine.", remedy="Take another name.")
+    if name in groups.FROM_HARDWARE or name in _labelled_groups(session):
+        raise NameTaken(f"{name} is a group of machines.", remedy="Take another name.")
+
+
+def _labelled_groups(session: Session) -> set[str]:
+    living = select(MachineRow.labels).where(MachineRow.state != MachineState.RETIRED)
+    return {groups.group_of(*pair) for labels in session.scalars(living) for pair in labels.items()}
+
+
+def _name_taken(name: str) -> NameTaken:
+    return NameTaken(
+        f"A machine called {name} exists.",
+        remedy=f"Take another name, or retire it first: muster machine retire {name}",
+    )
+
+
+def _row(session: Session, reference: str, *, lock: bool = False) -> MachineRow:
+    by_name = (MachineRow.name == reference) & (MachineRow.state != MachineState.RETIRED)
+    query = select(MachineRow).where((MachineRow.id == reference) | by_name)
+    if lock:
+        # Read again: the row may have changed while this transaction waited for the lock.
+        query = query.with_for_update().execution_options(populate_existing=True)
+    row = session.scalar(query)
+    if row is None:
+        meant = did_you_mean(reference, _names(session))
+        raise UnknownMachine(
+            f"There is no machine {reference[:80]!r}.", remedy=meant or "See: muster machine list"
+        )
+    return row
+
+
+def _names(session: Session) -> list[str]:
+    """The names of all living machines."""
+    living = MachineRow.state != MachineState.RETIRED
+    return list(session.scalars(select(MachineRow.name).where(living).order_by(MachineRow.name)))

@@ -1,0 +1,62 @@
+"""Jobs of machines that reboot while they are configured: each boot calls home and adds a job."""
+
+from collections.abc import Sequence
+from datetime import datetime
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from fleet.models import Job
+from fleet.registry import jobs
+from fleet.registry.tables import JobRow
+from fleet.states import JobState
+
+_MOST_BOOTS = 10
+
+
+def superseded(unfinished: Sequence[Job]) -> list[Job]:
+    """The jobs that a later boot of their machine replaced. Pure.
+
+    Otherwise a machine in a boot loop would take up every worker. The newest job of each machine
+    stays, and so does the first that runs, because it holds the machine's lock.
+    """
+    of_machine: dict[str, list[Job]] = {}
+    for job in sorted(unfinished, key=lambda job: job.created_at):
+        of_machine.setdefault(job.machine_id, []).append(job)
+    return [
+        job
+        for waiting in of_machine.values()
+        for job in waiting[:-1]
+        if job is not min(waiting, key=_began)
+    ]
+
+
+def failed_boots(session: Session, job_id: str) -> int:
+    """How many runs in a row, before this job's, were interrupted by the boot that led to the next.
+
+    The previous run may not have recorded its end yet.
+    """
+    job = jobs.get(session, job_id)
+    query = (
+        select(JobRow)
+        .where(JobRow.machine_id == job.machine_id, JobRow.created_at < job.created_at)
+        .order_by(JobRow.created_at.desc())
+    )
+    count = 0
+    for row in session.scalars(query.limit(_MOST_BOOTS)):
+        earlier = Job.model_validate(row)
+        if not _was_at_work(earlier, job.created_at):
+            break
+        job, count = earlier, count + 1
+    return count
+
+
+def _was_at_work(job: Job, at: datetime) -> bool:
+    """Whether the job was running at that time, and did not succeed."""
+    if job.state not in {JobState.FAILED, JobState.RUNNING} or job.started_at is None:
+        return False
+    return job.started_at <= at and (job.finished_at is None or at <= job.finished_at)
+
+
+def _began(job: Job) -> tuple[bool, datetime]:
+    return job.state is not JobState.RUNNING, job.started_at or job.created_at

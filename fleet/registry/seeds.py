@@ -1,0 +1,90 @@
+"""Seeds: what an installer fetches once, under the token of a claimed grant."""
+
+import secrets
+from dataclasses import dataclass, field
+from datetime import datetime
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from fleet.errors import GrantRefused
+from fleet.models import Grant, GrantKind, Machine
+from fleet.registry import events, grant_rules
+from fleet.registry.enrolment import Refused
+from fleet.registry.grants import by_digest
+from fleet.registry.tables import EventRow, GrantRow
+from fleet.registry.tokens import TOKEN_BYTES, digest, mint
+
+
+@dataclass(frozen=True)
+class Fetched:
+    """A grant whose seed is being sent, with the tokens that only this seed contains.
+
+    `call_home_token` is for the installed machine's enrolment. It is empty for an inspection.
+    """
+
+    grant: Grant
+    machine: Machine
+    report_token: str = field(repr=False)
+    call_home_token: str = field(repr=False)
+
+
+def redeem_fetch(
+    session: Session, token: str, *, now: datetime, peer: str, token_life: int
+) -> Fetched | Refused:
+    """Accept the fetch of a seed, once, and only from the address that claimed the grant.
+
+    Makes the tokens that go into the seed: one for reports, and for an installation one to call
+    home within `token_life` seconds. Refuses a fetch that is late, repeated, from another address,
+    or whose grant was revoked; the caller commits in either case. Raises TokenUnknown.
+    """
+    row = by_digest(session, GrantRow.fetch_digest == digest(token))
+    problem = grant_rules.why_no_seed(Grant.model_validate(row), now, peer)
+    if problem:
+        return _refuse_seed(session, row, problem, peer, now)
+    report = secrets.token_urlsafe(TOKEN_BYTES)
+    row.fetched_at, row.fetched_from, row.report_digest = now, peer, digest(report)
+    session.flush()
+    machine = Machine.model_validate(row.machine)
+    call_home = ""
+    if row.kind == GrantKind.INSTALL:
+        call_home = mint(session, machine, now=now, life=token_life)
+    events.record(
+        session,
+        at=now,
+        kind="seed-fetched",
+        machine_id=machine.id,
+        data={"grant_id": row.id},
+        message=f"{peer} fetched the seed to {row.kind}",
+    )
+    return Fetched(Grant.model_validate(row), machine, report, call_home)
+
+
+def _refuse_seed(
+    session: Session, row: GrantRow, problem: str, peer: str, now: datetime
+) -> Refused:
+    """Refuse the seed. Only the first refusal goes into the timeline, so that a PC in a boot loop
+    cannot fill it.
+    """
+    name = row.machine.name
+    told = session.scalar(
+        select(EventRow.id)
+        .where(EventRow.machine_id == row.machine_id, EventRow.kind == "seed-refused")
+        .where(EventRow.at >= (row.claimed_at or now))
+        .limit(1)
+    )
+    if told is None:
+        events.record(
+            session,
+            at=now,
+            kind="seed-refused",
+            machine_id=row.machine_id,
+            message=f"{peer} asked for the seed of {name}: {problem}",
+            data={"grant_id": row.id},
+        )
+    return Refused(
+        GrantRefused(
+            f"The seed of {name} is refused: {problem}.",
+            remedy=f"If it should be installed: muster machine approve {name}",
+        )
+    )

@@ -1,0 +1,3 @@
+"""Alias of `flows.runtime.hooks`."""
+
+from flows.runtime.hooks import *  # noqa: F403

@@ -1,0 +1,103 @@
+"""From a failed flow run to its entries in TODO.md and the end of its job.
+
+Hooks and the recorder share this: what happened is read from Prefect's API, so that it does not
+matter which process tells of it, nor how often.
+"""
+
+from collections.abc import Mapping
+from contextlib import closing, suppress
+from datetime import datetime
+from typing import Any
+
+from clients.prefect import failures
+from clients.prefect.models import FAILED_STATES
+from fleet.errors import SetupFailed, UnknownJob, UnknownMachine
+from fleet.models import Frozen
+from fleet.redaction import Redactor
+from fleet.settings import Settings
+from fleet.states import JobState
+from tasks.secrets import forms_of, read_secrets
+
+_JOB_PARAMETER = "job_id"
+_MACHINE_PARAMETER = "machine"
+
+
+class Work(Frozen):
+    """What a run works on, by its parameters: a job, a machine by name, or nothing that has a state
+    in the registry.
+    """
+
+    job_id: str | None = None
+    machine: str | None = None
+
+
+def record(settings: Settings, flow_run_id: str) -> int:
+    """End a failed run's job and write the entries of its failed attempts that TODO.md lacks.
+
+    Returns how many were written.
+    """
+    from clients.prefect.client import PatientPrefect  # noqa: PLC0415 - not needed to begin a run
+
+    with closing(PatientPrefect(settings)) as prefect:
+        run = prefect.runs([flow_run_id]).get(flow_run_id)
+        if run is None or run.parent_task_run_id or run.flow in failures.NOT_RECORDED:
+            return 0
+        failed = failures.attempts(prefect.history(run.id))
+        try:
+            if run.state_type in FAILED_STATES and failed:
+                # A run that never began has no hook, and its job would wait for the reconciler.
+                _, last = failed[-1]
+                reason, work = failures.reason_of(last.message, last.name), work_of(run.parameters)
+                with suppress(UnknownJob, UnknownMachine):
+                    end_work(settings, run.id, work, JobState.FAILED, reason, last.timestamp)
+        finally:
+            # They are owed also while the registry is away.
+            written = failures.record(prefect, run, failed, settings, redactor(settings))
+    return written
+
+
+def settle_children(settings: Settings, flow_run_id: str, message: str) -> str:
+    """Put the flows that a dead run had called into state Crashed; returns the run's own state."""
+    from clients.prefect.client import PatientPrefect  # noqa: PLC0415 - not needed to begin a run
+
+    with closing(PatientPrefect(settings)) as prefect:
+        prefect.settle_children(flow_run_id, "CRASHED", message)
+        return prefect.run(flow_run_id).state_type
+
+
+def redactor(settings: Settings) -> Redactor:
+    """What takes the operator's secrets out of an entry.
+
+    Ansible's words are free of them already. If their file cannot be read, that is the failure to
+    tell of.
+    """
+    try:
+        return Redactor(forms_of(read_secrets(settings.secrets_file)))
+    except SetupFailed:
+        return Redactor()
+
+
+def work_of(parameters: Mapping[str, Any]) -> Work:
+    """What a run with these parameters works on. Pure."""
+    job_id, machine = parameters.get(_JOB_PARAMETER), parameters.get(_MACHINE_PARAMETER)
+    return Work(
+        job_id=None if job_id is None else str(job_id),
+        machine=None if machine is None else str(machine),
+    )
+
+
+def end_work(
+    settings: Settings, flow_run_id: str, work: Work, outcome: JobState, reason: str, at: datetime
+) -> None:
+    """Tell the registry that the work of a run ended so at that time; told late, it does not end
+    the attempt after it. Raises UnknownJob, UnknownMachine.
+    """
+    if work == Work():
+        return
+    from flows.steps.records import opened  # noqa: PLC0415 - slow, and not needed to begin a run
+
+    with opened(settings) as records:
+        if work.job_id is not None:
+            records.job_ended(work.job_id, outcome, reason, at)
+        if work.machine is not None:
+            records.provisioning_ended(work.machine, flow_run_id, reason)

@@ -1,0 +1,109 @@
+"""`python -I -S fork_client.py SOCKET COMMAND…`: the process that a worker starts for a run.
+
+It asks the server (flows/runtime/fork_server.py) to fork a child, which runs the flow. It forwards
+signals to the child and exits like it. If this process is killed, even with SIGKILL, the child ends
+too. If the server does not answer, COMMAND replaces this process.
+
+It must start quickly, so it is a single file with few imports, and none of our own.
+"""
+
+import os
+import select
+import signal
+import socket
+import sys
+from types import FrameType
+
+_ANSWER_SECONDS = 3.0
+_STATUS_SECONDS = 1.0
+_LINE = 100
+_FORWARDED = (signal.SIGTERM, signal.SIGINT)
+
+
+def main() -> None:
+    """Run the flow in a child of the server, or with the command; does not return."""
+    path, command = sys.argv[1], sys.argv[2:]
+    connection = socket.socket(socket.AF_UNIX)
+    child = ask(connection, path)
+    if child is None:
+        connection.close()
+        os.execv(command[0], command)  # noqa: S606 - the command is the deployment's own
+    end_as(stand_for(connection, child))
+
+
+def ask(connection: socket.socket, path: str) -> int | None:
+    """The process id of a child that waits for its run; None if the server does not answer."""
+    connection.settimeout(_ANSWER_SECONDS)
+    try:
+        connection.connect(path)
+        word, _, pid = connection.recv(_LINE).partition(b" ")
+    except OSError:
+        return None
+    return int(pid) if word == b"ready" and pid.strip().isdigit() else None
+
+
+def stand_for(connection: socket.socket, pid: int) -> list[bytes]:
+    """Hand the run to the child and wait for its end. Returns the lines that report it."""
+    child = os.pidfd_open(pid)
+
+    def forward(number: int, _frame: FrameType | None) -> None:
+        try:
+            signal.pidfd_send_signal(child, number)
+        except ProcessLookupError:
+            return
+
+    for number in _FORWARDED:
+        signal.signal(number, forward)
+    # The kernel kills the child when the pipe has no writer left; this process is the only one.
+    lifeline, _held = os.pipe()
+    send(connection, lifeline)
+    os.close(lifeline)
+    ended = select.poll()
+    ended.register(child, select.POLLIN)
+    ended.poll()
+    return received(connection)
+
+
+def send(connection: socket.socket, lifeline: int) -> None:
+    """Send the request: its length, the working directory, the environment, and descriptors."""
+    variables = [name + b"=" + value for name, value in os.environb.items()]
+    request = b"\0".join([os.getcwdb(), *variables])
+    try:
+        connection.settimeout(_ANSWER_SECONDS)
+        socket.send_fds(connection, [len(request).to_bytes(8, "big")], [0, 1, 2, lifeline])
+        connection.sendall(request)
+    except OSError:
+        return  # the child has ended, which the caller notices
+
+
+def received(connection: socket.socket) -> list[bytes]:
+    """Read the exit status lines that the child and then the fork server send."""
+    said = b""
+    connection.settimeout(_STATUS_SECONDS)
+    try:
+        while part := connection.recv(_LINE):
+            said += part
+            if b"exit " in said or b"signal " in said:
+                break
+    except OSError:
+        pass  # the server has ended or does not answer
+    return said.splitlines()
+
+
+def end_as(lines: list[bytes]) -> None:
+    """Exit with the child's status, or die by its signal.
+
+    If the server has ended, the child's own announcement counts; without one, it was killed.
+    """
+    told = {word: int(number) for word, _, number in (line.partition(b" ") for line in lines)}
+    status = told.get(b"exit", None if b"signal" in told else told.get(b"ends"))
+    if status is not None:
+        sys.exit(status)
+    number = told.get(b"signal", signal.SIGKILL)
+    if number != signal.SIGKILL:
+        signal.signal(number, signal.SIG_DFL)
+    os.kill(os.getpid(), number)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,225 @@
+"""`python -m flows.runtime.fork_server SOCKET`: start flow runs quickly, with Prefect already imported.
+
+Prefect's imports take most of a run's starting time. This process imports them once, and forks a
+child for each run that flows/runtime/fork_client.py asks for. It does not import our flows, so that each
+run uses the present code. Children continue if this process ends.
+"""
+
+import fcntl
+import gc
+import importlib
+import os
+import runpy
+import selectors
+import signal
+import socket
+import struct
+import sys
+import threading
+import traceback
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+from typing import NoReturn
+
+# Modules that every run needs to start. Those that it needs later would double this process's
+# memory.
+IMPORTS = (
+    "prefect.flow_engine",
+    "prefect._internal.metrics",
+    "prefect.artifacts",
+    "filelock",
+    "psutil",
+    "tenacity",
+)
+_LOGGING = b"PREFECT_LOGGING"
+_BACKLOG = 64
+_REQUEST_SECONDS = 10.0
+_STATUS_SECONDS = 1.0
+_DESCRIPTORS = 4
+_LONGEST_REQUEST = 4_000_000
+
+
+def main() -> None:
+    """Serve until killed; in a child, run one flow and exit with its status."""
+    import_all(IMPORTS)
+    connection = serve(Path(sys.argv[1]))
+    run_engine(connection)
+
+
+def import_all(names: Sequence[str]) -> None:
+    """Import the modules. Raises RuntimeError if that started a thread: forked children lack it."""
+    gc.disable()
+    for name in names:
+        importlib.import_module(name)
+    gc.freeze()
+    gc.enable()
+    if threading.active_count() > 1:
+        raise RuntimeError(f"imports started threads: {threading.enumerate()}")
+
+
+def serve(path: Path) -> socket.socket:
+    """Fork a child for each connection. Returns only in the child, with its connection."""
+    listener = listen(path)
+    with selectors.DefaultSelector() as selector:
+        selector.register(listener, selectors.EVENT_READ)
+        children: dict[int, tuple[int, socket.socket]] = {}
+        while True:
+            for key, _ in selector.select():
+                if key.fileobj is not listener:
+                    selector.unregister(key.fd)
+                    tell_end(key.fd, *children.pop(key.fd))
+                    continue
+                connection, _ = listener.accept()
+                if peer(connection)[1] != os.geteuid():
+                    connection.close()
+                    continue
+                pid = os.fork()
+                if pid == 0:
+                    forget(listener, children)
+                    return connection
+                child = os.pidfd_open(pid)
+                children[child] = (pid, connection)
+                selector.register(child, selectors.EVENT_READ)
+
+
+def listen(path: Path) -> socket.socket:
+    """A new socket at `path` that only its owner can use; replaces an old one."""
+    listener = socket.socket(socket.AF_UNIX)
+    new = path.with_suffix(".new")
+    new.unlink(missing_ok=True)
+    before = os.umask(0o177)
+    try:
+        listener.bind(str(new))
+    finally:
+        os.umask(before)
+    listener.listen(_BACKLOG)
+    new.rename(path)
+    return listener
+
+
+def peer(connection: socket.socket) -> tuple[int, int]:
+    """The process id and the user id of the client."""
+    pid, uid, _ = struct.unpack(
+        "3i", connection.getsockopt(socket.SOL_SOCKET, socket.SO_PEERCRED, 12)
+    )
+    return pid, uid
+
+
+def tell_end(child: int, pid: int, connection: socket.socket) -> None:
+    """Report to the client how its child ended."""
+    os.close(child)
+    _, status = os.waitpid(pid, 0)
+    code = os.waitstatus_to_exitcode(status)
+    say(connection, f"signal {-code}" if code < 0 else f"exit {code}")
+    connection.close()
+
+
+def say(connection: socket.socket, line: str) -> None:
+    """Send a line to the client, if it is still there."""
+    try:
+        connection.settimeout(_STATUS_SECONDS)
+        connection.sendall(f"{line}\n".encode())
+    except OSError:
+        return
+
+
+def forget(listener: socket.socket, children: dict[int, tuple[int, socket.socket]]) -> None:
+    """In a child: close the server's descriptors, so that other connections can end."""
+    listener.close()
+    for child, (_, connection) in children.items():
+        os.close(child)
+        connection.close()
+
+
+def run_engine(connection: socket.socket) -> NoReturn:
+    """In a child: receive the run and do the same as `python -m prefect.engine`."""
+    say(connection, f"ready {os.getpid()}")
+    directory, environment = take(connection)
+    become(directory, environment, client=peer(connection)[0])
+    try:
+        runpy.run_module("prefect.engine", run_name="__main__")
+        status = 0
+    except SystemExit as end:
+        status = status_of(end)
+    except BaseException:
+        traceback.print_exc()
+        status = 1
+    say(connection, f"ends {status}")
+    sys.exit(status)
+
+
+def take(connection: socket.socket) -> tuple[bytes, dict[bytes, bytes]]:
+    """Receive the run's working directory and environment, and take over its standard streams.
+
+    Exits if the request is incomplete: the client has then started the run itself.
+    """
+    connection.settimeout(_REQUEST_SECONDS)
+    head, descriptors, _, _ = socket.recv_fds(connection, 8, _DESCRIPTORS)
+    length = int.from_bytes(head, "big")
+    if len(head) != 8 or len(descriptors) != _DESCRIPTORS or length > _LONGEST_REQUEST:  # noqa: PLR2004
+        os._exit(0)
+    *standard, lifeline = descriptors
+    tie(lifeline)
+    for number, descriptor in enumerate(standard):
+        os.dup2(descriptor, number)
+        os.close(descriptor)
+    request = b""
+    while len(request) < length:
+        part = connection.recv(length - len(request))
+        if not part:
+            os._exit(0)
+        request += part
+    directory, *variables = request.split(b"\0")
+    pairs = (variable.partition(b"=") for variable in variables)
+    return directory, {name: value for name, _, value in pairs}
+
+
+def tie(lifeline: int) -> None:
+    """Let the kernel kill this process when the other end of the pipe is closed."""
+    fcntl.fcntl(lifeline, fcntl.F_SETOWN, os.getpid())
+    fcntl.fcntl(lifeline, fcntl.F_SETSIG, signal.SIGKILL)
+    flags = fcntl.fcntl(lifeline, fcntl.F_GETFL)
+    fcntl.fcntl(lifeline, fcntl.F_SETFL, flags | os.O_ASYNC | os.O_NONBLOCK)
+    try:
+        alive = os.read(lifeline, 1) != b""
+    except BlockingIOError:
+        alive = True
+    if not alive:
+        os.kill(os.getpid(), signal.SIGKILL)
+
+
+def become(directory: bytes, environment: dict[bytes, bytes], *, client: int) -> None:
+    """Take over the client's process group, directory and environment, like a new interpreter."""
+    from prefect.context import refresh_global_settings_context  # noqa: PLC0415
+    from prefect.logging.configuration import setup_logging  # noqa: PLC0415
+
+    try:
+        os.setpgid(0, os.getpgid(client))
+    except OSError:
+        os.setsid()  # the client belongs to another session
+    os.chdir(directory)
+    logs_alike = with_prefix(environment, _LOGGING) == with_prefix(os.environb, _LOGGING)
+    os.environb.clear()
+    os.environb.update(environment)
+    sys.argv[:] = ["-c"]
+    sys.path[0] = ""
+    refresh_global_settings_context()
+    if not logs_alike:
+        setup_logging()
+
+
+def with_prefix(environment: Mapping[bytes, bytes], prefix: bytes) -> dict[bytes, bytes]:
+    """The variables whose names begin with the prefix. Pure."""
+    return {name: value for name, value in environment.items() if name.startswith(prefix)}
+
+
+def status_of(end: SystemExit) -> int:
+    """The exit code that Python would use for this SystemExit; prints its message to stderr."""
+    if end.code is None or isinstance(end.code, int):
+        return (end.code or 0) & 0xFF
+    print(end.code, file=sys.stderr)  # noqa: T201
+    return 1
+
+
+if __name__ == "__main__":
+    main()

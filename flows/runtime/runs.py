@@ -1,0 +1,151 @@
+"""The current flow run: its settings, its registry, its locks."""
+
+import time
+from collections.abc import Iterator, Sequence
+from contextlib import AbstractContextManager, ExitStack, contextmanager, suppress
+from contextvars import ContextVar
+from dataclasses import dataclass
+from datetime import UTC, datetime
+from typing import TYPE_CHECKING
+
+from prefect.client.orchestration import get_client
+from prefect.context import FlowRunContext
+
+from clients.prefect.models import MACHINE_TAG
+from fleet.errors import DeadlineExceeded
+from fleet.host import locks, processes
+from fleet.models import Machine
+from fleet.settings import Settings, load_settings
+from tasks.retry import Log
+
+if TYPE_CHECKING:
+    from flows.steps.records import Records
+
+_LEFTOVER_SECONDS = 5.0
+_MOST_TAGS = 8
+_current: ContextVar["Run"] = ContextVar("current_run")
+# Never released by us: Prefect records a run's end after the flow's body has returned, and without
+# its lock such a run would look dead. The kernel releases the lock with the process.
+_held_for_life = ExitStack()
+
+
+@dataclass(frozen=True)
+class Run:
+    """A top-level flow run with the objects that its steps share. Subflows belong to it."""
+
+    id: str
+    settings: Settings
+    records: "Records"
+
+
+def current_run() -> Run:
+    """The run of this process. Raises LookupError outside of a lifecycle flow."""
+    return _current.get()
+
+
+def flow_run_id() -> str:
+    """The id of the current flow run or subflow. Raises LookupError outside of a flow."""
+    context = FlowRunContext.get()
+    if context is None or context.flow_run is None:
+        raise LookupError("not within a flow run")
+    return str(context.flow_run.id)
+
+
+def now() -> datetime:
+    return datetime.now(UTC)
+
+
+@contextmanager
+def entered(flow_run_id: str) -> Iterator[Run]:
+    """Make `flow_run_id` the current run; within a run, keep the outer one.
+
+    From now on the process holds the run's lock until it ends.
+    """
+    run = _current.get(None)
+    if run is not None:
+        yield run
+        return
+    settings = load_settings()
+    lock = locks.run_lock_path(settings.locks_dir, flow_run_id)
+    _held_for_life.enter_context(
+        locks.hold(lock, what=f"flow run {flow_run_id}", timeout=settings.lost_run_grace)
+    )
+    with ExitStack() as stack:
+        # A slow import; Prefect already shows the run as running.
+        from flows.steps.records import opened  # noqa: PLC0415
+
+        run = Run(flow_run_id, settings, stack.enter_context(opened(settings)))
+        token = _current.set(run)
+        stack.callback(_current.reset, token)
+        yield run
+
+
+@contextmanager
+def machines_held(run: Run, machines: Sequence[Machine], log: Log) -> Iterator[None]:
+    """Hold the locks of all machines, and end processes that a dead run left working on them.
+
+    For the first half of `settings.lock_timeout`, take all locks at once or none, so that other
+    runs can use free machines meanwhile. After that, take and keep them one by one. Raises
+    DeadlineExceeded.
+    """
+    began, patience = time.monotonic(), run.settings.lock_timeout
+
+    def held(machine: Machine, until: float) -> AbstractContextManager[None]:
+        path = locks.machine_lock_path(run.settings.locks_dir, machine.id)
+        left = max(0.0, until - time.monotonic())
+        return locks.hold(path, what=machine.name, timeout=left, waiting=log.info)
+
+    with ExitStack() as stack:
+        while (busy := _hold_all(run, machines, stack)) is not None:
+            if time.monotonic() >= began + patience / 2:
+                # All runs use the same order here, and hold nothing while they try the other way,
+                # so they cannot deadlock.
+                for machine in sorted(machines, key=lambda machine: machine.id):
+                    try:
+                        stack.enter_context(held(machine, began + patience))
+                    except DeadlineExceeded as error:
+                        raise DeadlineExceeded(
+                            f"{machine.name} was in use by another run for {patience:.0f} s.",
+                            remedy=error.remedy,
+                        ) from None
+                break
+            with suppress(DeadlineExceeded), held(busy, began + patience / 2):
+                pass
+        end_leftovers(machines, log)
+        yield
+
+
+def _hold_all(run: Run, machines: Sequence[Machine], stack: ExitStack) -> Machine | None:
+    """Take the locks of all machines; or take none, and return one that another run holds."""
+    with ExitStack() as taken:
+        for machine in machines:
+            path = locks.machine_lock_path(run.settings.locks_dir, machine.id)
+            try:
+                taken.enter_context(locks.hold(path, what=machine.name, timeout=0))
+            except DeadlineExceeded:
+                return machine
+        stack.push(taken.pop_all())
+    return None
+
+
+def end_leftovers(machines: Sequence[Machine], log: Log) -> None:
+    """End processes of dead runs on these machines, whose locks we hold."""
+    left = processes.marked_with_machine(*(machine.id for machine in machines))
+    if left:
+        count = processes.end(left, grace=_LEFTOVER_SECONDS)
+        log.warning("%d processes of a dead run ended", count)
+
+
+def label_run(names: Sequence[str]) -> None:
+    """Tag the top-level run with its machines; a run on many machines gets no tags."""
+    if len(names) > _MOST_TAGS:
+        return
+    context = FlowRunContext.get()
+    if context is None or context.flow_run is None or context.flow_run.parent_task_run_id:
+        return
+    wanted = {f"{MACHINE_TAG}{name}" for name in names}
+    if wanted <= set(context.flow_run.tags):
+        return
+    tags = sorted({*context.flow_run.tags, *wanted})
+    with get_client(sync_client=True) as client:
+        client.update_flow_run(context.flow_run.id, tags=tags)

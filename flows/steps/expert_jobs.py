@@ -1,0 +1,148 @@
+"""The cluster's jobs that serve language models."""
+
+from collections.abc import Collection, Iterable, Mapping
+from typing import Any
+
+from clients.cluster.nomad_jobs import Jobs
+from fleet.configuration import job_templates
+from fleet.models import Frozen
+from flows.runtime.runs import Run
+from flows.steps.cluster_jobs import on_jobs, redactor
+from tasks.models.model_choice import SPARE_MEMORY
+from tasks.models.model_files import Model
+from tasks.models.placement import Place, domains_of
+from tasks.models.splitting import Team
+from tasks.nomad.deployment import replace
+from tasks.retry import Log
+
+_PREFIX = "expert-"
+_TEMPLATE, _SHARED = "expert", "llamacpp-rpc"
+# llama.cpp needs a little more than a model's own figure while it starts.
+_MEMORY_SHARE = 1.2
+_PORT = 5585
+_TOGETHER = "-shared"
+
+
+class Plan(Frozen):
+    """Each machine with its own model, and perhaps machines that serve one together."""
+
+    places: tuple[Place, ...]
+    team: Team | None = None
+
+    @property
+    def sentences(self) -> list[str]:
+        return [*([self.team.sentence] if self.team else []), *(p.sentence for p in self.places)]
+
+    @property
+    def models(self) -> list[Model]:
+        """All models that are served."""
+        return models_of(self.places) + ([self.team.model] if self.team else [])
+
+    @property
+    def machines(self) -> set[str]:
+        """All machines that serve something."""
+        parts = self.team.parts if self.team else ()
+        return {p.machine for p in self.places if p.model} | {part.machine for part in parts}
+
+
+def serve(run: Run, plan: Plan, log: Log) -> str:
+    """Run a job for each model, and stop those of models that nobody serves any more.
+
+    A model that moves to other machines answers there before it stops where it was.
+    """
+    redact, wanted, site = redactor(run), dict[str, str](), run.settings.site
+    served, making_room = on_jobs(run, hosts), set[str]()
+    models = plan.models
+    for model in models_of(plan.places):
+        machines = [each.machine for each in plan.places if each.model == model]
+        name, _ = _names_for(model.name)
+        before = served.get(name, set())
+        moves = bool(before) and before.isdisjoint(machines)
+        if not moves and before - set(machines):
+            making_room.add(name)
+        values = variables_for(model, models) | {"machines": machines, "moves": moves}
+        wanted[name] = job_templates.render_own(site, _TEMPLATE, values)
+    if plan.team:
+        values = variables_for(plan.team.model, models) | _parts(plan.team)
+        wanted[str(values["name"])] = job_templates.render_own(site, _SHARED, values)
+
+    # Those that leave a machine to another model come first.
+    texts = [wanted[name] for name in sorted(wanted, key=lambda name: name not in making_room)]
+    on_jobs(run, lambda jobs: replace(jobs, served.keys() - wanted, texts, redact, log))
+    titles = ", ".join(dict.fromkeys(model.title for model in models))
+    count = len(plan.machines)
+    told = f"{count} machine{' serves' if count == 1 else 's serve'}: {titles}."
+    log.info(told)
+    return told
+
+
+def names(jobs: Jobs) -> set[str]:
+    """The jobs that Muster made here, also those that were stopped; others leave theirs alone.
+
+    Each has the name of the model that it serves.
+    """
+    return {
+        name
+        for name, models in jobs.models(_PREFIX).items()
+        if any(name in _names_for(model) for model in models)
+    }
+
+
+def hosts(jobs: Jobs) -> dict[str, set[str]]:
+    """The machines on which each language model runs, by the names of the jobs."""
+    own = names(jobs)
+    found = (job for job in jobs.listing() if job.name in own and job.status != "dead")
+    return {job.name: jobs.hosts(job.name) for job in found}
+
+
+def is_served(model: Model, jobs: Collection[str]) -> bool:
+    """Whether one of these jobs serves the model, alone or on several machines together."""
+    return any(name in jobs for name in _names_for(model.name))
+
+
+def depends_on(served: Mapping[str, Collection[str]], machine: str) -> bool:
+    """Whether a model stops answering without this machine, which serves all or a part of it.
+
+    `served` are the machines of each job.
+    """
+    return any(
+        machine in where and (len(where) == 1 or job.endswith(_TOGETHER))
+        for job, where in served.items()
+    )
+
+
+def _names_for(model: str) -> tuple[str, str]:
+    """The job that serves a model on single machines, and the one on several together."""
+    return f"{_PREFIX}{model}", f"{_PREFIX}{model}{_TOGETHER}"
+
+
+def variables_for(model: Model, served: Iterable[Model]) -> dict[str, Any]:
+    """What the templates must know of a model that is served among others."""
+    return {
+        "name": _names_for(model.name)[0],
+        "domains": list(domains_of(model, served)),
+        "model": model.name,
+        "sha256": model.sha256,
+        "context": model.context,
+        "tools": model.tools,
+        "memory": _limit(model.memory),
+    }
+
+
+def _limit(memory: int) -> int:
+    """What a job may take, in MB. Placement leaves at least so much free beside the model."""
+    return int(min(memory * _MEMORY_SHARE, memory + SPARE_MEMORY)) >> 20
+
+
+def _parts(team: Team) -> dict[str, Any]:
+    """For the template of a model that several machines serve; sizes are in MB."""
+    parts = [
+        part.model_dump() | {"memory": _limit(part.memory), "disk": (part.memory >> 20) + 100}
+        for part in team.parts
+    ]
+    return {"name": _names_for(team.model.name)[1], "parts": parts, "port": _PORT}
+
+
+def models_of(places: Iterable[Place]) -> list[Model]:
+    """Each model once, in the order of the places."""
+    return list({each.model.name: each.model for each in places if each.model}.values())

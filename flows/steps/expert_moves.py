@@ -1,0 +1,57 @@
+"""Let the language models of a machine move before it is drained or leaves, and come back."""
+
+import json
+from collections.abc import Sequence
+from typing import Any
+
+from fleet.errors import MusterError
+from fleet.models import Machine
+from flows.place_experts import Wish, at_work, order_path, place_on
+from flows.runtime.runs import Run
+from flows.steps.cluster_jobs import on_jobs
+from flows.steps.expert_jobs import depends_on, hosts
+from tasks.retry import Log
+
+
+def make_way(run: Run, members: Sequence[Machine], leaving: Machine, log: Log) -> None:
+    """Let others serve what stops without this machine, as far as they can bear it."""
+    order = _order(run)
+    if order and depends_on(on_jobs(run, hosts), leaving.name):
+        _place_again(run, members, order, log, without=leaving.name)
+
+
+def say_goodbye(run: Run, members: Sequence[Machine], leaving: Machine, log: Log) -> None:
+    """Let no language model wait for this machine, which will not come back."""
+    order = _order(run)
+    if leaving.name in order.get("machines", ()) and len(members) > 1:
+        _place_again(run, members, order, log, without=leaving.name)
+
+
+def come_back(run: Run, members: Sequence[Machine], returned: Machine, log: Log) -> None:
+    """Give a machine a model again if its own has moved."""
+    order = _order(run)
+    if order and returned.name not in order["machines"]:
+        _place_again(run, members, order, log)
+
+
+def _place_again(
+    run: Run,
+    members: Sequence[Machine],
+    order: dict[str, Any],
+    log: Log,
+    *,
+    without: str = "",
+) -> None:
+    wish = Wish.model_validate(order.get("wish", {}))
+    try:
+        # The one that leaves may be the only server, so it is left out after the cluster was asked.
+        able = [each for each in at_work(run.settings, members) if each.name != without]
+        place_on(run, able, wish, log)
+    except MusterError as error:
+        log.warning("the language models stay as they are: %s", error)
+
+
+def _order(run: Run) -> dict[str, Any]:
+    """What was placed last; empty if nothing was."""
+    path = order_path(run.settings)
+    return json.loads(path.read_text("utf-8")) if path.exists() else {}

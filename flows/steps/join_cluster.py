@@ -1,0 +1,124 @@
+"""Bring machines into the cluster: the steps that several flows share."""
+
+import asyncio
+import time
+from collections.abc import Callable, Coroutine, Sequence
+from datetime import UTC, datetime
+from typing import Any, TypeVar
+
+from clients.cluster import connection as asked
+from clients.errors import Refused, Unreachable
+from fleet.cluster import credentials, servers
+from fleet.cluster.status import ClusterStatus
+from fleet.errors import DeadlineExceeded
+from fleet.models import Machine
+from flows.run_playbook import run_playbook
+from flows.runtime.runs import Run
+from flows.steps import cluster_schedules
+from flows.steps.configure import unless_lost
+from tasks.retry import Log
+
+T = TypeVar("T")
+
+PLAYBOOK = "cluster.yaml"
+RECOVERY = "cluster_recovery.yaml"
+CERTIFICATES = "cluster_certificates.yaml"
+_JOINING_SECONDS = 180.0
+_POLL_SECONDS = 1.0
+_REMEDY = "Retry this run. The machines' logs say more: journalctl -u consul -u nomad"
+
+
+def join_cluster(run: Run, names: Sequence[str], log: Log, *, restart: bool = False) -> str:
+    """Configure machines that have the label `cluster` as members, and wait until they are in it.
+
+    The caller holds their locks. Returns how the cluster is then.
+    """
+    members = servers.members(run.records.fleet())
+    joining = [machine for machine in members if machine.name in names]
+    credentials.prepare(run.settings, joining, datetime.now(UTC))
+    is_formed = credentials.is_formed(run.settings)
+    if not is_formed:
+        play(PLAYBOOK, joining, "consul")
+    # Nomad asks for Consul when it starts, and again only later, so it needs its token before.
+    _patiently(lambda: asked.let_in(run.settings, members))
+    tags = ("all", "rejoin") if restart else ()
+    play(PLAYBOOK, joining, *(tags if is_formed else ("nomad",)))
+    for machine in joining:
+        credentials.mark_as_pinned(run.settings, machine)
+    _patiently(lambda: asked.own_nomad(run.settings, members))
+    told = " ".join(_patiently(lambda: _complete(run, members, names)).sentences())
+    if not is_formed:
+        credentials.mark_as_formed(run.settings)
+        cluster_schedules.set_paused(False)
+    log.info("%s", told)
+    return told
+
+
+def form_cluster(run: Run, choices: Sequence[servers.Choice], log: Log) -> str:
+    """Make servers and clients of machines as it was chosen. The caller holds their locks."""
+    for choice in choices:
+        log.info(choice.sentence())
+    turns, told = [choices], ""
+    if credentials.is_formed(run.settings):
+        status = asyncio.run(asked.look(run.settings, run.records.fleet()))
+        turns = servers.turns(choices, [each.name for each in status.servers if each.votes])
+    for turn in turns:
+        run.records.label(
+            {c.machine.id: servers.SERVER if c.is_server else servers.CLIENT for c in turn}
+        )
+        told = join_cluster(run, [choice.machine.name for choice in turn], log)
+    return told
+
+
+def wait_for_leader(run: Run) -> None:
+    """Wait until a cluster that there is already can change. Raises DeadlineExceeded.
+
+    Without a leader no server can change, and nobody would know any more who they were.
+    """
+    members = servers.members(run.records.fleet())
+    if members and credentials.is_formed(run.settings):
+        _patiently(lambda: _complete(run, members, ()))
+
+
+def play(playbook: str, machines: Sequence[Machine], *tags: str) -> None:
+    """Run a playbook on machines, as a step of the present run."""
+    limit = ",".join(machine.name for machine in machines)
+    unless_lost(
+        lambda: run_playbook(limit=limit, playbook=playbook, tags=list(tags)),
+        lambda: run_playbook.fn(limit=limit, playbook=playbook, tags=list(tags)),
+    )
+
+
+def join_if_there_is_one(run: Run, machine_id: str, log: Log) -> None:
+    """Let a configured machine join the cluster if there is one. A member joins again, because it
+    may have been installed anew."""
+    if not credentials.is_formed(run.settings):
+        return
+    machine = run.records.machine(machine_id)
+    if servers.LABEL not in machine.labels:
+        run.records.label({machine_id: servers.CLIENT})
+    join_cluster(run, [machine.name], log)
+
+
+async def _complete(run: Run, members: Sequence[Machine], names: Sequence[str]) -> ClusterStatus:
+    """How the cluster is. Raises Unreachable while the named machines are not there."""
+    status = await asked.look(run.settings, members)
+    away = [member.name for member in status.members if member.name in names and not member.is_in]
+    if away or not status.leader:
+        raise Unreachable(f"Not there yet: {', '.join(away) or 'a leader'}.")
+    return status
+
+
+def _patiently(step: Callable[[], Coroutine[Any, Any, T]]) -> T:
+    """Repeat a step until the cluster answers as it should. Raises DeadlineExceeded."""
+    deadline = time.monotonic() + _JOINING_SECONDS
+    while True:
+        try:
+            return asyncio.run(step())
+        except (Unreachable, Refused) as error:  # each server learns of a new token a little later
+            if time.monotonic() > deadline:
+                raise DeadlineExceeded(
+                    f"The cluster is not complete after {_JOINING_SECONDS:.0f} s. {error.detail}",
+                    remedy=(isinstance(error, Unreachable) and error.remedy) or _REMEDY,
+                ) from error
+        time.sleep(_POLL_SECONDS)

@@ -1,0 +1,73 @@
+"""Take a machine out of the cluster: its jobs move first, then another server takes its place."""
+
+import asyncio
+from collections.abc import Sequence
+
+from clients.cluster import connection as asked
+from fleet.cluster import credentials, servers
+from fleet.models import Machine
+from flows.runtime.runs import Run, machines_held
+from flows.steps.join_cluster import form_cluster, play
+from tasks.retry import Log
+
+_LEAVING = "cluster_leaving.yaml"
+_DRAIN_SECONDS = 600.0
+
+
+def leave_cluster(run: Run, leaving: Machine, log: Log) -> None:
+    """Let a member leave, also one that does not answer. The caller holds its lock."""
+    members = servers.members(run.records.fleet())
+    here = asyncio.run(asked.present(run.settings, members))
+    if servers.is_server(leaving) and not any(map(servers.is_server, here)):
+        log.warning("no server answers, so the cluster does not learn that %s left", leaving.name)
+    elif leaving.id in {each.id for each in here}:
+        _leave(run, leaving, members, here, log)
+    else:
+        _forget(run, leaving, here, log)
+    if not any(servers.is_server(each) for each in _others(run.records.fleet(), leaving)):
+        log.info("no server is left: the next cluster begins anew")
+        credentials.mark_as_forming(run.settings)
+    credentials.forget(run.settings, leaving)
+
+
+def _leave(
+    run: Run, leaving: Machine, members: Sequence[Machine], here: Sequence[Machine], log: Log
+) -> None:
+    """Move its jobs, and its vote if it is a server, before it leaves."""
+    if others := _others(members, leaving):
+        log.info("the jobs of %s move to other machines", leaving.name)
+        asyncio.run(asked.drain(run.settings, members, leaving.name, _DRAIN_SECONDS))
+        if servers.is_server(leaving):
+            choices = _choose(run, _others(here, leaving))
+            with machines_held(run, [choice.machine for choice in choices], log):
+                form_cluster(run, [*choices, _farewell(leaving)], log)
+    play(_LEAVING, [leaving])
+    if others:
+        # Read again: only those that are servers now know all of Nomad.
+        asyncio.run(asked.let_out(run.settings, run.records.fleet(), leaving))
+
+
+def _forget(run: Run, leaving: Machine, here: Sequence[Machine], log: Log) -> None:
+    """Take away the vote of one that is lost, and choose another server then."""
+    # Servers cannot change while a dead one still has a vote.
+    asyncio.run(asked.let_out(run.settings, here, leaving))
+    if servers.is_server(leaving):
+        run.records.label({leaving.id: servers.CLIENT})
+        with machines_held(run, here, log):
+            form_cluster(run, _choose(run, here), log)
+
+
+def _others(machines: Sequence[Machine], leaving: Machine) -> list[Machine]:
+    return [each for each in servers.members(machines) if each.id != leaving.id]
+
+
+def _choose(run: Run, machines: Sequence[Machine]) -> list[servers.Choice]:
+    """Choose the servers anew."""
+    number = len(machines)
+    wanted = credentials.wanted_servers(run.settings, number) or servers.number_of_servers(number)
+    return servers.choose(machines, wanted=wanted)
+
+
+def _farewell(machine: Machine) -> servers.Choice:
+    why = servers.Texts(en="it leaves", de="er geht")
+    return servers.Choice(machine=machine, is_server=False, why=why)

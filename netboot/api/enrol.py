@@ -1,0 +1,65 @@
+"""Enrol a machine: add it to the registry, create its token and the command to run on it.
+
+Both `POST /api/v1/machines` and `muster machine add` use this module.
+"""
+
+from datetime import UTC, datetime
+
+from pydantic import BaseModel, ConfigDict
+
+from fleet.errors import IllegalTransition
+from fleet.registry import machines, tokens
+from fleet.registry.database import Registry
+from fleet.settings import Settings
+from fleet.states import MachineState
+from netboot.first_boot.installer import enrolling
+
+
+class Enrolment(BaseModel):
+    """`token` is shown only once: Muster stores its hash. Run `command` as root on the machine."""
+
+    model_config = ConfigDict(
+        frozen=True,
+        json_schema_extra={
+            "examples": [
+                {
+                    "machine_id": "0c3a8f5e-58a5-4a9f-8f0e-6f2f3f3a7b42",
+                    "token": "(43 letters, digits, - and _)",
+                    "command": "curl -fsS http://10.0.0.1:8100/first-boot/install.sh "
+                    "| MUSTER_TOKEN=(the token) sh",
+                }
+            ]
+        },
+    )
+
+    machine_id: str
+    token: str
+    command: str
+
+
+def enrol(registry: Registry, settings: Settings, name: str) -> Enrolment:
+    """Add a machine called `name`. Raises InvalidName, NameTaken, SetupFailed (no usable URL)."""
+    command = enrolling(settings)
+    now = datetime.now(UTC)
+    with registry.write() as session:
+        machine = machines.add(session, name, now=now)
+        token = tokens.mint(session, machine, now=now, life=settings.token_life)
+    return Enrolment(machine_id=machine.id, token=token, command=command(token))
+
+
+def renew_token(registry: Registry, settings: Settings, reference: str) -> Enrolment:
+    """Create a new token for a machine, by id or name, and revoke its earlier ones.
+
+    Raises UnknownMachine, IllegalTransition (retired), SetupFailed (no usable URL).
+    """
+    command = enrolling(settings)
+    now = datetime.now(UTC)
+    with registry.write() as session:
+        machine = machines.get(session, reference)
+        if machine.state is MachineState.RETIRED:
+            raise IllegalTransition(
+                f"Machine {machine.name} is retired and cannot be enrolled.",
+                remedy=f"Add a new machine instead: muster machine add {machine.name}",
+            )
+        token = tokens.mint(session, machine, now=now, life=settings.token_life)
+    return Enrolment(machine_id=machine.id, token=token, command=command(token))

@@ -1,0 +1,91 @@
+"""Middleware that limits request rate, body size and the time that a body may take to arrive."""
+
+import math
+import time
+from collections.abc import Callable
+
+import limits
+from limits.strategies import FixedWindowRateLimiter
+from starlette.types import ASGIApp, Receive, Scope, Send
+
+from fleet.errors import SetupFailed
+from fleet.web import boundary
+from netboot.api import problems
+from netboot.api.counters import Counters
+from netboot.api.peers import source_of
+
+# Monitoring must keep working while the control node is flooded with requests.
+EXEMPT_PATHS = frozenset({"/healthz", "/readyz"})
+# Each scrape reads the registry.
+METRICS_PATH = "/metrics"
+METRICS_RATE = limits.parse("120/minute")
+# Enough for a classroom behind one address: 200 PCs that boot, install and report, and then retry.
+BOOT_PREFIXES = ("/boot/", "/api/v1/installs/")
+BOOT_RATE = limits.parse("6000/minute")
+
+
+def parse_rate(text: str) -> limits.RateLimitItem:
+    """The setting `rate_limit`, such as `120/minute`. Raises SetupFailed."""
+    try:
+        return limits.parse(text)
+    except ValueError as error:
+        raise SetupFailed(
+            f"MUSTER_RATE_LIMIT: {text!r} is not a rate.", remedy="Use a rate such as 120/minute."
+        ) from error
+
+
+class RateLimit:
+    """ASGI middleware that answers 429 to clients that exceed `rate`.
+
+    Requests of booting and installing PCs have a limit of their own, BOOT_RATE, and so have
+    Prometheus' scrapes, METRICS_RATE: other requests cannot use them up. Operators (`is_operator`
+    checks the key) are counted separately, so that other clients at the same address cannot use up
+    their limit.
+    """
+
+    def __init__(
+        self, app: ASGIApp, rate: limits.RateLimitItem, is_operator: Callable[[str], bool]
+    ) -> None:
+        self._app = app
+        self._rate = rate
+        self._is_operator = is_operator
+        self._limiter = FixedWindowRateLimiter(Counters())
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        if scope["type"] == "http" and scope["path"] not in EXEMPT_PATHS:
+            client = scope.get("client")
+            source = source_of(client[0] if client else None)
+            if scope["path"].startswith(BOOT_PREFIXES):
+                self._count(BOOT_RATE, "boot", source, "")
+            elif scope["path"] == METRICS_PATH:
+                self._count(METRICS_RATE, "metrics", source, "")
+            else:
+                key = dict(scope["headers"]).get(b"authorization", b"").decode("latin-1")
+                if key and self._is_operator(key.partition(" ")[2].strip()):
+                    source = f"an operator at {source}"
+                more = " The operator sets the limit with MUSTER_RATE_LIMIT."
+                self._count(self._rate, "api", source, more)
+        await self._app(scope, receive, send)
+
+    def _count(self, rate: limits.RateLimitItem, what: str, source: str, more: str) -> None:
+        if self._limiter.hit(rate, what, source):
+            return
+        reset = self._limiter.get_window_stats(rate, what, source).reset_time
+        wait = max(1, math.ceil(reset - time.monotonic()))
+        raise problems.TooManyRequests(
+            f"More than {rate} requests came from {source}.",
+            remedy=f"Wait {wait} s.{more}",
+            retry_after=wait,
+        )
+
+
+class BodyLimit(boundary.BodyLimit):
+    """Reads the request body, up to `limit` bytes, before the application runs."""
+
+    def __init__(self, app: ASGIApp, limit: int, seconds: float = boundary.BODY_SECONDS) -> None:
+        super().__init__(
+            app,
+            lambda _: limit,
+            remedy="Send less. The operator sets the limit with MUSTER_BODY_LIMIT.",
+            seconds=seconds,
+        )

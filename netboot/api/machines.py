@@ -1,0 +1,235 @@
+"""API routes for machines: add, list, show, approve, retire."""
+
+from datetime import datetime
+from typing import Annotated
+
+from fastapi import APIRouter, Query, Request, Response
+from pydantic import BaseModel, ConfigDict, Field
+from starlette.responses import PlainTextResponse
+
+from fleet.hardware import Hardware
+from fleet.models import DiskSelector, Event, Grant, Machine
+from fleet.names import RFC1123_LABEL
+from fleet.registry import events, grants, installs, machines
+from fleet.registry.installs import InstallStatus
+from fleet.states import MachineState
+from fleet.web.pages import lead_on
+from netboot.api import approval, enrol
+from netboot.api.access import ForOperators
+from netboot.api.enrol import Enrolment
+from netboot.api.problems import documented
+from netboot.boot import log_files
+from netboot.services import REFERENCE, MachineReference, Use, utc_now
+
+router = APIRouter(prefix="/api/v1/machines", tags=["machines"], dependencies=[ForOperators])
+
+_ALWAYS = (401, 408, 413, 422, 429, 500)
+
+
+After = Annotated[
+    str | None,
+    Query(pattern=REFERENCE, description="A machine's id or name. Only those that follow it."),
+]
+
+
+class NewMachine(BaseModel):
+    """`name` has 1 to 63 characters (a-z, 0-9, hyphens inside), and must not be reserved."""
+
+    model_config = ConfigDict(extra="forbid", json_schema_extra={"examples": [{"name": "node-3"}]})
+
+    # The pattern is only documented here. fleet.names checks the name, with a clearer error.
+    name: Annotated[
+        str, Field(json_schema_extra={"pattern": f"^{RFC1123_LABEL.pattern}$", "maxLength": 63})
+    ]
+
+
+class Approval(BaseModel):
+    """`disk` names the only disk that may be wiped, and requires `wipe` to be true. Without `disk`,
+    no disk is written. `name` renames the machine.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+        json_schema_extra={
+            "examples": [
+                {"disk": {"by": "serial", "value": "WD-WCAV5000"}, "wipe": True, "name": "node-3"}
+            ]
+        },
+    )
+
+    disk: DiskSelector | None = None
+    wipe: bool = False
+    name: Annotated[
+        str | None,
+        Field(json_schema_extra={"pattern": f"^{RFC1123_LABEL.pattern}$", "maxLength": 63}),
+    ] = None
+
+
+class Inspected(BaseModel):
+    """The result of the last inspection. Both fields are null before the first one."""
+
+    at: datetime | None
+    facts: Hardware | None
+
+
+@router.get("", responses=documented(404, *_ALWAYS))
+def list_machines(
+    request: Request,
+    response: Response,
+    services: Use,
+    state: MachineState | None = None,
+    retired: bool = False,
+    after: After = None,
+    limit: Annotated[int | None, Query(ge=1, le=10_000)] = None,
+) -> list[Machine]:
+    """All machines, sorted by name. Add `retired=true` or `state=retired` to see retired ones.
+
+    With `limit`, the header `Link` leads to the next page, if there is one.
+    """
+    with services.registry.read() as session:
+        found = machines.listing(session, retired=retired, state=state, after=after, limit=limit)
+    if len(found) == limit:
+        lead_on(request, response, after=found[-1].id)
+    return found
+
+
+@router.post("", status_code=201, responses=documented(400, 409, 503, *_ALWAYS))
+def add_machine(body: NewMachine, services: Use) -> Enrolment:
+    """Add a machine and create its token. The token is shown only once."""
+    return enrol.enrol(services.registry, services.settings, body.name)
+
+
+@router.get("/{machine}", responses=documented(404, *_ALWAYS))
+def show_machine(machine: MachineReference, services: Use) -> Machine:
+    """One machine."""
+    with services.registry.read() as session:
+        return machines.get(session, machine)
+
+
+@router.get("/{machine}/timeline", responses=documented(404, *_ALWAYS))
+def show_timeline(
+    request: Request,
+    response: Response,
+    machine: MachineReference,
+    services: Use,
+    before: Annotated[
+        int | None,
+        Query(ge=1, le=events.LARGEST_ID, description="An event's id. Only older events."),
+    ] = None,
+    limit: Annotated[int, Query(ge=1, le=events.LONGEST_LIST)] = events.LONGEST_LIST,
+) -> list[Event]:
+    """The newest events of a machine, oldest first. The header `Link` leads to older ones."""
+    with services.registry.read() as session:
+        known = machines.get(session, machine)
+        found = events.timeline(session, known.id, limit=limit, before=before)
+    if len(found) == limit:
+        lead_on(request, response, before=found[0].id)
+    return found
+
+
+@router.post("/{machine}/approve", responses=documented(400, 404, 409, *_ALWAYS))
+def approve_machine(
+    machine: MachineReference, services: Use, body: Approval | None = None
+) -> Machine:
+    """Approve a machine for installation if the body names a disk, else for enrolment.
+
+    An approval to install is valid for one network boot, within MUSTER_GRANT_LIFE.
+    """
+    asked = body or Approval()
+    if asked.disk is None:
+        return approval.approve(services.registry, machine, name=asked.name)
+    return approval.approve_install(
+        services.registry,
+        services.settings,
+        machine,
+        asked.disk,
+        wipe=asked.wipe,
+        name=asked.name,
+        by="an operator of the API",
+    )
+
+
+@router.post("/{machine}/inspect", status_code=201, responses=documented(404, 409, *_ALWAYS))
+def inspect_machine(machine: MachineReference, services: Use) -> Grant:
+    """Let the machine's next network boot report its hardware without writing to any disk."""
+    return approval.approve_inspection(
+        services.registry, services.settings, machine, by="an operator of the API"
+    )
+
+
+@router.post("/{machine}/revoke", responses=documented(404, 409, *_ALWAYS))
+def revoke_grants(machine: MachineReference, services: Use) -> list[Grant]:
+    """Revoke the machine's open grants and return them."""
+    return approval.revoke(services.registry, machine, by="an operator of the API")
+
+
+@router.get("/{machine}/grants", responses=documented(404, *_ALWAYS))
+def list_grants(
+    request: Request,
+    response: Response,
+    machine: MachineReference,
+    services: Use,
+    offset: Annotated[int, Query(ge=0, le=10**9, description="Leave out so many.")] = 0,
+    limit: Annotated[int, Query(ge=1, le=500)] = grants.LONGEST_LIST,
+) -> list[Grant]:
+    """The machine's grants, newest first. The header `Link` leads to the next page."""
+    found = approval.history(services.registry, machine, limit=limit, offset=offset)
+    if len(found) == limit:
+        lead_on(request, response, offset=offset + limit)
+    return found
+
+
+@router.get("/{machine}/install", responses=documented(404, *_ALWAYS))
+def show_install(machine: MachineReference, services: Use) -> InstallStatus:
+    """The status of the machine's newest grant, and what to do next."""
+    return approval.status(services.registry, services.settings, machine, now=utc_now())
+
+
+@router.get(
+    "/{machine}/install/log",
+    response_class=PlainTextResponse,
+    responses=documented(404, *_ALWAYS)
+    | {200: {"content": {"text/plain": {"schema": {"type": "string"}}}}},
+)
+def show_install_log(
+    request: Request,
+    machine: MachineReference,
+    services: Use,
+    before: Annotated[
+        int | None, Query(ge=0, le=2**40, description="Only what is before this byte.")
+    ] = None,
+) -> PlainTextResponse:
+    """The last lines of the newest installation's log, as the machine sent them.
+
+    The header `Link` leads to those before them.
+    """
+    newest = next(iter(approval.history(services.registry, machine, limit=1)), None)
+    if newest is None:
+        return PlainTextResponse("")
+    text, start = log_files.part(services.settings, newest, before=before)
+    response = PlainTextResponse(text)
+    if start:
+        lead_on(request, response, before=start)
+    return response
+
+
+@router.get("/{machine}/inspection", responses=documented(404, *_ALWAYS))
+def show_inspection(machine: MachineReference, services: Use) -> Inspected:
+    """The hardware that the last inspection found, as the machine reported it."""
+    with services.registry.read() as session:
+        found = machines.get(session, machine)
+        facts = installs.inspection_of(session, found.id)
+    return Inspected(at=found.inspected_at, facts=facts)
+
+
+@router.post("/{machine}/retire", responses=documented(404, 409, *_ALWAYS))
+def retire_machine(machine: MachineReference, services: Use) -> Machine:
+    """Retire a machine. This revokes its tokens and frees its name."""
+    with services.registry.write() as session:
+        return machines.retire(session, machine, now=utc_now())
+
+
+@router.post("/{machine}/token", status_code=201, responses=documented(404, 409, 503, *_ALWAYS))
+def renew_token(machine: MachineReference, services: Use) -> Enrolment:
+    """Create a new token for a machine and revoke its earlier ones."""
+    return enrol.renew_token(services.registry, services.settings, machine)

@@ -1,0 +1,1 @@
+"""Submit provisioning jobs to Prefect, and keep both in agreement."""

@@ -1,0 +1,156 @@
+"""The outbox submits queued jobs to Prefect at a limited rate, and retries until that succeeds.
+
+A job is queued in the same transaction as the call home that created it, so it survives while
+Prefect is down. The job's id is the idempotency key: submitting it twice creates one flow run.
+"""
+
+import logging
+import random
+import threading
+import time
+from collections import deque
+from collections.abc import Sequence
+from datetime import UTC, datetime
+
+from clients.errors import Refused, Unreachable
+from clients.prefect.client import Prefect
+from clients.prefect.models import MACHINE_TAG, FlowRun
+from fleet.models import Job
+from fleet.registry import jobs
+from fleet.registry.database import Registry
+from fleet.settings import Settings
+from fleet.states import JobState
+from netboot.dispatch import job_control, unsubmitted
+
+logger = logging.getLogger(__name__)
+
+HANDLE_CALL_HOME = f"{unsubmitted.FLOW}/{unsubmitted.FLOW}"
+# Poll even without a wake-up, since another process may have queued a job.
+_IDLE_SECONDS = 5.0
+_FIRST_BACKOFF = 0.5
+_LONGEST_BACKOFF = 20.0
+_BATCH = 50
+# When this many jobs arrive within _SURGE_SECONDS, the calls home need every core. Submitting jobs
+# then pauses until the surge is over, for at most _LONGEST_HOLD_SECONDS.
+_SURGE_JOBS = 20
+_SURGE_SECONDS = 0.5
+_LONGEST_HOLD_SECONDS = 15.0
+_HOLD_STEP_SECONDS = 0.1
+
+
+def backoff(failures: int) -> float:
+    """Seconds to wait after this many consecutive failures: exponential, capped, no jitter."""
+    return min(_LONGEST_BACKOFF, _FIRST_BACKOFF * 2 ** max(0, failures - 1))
+
+
+def run_name(job: Job) -> str:
+    """The flow run's name: the machine's name and the first characters of its boot id."""
+    return f"{job.machine_name}-{(job.boot_id or job.id)[:8]}"
+
+
+def is_surge(arrivals: Sequence[float], now: float) -> bool:
+    """Whether the latest `arrivals` (seconds of one clock, oldest first) are a surge."""
+    newest = arrivals[-_SURGE_JOBS:]
+    return len(newest) == _SURGE_JOBS and now - newest[0] < _SURGE_SECONDS
+
+
+class Outbox:
+    """A thread that submits queued jobs. Call `wake` after queueing one."""
+
+    def __init__(self, settings: Settings, registry: Registry, orchestrator: Prefect) -> None:
+        self._settings = settings
+        self._interval = 1.0 / settings.outbox_rate
+        self._registry = registry
+        self._orchestrator = orchestrator
+        self._bell = threading.Event()
+        self._stopping = threading.Event()
+        self._failures = 0
+        self._arrivals: deque[float] = deque(maxlen=_SURGE_JOBS)
+        self._thread = threading.Thread(target=self._run, name="outbox", daemon=True)
+
+    def start(self) -> None:
+        self._thread.start()
+
+    def stop(self, timeout: float = 20.0) -> None:
+        """Stop the thread. Queued jobs stay queued."""
+        self._stopping.set()
+        self._bell.set()
+        self._thread.join(timeout)
+
+    def wake(self) -> None:
+        """Note that a job was queued, and submit it soon."""
+        self._arrivals.append(time.monotonic())
+        self._bell.set()
+
+    def _run(self) -> None:
+        while not self._stopping.is_set():
+            self._bell.clear()
+            try:
+                self._empty()
+                wait = _IDLE_SECONDS
+                self._failures = 0
+            except Unreachable as error:
+                wait = self._back_off(error.detail)
+            except Exception:
+                logger.exception("the outbox could not submit its jobs")
+                wait = self._back_off("see the log")
+            # While Prefect is down, a new job must not cut the back-off short.
+            (self._stopping if self._failures else self._bell).wait(wait)
+
+    def _back_off(self, reason: str) -> float:
+        self._failures += 1
+        wait = backoff(self._failures)
+        logger.warning("Prefect is not available (%s); next attempt in %.1f s", reason, wait)
+        return wait * random.uniform(0.8, 1.2)  # noqa: S311 - jitter, not a secret
+
+    def _empty(self) -> None:
+        while batch := self._queued():
+            for job in batch:
+                self._wait_out_surge()
+                if self._stopping.is_set():
+                    return
+                began = time.monotonic()
+                self.hand_over(job)
+                self._stopping.wait(max(0.0, began + self._interval - time.monotonic()))
+
+    def _wait_out_surge(self) -> None:
+        deadline = time.monotonic() + _LONGEST_HOLD_SECONDS
+        while is_surge(tuple(self._arrivals), now := time.monotonic()) and now < deadline:
+            if self._stopping.wait(_HOLD_STEP_SECONDS):
+                return
+
+    def _queued(self) -> list[Job]:
+        with self._registry.read() as session:
+            return jobs.queued(session, limit=_BATCH)
+
+    def hand_over(self, job: Job) -> None:
+        """Create the flow run of a job and record it in the registry. Raises Unreachable."""
+        try:
+            run = self._orchestrator.create_run(
+                HANDLE_CALL_HOME,
+                {"machine_id": job.machine_id, "job_id": job.id},
+                idempotency_key=job.id,
+                name=run_name(job),
+                tags=[f"{MACHINE_TAG}{job.machine_name}"],
+            )
+        except Refused as error:
+            logger.error("job %s: %s", job.id, error)
+            self._end(job, str(error))
+            return
+        self._note(job, run)
+
+    def _note(self, job: Job, run: FlowRun) -> None:
+        with self._registry.write() as session:
+            is_cancelled = jobs.get(session, job.id, lock=True).state is JobState.CANCELLED
+            if not is_cancelled:
+                jobs.submitted(session, job.id, run.id, now=datetime.now(UTC))
+        if is_cancelled:
+            job_control.cancel_late_runs(self._registry, self._orchestrator)
+            return
+        logger.info("job %s of %s is flow run %s", job.id, job.machine_name, run.id)
+
+    def _end(self, job: Job, reason: str) -> None:
+        now = datetime.now(UTC)
+        unsubmitted.record(self._settings, job, reason, now=now)
+        with self._registry.write() as session:
+            jobs.ended(session, job.id, JobState.FAILED, now=now, reason=reason)

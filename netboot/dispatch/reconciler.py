@@ -1,0 +1,353 @@
+"""The reconciler corrects the registry, TODO.md and Prefect when they disagree with reality.
+
+Prefect's hooks and automations miss some failures: when a run's process and its worker both died,
+when somebody set a state by hand, or while Prefect was down. So this thread compares processes and
+flow runs at start and at intervals. It reads each run's whole state history, because the current
+state does not show a failure that was retried. Decisions are pure functions; actions are
+idempotent.
+"""
+
+import logging
+import threading
+import time
+from collections.abc import Sequence
+from datetime import UTC, datetime
+
+import psutil
+
+from clients.errors import Unreachable
+from clients.prefect import failures
+from clients.prefect.client import Prefect
+from clients.prefect.environment import results_dir
+from clients.prefect.models import FAILED_STATES, FINAL_STATES, FlowRun, RunState
+from fleet import todo
+from fleet.host import locks, processes
+from fleet.models import Job
+from fleet.registry import jobs, machines, provisioning, reboots
+from fleet.registry.database import Registry
+from fleet.settings import Settings
+from fleet.states import JobState, MachineState
+from netboot.dispatch import job_control, unsubmitted
+
+logger = logging.getLogger(__name__)
+
+LOST = "its process is gone: killed, or the control node went down"
+_ENDING_SECONDS = 10.0
+# A hook records a failure within this time, and knows the failed step. The reconciler may not.
+_HOOK_SECONDS = 20.0
+_STARTING = 4
+_DAY = 86_400.0
+_MOST_ATTEMPTS = 3
+
+
+def lost_state(run: FlowRun, *, held: bool, now: datetime, grace: float) -> str | None:
+    """The final state for a run whose process is gone although Prefect lists it as live, else None.
+
+    `held` is whether a process holds the run's lock. A run that entered its state less than `grace`
+    seconds ago may still be starting, and one that waits for its process takes longer on a slow
+    host.
+    """
+    if run.state_type == "PENDING":
+        grace *= _STARTING
+    if held or run.state is None or (now - run.state.timestamp).total_seconds() < grace:
+        return None
+    return "CANCELLED" if run.state_type == "CANCELLING" else "CRASHED"
+
+
+def never_began(run: FlowRun, *, now: datetime) -> bool:
+    """Whether a run crashed just now before its first step, as on a host too busy to start it."""
+    if run.state_type != "CRASHED" or run.run_count or run.state is None:
+        return False
+    return now - run.state.timestamp <= failures.LATE
+
+
+def can_begin_again(history: Sequence[RunState]) -> bool:
+    """Whether a run that never began may be tried anew: a worker had it, but not too often."""
+    return 0 < sum(state.type == "PENDING" for state in history) < _MOST_ATTEMPTS
+
+
+def is_stray(run: FlowRun, *, now: datetime, grace: float) -> bool:
+    """Whether a run with a live process ended, or was cancelled, at least `grace` seconds ago.
+
+    Normally the worker stops a cancelled run. A worker that started after the run does not know it.
+    """
+    if run.state is None or run.state_type not in FINAL_STATES | {"CANCELLING"}:
+        return False
+    return (now - run.state.timestamp).total_seconds() >= grace
+
+
+def is_for_its_hook(run: FlowRun, now: datetime) -> bool:
+    """Whether a run ended so recently that its own hook may still be recording the failure."""
+    age = (now - run.state.timestamp).total_seconds() if run.state else 0.0
+    return 0 <= age < _HOOK_SECONDS  # negative if the clock was set back
+
+
+def job_end(run: FlowRun | None) -> tuple[JobState, str] | None:
+    """How a job ended according to its flow run, with the reason; None if the run is still going.
+
+    `run` is None if Prefect does not have the run.
+    """
+    if run is None:
+        return JobState.FAILED, "Prefect lost its flow run; `muster job retry` creates a new one"
+    if run.state_type in FAILED_STATES:
+        return JobState.FAILED, _reason(run.state)
+    if run.state_type == "CANCELLED":
+        return JobState.CANCELLED, "cancelled"
+    if run.state_type == "COMPLETED":
+        return JobState.FAILED, "its flow run was set to Completed before the machine was ready"
+    return None
+
+
+def is_forgotten(job: Job, run: FlowRun | None, *, booted: datetime) -> bool:
+    """Whether Prefect lost the job's run in a power cut, so that the job can be queued again.
+
+    After one, Prefect's database may lack the runs that it acknowledged last. This host last booted
+    at `booted`: somebody may have deleted a run that has started since then.
+    """
+    if run is not None or job.attempts >= _MOST_ATTEMPTS:
+        return False
+    if job.state is JobState.SUBMITTED:
+        return job.attempts == 0
+    return job.state is JobState.RUNNING and job.started_at is not None and job.started_at < booted
+
+
+class Reconciler:
+    """A thread that reconciles at start and every `settings.reconcile_every` seconds."""
+
+    def __init__(self, settings: Settings, registry: Registry, orchestrator: Prefect) -> None:
+        self._settings = settings
+        self._registry = registry
+        self._orchestrator = orchestrator
+        self._stopping = threading.Event()
+        self._seen: dict[str, str] = {}
+        self._next_day = 0.0
+        self._told_file = settings.home / "todo-told-until"
+        self._told_before = self._read_told()
+        self._thread = threading.Thread(target=self._run, name="reconciler", daemon=True)
+
+    def start(self) -> None:
+        self._thread.start()
+
+    def stop(self, timeout: float = 20.0) -> None:
+        self._stopping.set()
+        self._thread.join(timeout)
+
+    def _run(self) -> None:
+        while not self._stopping.is_set():
+            try:
+                self.reconcile()
+            except Unreachable as error:
+                logger.info("not reconciled: %s", error.detail)
+            except Exception:
+                logger.exception("the reconciler failed and will retry")
+            self._stopping.wait(self._settings.reconcile_every)
+
+    def reconcile(self) -> None:
+        """Run all parts once. Raises Unreachable as soon as Prefect is, and skips the later parts.
+
+        Any other failure is logged, and the later parts still run.
+        """
+        for part in (
+            self._forget_locks,
+            self._forget_results,
+            self._settle_lost_runs,
+            self._begin_again,
+            self._end_stray_processes,
+            self._cancel_needless,
+            self._end_jobs,
+            self._end_provisioning,
+            self._record_failures,
+            self._tick_gone,
+        ):
+            try:
+                part()
+            except Unreachable:
+                raise
+            except Exception:
+                logger.exception("%s failed and will be retried", part.__name__.strip("_"))
+
+    def _forget_locks(self) -> None:
+        locks.forget_ended_runs(self._settings.locks_dir)
+
+    def _forget_results(self) -> None:
+        """Once a day, delete the stored step results of runs that Prefect has deleted."""
+        if time.monotonic() < self._next_day:
+            return
+        self._next_day = time.monotonic() + _DAY
+        oldest = time.time() - self._settings.run_life
+        for kept in results_dir(self._settings).glob("*"):
+            if kept.is_file() and kept.stat().st_mtime < oldest:
+                kept.unlink()
+
+    def _settle_lost_runs(self) -> None:
+        now = datetime.now(UTC)
+        for run in self._orchestrator.live_runs():
+            held = locks.is_held(locks.run_lock_path(self._settings.locks_dir, run.id))
+            state = lost_state(run, held=held, now=now, grace=self._settings.lost_run_grace)
+            # Check the state again: a run reports its end to Prefect before it releases its lock.
+            if state is None or not self._is_still(run):
+                continue
+            left = processes.marked(processes.RUN_MARK, run.id)
+            ended = processes.end(left, grace=_ENDING_SECONDS)
+            logger.warning("run %s is lost (%d processes ended): %s", run.name, ended, state)
+            # Its flows lived in the same process, and no other pass would look at them.
+            self._orchestrator.settle_children(run.id, state, LOST)
+            self._orchestrator.settle(run.id, state, LOST)
+
+    def _begin_again(self) -> None:
+        now = datetime.now(UTC)
+        for run in self._orchestrator.ended_runs():
+            if never_began(run, now=now) and can_begin_again(self._orchestrator.history(run.id)):
+                self._orchestrator.retry(run.id)
+                logger.warning("run %s had not begun and is tried again", run.name)
+
+    def _is_still(self, run: FlowRun) -> bool:
+        """Whether the run's state has not changed since `run` was read."""
+        now = self._orchestrator.runs([run.id]).get(run.id)
+        return now is not None and now.state == run.state
+
+    def _end_stray_processes(self) -> None:
+        """Stop processes that Prefect leaves running: those of runs whose state was set by hand, or
+        that were cancelled while their worker was down.
+        """
+        held = locks.held_runs(self._settings.locks_dir)
+        now = datetime.now(UTC)
+        for run in self._orchestrator.runs(held).values():
+            if is_stray(run, now=now, grace=self._settings.lost_run_grace):
+                # Stop the flow before its Ansible process, whose end it would report as a failure.
+                # Kill a cancelled flow at once, or it would report itself as crashed; the next pass
+                # finds it lost and marks it cancelled.
+                silenced = run.state_type == "CANCELLING"
+                left = processes.marked(processes.PREFECT_RUN_MARK, run.id)
+                ended = processes.end(left, grace=_ENDING_SECONDS, at_once=silenced)
+                left = processes.marked(processes.RUN_MARK, run.id)
+                ended += processes.end(left, grace=_ENDING_SECONDS)
+                logger.warning("run %s is %s: %d processes ended", run.name, run.state_type, ended)
+
+    def _cancel_needless(self) -> None:
+        """Cancel the runs of retired machines and of jobs that were cancelled while they were
+        submitted, and those that a later boot has replaced.
+        """
+        job_control.cancel_late_runs(self._registry, self._orchestrator)
+        with self._registry.read() as session:
+            found = [*jobs.of_retired(session), *reboots.superseded(jobs.unfinished(session))]
+        runs = self._orchestrator.runs(job.flow_run_id for job in found if job.flow_run_id)
+        for run in runs.values():
+            if not run.has_ended and run.state_type != "CANCELLING":
+                self._orchestrator.cancel(run.id)
+                logger.info("run %s cancelled: its machine was retired or has rebooted", run.name)
+
+    def _end_jobs(self) -> None:
+        with self._registry.read() as session:
+            unfinished = jobs.unfinished(session)
+        runs = self._orchestrator.runs(job.flow_run_id for job in unfinished if job.flow_run_id)
+        booted = datetime.fromtimestamp(psutil.boot_time(), UTC)
+        for job in unfinished:
+            if job.flow_run_id is None:
+                continue
+            if is_forgotten(job, runs.get(job.flow_run_id), booted=booted):
+                self._queue_again(job)
+                logger.warning("job %s of %s: Prefect lost its run", job.id, job.machine_name)
+                continue
+            end = job_end(runs.get(job.flow_run_id))
+            if end is not None:
+                outcome, reason = end
+                now = datetime.now(UTC)
+                if job.flow_run_id not in runs:
+                    unsubmitted.record(self._settings, job, reason, now=now)
+                with self._registry.write() as session:
+                    jobs.ended(
+                        session, job.id, outcome, now=now, reason=reason, attempt=job.attempts
+                    )
+                logger.info("job %s of %s: %s", job.id, job.machine_name, outcome)
+
+    def _queue_again(self, job: Job) -> None:
+        now, lost = datetime.now(UTC), "Prefect lost its flow run in a power cut"
+        with self._registry.write() as session:
+            if job.state is JobState.RUNNING:
+                jobs.ended(
+                    session, job.id, JobState.FAILED, now=now, reason=lost, attempt=job.attempts
+                )
+            jobs.requeued(session, job.id, now=now)
+
+    def _end_provisioning(self) -> None:
+        """Mark machines as failed if a run started by hand ended without making them ready."""
+        with self._registry.read() as session:
+            unfinished = provisioning.unfinished(session)
+        runs = self._orchestrator.runs(run_id for _, run_id in unfinished)
+        for machine, run_id in unfinished:
+            run = runs.get(run_id)
+            end = job_end(run)
+            if end is None:
+                continue
+            reason = end[1] if run else "Prefect lost its flow run"
+            with self._registry.write() as session:
+                provisioning.ended(
+                    session, machine.id, run_id, now=datetime.now(UTC), reason=reason
+                )
+
+    def _record_failures(self) -> None:
+        runs = self._orchestrator.ended_runs()
+        self._seen = {run.id: self._seen[run.id] for run in runs if run.id in self._seen}
+        for run in reversed(runs):
+            if run.state is None or self._seen.get(run.id) == run.state.id:
+                continue
+            if is_for_its_hook(run, datetime.now(UTC)):
+                continue
+            if run.flow not in failures.NOT_RECORDED and run.state.timestamp > self._told_before:
+                failed = failures.attempts(self._orchestrator.history(run.id))
+                failures.record(self._orchestrator, run, failed, self._settings)
+            self._seen[run.id] = run.state.id
+        self._tick_healed(runs)
+        self._write_told()
+
+    def _read_told(self) -> datetime:
+        """The time up to which all failures are recorded in TODO.md.
+
+        It is kept in a file, so that an entry that somebody deleted stays away after a restart.
+        """
+        try:
+            told = datetime.fromisoformat(self._told_file.read_text(encoding="ascii"))
+        except (OSError, ValueError):
+            return datetime.min.replace(tzinfo=UTC)
+        return min(told, datetime.now(UTC))  # the clock may have been set back
+
+    def _write_told(self) -> None:
+        told = datetime.now(UTC) - failures.LATE
+        if told - failures.LATE > self._read_told():
+            self._told_file.write_text(told.isoformat(), encoding="ascii")
+
+    def _tick_healed(self, runs: Sequence[FlowRun]) -> None:
+        """Tick entries that a later success resolved, even if that success was recorded first."""
+        path = self._settings.todo_file
+        unhealed = [entry for entry in todo.read(path) if entry.open]
+        for run in reversed(runs):
+            if run.state is None or run.state_type != "COMPLETED":
+                continue
+            done = failures.work_name(run.flow, run.parameters)
+            about = failures.subject_of(run.flow, run.parameters, run.machine)
+            subject = {"flow_run_id": run.id, "flow": done, "machine": about}
+            if any(todo.heals(**subject, failed=entry) for entry in unhealed):
+                todo.tick(path, **subject, now=run.state.timestamp)
+
+    def _tick_gone(self) -> None:
+        """Tick entries that no later run will resolve, because nothing bears the machine's name any
+        more: it was retired, or renamed and then made ready.
+        """
+        path = self._settings.todo_file
+        names = {entry.machine for entry in todo.read(path) if entry.open}
+        if not names:
+            return
+        with self._registry.read() as session:
+            known = machines.listing(session, retired=True)
+            renames = machines.renames(session)
+        for machine in known:
+            if machine.name in names and machine.state is MachineState.RETIRED:
+                todo.tick_retired(path, machine=machine.name, at=machine.updated_at)
+        for machine, old, at in renames:
+            if old in names and machine.state is MachineState.READY:
+                todo.tick_renamed(path, machine=old, name=machine.name, at=at)
+
+
+def _reason(state: RunState | None) -> str:
+    return "no reason was given" if state is None else failures.reason_of(state.message, state.name)

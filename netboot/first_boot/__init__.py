@@ -1,0 +1,1 @@
+"""The service that makes a machine call home at its first boot."""

@@ -1,0 +1,1 @@
+"""Provide llama.cpp: a prebuilt package, or a build from source."""

@@ -1,0 +1,250 @@
+"""One build of llama.cpp, from the download of its sources to programs that run.
+
+ninja resumes an interrupted build; with make it starts over, because make cannot recognise
+half-written objects.
+"""
+
+import json
+import os
+import re
+import shutil
+import tarfile
+import time
+from collections.abc import Sequence
+from datetime import UTC, datetime
+from hashlib import sha256
+from pathlib import Path
+from typing import Literal, TextIO
+
+import psutil
+
+from fleet.errors import SetupFailed
+from fleet.host.atomic_files import write_whole
+from fleet.models import Frozen
+from tasks.cache import Progress, sha256_of
+from tasks.commands import environment, follow
+from tasks.llama_cpp.llama_recipe import PROGRAMS, Recipe
+from tasks.llama_cpp.toolchain import Toolchain, jobs
+from tasks.pip_download import Distribution, download
+
+_NINJA = re.compile(r"\[(?P<done>\d+)/(?P<all>\d+)\]")
+_MAKE = re.compile(r"\[\s*(?P<percent>\d+)%\]")
+_BUILD_SECONDS = 3 * 3600.0
+_CONFIGURE_SECONDS = 600.0
+_CHECK_SECONDS = 60.0
+_ROOM = 1500 << 20
+_LAST_LINES = 8
+# A build may take long, so everything else on this host has priority.
+_NICE = ("nice", "-n", "19")
+_IDLE_DISK = ("ionice", "-c", "3")
+
+
+class BuildStatus(Frozen):
+    """The state of the newest build; `since` is in UTC, `pid` is the builder's."""
+
+    state: Literal["building", "done", "failed"]
+    what: str
+    percent: int | None
+    since: datetime
+    key: str
+    pid: int
+
+
+def parse_percent(line: str) -> int | None:
+    """A build's progress in per cent, from a line of ninja (`[3/213] …`) or make (`[ 42%] …`)."""
+    if match := _NINJA.match(line):
+        return int(match["done"]) * 100 // max(1, int(match["all"]))
+    if match := _MAKE.match(line):
+        return int(match["percent"])
+    return None
+
+
+class Build:
+    """One build. The caller holds the lock."""
+
+    def __init__(
+        self,
+        root: Path,
+        engine: Distribution,
+        recipe: Recipe,
+        tools: Toolchain,
+        progress: Progress,
+        lock: int,
+    ) -> None:
+        self._engine, self._recipe, self._tools, self._lock = engine, recipe, tools, lock
+        self._progress, self._since = progress, datetime.now(UTC)
+        self._target, self._work = root / recipe.key, root / f"{recipe.key}.work"
+        self._log, self._status = root / "build.log", root / "build.json"
+        self._told: tuple[str, int | None] | None = None
+
+    def run(self) -> None:
+        began = time.monotonic()
+        self._require_room()
+        self._work.mkdir(parents=True, exist_ok=True)
+        try:
+            with self._log.open("w", encoding="utf-8") as log:
+                source = self._sources()
+                folder = self._build_folder()
+                self._configure(source, folder, log)
+                self._compile(folder, log)
+            self._publish(folder / "bin", time.monotonic() - began)
+        except BaseException as error:
+            self._write("failed", f"{type(error).__name__}", None)
+            raise
+        self._write("done", f"built in {time.monotonic() - began:.0f} s", 100)
+        # Also leftovers of builds with an older compiler; the lock covers them too.
+        for work in self._target.parent.glob("*.work"):
+            shutil.rmtree(work, ignore_errors=True)
+
+    def _require_room(self) -> None:
+        parent = self._work.parent
+        free = shutil.disk_usage(parent).free
+        if free < _ROOM:
+            raise SetupFailed(
+                f"Building llama.cpp needs {_ROOM >> 20} MiB in {parent}; "
+                f"{free >> 20} MiB are free.",
+                remedy="Free some space, or set MUSTER_CACHE_DIR to a folder on a larger disk.",
+            )
+
+    def _sources(self) -> Path:
+        """The unpacked sources; the folder gets its name only when it is complete."""
+        source = self._work / "source"
+        if not source.exists():
+            incoming = self._work / "incoming"
+            shutil.rmtree(incoming, ignore_errors=True)
+            archive = download(self._engine, incoming, self._tell)
+            self._tell("unpacking the sources of llama.cpp", None)
+            with tarfile.open(archive) as tar:
+                tar.extractall(incoming / "tree", filter="data")
+            next((incoming / "tree").iterdir()).replace(source)
+            shutil.rmtree(incoming)
+        return source / "llama.cpp"
+
+    def _build_folder(self) -> Path:
+        if self._tools.generator == "Ninja":
+            return self._work / "build"
+        folder = self._work / "build-make"
+        shutil.rmtree(folder, ignore_errors=True)
+        return folder
+
+    def _configure(self, source: Path, folder: Path, log: TextIO) -> None:
+        tools = self._tools
+        command = [
+            tools.cmake,
+            "-S",
+            str(source),
+            "-B",
+            str(folder),
+            "-G",
+            tools.generator,
+            *self._recipe.options,
+            f"-DCMAKE_C_COMPILER={tools.cc}",
+            f"-DCMAKE_CXX_COMPILER={tools.cxx}",
+        ]
+        self._tell("configuring llama.cpp", None)
+        self._run(command, folder, log, _CONFIGURE_SECONDS)
+
+    def _compile(self, folder: Path, log: TextIO) -> None:
+        cpus = len(os.sched_getaffinity(0))
+        count = jobs(cpus, psutil.virtual_memory().available)
+        command = [
+            self._tools.cmake,
+            "--build",
+            str(folder),
+            "--parallel",
+            str(count),
+            "--target",
+            *PROGRAMS,
+        ]
+        self._tell("building llama.cpp", 0)
+        self._run(command, folder, log, _BUILD_SECONDS)
+
+    def _run(self, command: Sequence[str], folder: Path, log: TextIO, timeout: float) -> None:
+        """Run a step of the build. Raises SetupFailed with the end of its output.
+
+        After a failure the next build starts with an empty folder.
+        """
+        last: list[str] = []
+
+        def on_line(line: str) -> None:
+            log.write(line + "\n")
+            last.append(line)
+            del last[:-_LAST_LINES]
+            if (percent := parse_percent(line)) is not None:
+                self._tell("building llama.cpp", percent)
+
+        idle_disk = _IDLE_DISK if shutil.which("ionice") else ()
+        # The command inherits the lock, so that no other build starts while a killed build's
+        # compiler runs.
+        status = follow(
+            [*idle_disk, *_NICE, *command],
+            what="The build of llama.cpp",
+            timeout=timeout,
+            on_line=on_line,
+            environment=environment(),
+            keep_open=(self._lock,),
+        )
+        if status != 0:
+            shutil.rmtree(folder, ignore_errors=True)
+            raise SetupFailed(
+                "llama.cpp could not be built:\n" + "\n".join(last),
+                remedy=f"The whole log is {self._log}.",
+            )
+
+    def _publish(self, built: Path, seconds: float) -> None:
+        """Try the finished server on this host, then move the programs to their place."""
+        new = self._work / "new"
+        shutil.rmtree(new, ignore_errors=True)
+        (new / "bin").mkdir(parents=True)
+        for file in (*(built / name for name in PROGRAMS), *sorted(built.glob("*.so"))):
+            shutil.copy2(file, new / "bin")
+            with (new / "bin" / file.name).open("rb") as written:
+                os.fsync(written.fileno())  # otherwise a power cut could leave an empty file
+        lines: list[str] = []
+        status = follow(
+            [str(new / "bin" / PROGRAMS[0]), "--version"],
+            what="llama-server --version",
+            timeout=_CHECK_SECONDS,
+            on_line=lines.append,
+            environment=environment(),
+        )
+        if status != 0:
+            raise SetupFailed(
+                f"The new llama-server does not run on this host (status {status}).",
+                remedy=f"The log of the build is {self._log}.",
+            )
+        manifest = self._recipe.model_dump(mode="json") | {
+            "engine": str(self._engine),
+            "programs": list(PROGRAMS),
+            "seconds": round(seconds),
+            "sha256": _hash_of(new / "bin"),
+            "says": lines,
+        }
+        write_whole(new / "manifest.json", json.dumps(manifest, indent=2) + "\n")
+        shutil.rmtree(self._target, ignore_errors=True)
+        new.replace(self._target)
+
+    def _tell(self, what: str, percent: int | None) -> None:
+        if (what, percent) != self._told:
+            self._told = (what, percent)
+            self._write("building", what, percent)
+            self._progress(what, percent)
+
+    def _write(
+        self, state: Literal["building", "done", "failed"], what: str, percent: int | None
+    ) -> None:
+        status = BuildStatus(
+            state=state,
+            what=what,
+            percent=percent,
+            since=self._since,
+            key=self._recipe.key,
+            pid=os.getpid(),
+        )
+        write_whole(self._status, status.model_dump_json(indent=2) + "\n")
+
+
+def _hash_of(folder: Path) -> str:
+    """One hash for all files of a folder, which `sha256sum * | sha256sum` prints too."""
+    lines = (f"{sha256_of(file)}  {file.name}\n" for file in sorted(folder.iterdir()))
+    return sha256("".join(lines).encode()).hexdigest()

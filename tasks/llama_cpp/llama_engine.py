@@ -1,0 +1,126 @@
+"""Provide llama.cpp for the local expert: a ready-made package if it fits this CPU, else a build.
+
+The package is ready within seconds; a build takes minutes.
+"""
+
+import os
+import platform
+import shutil
+import sys
+import zipfile
+from collections.abc import Callable, Iterable
+from pathlib import Path
+
+from fleet.errors import SetupFailed
+from fleet.settings import Settings
+from tasks.cache import Progress, exclusively, writing
+from tasks.commands import environment, follow
+from tasks.llama_cpp import build_cache
+from tasks.llama_cpp.toolchain import Level, cpu_level, read_cpu_flags
+from tasks.models.model_files import EngineWheel, read_catalogue
+from tasks.pip_download import download
+
+STARTER = Path(__file__).with_name("llama_serve.py")
+_LOCK_SECONDS = 2 * 3600.0
+_CHECK_SECONDS = 120.0
+
+
+def prepare(
+    settings: Settings,
+    progress: Progress,
+    *,
+    install_tools: Callable[[], None] = lambda: None,
+    wheels: Iterable[EngineWheel] | None = None,
+) -> list[str]:
+    """The command of the server; append `llama-server`'s options to it.
+
+    `install_tools` is called before a build. Raises like `llama_cpp.build`.
+    """
+    wheels = read_catalogue().engine.wheels if wheels is None else wheels
+    wheel = choose_wheel(
+        wheels, platform.machine(), cpu_level(platform.machine(), read_cpu_flags())
+    )
+    folder = _folder(settings, wheel) if wheel else None
+    if folder is not None and folder.exists():
+        return _command(folder)
+    if built := build_cache.find_build(settings):
+        return [str(built)]
+    if wheel is not None and folder is not None:
+        try:
+            with writing(settings.cache_dir):
+                _fetch(wheel, folder, progress)
+            return _command(folder)
+        except SetupFailed as error:
+            progress(f"{wheel} cannot be used, so llama.cpp is built: {error.detail}", None)
+    install_tools()
+    return [str(build_cache.build(settings, progress))]
+
+
+def for_others(settings: Settings, level: Level, progress: Progress) -> Path | None:
+    """The folder of the ready-made engine for x86 machines of this level; None if there is none.
+
+    One for newer CPUs than this host's is not tried here. Raises HashMismatch, DownloadFailed.
+    """
+    wheel = choose_wheel(read_catalogue().engine.wheels, "x86_64", level)
+    if wheel is None:
+        return None
+    folder = _folder(settings, wheel)
+    with writing(settings.cache_dir):
+        _fetch(wheel, folder, progress, try_it=level == cpu_level("x86_64", read_cpu_flags()))
+    return folder
+
+
+def choose_wheel(wheels: Iterable[EngineWheel], machine: str, level: Level) -> EngineWheel | None:
+    """The first wheel for a CPU of this architecture and level; None if there is none. Pure."""
+    return next((w for w in wheels if (w.machine, w.level) == (machine, level)), None)
+
+
+def _folder(settings: Settings, wheel: EngineWheel) -> Path:
+    return settings.cache_dir / "llama.cpp" / f"wheel-{wheel.sha256[:16]}"
+
+
+def _command(folder: Path) -> list[str]:
+    # Isolated from site-packages and Python's variables, because it needs only its own folder.
+    return [sys.executable, "-I", "-S", str(STARTER), "--engine", str(folder)]
+
+
+def _fetch(wheel: EngineWheel, folder: Path, progress: Progress, *, try_it: bool = True) -> None:
+    """Download the wheel, try it on this host, and move it to `folder`."""
+    with exclusively(
+        folder.with_name("wheel.lock"),
+        what="The package of llama.cpp",
+        timeout=_LOCK_SECONDS,
+        waiting=lambda: progress("waiting for another process that fetches llama.cpp", None),
+    ):
+        if folder.exists():
+            return
+        incoming = folder.with_name(f"{folder.name}.incoming")
+        shutil.rmtree(incoming, ignore_errors=True)
+        try:
+            archive = download(wheel, incoming / "download", progress)
+            new = incoming / "new"
+            with zipfile.ZipFile(archive) as packed:
+                packed.extractall(new)
+            for file in new.rglob("*.so"):
+                with file.open("rb") as written:
+                    os.fsync(written.fileno())  # otherwise a power cut could leave an empty file
+            if try_it:
+                _try(new, wheel)
+            new.replace(folder)
+        finally:
+            shutil.rmtree(incoming, ignore_errors=True)
+
+
+def _try(folder: Path, wheel: EngineWheel) -> None:
+    """Raise SetupFailed unless the engine runs here; a CPU's flags can be wrong."""
+    lines: list[str] = []
+    status = follow(
+        [*_command(folder), "--version"],
+        what=f"Trying {wheel}",
+        timeout=_CHECK_SECONDS,
+        on_line=lines.append,
+        environment=environment(),
+    )
+    if status != 0:
+        last = lines[-1] if lines else f"it ended with status {status}"
+        raise SetupFailed(f"{wheel} does not run on this host: {last}.")

@@ -1,0 +1,1 @@
+"""Work on Nomad jobs."""

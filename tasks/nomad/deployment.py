@@ -1,0 +1,108 @@
+"""Deploy a job on the cluster, and wait until it is healthy or rolled back."""
+
+import time
+from collections.abc import Iterable
+
+from clients.cluster.nomad_jobs import IT_SAID, Jobs
+from clients.errors import Conflict
+from fleet.cluster.deployments import Deployment
+from fleet.errors import DeadlineExceeded, DeploymentFailed, InvalidRequest
+from fleet.redaction import Redactor
+from tasks.retry import Log
+
+_LONGEST_SECONDS = 3600.0
+_ENDING_SECONDS = 30.0
+
+
+def deploy(
+    jobs: Jobs, text: str, redact: Redactor, log: Log, *, tries: int = 3
+) -> Deployment | None:
+    """Register a job unless it is the same, and follow its deployment; None if it has none.
+
+    If somebody else changes the job meanwhile, it is compared again, up to `tries` times. Raises
+    InvalidRequest if it fits nowhere, DeploymentFailed, and Conflict.
+    """
+    job = jobs.parse(text)
+    plan = jobs.plan(job)
+    for sentence in plan.sentences:
+        log.info(sentence)
+    if plan.obstacles:
+        raise InvalidRequest(
+            " ".join(plan.obstacles), remedy="Ask for less in the job, or add machines."
+        )
+    latest = jobs.latest(job.name)
+    is_own = plan.changes or (latest is not None and _is_down(jobs, job.name, latest))
+    begun = latest.id if latest else None
+    try:
+        if is_own:
+            begun = jobs.register(job, plan, again=not plan.changes)
+        return follow(jobs, begun, redact, log)
+    except (Conflict, DeploymentFailed) as error:
+        has_failed = isinstance(error, DeploymentFailed)
+        if tries == 1 or (has_failed and (is_own or _is_replaced(jobs, begun))):
+            raise
+        # Somebody else changed the job, or an earlier run's deployment lost time in an outage.
+        log.info(error.detail)
+        return deploy(jobs, text, redact, log, tries=tries - 1)
+
+
+def _is_down(jobs: Jobs, name: str, latest: Deployment) -> bool:
+    """Whether its newest version has failed, also later: Nomad waits longer before each try."""
+    has_ended = latest.is_over and latest.wanted > 0 and not jobs.hosts(name)
+    return latest.has_failed or has_ended
+
+
+def _is_replaced(jobs: Jobs, deployment: str | None) -> bool:
+    """Whether somebody deployed another version instead."""
+    return deployment is None or jobs.deployment(deployment)[0].status == "cancelled"
+
+
+def replace(
+    jobs: Jobs, old: Iterable[str], texts: Iterable[str], redact: Redactor, log: Log
+) -> None:
+    """Deploy jobs in place of others, which run until there is no room for both."""
+    rest = list(old)
+    for text in texts:
+        if jobs.planned(text).obstacles:
+            while rest:
+                jobs.stop(rest.pop())
+            # What was stopped, or has moved, keeps its memory until it has ended.
+            deadline = time.monotonic() + _ENDING_SECONDS
+            while jobs.planned(text).obstacles and time.monotonic() < deadline:
+                time.sleep(1)
+        deploy(jobs, text, redact, log)
+    for name in rest:
+        jobs.stop(name)
+
+
+def follow(jobs: Jobs, identifier: str | None, redact: Redactor, log: Log) -> Deployment | None:
+    """Wait for a deployment's end, if there is one. Raises DeploymentFailed with what went wrong,
+    or DeadlineExceeded.
+    """
+    if identifier is None:
+        return None
+    deadline, index, told = time.monotonic() + _LONGEST_SECONDS, 0, ""
+    troubles = set[str]()
+    while True:
+        found, index = jobs.deployment(identifier, index)
+        if found.sentence != told:
+            told = found.sentence
+            log.info(told)
+        if found.is_over:
+            break
+        for trouble in jobs.troubles(identifier):
+            what, _, _ = trouble.partition(IT_SAID)  # its last words change all the time
+            if what not in troubles:
+                troubles.add(what)
+                log.warning(redact(trouble))
+        if time.monotonic() > deadline:
+            raise DeadlineExceeded(
+                f"The deployment has not ended after {_LONGEST_SECONDS / 3600:.0f} h. {told}",
+                remedy="See why: muster cluster jobs NAME",
+            )
+    if found.has_failed:
+        raise DeploymentFailed(
+            redact(" ".join((found.sentence, *jobs.troubles(identifier)))),
+            remedy="Correct the job, or what it needs, and deploy it again.",
+        )
+    return found

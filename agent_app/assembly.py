@@ -40,11 +40,11 @@ from agent_app.tools import memory as memory_tools
 from agent_app.tools.cluster import local_model
 from agent_app.tools.cluster import status as cluster_members
 from agent_app.tools.machines import ssh, ssh_reach
-from agent_app.tools.machines.power import UNDER_WAY, CareTools
-from agent_app.tools.machines.reachability import silent_among
-from agent_app.tools.machines.registry import ClusterTools
+from agent_app.tools.machines.power import UNDER_WAY, PowerTools
+from agent_app.tools.machines.reachability import unreachable_among
+from agent_app.tools.machines.registry import RegistryTools
 from agent_app.tools.model import Tool
-from agent_app.tools.provisioning.installation import MetalTools
+from agent_app.tools.provisioning.installation import InstallationTools
 from agent_app.tools.provisioning.membership import MemberTools
 from agent_app.tools.runs.ansible import AnsibleTools, previews
 from agent_app.tools.runs.flows import FlowTools
@@ -180,7 +180,7 @@ async def _start(stack: AsyncExitStack, services: Services) -> None:
     stack.push_async_callback(services.memory.close)
     await services.router.start()
     stack.push_async_callback(services.router.stop)
-    silent = silent_among(settings, services.api.machines)
+    silent = unreachable_among(settings, services.api.machines)
     flows = FlowTools(
         services.prefect,
         services.watcher,
@@ -211,9 +211,11 @@ def own_tools(services: Services) -> list[Tool]:
     """All tools except those made from deployments."""
     settings, api = services.settings, services.api
     consul = Consul(settings) if settings.consul_url else None
-    playbooks = Playbooks(services.prefect, settings, silent=silent_among(settings, api.machines))
+    playbooks = Playbooks(
+        services.prefect, settings, silent=unreachable_among(settings, api.machines)
+    )
     redact = services.gate.redact
-    cluster = ClusterTools(
+    cluster = RegistryTools(
         api, settings, experts=services.router.experts, consul=consul, redact=redact
     )
 
@@ -231,10 +233,10 @@ def own_tools(services: Services) -> list[Tool]:
         *AnsibleTools(playbooks, api, services.watcher, settings).tools(),
         *ssh.make_tools(settings, find_machine=api.machine),
         *ssh_reach.make_tools(api, settings),
-        *CareTools(api, settings, lambda: services.prefect.recent_runs(states=UNDER_WAY)).tools(),
+        *PowerTools(api, settings, lambda: services.prefect.recent_runs(states=UNDER_WAY)).tools(),
         *MemberTools(api, playbooks, services.watcher).tools(),
         *code_runner.make_tools(settings),
-        *MetalTools(api, settings).tools(),
+        *InstallationTools(api, settings).tools(),
         *vision.make_tools(settings, ask=see, screen=api.screen),
         *memory_tools.make_tools(services.memory),
         *local_model.make_tools(settings),

@@ -14,7 +14,7 @@ from tenacity import retry, retry_if_exception_type, stop_after_delay, wait_fixe
 
 from bench.figures import Figure
 from bench.plane import Plane, wait_for
-from clients.errors import Unreachable
+from clients.errors import ServiceUnreachable
 from clients.prefect.client import Prefect
 from clients.prefect.models import FINAL_STATES, FlowRun
 from fleet.host import processes
@@ -132,7 +132,7 @@ def _as_flow(plane: Plane, orchestrator: Prefect, play: Path) -> Duration:
         time.sleep(LOOK_SECONDS)
         try:
             return orchestrator.history(run.id)[-1].type in FINAL_STATES
-        except Unreachable:
+        except ServiceUnreachable:
             return False
 
     wait_for("the run of the play", ended, RUN_SECONDS)
@@ -149,7 +149,7 @@ def _processes_of(run: FlowRun) -> list[psutil.Process]:
 
 # With SQLite, Prefect sometimes reports a locked database. The key prevents a second run.
 @retry(
-    retry=retry_if_exception_type(Unreachable),
+    retry=retry_if_exception_type(ServiceUnreachable),
     wait=wait_fixed(1),
     stop=stop_after_delay(RUN_SECONDS),
 )

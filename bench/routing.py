@@ -18,7 +18,7 @@ from agent_app.llm.experts import GENERAL, Expert
 from agent_app.memory.embedder import LazyEmbedder
 from agent_app.memory.reference import compare
 from agent_app.routing.choose import Candidate, choose
-from agent_app.routing.rules import MARGIN, NEAR, Rule, by_nearness, load_rules, places, scores
+from agent_app.routing.rules import MARGIN, NEAR, Rule, by_similarity, load_rules, places, scores
 from bench.figures import Figure
 from fleet.settings import load_settings
 from tasks.models.export_embedder import export_embedder
@@ -107,7 +107,7 @@ def _routed(question: Question, *, rules: Sequence[Rule], nearness: bool = True)
 
 
 def _nearest(question: Question, near: float, margin: float) -> str:
-    found = by_nearness(question.nearness, near=near, margin=margin)
+    found = by_similarity(question.nearness, near=near, margin=margin)
     return found[0] if found else GENERAL
 
 

@@ -34,8 +34,8 @@ from cli.commands import (
 )
 from cli.dev import bench, test
 from cli.groups import Group
-from cli.output.failure import fault_of_host, print_failure
-from cli.output.next_command import tell_next
+from cli.output.failure import host_error, print_failure
+from cli.output.next_command import suggest_next_command
 from fleet.configuration.product import IS_INSTALLED
 from fleet.errors import MusterError
 
@@ -111,7 +111,7 @@ def main() -> None:
         app(prog_name="muster")
     except MusterError as error:
         print_failure(error.detail, error.remedy)
-        tell_next(error)
+        suggest_next_command(error)
         sys.exit(1)
     except ValueError as error:
         problems = _settings_problems(error)
@@ -119,14 +119,14 @@ def main() -> None:
             raise
         for problem in problems:
             print_failure(problem, "docs/settings.md describes every setting.")
-        tell_next()
+        suggest_next_command()
         sys.exit(1)
     except Exception as error:
-        fault = fault_of_host(error)
+        fault = host_error(error)
         if fault is None:
             raise
         print_failure(fault.detail, fault.remedy)
-        tell_next()
+        suggest_next_command()
         sys.exit(1)
 
 

@@ -14,7 +14,7 @@ from cli.up.migrate_registry import make_registry
 from cli.up.preflight import make_folders
 from fleet.errors import MusterError, SetupFailed
 from fleet.host.processes import with_words
-from fleet.host.stall_timeout import Signs, signs_of
+from fleet.host.stall_timeout import Activity, activity_of
 from fleet.pki.authority import authority_of, ensure, server_names
 from fleet.settings import CHECKOUT, Settings, load_settings
 from lab.processes import wait_until
@@ -55,10 +55,10 @@ def wait_for_prefect(settings: Settings) -> None:
     )
 
 
-def _work_of_prefect() -> Signs:
+def _work_of_prefect() -> Activity:
     """The CPU time of Prefect's server, which is a unit of its own under the same user."""
     servers = with_words("prefect", "server")
-    return Signs(cpu=sum(signs_of(server.pid).cpu for server in servers))
+    return Activity(cpu=sum(activity_of(server.pid).cpu for server in servers))
 
 
 def be(settings: Settings, name: str) -> None:

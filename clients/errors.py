@@ -1,18 +1,21 @@
 """Errors that all clients raise, whichever service they call.
 
 MusterError
-├── Unreachable     no usable response now; a later retry may succeed
-└── Refused         the service rejected the request; a retry will not help
+├── ServiceUnreachable  no usable response now; a later retry may succeed
+└── Refused             the service rejected the request; a retry will not help
     ├── NotFound
-    └── Conflict    another client was faster, or the current state does not allow it
+    └── Conflict        another client was faster, or the current state does not allow it
 """
 
 from fleet.errors import MusterError
 
 
-class Unreachable(MusterError):
+class ServiceUnreachable(MusterError):
     slug = "neighbour-unreachable"
     title = "A service is unreachable"
+
+
+Unreachable = ServiceUnreachable  # its released name
 
 
 class Refused(MusterError):

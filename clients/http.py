@@ -14,7 +14,7 @@ from typing import Any, ClassVar, Concatenate, Generic, ParamSpec, TypeVar, over
 import httpx
 from pydantic import TypeAdapter, ValidationError
 
-from clients.errors import Unreachable, refusal
+from clients.errors import ServiceUnreachable, refusal
 from fleet.errors import MusterError
 
 P = ParamSpec("P")
@@ -43,18 +43,19 @@ class Client:
         self.http = self.kind(base_url=url, trust_env=False, **more)
 
     def ask(self, into: TypeAdapter[T], method: str, path: str, **more: Any) -> Steps[T]:
-        """Send a request and parse its JSON response. Raises Unreachable, Refused."""
+        """Send a request and parse its JSON response. Raises ServiceUnreachable, Refused."""
         answer = yield from self.fetch(method, path, **more)
         try:
             return into.validate_json(answer.content)
         except ValidationError as error:
-            raise Unreachable(
+            raise ServiceUnreachable(
                 f"The response from {self.http.base_url} is not one of {self.name}. "
                 "Another program may use this port."
             ) from error
 
     def fetch(self, method: str, path: str, **more: Any) -> Steps[httpx.Response]:
-        """Send a request, with retries while the service is busy. Raises Unreachable, Refused."""
+        """Send a request, with retries while the service is busy. Raises ServiceUnreachable,
+        Refused."""
         request = self.http.build_request(method, path, **more)
         answer = yield request
         for pause in self.pauses:
@@ -63,7 +64,7 @@ class Client:
             yield pause
             answer = yield request
         if isinstance(answer, Exception):
-            raise Unreachable(
+            raise ServiceUnreachable(
                 f"{self.name} is unreachable at {self.http.base_url}: {type(answer).__name__}.",
                 remedy="It may still be starting. Otherwise check its log and `./muster up`.",
             ) from answer
@@ -76,7 +77,7 @@ class Client:
         status = answer.status_code
         asked = f"{answer.request.method} {answer.request.url.path}"
         if status >= _SERVER_ERROR:
-            return Unreachable(
+            return ServiceUnreachable(
                 f"{self.name} answered {status} to {asked}.",
                 remedy=f"Check the log of {self.name}.",
             )

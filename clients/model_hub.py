@@ -17,7 +17,7 @@ from urllib.parse import unquote, urlsplit
 import huggingface_hub as hub
 from pydantic import Field
 
-from clients.errors import NotFound, Refused, Unreachable
+from clients.errors import NotFound, Refused, ServiceUnreachable
 from fleet.errors import MusterError, SetupFailed
 from fleet.models import Frozen
 from fleet.settings import Settings
@@ -92,7 +92,8 @@ def find(settings: Settings, wanted: HubFile) -> Path | None:
 def download(settings: Settings, wanted: HubFile, progress: Progress = lambda *_: None) -> Path:
     """Return the file, verified if it has a `sha256`; download it unless it is on this host.
 
-    Raises Offline, Unreachable, Refused, NotFound, or SetupFailed (wrong content, full disk).
+    Raises Offline, ServiceUnreachable, Refused, NotFound, or SetupFailed (wrong content, full
+    disk).
     """
     with _translated_errors(settings, wanted):
         if path := find(settings, wanted):
@@ -217,10 +218,10 @@ def _explain(error: Exception, wanted: HubFile, hint: str) -> MusterError:
             return NotFound(detail, remedy=f"Check its name and HF_ENDPOINT, or {hint}.")
         case HTTPStatus.TOO_MANY_REQUESTS:
             remedy = "Try again in five minutes, or set HF_TOKEN for a higher rate limit."
-            return Unreachable(detail, remedy=remedy)
+            return ServiceUnreachable(detail, remedy=remedy)
         case _:
             remedy = f"Check the network, set HF_ENDPOINT to a mirror, or {hint}."
-            return Unreachable(detail, remedy=remedy)
+            return ServiceUnreachable(detail, remedy=remedy)
 
 
 def _folder_hint(settings: Settings, what: object) -> str:

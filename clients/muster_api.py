@@ -9,7 +9,7 @@ from urllib.parse import quote
 import httpx
 from pydantic import BaseModel, ConfigDict, TypeAdapter, ValidationError
 
-from clients.errors import NotFound, Refused, Unreachable, refusal
+from clients.errors import NotFound, Refused, ServiceUnreachable, refusal
 from clients.http import Async
 from fleet.errors import MusterError
 from fleet.hardware import Hardware
@@ -66,7 +66,8 @@ _ANY = TypeAdapter[Any](Any)
 class MusterApi(Async):
     """An async client that authenticates with the key in `settings.operator_key_file`.
 
-    Every method raises Unreachable (no response, or 5xx) or Refused, with the API's own message.
+    Every method raises ServiceUnreachable (no response, or 5xx) or Refused, with the API's own
+    message.
     """
 
     name = "The API"
@@ -145,7 +146,7 @@ class MusterApi(Async):
     async def _missing(self, path: str) -> str | None:
         try:
             await self.run_steps(self.fetch("GET", path))
-        except (Unreachable, Refused) as error:
+        except (ServiceUnreachable, Refused) as error:
             return error.detail
         return None
 
@@ -163,7 +164,7 @@ class MusterApi(Async):
             return super().failure(answer)
         if not answer.is_server_error:
             return refusal(answer.status_code)(problem.detail, remedy=problem.remedy)
-        return Unreachable(
+        return ServiceUnreachable(
             f"The API answered {answer.status_code} to {answer.request.url.path}: {problem.detail}",
             remedy=problem.remedy or "Check the API's log.",
         )

@@ -13,7 +13,7 @@ from typing import Annotated, Any, Literal
 
 from pydantic import BaseModel, BeforeValidator, ConfigDict, model_validator
 
-from fleet.remote_text import inert
+from fleet.remote_text import sanitize
 
 _MIB = 1024**2
 _MOST_PARTS = 128
@@ -31,7 +31,7 @@ _LEVELS = (
 
 
 def _text(longest: int = 255) -> BeforeValidator:
-    return BeforeValidator(lambda v: inert(v, longest) or None if isinstance(v, str) else None)
+    return BeforeValidator(lambda v: sanitize(v, longest) or None if isinstance(v, str) else None)
 
 
 def _whole(most: int) -> BeforeValidator:
@@ -49,7 +49,7 @@ def _mappings(value: object) -> list[Any]:
 
 def _texts(value: object) -> list[str]:
     items = value[:_MOST_PARTS] if isinstance(value, list | tuple) else ()
-    return [inert(item, 255) for item in items if isinstance(item, str)]
+    return [sanitize(item, 255) for item in items if isinstance(item, str)]
 
 
 def _mac(value: object) -> str | None:
@@ -58,7 +58,7 @@ def _mac(value: object) -> str | None:
 
 
 _Text = Annotated[str | None, _text()]
-_Name = Annotated[str, BeforeValidator(lambda v: inert(v, 64) if isinstance(v, str) else "")]
+_Name = Annotated[str, BeforeValidator(lambda v: sanitize(v, 64) if isinstance(v, str) else "")]
 _Flag = Annotated[bool | None, BeforeValidator(lambda v: v if isinstance(v, bool) else None)]
 _Bytes = Annotated[int | None, _whole(2**60)]
 _Small = Annotated[int | None, _whole(2**20)]
@@ -195,7 +195,7 @@ def converted(raw: Mapping[str, Any]) -> dict[str, Any]:
         match = re.fullmatch(r"x86-64(?:-v([2-4]))?", named) if isinstance(named, str) else None
         found["x86_64_level"] = int(match[1] or 1) if match else None
     if isinstance(flags, str):
-        words = frozenset(inert(flags, _LONGEST_FLAGS).split())
+        words = frozenset(sanitize(flags, _LONGEST_FLAGS).split())
         found["x86_64_level"] = found["x86_64_level"] or x86_64_level(words)
         found["avx"] = avx if isinstance(avx, bool) else "avx" in words
     return found

@@ -15,7 +15,7 @@ from pydantic import Field, ValidationError
 
 from fleet.errors import InvalidRequest
 from fleet.host import locks
-from fleet.host.atomic_files import write_whole
+from fleet.host.atomic_files import atomic_write
 from fleet.models import Frozen
 
 
@@ -117,7 +117,7 @@ def choose_model(home: Path, name: str, offers: Sequence[ModelOffer]) -> ModelOf
         )
     path = choice_path(home)
     path.parent.mkdir(parents=True, exist_ok=True)
-    write_whole(path, f"{found.name if found else ''}\n")
+    atomic_write(path, f"{found.name if found else ''}\n")
     return found
 
 
@@ -141,4 +141,4 @@ def write_status(home: Path, status: LocalExpertStatus) -> None:
     path = status_path(home)
     path.parent.mkdir(parents=True, exist_ok=True)
     content = status.model_dump(mode="json") | {"key": status.key}
-    write_whole(path, json.dumps(content, indent=2) + "\n", 0o600)
+    atomic_write(path, json.dumps(content, indent=2) + "\n", 0o600)

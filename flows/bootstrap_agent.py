@@ -21,7 +21,7 @@ from flows.runtime.runs import Run, current_run, machines_held
 from flows.steps.cluster_jobs import on_jobs, redactor
 from flows.steps.join_cluster import play
 from tasks.nomad.deployment import deploy
-from tasks.retry import Log, patiently
+from tasks.retry import Log, retry_transient
 
 _JOB = "pipecatapp"
 _PLAYBOOK = "cluster_agent.yaml"
@@ -55,7 +55,7 @@ def run_agent(run: Run, here: Machine, log: Log) -> str:
     text = job_templates.render_own(run.settings.site, _JOB, _variables(run.settings, here))
     redact = redactor(run)
     try:
-        patiently(run.settings, log)(
+        retry_transient(run.settings, log)(
             lambda: on_jobs(run, lambda jobs: deploy(jobs, text, redact, log))
         )
         play(_PLAYBOOK, [here])

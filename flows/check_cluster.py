@@ -8,7 +8,7 @@ from prefect.logging import get_run_logger
 
 from clients.cluster import connection as asked
 from clients.cluster.nomad_jobs import Jobs
-from clients.errors import Refused, Unreachable
+from clients.errors import Refused, ServiceUnreachable
 from fleet import todo
 from fleet.cluster import clocks, credentials
 from fleet.cluster import servers as cluster
@@ -76,8 +76,8 @@ def _let_newcomers_in(run: Run, log: Log) -> bool:
 def _seen(run: Run, members: Sequence[Machine]) -> ClusterStatus:
     """How the cluster is; without members if none answers."""
     try:
-        return asyncio.run(asked.look(run.settings, members))
-    except (Unreachable, Refused):
+        return asyncio.run(asked.read_status(run.settings, members))
+    except (ServiceUnreachable, Refused):
         return ClusterStatus()
 
 
@@ -92,7 +92,7 @@ def _find_leader(run: Run, members: Sequence[Machine], log: Log) -> list[Finding
     if 2 * len(servers) <= sum(map(cluster.is_server, members)):
         return []
     now = datetime.now(UTC)
-    if ended := credentials.ended(run.settings, here, now):
+    if ended := credentials.expired(run.settings, here, now):
         log.warning("the certificates of %s have ended: they get new ones", ", ".join(ended))
     credentials.prepare(run.settings, here, now)
     with machines_held(run, here, log):
@@ -113,7 +113,7 @@ def _mend(run: Run, members: Sequence[Machine], status: ClusterStatus, log: Log)
     here = asyncio.run(asked.present(run.settings, members))
     names = {machine.name for machine in here}
     renewed = credentials.prepare(run.settings, here, datetime.now(UTC))
-    if made := asyncio.run(asked.let_in(run.settings, members)):
+    if made := asyncio.run(asked.ensure_agent_tokens(run.settings, members)):
         log.info("new tokens for members: %d", made)
     # Also of those that are off now: a server stays one over night.
     wanted = credentials.wanted_servers(run.settings, len(members))

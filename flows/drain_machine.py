@@ -10,8 +10,8 @@ from fleet.cluster import servers
 from flows.run_playbook import MachineName
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import current_run, label_run
-from flows.steps.expert_moves import come_back, make_way
-from tasks.retry import patiently
+from flows.steps.expert_moves import move_models_away, restore_models
+from tasks.retry import retry_transient
 
 _SECONDS = 600.0
 
@@ -38,10 +38,10 @@ def drain_machine(machine: MachineName, back: bool = False) -> str:
 
     members = servers.members(run.records.fleet())
     if not back:
-        make_way(run, members, chosen, log)
-    patiently(run.settings, log)(lambda: asyncio.run(on_nomad(run.settings, members, work)))
+        move_models_away(run, members, chosen, log)
+    retry_transient(run.settings, log)(lambda: asyncio.run(on_nomad(run.settings, members, work)))
     if back:
-        come_back(run, members, chosen, log)
+        restore_models(run, members, chosen, log)
     told = f"{chosen.name} {'gets jobs again' if back else 'runs no jobs now'}."
     log.info(told)
     return told

@@ -12,10 +12,10 @@ from prefect.artifacts import create_markdown_artifact
 from prefect.logging import get_run_logger
 from pydantic import Field
 
-from clients.cluster.connection import look, present
+from clients.cluster.connection import present, read_status
 from fleet.cluster import credentials, servers
 from fleet.errors import InvalidRequest, MusterError
-from fleet.host.atomic_files import write_whole
+from fleet.host.atomic_files import atomic_write
 from fleet.models import Frozen, Machine
 from fleet.settings import Settings
 from flows.bootstrap_agent import own_member
@@ -31,7 +31,7 @@ from tasks.models import model_files, own_models
 from tasks.models.model_choice import gigabytes
 from tasks.models.model_files import Model
 from tasks.models.placement import Place, place, taken_by_others, without
-from tasks.models.splitting import Team, divide
+from tasks.models.splitting import Team, split_model
 from tasks.retry import Log
 
 PLAN = "plan"
@@ -72,7 +72,7 @@ def place_experts(
 
 def at_work(settings: Settings, members: Sequence[Machine]) -> list[Machine]:
     """The members that can serve a model: they answer, and nobody has drained them."""
-    status = asyncio.run(look(settings, members))
+    status = asyncio.run(read_status(settings, members))
     drained = {member.name for member in status.members if member.is_drained}
     able = [each for each in servers.candidates(members) if each.name not in drained]
     return asyncio.run(present(settings, able))
@@ -109,7 +109,7 @@ def _planned(
     if wish.model:
         chosen = model_files.find_model(wish.model, models)
         layers = own_models.header_of(run.settings, chosen, _progress(log)).layers
-        team = divide(machines, chosen, layers, over=wish.over, taken=taken)
+        team = split_model(machines, chosen, layers, over=wish.over, taken=taken)
     places = tuple(place(machines, models, _stand_in(), _with_team(taken, team)))
     if team and len(team.parts) == 1:
         return Plan(places=tuple(_with(each, team) for each in places))
@@ -192,7 +192,7 @@ def _bring(run: Run, machines: Sequence[Machine], plan: Plan, wish: Wish, log: L
             for machine in machines
         },
     }
-    write_whole(order_path(run.settings), json.dumps(order))
+    atomic_write(order_path(run.settings), json.dumps(order))
     with machines_held(run, machines, log):
         play(_PLAYBOOK, machines)
 

@@ -7,7 +7,7 @@ from flows.run_playbook import MachineName
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import current_run, label_run, machines_held
 from flows.runtime.step import run_step
-from flows.steps.expert_moves import say_goodbye
+from flows.steps.expert_moves import drop_from_placement
 from flows.steps.leave_cluster import leave_cluster
 
 
@@ -25,7 +25,7 @@ def retire_machine(machine: MachineName) -> str:
     label_run([chosen.name])
     with machines_held(run, [chosen], log):
         if servers.LABEL in chosen.labels:
-            say_goodbye(run, servers.members(run.records.fleet()), chosen, log)
+            drop_from_placement(run, servers.members(run.records.fleet()), chosen, log)
             leave_cluster(run, chosen, log)
         run_step("retire in registry", lambda: run.records.retire(chosen.id))
     log.info("%s is retired", chosen.name)

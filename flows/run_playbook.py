@@ -27,7 +27,7 @@ from tasks.ansible.results import (
     merged,
     transient_failures,
 )
-from tasks.retry import TRANSIENT, Log, patiently
+from tasks.retry import TRANSIENT, Log, retry_transient
 
 EVERY_MACHINE = "machines"
 
@@ -165,7 +165,7 @@ def run_patiently(
     result = found = PlaybookResult()
     given_up: frozenset[str] = frozenset()
     with suppress(*TRANSIENT):
-        for attempt in patiently(run.settings, log):
+        for attempt in retry_transient(run.settings, log):
             with attempt:
                 report.begin(request.limit)
                 before, found = found, playbook_runs.run(run.settings, request, on_event=report)

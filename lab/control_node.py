@@ -11,7 +11,7 @@ from typing import Any
 
 import yaml
 
-from fleet.host.atomic_files import write_whole
+from fleet.host.atomic_files import atomic_write
 from fleet.settings import CHECKOUT, Settings
 from lab import machine
 from lab.addresses import lab_subnet, ssh_proxy_entry
@@ -65,7 +65,7 @@ def playbook_command(
     folder = machine_folder(settings, node.name)
     host_key = Path(f"/proc/{node.leader_pid}/root/etc/ssh/ssh_host_ed25519_key.pub")
     known_hosts = folder / "known_hosts"
-    write_whole(known_hosts, f"{node.address} {' '.join(host_key.read_text().split()[:2])}\n")
+    atomic_write(known_hosts, f"{node.address} {' '.join(host_key.read_text().split()[:2])}\n")
     inventory = folder / "inventory.yaml"
     values = _connection(settings, node, known_hosts) | {
         "provisioning_api_pip_environment": {"PIP_NO_INDEX": "1", "PIP_FIND_LINKS": WHEELS},
@@ -75,7 +75,7 @@ def playbook_command(
         **variables,
     }
     view = {"machines": {"hosts": {node.name: values}}, "control_nodes": {"hosts": {node.name: {}}}}
-    write_whole(inventory, yaml.safe_dump(view))
+    atomic_write(inventory, yaml.safe_dump(view))
     play = [str(Path(sys.executable).with_name("ansible-playbook")), "playbook.yaml"]
     groups = [CHECKOUT / "inventory" / name for name in ("control_nodes.yaml", "static.yaml")]
     sources = [word for path in (*groups, inventory) for word in ("--inventory", str(path))]

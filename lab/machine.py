@@ -19,7 +19,7 @@ from pydantic import ValidationError
 
 from fleet.errors import DeadlineExceeded, InvalidRequest, SetupFailed
 from fleet.host.namespaces import connect, namespace_path
-from fleet.host.stall_timeout import Signs, signs_of
+from fleet.host.stall_timeout import Activity, activity_of
 from fleet.settings import CHECKOUT, Settings
 from lab import cgroups, network
 from lab.addresses import lab_names, lab_subnet
@@ -246,10 +246,10 @@ def wait_for_sshd(settings: Settings, record: MachineRecord, timeout: float) -> 
         )
 
 
-def _signs(settings: Settings, record: MachineRecord, console: Path) -> Signs:
+def _signs(settings: Settings, record: MachineRecord, console: Path) -> Activity:
     """Signs that the machine is still booting."""
     leader = find_processes(settings, record).leader
-    return signs_of(leader.pid if leader else None, [console])
+    return activity_of(leader.pid if leader else None, [console])
 
 
 def _greets(netns: str, address: str) -> bool:

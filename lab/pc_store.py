@@ -17,7 +17,7 @@ from typing import Annotated
 from pydantic import BaseModel, ConfigDict, Field
 
 from fleet.errors import InvalidRequest, SetupFailed, UnknownMachine
-from fleet.host.atomic_files import write_whole
+from fleet.host.atomic_files import atomic_write
 from fleet.settings import Settings
 from lab.addresses import allocate_number, lab_names, lab_subnet
 from lab.qemu import Bus, Firmware
@@ -130,7 +130,7 @@ def create_pc(
 def save_pc(settings: Settings, record: PcRecord) -> None:
     """Save a PC's parts; they take effect when it is next switched on."""
     folder = machine_folder(settings, record.name)
-    write_whole(folder / "pc.json", record.model_dump_json())
+    atomic_write(folder / "pc.json", record.model_dump_json())
 
 
 def _make_disk(folder: Path, number: int, disk: NewDisk) -> DiskRecord:

@@ -14,7 +14,7 @@ import psutil
 from pydantic import BaseModel, ConfigDict
 
 from fleet.errors import DeadlineExceeded
-from fleet.host.stall_timeout import Patience, Signs
+from fleet.host.stall_timeout import Activity, StallTimeout
 
 _BOOT_ID = Path("/proc/sys/kernel/random/boot_id")
 _STAT_START_TIME = 19  # field 22 of /proc/<pid>/stat, counted behind the command's name
@@ -101,13 +101,13 @@ def wait_until(
     *,
     what: str,
     timeout: float,
-    look: Callable[[], Signs] = Signs,
+    look: Callable[[], Activity] = Activity,
 ) -> None:
     """Poll until `condition` holds; the timeout restarts whenever `look` shows progress.
 
     Raises DeadlineExceeded, naming `what`.
     """
-    patience = Patience(look, timeout=timeout)
+    patience = StallTimeout(look, timeout=timeout)
     while not condition():
         if patience.is_over():
             raise DeadlineExceeded(f"Waited {timeout:.0f} s for {what}.")

@@ -10,7 +10,7 @@ from pathlib import Path
 from pydantic import BaseModel, ConfigDict, ValidationError
 
 from fleet.errors import DeadlineExceeded, SetupFailed
-from fleet.host.atomic_files import write_whole
+from fleet.host.atomic_files import atomic_write
 from fleet.host.namespaces import connect
 from fleet.settings import CHECKOUT, Settings
 from lab import network
@@ -45,7 +45,7 @@ def record_proxy(settings: Settings, *, standalone: bool) -> None:
     assert mark is not None  # noqa: S101 - this process is alive
     lab_folder(settings).mkdir(parents=True, exist_ok=True)
     record = ProxyRecord(process=mark, standalone=standalone)
-    write_whole(_record_file(settings), record.model_dump_json())
+    atomic_write(_record_file(settings), record.model_dump_json())
 
 
 def find_proxy(settings: Settings) -> ProxyRecord | None:

@@ -17,7 +17,7 @@ import yaml
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 
 from fleet.errors import DeadlineExceeded, SetupFailed
-from fleet.host.atomic_files import write_whole
+from fleet.host.atomic_files import atomic_write
 from fleet.host.namespaces import connect, namespace_path
 from fleet.settings import CHECKOUT, Settings, load_settings
 from lab import network
@@ -124,7 +124,7 @@ def prepare(settings: Settings, service: Service) -> list[str]:
         folder.mkdir(parents=True, exist_ok=True)
     config = pxe_dir / f"{service}.conf"
     values = role_values(settings, pxe_dir, lab_subnet(settings))
-    write_whole(config, render(f"{service}.conf.j2", values))
+    atomic_write(config, render(f"{service}.conf.j2", values))
     enter = ["nsenter", f"--net={namespace_path(lab_names(settings.home).netns)}", "--"]
     return [*enter, *_commands(config, _hosts_dir(settings))[service]]
 

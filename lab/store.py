@@ -16,7 +16,7 @@ from filelock import FileLock, Timeout
 from pydantic import BaseModel, ConfigDict, ValidationError
 
 from fleet.errors import DeadlineExceeded, UnknownMachine
-from fleet.host.atomic_files import write_whole
+from fleet.host.atomic_files import atomic_write
 from fleet.names import check_name
 from fleet.settings import Settings
 from lab.addresses import allocate_number, lab_subnet
@@ -86,7 +86,7 @@ def create_record(settings: Settings, name: str, base: Path) -> MachineRecord:
     folder = machine_folder(settings, name)
     folder.mkdir(parents=True, exist_ok=True)
     folder.chmod(0o700)
-    write_whole(folder / "machine.json", record.model_dump_json())
+    atomic_write(folder / "machine.json", record.model_dump_json())
     return record
 
 

@@ -12,7 +12,7 @@ from fleet.boot.assets import ARCHIVE_KEY, live_dir
 from fleet.cluster.credentials import folder_of
 from fleet.cluster.servers import LABEL
 from fleet.host import control_node
-from fleet.host.atomic_files import write_whole
+from fleet.host.atomic_files import atomic_write
 from fleet.host.ssh_options import ssh_options
 from fleet.models import Frozen, Machine
 from fleet.settings import Settings
@@ -67,7 +67,7 @@ def refresh(settings: Settings, read: Callable[[], Iterable[Machine]]) -> Invent
         text = render(listed, settings, control_node.addresses())
         changed = not path.exists() or path.read_text(encoding="utf-8") != text
         if changed:
-            write_whole(path, text)
+            atomic_write(path, text)
     names = tuple(sorted(m.name for m in listed if m.can_be_managed))
     return InventoryView(path=path, changed=changed, machines=names)
 

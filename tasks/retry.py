@@ -9,13 +9,13 @@ from clients import errors
 from fleet.errors import MirrorUnreachable, PackagesLocked, Unreachable
 from fleet.settings import Settings
 
-TRANSIENT = (Unreachable, errors.Unreachable, PackagesLocked, MirrorUnreachable)
+TRANSIENT = (Unreachable, errors.ServiceUnreachable, PackagesLocked, MirrorUnreachable)
 LONGEST_DELAY = 300.0
 
 Log = logging.Logger | logging.LoggerAdapter[Any]
 
 
-def patiently(settings: Settings, log: Log) -> Retrying:
+def retry_transient(settings: Settings, log: Log) -> Retrying:
     """Retry after TRANSIENT errors, up to `settings.transient_retries` times; log each wait.
 
     The delay starts at `settings.transient_retry_delay` seconds and doubles. A locked package

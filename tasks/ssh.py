@@ -11,7 +11,7 @@ from pydantic import ValidationError
 
 from fleet.configuration.file_names import require_file
 from fleet.errors import InvalidRequest, SetupFailed, VerificationFailed
-from fleet.host.atomic_files import write_whole
+from fleet.host.atomic_files import atomic_write
 from fleet.host.ssh_options import (
     SSH_FAILED,
     connection_error,
@@ -128,7 +128,7 @@ def pin_host_keys(settings: Settings, machine: Machine) -> Pinned:
     path.parent.mkdir(parents=True, exist_ok=True)
     if path.exists() and path.read_text(encoding="utf-8") == text:
         return Pinned(path=path, changed=False)
-    write_whole(path, text)
+    atomic_write(path, text)
     return Pinned(path=path, changed=True)
 
 

@@ -12,7 +12,7 @@ from prefect.logging import get_run_logger
 from fleet.models import Machine
 from fleet.settings import Settings
 from tasks import inventory, ssh
-from tasks.retry import patiently
+from tasks.retry import retry_transient
 
 
 def _done_once(context: TaskRunContext, parameters: dict[str, Any]) -> str:
@@ -66,6 +66,6 @@ def refresh_inventory(
 def verify(settings: Settings, machine: Machine) -> ssh.Verification:
     """Check on the machine itself that the playbook has configured it."""
     log = get_run_logger()
-    seen = patiently(settings, log)(ssh.verify, settings, machine)
+    seen = retry_transient(settings, log)(ssh.verify, settings, machine)
     log.info("%s answers by its name and has the roles: %s", machine.name, ", ".join(seen.roles))
     return seen

@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 from typing import Any, Literal
 
 from agent_app.approvals.rows import KEPT_FOR, moment
-from agent_app.approvals.validation import capped
+from agent_app.approvals.validation import truncated
 from agent_app.models import Caller, Risk
 from agent_app.storage.secrets import AgentRedactor
 from agent_app.storage.store import Store
@@ -79,7 +79,7 @@ class Audit:
         row = {
             "at": moment(self._clock()),
             "tool": self._redact(tool)[:100],
-            "arguments": capped(_written(self._redact.value(dict(arguments))), _LONGEST),
+            "arguments": truncated(_written(self._redact.value(dict(arguments))), _LONGEST),
             "risk": risk.value if risk else None,
             "conversation": caller.conversation,
             "turn": caller.turn,

@@ -41,7 +41,7 @@ def check_may_approve(
         )
 
 
-def is_sound(row: sqlite3.Row) -> bool:
+def matches_digest(row: sqlite3.Row) -> bool:
     """Whether the row's arguments are those that were asked about."""
     try:
         arguments = json.loads(row["arguments"])

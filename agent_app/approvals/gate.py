@@ -20,7 +20,7 @@ from agent_app.approvals.policy_file import PolicyFile
 from agent_app.approvals.previews import Previews, plan_of
 from agent_app.approvals.queue import PREPARING, ApprovalQueue
 from agent_app.approvals.titles import titles_of
-from agent_app.approvals.validation import capped, fit, shown
+from agent_app.approvals.validation import shown, truncated, validate_arguments
 from agent_app.errors import ToolFailed, ToolRefused, UnknownTool, translated
 from agent_app.events import Hub
 from agent_app.models import Caller, Risk, ToolResult
@@ -107,7 +107,7 @@ class Gate:
         caller = caller.model_copy(update={"approval": None, "tainted": self.is_tainted(caller)})
         try:
             tool = self.tool(name)
-            given = await self.settled(tool, fit(tool, arguments))
+            given = await self.settled(tool, validate_arguments(tool, arguments))
             risk = tool.risk(given)
             decision = self.judged(tool, given, risk, caller)
             if decision.verdict is not Verdict.ALLOW:
@@ -142,7 +142,9 @@ class Gate:
         if tool.settle is None:
             return given
         seconds = self._settings.tool_timeout
-        return fit(tool, await self._limited(tool.settle(given), seconds, "The action", ""))
+        return validate_arguments(
+            tool, await self._limited(tool.settle(given), seconds, "The action", "")
+        )
 
     async def perform(self, tool: Tool, given: Arguments, caller: Caller, risk: Risk) -> ToolResult:
         """Run an allowed call, log it and clean its result. Raises as `call`."""
@@ -195,8 +197,8 @@ class Gate:
 
     def clean(self, error: MusterError) -> MusterError:
         """The error without secrets, and shortened."""
-        error.detail = capped(self.redact(error.detail), _LONGEST_ERROR)
-        error.remedy = capped(self.redact(error.remedy), _LONGEST_ERROR)
+        error.detail = truncated(self.redact(error.detail), _LONGEST_ERROR)
+        error.remedy = truncated(self.redact(error.remedy), _LONGEST_ERROR)
         error.args = (error.detail,)
         return error
 

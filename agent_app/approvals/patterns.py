@@ -52,7 +52,7 @@ def tool_patterns(value: str | Iterable[str]) -> str:
     )
 
 
-def strange_tool(globs: str, tools: Collection[str]) -> tuple[str, str] | None:
+def unknown_tool(globs: str, tools: Collection[str]) -> tuple[str, str] | None:
     """The first glob that fits no tool, and the nearest name or ""; None if all fit some.
 
     Tools made of flows are there only once Prefect is: until then nobody can tell.
@@ -65,7 +65,7 @@ def strange_tool(globs: str, tools: Collection[str]) -> tuple[str, str] | None:
     return None
 
 
-def strange_machine(globs: str) -> tuple[str, str] | None:
+def unknown_machine(globs: str) -> tuple[str, str] | None:
     """The first glob that no machine's name can fit, and the nearest that one could, or ""."""
     for glob in globs.split(","):
         if not _can_be_name(glob):

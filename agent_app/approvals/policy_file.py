@@ -5,7 +5,7 @@ from collections.abc import Callable, Collection
 from pathlib import Path
 
 from agent_app.approvals.policy import Policy, stricter
-from agent_app.approvals.policy_parser import PolicyBroken, Reading, misfits, read
+from agent_app.approvals.policy_parser import ParsedPolicy, PolicyBroken, read, unmatched_rules
 
 log = logging.getLogger(__name__)
 
@@ -32,7 +32,7 @@ class PolicyFile:
 
     def check(self, tools: Collection[str]) -> None:
         """Raise SetupFailed if a rule is about a tool that is not among these."""
-        if self._path is not None and (wrong := misfits(self._good, tools)):
+        if self._path is not None and (wrong := unmatched_rules(self._good, tools)):
             raise PolicyBroken(self._path, wrong, self._policy)
         self._tools = frozenset(tools)
 
@@ -68,14 +68,14 @@ class PolicyFile:
         if is_new or before:
             self._tell("info", f"The policy {path} was read again.")
 
-    def _checked(self, path: Path) -> Reading:
+    def _checked(self, path: Path) -> ParsedPolicy:
         """The file's rules. Raises PolicyBroken, also for one that is empty: an editor may be about
         to write it.
         """
         found = read(path)
-        if found == Reading() and self._good != found and not path.read_bytes().strip():
+        if found == ParsedPolicy() and self._good != found and not path.read_bytes().strip():
             raise PolicyBroken(path, ["it is empty; write {} for no rules"], Policy())
-        if self._tools and (wrong := misfits(found, self._tools)):
+        if self._tools and (wrong := unmatched_rules(found, self._tools)):
             raise PolicyBroken(path, wrong, found.policy)
         return found
 

@@ -10,9 +10,9 @@ from agent_app.approvals.patterns import (
     machine_patterns,
     nearest,
     plain_words,
-    strange_machine,
-    strange_tool,
     tool_patterns,
+    unknown_machine,
+    unknown_tool,
 )
 from agent_app.approvals.policy import Policy, Rule
 from agent_app.approvals.policy_text import Entry, Unreadable, decoded, entries
@@ -45,7 +45,7 @@ class PolicyBroken(SetupFailed):
 
 
 @dataclass(frozen=True)
-class Reading:
+class ParsedPolicy:
     """A policy, and the line that each rule stands in."""
 
     policy: Policy = field(default_factory=Policy)
@@ -57,13 +57,13 @@ def read_policy(path: Path | None) -> Policy:
     return read(path).policy
 
 
-def read(path: Path | None) -> Reading:
+def read(path: Path | None) -> ParsedPolicy:
     """The rules in the file (`.toml`, else YAML); none without a path.
 
     Raises PolicyBroken, naming each entry that does not fit; a file that is named must exist.
     """
     if path is None:
-        return Reading()
+        return ParsedPolicy()
     try:
         text = decoded(path.read_bytes())
         written = entries(text, is_toml=path.suffix.lower() == ".toml")
@@ -87,13 +87,13 @@ def read(path: Path | None) -> Reading:
     policy = Policy.model_validate({name: tuple(found) for name, found in rules.items()})
     if problems:
         raise PolicyBroken(path, problems, policy)
-    return Reading(policy=policy, places=tuple(places))
+    return ParsedPolicy(policy=policy, places=tuple(places))
 
 
-def misfits(reading: Reading, tools: Collection[str]) -> list[str]:
+def unmatched_rules(reading: ParsedPolicy, tools: Collection[str]) -> list[str]:
     """What is wrong with rules for tools that are not there. Pure."""
     known = _SOMETIMES.union(tools)
-    found = [(line, strange_tool(rule.tool, known)) for rule, line in reading.places]
+    found = [(line, unknown_tool(rule.tool, known)) for rule, line in reading.places]
     return [_at(line, _no("tool", *strange)) for line, strange in found if strange]
 
 
@@ -111,7 +111,7 @@ def _rules(section: str, entry: Entry) -> list[Rule]:
     machine = machine_patterns(fields.get("machine", (EVERYTHING,)))
     # What flows of your own call a machine is theirs to say.
     is_about_flows = all(glob.startswith(FLOW) for glob in tool.split(","))
-    if not is_about_flows and (strange := strange_machine(machine)):
+    if not is_about_flows and (strange := unknown_machine(machine)):
         raise ValueError(_no("machine", *strange))
     risks = _risks(fields.get("risk", (EVERYTHING,)))
     if section == "allow" and Risk.DESTRUCTIVE in risks:

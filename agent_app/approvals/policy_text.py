@@ -33,7 +33,7 @@ def decoded(raw: bytes) -> str:
     try:
         # Names of tools and machines are plain letters, so a wrong guess changes no rule.
         return written.decoded(raw, other="cp1252").replace("\u00a0", " ")
-    except written.Garbled as error:
+    except written.UndecodableText as error:
         raise Unreadable(str(error)) from None
 
 
@@ -62,7 +62,7 @@ def _of_yaml(text: str) -> Iterator[Entry]:
                     fields = (("tool", _texts(item)),)
                 yield Entry(section, _line(item), fields or (("tool", ()),))
     except yaml.MarkedYAMLError as error:
-        fault = written.yaml_fault(text, error)
+        fault = written.yaml_error(text, error)
         raise Unreadable(f"it {fault.args[0]}", fault.line) from None
     except yaml.YAMLError as error:
         raise Unreadable(" ".join(str(error).split())) from None

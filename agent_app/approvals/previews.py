@@ -6,7 +6,7 @@ from typing import Any, Protocol, TypeVar
 
 from agent_app.approvals.canonical import canonical
 from agent_app.approvals.queue import PREVIEW_SECONDS, ApprovalQueue
-from agent_app.approvals.validation import capped
+from agent_app.approvals.validation import truncated
 from agent_app.errors import translated
 from agent_app.models import Approval, ApprovalState, Preview
 from agent_app.plain_text import written_out
@@ -84,7 +84,7 @@ class Previews:
             self._making.pop(approval.id, None)
 
     def _shown(self, text: str) -> str:
-        return capped(self._redact(text), self._longest)
+        return truncated(self._redact(text), self._longest)
 
     async def _made(self, tool: Tool, approval: Approval) -> Preview:
         given = approval.arguments
@@ -123,4 +123,4 @@ def plan_of(given: Arguments, title: str = "") -> str:
 
 def _short(value: Any) -> str:
     text = value if isinstance(value, str) else canonical({"v": value})[5:-1]
-    return capped(written_out(text), 2_000)
+    return truncated(written_out(text), 2_000)

@@ -19,7 +19,7 @@ from datetime import UTC, datetime, timedelta
 from typing import Any
 
 from agent_app.approvals.canonical import canonical, digest_of
-from agent_app.approvals.checks import already_decided, check_may_approve, is_sound
+from agent_app.approvals.checks import already_decided, check_may_approve, matches_digest
 from agent_app.approvals.queries import StoredApprovals
 from agent_app.approvals.rows import KEPT_FOR, approval_of, changed, moment, select
 from agent_app.approvals.titles import titles_of
@@ -225,7 +225,7 @@ class ApprovalQueue(StoredApprovals):
             row = select(connection, approval_id)
             if State(row["state"]) not in wanted:
                 return approval_of(row), False
-            if not is_sound(row):
+            if not matches_digest(row):
                 return approval_of(self._closed(connection, row, State.VOID, result=VOIDED)), False
             return approval_of(changed(connection, row, State.RUNNING)), True
 
@@ -296,7 +296,7 @@ class ApprovalQueue(StoredApprovals):
             raise already_decided(approval_of(row))
         if row["expires_at"] <= moment(now):
             return approval_of(self._closed(connection, row, State.EXPIRED, result=TIMED_OUT))
-        if not is_sound(row):
+        if not matches_digest(row):
             return approval_of(self._closed(connection, row, State.VOID, result=VOIDED))
         return None
 

@@ -11,11 +11,11 @@ from agent_app.approvals.gate import Gate
 from agent_app.approvals.outcomes import outcome_text, waiting_text
 from agent_app.approvals.policy import Verdict
 from agent_app.approvals.queue import ApprovalQueue
-from agent_app.approvals.validation import fit
+from agent_app.approvals.validation import validate_arguments
 from agent_app.errors import AlreadyDecided, ToolRefused, UnknownTool
 from agent_app.models import Approval, ApprovalState, Caller, Risk, ToolResult
 from agent_app.tools.model import Tool
-from clients.errors import Unreachable
+from clients.errors import ServiceUnreachable
 from fleet.errors import MusterError
 
 log = logging.getLogger(__name__)
@@ -37,8 +37,8 @@ async def run_approved(
     """Run an approved call and store its result in the approval.
 
     `again` also runs a call that a dead process had begun, if its tool is idempotent. Raises
-    AlreadyDecided, UnknownTool, and Unreachable or ToolFailed for a timeout if an idempotent tool
-    may be retried; the approval then keeps its state.
+    AlreadyDecided, UnknownTool, and ServiceUnreachable or ToolFailed for a timeout if an idempotent
+    tool may be retried; the approval then keeps its state.
     """
     approval = await approval_queue.get(approval.id)
     end = State.NOT_RUN
@@ -48,7 +48,7 @@ async def run_approved(
         if approval.state is State.APPROVED:
             end = State.VOID
             await check_still_meant(gate, approval)
-    except (UnknownTool, Unreachable):
+    except (UnknownTool, ServiceUnreachable):
         raise
     except MusterError as error:
         # A row that was changed is void before anything else is said of it.
@@ -68,7 +68,7 @@ async def run_approved(
     try:
         result = await gate.perform(tool, taken.arguments, caller, risk)
     except MusterError as error:
-        if tool.idempotent and isinstance(error, Unreachable):
+        if tool.idempotent and isinstance(error, ServiceUnreachable):
             raise
         await approval_queue.finish(taken.id, State.DONE, f"It failed: {error}")
         return ToolResult(ok=False, text=str(error))
@@ -82,7 +82,7 @@ def may_still_run(gate: Gate, approval: Approval) -> tuple[Tool, Risk]:
     call does not fit it any more, has become riskier, or is denied by now.
     """
     tool = gate.tool(approval.tool)
-    given = fit(tool, approval.arguments)
+    given = validate_arguments(tool, approval.arguments)
     risk = tool.risk(given)
     if given != approval.arguments or _SEVERITY[risk] > _SEVERITY[approval.risk]:
         raise ToolRefused("This action is not what it was when this was approved.")
@@ -95,7 +95,7 @@ def may_still_run(gate: Gate, approval: Approval) -> tuple[Tool, Risk]:
 
 async def check_still_meant(gate: Gate, approval: Approval) -> None:
     """Raise ToolRefused or ToolFailed if the arguments have changed their meaning since they were
-    settled: another machine has the name now, or a run is gone. Raises Unreachable.
+    settled: another machine has the name now, or a run is gone. Raises ServiceUnreachable.
     """
     settled = await gate.settled(gate.tool(approval.tool), approval.arguments)
     if settled != approval.arguments:
@@ -193,7 +193,7 @@ class ApprovalRunner:
             self._waiting.discard(approval_id)
         except AlreadyDecided:
             self._adopted.discard(approval_id)
-        except (UnknownTool, Unreachable) as error:
+        except (UnknownTool, ServiceUnreachable) as error:
             await self._wait_or_give_up(approval_id, error)
         except Exception:
             # The database may be full, so pause before trying again.
@@ -208,7 +208,7 @@ class ApprovalRunner:
         if self._approval_queue.decided_ago(approval) < _PATIENCE:
             if approval.state is State.RUNNING:
                 self._adopted.add(approval_id)
-            if isinstance(error, Unreachable) and approval_id not in self._waiting:
+            if isinstance(error, ServiceUnreachable) and approval_id not in self._waiting:
                 self._waiting.add(approval_id)
                 await self._tell_waiting(approval, error)
             await asyncio.sleep(_AGAIN_SECONDS)

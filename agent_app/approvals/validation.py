@@ -13,7 +13,7 @@ from agent_app.tools.model import Tool
 _SHOWN_PROBLEMS = 3
 
 
-def fit(tool: Tool, arguments: Any) -> dict[str, Any]:
+def validate_arguments(tool: Tool, arguments: Any) -> dict[str, Any]:
     """The arguments with the schema's defaults filled in.
 
     Raises ToolRefused, naming each field that does not fit, and what would.
@@ -52,13 +52,13 @@ def shown(result: ToolResult, redact: Callable[[str], str], limit: int) -> ToolR
     if len(repr(data)) > limit * 4:
         data = {"cut": True}
     link = redact(result.link) if result.link else None
-    text = capped(redact(result.text), limit)
-    details = capped(redact(result.details), limit) if result.details else None
+    text = truncated(redact(result.text), limit)
+    details = truncated(redact(result.details), limit) if result.details else None
     changed = {"text": text, "details": details, "data": data, "link": link}
     return result.model_copy(update=changed)
 
 
-def capped(text: str, limit: int) -> str:
+def truncated(text: str, limit: int) -> str:
     """The text, or its beginning and its end with a mark between, in at most `limit` bytes."""
     raw = text.encode("utf-8", "replace")
     if len(raw) <= limit:

@@ -12,7 +12,7 @@ from contextlib import asynccontextmanager
 from typing import Any, Protocol
 
 from agent_app.conversation.turns import UNEXPECTED_ERROR, Turn
-from agent_app.conversation.unanswered import nothing_said
+from agent_app.conversation.unanswered import empty_answer_text
 from agent_app.events import Hub
 from agent_app.memory.conversation import ConversationLog
 from agent_app.models import Message, Origin, Role
@@ -223,7 +223,7 @@ class Conversations:
     async def _store_answer(self, turn: Turn) -> None:
         """Commit the answer. If that fails, this turn fails but later ones may succeed."""
         was_stopped = bool(turn.meta.get("interrupted"))
-        nothing = nothing_said(turn.language, stopped=was_stopped)
+        nothing = empty_answer_text(turn.language, stopped=was_stopped)
         text = turn.answer or turn.error or nothing
         if turn.answer and turn.error:
             text = f"{turn.answer}\n\n{turn.error}"

@@ -7,7 +7,7 @@ from agent_app.conversation.turns import Turn
 from agent_app.conversation.unanswered import quoted_examples
 from agent_app.intents.language import Wording
 from agent_app.intents.matcher import Matcher
-from agent_app.intents.word_overlap import IT, Likeness
+from agent_app.intents.word_overlap import IT, WordOverlap
 from agent_app.plain_text import one_line
 from agent_app.routing.choose import split_mark
 from agent_app.routing.router import Router
@@ -76,7 +76,7 @@ class SmallModels:
         self._names = names
         self._wordings = {code: _suggested(matcher, code) for code in matcher.languages}
         self._likeness = {
-            code: Likeness(
+            code: WordOverlap(
                 {name: [wording] for name, wording in wordings.items()},
                 ignored=matcher.function_words(code),
             )

@@ -70,12 +70,12 @@ _WORDS: Mapping[str, Mapping[str, str]] = {
 _QUOTES: Mapping[str, str] = {"en": "“{}”", "de": "„{}“"}
 
 
-def nothing_said(language: str, *, stopped: bool) -> str:
+def empty_answer_text(language: str, *, stopped: bool) -> str:
     """The text for a turn without an answer; `stopped` if somebody stopped it."""
     return _words(language)["stopped" if stopped else "nothing"]
 
 
-def in_its_place(failure: MusterError, language: str, *, begun: bool) -> str:
+def failure_text(failure: MusterError, language: str, *, begun: bool) -> str:
     """The text that replaces a failed answer; `begun` if a part was already shown."""
     words = _words(language)
     if isinstance(failure, BrokenOff):

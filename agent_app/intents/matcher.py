@@ -26,7 +26,7 @@ from agent_app.intents.language import (
 from agent_app.intents.language_detection import language_of
 from agent_app.intents.names import Fit, MachineNames, Mention
 from agent_app.intents.narrowing import Narrowing
-from agent_app.intents.normalize import Spoken, listen
+from agent_app.intents.normalize import Utterance, tokenize
 from agent_app.intents.results import Ambiguity, Match
 
 LONGEST_TEXT = 300
@@ -137,7 +137,7 @@ class Matcher:
         if len(text) > LONGEST_TEXT or asked.language not in self._languages:
             return None
         language = self._languages[asked.language]
-        spoken = listen(text, language.fillers)
+        spoken = tokenize(text, language.fillers)
         chosen = slots.chosen(spoken, asked.choices, language)
         if chosen is None:
             return None
@@ -163,7 +163,7 @@ class Matcher:
     def machine_in(self, text: str, machines: Sequence[str]) -> str | None:
         """The one machine that a text names; None where it names none or several."""
         code = next(iter(self._languages))
-        spoken = listen(text[:LONGEST_TEXT], self._languages[code].fillers)
+        spoken = tokenize(text[:LONGEST_TEXT], self._languages[code].fillers)
         mentions = self._names(code, tuple(machines)).mentions(spoken)
         named = {name for each in mentions if each.fit is Fit.NAME for name in each.names}
         return next(iter(named)) if len(named) == 1 else None
@@ -201,13 +201,13 @@ class Matcher:
         spelt: bool,
     ) -> Match | Ambiguity | None:
         """What a text asks for in one language; with `spelt` after its words are spelt rightly."""
-        spoken = listen(text, language.fillers)
+        spoken = tokenize(text, language.fillers)
         # Spelling is forgiven, but such a word turns a command round in any language.
         if not _FOREIGN_NEGATIONS.get(language.code, frozenset()).isdisjoint(spoken.text.split()):
             return None
         if spelt:
             typed = spoken.text
-            spoken = listen(text, language.fillers, language.speller.corrected)
+            spoken = tokenize(text, language.fillers, language.speller.corrected)
             if spoken.text == typed:
                 return None
         if not spoken.words:
@@ -234,7 +234,7 @@ class Matcher:
         self,
         language: Language,
         intents: Intents,
-        spoken: Spoken,
+        spoken: Utterance,
         found: slots.Values,
         mentions: Sequence[Mention],
     ) -> _Reading | None:
@@ -249,7 +249,7 @@ class Matcher:
         return min((r for r in readings if r is not None), key=lambda r: r.rank, default=None)
 
     def _reading(
-        self, language: Language, spoken: Spoken, result: RecognizeResult
+        self, language: Language, spoken: Utterance, result: RecognizeResult
     ) -> _Reading | None:
         values = {name: entity.value for name, entity in result.entities.items()}
         if "text" in values:
@@ -325,7 +325,7 @@ def _filled(value: Any, values: Mapping[str, Any]) -> Any:
     return [values.get(slot, item) if (slot := slot_of(item)) else item for item in value]
 
 
-def _pronouns(spoken: Spoken, language: Language, meant: tuple[str, ...]) -> list[Mention]:
+def _pronouns(spoken: Utterance, language: Language, meant: tuple[str, ...]) -> list[Mention]:
     """Words such as "it", which mean a machine spoken of; one that stands alone says nothing."""
     words = {word.text for word in spoken.words} if len(spoken.words) > 1 else set[str]()
     return [Mention(word, word, meant, Fit.NAME) for word in sorted(words & language.pronouns)]

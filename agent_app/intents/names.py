@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from enum import IntEnum
 from functools import lru_cache
 
-from agent_app.intents.normalize import Phrase, Spoken, Word, phrase, with_digits
+from agent_app.intents.normalize import Phrase, Utterance, Word, phrase, with_digits
 
 NEAR = 3
 _NEAR_ENOUGH = 0.6
@@ -94,11 +94,11 @@ class MachineNames:
             if len(loose) > 1:
                 self._parts[loose[:-1]].append(name)
 
-    def may_be_all(self, spoken: Spoken) -> bool:
+    def may_be_all(self, spoken: Utterance) -> bool:
         """Whether a sentence is short enough to be a machine's name and nothing else."""
         return len(spoken.words) <= max(self._longest, _LONGEST_UNKNOWN) + _AROUND
 
-    def _mentions(self, spoken: Spoken) -> tuple[Mention, ...]:
+    def _mentions(self, spoken: Utterance) -> tuple[Mention, ...]:
         """Every run of words that is known or shaped like a name: a word, then a number."""
         words = spoken.words[:_WORDS_LOOKED_AT]
         known = {
@@ -115,7 +115,7 @@ class MachineNames:
         ]
         return (*known.values(), *unknown)
 
-    def written(self, spoken: Spoken) -> tuple[Mention, ...]:
+    def written(self, spoken: Utterance) -> tuple[Mention, ...]:
         """Every written word that may be a misspelt name."""
         words = spoken.words[:_WORDS_LOOKED_AT]
         return tuple(
@@ -150,14 +150,14 @@ class MachineNames:
         )
         return tuple(name for fit in fits for name in squeezed[fit])[:NEAR]
 
-    def _known(self, spoken: Spoken, first: int, last: int) -> Mention | None:
+    def _known(self, spoken: Utterance, first: int, last: int) -> Mention | None:
         words = [word.text for word in spoken.words[first : last + 1]]
         fit, names = self.resolve(spoken.raw(first, last), words)
         if fit is Fit.NONE:
             return None
         return Mention(" ".join(words), "-".join(self._key(words)), names, fit)
 
-    def _unknown(self, spoken: Spoken, first: int, last: int, fit: Fit = Fit.NONE) -> Mention:
+    def _unknown(self, spoken: Utterance, first: int, last: int, fit: Fit = Fit.NONE) -> Mention:
         words = [word.text for word in spoken.words[first : last + 1]]
         return Mention(" ".join(words), "-".join(self._key(words)), (), fit)
 

@@ -45,7 +45,7 @@ class Word:
 
 
 @dataclass(frozen=True)
-class Spoken:
+class Utterance:
     """A sentence's words without fillers, and the cleaned text that they point into."""
 
     source: str
@@ -75,7 +75,7 @@ def fold(text: str) -> str:
 
 
 def phrase(text: str) -> Phrase:
-    """The words of a text, as `listen` would make them."""
+    """The words of a text, as `tokenize` would make them."""
     return tuple(word.text for word in _heard(text)[1])
 
 
@@ -94,7 +94,7 @@ def _as_typed(word: str) -> str:
 
 
 @lru_cache(maxsize=_HEARD_LAST)
-def listen(text: str, fillers: Fillers, spelt: Callable[[str], str] = _as_typed) -> Spoken:
+def tokenize(text: str, fillers: Fillers, spelt: Callable[[str], str] = _as_typed) -> Utterance:
     """The words of `text`, without what only makes it polite; "hello" alone stays.
 
     `spelt` gives a word as it should be spelt; the source keeps what was typed.
@@ -107,7 +107,7 @@ def listen(text: str, fillers: Fillers, spelt: Callable[[str], str] = _as_typed)
     inner = _inner(words)
     words = _strip_ends(words, fillers, inner)
     kept = [word for word in words if word.text not in fillers.anywhere or word.start in inner]
-    return Spoken(source=source, words=tuple(_rejoined(source, kept)))
+    return Utterance(source=source, words=tuple(_rejoined(source, kept)))
 
 
 @lru_cache(maxsize=_HEARD_LAST)

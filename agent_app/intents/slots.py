@@ -9,7 +9,7 @@ from typing import Any
 
 from agent_app.intents.language import Language
 from agent_app.intents.names import Fit, MachineNames
-from agent_app.intents.normalize import Spoken, fold, phrase, with_digits
+from agent_app.intents.normalize import Utterance, fold, phrase, with_digits
 
 _RUN = re.compile(r"(?<![\w-])[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}(?![\w-])", re.IGNORECASE)
 _PLAYBOOK = re.compile(
@@ -33,7 +33,7 @@ _FEWEST_WORDS_TO_KEEP = 2
 Values = Mapping[str, Mapping[str, Any]]
 
 
-def found(spoken: Spoken, language: Language) -> Values:
+def found(spoken: Utterance, language: Language) -> Values:
     """By slot: the words that may fill it, and the value that they mean."""
     return {
         "number": dict(_numbers(spoken, language)),
@@ -45,7 +45,7 @@ def found(spoken: Spoken, language: Language) -> Values:
     }
 
 
-def rest(spoken: Spoken, text: str) -> str:
+def rest(spoken: Utterance, text: str) -> str:
     """The end of the sentence as it was written, beginning where its last words `text` do.
 
     Fillers before them belong to it: "remember the fan is loud" → "the fan is loud".
@@ -66,7 +66,7 @@ def worth_keeping(text: str, language: Language, *, is_topic: bool = False) -> b
     return len(words) >= _FEWEST_WORDS_TO_KEEP and words[0] not in language.never_first
 
 
-def chosen(spoken: Spoken, choices: Sequence[str], language: Language) -> str | None:
+def chosen(spoken: Utterance, choices: Sequence[str], language: Language) -> str | None:
     """Which of `choices` a short answer means: by name, a part of it, its number or its place."""
     words = [word.text for word in spoken.words if word.text not in language.answer_words]
     if not words:
@@ -88,7 +88,7 @@ def _parts(name: str, language: Language) -> set[str]:
     return set(with_digits(phrase(name), language.code))
 
 
-def _numbers(spoken: Spoken, language: Language) -> Iterator[tuple[str, int]]:
+def _numbers(spoken: Utterance, language: Language) -> Iterator[tuple[str, int]]:
     words = [word.text for word in spoken.words]
     for first in range(len(words)):
         for length in (1, 2):
@@ -98,7 +98,7 @@ def _numbers(spoken: Spoken, language: Language) -> Iterator[tuple[str, int]]:
                 yield " ".join(run), int(key[0])
 
 
-def _written(spoken: Spoken, pattern: re.Pattern[str]) -> Iterator[tuple[str, str]]:
+def _written(spoken: Utterance, pattern: re.Pattern[str]) -> Iterator[tuple[str, str]]:
     for hit in pattern.finditer(spoken.source):
         first, last = hit.span()
         words = [w.text for w in spoken.words if first <= w.start and w.end <= last]
@@ -106,7 +106,7 @@ def _written(spoken: Spoken, pattern: re.Pattern[str]) -> Iterator[tuple[str, st
 
 
 def _own_words(
-    spoken: Spoken, pattern: re.Pattern[str], language: Language
+    spoken: Utterance, pattern: re.Pattern[str], language: Language
 ) -> Iterator[tuple[str, str]]:
     """Words that may be a name of the speaker's own choice, which no word of the language is."""
     for text, raw in _written(spoken, pattern):
@@ -114,7 +114,7 @@ def _own_words(
             yield text, raw.lower()
 
 
-def _tags(spoken: Spoken, language: Language) -> Iterator[tuple[str, list[str]]]:
+def _tags(spoken: Utterance, language: Language) -> Iterator[tuple[str, list[str]]]:
     """Lists of tags after the one word for them: "firewall", "docker, nomad and consul"."""
     words = spoken.words
     starts = [at for at, word in enumerate(words[:-1]) if word.text in language.tag_words]

@@ -14,7 +14,7 @@ IT = "it"
 """Stands for a machine's name, and says nothing about the command."""
 
 
-class Likeness:
+class WordOverlap:
     """Knows the words of each command: `wordings` has one per command and language. Words that are
     `ignored` say nothing about any command.
     """

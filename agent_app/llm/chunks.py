@@ -1,6 +1,6 @@
 """OpenAI's streamed format: server-sent events in, validated chunks out. Pure.
 
-Whatever does not fit is garbage, said so by GarbageFound; nothing is held beyond a bound.
+Whatever does not fit is garbage, said so by MalformedStream; nothing is held beyond a bound.
 """
 
 import json
@@ -28,7 +28,7 @@ THOUGHTS = "reasoning_content"
 """Where a piece's thoughts stand, however its server calls them."""
 
 
-class GarbageFound(ValueError):
+class MalformedStream(ValueError):
     """A server sent what is not OpenAI's format; the text says what.
 
     `status` is the HTTP status that an error in place of a chunk would have had, if it says one.
@@ -48,7 +48,7 @@ class EventReader:
         self._is_error = self._has_begun = self._may_go_on = False
 
     def feed(self, piece: bytes) -> Iterator[str]:
-        """The data of the events that `piece` completes. Raises GarbageFound."""
+        """The data of the events that `piece` completes. Raises MalformedStream."""
         if not piece:
             return
         # A carriage return ends a line at once, or an event would wait for the next one. A line
@@ -57,14 +57,14 @@ class EventReader:
         self._may_go_on = piece.endswith(b"\r")
         *lines, self._rest = _LINE_END.split(self._rest + fresh)
         if len(self._rest) > LONGEST_EVENT or sum(map(len, self._data)) > LONGEST_EVENT:
-            raise GarbageFound(f"an event of more than {LONGEST_EVENT} bytes")
+            raise MalformedStream(f"an event of more than {LONGEST_EVENT} bytes")
         if lines and not self._has_begun:
             self._has_begun, lines[0] = True, lines[0].removeprefix(BOM_UTF8)
         for line in lines:
             yield from self._line(line)
 
     def end(self) -> list[str]:
-        """The last event, if only the blank line behind it is missing. Raises GarbageFound."""
+        """The last event, if only the blank line behind it is missing. Raises MalformedStream."""
         return [data for data in self.feed(b"\n\n") if data.endswith(("}", "]"))]
 
     def _line(self, line: bytes) -> Iterator[str]:
@@ -80,7 +80,7 @@ class EventReader:
         elif line.startswith(b"event:"):
             self._is_error = line[6:].strip() == b"error"
         elif _FIELD.match(line) is None:
-            raise GarbageFound(f"a line that is no server-sent event: {_excerpt(_text(line))}")
+            raise MalformedStream(f"a line that is no server-sent event: {_excerpt(_text(line))}")
 
     def _event(self) -> Iterator[str]:
         data, self._data = _text(b"\n".join(self._data)).strip(), []
@@ -99,20 +99,20 @@ class Answerer:
         self.created = int(time.time())
 
     def read(self, data: str, *, model: str) -> ChatCompletionChunk:
-        """The chunk in an event's data. Raises GarbageFound, also for an error in its place."""
+        """The chunk in an event's data. Raises MalformedStream, also for an error in its place."""
         value = _json(data)
         if error := value.get("error") or (value.get("object") == "error" and value):
             words = f"an error instead of an answer: {message_of(error)!r}"
-            raise GarbageFound(words, _status_of(error))
+            raise MalformedStream(words, _status_of(error))
         if not isinstance(value.get("choices"), list):
             value["choices"] = []  # a ping, or another news of the server's own
-        dialects.mend(value)
+        dialects.normalize_chunk(value)
         value |= {"id": self.id, "created": self.created, "object": "chat.completion.chunk"}
         value["model"] = value.get("model") or model
         for form in (lambda: value, lambda: dialects.essentials(value)):
             with suppress(ValidationError):
                 return ChatCompletionChunk.model_validate(form())
-        raise GarbageFound(f"a chunk of another form: {_excerpt(data)}")
+        raise MalformedStream(f"a chunk of another form: {_excerpt(data)}")
 
     def text(self, content: str, *, model: str) -> ChatCompletionChunk:
         """A chunk of our own that says `content`."""
@@ -216,11 +216,11 @@ def _json(data: str) -> dict[str, Any]:
     try:
         value = json.loads(data)
     except (ValueError, RecursionError) as error:
-        raise GarbageFound(f"no JSON: {_excerpt(data)}") from error
+        raise MalformedStream(f"no JSON: {_excerpt(data)}") from error
     if isinstance(value, list) and len(value) == 1:  # as Google's errors
         value = value[0]
     if not isinstance(value, dict):
-        raise GarbageFound(f"no JSON object: {_excerpt(data)}")
+        raise MalformedStream(f"no JSON object: {_excerpt(data)}")
     return value
 
 
@@ -228,7 +228,7 @@ def _text(data: bytes) -> str:
     try:
         return data.decode("utf-8")
     except UnicodeDecodeError as error:
-        raise GarbageFound("bytes that are no UTF-8") from error
+        raise MalformedStream("bytes that are no UTF-8") from error
 
 
 def _excerpt(text: str) -> str:

@@ -8,7 +8,7 @@ from typing import Any, Protocol
 from openai.types.chat import ChatCompletion, ChatCompletionChunk
 
 from agent_app.llm.chunks import THOUGHTS, thoughts_of
-from agent_app.llm.thoughts import parted
+from agent_app.llm.thoughts import split_thoughts
 from agent_app.routing.records import RoutingRecord
 
 
@@ -30,7 +30,7 @@ class Completion:
         return self.completion.choices[0].message.content or ""
 
 
-class Whole:
+class CompletionBuilder:
     """Collects one answer's chunks."""
 
     def __init__(self) -> None:
@@ -67,7 +67,7 @@ class Whole:
         self._finish = choice.finish_reason or self._finish
 
     def completion(self) -> ChatCompletion:
-        text, thoughts = parted("".join(self._content))
+        text, thoughts = split_thoughts("".join(self._content))
         message: dict[str, Any] = {"role": "assistant", "content": text or None}
         if self._calls:
             message["tool_calls"] = [copy.deepcopy(self._calls[i]) for i in sorted(self._calls)]

@@ -27,7 +27,7 @@ _TOP = frozenset({"id", "created", "object", "model"})
 _DELTA = frozenset({"content", "tool_calls", "reasoning", "reasoning_content"})
 
 
-def mend(chunk: dict[str, Any]) -> None:
+def normalize_chunk(chunk: dict[str, Any]) -> None:
     """Change a chunk as it came, with its list of choices, where its form is a known dialect."""
     chunk.pop("service_tier", None)  # of each provider's own making
     whole = chunk.get("object") == "chat.completion"  # from a server that does not stream

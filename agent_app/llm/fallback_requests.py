@@ -40,7 +40,7 @@ _GO_ON = {
 }
 
 
-def easier(body: Body, refusal: str) -> dict[str, Any] | None:
+def fallback_request(body: Body, refusal: str) -> dict[str, Any] | None:
     """The next body to try after a refusal in these words; None where there is none."""
     otherwise = _without_what_is_named(body, refusal)
     if otherwise is not None:

@@ -22,7 +22,7 @@ from agent_app.llm.chunks import (
     THOUGHTS,
     Answerer,
     EventReader,
-    GarbageFound,
+    MalformedStream,
     calls_tools,
     finishes,
     is_token,
@@ -31,9 +31,9 @@ from agent_app.llm.chunks import (
 from agent_app.llm.dialects import CallNumbers
 from agent_app.llm.errors import ExpertFailed, Fault, in_words, rejection
 from agent_app.llm.experts import Expert
-from agent_app.llm.fallback_requests import easier, is_too_long
+from agent_app.llm.fallback_requests import fallback_request, is_too_long
 from agent_app.llm.messages import without_tools
-from agent_app.llm.stop_tokens import EndMarks
+from agent_app.llm.stop_tokens import StopTokens
 from agent_app.llm.thoughts import ThoughtTags
 from fleet.redaction import Redactor
 
@@ -91,7 +91,7 @@ class Upstream:
         self._events = EventReader()
         self._numbers = CallNumbers()
         self._thoughts = ThoughtTags()
-        self._marks = EndMarks()
+        self._marks = StopTokens()
         self._waiting: deque[str] = deque()
         self._ahead: deque[ChatCompletionChunk] = deque()
         self._begun = self._called = self._finished = False
@@ -132,7 +132,7 @@ class Upstream:
         if _NO_TOOLS.search(error.words) and body.get("tools"):
             self.knows_tools = False
             return without_tools(body)
-        return easier(body, error.words) if error.may_blame_request else None
+        return fallback_request(body, error.words) if error.may_blame_request else None
 
     async def next(self, timeout: float) -> ChatCompletionChunk | None:
         """The next chunk, waited for `timeout` seconds; None at the end. Raises ExpertFailed.
@@ -203,7 +203,7 @@ class Upstream:
         model = self.expert.model or self.expert.name
         try:
             chunk = self._answerer.read(data, model=model)
-        except GarbageFound as error:
+        except MalformedStream as error:
             words = self._redact(f"it sent {error}")[:_ERROR_WORDS]
             status = error.status or (400 if is_too_long(words) and not self._begun else None)
             raise ExpertFailed(Fault.GARBAGE, words, status=status) from error
@@ -273,7 +273,7 @@ class Upstream:
                 if begun.startswith((b"{", b"[")):  # whatever type the server declares
                     return [await self._whole(begun), DONE]
             return list(self._events.feed(piece))
-        except GarbageFound as error:
+        except MalformedStream as error:
             raise ExpertFailed(Fault.GARBAGE, self._redact(f"it sent {error}")) from error
 
 

@@ -34,7 +34,7 @@ _FENCE = re.compile(r"^\s*```", re.MULTILINE)
 _CLOSING = ".!?…:;)”\"'*"
 
 
-def honest_part(text: str) -> int | None:
+def before_repetition(text: str) -> int | None:
     """How many characters of an answer come before it begins to repeat itself without end, the
     first copy included; None while it does not.
     """

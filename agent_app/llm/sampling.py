@@ -8,7 +8,7 @@ from typing import Any
 from openai.types.chat import ChatCompletionChunk
 
 from agent_app.llm.chunks import content_of, thoughts_of
-from agent_app.llm.repetition import honest_part
+from agent_app.llm.repetition import before_repetition
 
 # llama.cpp's DRY counts what the prompt says too, so short runs such as machines' names are free.
 PENALTIES: Mapping[str, Any] = {
@@ -33,7 +33,7 @@ class _Listener:
         if len(self.text) - self._looked < _EVERY:
             return None
         self._looked = len(self.text)
-        return honest_part(self.text)
+        return before_repetition(self.text)
 
 
 class LoopGuard:

@@ -22,7 +22,7 @@ _TAIL = re.compile(rf"\s*(?:(?:{_WHOLE})\s*)*(?:{_HALF})?\Z")
 _END = re.compile(rf"\s*(?:(?:{_WHOLE})\s*)+\Z")
 
 
-class EndMarks:
+class StopTokens:
     """Takes these tokens from the end of one answer, and leaves those that stand within it.
 
     What may belong to them is held back until the next piece.

@@ -53,7 +53,7 @@ _PYTHON = re.compile(r"(\[\s*)?\b[A-Za-z_][\w.]*\(.*\)(?(1)\s*\])", re.DOTALL)
 Call = dict[str, str]
 
 
-class WrittenCalls:
+class TextToolCalls:
     """Tells calls from text while an answer comes. `names` are the tools that were offered."""
 
     def __init__(self, names: Collection[str]) -> None:

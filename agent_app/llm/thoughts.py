@@ -86,7 +86,7 @@ class ThoughtTags:
         return before[: len(before) - kept], after, bool(tag)
 
 
-def parted(text: str) -> tuple[str, str]:
+def split_thoughts(text: str) -> tuple[str, str]:
     """A whole answer without its thoughts, and these.
 
     Some templates open the tag themselves, so that the answer holds the closing one alone.

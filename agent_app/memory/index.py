@@ -14,7 +14,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from agent_app.memory.vectors import Allowed, Engine, Vectors
-from fleet.host.atomic_files import write_whole
+from fleet.host.atomic_files import atomic_write
 from fleet.models import Frozen
 
 _log = logging.getLogger(__name__)
@@ -112,7 +112,7 @@ class Index:
         for part in parts:
             crc = zlib.crc32(part, crc)
         path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
-        write_whole(path, [*parts, _CRC.pack(crc)], 0o600)
+        atomic_write(path, [*parts, _CRC.pack(crc)], 0o600)
 
     def load(self, path: Path, state: State) -> bool:
         """Fill an empty index from its file; False when that is missing, stale or damaged."""

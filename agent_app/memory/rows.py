@@ -160,7 +160,7 @@ def matches(
     if not found:
         return []
     known, total = frequencies.of(connection, found)
-    expression = texts.any_of(texts.telling(found, known, total))
+    expression = texts.any_of(texts.significant_words(found, known, total))
     if not expression:
         return []
     wanted, values = _narrowed(kinds, machine)

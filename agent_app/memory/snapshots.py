@@ -18,7 +18,7 @@ from agent_app.memory.archive import Manifest
 from agent_app.memory.restoring import Content, read, restore
 from agent_app.storage.store import Store
 from fleet.errors import InvalidRequest
-from fleet.host.atomic_files import put_in_place, remove_leftovers, sync_folder
+from fleet.host.atomic_files import atomic_replace, remove_leftovers, sync_folder
 from fleet.models import Frozen
 from fleet.redaction import Redactor
 
@@ -169,7 +169,7 @@ class Snapshots:
             with closing(sqlite3.connect(uri, uri=True, isolation_level=None)) as connection:
                 connection.row_factory = sqlite3.Row
                 manifest = archives.write(written, connection, name, self._redact)
-            put_in_place(written, path)
+            atomic_replace(written, path)
         except BaseException:
             written.unlink(missing_ok=True)
             raise
@@ -185,7 +185,7 @@ class Snapshots:
                 raise InvalidRequest(
                     f"A snapshot {path.stem} exists.", remedy="Choose another name."
                 )
-            put_in_place(written, path)
+            atomic_replace(written, path)
         finally:
             written.unlink(missing_ok=True)
         return _snapshot(name or manifest.name, path, manifest)

@@ -37,7 +37,7 @@ def _without_accents(character: str) -> str:
     return first if all(map(unicodedata.combining, rest)) else character
 
 
-def telling(found: Sequence[str], counts: Mapping[str, int], total: int) -> list[str]:
+def significant_words(found: Sequence[str], counts: Mapping[str, int], total: int) -> list[str]:
     """Return the distinctive words, rarest first.
 
     `counts` is how many of `total` memories contain each word. Common words are dropped unless no

@@ -16,7 +16,7 @@ from pipecat.services.ollama.llm import OLLamaLLMService
 from pipecat.utils.types import assert_given
 
 from agent_app.llm.chunks import THOUGHTS, Answerer, calls_tools, content_of, finishes, thoughts_of
-from agent_app.llm.text_tool_calls import WrittenCalls
+from agent_app.llm.text_tool_calls import TextToolCalls
 from agent_app.llm.tool_json import as_typed, read_arguments
 from agent_app.routing.records import NothingSaid, RoutingRecord
 from agent_app.routing.router import Router
@@ -165,7 +165,7 @@ class ToolCalls:
 
     def __init__(self, tools: Mapping[str, Mapping[str, Any]] = MappingProxyType({})) -> None:
         self._tools = tools
-        self._written = WrittenCalls(tools)
+        self._written = TextToolCalls(tools)
         self._calls: dict[int, dict[str, str]] = {}
         self._cut = False
         self.spoke = self.thought = False

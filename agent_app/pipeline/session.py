@@ -19,8 +19,8 @@ from pipecat.workers.runner import WorkerRunner
 from agent_app.conversation.history import History
 from agent_app.conversation.lookahead import LookAhead
 from agent_app.conversation.turns import UNEXPECTED_ERROR, Turn, TurnFrame
-from agent_app.conversation.unanswered import in_its_place
-from agent_app.llm.thoughts import parted
+from agent_app.conversation.unanswered import failure_text
+from agent_app.llm.thoughts import split_thoughts
 from agent_app.models import ToolResult
 from agent_app.pipeline.llm_service import ExpertLLM
 from agent_app.pipeline.tool_calls import ModelTools, result_for_model
@@ -111,7 +111,7 @@ class PipelineSession:
     def failure_text(self, failure: MusterError, begun: bool) -> str:
         """The text shown instead of a failed answer, in the turn's language."""
         language = self.turn.language if self.turn is not None else "en"
-        return in_its_place(failure, language, begun=begun)
+        return failure_text(failure, language, begun=begun)
 
     def expect_calls(self, number: int) -> None:
         """Note how many tools the model's answer calls."""
@@ -164,7 +164,7 @@ def _clean_answer(turn: Turn, llm: ExpertLLM) -> None:
     if llm.overrun:
         turn.parts = ["".join(turn.parts)[: -llm.overrun]]
         turn.meta["repeated_itself"] = True
-    text, thoughts = parted("".join(turn.parts)) if "expert" in turn.meta else ("", "")
+    text, thoughts = split_thoughts("".join(turn.parts)) if "expert" in turn.meta else ("", "")
     if thoughts:
         turn.parts = [text]
     if thoughts := f"{llm.thoughts}{thoughts}".strip():

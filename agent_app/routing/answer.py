@@ -21,7 +21,7 @@ from agent_app.routing.failover_errors import broken_off, nobody_answers, nobody
 from agent_app.routing.loading import LOAD_SECONDS
 from agent_app.routing.progress import Progress
 from agent_app.routing.race import RaceCallbacks, first_to_begin
-from agent_app.routing.records import AllFailed, BrokenOff, RoutingRecord, Tried
+from agent_app.routing.records import AllFailed, Attempt, BrokenOff, RoutingRecord
 from agent_app.routing.roster import Roster
 from fleet.local_expert import LocalExpertStatus
 from fleet.settings import Settings
@@ -40,7 +40,7 @@ _COLD_SHARE = 0.6
 
 
 @dataclass(frozen=True)
-class Asking:
+class AnswerRequest:
     """Everything needed to answer one request.
 
     A `guarded` answer stops when it begins to repeat itself.
@@ -66,7 +66,7 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
     and cannot be continued. `record` exists once the answer is over.
     """
 
-    def __init__(self, asking: Asking, ended: Callable[[RoutingRecord], None]) -> None:
+    def __init__(self, asking: AnswerRequest, ended: Callable[[RoutingRecord], None]) -> None:
         self._asking = asking
         self._ended = ended
         self._progress = Progress()
@@ -251,7 +251,7 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
             self._asking.roster.failed(name, failure, self._asking.conversation)
             return
         self._progress.expert = upstream.expert
-        self._progress.attempts.append(Tried(expert=name, seconds=round(seconds, 4)))
+        self._progress.attempts.append(Attempt(expert=name, seconds=round(seconds, 4)))
         self._asking.roster.answered(name, seconds, knows_tools=upstream.knows_tools)
         self._asking.roster.stick(self._asking.conversation, name)
 
@@ -277,7 +277,7 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
             raise broken from failure
 
     def _note(self, name: str, seconds: float, failure: ExpertFailed) -> None:
-        tried = Tried(
+        tried = Attempt(
             expert=name,
             seconds=round(seconds, 4),
             fault=failure.fault,

@@ -9,7 +9,7 @@ import re
 from collections.abc import Mapping, Sequence
 
 from agent_app.llm.experts import GENERAL, Expert
-from agent_app.routing.rules import Rule, by_nearness, by_rule
+from agent_app.routing.rules import Rule, by_rule, by_similarity
 from fleet.models import Frozen
 
 NOBODY_SEES = "no expert here understands pictures"
@@ -117,7 +117,7 @@ def _domain(
     ruled = by_rule(text, rules, served)
     if ruled is not None:
         return ruled[0], f"“{ruled[1]}” is of the domain {ruled[0]}"
-    near = by_nearness(nearness) if nearness else None
+    near = by_similarity(nearness) if nearness else None
     if near is not None and near[0] in served:
         return near[0], f"nearest to the examples of {near[0]} ({near[1]})"
     return None, ""

@@ -10,7 +10,7 @@ from collections.abc import Callable, Mapping, Sequence
 
 from agent_app.llm.experts import GENERAL, Expert, is_domain, is_name, tidy_url
 from clients.cluster.consul import Consul, Service
-from clients.errors import Refused, Unreachable
+from clients.errors import Refused, ServiceUnreachable
 from fleet.errors import SetupFailed
 from fleet.host.listening import http_url
 from fleet.settings import Settings
@@ -47,7 +47,7 @@ async def follow(settings: Settings, found: Found) -> None:
             found(experts_from(services, tags))
             delay = _SHORTEST_RETRY
             await asyncio.sleep(_REST)
-        except (Unreachable, Refused) as error:
+        except (ServiceUnreachable, Refused) as error:
             log.warning("%s Its experts stay as they are.", error)
             index = None
             await asyncio.sleep(delay)

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from agent_app.llm.errors import Fault
 from agent_app.routing.choose import NOBODY_SEES, Choice
-from agent_app.routing.records import AllFailed, BrokenOff, NobodySees, Tried
+from agent_app.routing.records import AllFailed, Attempt, BrokenOff, NobodySees
 from fleet.local_expert import LocalExpertState, LocalExpertStatus
 
 MOST_BREAKS = 6
@@ -29,7 +29,7 @@ def broken_off(what: str, *, calling: bool, breaks: int, can_continue: bool) -> 
     return None
 
 
-def nobody_continues(attempts: Sequence[Tried]) -> BrokenOff:
+def nobody_continues(attempts: Sequence[Attempt]) -> BrokenOff:
     """No expert is left that could continue an answer."""
     slow = " One that writes tool calls slowly needs a longer MUSTER_TOKEN_TIMEOUT."
     return BrokenOff(
@@ -39,7 +39,7 @@ def nobody_continues(attempts: Sequence[Tried]) -> BrokenOff:
 
 
 def nobody_answers(
-    choice: Choice, attempts: Sequence[Tried], local: LocalExpertStatus | None
+    choice: Choice, attempts: Sequence[Attempt], local: LocalExpertStatus | None
 ) -> AllFailed:
     """No expert has begun to answer; `local` is how this host's own one is doing."""
     if choice.why == NOBODY_SEES:
@@ -61,9 +61,9 @@ def nobody_answers(
     return AllFailed(detail, remedy=remedy, attempts=tuple(attempts), local=local)
 
 
-def _tried(attempts: Sequence[Tried]) -> str:
+def _tried(attempts: Sequence[Attempt]) -> str:
     return "; ".join(str(one) for one in attempts if one.fault)
 
 
-def _was_silent(attempts: Sequence[Tried]) -> bool:
+def _was_silent(attempts: Sequence[Attempt]) -> bool:
     return any(one.fault is Fault.SILENT for one in attempts)

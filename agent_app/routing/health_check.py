@@ -50,7 +50,7 @@ def is_due(expert: Expert, seen: Seen, since: float) -> bool:
     return not is_far or seen in {Seen.DOWN, Seen.LOADING} or since >= _FAR_EVERY
 
 
-async def look(http: httpx.AsyncClient, expert: Expert, key: str | None = None) -> Look:
+async def check_health(http: httpx.AsyncClient, expert: Expert, key: str | None = None) -> Look:
     """How an expert is: 503 is loading; one without `/health` is ready when it lists its models."""
     try:
         status = await _status(http, expert.health_url, key)
@@ -67,7 +67,9 @@ async def look(http: httpx.AsyncClient, expert: Expert, key: str | None = None) 
     return Look(seen=Seen.READY if ready else Seen.UNKNOWN)
 
 
-async def learn(http: httpx.AsyncClient, expert: Expert, key: str | None = None) -> Learned:
+async def read_capabilities(
+    http: httpx.AsyncClient, expert: Expert, key: str | None = None
+) -> Learned:
     """What a server reports: the model that answers, how much it reads, and what it can do."""
     root = expert.health_url.removesuffix("/health")
     models = await ask_json(http, f"{expert.base_url}/models", key)

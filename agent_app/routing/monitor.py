@@ -13,7 +13,7 @@ from agent_app.routing import cluster_experts
 from agent_app.routing.circuit_breaker import Seen
 from agent_app.routing.cluster_experts import Machines
 from agent_app.routing.discovery import SOURCE, check, follow
-from agent_app.routing.health_check import is_due, learn, look
+from agent_app.routing.health_check import check_health, is_due, read_capabilities
 from agent_app.routing.roster import Roster
 from fleet.cluster import credentials
 from fleet.local_expert import LocalExpertStatus, read_status
@@ -24,7 +24,7 @@ LOOK_EVERY = 1.0
 log = logging.getLogger(__name__)
 
 
-class ExpertWatch:
+class ExpertMonitor:
     """Writes what it finds into the roster, and this host's key into `keys`.
 
     `news` gets a sentence for each change. `domains_differ` is called while experts have domains to
@@ -118,7 +118,7 @@ class ExpertWatch:
 
     async def _look_at(self, expert: Expert) -> None:
         name, key = expert.name, self._keys.get(expert.name)
-        seen = await look(self._client(), expert, key)
+        seen = await check_health(self._client(), expert, key)
         # A busy machine may miss one look; two in a row are no accident.
         first_miss = seen.late and name not in self._lates
         (self._lates.add if seen.late else self._lates.discard)(name)
@@ -128,4 +128,4 @@ class ExpertWatch:
         if news:
             self._news(f"expert {name}: {seen.seen}")
         if seen.seen is Seen.READY and (news or self._roster.unlearned(name)):
-            self._roster.learn(name, await learn(self._client(), expert, key))
+            self._roster.learn(name, await read_capabilities(self._client(), expert, key))

@@ -10,7 +10,7 @@ from openai.types.chat import ChatCompletionChunk
 from agent_app.llm.chunks import calls_tools, content_of, finishes, size_of
 from agent_app.llm.experts import Expert
 from agent_app.routing.choose import Choice
-from agent_app.routing.records import RoutingRecord, Tried
+from agent_app.routing.records import Attempt, RoutingRecord
 
 
 @dataclass
@@ -18,7 +18,7 @@ class Progress:
     """The state of an answer in progress."""
 
     began: float = field(default_factory=time.monotonic)
-    attempts: list[Tried] = field(default_factory=list)
+    attempts: list[Attempt] = field(default_factory=list)
     said: str = ""
     size: int = 0
     calling: bool = False

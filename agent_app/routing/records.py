@@ -8,7 +8,7 @@ from fleet.local_expert import LocalExpertStatus
 from fleet.models import Frozen
 
 
-class Tried(Frozen):
+class Attempt(Frozen):
     """One expert that was asked, and for how many seconds. `fault` is None when it answered;
     `words` say how it failed.
     """
@@ -38,7 +38,7 @@ class RoutingRecord(Frozen):
     model: str | None
     why: str
     domain: str | None
-    attempts: tuple[Tried, ...]
+    attempts: tuple[Attempt, ...]
     ttft: float | None
     seconds: float
     seams: int
@@ -58,7 +58,7 @@ class AllFailed(NoExpert):
         detail: str,
         *,
         remedy: str,
-        attempts: tuple[Tried, ...] = (),
+        attempts: tuple[Attempt, ...] = (),
         local: LocalExpertStatus | None = None,
     ) -> None:
         super().__init__(detail, remedy=remedy)
@@ -66,7 +66,7 @@ class AllFailed(NoExpert):
         self.local = local
 
     @property
-    def refused_request(self) -> Tried | None:
+    def refused_request(self) -> Attempt | None:
         """The refusal, when it was the request that none of them wanted (400, 413, 422)."""
         unwanted = [tried for tried in self.attempts if tried.status in {400, 413, 422}]
         return unwanted[0] if unwanted and len(unwanted) == len(self.attempts) else None

@@ -10,19 +10,19 @@ from collections.abc import Callable, Sequence
 import httpx
 
 from agent_app.events import Hub
-from agent_app.llm.completion import Completion, Whole
+from agent_app.llm.completion import Completion, CompletionBuilder
 from agent_app.llm.experts import GENERAL, Expert, bare_key, parse_experts
 from agent_app.llm.messages import Request, has_old_pictures, has_pictures, last_text, without_marks
 from agent_app.llm.tokens import TokenCounts, count_tokens
-from agent_app.routing.answer import Answer, Asking
+from agent_app.routing.answer import Answer, AnswerRequest
 from agent_app.routing.choose import Choice, choose, uninformed
 from agent_app.routing.cluster_experts import Machines
 from agent_app.routing.loading import Loading
-from agent_app.routing.monitor import ExpertWatch
+from agent_app.routing.monitor import ExpertMonitor
 from agent_app.routing.records import BrokenOff, RoutingRecord
 from agent_app.routing.roster import ExpertStatus, Roster
 from agent_app.routing.rules import load_rules
-from agent_app.routing.similarity import Embed, Nearness
+from agent_app.routing.similarity import Embed, Similarity
 from fleet.configuration.written import read_written
 from fleet.errors import SetupFailed
 from fleet.local_expert import LocalExpertStatus, read_status
@@ -37,7 +37,7 @@ log = logging.getLogger(__name__)
 class Router:
     """Asks experts, for any event loop of this process.
 
-    `embed` makes vectors of texts, once `embed_ready`; see `Nearness`. `tokens` counts as the
+    `embed` makes vectors of texts, once `embed_ready`; see `Similarity`. `tokens` counts as the
     experts do, for the loop that `start` is awaited on. `start` begins to look at the
     experts and to follow Consul, on the loop it is awaited on; questions can be asked before.
     Raises SetupFailed when a setting about experts cannot be understood.
@@ -57,7 +57,7 @@ class Router:
         self.records: deque[RoutingRecord] = deque(maxlen=RECORDS)
         self._hub = hub
         self._rules = load_rules()
-        self._near = Nearness(self._rules, embed, embed_ready)
+        self._near = Similarity(self._rules, embed, embed_ready)
         self.tokens = TokenCounts(self._count)
         self._named = parse_experts(settings.experts)
         self._keys = _read_keys(self._named)
@@ -66,7 +66,7 @@ class Router:
         self._guard = threading.Lock()
         self._loading = Loading(self.roster.is_cold, self.roster.loads)
         self.roster.replace("settings", self._named)
-        self._watch = ExpertWatch(
+        self._watch = ExpertMonitor(
             settings,
             self.roster,
             self._keys,
@@ -168,7 +168,7 @@ class Router:
         if as_agent:
             pictures = has_pictures(request) or has_old_pictures(request)
             excluded |= uninformed(self.roster.experts(), choice, pictures=pictures)
-        asking = Asking(
+        asking = AnswerRequest(
             settings=self.settings,
             roster=self.roster,
             http=self._client(),
@@ -209,7 +209,7 @@ class Router:
                 guarded=guarded,
             )
             try:
-                return await Whole().of(answer)
+                return await CompletionBuilder().of(answer)
             except BrokenOff:
                 left = excluded | ({answer.expert.name} if answer.expert else set())
                 if left == excluded or not await self._others(choice, left):

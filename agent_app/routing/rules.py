@@ -89,7 +89,7 @@ def scores(vector: Vector, domains: Mapping[str, Places]) -> dict[str, float]:
     }
 
 
-def by_nearness(
+def by_similarity(
     found: Mapping[str, float], *, near: float = NEAR, margin: float = MARGIN
 ) -> tuple[str, str] | None:
     """The domain that is clearly the nearest, and the figures; None when it is not clear."""

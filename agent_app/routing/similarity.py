@@ -20,7 +20,7 @@ Embed = Callable[[Sequence[str]], Sequence[Vector]]
 log = logging.getLogger(__name__)
 
 
-class Nearness:
+class Similarity:
     """Domains' places among the embeddings, learnt once the embedder works, without a restart.
 
     `embed` makes vectors of texts; it blocks and runs in a thread. `is_ready` tells whether the

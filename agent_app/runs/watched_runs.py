@@ -20,7 +20,7 @@ from agent_app.models import Caller
 from agent_app.runs.run_endings import Ending, ending_text, gone_text
 from agent_app.storage.secrets import cleaned
 from agent_app.storage.store import Store
-from clients.errors import Unreachable
+from clients.errors import ServiceUnreachable
 from clients.prefect.client import AsyncPrefect
 from clients.prefect.failures import reason_of
 from clients.prefect.models import FAILED_STATES, Artifact, FlowRun
@@ -164,7 +164,8 @@ class RunWatcher:
     async def look(self) -> int:
         """Check all watched runs once; returns how many are left.
 
-        Raises Unreachable, or the first failure of a single run after all others were reported.
+        Raises ServiceUnreachable, or the first failure of a single run after all others were
+        reported.
         """
         left = await self.watched()
         for known in left:
@@ -178,7 +179,7 @@ class RunWatcher:
         for known in live:
             try:
                 await self._look_at(known, runs.get(known.id))
-            except Unreachable:
+            except ServiceUnreachable:
                 raise
             except Exception as error:
                 failures.append(error)

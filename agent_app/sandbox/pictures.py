@@ -29,7 +29,7 @@ class Picture(Frozen):
         return f"data:image/png;base64,{base64.b64encode(self.png).decode('ascii')}"
 
 
-def prepare_for_eyes(data: bytes) -> Picture:
+def prepare_for_vision(data: bytes) -> Picture:
     """The picture as a vision model takes it: RGB, at most 1280 pixels a side.
 
     Animations give their first frame. Raises ToolRefused for an invalid or oversized image.
@@ -41,10 +41,10 @@ def prepare_for_eyes(data: bytes) -> Picture:
     return Picture(png=_encode(image), width=width, height=height, format=name)
 
 
-def prepare_for_reading(data: bytes) -> Picture:
+def prepare_for_ocr(data: bytes) -> Picture:
     """The picture as text recognition takes it: grey, dark letters on light, large enough.
 
-    Raises ToolRefused as `prepare_for_eyes`.
+    Raises ToolRefused as `prepare_for_vision`.
     """
     from PIL import Image, ImageOps, ImageStat  # noqa: PLC0415 (heavy, used here alone)
 

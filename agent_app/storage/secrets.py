@@ -134,14 +134,14 @@ def _read(path: Path) -> str:
     try:
         # Read as playbooks read it, or a secret would not be recognised.
         return written.decoded(data, other="cp1252")
-    except written.Garbled:
+    except written.UndecodableText:
         return data.decode(errors="replace")
 
 
 def _loaded(text: str) -> Any:
     try:
         return written.yaml_value(text)
-    except written.Garbled:
+    except written.UndecodableText:
         # What cannot be read as YAML holds secrets all the same, mostly as `name: value`.
         values = (line.partition(":")[2].strip(" \t'\"") for line in text.splitlines())
         return [*text.splitlines(), *values]

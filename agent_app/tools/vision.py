@@ -7,7 +7,7 @@ from typing import Any
 from agent_app.errors import NoExpert, ToolRefused
 from agent_app.models import Caller, Risk, ToolResult
 from agent_app.plain_text import one_line, plain
-from agent_app.sandbox.pictures import Picture, prepare_for_eyes, prepare_for_reading
+from agent_app.sandbox.pictures import Picture, prepare_for_ocr, prepare_for_vision
 from agent_app.sandbox.tesseract import read_text
 from agent_app.sandbox.workspaces import Workspace
 from agent_app.tools.model import Arguments, Tool
@@ -70,13 +70,13 @@ def make_tools(
         name, mode = _wanted(arguments), arguments.get("mode", "describe")
         data = await _fetch(settings, screen, name, caller.conversation)
         if mode == "describe":
-            picture = await asyncio.to_thread(prepare_for_eyes, data)
+            picture = await asyncio.to_thread(prepare_for_vision, data)
             answer = await _ask(ask, picture, arguments.get("question") or "What does it show?")
             if answer is not None:
                 return _result(picture, plain(answer), by="expert")
             if not name.startswith(CONSOLE):
                 return _offer(picture)
-        page = await asyncio.to_thread(prepare_for_reading, data)
+        page = await asyncio.to_thread(prepare_for_ocr, data)
         limit = settings.tool_output_limit
         text = await read_text(page.png, limit=limit, search_path=search_path)
         return _result(page, text, by="tesseract", before=_NOBODY if mode == "describe" else "")

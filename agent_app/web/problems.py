@@ -87,7 +87,7 @@ STATUS: Mapping[type[MusterError], int] = {
     TooManyFailures: 429,
     errors.ToolFailed: 502,
     clients.Refused: 502,
-    clients.Unreachable: 503,
+    clients.ServiceUnreachable: 503,
     errors.NoExpert: 503,
     errors.NoEmbedder: 503,
     SetupFailed: 503,

@@ -3,8 +3,8 @@
 Out, as JSON texts: each signal as it is (`kind`, `seq`, …), and of kinds of their own: `hello`
 (the newest `seq`, and the `epoch` that sequence numbers belong to), `gap` (how many signals this
 client was too slow for), `heartbeat`, and `reply` to each message that came in.
-In: {type: chat|approve|deny|interrupt|ping, id?, …}, or RTVI as `agent_app.web.protocols.rtvi` allows it;
-a client that has sent RTVI's client-ready hears RTVI.
+In: {type: chat|approve|deny|interrupt|ping, id?, …}, or RTVI as `agent_app.web.protocols.rtvi`
+allows it; a client that has sent RTVI's client-ready hears RTVI.
 """
 
 import asyncio

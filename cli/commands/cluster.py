@@ -71,7 +71,7 @@ def status(as_json: AsJson = False) -> None:
 
     from cli.output.render import print_json, print_table
     from cli.registry import known_machines, settings_for_machines
-    from clients.cluster.connection import look
+    from clients.cluster.connection import read_status
     from fleet.cluster import credentials
     from fleet.cluster import servers as cluster
     from fleet.errors import SetupFailed
@@ -83,7 +83,7 @@ def status(as_json: AsJson = False) -> None:
             "The cluster is incomplete: creating or recovering it has not finished.",
             remedy="If that run failed, TODO.md has the cause. Fix it, then: muster cluster create",
         )
-    found = asyncio.run(look(loaded, members))
+    found = asyncio.run(read_status(loaded, members))
     if as_json:
         print_json(found)
     else:

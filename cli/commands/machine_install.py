@@ -45,7 +45,7 @@ def approve_machine(
     from cli.output.render import print_json
     from cli.registry import registry, settings
     from fleet.registry import installs
-    from fleet.registry.grant_rules import health_warning, meant_disk
+    from fleet.registry.grant_rules import health_warning, resolve_disk
     from netboot.api import approval
 
     loaded = settings()
@@ -57,7 +57,7 @@ def approve_machine(
         granted = approval.history(opened, machine.id)[0]
         with opened.read() as session:
             inspection = installs.inspection_of(session, machine.id)
-    warning, meant = health_warning(selector, inspection), meant_disk(selector, inspection)
+    warning, meant = health_warning(selector, inspection), resolve_disk(selector, inspection)
     if warning:
         typer.echo(f"! {warning}.", err=True)
     if as_json:

@@ -87,7 +87,7 @@ def up(
     boot from the network and are discovered; nothing is installed until you approve it.
     With --lab-kind control-node they belong to a control node of their own, as at home.
     """
-    from cli.output.next_command import tell_next
+    from cli.output.next_command import suggest_next_command
     from cli.up.phone import open_to_phones
     from cli.up.preflight import misspelt
     from cli.up.session import LabRequest, run
@@ -113,5 +113,5 @@ def up(
     wish = LabRequest(count, lab_kind.value, firmware.value, cluster)
     status = run(settings, lab=wish, check=check)
     if status:
-        tell_next()
+        suggest_next_command()
     raise typer.Exit(status)

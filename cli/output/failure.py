@@ -21,7 +21,7 @@ def print_failure(detail: str, remedy: str) -> None:
         console.print(Text(f"  {remedy}"))
 
 
-def fault_of_host(error: BaseException) -> MusterError | None:
+def host_error(error: BaseException) -> MusterError | None:
     """Explain an exception that comes from disk, permissions, programs or database; else None."""
     from fleet.registry.database_errors import failure_of
 

@@ -31,7 +31,7 @@ def next_command(arguments: Sequence[str], error: BaseException | None = None) -
     return error.command.replace(UP, again) if isinstance(error, UpFailed) else again
 
 
-def tell_next(error: BaseException | None = None) -> None:
+def suggest_next_command(error: BaseException | None = None) -> None:
     """Print the suggested next command to stderr, as the last line of a failed `up`."""
     command = next_command(sys.argv[1:], error)
     if command:

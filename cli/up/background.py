@@ -9,7 +9,7 @@ from cli.output.progress import Step
 from cli.up.environment import environment
 from cli.up.supervisor import tail
 from fleet.errors import SetupFailed
-from fleet.host.stall_timeout import Patience, signs_of
+from fleet.host.stall_timeout import StallTimeout, activity_of
 from fleet.settings import CHECKOUT, Settings
 
 _POLL_SECONDS = 0.2
@@ -40,7 +40,9 @@ class BackgroundCommand:
         Raises SetupFailed, with the end of the log, when the command fails or makes no progress for
         `timeout` seconds.
         """
-        patience = Patience(lambda: signs_of(self._process.pid, [self._log]), timeout=timeout)
+        patience = StallTimeout(
+            lambda: activity_of(self._process.pid, [self._log]), timeout=timeout
+        )
         while self._process.poll() is None:
             if patience.is_over():
                 self._process.terminate()

@@ -17,7 +17,7 @@ from cli.up.supervisor import Program, Supervisor
 from clients.prefect.environment import engine_socket
 from fleet.errors import DeadlineExceeded, MusterError, SetupFailed
 from fleet.host import processes
-from fleet.host.stall_timeout import Patience, signs_of
+from fleet.host.stall_timeout import StallTimeout, activity_of
 from fleet.settings import Settings
 
 _POLL_SECONDS = 0.2
@@ -170,7 +170,7 @@ def wait_for(
     if name == "prefect":  # creates its database at the first start
         files += [settings.home / "prefect" / f"prefect.db{end}" for end in ("", "-wal")]
     pid = running.states()[name].pid
-    patience = Patience(lambda: signs_of(pid, files), timeout=settings.start_timeout)
+    patience = StallTimeout(lambda: activity_of(pid, files), timeout=settings.start_timeout)
     while True:
         state = running.states()[name]
         if state.state in _ENDED:
@@ -184,7 +184,7 @@ def wait_for(
         time.sleep(_POLL_SECONDS)
 
 
-def _describe(patience: Patience, last_line: str) -> str:
+def _describe(patience: StallTimeout, last_line: str) -> str:
     """The progress of a starting program: its CPU time and the last line of its log."""
     words = "".join(c for c in last_line if c.isprintable()).strip()[:_LINE]
     work = f"starting, {patience.cpu:.0f} s of CPU time used"

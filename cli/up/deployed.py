@@ -9,7 +9,7 @@ import sys
 from contextlib import closing
 from pathlib import Path
 
-from clients.errors import Refused, Unreachable
+from clients.errors import Refused, ServiceUnreachable
 from clients.prefect.client import Prefect
 from clients.prefect.environment import engine_socket
 from fleet.settings import CHECKOUT, Settings
@@ -43,7 +43,7 @@ def fingerprint(settings: Settings) -> str | None:
     with closing(Prefect(settings)) as prefect:
         try:
             known = prefect.deployed_state()
-        except (Unreachable, Refused):
+        except (ServiceUnreachable, Refused):
             return None
     ours = (
         sys.executable,

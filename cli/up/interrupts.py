@@ -10,7 +10,7 @@ class Interrupted(BaseException):
     """The user or the system asked `up` to stop."""
 
 
-class Hurry(BaseException):
+class ForcedShutdown(BaseException):
     """Asked to stop again while stopping: kill what is still running."""
 
 
@@ -28,7 +28,7 @@ class Interrupts:
         """Treat every further signal as a second one. Raises Hurry if one has already come."""
         self._stopping = True
         if self._hurrying:
-            raise Hurry
+            raise ForcedShutdown
 
     def ignore(self) -> None:
         """Ignore all signals from now on: the remaining clean-up is short and must finish."""
@@ -43,7 +43,7 @@ class Interrupts:
             return  # a closing terminal sends it twice: from its shell and from the kernel
         self._hurrying = True
         self.ignore()
-        raise Hurry
+        raise ForcedShutdown
 
 
 @contextmanager

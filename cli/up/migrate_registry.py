@@ -10,7 +10,7 @@ import sys
 from pathlib import Path
 
 from fleet.errors import SetupFailed
-from fleet.host.stall_timeout import Patience, signs_of
+from fleet.host.stall_timeout import StallTimeout, activity_of
 from fleet.settings import CHECKOUT, Settings, load_settings
 
 _LOOK_SECONDS = 1.0
@@ -44,7 +44,7 @@ def make_registry(settings: Settings) -> Path | None:
 
 def _output_of(process: subprocess.Popen[str], timeout: float) -> tuple[str, str]:
     """The output of the process. Raises SetupFailed after `timeout` seconds without progress."""
-    patience = Patience(lambda: signs_of(process.pid), timeout=timeout)
+    patience = StallTimeout(lambda: activity_of(process.pid), timeout=timeout)
     while True:
         try:
             return process.communicate(timeout=_LOOK_SECONDS)

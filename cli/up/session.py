@@ -14,7 +14,7 @@ from cli.packages import AGENT, CONTROL_PLANE, ensure_packages, offer_packages
 from cli.up import control_plane, preflight
 from cli.up.claim import claim
 from cli.up.embeddings import fetch_in_background
-from cli.up.interrupts import Hurry, Interrupted, Interrupts, interrupts
+from cli.up.interrupts import ForcedShutdown, Interrupted, Interrupts, interrupts
 from cli.up.migrate_registry import make_registry
 from cli.up.phone import https_lines
 from cli.up.preflight import serves_local_expert
@@ -195,7 +195,7 @@ def run(settings: Settings, *, lab: LabRequest, check: bool) -> int:
                     return _start_and_stay(session, check=check)
                 finally:
                     _stop(session, signals)
-    except (Interrupted, Hurry):
+    except (Interrupted, ForcedShutdown):
         return _left_early(check)
     # Raised outside of `claim`, since there is nothing for the next `up` to clean up.
     raise taken
@@ -252,7 +252,7 @@ def _stop(session: Session, signals: Interrupts) -> None:
     try:
         signals.stopping()
         session.stop()
-    except Hurry:
+    except ForcedShutdown:
         session.hurry()
     signals.ignore()
 

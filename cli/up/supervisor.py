@@ -23,7 +23,7 @@ from xml.parsers.expat import ExpatError
 from supervisor.xmlrpc import SupervisorTransport
 
 from fleet.errors import DeadlineExceeded, SetupFailed
-from fleet.host.stall_timeout import Patience, signs_of
+from fleet.host.stall_timeout import StallTimeout, activity_of
 from fleet.settings import CHECKOUT
 
 _PR_SET_PDEATHSIG = 1
@@ -220,7 +220,7 @@ def start(
             preexec_fn=_end_with_parent,  # noqa: PLW1509 - no thread of ours holds a lock here
         )
     supervisor = Supervisor(process, run_dir, logs_dir)
-    patience = Patience(lambda: signs_of(process.pid), timeout=_START_SECONDS)
+    patience = StallTimeout(lambda: activity_of(process.pid), timeout=_START_SECONDS)
     while not _answers(run_dir / "supervisor.sock"):
         if not supervisor.alive() or patience.is_over():
             supervisor.shut_down(timeout=_CALL_SECONDS)

@@ -1,6 +1,7 @@
 """Back up the cluster's state to one file, and restore it.
 
-The file is a tar archive, sealed with the key of `fleet/pki/encryption.py`; an older one is not sealed:
+The file is a tar archive, sealed with the key of `fleet/pki/encryption.py`; an older one is not
+sealed:
 
 - `consul.snapshot`, `nomad.snapshot`: what the servers agreed on, as their programs write it
 - `nomad.keys`: a tar archive of the keys that open Nomad's variables
@@ -15,12 +16,12 @@ import time
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from pathlib import Path
 
-from clients.cluster.connection import accepts_token, let_in, present, reached
-from clients.errors import Refused, Unreachable
+from clients.cluster.connection import accepts_token, ensure_agent_tokens, present, reached
+from clients.errors import Refused, ServiceUnreachable
 from clients.ssh import shell
 from fleet.cluster import credentials, servers
 from fleet.errors import InvalidRequest
-from fleet.host.atomic_files import write_whole
+from fleet.host.atomic_files import atomic_write
 from fleet.models import Machine
 from fleet.pki import encryption
 from fleet.settings import Settings
@@ -48,7 +49,7 @@ async def save(settings: Settings, machines: Sequence[Machine], file: Path) -> N
             parts[_NOMAD] = await asyncio.to_thread(neighbours.nomad.snapshot)
             parts[_KEYS] = await shell.run(settings, neighbours.server, _SAVE_KEYS)
     copy = await asyncio.to_thread(encryption.seal, _packed(parts), encryption.backup_key(settings))
-    write_whole(file, copy, 0o600)
+    atomic_write(file, copy, 0o600)
 
 
 async def restore(
@@ -76,7 +77,7 @@ async def restore(
         )
     await _restore_snapshot(settings, machines, "consul", parts)
     # The current members may differ from those in the backup.
-    await _retry(lambda: let_in(settings, machines))
+    await _retry(lambda: ensure_agent_tokens(settings, machines))
     if _NOMAD in parts:
         await _restore_nomad(settings, machines, parts)
 
@@ -133,7 +134,7 @@ async def _retry(step: Callable[[], Awaitable[object]]) -> None:
         try:
             await step()
             return
-        except (Unreachable, Refused):  # a starting server has not loaded its tokens yet
+        except (ServiceUnreachable, Refused):  # a starting server has not loaded its tokens yet
             if time.monotonic() > deadline:
                 raise
         await asyncio.sleep(1)

@@ -12,7 +12,7 @@ from pydantic import SecretStr
 
 from clients.cluster.consul import Consul
 from clients.cluster.nomad import Node, Nomad
-from clients.errors import Unreachable
+from clients.errors import ServiceUnreachable
 from clients.ssh.shell import run
 from clients.ssh.tunnel import keep_open, kept_open, tunnel
 from fleet.cluster import credentials
@@ -107,7 +107,7 @@ async def clocks(settings: Settings, machines: Sequence[Machine]) -> dict[str, f
     }
 
 
-async def look(settings: Settings, machines: Sequence[Machine]) -> ClusterStatus:
+async def read_status(settings: Settings, machines: Sequence[Machine]) -> ClusterStatus:
     """How the cluster is. Raises Unreachable or Refused."""
     known = cluster.members(machines)
     if not known:
@@ -141,7 +141,7 @@ async def look(settings: Settings, machines: Sequence[Machine]) -> ClusterStatus
     return ClusterStatus(members=tuple(map(member, known)))
 
 
-async def let_in(settings: Settings, machines: Sequence[Machine]) -> int:
+async def ensure_agent_tokens(settings: Settings, machines: Sequence[Machine]) -> int:
     """Make the members' tokens in Consul; returns how many are new.
 
     Raises Unreachable as long as there is no leader.
@@ -163,7 +163,7 @@ async def drain(settings: Settings, machines: Sequence[Machine], name: str, seco
             await asyncio.to_thread(neighbours.nomad.drain, name, seconds)
 
 
-async def let_out(settings: Settings, machines: Sequence[Machine], leaving: Machine) -> None:
+async def remove_member(settings: Settings, machines: Sequence[Machine], leaving: Machine) -> None:
     """Take back a member's tokens after it has left, and forget it. The others are `machines`."""
     token = credentials.node_token(settings, leaving)
     async with reached(settings, machines) as neighbours:
@@ -252,7 +252,7 @@ async def _authenticated(
     """
     for pending in credentials.pending_tokens(settings, program):
         client = connect(pending)
-        with suppress(Unreachable):
+        with suppress(ServiceUnreachable):
             if pending != token and await accepts_token(client):
                 credentials.adopt_token(settings, program, pending)
                 return client
@@ -281,7 +281,7 @@ async def _best(answers: "asyncio.Queue[Neighbours | Exception]", servers: int) 
             lonely = answer
     if lonely:
         return lonely
-    raise Unreachable(
+    raise ServiceUnreachable(
         f"None of the cluster's {servers} servers answers. {why}",
         remedy="Switch them on. If they are lost: muster cluster recover",
     )
@@ -291,7 +291,7 @@ def _on_nomads_side(nomad: Nomad) -> tuple[Sequence[Node], list[set[str]]]:
     """The machines that run jobs, or did, and who votes; nobody while Nomad has no leader."""
     try:
         return nomad.nodes(), [nomad.voters()]
-    except Unreachable:
+    except ServiceUnreachable:
         return (), []
 
 

@@ -13,7 +13,7 @@ from urllib.parse import urlsplit
 
 from pydantic import AliasPath, BaseModel, BeforeValidator, ConfigDict, Field, TypeAdapter
 
-from clients.errors import Refused, Unreachable
+from clients.errors import Refused, ServiceUnreachable
 from fleet.errors import SetupFailed
 from fleet.settings import Settings
 
@@ -73,7 +73,7 @@ _SERVICES = TypeAdapter(tuple[Service, ...])
 
 
 class Consul:
-    """One Consul agent. Every method raises Unreachable or Refused.
+    """One Consul agent. Every method raises ServiceUnreachable or Refused.
 
     The constructor raises SetupFailed if `settings.consul_url` is not a URL.
     """
@@ -151,14 +151,14 @@ class Consul:
             await consul.snapshot.restore(snapshot)
 
     async def has_nomad(self) -> bool:
-        """Whether any member says that Nomad runs on it. Raises Unreachable until one has spoken,
-        which it can only with its token.
+        """Whether any member says that Nomad runs on it. Raises ServiceUnreachable until one has
+        spoken, which it can only with its token.
         """
         async with self._connected(_TIMEOUT_SECONDS) as consul:
             nodes = _NODES.validate_python((await consul.catalog.nodes())[1])
         said = {node.meta["nomad"] for node in nodes if "nomad" in node.meta}
         if not said:
-            raise Unreachable("The cluster's members have not said yet what runs on them.")
+            raise ServiceUnreachable("The cluster's members have not said yet what runs on them.")
         return "yes" in said
 
     async def voters(self) -> set[str]:
@@ -221,11 +221,11 @@ class Consul:
                 remedy="Check MUSTER_CONSUL_TOKEN.",
             ) from error
         except (ClientError, OSError) as error:
-            raise Unreachable(
+            raise ServiceUnreachable(
                 f"Consul is unreachable {self._where}: {type(error).__name__}."
             ) from error
         except (ConsulException, ValueError) as error:
-            raise Unreachable(
+            raise ServiceUnreachable(
                 f"The server {self._where} is not a working Consul: {str(error)[:_LONGEST_REASON]}"
             ) from error
         finally:

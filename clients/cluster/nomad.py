@@ -12,7 +12,7 @@ from typing import Any
 from pydantic import BaseModel, ConfigDict, Field, TypeAdapter
 
 from clients.cluster.nomad_responses import ALIVE
-from clients.errors import Conflict, Unreachable, refusal
+from clients.errors import Conflict, ServiceUnreachable, refusal
 
 _TIMEOUT_SECONDS = 10
 _SNAPSHOT_SECONDS = 120
@@ -40,7 +40,7 @@ _NODES = TypeAdapter(tuple[Node, ...])
 
 
 class Nomad:
-    """The Nomad on a machine. Every method raises Unreachable or Refused."""
+    """The Nomad on a machine. Every method raises ServiceUnreachable or Refused."""
 
     def __init__(self, url: str, token: str | None = None, *, machine: str) -> None:
         # Imported here, because most commands need no cluster.
@@ -86,7 +86,7 @@ class Nomad:
         self._on_nodes(name, begin)
         while nodes := [node for node in self.nodes() if node.name == name and node.is_drained]:
             if time.monotonic() > deadline + _DRAIN_SPARE_SECONDS:
-                raise Unreachable(f"Nomad still moves jobs away from {name}.")
+                raise ServiceUnreachable(f"Nomad still moves jobs away from {name}.")
             for node in nodes:
                 with self.errors():
                     jobs = self._movable_jobs(node)
@@ -180,7 +180,7 @@ class Nomad:
                 raise Conflict("Somebody else has changed the job meanwhile.") from error
             if status is None or status >= _SERVER_ERROR:
                 what = f"answered {status}" if status else "is unreachable"
-                raise Unreachable(
+                raise ServiceUnreachable(
                     f"Nomad on {self._machine} {what}.", remedy="See why there: journalctl -u nomad"
                 ) from error
             raise refusal(HTTPStatus(status))(
@@ -188,4 +188,4 @@ class Nomad:
                 f"{answer.text[:_LONGEST_REASON]}"
             ) from error
         except ValueError as error:
-            raise Unreachable(f"What answers on {self._machine} is not Nomad.") from error
+            raise ServiceUnreachable(f"What answers on {self._machine} is not Nomad.") from error

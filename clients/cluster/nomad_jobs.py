@@ -16,7 +16,7 @@ from clients.cluster.nomad_responses import (
     obstacles_of,
     troubles_of,
 )
-from clients.errors import NotFound, Refused, Unreachable
+from clients.errors import NotFound, Refused, ServiceUnreachable
 from fleet.cluster.deployments import Deployment, JobReport, JobState, Plan
 from fleet.errors import InvalidRequest
 from fleet.models import Frozen
@@ -37,7 +37,7 @@ class Job(Frozen):
 
 
 class Jobs:
-    """The jobs of one cluster. Every method raises Unreachable or Refused."""
+    """The jobs of one cluster. Every method raises ServiceUnreachable or Refused."""
 
     def __init__(self, nomad: Nomad) -> None:
         self._nomad = nomad
@@ -212,7 +212,7 @@ class Jobs:
             if found["Status"] != "pending":
                 return found.get("DeploymentID") or None
             if time.monotonic() > deadline:
-                raise Unreachable("Nomad has not decided yet where the job runs.")
+                raise ServiceUnreachable("Nomad has not decided yet where the job runs.")
             time.sleep(0.2)
 
     def deployment(self, identifier: str, index: int = 0) -> tuple[Deployment, int]:
@@ -244,7 +244,7 @@ class Jobs:
 
     def _last_words(self, allocation: str, task: str) -> str:
         """The end of a task's errors; its machine may be gone with them."""
-        with suppress(Unreachable, Refused), self._nomad.errors():
+        with suppress(ServiceUnreachable, Refused), self._nomad.errors():
             text = self._api.client.stream_logs.stream(
                 allocation, task, "stderr", offset=_LAST_WORDS, origin="end", plain=True
             )

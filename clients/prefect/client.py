@@ -7,7 +7,7 @@ from typing import Any, ClassVar
 
 from pydantic import TypeAdapter
 
-from clients.errors import NotFound, Refused, Unreachable
+from clients.errors import NotFound, Refused, ServiceUnreachable
 from clients.http import Async, Blocking, Steps, operation
 from clients.prefect.deployments import NAMED, PAGE, Deployments
 from clients.prefect.models import (
@@ -40,7 +40,7 @@ _ARTIFACTS = TypeAdapter(tuple[Artifact, ...])
 
 
 class _Runs(Deployments):
-    """Operations on flow runs. Each raises Unreachable (no response, 5xx, wrong password) or
+    """Operations on flow runs. Each raises ServiceUnreachable (no response, 5xx, wrong password) or
     Refused.
     """
 
@@ -229,7 +229,7 @@ class Prefect(_Runs, Blocking):
     who = "through Muster"
 
 
-class PatientPrefect(Prefect):
+class RetryingPrefect(Prefect):
     """For the hooks of flows: they may wait for a server that is overloaded."""
 
     pauses = (0.1, 0.3, 0.9, 2.0, 5.0, 10.0, 20.0)
@@ -249,8 +249,8 @@ class AsyncPrefect(_Runs, Async):
     async def ended(self, run_id: str, *, seconds: float) -> FlowRun:
         """Wait until the run has ended and return it.
 
-        Raises DeadlineExceeded after `seconds`, and Unreachable if Prefect does not respond for
-        _LONGEST_SILENCE seconds; a busy server may be silent for a while.
+        Raises DeadlineExceeded after `seconds`, and ServiceUnreachable if Prefect does not respond
+        for _LONGEST_SILENCE seconds; a busy server may be silent for a while.
         """
         heard = time.monotonic()
         try:
@@ -260,7 +260,7 @@ class AsyncPrefect(_Runs, Async):
                         if (run := await self.run(run_id)).has_ended:
                             return run
                         heard = time.monotonic()
-                    except Unreachable:
+                    except ServiceUnreachable:
                         if time.monotonic() - heard > _LONGEST_SILENCE:
                             raise
                     await asyncio.sleep(_POLL_SECONDS)

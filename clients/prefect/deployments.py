@@ -8,7 +8,7 @@ from typing import Any, ClassVar, TypeVar
 import httpx
 from pydantic import TypeAdapter
 
-from clients.errors import NotFound, Unreachable
+from clients.errors import NotFound, ServiceUnreachable
 from clients.http import Client, Steps, operation
 from clients.prefect.models import Deployment, FlowRun, PrefectAnswer
 from fleet.errors import MusterError
@@ -45,8 +45,8 @@ _RUN = TypeAdapter(FlowRun)
 
 
 class Deployments(Client):
-    """Operations on deployments. Each raises Unreachable (no response, 5xx, wrong password) or
-    Refused.
+    """Operations on deployments. Each raises ServiceUnreachable (no response, 5xx, wrong password)
+    or Refused.
     """
 
     name = "Prefect"
@@ -66,8 +66,8 @@ class Deployments(Client):
     def failure(self, answer: httpx.Response) -> MusterError:
         if answer.status_code not in _NOT_LET_IN:
             return super().failure(answer)
-        # Unreachable and not Refused, so that jobs wait until somebody corrects the setting.
-        return Unreachable(
+        # ServiceUnreachable and not Refused, so that jobs wait until somebody corrects the setting.
+        return ServiceUnreachable(
             f"Prefect rejected Muster's credentials with status {answer.status_code}.",
             remedy="Set MUSTER_PREFECT_AUTH_STRING to the server's `user:password`.",
         )
@@ -116,13 +116,13 @@ class Deployments(Client):
     ) -> Steps[FlowRun]:
         """Create a run of `flow/deployment`. A repeated `idempotency_key` returns the earlier run.
 
-        Also raises Unreachable while the deployment does not exist: `./muster up` creates it some
-        time after Prefect has started.
+        Also raises ServiceUnreachable while the deployment does not exist: `./muster up` creates it
+        some time after Prefect has started.
         """
         try:
             made_from = yield from self.ask(_ONE_NAMED, "GET", f"/deployments/name/{deployment}")
         except NotFound as error:
-            raise Unreachable(
+            raise ServiceUnreachable(
                 f"Prefect has no deployment {deployment} yet.",
                 remedy="Run: python -m flows.runtime.register",
             ) from error

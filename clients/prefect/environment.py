@@ -1,4 +1,5 @@
-"""The environment variables of all Prefect processes: server, worker, flow runs, `flows.runtime.register`.
+"""The environment variables of all Prefect processes: server, worker, flow runs,
+`flows.runtime.register`.
 
 They configure Prefect completely, so that it does not read the user's own profile.
 """

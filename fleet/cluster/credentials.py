@@ -24,7 +24,7 @@ from pathlib import Path
 
 from fleet.cluster import servers
 from fleet.errors import SetupFailed
-from fleet.host.atomic_files import write_whole
+from fleet.host.atomic_files import atomic_write
 from fleet.models import Machine
 from fleet.settings import Settings
 
@@ -63,12 +63,12 @@ def pending_tokens(settings: Settings, program: str) -> list[str]:
 def stage_token(settings: Settings, program: str, token: str) -> None:
     """Store a backup's token beside the current one, before its snapshot is sent."""
     tokens = sorted({*pending_tokens(settings, program), token})
-    write_whole(folder_of(settings) / f"{program}.pending", "\n".join(tokens), 0o600)
+    atomic_write(folder_of(settings) / f"{program}.pending", "\n".join(tokens), 0o600)
 
 
 def adopt_token(settings: Settings, program: str, token: str) -> None:
     """Replace the management token with one that the cluster has just accepted."""
-    write_whole(folder_of(settings) / f"{program}.token", token, 0o600)
+    atomic_write(folder_of(settings) / f"{program}.token", token, 0o600)
 
 
 def clear_pending(settings: Settings, program: str) -> None:
@@ -82,7 +82,7 @@ def versions(settings: Settings) -> dict[str, str]:
 
 
 def record_version(settings: Settings, program: str, version: str) -> None:
-    write_whole(folder_of(settings) / f"{program}.version", f"{version}\n", 0o644)
+    atomic_write(folder_of(settings) / f"{program}.version", f"{version}\n", 0o644)
 
 
 def is_pinned(settings: Settings, machine: Machine) -> bool:
@@ -131,7 +131,7 @@ def want_servers(settings: Settings, number: int | None) -> None:
     if number is None:
         path.unlink(missing_ok=True)
     else:
-        write_whole(path, f"{number}\n".encode("ascii"), 0o600)
+        atomic_write(path, f"{number}\n".encode("ascii"), 0o600)
 
 
 def wanted_servers(settings: Settings, machines: int) -> int | None:
@@ -163,7 +163,7 @@ def prepare(settings: Settings, members: list[Machine], now: datetime) -> bool:
     return renewed
 
 
-def ended(settings: Settings, members: Sequence[Machine], now: datetime) -> list[str]:
+def expired(settings: Settings, members: Sequence[Machine], now: datetime) -> list[str]:
     """The names of members whose certificates have ended. A damaged one is not among them."""
     from fleet.pki.authority import read_facts  # noqa: PLC0415
 
@@ -187,7 +187,7 @@ def restore_missing(settings: Settings, secrets: Mapping[str, bytes]) -> None:
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     for name in _SHARED:
         if name in secrets and not (folder / name).exists():
-            write_whole(folder / name, secrets[name], 0o600)
+            atomic_write(folder / name, secrets[name], 0o600)
 
 
 def forget(settings: Settings, machine: Machine) -> None:
@@ -213,7 +213,7 @@ def _read(path: Path) -> str:
 
 def _once(path: Path, make: Callable[[], str]) -> None:
     if not path.exists():
-        write_whole(path, make().encode("ascii"), 0o600)
+        atomic_write(path, make().encode("ascii"), 0o600)
 
 
 def _gossip_key() -> str:

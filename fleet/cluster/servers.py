@@ -95,7 +95,7 @@ def number_of_servers(machines: int) -> int:
     return next((servers for least, servers in _NUMBERS if machines >= least), 0)
 
 
-def bearable_failures(servers: int) -> int:
+def failure_tolerance(servers: int) -> int:
     """How many servers may fail at once while the cluster still works."""
     return max(0, (servers - 1) // 2)
 

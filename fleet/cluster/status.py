@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from fleet.cluster.servers import bearable_failures
+from fleet.cluster.servers import failure_tolerance
 from fleet.models import Frozen
 
 
@@ -73,7 +73,7 @@ class ClusterStatus(Frozen):
     def may_fail(self) -> int:
         """How many more servers may fail."""
         missing = sum(not server.is_alive or not server.votes for server in self.servers)
-        return max(0, bearable_failures(len(self.servers)) - missing)
+        return max(0, failure_tolerance(len(self.servers)) - missing)
 
     @property
     def lacks_nomad(self) -> bool:

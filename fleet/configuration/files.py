@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from fleet.configuration.file_names import as_saved
-from fleet.configuration.written import Garbled, decoded, refused, straightened
+from fleet.configuration.written import UndecodableText, decoded, refused, straightened
 from fleet.errors import SetupFailed
 
 _PLACE = re.compile(r" \(at (?:line (\d+), column \d+|end of document)\)$")
@@ -49,7 +49,7 @@ def parse(data: bytes, name: str) -> dict[str, Any]:
     """
     try:
         text = decoded(data)
-    except Garbled as error:
+    except UndecodableText as error:
         raise refused(Path(name), error) from None
     try:
         return tomllib.loads(text)

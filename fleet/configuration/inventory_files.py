@@ -8,13 +8,13 @@ from typing import TYPE_CHECKING
 from fleet.configuration.file_names import require_target
 from fleet.configuration.inventory_groups import check_groups
 from fleet.configuration.written import (
-    Garbled,
+    UndecodableText,
     decoded,
-    hard_blank,
     in_typographic_quotes,
     invisible,
     is_plain,
     nodes,
+    non_breaking_space,
     refused,
     repeated_name,
     require_no_mark,
@@ -90,18 +90,20 @@ def check_file(path: Path) -> "yaml.Node | None":
         # Ansible accepts a byte order mark, but no other encoding, not even in comments.
         _require_utf8(data)
         if line := invisible(data.decode()):
-            raise Garbled("has an invisible character, as web pages do; type the line anew", line)
+            raise UndecodableText(
+                "has an invisible character, as web pages do; type the line anew", line
+            )
         if "\t" in text and path.suffix == ".json":
             return None  # which may be indented with tabs
-        if line := hard_blank(text):
-            raise Garbled("has hard blanks, as web pages do; type plain ones", line)
+        if line := non_breaking_space(text):
+            raise UndecodableText("has hard blanks, as web pages do; type plain ones", line)
         node = yaml_node(text)
         if node is not None:
             _check_values(node)
         return node
     except OSError as error:
         raise unreadable(path, error) from None
-    except Garbled as error:
+    except UndecodableText as error:
         raise refused(path, error) from None
 
 
@@ -141,13 +143,13 @@ def _check_form(path: Path, root: "yaml.Node", *, is_variables: bool) -> None:
     try:
         if is_variables:
             if not root.tag.endswith(":map"):
-                raise Garbled("has no variables; write each as `name: value`", 1)
+                raise UndecodableText("has no variables; write each as `name: value`", 1)
             return
         check_groups(root)
         if line := repeated_name(root, of_mappings=True):
             cause = "repeats a name, and Ansible would ignore what is below the first; join both"
-            raise Garbled(cause, line)
-    except Garbled as error:
+            raise UndecodableText(cause, line)
+    except UndecodableText as error:
         raise refused(path, error) from None
 
 
@@ -156,7 +158,7 @@ def _require_utf8(data: bytes) -> None:
         data.decode()
     except UnicodeDecodeError as error:
         line = data.count(b"\n", 0, error.start) + 1
-        raise Garbled("is not in UTF-8; save the file as UTF-8", line) from None
+        raise UndecodableText("is not in UTF-8; save the file as UTF-8", line) from None
 
 
 def _check_values(root: "yaml.Node") -> None:
@@ -166,13 +168,13 @@ def _check_values(root: "yaml.Node") -> None:
         inner = in_typographic_quotes(each.value) if is_plain(each) else None
         # Text for people may have such quotes, but not a name, an address or a key.
         if inner and (" " not in inner or inner.startswith(("ssh-", "ecdsa-", "sk-"))):
-            raise Garbled(
+            raise UndecodableText(
                 "has quotes from a word processor; type plain ones", each.start_mark.line + 1
             )
         for name, value in each.value if isinstance(each, yaml.MappingNode) else ():
             is_text = value.tag.endswith(":str") and value.value and "{{" not in value.value
             if name.value in _LISTS and is_text:
-                raise Garbled(
+                raise UndecodableText(
                     f"has one text for {name.value}, which must be a list: begin each entry "
                     "with `- `",
                     value.start_mark.line + 1,

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from fleet.configuration.written import Garbled
+from fleet.configuration.written import UndecodableText
 
 if TYPE_CHECKING:
     import yaml
@@ -19,12 +19,14 @@ def check_groups(root: "yaml.Node") -> None:
     import yaml  # noqa: PLC0415
 
     if not isinstance(root, yaml.MappingNode):
-        raise Garbled("does not begin with a group, such as `machines:`", _line(root))
+        raise UndecodableText("does not begin with a group, such as `machines:`", _line(root))
     if any(name.value == "plugin" for name, _ in root.value):
         return
     for name, _ in root.value:
         if name.value in _PARTS:
-            raise Garbled(f"has {name.value} outside of a group, such as `machines:`", _line(name))
+            raise UndecodableText(
+                f"has {name.value} outside of a group, such as `machines:`", _line(name)
+            )
     for group in _groups(root):
         for name, part in group.value:
             if name.value in _PARTS:
@@ -50,10 +52,10 @@ def _check_part(name: str, part: "yaml.Node") -> None:
     import yaml  # noqa: PLC0415
 
     if isinstance(part, yaml.SequenceNode) or (name == "vars" and _is_text(part)):
-        raise Garbled(f"lists {name}; write each as `name:`, without a hyphen", _line(part))
+        raise UndecodableText(f"lists {name}; write each as `name:`, without a hyphen", _line(part))
     for key, _ in part.value if isinstance(part, yaml.MappingNode) else ():
         if name != "vars" and not key.tag.endswith((":str", ":merge")):
-            raise Garbled(
+            raise UndecodableText(
                 "has a name that YAML takes for a number or yes or no; quote it", _line(key)
             )
 

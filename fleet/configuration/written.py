@@ -37,7 +37,7 @@ _NO_NUMBER = re.compile(r"0[0-9]+|[0-9]+(:[0-9]+)+|[0-9]{4}-[0-9][0-9]?-[0-9][0-
 _IN_QUOTES = re.compile("[“”„‟]([^“”„‟]*)[“”„‟]|[‘’‚‛]([^‘’‚‛]*)[‘’‚‛]|«([^«»]*)»|»([^«»]*)«")
 
 
-class Garbled(ValueError):
+class UndecodableText(ValueError):
     """What is wrong with a text, and the line; 0 if it is unknown. Never quotes a value."""
 
     def __init__(self, cause: str, line: int = 0) -> None:
@@ -55,7 +55,7 @@ def decoded(data: bytes, *, other: str = "") -> str:
     are accepted only in comments. Raises Garbled.
     """
     if data.startswith(_DOCUMENTS):
-        raise Garbled("is a document of a word processor; save it as plain text")
+        raise UndecodableText("is a document of a word processor; save it as plain text")
     encoding = next((name for mark, name in _MARKS if data.startswith(mark)), "utf-8")
     if encoding == "utf-8" and b"\0" in data[:4]:
         encoding = "utf-16-be" if data[:1] == b"\0" else "utf-16-le"
@@ -67,9 +67,9 @@ def decoded(data: bytes, *, other: str = "") -> str:
         return _with_newlines(data.decode(encoding))
     except UnicodeDecodeError as error:
         if encoding.startswith("utf-16") or encoding == "utf-32":
-            raise Garbled("is cut off or damaged: its encoding is broken") from None
+            raise UndecodableText("is cut off or damaged: its encoding is broken") from None
         before = data[: error.start].replace(b"\r\n", b"\n").replace(b"\r", b"\n")
-        raise Garbled(
+        raise UndecodableText(
             "has a character in another encoding; save the file as UTF-8", before.count(b"\n") + 1
         ) from None
 
@@ -87,7 +87,7 @@ def read_written(path: Path) -> str:
         raise
     except OSError as error:
         raise unreadable(path, error) from None
-    except Garbled as error:
+    except UndecodableText as error:
         raise refused(path, error) from None
 
 
@@ -100,7 +100,7 @@ def require_no_mark(path: Path) -> None:
         raise unreadable(path, error) from None
     if begun.startswith((codecs.BOM_UTF8, codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
         cause = "begins with a byte order mark; save the file as UTF-8 without one"
-        raise refused(path, Garbled(cause, 1))
+        raise refused(path, UndecodableText(cause, 1))
 
 
 def read_yaml(path: Path, *, as_texts: bool = False) -> Any:
@@ -111,9 +111,9 @@ def read_yaml(path: Path, *, as_texts: bool = False) -> Any:
     text = read_written(path)
     try:
         if line := repeated_name(yaml_node(text)):
-            raise Garbled("repeats a name; only one of the two values would count", line)
+            raise UndecodableText("repeats a name; only one of the two values would count", line)
         return yaml_value(text, as_texts=as_texts)
-    except Garbled as error:
+    except UndecodableText as error:
         raise refused(path, error) from None
 
 
@@ -124,7 +124,7 @@ def unreadable(path: Path, error: OSError) -> SetupFailed:
     )
 
 
-def refused(path: Path, error: Garbled) -> SetupFailed:
+def refused(path: Path, error: UndecodableText) -> SetupFailed:
     """The error for a file that a user must correct."""
     return SetupFailed(f"{path} cannot be read: {error}.", remedy="Correct the file.")
 
@@ -148,9 +148,9 @@ def yaml_value(text: str, *, as_texts: bool = False) -> Any:
     try:
         return yaml.constructor.SafeConstructor().construct_document(node)
     except yaml.MarkedYAMLError as error:
-        raise yaml_fault(text, error) from None
+        raise yaml_error(text, error) from None
     except ValueError:
-        raise Garbled("has a date or a number that does not exist") from None
+        raise UndecodableText("has a date or a number that does not exist") from None
 
 
 def yaml_node(text: str) -> "yaml.Node | None":
@@ -158,19 +158,19 @@ def yaml_node(text: str) -> "yaml.Node | None":
     import yaml  # noqa: PLC0415
 
     if _PAGE.match(text):
-        raise Garbled("is a web page; save its text alone")
+        raise UndecodableText("is a web page; save its text alone")
     text = _BEFORE_VALUE.sub(lambda found: found[0].replace("\xa0", " "), text)
     try:
         root = yaml.compose(text, yaml_loader())
     except yaml.MarkedYAMLError as error:
-        raise yaml_fault(text, error) from None
+        raise yaml_error(text, error) from None
     except yaml.reader.ReaderError as error:
         line = text.count("\n", 0, error.position) + 1 if isinstance(error.position, int) else 0
-        raise Garbled("has a character that no text can contain", line) from None
+        raise UndecodableText("has a character that no text can contain", line) from None
     for each in nodes(root) if root else ():
         if is_plain(each) and each.value.startswith(_DASHES) and _begins_line(text, each):
             line = each.start_mark.line + 1
-            raise Garbled("begins with the dash of a word processor; type a hyphen", line)
+            raise UndecodableText("begins with the dash of a word processor; type a hyphen", line)
     return root
 
 
@@ -185,14 +185,14 @@ def yaml_loader() -> "type[yaml.SafeLoader]":
     return getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 
 
-def yaml_fault(text: str, error: "yaml.MarkedYAMLError") -> Garbled:
+def yaml_error(text: str, error: "yaml.MarkedYAMLError") -> UndecodableText:
     """What is wrong, in words that repeat nothing of the text: it may hold secrets."""
     mark, said = error.problem_mark or error.context_mark, str(error.problem)
     # These are noticed only on a later line.
     if error.context_mark and re.search("simple key|quoted scalar", str(error.context)):
         mark = error.context_mark
     if mark is None:
-        return Garbled("is not YAML")
+        return UndecodableText("is not YAML")
     lines = text.split("\n")
     line = lines[mark.line] if mark.line < len(lines) else ""
     if "\t" in line[: len(line) - len(line.lstrip())]:
@@ -211,7 +211,7 @@ def yaml_fault(text: str, error: "yaml.MarkedYAMLError") -> Garbled:
         cause = "begins a value with *; put the value in quotes"
     else:
         cause = "is not YAML; write `name: value`, and indent what belongs together equally"
-    return Garbled(cause, mark.line + 1)
+    return UndecodableText(cause, mark.line + 1)
 
 
 def repeated_name(root: "yaml.Node | None", *, of_mappings: bool = False) -> int:
@@ -233,7 +233,7 @@ def repeated_name(root: "yaml.Node | None", *, of_mappings: bool = False) -> int
     return 0
 
 
-def hard_blank(text: str) -> int:
+def non_breaking_space(text: str) -> int:
     """The first line where a hard blank stands in the place of a blank of YAML; 0 if none does."""
     for found in _BEFORE_VALUE.finditer(text):
         if "\xa0" in found[0] and text[found.end() : found.end() + 1] not in {"#", "\n", ""}:

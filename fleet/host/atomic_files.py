@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from pathlib import Path
 
 
-def write_whole(
+def atomic_write(
     path: Path, content: str | bytes | Iterable[bytes | memoryview], mode: int = 0o644
 ) -> None:
     """Put a whole file in the place of another, never readable by more than `mode` says.
@@ -20,13 +20,13 @@ def write_whole(
         with open(descriptor, "wb") as file:
             os.fchmod(descriptor, mode)
             file.writelines(parts)
-        put_in_place(Path(name), path)
+        atomic_replace(Path(name), path)
     except BaseException:
         Path(name).unlink(missing_ok=True)
         raise
 
 
-def put_in_place(written: Path, path: Path) -> None:
+def atomic_replace(written: Path, path: Path) -> None:
     """Move a written file of the same folder to its name, durably. Raises OSError."""
     with written.open("rb") as file:
         os.fsync(file.fileno())

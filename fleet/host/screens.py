@@ -21,7 +21,7 @@ class _Pc(BaseModel):
     mac: str
 
 
-def take_picture(settings: Settings, machine: Machine) -> bytes:
+def take_screenshot(settings: Settings, machine: Machine) -> bytes:
     """A screenshot of the machine as PNG. Blocks briefly. Raises NoScreen."""
     folder = find_folder(settings, machine)
     if folder is None:

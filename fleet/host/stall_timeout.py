@@ -21,23 +21,23 @@ _LOOK_SECONDS = 1.0
 
 
 @dataclass(frozen=True)
-class Signs:
+class Activity:
     """Signs of progress: a process's CPU seconds, and the total size of the files it writes."""
 
     cpu: float = 0.0
     written: int = 0
 
-    def has_moved(self, earlier: "Signs", idle: float) -> bool:
+    def has_moved(self, earlier: "Activity", idle: float) -> bool:
         """Whether there is progress since `earlier`: output, or more than `idle` CPU seconds."""
         return self.written != earlier.written or abs(self.cpu - earlier.cpu) > idle
 
 
-class Patience:
+class StallTimeout:
     """Decides when a wait is over: after `timeout` seconds without progress."""
 
     def __init__(
         self,
-        look: Callable[[], Signs],
+        look: Callable[[], Activity],
         *,
         timeout: float,
         clock: Callable[[], float] = time.monotonic,
@@ -63,9 +63,9 @@ class Patience:
         return is_still or now - self._began > self.timeout * _MOST_TIMEOUTS
 
 
-def signs_of(pid: int | None, files: Iterable[Path] = ()) -> Signs:
+def activity_of(pid: int | None, files: Iterable[Path] = ()) -> Activity:
     """The signs of progress of a process, its children and the files that they write."""
-    return Signs(cpu=_cpu_seconds(pid) if pid else 0.0, written=sum(map(_size, files)))
+    return Activity(cpu=_cpu_seconds(pid) if pid else 0.0, written=sum(map(_size, files)))
 
 
 def _cpu_seconds(pid: int) -> float:

@@ -21,7 +21,7 @@ from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 
 from fleet.errors import SetupFailed
 from fleet.host import locks
-from fleet.host.atomic_files import write_whole
+from fleet.host.atomic_files import atomic_write
 from fleet.settings import Settings
 
 VALID_FROM = datetime(2010, 1, 1, tzinfo=UTC)
@@ -142,7 +142,7 @@ def _make_authority(authority: Authority) -> None:
     """Make the authority's certificate. A key that is there already is kept, so that machines
     which trust a lost certificate trust the new one as well."""
     if not authority.key.exists():
-        write_whole(authority.key, _key_pem(ec.generate_private_key(ec.SECP256R1())), 0o600)
+        atomic_write(authority.key, _key_pem(ec.generate_private_key(ec.SECP256R1())), 0o600)
     key = _load_key(authority.key)
     name = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, "Muster authority")])
     usage = _usage(key_cert_sign=True, crl_sign=True)
@@ -152,7 +152,7 @@ def _make_authority(authority: Authority) -> None:
         .add_extension(usage, critical=True)
         .sign(key, hashes.SHA256())
     )
-    write_whole(authority.certificate, _pem(certificate), 0o644)
+    atomic_write(authority.certificate, _pem(certificate), 0o644)
 
 
 def _issue(authority: Authority, pair: Pair, names: Sequence[str], now: datetime) -> None:
@@ -182,8 +182,8 @@ def _issue(authority: Authority, pair: Pair, names: Sequence[str], now: datetime
         .add_extension(identifier, critical=False)
         .sign(signer, hashes.SHA256())
     )
-    write_whole(pair.key, _key_pem(key), 0o600)
-    write_whole(pair.certificate, _pem(certificate), 0o644)
+    atomic_write(pair.key, _key_pem(key), 0o600)
+    atomic_write(pair.certificate, _pem(certificate), 0o644)
 
 
 def _builder(

@@ -5,7 +5,7 @@ import secrets
 from pathlib import Path
 
 from fleet.errors import InvalidRequest
-from fleet.host.atomic_files import write_whole
+from fleet.host.atomic_files import atomic_write
 from fleet.settings import Settings
 
 _MAGIC = b"muster-sealed-1\n"
@@ -18,7 +18,7 @@ def backup_key(settings: Settings) -> Path:
     path = settings.home / "keys" / "backup_key"
     if not path.exists():
         path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
-        write_whole(path, f"{secrets.token_hex(_KEY_BYTES)}\n".encode("ascii"), 0o600)
+        atomic_write(path, f"{secrets.token_hex(_KEY_BYTES)}\n".encode("ascii"), 0o600)
     return path
 
 

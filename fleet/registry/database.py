@@ -1,7 +1,8 @@
 """The registry: one database of machines, tokens, jobs and events.
 
-The rules are functions of a session (`fleet.registry.machines`, `fleet.registry.enrolment`, `fleet.registry.jobs`). This
-file opens the database, migrates its schema and makes the transactions.
+The rules are functions of a session (`fleet.registry.machines`, `fleet.registry.enrolment`,
+`fleet.registry.jobs`). This file opens the database, migrates its schema and makes the
+transactions.
 """
 
 import sqlite3

@@ -118,13 +118,13 @@ def _check_disk(name: str, selector: DiskSelector, inspection: Hardware | None) 
 
 def health_warning(selector: DiskSelector, inspection: Hardware | None) -> str:
     """The warning for an operator who chooses a disk that reports to fail soon; else empty."""
-    disk = meant_disk(selector, inspection)
+    disk = resolve_disk(selector, inspection)
     if disk is None or disk.health != "failing":
         return ""
     return f"{selector.words} expects to fail soon, by its own word (SMART): better take another"
 
 
-def meant_disk(selector: DiskSelector, inspection: Hardware | None) -> Disk | None:
+def resolve_disk(selector: DiskSelector, inspection: Hardware | None) -> Disk | None:
     """The disk that the installer will choose, as far as an inspection can tell."""
     disks = inspection.disks if inspection else ()
     if selector.by == "smallest":

@@ -16,7 +16,7 @@ from fleet.hardware import Hardware
 from fleet.models import Frozen, Grant, GrantKind, Machine
 from fleet.registry import events, grant_rules, grants, machines
 from fleet.registry.tables import GrantRow, MachineRow
-from fleet.remote_text import inert
+from fleet.remote_text import sanitize
 from fleet.states import MachineState
 
 _HEARD_EVERY = timedelta(seconds=15)
@@ -69,7 +69,7 @@ def report(session: Session, token: str, phase: Phase, message: str, *, now: dat
     written.
     """
     row = grants.report_row(session, token, now=now)
-    message = inert(message)
+    message = sanitize(message)
     news = judge(Grant.model_validate(row), phase)
     if phase is Phase.DISK_CHOSEN and row.finished_at is not None:
         # The installer writes to the disk once this report is accepted.
@@ -174,7 +174,7 @@ def heard(session: Session, grant_id: str, line: str, *, now: datetime) -> None:
     if row is None or row.finished_at is not None:
         return
     if row.last_report_at is None or abs(now - row.last_report_at) >= _HEARD_EVERY:
-        row.last_report_at, row.last_line = now, inert(line)
+        row.last_report_at, row.last_line = now, sanitize(line)
 
 
 def _waiting(machine: Machine, grant: Grant, what: str, now: datetime) -> InstallStatus:

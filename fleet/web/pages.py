@@ -5,7 +5,7 @@ from typing import Any
 from fastapi import Request, Response
 
 
-def lead_on(request: Request, response: Response, **cursor: Any) -> None:
+def link_next_page(request: Request, response: Response, **cursor: Any) -> None:
     """Say where the next page is: at the same address, from `cursor` on."""
     onward = request.url.include_query_params(**cursor)
     response.headers["Link"] = f'<{onward.path}?{onward.query}>; rel="next"'

@@ -36,9 +36,9 @@ def record(settings: Settings, flow_run_id: str) -> int:
 
     Returns how many were written.
     """
-    from clients.prefect.client import PatientPrefect  # noqa: PLC0415 - not needed to begin a run
+    from clients.prefect.client import RetryingPrefect  # noqa: PLC0415 - not needed to begin a run
 
-    with closing(PatientPrefect(settings)) as prefect:
+    with closing(RetryingPrefect(settings)) as prefect:
         run = prefect.runs([flow_run_id]).get(flow_run_id)
         if run is None or run.parent_task_run_id or run.flow in failures.NOT_RECORDED:
             return 0
@@ -58,9 +58,9 @@ def record(settings: Settings, flow_run_id: str) -> int:
 
 def settle_children(settings: Settings, flow_run_id: str, message: str) -> str:
     """Put the flows that a dead run had called into state Crashed; returns the run's own state."""
-    from clients.prefect.client import PatientPrefect  # noqa: PLC0415 - not needed to begin a run
+    from clients.prefect.client import RetryingPrefect  # noqa: PLC0415 - not needed to begin a run
 
-    with closing(PatientPrefect(settings)) as prefect:
+    with closing(RetryingPrefect(settings)) as prefect:
         prefect.settle_children(flow_run_id, "CRASHED", message)
         return prefect.run(flow_run_id).state_type
 

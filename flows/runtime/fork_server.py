@@ -1,8 +1,9 @@
-"""`python -m flows.runtime.fork_server SOCKET`: start flow runs quickly, with Prefect already imported.
+"""`python -m flows.runtime.fork_server SOCKET`: start flow runs quickly, with Prefect already
+imported.
 
 Prefect's imports take most of a run's starting time. This process imports them once, and forks a
-child for each run that flows/runtime/fork_client.py asks for. It does not import our flows, so that each
-run uses the present code. Children continue if this process ends.
+child for each run that flows/runtime/fork_client.py asks for. It does not import our flows, so that
+each run uses the present code. Children continue if this process ends.
 """
 
 import fcntl

@@ -1,4 +1,5 @@
-"""`python -m flows.runtime.register`: create work pool, deployments and automation on the Prefect server.
+"""`python -m flows.runtime.register`: create work pool, deployments and automation on the Prefect
+server.
 
 A second run changes nothing that is already correct.
 """

@@ -13,21 +13,21 @@ from flows.steps.expert_jobs import depends_on, hosts
 from tasks.retry import Log
 
 
-def make_way(run: Run, members: Sequence[Machine], leaving: Machine, log: Log) -> None:
+def move_models_away(run: Run, members: Sequence[Machine], leaving: Machine, log: Log) -> None:
     """Let others serve what stops without this machine, as far as they can bear it."""
     order = _order(run)
     if order and depends_on(on_jobs(run, hosts), leaving.name):
         _place_again(run, members, order, log, without=leaving.name)
 
 
-def say_goodbye(run: Run, members: Sequence[Machine], leaving: Machine, log: Log) -> None:
+def drop_from_placement(run: Run, members: Sequence[Machine], leaving: Machine, log: Log) -> None:
     """Let no language model wait for this machine, which will not come back."""
     order = _order(run)
     if leaving.name in order.get("machines", ()) and len(members) > 1:
         _place_again(run, members, order, log, without=leaving.name)
 
 
-def come_back(run: Run, members: Sequence[Machine], returned: Machine, log: Log) -> None:
+def restore_models(run: Run, members: Sequence[Machine], returned: Machine, log: Log) -> None:
     """Give a machine a model again if its own has moved."""
     order = _order(run)
     if order and returned.name not in order["machines"]:

@@ -7,7 +7,7 @@ from datetime import UTC, datetime
 from typing import Any, TypeVar
 
 from clients.cluster import connection as asked
-from clients.errors import Refused, Unreachable
+from clients.errors import Refused, ServiceUnreachable
 from fleet.cluster import credentials, servers
 from fleet.cluster.status import ClusterStatus
 from fleet.errors import DeadlineExceeded
@@ -40,7 +40,7 @@ def join_cluster(run: Run, names: Sequence[str], log: Log, *, restart: bool = Fa
     if not is_formed:
         play(PLAYBOOK, joining, "consul")
     # Nomad asks for Consul when it starts, and again only later, so it needs its token before.
-    _patiently(lambda: asked.let_in(run.settings, members))
+    _patiently(lambda: asked.ensure_agent_tokens(run.settings, members))
     tags = ("all", "rejoin") if restart else ()
     play(PLAYBOOK, joining, *(tags if is_formed else ("nomad",)))
     for machine in joining:
@@ -60,7 +60,7 @@ def form_cluster(run: Run, choices: Sequence[servers.Choice], log: Log) -> str:
         log.info(choice.sentence())
     turns, told = [choices], ""
     if credentials.is_formed(run.settings):
-        status = asyncio.run(asked.look(run.settings, run.records.fleet()))
+        status = asyncio.run(asked.read_status(run.settings, run.records.fleet()))
         turns = servers.turns(choices, [each.name for each in status.servers if each.votes])
     for turn in turns:
         run.records.label(
@@ -102,10 +102,10 @@ def join_if_there_is_one(run: Run, machine_id: str, log: Log) -> None:
 
 async def _complete(run: Run, members: Sequence[Machine], names: Sequence[str]) -> ClusterStatus:
     """How the cluster is. Raises Unreachable while the named machines are not there."""
-    status = await asked.look(run.settings, members)
+    status = await asked.read_status(run.settings, members)
     away = [member.name for member in status.members if member.name in names and not member.is_in]
     if away or not status.leader:
-        raise Unreachable(f"Not there yet: {', '.join(away) or 'a leader'}.")
+        raise ServiceUnreachable(f"Not there yet: {', '.join(away) or 'a leader'}.")
     return status
 
 
@@ -115,10 +115,13 @@ def _patiently(step: Callable[[], Coroutine[Any, Any, T]]) -> T:
     while True:
         try:
             return asyncio.run(step())
-        except (Unreachable, Refused) as error:  # each server learns of a new token a little later
+        except (
+            ServiceUnreachable,
+            Refused,
+        ) as error:  # each server learns of a new token a little later
             if time.monotonic() > deadline:
                 raise DeadlineExceeded(
                     f"The cluster is not complete after {_JOINING_SECONDS:.0f} s. {error.detail}",
-                    remedy=(isinstance(error, Unreachable) and error.remedy) or _REMEDY,
+                    remedy=(isinstance(error, ServiceUnreachable) and error.remedy) or _REMEDY,
                 ) from error
         time.sleep(_POLL_SECONDS)

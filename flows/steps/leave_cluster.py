@@ -44,13 +44,13 @@ def _leave(
     play(_LEAVING, [leaving])
     if others:
         # Read again: only those that are servers now know all of Nomad.
-        asyncio.run(asked.let_out(run.settings, run.records.fleet(), leaving))
+        asyncio.run(asked.remove_member(run.settings, run.records.fleet(), leaving))
 
 
 def _forget(run: Run, leaving: Machine, here: Sequence[Machine], log: Log) -> None:
     """Take away the vote of one that is lost, and choose another server then."""
     # Servers cannot change while a dead one still has a vote.
-    asyncio.run(asked.let_out(run.settings, here, leaving))
+    asyncio.run(asked.remove_member(run.settings, here, leaving))
     if servers.is_server(leaving):
         run.records.label({leaving.id: servers.CLIENT})
         with machines_held(run, here, log):

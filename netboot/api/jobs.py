@@ -10,7 +10,7 @@ from fleet.models import Job
 from fleet.redaction import Redactor
 from fleet.registry import jobs, machines
 from fleet.states import JobState, MachineState
-from fleet.web.pages import lead_on
+from fleet.web.pages import link_next_page
 from netboot.api.access import ForOperators, Reader, job_for_reader
 from netboot.api.problems import NoRunYet, documented
 from netboot.dispatch import job_control
@@ -47,7 +47,7 @@ def list_jobs(
     with services.registry.read() as session:
         found = jobs.listing(session, state=state, machine=machine, before=before, limit=limit)
     if len(found) == limit:
-        lead_on(request, response, before=found[-1].id)
+        link_next_page(request, response, before=found[-1].id)
     return found
 
 
@@ -89,7 +89,7 @@ def show_log(
     redact = Redactor()
     text = PlainTextResponse("".join(f"{redact(_line(line))}\n" for line in lines))
     if len(lines) == limit:
-        lead_on(request, text, offset=offset + len(lines))
+        link_next_page(request, text, offset=offset + len(lines))
     return text
 
 

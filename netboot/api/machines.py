@@ -13,7 +13,7 @@ from fleet.names import RFC1123_LABEL
 from fleet.registry import events, grants, installs, machines
 from fleet.registry.installs import InstallStatus
 from fleet.states import MachineState
-from fleet.web.pages import lead_on
+from fleet.web.pages import link_next_page
 from netboot.api import approval, enrol
 from netboot.api.access import ForOperators
 from netboot.api.enrol import Enrolment
@@ -89,7 +89,7 @@ def list_machines(
     with services.registry.read() as session:
         found = machines.listing(session, retired=retired, state=state, after=after, limit=limit)
     if len(found) == limit:
-        lead_on(request, response, after=found[-1].id)
+        link_next_page(request, response, after=found[-1].id)
     return found
 
 
@@ -123,7 +123,7 @@ def show_timeline(
         known = machines.get(session, machine)
         found = events.timeline(session, known.id, limit=limit, before=before)
     if len(found) == limit:
-        lead_on(request, response, before=found[0].id)
+        link_next_page(request, response, before=found[0].id)
     return found
 
 
@@ -175,7 +175,7 @@ def list_grants(
     """The machine's grants, newest first. The header `Link` leads to the next page."""
     found = approval.history(services.registry, machine, limit=limit, offset=offset)
     if len(found) == limit:
-        lead_on(request, response, offset=offset + limit)
+        link_next_page(request, response, offset=offset + limit)
     return found
 
 
@@ -209,7 +209,7 @@ def show_install_log(
     text, start = log_files.part(services.settings, newest, before=before)
     response = PlainTextResponse(text)
     if start:
-        lead_on(request, response, before=start)
+        link_next_page(request, response, before=start)
     return response
 
 

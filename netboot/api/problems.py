@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from http import HTTPStatus
 from typing import Any
 
-from clients.errors import Refused, Unreachable
+from clients.errors import Refused, ServiceUnreachable
 from fleet import errors
 from fleet.web.problems import (
     MEDIA_TYPE,
@@ -69,7 +69,7 @@ STATUS: Mapping[type[errors.MusterError], int] = {
     Refused: 502,
     NotReady: 503,
     errors.StorageFailed: 503,
-    Unreachable: 503,
+    ServiceUnreachable: 503,
     errors.SetupFailed: 503,
 }
 
@@ -85,7 +85,7 @@ PROBLEMS = Problems(
     STATUS,
     UNEXPECTED,
     guide="/docs shows",
-    published={Unreachable: PrefectUnavailable, Refused: PrefectRefused},
+    published={ServiceUnreachable: PrefectUnavailable, Refused: PrefectRefused},
 )
 answer_to = PROBLEMS.answer_to
 

@@ -3,7 +3,7 @@
 from fastapi import APIRouter
 from starlette.responses import Response
 
-from fleet.host.screens import take_picture
+from fleet.host.screens import take_screenshot
 from fleet.registry import machines
 from netboot.api.access import ForOperators
 from netboot.api.problems import documented
@@ -24,4 +24,4 @@ def show_screen(machine: MachineReference, services: Use) -> Response:
     """A screenshot as PNG. Only running laboratory PCs have one."""
     with services.registry.read() as session:
         found = machines.get(session, machine)
-    return Response(take_picture(services.settings, found), media_type=_PNG)
+    return Response(take_screenshot(services.settings, found), media_type=_PNG)

@@ -9,7 +9,7 @@ from pathlib import Path
 
 from fleet.models import Grant
 from fleet.redaction import Redactor
-from fleet.remote_text import inert
+from fleet.remote_text import sanitize
 from fleet.settings import Settings
 
 LARGEST_LOG = 4 * 1024 * 1024
@@ -31,7 +31,7 @@ def readable(datagram: bytes) -> str:
     if text.startswith("<"):
         number, sign, rest = text[1:].partition(">")
         text = rest if sign and number.isdigit() else text
-    return _redact(inert(text, LONGEST_LINE))
+    return _redact(sanitize(text, LONGEST_LINE))
 
 
 def append(path: Path, line: str, now: datetime) -> None:

@@ -19,7 +19,7 @@ def retry(registry: Registry, orchestrator: Prefect, job_id: str) -> Job:
     """Retry a failed or cancelled job: its flow run if Prefect still has one, else a new run.
 
     Raises IllegalTransition for any other job, and while the flow run has not ended, since a retry
-    would start a second process for it. Also raises UnknownJob, Unreachable and Refused.
+    would start a second process for it. Also raises UnknownJob, ServiceUnreachable and Refused.
     """
     with registry.read() as session:
         job = jobs.get(session, job_id)
@@ -42,7 +42,8 @@ def retry(registry: Registry, orchestrator: Prefect, job_id: str) -> Job:
 def cancel_late_runs(registry: Registry, orchestrator: Prefect) -> None:
     """Cancel the flow runs of jobs that were cancelled while the outbox submitted them.
 
-    A submission that failed, such as by a timeout, may have created a run too. Raises Unreachable.
+    A submission that failed, such as by a timeout, may have created a run too. Raises
+    ServiceUnreachable.
     """
     now = datetime.now(UTC)
     with registry.read() as session:
@@ -84,7 +85,7 @@ def _check_cancel(job: Job) -> None:
 def cancel(registry: Registry, orchestrator: Prefect, job_id: str) -> Job:
     """Cancel a job: immediately if it is still in the outbox, else by cancelling its flow run.
 
-    Raises UnknownJob, IllegalTransition, Unreachable, Refused.
+    Raises UnknownJob, IllegalTransition, ServiceUnreachable, Refused.
     """
     with registry.write() as session:
         # Lock the row, so that the outbox cannot submit the job between this check and the update.

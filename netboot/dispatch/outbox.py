@@ -12,7 +12,7 @@ from collections import deque
 from collections.abc import Sequence
 from datetime import UTC, datetime
 
-from clients.errors import Refused, Unreachable
+from clients.errors import Refused, ServiceUnreachable
 from clients.prefect.client import Prefect
 from clients.prefect.models import MACHINE_TAG, FlowRun
 from fleet.models import Job
@@ -89,7 +89,7 @@ class Outbox:
                 self._empty()
                 wait = _IDLE_SECONDS
                 self._failures = 0
-            except Unreachable as error:
+            except ServiceUnreachable as error:
                 wait = self._back_off(error.detail)
             except Exception:
                 logger.exception("the outbox could not submit its jobs")
@@ -124,7 +124,7 @@ class Outbox:
             return jobs.queued(session, limit=_BATCH)
 
     def hand_over(self, job: Job) -> None:
-        """Create the flow run of a job and record it in the registry. Raises Unreachable."""
+        """Create the flow run of a job and record it in the registry. Raises ServiceUnreachable."""
         try:
             run = self._orchestrator.create_run(
                 HANDLE_CALL_HOME,

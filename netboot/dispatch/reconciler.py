@@ -15,7 +15,7 @@ from datetime import UTC, datetime
 
 import psutil
 
-from clients.errors import Unreachable
+from clients.errors import ServiceUnreachable
 from clients.prefect import failures
 from clients.prefect.client import Prefect
 from clients.prefect.environment import results_dir
@@ -136,14 +136,15 @@ class Reconciler:
         while not self._stopping.is_set():
             try:
                 self.reconcile()
-            except Unreachable as error:
+            except ServiceUnreachable as error:
                 logger.info("not reconciled: %s", error.detail)
             except Exception:
                 logger.exception("the reconciler failed and will retry")
             self._stopping.wait(self._settings.reconcile_every)
 
     def reconcile(self) -> None:
-        """Run all parts once. Raises Unreachable as soon as Prefect is, and skips the later parts.
+        """Run all parts once. Raises ServiceUnreachable as soon as Prefect is, and skips the later
+        parts.
 
         Any other failure is logged, and the later parts still run.
         """
@@ -161,7 +162,7 @@ class Reconciler:
         ):
             try:
                 part()
-            except Unreachable:
+            except ServiceUnreachable:
                 raise
             except Exception:
                 logger.exception("%s failed and will be retried", part.__name__.strip("_"))

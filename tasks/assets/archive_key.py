@@ -15,7 +15,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 from fleet.errors import SetupFailed
-from fleet.host.atomic_files import write_whole
+from fleet.host.atomic_files import atomic_write
 from fleet.models import Frozen
 from fleet.settings import Settings
 from tasks.commands import environment
@@ -62,7 +62,7 @@ class ArchiveKey:
         with _home() as home:
             _gpg(home, ["--passphrase", "", "--quick-gen-key", _NAME, "ed25519", "sign", "0"])
             secret = _gpg(home, ["--armor", "--export-secret-keys"])
-        write_whole(self.file, secret, 0o600)
+        atomic_write(self.file, secret, 0o600)
 
     @contextmanager
     def _keyring(self) -> Iterator[Path]:

@@ -7,7 +7,7 @@ from pydantic import TypeAdapter, ValidationError
 
 from fleet.boot.assets import Pin
 from fleet.errors import SetupFailed
-from fleet.host.atomic_files import write_whole
+from fleet.host.atomic_files import atomic_write
 from fleet.settings import Settings
 
 _PINS = TypeAdapter(tuple[Pin, ...])
@@ -38,4 +38,4 @@ def accept(settings: Settings, pins: Iterable[Pin]) -> None:
     path = pins_file(settings)
     path.parent.mkdir(parents=True, exist_ok=True)
     ordered = tuple(known[key] for key in sorted(known))
-    write_whole(path, _PINS.dump_json(ordered, indent=1).decode() + "\n")
+    atomic_write(path, _PINS.dump_json(ordered, indent=1).decode() + "\n")

@@ -50,7 +50,7 @@ def export_version(settings: Settings, version_id: str, target: Path, progress: 
     written.
     """
     folder = version_dir(settings, version_id)
-    asset_versions.require_whole(folder, version_id)
+    asset_versions.require_intact(folder, version_id)
     manifest = read_manifest(folder)
     part = target.with_name(f".{target.name}.{os.getpid()}")
     try:
@@ -98,7 +98,7 @@ def _is_here(settings: Settings, manifest: Manifest) -> bool:
     """Whether this version is here and complete. Raises ImportRefused if another one has its id."""
     folder = version_dir(settings, manifest.id)
     try:
-        asset_versions.require_whole(folder, manifest.id)
+        asset_versions.require_intact(folder, manifest.id)
     except AssetsUnusable:
         return False
     if read_manifest(folder).files != manifest.files:

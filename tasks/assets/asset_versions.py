@@ -77,7 +77,7 @@ def publish(settings: Settings, staged: Path, manifest: Manifest) -> None:
 
     Raises AssetsUnusable, and publishes nothing, if a file is wrong.
     """
-    require_whole(staged, manifest.id)
+    require_intact(staged, manifest.id)
     _readable_by_servers(staged)
     _sync(staged)
     target = version_dir(settings, manifest.id)
@@ -94,7 +94,7 @@ def publish(settings: Settings, staged: Path, manifest: Manifest) -> None:
         staged.rename(target)
 
 
-def require_whole(folder: Path, version_id: str) -> None:
+def require_intact(folder: Path, version_id: str) -> None:
     """Raise AssetsUnusable if a file of the version in `folder` is missing or damaged."""
     problems = check_version(folder)
     if problems:
@@ -116,7 +116,7 @@ def make_live(settings: Settings, version_id: str, *, checked: bool = False) -> 
     if live_id(settings) == version_id:
         return False
     if not checked:
-        require_whole(folder, version_id)
+        require_intact(folder, version_id)
     new = settings.assets_dir / f".{LIVE}.{uuid.uuid4().hex}"
     new.symlink_to(Path("versions") / version_id)
     new.replace(live_dir(settings))

@@ -16,7 +16,7 @@ from pathlib import Path
 from fleet.boot.assets import BASE_SYSTEM
 from fleet.errors import SetupFailed
 from fleet.host.apt_sources import AptSource
-from fleet.host.atomic_files import write_whole
+from fleet.host.atomic_files import atomic_write
 from fleet.models import Frozen
 from fleet.settings import Settings
 from tasks.assets.apt_index import BASE, SUITE, SYSTEM
@@ -95,7 +95,7 @@ def provide(
             kept = sha256_of(archive)
             store.keep(archive, kept)
         note.parent.mkdir(exist_ok=True)
-        write_whole(note, kept)
+        atomic_write(note, kept)
     store.link(kept, staged / BASE_SYSTEM)
 
 

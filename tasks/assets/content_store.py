@@ -13,7 +13,7 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from fleet.errors import SetupFailed
-from fleet.host.atomic_files import put_in_place
+from fleet.host.atomic_files import atomic_replace
 from tasks.cache import sha256_of, writing
 
 
@@ -62,7 +62,7 @@ class ContentStore:
         with writing(self.folder):
             path.parent.mkdir(parents=True, exist_ok=True)
             part.chmod(0o444)
-            put_in_place(part, path)
+            atomic_replace(part, path)
         return path
 
     def link(self, sha256: str, target: Path) -> None:

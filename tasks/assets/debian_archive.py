@@ -46,7 +46,7 @@ class NotOnMirror(MirrorFailed):
     title = "The Debian mirror lacks a file"
 
 
-class _Passing(MirrorFailed):
+class _Transient(MirrorFailed):
     """A failure that is worth another attempt."""
 
 
@@ -153,12 +153,12 @@ class DebianArchive:
                     meter.add(len(chunk))
         except httpx.HTTPError as error:
             meter.add(-size)
-            raise _Passing(_words(self._told(file.path), error), remedy=_REMEDY) from error
+            raise _Transient(_words(self._told(file.path), error), remedy=_REMEDY) from error
         if stop.is_set():
             raise MirrorFailed(f"{self._told(file.path)} was stopped: another file failed.")
         if size != file.size or digest.hexdigest() != file.sha256:
             meter.add(-min(size, file.size))
-            raise _Passing(
+            raise _Transient(
                 f"{self._told(file.path)} does not match the index: {size} bytes with SHA-256 "
                 f"{digest.hexdigest()}, expected {file.size} with {file.sha256}.",
                 remedy="The mirror may be updating: try again later.",
@@ -177,7 +177,7 @@ class DebianArchive:
                         raise MirrorFailed(f"{self._told(path)} is too large for an index.")
                 return content
         except httpx.HTTPError as error:
-            raise _Passing(_words(self._told(path), error), remedy=_REMEDY) from error
+            raise _Transient(_words(self._told(path), error), remedy=_REMEDY) from error
 
     def _has(self, file: ArchiveFile) -> bool:
         try:
@@ -186,7 +186,7 @@ class DebianArchive:
         except NotOnMirror:
             return False
         except httpx.HTTPError as error:
-            raise _Passing(_words(self._told(file.path), error), remedy=_REMEDY) from error
+            raise _Transient(_words(self._told(file.path), error), remedy=_REMEDY) from error
         announced = answer.headers.get("content-length")
         return announced is None or announced == str(file.size)
 
@@ -194,7 +194,7 @@ class DebianArchive:
         if answer.status_code in {httpx.codes.NOT_FOUND, httpx.codes.GONE}:
             raise NotOnMirror(f"The mirror has no {self._told(path)}.", remedy=_REMEDY)
         if answer.status_code >= httpx.codes.INTERNAL_SERVER_ERROR:
-            raise _Passing(f"{self._told(path)} answered {answer.status_code}.", remedy=_REMEDY)
+            raise _Transient(f"{self._told(path)} answered {answer.status_code}.", remedy=_REMEDY)
         if answer.status_code != httpx.codes.OK:
             raise MirrorFailed(f"{self._told(path)} answered {answer.status_code}.", remedy=_REMEDY)
 
@@ -246,7 +246,7 @@ def describe_transfer(done: int, total: int, seconds: float) -> str:
 
 def _patiently(call: Callable[[], T]) -> T:
     return Retrying(
-        retry=retry_if_exception_type(_Passing),
+        retry=retry_if_exception_type(_Transient),
         stop=stop_after_attempt(_ATTEMPTS),
         wait=wait_exponential(multiplier=0.5, max=8.0),
         reraise=True,

@@ -42,7 +42,7 @@ class Initrd(Frozen):
     provides: frozenset[str]
 
 
-def take_out(deb: Path, files: Mapping[str, str], folder: Path) -> dict[str, Path]:
+def extract(deb: Path, files: Mapping[str, str], folder: Path) -> dict[str, Path]:
     """Extract files from a .deb. `files` maps the new name of each to its path in the package.
 
     Raises SetupFailed if the package cannot be read or lacks a file.

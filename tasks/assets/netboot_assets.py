@@ -41,8 +41,8 @@ from tasks.assets.installer_images import (
     IPXE,
     IPXE_FILES,
     Initrd,
+    extract,
     read_initrd,
-    take_out,
 )
 from tasks.assets.own_udebs import RECIPES, Built, repack
 from tasks.cache import Progress, exclusively
@@ -276,7 +276,7 @@ def _make_boot(
     """Fill `boot/`; returns our own udebs, which are made from the same packages."""
     boot.mkdir(parents=True)
     initrd, entries = _initrd(store, plan.tools[INSTALLER], scratch)
-    ipxe = take_out(store.path(plan.tools[IPXE].sha256), IPXE_FILES, scratch / "ipxe")
+    ipxe = extract(store.path(plan.tools[IPXE].sha256), IPXE_FILES, scratch / "ipxe")
     for name, file in ipxe.items():
         file.replace(boot / name)
     for name in INSTALLER_FILES:
@@ -316,7 +316,7 @@ def _modules(
 
 
 def _initrd(store: ContentStore, installer: Package, scratch: Path) -> tuple[Initrd, list[Entry]]:
-    files = take_out(store.path(installer.sha256), INSTALLER_FILES, scratch / "installer")
+    files = extract(store.path(installer.sha256), INSTALLER_FILES, scratch / "installer")
     return read_initrd(files["initrd.gz"])
 
 

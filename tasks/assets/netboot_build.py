@@ -79,7 +79,7 @@ def build_assets(
         )
         key = ArchiveKey(settings).ensure()
         plan = netboot_assets.decide(seen, key, read_pins(settings))
-        if is_whole(settings, plan.id):
+        if is_intact(settings, plan.id):
             return _unchanged(settings, plan)
         fetched = step(
             "fetch packages", lambda: netboot_assets.fetch(settings, plan, mirror, progress)
@@ -127,7 +127,7 @@ def find_unpinned(
     return tuple(unpinned(netboot_assets.choose_udebs(seen).taken, read_pins(settings)))
 
 
-def is_whole(settings: Settings, version_id: str) -> bool:
+def is_intact(settings: Settings, version_id: str) -> bool:
     """Whether this version is here and all its files match its manifest."""
     folder = version_dir(settings, version_id)
     return folder.is_dir() and not check_version(folder)

@@ -19,7 +19,7 @@ from typing import Literal, TextIO
 import psutil
 
 from fleet.errors import SetupFailed
-from fleet.host.atomic_files import write_whole
+from fleet.host.atomic_files import atomic_write
 from fleet.models import Frozen
 from tasks.cache import Progress, sha256_of
 from tasks.commands import environment, follow
@@ -220,7 +220,7 @@ class Build:
             "sha256": _hash_of(new / "bin"),
             "says": lines,
         }
-        write_whole(new / "manifest.json", json.dumps(manifest, indent=2) + "\n")
+        atomic_write(new / "manifest.json", json.dumps(manifest, indent=2) + "\n")
         shutil.rmtree(self._target, ignore_errors=True)
         new.replace(self._target)
 
@@ -241,7 +241,7 @@ class Build:
             key=self._recipe.key,
             pid=os.getpid(),
         )
-        write_whole(self._status, status.model_dump_json(indent=2) + "\n")
+        atomic_write(self._status, status.model_dump_json(indent=2) + "\n")
 
 
 def _hash_of(folder: Path) -> str:

@@ -44,7 +44,7 @@ def scratch(parent: Path) -> Iterator[Path]:
         yield Path(made)
 
 
-def is_whole(folder: Path) -> bool:
+def is_intact(folder: Path) -> bool:
     """Whether all files in the folder match the hash in its name."""
     try:
         content = (folder / MANIFEST).read_bytes()

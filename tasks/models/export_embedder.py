@@ -22,7 +22,7 @@ from tasks.models.embedder_store import (
     Report,
     changing,
     described,
-    is_whole,
+    is_intact,
     put_in_place,
     scratch,
 )
@@ -75,7 +75,7 @@ def export_embedder(
 
 def installed(cache_dir: Path) -> Path | None:
     """The folder of an undamaged model, which an older version may have installed."""
-    return next(filter(is_whole, sorted((cache_dir / FOLDER).glob("[0-9a-f]*/"))), None)
+    return next(filter(is_intact, sorted((cache_dir / FOLDER).glob("[0-9a-f]*/"))), None)
 
 
 def is_downloaded(settings: Settings) -> bool:

@@ -26,7 +26,7 @@ from tasks.models.embedder_store import (
     TOKENIZER,
     Report,
     changing,
-    is_whole,
+    is_intact,
     put_in_place,
     scratch,
 )
@@ -83,7 +83,7 @@ def fetch_embedder(
             remedy="Use the form http://<control node>/embeddings/<hash>. " + _HASH_HINT,
         )
     with changing(cache_dir) as parent:
-        if is_whole(parent / found[1]):
+        if is_intact(parent / found[1]):
             report("the model is there already")
             return parent / found[1]
         with scratch(parent) as work, _opened(url.rstrip("/"), authority) as source:

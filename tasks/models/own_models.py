@@ -13,7 +13,7 @@ from clients.model_hub import Location, is_offline
 from fleet.configuration.file_names import as_saved
 from fleet.configuration.written import read_written, read_yaml, yaml_line
 from fleet.errors import InvalidRequest, SetupFailed
-from fleet.host.atomic_files import write_whole
+from fleet.host.atomic_files import atomic_write
 from fleet.local_expert import ModelOffer, read_choice
 from fleet.models import Frozen
 from fleet.settings import Settings
@@ -199,7 +199,7 @@ def _remember(settings: Settings, model: Model) -> None:
     with exclusively(path.with_suffix(".lock"), what=str(path), timeout=_LOCK_SECONDS):
         models = [*(m for m in _read(path) if m.name != model.name), model]
         rows = [m.model_dump(mode="json", exclude_defaults=True) for m in models]
-        write_whole(path, yaml.safe_dump({"models": rows}, sort_keys=False))
+        atomic_write(path, yaml.safe_dump({"models": rows}, sort_keys=False))
 
 
 def _read(path: Path) -> Sequence[Model]:

@@ -41,7 +41,7 @@ class Team(Frozen):
         return f"{self.model.title} needs {size} of memory and is divided: {shares}."
 
 
-def divide(
+def split_model(
     machines: Sequence[Machine],
     model: Model,
     layers: int,

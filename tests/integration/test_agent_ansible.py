@@ -13,10 +13,10 @@ from agent_app.approvals.policy import Policy, Rule
 from agent_app.errors import ToolRefused
 from agent_app.models import ApprovalState
 from agent_app.runs.watched_runs import RunWatcher
-from agent_app.tools.machines.registry import ClusterTools
+from agent_app.tools.machines.registry import RegistryTools
 from agent_app.tools.runs.ansible import AnsibleTools
 from agent_app.tools.runs.playbooks import Playbooks
-from clients.errors import NotFound, Refused, Unreachable
+from clients.errors import NotFound, Refused, ServiceUnreachable
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
 from tests.conftest import free_port
@@ -69,7 +69,7 @@ async def fleet(home: Path, stage: PrefectStage, api: Any, **more: Any) -> Async
         watcher = RunWatcher(room.store, room.hub, prefect, tell, room.settings)
         playbooks = Playbooks(prefect, room.settings, check_seconds=120)
         tools = AnsibleTools(playbooks, client, watcher, room.settings).tools()
-        room.gate.offer("own", [*tools, *ClusterTools(client, room.settings).tools()])
+        room.gate.offer("own", [*tools, *RegistryTools(client, room.settings).tools()])
         await watcher.start()
         try:
             yield Fleet(room, client, stage)
@@ -280,7 +280,7 @@ def test_an_api_that_is_away_or_says_no_is_named(stage, sqlite_api, tmp_path):
     """Refused connections are Unreachable; a wrong key is the API's own words."""
 
     async def away(made: Fleet) -> None:
-        with pytest.raises(Unreachable, match="The API is unreachable"):
+        with pytest.raises(ServiceUnreachable, match="The API is unreachable"):
             await made.room.gate.call("machines", {}, ME)
         assert not await made.api.healthy()
 

@@ -13,7 +13,7 @@ import pytest
 from agent_app.errors import ToolRefused
 from agent_app.models import Caller, Preview, ToolResult
 from agent_app.tools.machines import ssh_reach
-from agent_app.tools.machines.power import CareTools
+from agent_app.tools.machines.power import PowerTools
 from agent_app.tools.model import Tool
 from clients.muster_api import MusterApi
 from clients.prefect.models import FlowRun
@@ -111,7 +111,7 @@ def make_tools(settings: Settings, site: laboratory.Site, folder: Path) -> dict[
         return ()
 
     made = [
-        *CareTools(api, settings, idle, pause=0.3).tools(),
+        *PowerTools(api, settings, idle, pause=0.3).tools(),
         *ssh_reach.make_tools(api, settings),
     ]
     return {tool.name: tool for tool in made}

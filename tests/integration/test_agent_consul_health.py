@@ -7,9 +7,9 @@ from pathlib import Path
 import httpx
 import pytest
 
-from agent_app.tools.machines.registry import ClusterTools
+from agent_app.tools.machines.registry import RegistryTools
 from clients.cluster.consul import Consul
-from clients.errors import Unreachable
+from clients.errors import ServiceUnreachable
 from clients.muster_api import MusterApi
 from fleet.settings import Settings
 from tests.conftest import free_port
@@ -22,7 +22,7 @@ async def told(home: Path, url: str, *, whole: bool) -> tuple[str, bool]:
     settings = Settings(home=home, consul_url=url)
     consul, api = Consul(settings), MusterApi(settings)
     try:
-        tools = ClusterTools(api, settings, consul=consul).tools()
+        tools = RegistryTools(api, settings, consul=consul).tools()
         async with open_room(home, tools) as room:
             result = await room.gate.call("consul_health", {"all": whole}, ME)
         return result.text, result.untrusted
@@ -45,5 +45,5 @@ def test_the_checks_of_a_real_consul_are_told(tmp_path: Path, make_consul: Calla
 def test_a_consul_that_is_away_is_named(tmp_path: Path) -> None:
     """A refused connection is Unreachable, with the address."""
     url = f"http://127.0.0.1:{free_port()}"
-    with pytest.raises(Unreachable, match="Consul is unreachable at"):
+    with pytest.raises(ServiceUnreachable, match="Consul is unreachable at"):
         asyncio.run(told(tmp_path / "home", url, whole=False))

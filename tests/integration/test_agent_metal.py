@@ -11,7 +11,7 @@ import pytest
 
 from agent_app.errors import ChallengeFailed, ToolFailed, ToolRefused
 from agent_app.models import Approval, ApprovalState
-from agent_app.tools.provisioning.installation import NEW, MetalTools
+from agent_app.tools.provisioning.installation import NEW, InstallationTools
 from clients.muster_api import MusterApi
 from fleet.hardware import read_hardware
 from fleet.models import Grant, GrantKind, Machine
@@ -88,7 +88,7 @@ def within(site: Site, home: Path, work: Callable[[Room], Awaitable[Any]]) -> An
     async def go() -> Any:
         api = MusterApi(site.settings)
         try:
-            async with open_room(home, MetalTools(api, site.settings).tools()) as room:
+            async with open_room(home, InstallationTools(api, site.settings).tools()) as room:
                 return await work(room)
         finally:
             await api.close()

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from clients.errors import Unreachable
+from clients.errors import ServiceUnreachable
 from clients.prefect.client import Prefect
 from fleet.errors import IllegalTransition
 from fleet.models import Job
@@ -37,7 +37,7 @@ def handed_over(
     while _job(registry, job_id).flow_run_id is None:
         assert time.monotonic() < deadline, "Prefect took no run in 60 s"
         # Its SQLite may be busy, and then the outbox would come again.
-        with suppress(Unreachable):
+        with suppress(ServiceUnreachable):
             outbox.hand_over(queued)
     orchestrator.close()
     yield api, _job(registry, job_id)

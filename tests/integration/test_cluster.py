@@ -15,7 +15,7 @@ from agent_app.llm.experts import Expert
 from agent_app.routing.cluster_experts import follow
 from clients.cluster import connection as asked
 from clients.cluster.nomad_jobs import Job, Jobs
-from clients.errors import Conflict, Unreachable
+from clients.errors import Conflict, ServiceUnreachable
 from fleet.cluster import clocks, credentials
 from fleet.cluster.deployments import Plan
 from fleet.configuration import job_templates
@@ -55,7 +55,7 @@ def test_a_second_run_changes_nothing(three: Cluster) -> None:
     result = three.play()
     assert End.SUCCESSFUL == result.end, result
     assert {0} == {counts.changed for counts in result.hosts.values()}
-    assert 0 == three.let_in()
+    assert 0 == three.ensure_agent_tokens()
 
 
 def test_strangers_learn_nothing(three: Cluster) -> None:
@@ -366,7 +366,7 @@ def test_work_moves_away_from_a_dead_machine(three: Cluster) -> None:
     laboratory.crash(three.settings, victim)
 
     def moved() -> bool:
-        with suppress(Unreachable):
+        with suppress(ServiceUnreachable):
             hosts = three.hosts("web")
             return 2 == len(hosts) and victim not in hosts
         return False

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from clients.cluster import backups
-from clients.cluster.connection import let_out
+from clients.cluster.connection import remove_member
 from clients.cluster.nomad import Nomad
 from fleet.cluster import credentials
 from fleet.hardware import Disk, Hardware
@@ -128,5 +128,5 @@ def test_the_only_server_is_replaced(tmp_path: Path) -> None:
         two.form()
         assert ["a"] == [member.name for member in two.look().members if member.votes]
         # After three days the others have forgotten a machine themselves.
-        asyncio.run(let_out(two.settings, list(two.machines.values()), gone))
+        asyncio.run(remove_member(two.settings, list(two.machines.values()), gone))
         assert two.is_whole()

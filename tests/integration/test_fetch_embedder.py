@@ -17,7 +17,7 @@ from cli.main import app
 from fleet.errors import DeadlineExceeded, InvalidRequest, MusterError, SetupFailed
 from fleet.pki.authority import Authority, ensure
 from tasks.models import fetch_embedder as fetching
-from tasks.models.embedder_store import is_whole
+from tasks.models.embedder_store import is_intact
 from tasks.models.fetch_embedder import fetch_embedder
 from tests.conftest import free_port
 
@@ -107,7 +107,7 @@ def test_a_model_is_taken_once(site: Site, tmp_path: Path) -> None:
     """The folder comes whole and readable by all; a second time nothing is asked."""
     url = site.url(serve_model(site.root))
     folder = fetch_embedder(url, tmp_path, check=accept)
-    assert is_whole(folder)
+    assert is_intact(folder)
     assert [folder.name] == left_in(tmp_path)
     assert 0o755 == folder.stat().st_mode & 0o777
     asked = site.asked
@@ -121,7 +121,7 @@ def test_a_harmed_copy_is_mended(site: Site, tmp_path: Path) -> None:
     folder = fetch_embedder(url, tmp_path, check=accept)
     (folder / "model.onnx").write_bytes(b"cut")
     fetch_embedder(url, tmp_path, check=accept)
-    assert is_whole(folder)
+    assert is_intact(folder)
 
 
 @pytest.mark.parametrize("name", ["manifest.json", "model.onnx", "tokenizer.json"])
@@ -172,7 +172,7 @@ def test_a_download_that_breaks_off_leaves_nothing(site: Site, tmp_path: Path) -
         fetch_embedder(url, tmp_path, check=accept)
     assert [] == left_in(tmp_path)
     site.cut = None
-    assert is_whole(fetch_embedder(url, tmp_path, check=accept))
+    assert is_intact(fetch_embedder(url, tmp_path, check=accept))
 
 
 def test_a_download_has_a_deadline(
@@ -209,7 +209,7 @@ def test_https_wants_the_control_nodes_authority(tmp_path: Path) -> None:
         with pytest.raises(SetupFailed, match="--ca"):
             fetch_embedder(url, tmp_path, check=accept)
         taken = fetch_embedder(url, tmp_path, authority=authority.certificate, check=accept)
-        assert is_whole(taken)
+        assert is_intact(taken)
         with pytest.raises(InvalidRequest, match="is not a certificate"):
             fetch_embedder(url, tmp_path / "b", authority=authority.key, check=accept)
     finally:

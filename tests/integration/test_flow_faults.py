@@ -8,7 +8,7 @@ from contextlib import suppress
 import psutil
 import pytest
 
-from clients.errors import Unreachable
+from clients.errors import ServiceUnreachable
 from fleet.cluster.plan_digest import digest_of
 from fleet.host import locks, processes
 from fleet.states import JobState, MachineState
@@ -201,7 +201,7 @@ def test_a_run_can_be_cancelled_after_its_worker_died(stage: Stage) -> None:
     reconciler = Reconciler(settings, stage.registry, stage.orchestrator)
 
     def has_ended() -> bool:
-        with suppress(Unreachable):
+        with suppress(ServiceUnreachable):
             reconciler.reconcile()
         return JobState.CANCELLED == stage.job(job.id).state
 

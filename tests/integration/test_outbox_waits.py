@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from clients.errors import Unreachable
+from clients.errors import ServiceUnreachable
 from clients.prefect.client import Prefect
 from fleet import todo
 from fleet.models import Job
@@ -70,7 +70,7 @@ def job_of(api: Any, job_id: str) -> Job:
 def test_a_wrong_password_for_prefect_fails_no_job(queued: tuple[Any, Outbox, Job]) -> None:
     """The machine's call home is not lost for a setting of the control node."""
     api, outbox, job = queued
-    with pytest.raises(Unreachable, match="MUSTER_PREFECT_AUTH_STRING"):
+    with pytest.raises(ServiceUnreachable, match="MUSTER_PREFECT_AUTH_STRING"):
         outbox.hand_over(job)
     assert job == job_of(api, job.id)
 

@@ -12,7 +12,7 @@ from sqlalchemy import create_engine, text
 
 import clients.prefect.client
 import netboot.dispatch.reconciler
-from clients.errors import Unreachable
+from clients.errors import ServiceUnreachable
 from clients.prefect.client import Prefect
 from fleet import todo
 from fleet.host import locks
@@ -66,7 +66,7 @@ class Site:
     def reconciled(self) -> bool:
         try:
             self.reconciler.reconcile()
-        except Unreachable:
+        except ServiceUnreachable:
             return False
         return True
 
@@ -83,7 +83,7 @@ class Site:
     def _reads(self) -> bool:
         try:
             self.orchestrator.ended_runs()
-        except Unreachable:
+        except ServiceUnreachable:
             return False
         return True
 
@@ -156,7 +156,7 @@ def test_a_call_home_meanwhile_is_kept_and_handed_over_once(site: Site) -> None:
     """It is answered 202, waits in the outbox, and becomes one run once Prefect can make it."""
     with site.without_database():
         ids = [site.call_home(f"node-{uuid.uuid4().hex[:6]}") for _ in range(3)]
-        with pytest.raises(Unreachable):
+        with pytest.raises(ServiceUnreachable):
             site.outbox.hand_over(site.job(ids[0]))
         assert {JobState.QUEUED} == {site.job(job_id).state for job_id in ids}
         assert 503 == site.api.http.get("/readyz").status_code

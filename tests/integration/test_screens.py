@@ -20,7 +20,7 @@ from clients.errors import NotFound
 from clients.muster_api import MusterApi
 from fleet.errors import NoScreen
 from fleet.host.qmp import QMP_SOCKET
-from fleet.host.screens import find_folder, take_picture
+from fleet.host.screens import find_folder, take_screenshot
 from fleet.models import Machine
 from fleet.settings import Settings
 from tests.unit.test_inventory_view import machine
@@ -101,7 +101,7 @@ def test_a_running_pc_shows_its_screen(site: tuple[Settings, Path]) -> None:
     """A whole PNG picture, found by the MAC address whatever the machine's name; nothing stays."""
     settings, folder = site
     with qemu(folder):
-        picture = Image.open(io.BytesIO(take_picture(settings, pc())))
+        picture = Image.open(io.BytesIO(take_screenshot(settings, pc())))
         picture.load()
     assert "PNG" == picture.format
     assert picture.width >= 640
@@ -132,11 +132,11 @@ def test_a_pc_that_is_off_has_no_screen(site: tuple[Settings, Path]) -> None:
     """There is no socket, or one that nobody listens on; both are said as what they are."""
     settings, folder = site
     with pytest.raises(NoScreen, match="cannot see the screen"):
-        take_picture(settings, pc())
+        take_screenshot(settings, pc())
     with socket.socket(socket.AF_UNIX) as server:
         server.bind(str(folder / QMP_SOCKET))
     with pytest.raises(NoScreen, match="is unreachable"):
-        take_picture(settings, pc())
+        take_screenshot(settings, pc())
     (folder / "pc.json").write_text("{")
     assert find_folder(settings, pc()) is None
 
@@ -153,7 +153,7 @@ def test_what_is_no_picture_is_not_given_out(site, answers, said) -> None:
     """A QEMU that hangs up, refuses, or writes nothing: the error says so, and nothing stays."""
     settings, folder = site
     with impostor(folder, *answers), pytest.raises(NoScreen, match=said):
-        take_picture(settings, pc())
+        take_screenshot(settings, pc())
     assert not list(folder.glob(".screen-*"))
 
 

@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from bench.disk import disk_in
-from fleet.host.atomic_files import write_whole
+from fleet.host.atomic_files import atomic_write
 
 pytestmark = [pytest.mark.long, pytest.mark.root]
 
@@ -14,9 +14,9 @@ def test_what_was_written_is_there_after_a_power_cut(tmp_path: Path) -> None:
     """New and old files alike; one that is written in the usual way is lost."""
     with disk_in(tmp_path) as disk:
         new, old, plain = (disk.path / name for name in ("new.json", "old.json", "plain.json"))
-        write_whole(old, "{}")
-        write_whole(old, '{"number": 2}')
-        write_whole(new, '{"number": 1}', 0o600)
+        atomic_write(old, "{}")
+        atomic_write(old, '{"number": 2}')
+        atomic_write(new, '{"number": 1}', 0o600)
         plain.write_text("{}")
         disk.cut()
         disk.repair()

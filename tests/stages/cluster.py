@@ -20,7 +20,7 @@ from cli.laboratory.cluster_programs import ensure_consul, ensure_nomad
 from clients.cluster import connection as asked
 from clients.cluster.nomad import Nomad
 from clients.cluster.nomad_jobs import Jobs
-from clients.errors import Refused, Unreachable
+from clients.errors import Refused, ServiceUnreachable
 from fleet.cluster import credentials, servers
 from fleet.cluster.deployments import Deployment, JobReport, JobState, Plan
 from fleet.cluster.status import ClusterStatus
@@ -36,7 +36,7 @@ from tasks import inventory
 from tasks.ansible import playbook_runs
 from tasks.ansible.results import End, Event, PlaybookResult
 from tasks.nomad.deployment import deploy, follow
-from tasks.retry import patiently
+from tasks.retry import retry_transient
 from tasks.ssh import ensure_operator_key, pin_host_keys
 from tests.stages.laboratory import inside
 from tests.stages.laboratory import laboratory as laboratory_of
@@ -85,7 +85,7 @@ class Cluster:
         tags: list[tuple[str, ...]] = [()] if is_formed else [("consul",), ("nomad",)]
         if not is_formed:
             self._played(self.play(only=names, tags=tags.pop(0)))
-        made = self.let_in()
+        made = self.ensure_agent_tokens()
         self._played(self.play(only=names, tags=tags.pop(0)))
         wait_for("the members to do their part", lambda: self._has_all(names))
         credentials.mark_as_formed(self.settings)
@@ -98,7 +98,7 @@ class Cluster:
         try:
             asyncio.run(asked.own_nomad(self.settings, list(self.machines.values())))
             status = self.look()
-        except (Unreachable, Refused):  # each server learns of a new token a little later
+        except (ServiceUnreachable, Refused):  # each server learns of a new token a little later
             return False
         return status.leader is not None and all(
             member.is_in for member in status.members if member.name in names
@@ -153,13 +153,17 @@ class Cluster:
         self._played(self.play("cluster_recovery.yaml", names))
         self.join(*names)
 
-    def let_in(self) -> int:
+    def ensure_agent_tokens(self) -> int:
         """Give the members their tokens, once there is a leader; returns how many are new."""
         made: list[int] = []
 
         def works() -> bool:
-            with suppress(Unreachable):
-                made.append(asyncio.run(asked.let_in(self.settings, list(self.machines.values()))))
+            with suppress(ServiceUnreachable):
+                made.append(
+                    asyncio.run(
+                        asked.ensure_agent_tokens(self.settings, list(self.machines.values()))
+                    )
+                )
             return bool(made)
 
         wait_for("the members to get their tokens", works)
@@ -250,20 +254,21 @@ class Cluster:
         return next(n for n, m in self.machines.items() if m.address == told.partition(":")[0])
 
     def ask_nomad(self, work: Callable[[Nomad], T]) -> T:
-        """Ask as patiently as the flows: on a busy host servers elect a new leader now and then."""
+        """Ask as retry_transient as the flows: on a busy host servers elect a new leader now and
+        then."""
         machines = list(self.machines.values())
-        return patiently(self.settings, _LOG)(
+        return retry_transient(self.settings, _LOG)(
             lambda: asyncio.run(asked.on_nomad(self.settings, machines, work))
         )
 
     def look(self) -> ClusterStatus:
-        return asyncio.run(asked.look(self.settings, list(self.machines.values())))
+        return asyncio.run(asked.read_status(self.settings, list(self.machines.values())))
 
     def is_reachable(self) -> bool:
         """Whether a leader answers."""
         try:
             return self.look().leader is not None
-        except (Unreachable, Refused):
+        except (ServiceUnreachable, Refused):
             return False
 
     def is_whole(self) -> bool:

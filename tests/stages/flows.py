@@ -19,7 +19,7 @@ import httpx
 import psutil
 import pytest
 
-from clients.errors import Unreachable
+from clients.errors import ServiceUnreachable
 from clients.prefect.client import Prefect
 from clients.prefect.environment import engine_socket, prefect_environment
 from clients.prefect.models import FINAL_STATES, FlowRun
@@ -123,7 +123,7 @@ class Stage:
         """Make a flow run, as often as it takes: Prefect's SQLite may be busy for a while."""
 
         def attempt() -> FlowRun | None:
-            with suppress(Unreachable):
+            with suppress(ServiceUnreachable):
                 return self.orchestrator.create_run(deployment, parameters, **named)
             return None
 
@@ -138,7 +138,7 @@ class Stage:
         """The run's state, as soon as Prefect tells it."""
 
         def look() -> str | None:
-            with suppress(Unreachable):
+            with suppress(ServiceUnreachable):
                 return self.orchestrator.runs([run.id])[run.id].state_type
             return None
 
@@ -158,7 +158,7 @@ class Stage:
 
     def log(self, run: FlowRun) -> str:
         """The run's log; nothing while Prefect does not answer."""
-        with suppress(Unreachable):
+        with suppress(ServiceUnreachable):
             return "\n".join(line.message for line in self.orchestrator.logs(run.id))
         return ""
 

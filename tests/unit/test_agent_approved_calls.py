@@ -13,7 +13,7 @@ from agent_app.errors import (
     ToolRefused,
 )
 from agent_app.models import Approval, ApprovalState, Risk, ToolResult
-from clients.errors import Unreachable
+from clients.errors import ServiceUnreachable
 from fleet.errors import MusterError, UnknownMachine
 from tests.stages.agent_gate import (
     LAB,
@@ -156,7 +156,7 @@ def test_an_approved_call_waits_for_who_can_say_what_it_means(tmp_path):
     async def settle(given: Any) -> Any:
         if down and len(asked) > 0:
             down.pop()
-            raise Unreachable("The API does not answer.")
+            raise ServiceUnreachable("The API does not answer.")
         return given
 
     async def go() -> None:

@@ -11,7 +11,7 @@ from agent_app.errors import ToolRefused, translated
 from agent_app.tools.machines import shell_commands as commands
 from agent_app.tools.machines.managed import check_is_idle
 from agent_app.tools.machines.packages import check_may_go
-from agent_app.tools.machines.power import CareTools
+from agent_app.tools.machines.power import PowerTools
 from agent_app.tools.machines.ssh_reach import awake_text
 from agent_app.tools.model import Arguments
 from clients.muster_api import MusterApi
@@ -212,7 +212,7 @@ def test_what_is_approved_is_what_was_asked(
     async def idle() -> tuple[FlowRun, ...]:
         return ()
 
-    made = CareTools(cast("MusterApi", Registry()), Settings(), idle).tools()
+    made = PowerTools(cast("MusterApi", Registry()), Settings(), idle).tools()
     settle = next(tool.settle for tool in made if tool.name == name)
     assert settle is not None
 

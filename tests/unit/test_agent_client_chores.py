@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from agent_app.web.protocols.background_requests import is_chore
+from agent_app.web.protocols.background_requests import is_background_request
 
 PAST = "\n\nUSER: restart lab-1\nASSISTANT: This needs your approval: Restart lab-1." * 4
 
@@ -29,7 +29,7 @@ def system(text: str) -> dict[str, Any]:
 )
 def test_a_chore_is_told_by_its_instruction(messages: list[Any]) -> None:
     """It quotes what was said before, which must not be done again."""
-    assert is_chore(messages)
+    assert is_background_request(messages)
 
 
 @pytest.mark.parametrize(
@@ -45,4 +45,4 @@ def test_a_chore_is_told_by_its_instruction(messages: list[Any]) -> None:
     ],
 )
 def test_what_people_say_is_none(messages: list[Any]) -> None:
-    assert not is_chore(messages)
+    assert not is_background_request(messages)

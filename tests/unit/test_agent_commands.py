@@ -11,7 +11,7 @@ from agent_app.conversation.commands import Commands, MachineNames
 from agent_app.conversation.turns import Turn
 from agent_app.errors import UnknownTool
 from agent_app.models import ApprovalState, Caller, Origin, Risk, ToolResult
-from clients.errors import Unreachable
+from clients.errors import ServiceUnreachable
 from fleet.errors import Unreachable as MachineUnreachable
 from tests.stages.agent_gate import Calls, open_room, tool, until
 from tests.stages.agent_matcher import MATCHER
@@ -46,7 +46,7 @@ def test_while_the_registry_is_away_no_machine_is_said_to_be_none(tmp_path):
     """The tool is asked about the name as it was said, and tells what is wrong."""
 
     async def away() -> tuple[str, ...]:
-        raise Unreachable("The API does not answer.")
+        raise ServiceUnreachable("The API does not answer.")
 
     async def hangs() -> tuple[str, ...]:
         await asyncio.Event().wait()

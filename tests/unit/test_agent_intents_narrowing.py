@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 
 from agent_app.intents.language import SLOTS, WILDCARDS, Language, load
 from agent_app.intents.narrowing import Narrowing
-from agent_app.intents.normalize import listen
+from agent_app.intents.normalize import tokenize
 
 TABLE = yaml.safe_load(
     Path(__file__).with_name("agent_intents_sentences.yaml").read_text(encoding="utf-8")
@@ -40,7 +40,7 @@ def test_what_fits_is_kept(code: str) -> None:
     """Of every sentence in the tables, also as it was written."""
     language, narrowing = LANGUAGES[code]
     for sentence in SENTENCES:
-        for text in (sentence, listen(sentence, language.fillers).text):
+        for text in (sentence, tokenize(sentence, language.fillers).text):
             assert fits(language, text) <= kept(narrowing, text), text
 
 
@@ -48,7 +48,7 @@ def test_what_fits_is_kept(code: str) -> None:
 def test_whatever_is_said_nothing_that_fits_is_left_out(words: list[str], code: str) -> None:
     """Also of words in any order."""
     language, narrowing = LANGUAGES[code]
-    text = listen(" ".join(words), language.fillers).text
+    text = tokenize(" ".join(words), language.fillers).text
     assert fits(language, text) <= kept(narrowing, text)
 
 

@@ -5,7 +5,7 @@ from typing import Any, cast
 
 import pytest
 
-from agent_app.approvals.validation import fit
+from agent_app.approvals.validation import validate_arguments
 from agent_app.assembly import own_tools
 from agent_app.intents.results import Match
 from agent_app.models import Risk
@@ -157,7 +157,7 @@ def test_the_arguments_fit_the_tool(language: str, tools: dict[str, Tool]) -> No
                 assert EXPECTED[FLOWS[found.tool]] >= {intent}, example
                 continue
             tool = tools[found.tool]
-            risk = tool.risk(fit(tool, found.arguments))
+            risk = tool.risk(validate_arguments(tool, found.arguments))
             assert intent in EXPECTED[risk], example
 
 

@@ -9,7 +9,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from agent_app.memory.frequencies import Frequencies
-from agent_app.memory.text import all_of, any_of, storable, telling, words
+from agent_app.memory.text import all_of, any_of, significant_words, storable, words
 
 HOSTILE = st.one_of(
     st.text(),
@@ -106,7 +106,7 @@ def test_all_of_wants_every_word(
 )
 def test_common_words_tell_nothing(counts: dict[str, int], total: int, expected: list[str]) -> None:
     """Rare words are searched; common ones only when there is no other; rows are bounded."""
-    assert expected == telling(list(counts), counts, total)
+    assert expected == significant_words(list(counts), counts, total)
 
 
 def test_counts_follow_the_memories(connection: sqlite3.Connection) -> None:

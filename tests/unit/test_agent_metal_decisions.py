@@ -9,7 +9,7 @@ from agent_app.errors import ToolFailed, ToolRefused
 from agent_app.tools.provisioning.installation import (
     NEW,
     check_has_booted,
-    meant_machine,
+    resolve_machine,
     settled_disk,
 )
 from agent_app.tools.provisioning.installation_text import (
@@ -60,19 +60,19 @@ def facts(*disks: Disk) -> Hardware:
 
 def test_the_new_one_is_the_one_that_waits() -> None:
     """Said of one it is that one; of none or of several it is asked back, with their names."""
-    assert ONE == meant_machine(NEW, None, [READY, ONE])
+    assert ONE == resolve_machine(NEW, None, [READY, ONE])
     with pytest.raises(ToolFailed, match="No PC is waiting"):
-        meant_machine(NEW, None, [READY])
+        resolve_machine(NEW, None, [READY])
     with pytest.raises(ToolFailed, match="2 PCs are waiting") as caught:
-        meant_machine(NEW, None, [ONE, pc("pc-000001")])
+        resolve_machine(NEW, None, [ONE, pc("pc-000001")])
     assert "pc-1a2b3c or pc-000001" in caught.value.remedy
 
 
 def test_a_name_that_is_another_machines_by_now_is_refused() -> None:
     """What was settled when asking is the machine, not its name."""
-    assert ONE == meant_machine("pc-1a2b3c", ONE.id, [ONE])
+    assert ONE == resolve_machine("pc-1a2b3c", ONE.id, [ONE])
     with pytest.raises(ToolRefused, match="another one has its name"):
-        meant_machine("pc-1a2b3c", "another-id", [ONE])
+        resolve_machine("pc-1a2b3c", "another-id", [ONE])
 
 
 @pytest.mark.parametrize("missing", ["mac", "smbios_uuid"])

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 
 from agent_app.errors import NoEmbedder
 from agent_app.routing.rules import Rule
-from agent_app.routing.similarity import Nearness
+from agent_app.routing.similarity import Similarity
 
 RULES = (
     Rule("coder", (), ("write code",)),
@@ -33,7 +33,7 @@ def test_they_are_learnt_when_embeddings_are_switched_on() -> None:
 
     async def play() -> None:
         embedder = Embedder()
-        near = Nearness(RULES, embedder, lambda: embedder.is_on)
+        near = Similarity(RULES, embedder, lambda: embedder.is_on)
         assert await near.of("some code") is None
         await _settled()
         assert 1 == embedder.asked
@@ -59,4 +59,4 @@ async def _settled() -> None:
 
 def test_without_an_embedder_there_is_none() -> None:
     """Rules alone decide."""
-    assert asyncio.run(Nearness(RULES, None).of("some code")) is None
+    assert asyncio.run(Similarity(RULES, None).of("some code")) is None

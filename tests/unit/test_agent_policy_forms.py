@@ -8,7 +8,7 @@ from hypothesis import HealthCheck, given, seed, settings
 from hypothesis import strategies as st
 
 from agent_app.approvals.policy import Verdict, judge
-from agent_app.approvals.policy_parser import PolicyBroken, misfits, read
+from agent_app.approvals.policy_parser import PolicyBroken, read, unmatched_rules
 from agent_app.models import Risk
 
 TOOLS = ("ansible", "approve_install", "provision", "retry_run", "ssh")
@@ -55,7 +55,7 @@ def test_a_deny_holds_in_whatever_form_it_is_written(tmp_path: Path, data: st.Da
     except UnicodeEncodeError:
         return  # that encoding has no such letters
     found = read(path)
-    assert [] == misfits(found, TOOLS)
+    assert [] == unmatched_rules(found, TOOLS)
     for tool in TOOLS:
         call = {"tool": tool, "risk": Risk.WRITE, "arguments": {"machine": "db-1"}}
         verdict = judge(found.policy, tainted=False, **call).verdict
@@ -73,7 +73,7 @@ def test_a_misspelt_tool_is_refused_with_the_right_name(
     wrong = tool[:at] + letter + tool[at + 1 :]
     path = tmp_path / "policy.yaml"
     path.write_text(f"deny:\n\n  - tool: {wrong}\n")
-    (told,) = misfits(read(path), TOOLS)
+    (told,) = unmatched_rules(read(path), TOOLS)
     assert f"line 3: there is no tool “{wrong}”. Did you mean “{tool}”?" == told
 
 

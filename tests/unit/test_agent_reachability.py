@@ -8,7 +8,12 @@ from pathlib import Path
 import pytest
 
 from agent_app.models import Risk
-from agent_app.tools.machines.reachability import SECONDS, MachineSilent, silent_among, silent_text
+from agent_app.tools.machines.reachability import (
+    SECONDS,
+    MachineSilent,
+    unreachable_among,
+    unreachable_text,
+)
 from fleet.models import Machine
 from fleet.settings import Settings
 from fleet.states import MachineState
@@ -43,7 +48,7 @@ def silent(names: str, *machines: Machine) -> tuple[str, ...]:
         return machines
 
     async def look() -> tuple[str, ...]:
-        return await silent_among(Settings(ssh_proxies=PROXIES), known)(names)
+        return await unreachable_among(Settings(ssh_proxies=PROXIES), known)(names)
 
     begun = time.monotonic()
     try:
@@ -90,5 +95,5 @@ def test_when_all_are_off_it_is_said() -> None:
 
 def test_many_names_are_cut() -> None:
     """Twenty machines behind a dead switch are one sentence."""
-    detail, _ = silent_text([f"lab-{number}" for number in range(20)], "en")
+    detail, _ = unreachable_text([f"lab-{number}" for number in range(20)], "en")
     assert "lab-0, lab-1, lab-2, lab-3, lab-4 (+15) do not answer" in detail

@@ -6,7 +6,7 @@ from hypothesis import strategies as st
 
 from agent_app.llm.experts import Expert
 from agent_app.routing.choose import Candidate, choose, split_mark, uninformed
-from agent_app.routing.rules import by_nearness, by_rule, load_rules, places, scores
+from agent_app.routing.rules import by_rule, by_similarity, load_rules, places, scores
 
 RULES = load_rules()
 
@@ -112,10 +112,10 @@ def test_a_conversation_comes_back_to_who_can_call_tools() -> None:
 
 def test_nearness_decides_only_where_it_is_clear() -> None:
     """The nearest domain wins with a margin; else there is no answer."""
-    assert by_nearness({"coder": 0.6, "math": 0.3}) is not None
-    assert by_nearness({"coder": 0.6, "math": 0.59}) is None
-    assert by_nearness({"coder": 0.09, "math": 0.0}) is None
-    assert by_nearness({}) is None
+    assert by_similarity({"coder": 0.6, "math": 0.3}) is not None
+    assert by_similarity({"coder": 0.6, "math": 0.59}) is None
+    assert by_similarity({"coder": 0.09, "math": 0.0}) is None
+    assert by_similarity({}) is None
     near = choose("hm", HOUSE, nearness={"coder": 0.6, "general": 0.2})
     assert ("cody", "coder") == (near.experts[0], near.domain)
     assert "0.60 against 0.20" in near.why

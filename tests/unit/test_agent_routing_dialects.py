@@ -9,14 +9,14 @@ from openai.types.chat import ChatCompletionChunk
 from agent_app.llm.chunks import (
     Answerer,
     EventReader,
-    GarbageFound,
+    MalformedStream,
     content_of,
     finishes,
     message_of,
     thoughts_of,
 )
 from agent_app.llm.dialects import CallNumbers
-from agent_app.llm.thoughts import ThoughtTags, parted
+from agent_app.llm.thoughts import ThoughtTags, split_thoughts
 
 
 def read(choice: dict[str, Any], **more: Any) -> ChatCompletionChunk:
@@ -166,7 +166,7 @@ def test_news_of_the_servers_own_says_nothing(data: dict[str, Any]) -> None:
 
 def test_an_error_is_told_by_its_object() -> None:
     """Older vLLM puts the error's words at the top."""
-    with pytest.raises(GarbageFound, match="out of memory"):
+    with pytest.raises(MalformedStream, match="out of memory"):
         Answerer().read('{"object": "error", "message": "out of memory"}', model="m")
 
 
@@ -180,7 +180,7 @@ def test_an_error_is_told_by_its_object() -> None:
 )
 def test_an_error_is_told_in_its_own_words(body: Any) -> None:
     """Google's stand in a list."""
-    with pytest.raises(GarbageFound, match="answer: 'no quota'"):
+    with pytest.raises(MalformedStream, match="answer: 'no quota'"):
         Answerer().read(json.dumps(body), model="m")
     assert "no quota" == message_of(body)
 
@@ -224,5 +224,5 @@ def test_thoughts_between_tags_are_told_apart(
 
 def test_the_template_may_open_the_thoughts() -> None:
     """The closing tag alone ends them."""
-    assert ("Elm.", "Hm. ") == parted("Hm. </think>\nElm.")
-    assert ("Elm.", "") == parted("Elm.")
+    assert ("Elm.", "Hm. ") == split_thoughts("Hm. </think>\nElm.")
+    assert ("Elm.", "") == split_thoughts("Elm.")

@@ -7,7 +7,7 @@ import pytest
 
 from agent_app.llm.chunks import Answerer, content_of
 from agent_app.llm.experts import Expert
-from agent_app.llm.fallback_requests import easier, is_too_long, plainer, shorter
+from agent_app.llm.fallback_requests import fallback_request, is_too_long, plainer, shorter
 from agent_app.llm.messages import without_marks
 from agent_app.llm.text_tool_calls import calls_in
 from agent_app.pipeline.llm_service import ToolCalls
@@ -101,7 +101,7 @@ def test_a_request_that_is_too_long_is_known_by_its_refusal(words: str, expected
 def test_a_wish_that_a_server_does_not_know_is_left_out(refusal: str) -> None:
     """Whatever it is called; in the words of several servers."""
     body = {"messages": [TREE], "temperature": 0.5}
-    assert body == easier(body | {"top_k": 3}, refusal)
+    assert body == fallback_request(body | {"top_k": 3}, refusal)
 
 
 @pytest.mark.parametrize(
@@ -114,7 +114,7 @@ def test_a_wish_that_a_server_does_not_know_is_left_out(refusal: str) -> None:
 )
 def test_a_field_is_found_in_a_sentence(refusal: str) -> None:
     """Servers name it with quotes or without."""
-    assert {"messages": [TREE]} == easier({"messages": [TREE], "max_tokens": 99}, refusal)
+    assert {"messages": [TREE]} == fallback_request({"messages": [TREE], "max_tokens": 99}, refusal)
 
 
 @pytest.mark.parametrize(
@@ -129,7 +129,7 @@ def test_a_message_without_words_gets_some(refusal: str, before: str | None, aft
     """Beside a tool call there is mostly no text, which some servers refuse."""
     call = {"role": "assistant", "tool_calls": [{"id": "a"}]}
     body = {"messages": [TREE, call | {"content": before}]}
-    changed = easier(body, refusal)
+    changed = fallback_request(body, refusal)
     assert changed is not None
     assert [TREE, call | {"content": after}] == changed["messages"]
 
@@ -139,7 +139,7 @@ def test_a_template_without_a_role_for_tools_reads_calls_as_text() -> None:
     function = {"name": "f", "arguments": "{}"}
     call = {"role": "assistant", "content": "", "tool_calls": [{"id": "a", "function": function}]}
     body = {"messages": [TREE, call, {"role": "tool", "content": "1"}], "tools": [{}]}
-    changed = easier(body, "Conversation roles must alternate user/assistant")
+    changed = fallback_request(body, "Conversation roles must alternate user/assistant")
     assert changed is not None
     assert ["user", "assistant", "user"] == [each["role"] for each in changed["messages"]]
     assert "tools" not in changed
@@ -147,9 +147,11 @@ def test_a_template_without_a_role_for_tools_reads_calls_as_text() -> None:
 
 def test_a_model_without_a_system_role_reads_its_text_all_the_same() -> None:
     """At the beginning of what the user said."""
-    body = easier({"messages": [system("Brief."), TREE, ELM, TREE]}, "System role not supported")
+    body = fallback_request(
+        {"messages": [system("Brief."), TREE, ELM, TREE]}, "System role not supported"
+    )
     assert {"messages": [{"role": "user", "content": "Brief.\n\nA tree?"}, ELM, TREE]} == body
-    assert easier({"messages": [TREE]}, "System role not supported") is None
+    assert fallback_request({"messages": [TREE]}, "System role not supported") is None
 
 
 def test_mistral_is_given_ids_of_its_own_form() -> None:
@@ -157,7 +159,7 @@ def test_mistral_is_given_ids_of_its_own_form() -> None:
     call = {"role": "assistant", "content": None, "tool_calls": [{"id": "call_1"}, {"id": "b"}]}
     results = [{"role": "tool", "tool_call_id": id_, "content": "x"} for id_ in ("call_1", "b")]
     refusal = "Tool call id was call_1 but must be a-z, A-Z, 0-9, with a length of 9."
-    body = easier({"messages": [TREE, call, *results]}, refusal)
+    body = fallback_request({"messages": [TREE, call, *results]}, refusal)
     assert body is not None
     ids = [each["id"] for each in body["messages"][1]["tool_calls"]]
     assert ids == [message["tool_call_id"] for message in body["messages"][2:]]
@@ -169,7 +171,7 @@ def test_who_streams_no_calls_is_asked_for_a_whole_answer() -> None:
     """As older servers refuse it."""
     body = {"messages": [TREE], "tools": [{}], "stream": True, "stream_options": {}}
     expected = {"messages": [TREE], "tools": [{}], "stream": False}
-    assert expected == easier(body, "Cannot use tools param with stream")
+    assert expected == fallback_request(body, "Cannot use tools param with stream")
 
 
 REBOOT = {"machine": "lab-1"}

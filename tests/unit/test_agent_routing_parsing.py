@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from agent_app.llm.chunks import Answerer, EventReader, GarbageFound, is_token
+from agent_app.llm.chunks import Answerer, EventReader, MalformedStream, is_token
 from agent_app.llm.continuation import Continuation
 from agent_app.llm.messages import continued
 from agent_app.llm.tool_json import as_typed, read_arguments
@@ -38,7 +38,7 @@ def test_events_are_the_same_however_the_bytes_come(
 def test_any_bytes_are_events_or_garbage(raw: bytes) -> None:
     """Whatever comes is read or called garbage; nothing else happens."""
     answerer = Answerer()
-    with suppress(GarbageFound):
+    with suppress(MalformedStream):
         for data in EventReader().feed(raw + b"\n\n"):
             answerer.read(data, model="m")
 
@@ -56,7 +56,7 @@ json_values = st.recursive(
 @given(json_values)
 def test_any_json_is_a_chunk_or_garbage(value: Any) -> None:
     """A chunk of any form is understood or called garbage."""
-    with suppress(GarbageFound):
+    with suppress(MalformedStream):
         is_token(Answerer().read(json.dumps(value), model="m"))
 
 

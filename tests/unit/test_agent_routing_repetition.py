@@ -6,7 +6,7 @@ from collections.abc import Callable
 
 import pytest
 
-from agent_app.llm.repetition import honest_part
+from agent_app.llm.repetition import before_repetition
 
 WORDS = [
     "machine",
@@ -71,7 +71,7 @@ def prose(dice: random.Random, sentences: int = 12) -> str:
 def heard(text: str) -> int | None:
     """What the guard says while an answer comes in piece by piece."""
     for end in range(STEP, len(text) + STEP, STEP):
-        found = honest_part(text[:end])
+        found = before_repetition(text[:end])
         if found is not None:
             return found
     return None
@@ -232,5 +232,5 @@ def test_looking_takes_no_time() -> None:
     text = prose(random.Random(1), 200)
     began = time.process_time()
     for _ in range(20):
-        honest_part(text)
+        before_repetition(text)
     assert (time.process_time() - began) / 20 < 0.02

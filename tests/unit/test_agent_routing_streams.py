@@ -10,12 +10,12 @@ import httpx
 import pytest
 
 from agent_app.llm.chunks import Answerer
-from agent_app.llm.completion import Completion, Whole
+from agent_app.llm.completion import Completion, CompletionBuilder
 from agent_app.llm.errors import ExpertFailed
 from agent_app.llm.experts import Expert
 from agent_app.llm.messages import body_for
 from agent_app.llm.relay import Upstream
-from agent_app.llm.stop_tokens import EndMarks
+from agent_app.llm.stop_tokens import StopTokens
 
 EXPERT = Expert(name="a", base_url="http://a.example/v1")
 HELLO = {"messages": [{"role": "user", "content": "A tree?"}]}
@@ -39,7 +39,7 @@ def answered(
         async with httpx.AsyncClient(transport=httpx.MockTransport(lambda _: response)) as http:
             upstream = Upstream(http, EXPERT, HELLO, Answerer())
             await upstream.begin(last=True)
-            whole = Whole()
+            whole = CompletionBuilder()
             while (piece := await upstream.next(5)) is not None:
                 whole.take(piece)
             await upstream.close()
@@ -197,6 +197,6 @@ def test_one_answer_is_asked_for() -> None:
 )
 def test_a_token_at_the_end_is_no_text(answer: str, said: str, size: int) -> None:
     """Unless it is what the answer is about."""
-    marks = EndMarks()
+    marks = StopTokens()
     pieces = [marks.take(answer[at : at + size]) for at in range(0, len(answer), size)]
     assert said == "".join([*pieces, marks.take("", last=True)]).rstrip()

@@ -6,21 +6,21 @@ from typing import Any
 import pytest
 
 from agent_app.conversation import unanswered
-from agent_app.conversation.unanswered import in_its_place
+from agent_app.conversation.unanswered import failure_text
 from agent_app.intents.matcher import Matcher
 from agent_app.llm.errors import Fault
-from agent_app.routing.records import AllFailed, BrokenOff, NobodySees, NothingSaid, Tried
+from agent_app.routing.records import AllFailed, Attempt, BrokenOff, NobodySees, NothingSaid
 from fleet.errors import MusterError
 from fleet.local_expert import LocalExpertState, LocalExpertStatus
 
-DOWN = Tried(expert="local", seconds=0, fault=Fault.REFUSED, words="it could not be reached")
-LATE = Tried(expert="local", seconds=20, fault=Fault.SILENT, words="it did not begin")
+DOWN = Attempt(expert="local", seconds=0, fault=Fault.REFUSED, words="it could not be reached")
+LATE = Attempt(expert="local", seconds=20, fault=Fault.SILENT, words="it did not begin")
 
 TOO_LONG = "HTTP 400: request (5202 tokens) exceeds the available context size (4096 tokens)"
-LONG = Tried(expert="a", seconds=0, fault=Fault.REJECTED, words=TOO_LONG, status=400)
+LONG = Attempt(expert="a", seconds=0, fault=Fault.REJECTED, words=TOO_LONG, status=400)
 
 
-def nobody(state: LocalExpertState | None, *tried: Tried, **known: Any) -> AllFailed:
+def nobody(state: LocalExpertState | None, *tried: Attempt, **known: Any) -> AllFailed:
     local = None
     if state is not None:
         local = LocalExpertStatus(state=state, model="m", since=datetime.now(UTC), **known)
@@ -64,7 +64,7 @@ def test_it_is_said_in_the_language_of_the_question(
 ) -> None:
     """What is the matter, without the names of servers and their errors."""
     for language, expected in (("en", english), ("de", german), ("xx", english)):
-        said = in_its_place(failure, language, begun=False)
+        said = failure_text(failure, language, begun=False)
         assert expected in said
         assert "Tried" not in said
         assert "local" not in said

@@ -5,7 +5,7 @@ import json
 import pytest
 from starlette.exceptions import HTTPException
 
-from clients.errors import Refused, Unreachable
+from clients.errors import Refused, ServiceUnreachable
 from fleet import errors
 from netboot.api import problems
 
@@ -27,7 +27,7 @@ from netboot.api import problems
         (errors.InvalidName("x"), 422, "invalid-name"),
         (errors.InvalidRequest("x"), 422, "invalid-request"),
         (Refused("x"), 502, "prefect-refused"),
-        (Unreachable("x"), 503, "prefect-unavailable"),
+        (ServiceUnreachable("x"), 503, "prefect-unavailable"),
         (errors.SetupFailed("x"), 503, "setup-failed"),
         (HTTPException(404), 404, "not-found"),
         (HTTPException(405), 405, "method-not-allowed"),

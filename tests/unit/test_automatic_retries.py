@@ -8,7 +8,7 @@ import pytest
 
 from fleet.errors import MirrorUnreachable, MusterError, PackagesLocked, PlaybookFailed, Unreachable
 from fleet.settings import Settings
-from tasks.retry import patiently
+from tasks.retry import retry_transient
 
 
 @pytest.mark.parametrize(
@@ -39,8 +39,8 @@ def test_patience_fits_what_is_waited_for(
         raise error("no")
 
     if tries == 6:
-        assert "done" == patiently(settings, logging.getLogger())(work)
+        assert "done" == retry_transient(settings, logging.getLogger())(work)
     else:
         with pytest.raises(error):
-            patiently(settings, logging.getLogger())(work)
+            retry_transient(settings, logging.getLogger())(work)
     assert tries == len(seen)

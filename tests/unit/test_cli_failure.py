@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from cli.commands.assets_build import build_by_flow
-from cli.output.failure import fault_of_host
+from cli.output.failure import host_error
 from cli.registry import registry
 from fleet.errors import DiskFull, MusterError, SetupFailed
 from fleet.settings import Settings
@@ -30,7 +30,7 @@ def os_error(number: int) -> OSError:
 )
 def test_a_fault_of_the_host_has_a_remedy(error: OSError, kind: type[MusterError], words: str):
     """A full disk, and what belongs to another user, are told with the file and what to do."""
-    fault = fault_of_host(error)
+    fault = host_error(error)
     assert isinstance(fault, kind)
     assert "/home/TODO.md" in fault.detail
     assert words in fault.remedy
@@ -40,11 +40,9 @@ def test_a_program_that_is_missing_or_slow_is_named():
     """On a host that is not Debian, or that has much to do."""
     with pytest.raises(FileNotFoundError) as missing:
         subprocess.run(["no-such-program"], check=False)
-    fault = fault_of_host(missing.value)
+    fault = host_error(missing.value)
     assert "no-such-program" in str(fault)
-    slow = fault_of_host(
-        subprocess.TimeoutExpired(["python", "-m", "flows.runtime.register"], 120.0)
-    )
+    slow = host_error(subprocess.TimeoutExpired(["python", "-m", "flows.runtime.register"], 120.0))
     assert "`python -m flows.runtime.register` took longer than 120 s" in str(slow)
 
 
@@ -52,13 +50,13 @@ def test_a_full_disk_under_the_database_is_a_full_disk():
     """SQLite says so in words of its own."""
     error = sqlite3.OperationalError("database or disk is full")
     error.sqlite_errorcode = sqlite3.SQLITE_FULL
-    assert isinstance(fault_of_host(error), DiskFull)
+    assert isinstance(host_error(error), DiskFull)
 
 
 @pytest.mark.parametrize("error", [KeyError("x"), os_error(errno.ENOENT), AssertionError()])
 def test_a_mistake_of_ours_stays_unexpected(error: Exception):
     """Its traceback is worth more than a guess."""
-    assert fault_of_host(error) is None
+    assert host_error(error) is None
 
 
 def test_anothers_home_is_told_before_its_registry_is_tried(

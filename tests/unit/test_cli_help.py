@@ -119,6 +119,7 @@ def test_the_version_is_told() -> None:
 def test_a_short_command_loads_little() -> None:
     """What only the laboratory, templates or another database need would double its time."""
     slow = {"jinja2", "lab.machine", "prefect", "psutil", "sqlalchemy.dialects.postgresql", "yaml"}
-    code = f"import sys, cli.main, cli.registry, fleet.registry.installs; print({slow} & {{*sys.modules}})"
+    modules = "cli.main, cli.registry, fleet.registry.installs"
+    code = f"import sys, {modules}; print({slow} & {{*sys.modules}})"
     loaded = subprocess.check_output([sys.executable, "-c", code], cwd=CHECKOUT, text=True)
     assert "set()" == loaded.strip()

@@ -10,7 +10,7 @@ import pytest
 from cli.laboratory.machines import Laboratory
 from cli.output.progress import Reporter
 from cli.up import control_plane, preflight, session
-from cli.up.interrupts import Hurry, Interrupted, interrupts
+from cli.up.interrupts import ForcedShutdown, Interrupted, interrupts
 from cli.up.session import LabRequest, Session, run
 from fleet.errors import DeadlineExceeded, SetupFailed
 from fleet.settings import Settings
@@ -80,9 +80,9 @@ def test_a_stop_that_was_hurried_before_it_began_is_told():
     with interrupts() as signals:
         with pytest.raises(Interrupted):
             ctrl_c()
-        with pytest.raises(Hurry):
+        with pytest.raises(ForcedShutdown):
             ctrl_c()
-        with pytest.raises(Hurry):
+        with pytest.raises(ForcedShutdown):
             signals.stopping()
 
 
@@ -92,7 +92,7 @@ def test_a_closed_terminal_hurries_nobody():
         with pytest.raises(Interrupted):
             signal.raise_signal(signal.SIGHUP)
         signal.raise_signal(signal.SIGHUP)
-        with pytest.raises(Hurry):
+        with pytest.raises(ForcedShutdown):
             ctrl_c()
 
 

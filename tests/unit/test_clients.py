@@ -8,7 +8,7 @@ from pathlib import Path
 import httpx
 import pytest
 
-from clients.errors import Conflict, NotFound, Refused, Unreachable
+from clients.errors import Conflict, NotFound, Refused, ServiceUnreachable
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect, Prefect
 from fleet.settings import Settings
@@ -54,12 +54,12 @@ def test_runs_of_deleted_deployments_cost_one_question_more(tmp_path: Path) -> N
 @pytest.mark.parametrize(
     ("status", "kind", "words"),
     [
-        (401, Unreachable, "MUSTER_PREFECT_AUTH_STRING"),
+        (401, ServiceUnreachable, "MUSTER_PREFECT_AUTH_STRING"),
         (404, NotFound, "no such run"),
         (409, Conflict, "no such run"),
         (422, Refused, "no such run"),
-        (500, Unreachable, "answered 500"),
-        (200, Unreachable, "Another program may use this port"),
+        (500, ServiceUnreachable, "answered 500"),
+        (200, ServiceUnreachable, "Another program may use this port"),
     ],
 )
 def test_unusable_responses_raise_one_of_four_errors(

@@ -45,7 +45,7 @@ def servers(*machines: Machine, wanted: int | None = None) -> list[str]:
 def test_servers_are_odd_in_number(machines: int, number: int, failures: int) -> None:
     """Two would bear no failure, as one does."""
     found = servers(*(pc(f"pc-{n}") for n in range(machines)))
-    assert (number, failures) == (len(found), cluster.bearable_failures(len(found)))
+    assert (number, failures) == (len(found), cluster.failure_tolerance(len(found)))
 
 
 def test_the_healthy_become_servers() -> None:

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from clients.cluster.connection import look
+from clients.cluster.connection import read_status
 from fleet.cluster import credentials, servers
 from fleet.errors import SetupFailed
 from fleet.pki.authority import SERVER_LIFE
@@ -20,7 +20,7 @@ def test_lost_tokens_are_named(tmp_path: Path) -> None:
     """Before any server is asked, which could only refuse."""
     server = pc("a", labels={servers.LABEL: servers.SERVER})
     with pytest.raises(SetupFailed, match=r"cluster/consul\.token cannot be read"):
-        asyncio.run(look(Settings(home=tmp_path), [server]))
+        asyncio.run(read_status(Settings(home=tmp_path), [server]))
 
 
 def test_a_member_without_a_token_gets_one(tmp_path: Path) -> None:
@@ -38,7 +38,7 @@ def test_ended_certificates_are_found_beside_damaged_ones(tmp_path: Path) -> Non
     damaged = credentials.folder_of(settings) / "b" / "node.crt"
     damaged.write_bytes(damaged.read_bytes()[:100])
     later = NOW + SERVER_LIFE + timedelta(days=1)
-    assert [] == credentials.ended(settings, members, NOW)
-    assert ["a"] == credentials.ended(settings, members, later)
+    assert [] == credentials.expired(settings, members, NOW)
+    assert ["a"] == credentials.expired(settings, members, later)
     assert credentials.prepare(settings, members, later)
-    assert [] == credentials.ended(settings, members, later)
+    assert [] == credentials.expired(settings, members, later)

@@ -402,6 +402,6 @@ def test_no_file_ends_in_another_error(data: bytes) -> None:
     line = 0
     try:
         written.yaml_value(written.decoded(data))
-    except written.Garbled as error:
+    except written.UndecodableText as error:
         line = error.line
     assert 0 <= line <= len(data) + 1

@@ -8,14 +8,13 @@ from pathlib import Path
 from types import ModuleType
 
 import pytest
-
-from fleet.settings import CHECKOUT
 from hypothesis import given
 from hypothesis import strategies as st
 
 from fleet.hardware import read_hardware, x86_64_level
 from fleet.names import RESERVED_NAMES
 from fleet.registry.reports import HOST_KEY_TYPES
+from fleet.settings import CHECKOUT
 
 SCRIPT = CHECKOUT / "netboot" / "first_boot" / "templates" / "muster_first_boot.py"
 

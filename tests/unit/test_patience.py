@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from fleet.host.stall_timeout import Patience, Signs, signs_of
+from fleet.host.stall_timeout import Activity, StallTimeout, activity_of
 
 
 class Work:
@@ -15,8 +15,8 @@ class Work:
 
     def __init__(self) -> None:
         self.now = 0.0
-        self.signs = Signs()
-        self.patience = Patience(lambda: self.signs, timeout=120, clock=lambda: self.now)
+        self.signs = Activity()
+        self.patience = StallTimeout(lambda: self.signs, timeout=120, clock=lambda: self.now)
 
     def passes(self, seconds: float) -> bool:
         """Let time pass, looking every ten seconds; whether the wait ended."""
@@ -31,11 +31,11 @@ class Work:
 @pytest.mark.parametrize(
     "moved",
     [
-        pytest.param(lambda s: Signs(s.cpu + 1, s.written), id="a slow processor"),
-        pytest.param(lambda s: Signs(s.cpu, s.written + 1), id="a slow disk"),
+        pytest.param(lambda s: Activity(s.cpu + 1, s.written), id="a slow processor"),
+        pytest.param(lambda s: Activity(s.cpu, s.written + 1), id="a slow disk"),
     ],
 )
-def test_what_makes_progress_is_awaited(moved: Callable[[Signs], Signs]):
+def test_what_makes_progress_is_awaited(moved: Callable[[Activity], Activity]):
     """Also for many times the timeout; once it stands still, the timeout counts."""
     work = Work()
     for _ in range(20):
@@ -50,7 +50,7 @@ def test_an_idle_server_makes_no_progress():
     work = Work()
     for _ in range(12):
         assert not work.passes(10)
-        work.signs = Signs(work.signs.cpu + 0.02)
+        work.signs = Activity(work.signs.cpu + 0.02)
     assert work.passes(20)
 
 
@@ -59,7 +59,7 @@ def test_nothing_is_awaited_for_ever():
     work = Work()
     for _ in range(30):
         assert not work.passes(120)
-        work.signs = Signs(work.signs.cpu + 100)
+        work.signs = Activity(work.signs.cpu + 100)
     assert work.passes(20)
 
 
@@ -68,14 +68,14 @@ def test_signs_are_cpu_time_and_output(tmp_path: Path):
     log = tmp_path / "log"
     busy = "import time\nwhile time.process_time() < 0.2: pass\nprint(flush=True); input()"
     outer = f"import subprocess, sys; subprocess.run([sys.executable, '-c', {busy!r}])"
-    before = signs_of(None, [log])
+    before = activity_of(None, [log])
     with subprocess.Popen(
         [sys.executable, "-c", outer], stdin=subprocess.PIPE, stdout=subprocess.PIPE
     ) as process:
         assert process.stdout is not None
         log.write_bytes(process.stdout.readline())
-        now = signs_of(process.pid, [log])
+        now = activity_of(process.pid, [log])
         process.communicate(b"\n")
-    assert Signs() == before
+    assert Activity() == before
     assert now.cpu >= 0.2
     assert 1 == now.written

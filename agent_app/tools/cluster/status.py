@@ -7,7 +7,7 @@ from typing import Any
 from agent_app.models import Caller, Preview, ToolResult
 from agent_app.tools.machines.sentences import machines_sentence
 from agent_app.tools.model import Arguments, Tool, takes
-from clients.cluster.connection import answering, look, on_nomad
+from clients.cluster.connection import answering, on_nomad, read_status
 from clients.cluster.nomad_jobs import Jobs
 from clients.muster_api import MusterApi
 from fleet.cluster import servers
@@ -26,7 +26,7 @@ def make_tools(api: MusterApi, settings: Settings) -> list[Tool]:
         if not servers.members(known):
             text = machines_sentence(known, caller.language)
             return ToolResult(ok=True, text=text, data={"members": []})
-        found = await look(settings, known)
+        found = await read_status(settings, known)
         return ToolResult(
             ok=True,
             text=" ".join(found.sentences(caller.language)),

@@ -10,7 +10,7 @@ from agent_app.tools.machines.shell_commands import as_root
 from agent_app.tools.machines.ssh import run_on_machine
 from agent_app.tools.model import Arguments
 from agent_app.tools.runs.run_tools import machines_of
-from clients.errors import Unreachable as PrefectAway
+from clients.errors import ServiceUnreachable as PrefectAway
 from clients.muster_api import MusterApi, chosen_machine
 from clients.prefect.models import FlowRun
 from fleet.host.ssh_logins import login

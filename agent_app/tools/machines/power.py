@@ -25,7 +25,7 @@ _OFF_SECONDS = 180.0
 _PAUSE_SECONDS = 2.0
 
 
-class CareTools:
+class PowerTools:
     """Makes the tools. `live_runs` gives the flow runs that have not ended: nobody restarts a
     machine, or installs on it, while one of them works there.
     """
@@ -69,7 +69,7 @@ class CareTools:
     async def _restart(self, given: Arguments, caller: Caller) -> ToolResult:
         machine, began = await self._machines.meant(given), time.monotonic()
         before = await self._machines.say(machine, commands.BOOT_ID)
-        await self._machines.say(machine, commands.soon("reboot"))
+        await self._machines.say(machine, commands.delayed("reboot"))
 
         async def is_back() -> bool:
             return await self._machines.say(machine, commands.BOOT_ID) != before
@@ -86,7 +86,7 @@ class CareTools:
 
     async def _power_off(self, given: Arguments, caller: Caller) -> ToolResult:
         machine = await self._machines.meant(given)
-        await self._machines.say(machine, commands.soon("poweroff"))
+        await self._machines.say(machine, commands.delayed("poweroff"))
 
         async def is_off() -> bool:
             try:

@@ -8,7 +8,7 @@ import shlex
 import signal
 from collections.abc import Awaitable, Callable, Sequence
 
-from clients.errors import Unreachable
+from clients.errors import ServiceUnreachable
 from fleet.host.ssh_options import proxy_command
 from fleet.models import Machine
 from fleet.settings import Settings
@@ -25,19 +25,19 @@ none of them does.
 """
 
 
-class MachineSilent(Unreachable):
+class MachineSilent(ServiceUnreachable):
     """No machine that is meant answers. It says so in the language of whoever asked."""
 
     slug = "machine-silent"
     title = "The machine does not answer"
 
     def __init__(self, names: Sequence[str]) -> None:
-        detail, remedy = silent_text(names, "en")
+        detail, remedy = unreachable_text(names, "en")
         super().__init__(detail, remedy=remedy)
-        self.translations = {"de": silent_text(names, "de")}
+        self.translations = {"de": unreachable_text(names, "de")}
 
 
-def silent_among(
+def unreachable_among(
     settings: Settings, machines: Callable[[], Awaitable[Sequence[Machine]]]
 ) -> Silent:
     """A function that looks for SSH on machines of the registry, all at once.
@@ -62,7 +62,7 @@ def silent_among(
     return silent
 
 
-def silent_text(names: Sequence[str], language: str) -> tuple[str, str]:
+def unreachable_text(names: Sequence[str], language: str) -> tuple[str, str]:
     """What happened, and what to do. Pure."""
     more, several = len(names) - _SHOWN, len(names) > 1
     shown = ", ".join(names[:_SHOWN]) + (f" (+{more})" if more > 0 else "")

@@ -23,7 +23,7 @@ from agent_app.tools.machines.registry_text import (
 from agent_app.tools.machines.sentences import machine_sentence, machines_sentence
 from agent_app.tools.model import Arguments, Tool, takes
 from clients.cluster.consul import Consul
-from clients.errors import Unreachable
+from clients.errors import ServiceUnreachable
 from clients.muster_api import MusterApi
 from fleet.models import Job
 from fleet.settings import Settings
@@ -39,7 +39,7 @@ _EVENTS_WITH_MACHINE = 8
 Experts = Callable[[], Sequence[BaseModel]]
 
 
-class ClusterTools:
+class RegistryTools:
     """Makes the tools. `experts` gives the experts as they are now, as models with a `name`."""
 
     def __init__(
@@ -205,7 +205,9 @@ class ClusterTools:
     async def _consul_health(self, given: Arguments, caller: Caller) -> ToolResult:
         del caller
         if self._consul is None:
-            raise Unreachable("There is no Consul here.", remedy="See the setting consul_url.")
+            raise ServiceUnreachable(
+                "There is no Consul here.", remedy="See the setting consul_url."
+            )
         checks = [cleaned(check, self._redact) for check in await self._consul.checks()]
         data = {"checks": [check.model_dump(mode="json") for check in checks]}
         text = health_text(checks, whole=given["all"])

@@ -111,7 +111,7 @@ def planned_removal(package: str) -> list[str]:
     return ["apt-get", "-s", "-q", "remove", "--", package]
 
 
-def soon(action: str) -> list[str]:
+def delayed(action: str) -> list[str]:
     """`systemctl ACTION` (reboot, poweroff) in a second, when the connection is closed again."""
     return [
         "systemd-run",

@@ -46,7 +46,7 @@ _DISK = {
 }
 
 
-class MetalTools:
+class InstallationTools:
     """Makes the tools."""
 
     def __init__(self, api: MusterApi, settings: Settings) -> None:
@@ -188,7 +188,7 @@ class MetalTools:
 
     async def _meant(self, given: Arguments) -> Machine:
         known = await self._api.machines()
-        return meant_machine(given["machine"], given.get("machine_id"), known)
+        return resolve_machine(given["machine"], given.get("machine_id"), known)
 
 
 def waiting_among(machines: Sequence[Machine]) -> list[Machine]:
@@ -196,7 +196,7 @@ def waiting_among(machines: Sequence[Machine]) -> list[Machine]:
     return [m for m in machines if m.state is MachineState.DISCOVERED]
 
 
-def meant_machine(name: str, known_as: str | None, known: Sequence[Machine]) -> Machine:
+def resolve_machine(name: str, known_as: str | None, known: Sequence[Machine]) -> Machine:
     """The machine of that name or id, or the one that waits. Pure.
 
     Raises ToolFailed for none or several, and ToolRefused when the name is not any more that of

@@ -6,7 +6,7 @@ from agent_app.errors import ToolFailed
 from agent_app.models import Caller, Preview, Risk, ToolResult
 from agent_app.runs.watched_runs import RunWatcher
 from agent_app.tools.model import MACHINE, THIS_MACHINE, Arguments, Tool, takes, titled
-from agent_app.tools.provisioning.installation import meant_machine, waiting_among
+from agent_app.tools.provisioning.installation import resolve_machine, waiting_among
 from agent_app.tools.provisioning.installation_text import pc_line
 from agent_app.tools.runs.playbooks import Playbooks
 from clients.muster_api import MusterApi
@@ -125,7 +125,7 @@ class MemberTools:
 
     async def _meant(self, given: Arguments) -> Machine:
         known = await self._api.machines()
-        return meant_machine(given["machine"], given.get("machine_id"), known)
+        return resolve_machine(given["machine"], given.get("machine_id"), known)
 
 
 def leaving_text(machine: Machine, language: str) -> str:

@@ -11,7 +11,7 @@ from pydantic import ValidationError
 from agent_app.errors import ToolRefused
 from agent_app.models import LANGUAGES, Preview
 from agent_app.plain_text import one_line
-from agent_app.tools.machines.reachability import Silent, silent_text
+from agent_app.tools.machines.reachability import Silent, unreachable_text
 from clients.muster_api import chosen_machine
 from clients.prefect.client import AsyncPrefect
 from clients.prefect.failures import PREVIEW, reason_of
@@ -89,7 +89,7 @@ class Playbooks:
             raise
         if not silent:
             return found
-        return found.below({each: " ".join(silent_text(silent, each)) for each in LANGUAGES})
+        return found.below({each: " ".join(unreachable_text(silent, each)) for each in LANGUAGES})
 
     async def models(self, given: Mapping[str, Any]) -> Preview:
         """Which machine of the cluster would serve which language model, and why."""

@@ -7,7 +7,7 @@ from pydantic import BaseModel, ConfigDict, Field
 
 from agent_app.models import Approval, ApprovalState
 from agent_app.web.context import Requester, Use
-from fleet.web.pages import lead_on
+from fleet.web.pages import link_next_page
 
 router = APIRouter(tags=["approvals"])
 ApprovalId = Annotated[str, Path(pattern=r"^[A-Za-z0-9-]{1,64}$")]
@@ -44,7 +44,7 @@ async def approvals(
         every = await services.on_main(approval_queue.in_state(ApprovalState(state)))
         found = every[: len(every) - offset][-limit:] if offset < len(every) else []
     if len(found) == limit:
-        lead_on(request, response, offset=offset + limit)
+        link_next_page(request, response, offset=offset + limit)
     return found
 
 

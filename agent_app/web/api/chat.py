@@ -13,7 +13,7 @@ from agent_app.models import Message
 from agent_app.web.context import CONVERSATION_PATTERN, ConversationName, Requester, Use, UseWeb
 from agent_app.web.problems import NoAnswerInTime
 from agent_app.web.turns import StartedTurn, TurnResult
-from fleet.web.pages import lead_on
+from fleet.web.pages import link_next_page
 
 MAIN = "main"
 _PING_SECONDS = 15
@@ -62,7 +62,7 @@ async def conversations(
     """The names of the conversations, the newest first. The header `Link` leads to older ones."""
     found = await services.on_main(services.log.conversations(limit=limit, offset=offset))
     if len(found) == limit:
-        lead_on(request, response, offset=offset + limit)
+        link_next_page(request, response, offset=offset + limit)
     return found
 
 
@@ -81,7 +81,7 @@ async def messages(
     looking = services.log.messages(conversation, limit=limit, before=before)
     found = await services.on_main(looking)
     if len(found) == limit:
-        lead_on(request, response, before=found[0].id)
+        link_next_page(request, response, before=found[0].id)
     return found
 
 

@@ -8,7 +8,7 @@ from pydantic import BaseModel, ConfigDict, Field
 from agent_app.memory.rows import Remembered
 from agent_app.models import Recalled
 from agent_app.web.context import Requester, Use
-from fleet.web.pages import lead_on
+from fleet.web.pages import link_next_page
 
 LONGEST = 4_000
 _LARGEST_ID = 2**62
@@ -64,7 +64,7 @@ async def memories(
     )
     found = await services.on_main(looking)
     if len(found) == limit:
-        lead_on(request, response, offset=offset + limit)
+        link_next_page(request, response, offset=offset + limit)
     return found
 
 

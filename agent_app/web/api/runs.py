@@ -7,9 +7,9 @@ from fastapi import APIRouter, Query, Request, Response
 from pydantic import BaseModel
 
 from agent_app.web.context import Use
-from clients.errors import Refused, Unreachable
+from clients.errors import Refused, ServiceUnreachable
 from fleet.todo import SEVERAL
-from fleet.web.pages import lead_on
+from fleet.web.pages import link_next_page
 
 router = APIRouter(tags=["status"])
 # Muster's internal runs are not shown.
@@ -44,10 +44,10 @@ async def runs(
     try:
         asking = services.prefect.recent_runs(limit=limit, offset=offset)
         found = await services.on_main(asking)
-    except (Unreachable, Refused):
+    except (ServiceUnreachable, Refused):
         return []
     if len(found) == limit:
-        lead_on(request, response, offset=offset + limit)
+        link_next_page(request, response, offset=offset + limit)
     watched = {run.id: run.progress for run in await services.on_main(services.watcher.watched())}
     return [
         Run(

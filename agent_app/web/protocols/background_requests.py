@@ -27,7 +27,7 @@ def text_of(message: Mapping[str, Any]) -> str:
     return "\n".join(text for text in texts if isinstance(text, str)).strip()
 
 
-def is_chore(messages: list[Mapping[str, Any]]) -> bool:
+def is_background_request(messages: list[Mapping[str, Any]]) -> bool:
     """Whether this is a chat client's background request rather than a user's message."""
     said = text_of(messages[-1])
     told = text_of(messages[0]) if messages[0].get("role") in {"system", "developer"} else ""

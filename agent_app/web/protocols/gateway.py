@@ -25,7 +25,7 @@ from agent_app.routing.answer import Answer
 from agent_app.routing.choose import answers_to
 from agent_app.routing.records import AllFailed, BrokenOff, NobodySees
 from agent_app.routing.router import Router
-from agent_app.web.protocols.background_requests import is_chore
+from agent_app.web.protocols.background_requests import is_background_request
 from fleet.errors import MusterError
 from fleet.models import Frozen
 
@@ -108,7 +108,7 @@ def routes(router: Router, talk: Talk | None = None) -> APIRouter:
         except ClientDisconnect:
             return Response(status_code=_DISCONNECTED)
         if talk is not None and is_agent(body["model"], experts):
-            if not is_chore(body["messages"]):
+            if not is_background_request(body["messages"]):
                 return await talk(request, body)
             body["model"] = AUTO
         work = _streamed(router, body) if body.get("stream") else _whole(router, body)

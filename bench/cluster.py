@@ -8,8 +8,8 @@ from pathlib import Path
 
 from bench.figures import Figure
 from lab import machine as laboratory
-from tests.stages.cluster import Cluster, cluster_of
-from tests.stages.laboratory import inside
+from tests.support.cluster import Cluster, cluster_of
+from tests.support.laboratory import inside
 
 NAMES = ("a", "b", "c")
 _LIMIT = 300.0

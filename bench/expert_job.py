@@ -16,8 +16,8 @@ from fleet.configuration import job_templates
 from fleet.settings import Settings
 from flows.steps.expert_jobs import variables_for
 from tasks.models.model_files import find_model
-from tests.stages.cluster_up import Muster, muster_up, settings_of
-from tests.stages.laboratory import inside
+from tests.support.cluster_up import Muster, muster_up, settings_of
+from tests.support.laboratory import inside
 
 MODEL = "smollm2-135m"
 MACHINE = "lab-1"

@@ -11,7 +11,7 @@ import httpx
 
 from fleet.settings import CHECKOUT
 
-SCRIPT = CHECKOUT / "tests" / "stages" / "scripted_expert.py"
+SCRIPT = CHECKOUT / "tests" / "support" / "scripted_expert.py"
 WORDS = tuple(f"word{number}" for number in range(20))
 TEXT = " ".join(WORDS)
 KEY = "sk-a-key-for-measuring"

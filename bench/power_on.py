@@ -16,7 +16,7 @@ from fleet.host.namespaces import namespace_path
 from fleet.settings import Settings
 from lab import network, pc, pxe
 from lab.addresses import lab_names, lab_subnet
-from tests.stages.pcs import PcStand, pc_stand
+from tests.support.pcs import PcStand, pc_stand
 
 RUNS = 2
 _NAME = "bench-pc"

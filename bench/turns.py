@@ -14,7 +14,7 @@ import httpx
 from agent_app.app import freeze_heap
 from bench import experts
 from bench.figures import Figure, percentile
-from tests.stages.agent import Stage, agent_settings, ended_well, staged
+from tests.support.agent import Stage, agent_settings, ended_well, staged
 
 TURNS = 300
 WARM_UP = 30

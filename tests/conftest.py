@@ -20,7 +20,7 @@ from xdist.scheduler import LoadFileScheduling
 
 from fleet.registry.database import Registry, open_registry
 from fleet.settings import Settings
-from tests.stages.postgresql import postgresql
+from tests.support.postgresql import postgresql
 
 # Properties are about what holds, on a busy host as well: none has a deadline. The unit tests look
 # at few examples each; tests/integration/test_properties.py has the same ones look at many.

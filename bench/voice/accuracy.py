@@ -16,7 +16,7 @@ from agent_app.voice.models import INPUT_RATE
 from agent_app.voice.spoken_text import for_speech
 from bench.figures import Figure
 from fleet.settings import Settings
-from tests.stages.agent_matcher import MATCHER
+from tests.support.agent_matcher import MATCHER
 
 COMMANDS = yaml.safe_load(Path(__file__).with_name("commands.yaml").read_bytes())
 VOICES = ("en_US-john-medium", "en_US-ljspeech-medium", "en_GB-cori-high")

@@ -13,9 +13,9 @@ from agent_app.app import freeze_heap
 from agent_app.models import Risk
 from agent_app.services import Services
 from agent_app.web_server import WebServer
-from tests.stages.agent import agent_settings, staged
-from tests.stages.agent_gate import Calls, tool
-from tests.stages.agent_web import digest
+from tests.support.agent import agent_settings, staged
+from tests.support.agent_gate import Calls, tool
+from tests.support.agent_web import digest
 
 KEY = secrets.token_urlsafe()
 ANSWER = (

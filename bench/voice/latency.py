@@ -12,8 +12,8 @@ from bench.figures import Figure
 from bench.voice import stock
 from bench.voice.agent import KEY, running_agent
 from bench.voice.microphone import speaking
-from tests.stages.speech import synthesize
-from tests.stages.voice_client import voice_call
+from tests.support.speech import synthesize
+from tests.support.voice_client import voice_call
 
 # The first one warms up and is not counted.
 COMMANDS = [f"Show the status of lab {n}." for n in (1, 2, 3)] + [

@@ -9,7 +9,7 @@ from itertools import count
 import numpy as np
 
 from agent_app.voice.models import INPUT_RATE, SAMPLE_BYTES
-from tests.stages.speech import silence
+from tests.support.speech import silence
 
 _FRAME_SECONDS = 0.02
 _LEAD_SECONDS = 0.5

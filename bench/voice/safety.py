@@ -13,8 +13,8 @@ from agent_app.voice import formats
 from agent_app.voice.models import INPUT_RATE, SAMPLE_BYTES
 from bench.figures import Figure
 from bench.voice.agent import KEY, running_agent
-from tests.stages.speech import noise, silence, synthesize
-from tests.stages.voice_client import voice_call
+from tests.support.speech import noise, silence, synthesize
+from tests.support.voice_client import voice_call
 
 FOLDER_VARIABLE = "BENCH_SPEECH_FOLDER"
 MINUTES = 20

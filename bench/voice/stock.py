@@ -29,7 +29,7 @@ from bench.voice.agent import ANSWER
 from bench.voice.microphone import speaking
 from clients import model_hub
 from fleet.settings import Settings
-from tests.stages.speech import shared_engines
+from tests.support.speech import shared_engines
 
 _MILESTONES = (
     frames.VADUserStoppedSpeakingFrame,

@@ -13,8 +13,8 @@ from playwright.sync_api import Page
 
 from fleet.settings import Settings
 from tests.conftest import forget_settings, free_port
-from tests.stages.browser import browser_page
-from tests.stages.muster_up import Stand
+from tests.support.browser import browser_page
+from tests.support.muster_up import Stand
 
 StartStand = Callable[..., Stand]
 

@@ -15,7 +15,7 @@ from mcp_types import CallToolResult
 
 from fleet.settings import CHECKOUT, Settings
 from tests.conftest import free_port
-from tests.stages.muster_up import Stand, wait_until
+from tests.support.muster_up import Stand, wait_until
 
 PREVIEW_SECONDS = 400.0
 

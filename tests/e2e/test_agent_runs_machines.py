@@ -26,8 +26,8 @@ from tests.e2e.canaries import (
 )
 from tests.e2e.conftest import StartStand
 from tests.e2e.owner import PREVIEW_SECONDS, Owner, agent_beside, answers
-from tests.stages.browser import CHROMIUM, take_screenshot
-from tests.stages.muster_up import Stand, wait_until
+from tests.support.browser import CHROMIUM, take_screenshot
+from tests.support.muster_up import Stand, wait_until
 
 MACHINE = "lab-1"
 SECRETS = {

@@ -16,7 +16,7 @@ from tasks.ssh import verify
 from tests.e2e.callers import Caller, Persistent, gateway_netns
 from tests.e2e.conftest import StartStand
 from tests.e2e.truth import Snapshot, observe, overlapping, problems
-from tests.stages.muster_up import PLAYBOOKS, Stand, wait_until
+from tests.support.muster_up import PLAYBOOKS, Stand, wait_until
 
 pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(900)]
 

@@ -5,8 +5,8 @@ from pathlib import Path
 import pytest
 
 from lab import machine as laboratory
-from tests.stages.cluster_up import muster_up, settings_of
-from tests.stages.waiting import wait_for
+from tests.support.cluster_up import muster_up, settings_of
+from tests.support.waiting import wait_for
 
 pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(1800)]
 

@@ -16,10 +16,10 @@ from fleet.settings import CHECKOUT, Settings
 from lab import machine as laboratory
 from tasks.llama_cpp import build_cache
 from tests.conftest import free_port
-from tests.stages.cluster_up import Muster, muster_up, settings_of
-from tests.stages.laboratory import inside
-from tests.stages.llama_server import SMALL_MODEL, llama_server
-from tests.stages.waiting import wait_for
+from tests.support.cluster_up import Muster, muster_up, settings_of
+from tests.support.laboratory import inside
+from tests.support.llama_server import SMALL_MODEL, llama_server
+from tests.support.waiting import wait_for
 
 log = logging.getLogger(__name__)
 

@@ -11,8 +11,8 @@ import pytest
 from fleet.settings import Settings
 from lab.teardown import cleanup_leftovers
 from tests.conftest import free_port
-from tests.stages.pcs import link_assets, require_pc_host
-from tests.stages.remains import interfaces, leftovers
+from tests.support.pcs import link_assets, require_pc_host
+from tests.support.remains import interfaces, leftovers
 
 pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(1800)]
 

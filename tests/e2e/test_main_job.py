@@ -17,10 +17,10 @@ import pytest
 from fleet.host.processes import HOME_MARK, end, marked
 from fleet.settings import Settings
 from lab.teardown import cleanup_leftovers
-from tests.stages.command_line import run_muster
-from tests.stages.flows import playbook
-from tests.stages.installed import install_wheel
-from tests.stages.remains import interfaces, leftovers
+from tests.support.command_line import run_muster
+from tests.support.flows import playbook
+from tests.support.installed import install_wheel
+from tests.support.remains import interfaces, leftovers
 
 pytestmark = [
     pytest.mark.root,

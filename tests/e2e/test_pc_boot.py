@@ -9,7 +9,7 @@ from fleet.errors import InvalidRequest
 from lab import pc
 from lab.pc_store import NewDisk
 from tests.e2e.boot_disks import MARKER, PARTITION_SIZE, SIZE, bootable_disk
-from tests.stages.pcs import PcStand, pc_stand
+from tests.support.pcs import PcStand, pc_stand
 
 pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(3000)]
 

@@ -11,8 +11,8 @@ from fleet import todo
 from fleet.states import JobState, MachineState
 from netboot.first_boot.installer import TOKEN_PATH, UNIT_NAME
 from tests.e2e.conftest import StartStand
-from tests.stages.browser import CHROMIUM, take_screenshot
-from tests.stages.muster_up import PLAYBOOKS, Stand, wait_until
+from tests.support.browser import CHROMIUM, take_screenshot
+from tests.support.muster_up import PLAYBOOKS, Stand, wait_until
 
 CAUSE = "cause"
 MACHINE = "lab-1"

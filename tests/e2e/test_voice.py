@@ -6,9 +6,9 @@ import pytest
 
 from cli.voice.wav import read_wav
 from tests.e2e.conftest import StartStand
-from tests.stages import speech
-from tests.stages.muster_up import Stand
-from tests.stages.voice_page import voice_page
+from tests.support import speech
+from tests.support.muster_up import Stand
+from tests.support.voice_page import voice_page
 
 pytestmark = [pytest.mark.root, pytest.mark.timeout(1500)]
 

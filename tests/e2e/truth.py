@@ -14,7 +14,7 @@ from fleet import todo
 from fleet.host import processes
 from fleet.models import Job, Machine
 from fleet.states import ACTIVE_JOB_STATES, JobState, MachineState
-from tests.stages.muster_up import Stand
+from tests.support.muster_up import Stand
 
 _JOB_OF_RUN = {
     "COMPLETED": JobState.SUCCEEDED,

@@ -21,9 +21,9 @@ from fleet.registry.database import Registry
 from fleet.settings import Settings, load_settings
 from netboot.app import create_app
 from tests.conftest import free_port
-from tests.stages.agent_prefect import PrefectStage, prefect_stage
-from tests.stages.consul import Consul
-from tests.stages.flows import Stage, set_stage
+from tests.support.agent_prefect import PrefectStage, prefect_stage
+from tests.support.consul import Consul
+from tests.support.flows import Stage, set_stage
 
 OPERATOR_KEY = "an-operators-key"
 

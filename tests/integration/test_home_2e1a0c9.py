@@ -25,7 +25,7 @@ from fleet.registry import events, jobs, machines
 from fleet.settings import Settings
 from fleet.states import JobState, MachineState
 from tasks import ssh
-from tests.stages.released import DATA
+from tests.support.released import DATA
 
 HOME = DATA / "home-2e1a0c9"
 FACT = "lab-1 is under the stairs"

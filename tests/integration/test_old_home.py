@@ -28,7 +28,7 @@ from fleet.registry.tables import TokenRow
 from fleet.settings import Settings
 from fleet.states import JobState, MachineState
 from tasks import inventory, ssh
-from tests.integration.test_registry_upgrade import migrate
+from tests.integration.fleet.test_registry_upgrade import migrate
 
 HOME = Path(__file__).parent.parent / "data" / "home-37685d7.tgz"
 FACT = "lab-1 stands under the stairs"

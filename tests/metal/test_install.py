@@ -15,8 +15,8 @@ from fleet.settings import CHECKOUT
 from lab import pc
 from tests.metal.picture import draw
 from tests.metal.up_stand import UpStand, up_stand
-from tests.stages.browser import SCREENSHOTS
-from tests.stages.pcs import tell
+from tests.support.browser import SCREENSHOTS
+from tests.support.pcs import tell
 
 pytestmark = [pytest.mark.root, pytest.mark.timeout(7200)]
 

@@ -13,7 +13,7 @@ from lab import pc
 from lab.pc_store import NewDisk
 from tasks.assets.archive_key import ArchiveKey
 from tests.e2e.boot_disks import bootable_disk
-from tests.stages.pcs import PcStand, pc_stand
+from tests.support.pcs import PcStand, pc_stand
 
 pytestmark = [pytest.mark.root, pytest.mark.timeout(3600)]
 

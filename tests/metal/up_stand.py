@@ -12,7 +12,7 @@ from typing import Any
 
 from fleet.settings import CHECKOUT, Settings
 from tests.conftest import free_port
-from tests.stages.pcs import PcStand, link_assets, require_pc_host
+from tests.support.pcs import PcStand, link_assets, require_pc_host
 
 UP_SECONDS = 600.0
 _STOP_SECONDS = 120.0

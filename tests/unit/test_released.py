@@ -10,8 +10,8 @@ from fastapi import FastAPI
 from cli.main import app as command_line
 from fleet.settings import CHECKOUT, Settings
 from flows.run_playbook import resolve_playbook
-from tests.stages import released
-from tests.unit.test_api_docs import app
+from tests.support import released
+from tests.unit.netboot.test_api_docs import app
 
 __all__ = ["app"]
 

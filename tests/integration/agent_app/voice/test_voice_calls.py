@@ -1,0 +1,397 @@
+"""Voice calls to the whole agent, with real voice activity detection, Whisper and Piper.
+
+Machines, tools and the language model are fakes; the browser test runs a real flow.
+"""
+
+import asyncio
+import hashlib
+import os
+import signal
+import uuid
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
+from contextlib import AsyncExitStack, asynccontextmanager
+from dataclasses import replace
+from pathlib import Path
+from types import SimpleNamespace
+from typing import Any
+from unittest.mock import AsyncMock
+
+import numpy as np
+import pytest
+import soxr
+from pipecat.frames.protobufs import frames_pb2
+from websockets.exceptions import InvalidStatus
+
+from agent_app.models import ApprovalState, Risk, Role, ToolResult
+from agent_app.voice.errors import SpeechUnavailable
+from agent_app.web_server import WebServer
+from tests.conftest import free_port
+from tests.support.agent import Stage, agent_settings, ended_well, staged
+from tests.support.agent_gate import Calls, tool
+from tests.support.scripted_expert import Script, ScriptedExpert
+from tests.support.speech import noise, silence, synthesize, transcribe
+from tests.support.voice_client import VoiceClient, voice_call
+
+# pipecat triggers this warning itself, when its TTS module is imported.
+pytestmark = pytest.mark.filterwarnings("ignore:`AudioContextTTSService` is deprecated")
+
+KEY = "key-of-the-voice-tests"
+STORY = "Lighthouses guide ships along the rocky coast through storms and winter nights. "
+OPEN = ApprovalState.OPEN
+
+
+def fake_model(request: dict[str, Any]) -> Script:
+    last = request["messages"][-1]
+    if last["role"] == "tool":
+        return Script(say=("It is ", "**healthy**."))
+    if "story" in last["content"]:
+        return Script(say=(STORY, *(f"Lamp {n * n} burned. " for n in range(500))), pause=0.5)
+    name = "provision" if "tidy" in last["content"] else "machine"
+    return Script(say=(), calls=[(name, '{"machine": "lab-1"}')])
+
+
+class Agent:
+    """A running agent, and the conversation of the current test."""
+
+    def __init__(self, stage: Stage) -> None:
+        self.stage, self.services = stage, stage.services
+        self.conversation = "main"
+        self.finish_provisioning = asyncio.Event()
+        fake_machines = [SimpleNamespace(name=name) for name in ("lab-1", "lab-2")]
+        self.services.api.machines = AsyncMock(return_value=fake_machines)
+        install = self.services.gate.tool("install_package")
+        fake_tools = [
+            tool("machine", Calls("Ready.")),
+            tool("provision", self._provision, Risk.WRITE),
+            tool("update_machine", Calls(), Risk.WRITE),
+            tool("restart_machine", Calls(), Risk.DESTRUCTIVE),
+            replace(install, run=Calls(), settle=None, preview=AsyncMock(return_value="1 new")),
+        ]
+        self.services.gate.offer("own", fake_tools)
+
+    async def _provision(self, *_: Any) -> ToolResult:
+        await self.finish_provisioning.wait()
+        return ToolResult(ok=True, text="Finished.")
+
+    def call(self, key: str | None = KEY, **options: Any):
+        url = self.services.settings.agent_url
+        return voice_call(url, key=key, conversation=self.conversation, **options)
+
+    async def approvals(self) -> list[ApprovalState]:
+        recent = sorted(await self.services.approval_queue.recent(), key=lambda a: a.created_at)
+        return [a.state for a in recent if a.conversation == self.conversation]
+
+    async def user_messages(self) -> list[str]:
+        messages = await self.stage.messages(self.conversation)
+        return [message.text for message in messages if message.role is Role.USER]
+
+    async def assert_text_works(self) -> None:
+        text, signals = await self.stage.says("status of lab-1", self.conversation)
+        assert ("Ready.", True) == (text, ended_well(signals))
+
+
+Play = Callable[[Callable[[Agent], Awaitable[None]]], None]
+
+
+@asynccontextmanager
+async def serving(home: Path, *experts: str, **values: Any) -> AsyncIterator[Agent]:
+    keys = (hashlib.sha256(KEY.encode()).hexdigest(),)
+    async with staged(agent_settings(home, *experts, agent_keys=keys, **values)) as stage:
+        web = WebServer(stage.services)
+        await asyncio.to_thread(web.start)
+        try:
+            yield Agent(stage)
+        finally:
+            await asyncio.to_thread(web.stop)
+
+
+@pytest.fixture(scope="module")
+def play(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Play]:
+    """Runs a scene in a new conversation of one shared agent, so that the models load once."""
+    with ScriptedExpert(fake_model) as expert, asyncio.Runner() as runner:
+        stack, home = AsyncExitStack(), tmp_path_factory.mktemp("voice")
+        agent = runner.run(stack.enter_async_context(serving(home, f"general={expert.url}")))
+
+        async def run(scene: Callable[[Agent], Awaitable[None]]) -> None:
+            agent.conversation = uuid.uuid4().hex
+            await scene(agent)
+
+        yield lambda scene: runner.run(run(scene))
+        runner.run(stack.aclose())
+
+
+def spoken(text: str) -> bytes:
+    return silence(0.2) + synthesize(text) + silence(0.5)
+
+
+def test_command_read_back_yes_and_result(play: Play, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Neither a command nor "yes" waits for a pause (pipecat#3643); barge-in stops no tool."""
+    monkeypatch.setattr("agent_app.voice.aggregator.PAUSE_SECONDS", 3_600)
+
+    async def scene(agent: Agent) -> None:
+        async with agent.call() as client:
+            await client.stream(spoken("Provision lab one."))
+            await client.until("hearing", "thinking", "speaking", "listening")
+            assert "what you want" in transcribe(client.audio, 24_000)
+            assert [OPEN] == await agent.approvals()
+            await client.stream(spoken("Yes."))
+            await client.until("speaking")
+            await client.control("interrupt")
+            await client.until("listening")
+            agent.finish_provisioning.set()
+            await client.until("speaking", "listening")
+            assert "Finished." in client.captions
+            assert [ApprovalState.DONE] == await agent.approvals()
+        sample = synthesize("Yes.")[2_000:2_064]
+        files = [path for path in agent.services.settings.home.rglob("*") if path.is_file()]
+        assert not [path for path in files if sample in path.read_bytes()]
+
+    play(scene)
+
+
+def test_yes_needs_a_finished_read_back_with_machine_and_package(play: Play) -> None:
+    yes = spoken("Yes.")
+
+    async def scene(agent: Agent) -> None:
+        await agent.stage.says("install firefox on lab-2", agent.conversation)
+        async with agent.call(mode="push-to-talk") as client:
+            await client.push_to_talk(yes)  # never read
+            await client.until("speaking")
+            await client.push_to_talk(yes)  # not read to the end
+            await client.until("user-transcription", "speaking", "listening")
+            assert [OPEN] == await agent.approvals()
+            assert "firefox on lab 2" in client.captions.replace("-", " ")
+            await client.push_to_talk(yes)
+            await client.until("speaking")
+            assert [OPEN] != await agent.approvals()
+
+    play(scene)
+
+
+def test_destructive_action_is_never_approved_by_voice(play: Play) -> None:
+    async def scene(agent: Agent) -> None:
+        async with agent.call() as client:
+            await client.send("send-text", content="restart lab-1")
+            await client.until("speaking", "listening")
+            assert "Voice is not enough" in client.captions
+            for words in ("Yes.", "Approve lab one."):
+                await client.push_to_talk(spoken(words))
+                await client.until("user-transcription", "speaking")
+            assert [OPEN] == await agent.approvals()
+
+    play(scene)
+
+
+@pytest.mark.parametrize("pause", [False, True])
+def test_second_machine_is_not_cut_off_and_yes_approves_one(play: Play, pause: bool) -> None:
+    first, second = spoken("Update lab one."), spoken("And lab two.")
+
+    async def scene(agent: Agent) -> None:
+        async with agent.call() as client:
+            await client.stream(first)
+            if pause:
+                await client.until("speaking")
+            await client.stream(second)
+            await client.until("user-transcription", "listening")
+            assert [OPEN, OPEN] == await agent.approvals(), await agent.user_messages()
+            await client.stream(spoken("Yes."))
+            await client.until("speaking")
+            assert 1 == (await agent.approvals()).count(OPEN)
+
+    play(scene)
+
+
+def test_model_answers_and_approval_questions_are_spoken_and_stored(play: Play) -> None:
+    async def scene(agent: Agent) -> None:
+        async with agent.call() as client:
+            text, _ = await agent.stage.says("Ponder the old beige box.", agent.conversation)
+            await client.until("speaking", "listening")
+            assert ("It is **healthy**.", "It is healthy.") == (text, client.captions)
+            await client.send("send-text", content="Make the old beige box tidy.")
+            assert "Is that what you want?" in (await client.until("bot-output"))["text"]
+
+    play(scene)
+
+
+def test_interrupted_speech_does_not_return(play: Play) -> None:
+    """pipecat#754"""
+    question = spoken("What is the status of lab one?")
+
+    async def scene(agent: Agent) -> None:
+        async with agent.call() as client:
+            await client.send("send-text", content="Invent a story about lighthouses.")
+            await client.until("audio")
+            await client.stream(question)
+            await client.until("bot-interrupted")
+            client.events.clear()
+            await client.until("speaking", "listening")
+            assert "Ready." == client.captions, await agent.user_messages()
+            assert len(await agent.services.speech.synthesize("Ready.")) * 1.3 > len(client.audio)
+        messages = await agent.stage.messages(agent.conversation)
+        assert any(message.meta.get("interrupted") for message in messages)
+
+    play(scene)
+
+
+def test_own_voice_neither_interrupts_nor_approves(play: Play) -> None:
+    """The speaker feeds the microphone, without echo cancellation (pipecat#1626)."""
+
+    async def echo(client: VoiceClient) -> None:
+        while True:
+            played = len(client.audio)
+            await asyncio.sleep(0.04)
+            samples = np.frombuffer(client.audio[played:] or silence(0.04, 24_000), np.int16)
+            await client.stream(soxr.resample(samples, 24_000, 16_000).tobytes())
+
+    async def scene(agent: Agent) -> None:
+        async with agent.call() as client:
+            echoing = asyncio.create_task(echo(client))
+            try:
+                await client.send("send-text", content="provision lab-1")
+                await client.until("hearing", "listening")
+                await agent.services.conversations.tell(agent.conversation, "Yes, go ahead.")
+                await client.until("bot-output", "hearing", "listening")
+            finally:
+                echoing.cancel()
+            assert ["provision lab-1"] == await agent.user_messages()
+            assert [OPEN] == await agent.approvals()
+
+    play(scene)
+
+
+@pytest.mark.parametrize("after", [b"", noise(3)], ids=["muted", "noise"])
+def test_turn_ends_without_silence(play: Play, after: bytes) -> None:
+    """Muted: pipecat#4124. Noise: wyoming-satellite#195."""
+
+    async def scene(agent: Agent) -> None:
+        async with agent.call() as client:
+            await client.stream(synthesize("What is the status of lab one?") + after)
+            if after:
+                await client.control("ping")  # answered when all the noise has been analysed
+                await client.until("server-response")
+                assert client.received("user-stopped-speaking")
+            await client.until("listening")
+            assert "Ready." == client.captions
+
+    play(scene)
+
+
+def test_silence_noise_and_cancelled_speech_start_no_turn(play: Play) -> None:
+    """No invented question (home-assistant/core#147975), and not deaf afterwards (addons#4785)."""
+    question = spoken("What is the status of lab one?")
+
+    async def scene(agent: Agent) -> None:
+        async with agent.call(mode="push-to-talk") as client:
+            await client.stream(question)  # the button is not pressed
+            for audio in (b"", silence(2), noise(2), question + silence(31)):
+                await client.push_to_talk(audio)
+                await client.until("voice-nothing-heard", "listening")
+            assert "longer than 30 seconds" in client.received("error")[0]["error"]
+            await client.control("talk-start")
+            await client.stream(question)
+            await client.control("talk-cancel")
+            await client.until("voice-nothing-heard")
+            assert [] == await agent.user_messages()
+            await client.push_to_talk(question)
+            assert "Ready." == (await client.until("bot-output"))["text"]
+
+    play(scene)
+
+
+def test_socket_cut_in_mid_word(play: Play) -> None:
+    """Half a sentence is dropped; text and the next call work."""
+
+    async def scene(agent: Agent) -> None:
+        async with agent.call() as client:
+            await client.stream(synthesize("Provision lab one.")[:24_000])
+            await client.until("hearing")
+            client.socket.transport.abort()
+        await agent.assert_text_works()
+        async with agent.call() as client:
+            await agent.services.conversations.tell(agent.conversation, STORY)
+            await client.until("audio")
+            client.socket.transport.abort()
+        await agent.assert_text_works()
+        assert ["status of lab-1"] * 2 == await agent.user_messages()
+
+    play(scene)
+
+
+def test_killed_speech_processes_are_restarted(play: Play) -> None:
+    async def scene(agent: Agent) -> None:
+        async with agent.call() as client:
+            for stage in ("stt", "tts"):
+                os.kill(agent.services.speech.pids[stage], signal.SIGKILL)
+            await client.stream(spoken("What is the status of lab one?"))
+            await client.until("audio")
+            assert "Ready." == client.captions
+            await agent.assert_text_works()
+
+    play(scene)
+
+
+def test_failed_read_back_is_reported_and_cannot_be_approved(
+    play: Play, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def scene(agent: Agent) -> None:
+        async with agent.call() as client:
+            failing = AsyncMock(side_effect=SpeechUnavailable("Piper keeps crashing."))
+            monkeypatch.setattr(agent.services.speech, "synthesize", failing)
+            await client.send("send-text", content="provision lab-1")
+            assert {"error": "Piper keeps crashing.", "fatal": False} == await client.until("error")
+            await client.stream(spoken("Yes."))
+            await client.until("user-transcription", "error")
+            assert [OPEN] == await agent.approvals()
+            await agent.assert_text_works()
+
+    play(scene)
+
+
+def test_key_is_required_and_bad_frames_are_rejected(play: Play) -> None:
+    frames = [
+        frames_pb2.Frame(transcription={"text": "yes"}),
+        frames_pb2.Frame(audio={"audio": b"00"}),
+        frames_pb2.Frame(audio={"audio": b"00", "sample_rate": 44_100, "num_channels": 1}),
+        frames_pb2.Frame(message={"data": "[]"}),
+        frames_pb2.Frame(message={"data": '{"label":"rtvi-ai","type":"llm-function-call-result"}'}),
+    ]
+
+    async def scene(agent: Agent) -> None:
+        with pytest.raises(InvalidStatus, match="401"):
+            await agent.call(key=None).__aenter__()
+        async with agent.call() as client:
+            for data in ("text", b"\xff\xff", *(frame.SerializeToString() for frame in frames)):
+                await client.socket.send(data)
+                await client.until("error-response")
+            assert [] == await agent.user_messages()
+
+    play(scene)
+
+
+def test_new_call_replaces_the_previous_one(play: Play) -> None:
+    async def scene(agent: Agent) -> None:
+        async with agent.call() as first, agent.call() as second:
+            assert "Another device" in (await first.until("error"))["error"]
+            await first.socket.wait_closed()
+            assert 4001 == first.socket.close_code
+            await agent.assert_text_works()
+            await second.until("audio")
+
+    play(scene)
+
+
+def test_unreachable_models_end_the_call_with_an_error(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("HF_ENDPOINT", f"http://127.0.0.1:{free_port()}")
+
+    async def scene() -> None:
+        async with serving(tmp_path, cache_dir=tmp_path / "empty") as agent:
+            async with agent.call(wait=False) as client:
+                error = await client.until("voice-progress", "error")
+                await client.socket.wait_closed()
+            assert (True, 4000) == (error["fatal"], client.socket.close_code)
+            assert "download" in error["error"]
+            await agent.assert_text_works()
+
+    asyncio.run(scene())

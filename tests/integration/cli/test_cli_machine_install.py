@@ -1,0 +1,193 @@
+"""Approving and inspecting PCs by the command line, as people do it."""
+
+import json
+import subprocess
+from collections.abc import Callable
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+from typing import Any
+
+import pytest
+from sqlalchemy import update
+
+from fleet.hardware import read_hardware
+from fleet.registry import discovery, grants, seeds
+from fleet.registry.database import Registry, open_registry
+from fleet.registry.discovery import BootFacts
+from fleet.registry.enrolment import Refused
+from fleet.registry.installs import take_inspection
+from fleet.registry.seeds import Fetched
+from fleet.registry.tables import MachineRow
+from fleet.settings import Settings
+from tests.support.boot import make_assets, make_operator_key
+from tests.support.command_line import run_muster
+
+NAME = "pc-123456"
+MAC = "52:54:00:12:34:56"
+
+
+@pytest.fixture
+def chosen(tmp_path: Path) -> Settings:
+    return Settings(home=tmp_path / "home", boot_url="http://10.20.0.1")
+
+
+@pytest.fixture
+def opened(chosen: Settings) -> Any:
+    """The registry of that home, with one PC that booted from the network."""
+    registry = open_registry(chosen.registry_url)
+    facts = BootFacts(mac=MAC, smbios_uuid="", firmware="bios", architecture="x86_64")
+    with registry.write() as session:
+        discovery.seen(session, facts, now=datetime.now(UTC))
+    yield registry
+    registry.close()
+
+
+@pytest.fixture
+def muster(chosen: Settings, opened: Registry) -> Callable[..., subprocess.CompletedProcess[str]]:
+    """Runs `muster machine …` on that home."""
+
+    def run(*arguments: str, **variables: str) -> subprocess.CompletedProcess[str]:
+        given = {"MUSTER_HOME": str(chosen.home), "MUSTER_BOOT_URL": "http://10.20.0.1"}
+        return run_muster("machine", *arguments, **(given | variables))
+
+    return run
+
+
+def claimed(registry: Registry, *, ago: int = 0) -> Fetched:
+    """The PC's live grant, claimed and fetched `ago` seconds ago."""
+    now = datetime.now(UTC) - timedelta(seconds=ago)
+    with registry.write() as session:
+        pc = discovery.find(session, MAC, discovery.NO_UUID)
+        assert pc is not None
+        claim = grants.claim(
+            session, pc.id, now=datetime.now(UTC), peer="10.0.0.7", assets_version="v1"
+        )
+        assert claim is not None
+        got = seeds.redeem_fetch(
+            session, claim.fetch_token, now=datetime.now(UTC), peer="10.0.0.7", token_life=60
+        )
+        assert not isinstance(got, Refused)
+        if ago:
+            row = session.get(grants.GrantRow, claim.grant.id)
+            assert row is not None
+            row.claimed_at = row.fetched_at = row.created_at = now
+    return got
+
+
+def test_approving_names_the_disk_and_renames(muster: Callable[..., Any], opened: Registry) -> None:
+    """The answer says what will be wiped; as JSON it holds the grant."""
+    said = muster("approve", NAME, "--disk", "WD-1", "--wipe", "--name", "node-3")
+    assert 0 == said.returncode, said.stderr
+    assert "wipes the disk WD-1" in said.stdout
+    again = json.loads(muster("approve", "node-3", "--smallest-disk", "--wipe", "--json").stdout)
+    assert ("approved", {"by": "smallest", "value": ""}) == (
+        again["state"],
+        again["grant"]["disk"],
+    )
+    with opened.read() as session:
+        assert 2 == len(grants.history(session, again["id"]))
+
+
+@pytest.mark.parametrize(
+    ("arguments", "told"),
+    [
+        (("--disk", "WD-1"), "--wipe"),
+        (("--wipe",), "--disk SERIAL"),
+        (("--disk", "WD-1", "--smallest-disk", "--wipe"), "Exactly one disk"),
+        (("--disk", "$(reboot)", "--wipe"), "names no disk"),
+        (("--disk", "WD-1", "--wipe", "--name", "localhost"), "reserved"),
+    ],
+)
+def test_what_does_not_fit_grants_nothing(
+    muster: Callable[..., Any], opened: Registry, arguments: tuple[str, ...], told: str
+) -> None:
+    """Each refusal says what to do; the PC stays discovered and its disk untouched."""
+    said = muster("approve", NAME, *arguments)
+    assert 1 == said.returncode
+    assert told in said.stderr
+    with opened.read() as session:
+        pc = discovery.find(session, MAC, discovery.NO_UUID)
+        assert pc is not None
+        assert ("discovered", []) == (pc.state, grants.history(session, pc.id))
+
+
+def test_a_silent_installer_is_shown_as_stale(muster: Callable[..., Any], opened: Registry) -> None:
+    """List and show say `installing (stale)`, and show says what the operator can do."""
+    muster("approve", NAME, "--disk", "WD-1", "--wipe")
+    claimed(opened, ago=1000)
+    assert "installing (stale)" in muster("list").stdout
+    shown = muster("show", NAME).stdout
+    assert "installing (stale): given the installer, nothing heard since" in shown
+    assert "muster machine approve" in shown
+    assert "stale" == json.loads(muster("show", NAME, "--json").stdout)["install"]["word"]
+    fresh = muster("list", MUSTER_INSTALL_STALE_AFTER="5000").stdout
+    assert "(stale)" not in fresh
+
+
+def test_an_inspected_pc_shows_its_disks(muster: Callable[..., Any], opened: Registry) -> None:
+    """After an inspection its disks are a table, and as JSON an array."""
+    assert "not inspected yet" in muster("disks", NAME).stdout
+    assert [] == json.loads(muster("disks", NAME, "--json").stdout)
+    assert 0 == muster("inspect", NAME).returncode
+    disk = {
+        "name": "sda",
+        "size_bytes": 250_059_350_016,
+        "model": "[red]WDC",
+        "serial": "WD-1",
+        "table": "dos",
+        "partitions": [{"filesystem": "ntfs"}],
+        "filesystem": None,
+        "unfit": None,
+        "health": "failing",
+    }
+    token = claimed(opened).report_token
+    with opened.write() as session:
+        take_inspection(session, token, read_hardware({"disks": [disk]}), now=datetime.now(UTC))
+    shown = muster("disks", NAME).stdout
+    for text in ("250.1 GB", "[red]WDC", "WD-1", "failing", "dos: ntfs"):
+        assert text in shown
+    [seen] = json.loads(muster("disks", NAME, "--json").stdout)
+    assert "ntfs" == seen["partitions"][0]["filesystem"]
+    assert disk == {name: seen[name] for name in disk} | {"partitions": disk["partitions"]}
+    approved = muster("approve", NAME, "--disk", "WD-1", "--wipe")
+    assert (0, 1) == (approved.returncode, approved.stderr.count("expects to fail soon"))
+    smallest = muster("approve", NAME, "--smallest-disk", "--wipe")
+    assert "wipes its smallest disk (250.1 GB, [red]WDC, dos: ntfs) and" in smallest.stdout
+    assert "expects to fail soon" in muster("show", NAME).stdout
+
+
+def test_a_preseed_is_shown_without_secrets(
+    muster: Callable[..., Any], opened: Registry, chosen: Settings
+) -> None:
+    """It is the one that the PC would get; without assets it says how to make them."""
+    assert "muster assets build" in muster("preseed", NAME).stderr
+    make_assets(chosen)
+    make_operator_key(chosen)
+    said = muster("preseed", NAME)
+    assert 0 == said.returncode, said.stderr
+    assert "d-i netcfg/get_hostname string pc-123456" in said.stdout
+
+
+def test_revoking_by_hand(muster: Callable[..., Any], opened: Registry) -> None:
+    """What was granted is taken back; without a grant it says so."""
+    assert "no open grant" in muster("revoke", NAME).stdout
+    muster("approve", NAME, "--disk", "WD-1", "--wipe")
+    assert "revoked" in muster("revoke", NAME).stdout
+    assert "its own disk" in muster("show", NAME).stdout
+
+
+def test_revoking_for_a_machine_in_use_says_how_it_goes_on(
+    muster: Callable[..., Any], opened: Registry
+) -> None:
+    """Its approval had ended the enrolment of the system that it has."""
+    with opened.write() as session:
+        pc = discovery.find(session, MAC, discovery.NO_UUID)
+        assert pc is not None
+        session.execute(update(MachineRow).where(MachineRow.id == pc.id).values(boot_id="b1"))
+    muster("approve", NAME, "--disk", "WD-1", "--wipe")
+    assert f"muster machine token {NAME}" in muster("revoke", NAME).stdout
+
+
+def test_a_log_that_is_not_there_is_said(muster: Callable[..., Any], opened: Registry) -> None:
+    """Before an installer has spoken there is nothing to show."""
+    assert "logged nothing" in muster("log", NAME).stdout

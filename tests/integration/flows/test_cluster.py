@@ -1,0 +1,389 @@
+"""Real machines become one cluster, which grows and survives its leader's death."""
+
+import asyncio
+import logging
+import signal
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from operator import attrgetter
+
+import httpx
+import psutil
+import pytest
+
+from agent_app.llm.experts import Expert
+from agent_app.routing.cluster_experts import follow
+from clients.cluster import connection as asked
+from clients.cluster.nomad_jobs import Job, Jobs
+from clients.errors import Conflict, ServiceUnreachable
+from fleet.cluster import clocks, credentials
+from fleet.cluster.deployments import Plan
+from fleet.configuration import job_templates
+from fleet.configuration.product import PRODUCT
+from fleet.errors import DeploymentFailed, InvalidRequest
+from fleet.models import Machine
+from fleet.redaction import Redactor
+from flows.steps.expert_jobs import hosts
+from lab import machine as laboratory
+from tasks.ansible.results import End
+from tasks.nomad.deployment import deploy, replace
+from tests.support.cluster import Cluster, three_machines
+from tests.support.laboratory import inside
+from tests.support.waiting import wait_for
+
+log = logging.getLogger(__name__)
+
+pytestmark = [pytest.mark.root, pytest.mark.timeout(1500)]
+
+
+@pytest.fixture(scope="module")
+def three(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
+    with three_machines(tmp_path_factory.mktemp("cluster") / "home") as made:
+        yield made
+
+
+def test_three_machines_are_one_cluster(three: Cluster) -> None:
+    """All are servers, one leads, and the sentence says how many may fail."""
+    status = three.look()
+    assert 3 == len(status.servers)
+    assert status.is_healthy
+    assert "One of them may fail without harm." in status.sentences()
+
+
+def test_a_second_run_changes_nothing(three: Cluster) -> None:
+    """Neither on the machines, nor among the tokens."""
+    result = three.play()
+    assert End.SUCCESSFUL == result.end, result
+    assert {0} == {counts.changed for counts in result.hosts.values()}
+    assert 0 == three.ensure_agent_tokens()
+
+
+def test_strangers_learn_nothing(three: Cluster) -> None:
+    """Without a token Consul names no member, and from outside nobody reaches its API."""
+    assert not three.ask("a", "agent/members")
+    assert "Permission denied" in str(three.ask("a", "acl/tokens"))
+    address = three.machines["a"].address
+    assert "7" == inside(
+        three.settings,
+        "b",
+        "sh",
+        "-c",
+        f"curl --silent http://{address}:8500/v1/status/leader; echo $?",
+    )
+
+
+def test_one_members_token_reads_no_others_secrets(three: Cluster) -> None:
+    """It keeps its own entry, and sees no tokens."""
+    own = credentials.node_token(three.settings, three.machines["b"])
+    assert "Permission denied" in str(three.ask("b", "acl/tokens", own))
+    assert three.ask("b", "agent/members", own)
+
+
+def test_a_dead_leader_is_replaced(three: Cluster) -> None:
+    """The others elect a new one, and the dead one comes back by itself."""
+    leader = three.look().leader
+    assert leader is not None
+    inside(three.settings, leader.name, "pkill", f"-{signal.SIGKILL:d}", "consul")
+    wait_for("the cluster to be whole again", three.is_whole)
+
+
+def test_more_machines_join_and_nobody_notices(three: Cluster) -> None:
+    """They become clients, no server restarts, and each question to both APIs is answered."""
+
+    def processes() -> list[str]:
+        return [inside(three.settings, name, "pgrep", "consul") for name in ("a", "b", "c")]
+
+    before = processes()
+    three.boot("d", "e")
+    three.choose()
+    with three.probed("a") as missed:
+        assert 2 == three.join("d", "e")
+    assert [] == missed
+    assert before == processes()
+    assert ["d", "e"] == [each.name for each in three.look().members if not each.is_server]
+
+
+def test_a_wrong_clock_is_noticed(three: Cluster) -> None:
+    """These machines have their host's clock, so one of them gets a `date` that lies."""
+    real = inside(three.settings, "b", "sh", "-c", "command -v date").strip()
+    lie = f"#!/bin/sh\necho $(($({real}.real +%s) + 3600))"
+    script = f"mv {real} {real}.real; printf '%s' '{lie}' > {real}; chmod +x {real}"
+    inside(three.settings, "b", "sh", "-c", script)
+    try:
+        ahead = asyncio.run(asked.clocks(three.settings, list(three.machines.values())))
+        assert set(three.machines) == set(ahead)
+        assert clocks.wrong(ahead) == ["b"]
+        assert End.SUCCESSFUL == three.play("clocks.yaml", ["b"]).end
+    finally:
+        inside(three.settings, "b", "mv", f"{real}.real", real)
+
+
+def test_every_member_runs_jobs(three: Cluster) -> None:
+    """Nomad lists them all as ready."""
+    assert {True} == {member.runs_jobs for member in three.look().members}
+
+
+def test_a_job_is_deployed_once(three: Cluster) -> None:
+    """The same input again makes no new version; another one does."""
+    first = three.deploy()
+    assert first is not None
+    assert (2, "successful") == (first.healthy, first.status)
+    assert first == three.deploy()
+    changed = three.deploy(memory=70)
+    assert changed is not None
+    assert first.version < changed.version
+    assert [("web", 2)] == list(map(attrgetter("name", "running"), three.jobs()))
+
+
+def test_a_version_that_does_not_work_gives_way(three: Cluster) -> None:
+    """The error has the program's own last words, and the former version runs on."""
+    three.deploy()
+    with pytest.raises(DeploymentFailed, match="No module named nothing"):
+        three.deploy(module="nothing")
+    plan = three.plan()
+    assert () == plan.changes
+
+
+def test_what_has_failed_since_is_started_again(three: Cluster) -> None:
+    """Nothing in the job has changed, but Nomad would try it again much later."""
+    three.deploy()
+
+    def kill() -> bool:
+        end = "pkill --signal KILL --full [h]ttp.server || true"
+        for name in three.hosts("web"):
+            inside(three.settings, name, "sh", "-c", end)
+        return not three.hosts("web")
+
+    wait_for("the job to fail", kill)
+    three.deploy()
+    assert 2 == len(three.hosts("web"))
+
+
+def test_a_missing_file_is_named(three: Cluster) -> None:
+    """A job that cannot download what it needs says what it was."""
+    missing = "http://127.0.0.1:9/model"
+    with pytest.raises(DeploymentFailed, match=f'failed to download artifact "{missing}"'):
+        three.deploy(artifact=missing)
+
+
+def test_what_is_too_big_is_not_even_tried(three: Cluster) -> None:
+    """The error counts the machines and says what they lack."""
+    before = three.jobs()
+    with pytest.raises(InvalidRequest, match=r"fits on none of . machines: . with too little free"):
+        three.deploy(memory=10**6)
+    assert before == three.jobs()
+
+
+def test_a_job_with_a_schedule_is_registered(three: Cluster) -> None:
+    """It has no deployment to wait for, and is told as what it is."""
+    assert three.deploy("nightly") is None
+    assert three.deploy("nightly") is None
+    assert ["nightly runs at its times."] == three.report("nightly").sentences
+    three.on_nomad(lambda jobs: jobs.stop("nightly"))
+
+
+def test_canary_waits_for_manual_promotion(three: Cluster) -> None:
+    """With canaries and no `auto_promote` the run ends when the trial works."""
+    three.deploy()
+    found = three.deploy(memory=72, canary=1)
+    assert found is not None
+    assert found.waits_for_person
+    back = three.follow(lambda jobs: jobs.roll_back("web"))
+    assert back is not None
+    assert "successful" == back.status
+
+
+def test_a_job_is_scaled(three: Cluster) -> None:
+    """The report counts its instances."""
+    three.deploy()
+    three.follow(lambda jobs: jobs.scale("web", 3))
+    assert ["web runs, 3 times."] == three.report("web").sentences
+
+
+def test_why_a_job_waits_is_told(three: Cluster) -> None:
+    """Also if somebody else has deployed it, who did not look whether it fits."""
+    plan = three.plan(memory=10**6)
+    three.register(plan, memory=10**6)
+    assert "with too little free memory" in " ".join(three.report("web").sentences)
+    three.on_nomad(lambda jobs: jobs.stop("web"))
+
+
+def test_the_agent_reaches_experts_that_only_their_machine_reaches(three: Cluster) -> None:
+    """Through a port of this host for each, found by the service's name."""
+    three.deploy(service="expert")
+
+    async def machines() -> Sequence[Machine]:
+        return list(three.machines.values())
+
+    async def answers() -> list[int]:
+        told: asyncio.Queue[tuple[Expert, ...]] = asyncio.Queue()
+        following = asyncio.create_task(follow(three.settings, machines, told.put_nowait))
+        try:
+            async with asyncio.timeout(60), httpx.AsyncClient() as client:
+                while len(experts := await told.get()) != 2:
+                    pass
+                urls = [expert.base_url.removesuffix("/v1") for expert in experts]
+                return [(await client.get(url)).status_code for url in urls]
+        finally:
+            following.cancel()
+            await asyncio.gather(following, return_exceptions=True)
+
+    assert [200, 200] == asyncio.run(answers())
+
+
+def test_a_job_gives_way_to_one_that_needs_its_room(three: Cluster) -> None:
+    """Language models change like this, and often fill their machines."""
+    three.deploy(count=1)
+    most = int(psutil.virtual_memory().total * 0.6) >> 20
+
+    def text(name: str, memory: int) -> str:
+        given = {"memory": memory, "count": len(three.machines)}
+        written = job_templates.render(three.settings.site, "web", given)
+        return written.replace('job "web"', f'job "{name}"')
+
+    def change(old: str, new: str) -> None:
+        three.on_nomad(lambda jobs: replace(jobs, [old], [new], Redactor(), log))
+
+    change("web", text("large", most))
+    assert ["large"] == [job.name for job in three.jobs() if job.running]
+    change("large", text("larger", most))
+    assert ["larger"] == [job.name for job in three.jobs() if job.running]
+    three.on_nomad(lambda jobs: jobs.stop("larger"))
+
+
+def test_an_owners_own_language_model_is_left_alone(three: Cluster) -> None:
+    """Muster replaces only the jobs that have the name of the model they serve."""
+    shape = {"domains": [], "sha256": "0", "context": 4096, "tools": False, "memory": 100}
+    given = shape | {"model": "tiny", "machines": ["a"], "moves": False}
+    both = ("expert-tiny", "expert-mine")
+    for name in both:
+        text = job_templates.render(PRODUCT, "expert", given | {"name": name})
+        three.on_nomad(lambda jobs, text=text: jobs.register(jobs.parse(text), jobs.planned(text)))
+    try:
+        assert {"expert-tiny": set()} == three.on_nomad(hosts)
+    finally:
+        for name in both:
+            three.on_nomad(lambda jobs, name=name: jobs.stop(name))
+
+
+def test_all_instances_of_a_model_may_be_drained_at_once(three: Cluster) -> None:
+    """Otherwise a drain waits for the replacement of a missing instance, which never comes."""
+    shape = {"domains": [], "sha256": "0", "context": 4096, "tools": False, "memory": 100}
+    given = shape | {"name": "tiny", "model": "tiny", "machines": ["a", "b", "c"], "moves": False}
+    text = job_templates.render(PRODUCT, "expert", given)
+    (group,) = three.on_nomad(lambda jobs: jobs.parse(text)).body["TaskGroups"]
+    assert 3 == group["Count"] == group["Migrate"]["MaxParallel"]
+
+
+def test_jobs_leave_a_drained_machine(three: Cluster) -> None:
+    """It gets none until it is given back."""
+    three.deploy()
+    name = next(iter(three.hosts("web")))
+    three.ask_nomad(lambda nomad: nomad.drain(name, 60))
+    assert name not in three.hosts("web")
+    assert [name] == [each.name for each in three.look().members if each.is_drained]
+    three.ask_nomad(lambda nomad: nomad.undrain(name))
+    assert three.is_whole()
+
+
+def test_a_drain_ends_with_what_was_already_stopping(three: Cluster) -> None:
+    """Nomad itself would notice that only at the drain's deadline."""
+    three.deploy(count=1)
+    (name,) = three.hosts("web")
+    # It cannot obey, so it is killed some seconds later.
+    inside(three.settings, name, "pkill", "-STOP", "--full", "http.server")
+    three.on_nomad(lambda jobs: jobs.stop("web"))
+    three.ask_nomad(lambda nomad: nomad.drain(name, 3600))
+    three.ask_nomad(lambda nomad: nomad.undrain(name))
+
+
+def test_a_change_by_somebody_else_is_noticed(three: Cluster) -> None:
+    """What was planned against an older version is refused."""
+    plan = three.plan(memory=80)
+    three.deploy(memory=81)
+    with pytest.raises(Conflict, match="Somebody else"):
+        three.register(plan, memory=80)
+
+
+class _Overtaken(Jobs):
+    """Somebody else registers the same job a moment earlier."""
+
+    def register(self, job: Job, plan: Plan, *, again: bool = False) -> str | None:
+        super().register(job, plan, again=again)
+        return super().register(job, plan, again=again)
+
+
+def test_two_who_deploy_the_same_make_one_version(three: Cluster) -> None:
+    """Who comes second finds the other's deployment, and follows it."""
+    first = three.deploy(memory=84)
+    text = job_templates.render(three.settings.site, "web", {"memory": 85})
+    found = three.ask_nomad(lambda nomad: deploy(_Overtaken(nomad), text, Redactor(), log))
+    assert first is not None
+    assert found is not None
+    assert (first.version + 1, "successful") == (found.version, found.status)
+
+
+FILES = dict.fromkeys(("program", "model", "worker", "server"), "http://127.0.0.1:9/file")
+DIGESTS = {f"{name}_sha256": "0" * 64 for name in (*FILES, "tokenizer")}
+
+
+@pytest.mark.parametrize("name", ["primacpp", "distributed-llama", "prefect-worker"])
+def test_nomad_understands_templates_for_programs_that_are_not_here(
+    three: Cluster, name: str
+) -> None:
+    """They fit on the machines that the owner names; nothing of them is started."""
+    sizes = {"memory": 64, "disk": 200}
+    given = {
+        "machines": "a,b",
+        "tokenizer": FILES["model"],
+        "url": FILES["server"],
+        **sizes,
+        **FILES,
+        **DIGESTS,
+    }
+    text = job_templates.render_for(list(three.machines.values()), three.settings.site, name, given)
+    plan = three.on_nomad(lambda jobs: jobs.planned(text))
+    assert ((f"+ {name}",), ()) == (plan.changes, plan.obstacles)
+
+
+def test_a_deployment_outlives_the_leader(three: Cluster) -> None:
+    """The server that leads next goes on with it, and the job gets no other version."""
+    plan = three.plan(memory=83)
+    three.register(plan, memory=83)
+    leader = three.nomads_leader()
+    inside(three.settings, leader, "pkill", f"-{signal.SIGKILL:d}", "nomad")
+    found = three.deploy(memory=83)
+    assert found is not None
+    assert (2, "successful") == (found.healthy, found.status)
+    assert found == three.deploy(memory=83)
+    wait_for("the cluster to be whole again", three.is_whole)
+
+
+def test_work_moves_away_from_a_dead_machine(three: Cluster) -> None:
+    """All of the job runs on the others, and the dead machine comes back by itself."""
+    three.deploy()
+    victim = next(iter(three.hosts("web")))
+    laboratory.crash(three.settings, victim)
+
+    def moved() -> bool:
+        with suppress(ServiceUnreachable):
+            hosts = three.hosts("web")
+            return 2 == len(hosts) and victim not in hosts
+        return False
+
+    wait_for("the job to run on the others", moved, 90)
+    laboratory.boot(three.settings, victim)
+    wait_for("the cluster to be whole again", three.is_whole)
+
+
+def test_after_a_power_cut_all_comes_back(three: Cluster) -> None:
+    """The job serves again, and the file that stops newer Consuls after a week is removed."""
+    three.deploy()
+    inside(three.settings, "a", "touch", "/var/lib/consul/server_metadata.json")
+    for name in three.machines:
+        laboratory.crash(three.settings, name)
+    for name in three.machines:
+        laboratory.boot(three.settings, name)
+    wait_for("the cluster to be whole again", three.is_whole)
+    wait_for("the job to serve again", lambda: three.serving("web") >= 2, 180)
+    assert "server_metadata.json" not in inside(three.settings, "a", "ls", "/var/lib/consul")

@@ -1,0 +1,150 @@
+"""What the API answers from Prefect, asked of a real Prefect server without a worker."""
+
+import time
+from collections.abc import Callable, Iterator
+from contextlib import suppress
+from datetime import UTC, datetime
+from typing import Any
+
+import pytest
+
+from clients.errors import ServiceUnreachable
+from clients.prefect.client import Prefect
+from fleet.errors import IllegalTransition
+from fleet.models import Job
+from fleet.registry import jobs
+from fleet.registry.database import Registry, open_registry
+from fleet.settings import Settings
+from fleet.states import JobState
+from netboot.dispatch import job_control
+from netboot.dispatch.outbox import HANDLE_CALL_HOME, Outbox
+from tests.support.agent_prefect import PrefectStage
+
+
+@pytest.fixture
+def handed_over(
+    serve_api: Callable[..., Any], sqlite_url: str, settings: Settings, prefect: PrefectStage
+) -> Iterator[tuple[Any, Job]]:
+    """An API before that Prefect, and a job that the outbox has handed over."""
+    registry = open_registry(sqlite_url)
+    api = serve_api(registry, settings, prefect_port=prefect.settings.prefect_port)
+    token = api.add("node-3")["token"]
+    job_id = api.call_home(token, api.report("node-3")).json()["job_id"]
+    orchestrator = Prefect(api.settings)
+    with registry.read() as session:
+        queued = jobs.get(session, job_id)
+    outbox, deadline = Outbox(api.settings, registry, orchestrator), time.monotonic() + 60
+    while _job(registry, job_id).flow_run_id is None:
+        assert time.monotonic() < deadline, "Prefect took no run in 60 s"
+        # Its SQLite may be busy, and then the outbox would come again.
+        with suppress(ServiceUnreachable):
+            outbox.hand_over(queued)
+    orchestrator.close()
+    yield api, _job(registry, job_id)
+    registry.close()
+
+
+def _job(registry: Registry, job_id: str) -> Job:
+    with registry.read() as session:
+        return jobs.get(session, job_id)
+
+
+def _run_state(prefect: PrefectStage, job: Job) -> tuple[str, str]:
+    state = prefect.run(str(job.flow_run_id))["state"]
+    return state["type"], state["name"]
+
+
+def test_with_prefect_up_muster_is_ready(handed_over) -> None:
+    """/readyz is 200 once the database and Prefect answer."""
+    api, _ = handed_over
+    assert (200, {"status": "ok"}) == (
+        api.http.get("/readyz").status_code,
+        api.http.get("/readyz").json(),
+    )
+
+
+def test_the_log_is_prefects_without_secrets(handed_over, prefect: PrefectStage) -> None:
+    """A job's log holds its run's lines in order, as plain text, with secrets masked."""
+    api, job = handed_over
+    url = f"/api/v1/jobs/{job.id}/log"
+    empty = api.http.get(url, headers=api.as_operator)
+    assert (200, "") == (empty.status_code, empty.text)
+    lines = [
+        {
+            "name": "test",
+            "level": 20,
+            "message": message,
+            "flow_run_id": job.flow_run_id,
+            "timestamp": f"2026-11-24T10:00:0{number}Z",
+        }
+        for number, message in enumerate(["first", "password=hunter2 <b>"])
+    ]
+    prefect.api("POST", "/logs/", lines)
+    answer = api.http.get(url, headers=api.as_operator)
+    assert "text/plain; charset=utf-8" == answer.headers["content-type"]
+    assert "2026-11-24 10:00:00 first\n2026-11-24 10:00:01 password=[redacted] <b>\n" == answer.text
+
+
+def test_cancel_reaches_the_run(handed_over, prefect: PrefectStage) -> None:
+    """Cancelling a job that Prefect has asks Prefect to end its run."""
+    api, job = handed_over
+    answer = api.http.post(f"/api/v1/jobs/{job.id}/cancel", headers=api.as_operator)
+    assert (200, "submitted") == (answer.status_code, answer.json()["state"])
+    assert _run_state(prefect, job)[0] in {"CANCELLING", "CANCELLED"}
+
+
+def test_a_job_that_is_cancelled_while_it_is_submitted_does_nothing(
+    handed_over, prefect: PrefectStage
+) -> None:
+    """Prefect made a run, but its answer came too late; a retry finds that run."""
+    api, _ = handed_over
+    token = api.add("node-4")["token"]
+    job = _job(api.registry, api.call_home(token, api.report("node-4")).json()["job_id"])
+    orchestrator = Prefect(api.settings)
+    parameters = {"machine_id": job.machine_id, "job_id": job.id}
+    run = orchestrator.create_run(HANDLE_CALL_HOME, parameters, idempotency_key=job.id, name="late")
+    url = f"/api/v1/jobs/{job.id}"
+    assert "cancelled" == api.http.post(f"{url}/cancel", headers=api.as_operator).json()["state"]
+    with pytest.raises(IllegalTransition), api.registry.write() as session:
+        jobs.started(session, job.id, run.id, now=datetime.now(UTC))
+    job_control.cancel_late_runs(api.registry, orchestrator)
+    job = _job(api.registry, job.id)
+    assert (JobState.CANCELLED, run.id) == (job.state, job.flow_run_id)
+    assert _run_state(prefect, job)[0] in {"CANCELLING", "CANCELLED"}
+    assert 200 == api.http.post(f"{url}/retry", headers=api.as_operator).status_code
+    orchestrator.close()
+
+
+def test_retry_awakes_the_same_run(handed_over, prefect: PrefectStage) -> None:
+    """Retrying a failed job lets its own run run again, as the UI's Retry does."""
+    api, job = handed_over
+    failed = {"state": {"type": "FAILED", "name": "Failed"}, "force": True}
+    prefect.api("POST", f"/flow_runs/{job.flow_run_id}/set_state", failed)
+    with api.registry.write() as session:
+        jobs.ended(session, job.id, JobState.FAILED, now=datetime.now(UTC), reason="the role")
+    answer = api.http.post(f"/api/v1/jobs/{job.id}/retry", headers=api.as_operator)
+    assert 200 == answer.status_code, answer.text
+    assert ("SCHEDULED", "AwaitingRetry") == _run_state(prefect, job)
+    assert job.flow_run_id == _job(api.registry, job.id).flow_run_id
+
+
+@pytest.mark.parametrize("state", ["PENDING", "RUNNING"])
+def test_retry_does_not_begin_a_run_twice(handed_over, prefect: PrefectStage, state: str) -> None:
+    """A retry that was asked for twice, or too early, leaves a run alone that is under way."""
+    api, job = handed_over
+    begun = {"state": {"type": state, "name": state.title()}, "force": True}
+    prefect.api("POST", f"/flow_runs/{job.flow_run_id}/set_state", begun)
+    answer = api.http.post(f"/api/v1/jobs/{job.id}/retry", headers=api.as_operator)
+    assert (409, "illegal-transition") == (answer.status_code, answer.json()["type"][10:])
+    assert (state, state.title()) == _run_state(prefect, job)
+
+
+def test_retry_of_a_run_that_is_gone_makes_another(handed_over, prefect: PrefectStage) -> None:
+    """A job whose run was deleted from Prefect goes back into the outbox."""
+    api, job = handed_over
+    prefect.api("DELETE", f"/flow_runs/{job.flow_run_id}")
+    with api.registry.write() as session:
+        jobs.ended(session, job.id, JobState.FAILED, now=datetime.now(UTC), reason="gone")
+    answer = api.http.post(f"/api/v1/jobs/{job.id}/retry", headers=api.as_operator)
+    assert (200, "queued") == (answer.status_code, answer.json()["state"])
+    assert _job(api.registry, job.id).flow_run_id is None

@@ -1,0 +1,53 @@
+"""What Prefect's server keeps: runs, as long as a setting says, and what its owner chose."""
+
+import sqlite3
+from contextlib import closing
+from datetime import UTC, datetime, timedelta
+
+from tests.support.agent_prefect import PrefectStage
+from tests.support.waiting import wait_for
+
+
+def ended_run(stage: PrefectStage) -> str:
+    """A run that is over, and has a log; its id."""
+    flow = stage.api("POST", "/flows/", {"name": "run-playbook"})
+    run = stage.api("POST", "/flow_runs/", {"flow_id": flow["id"]})
+    stage.set_state(run["id"], "COMPLETED")
+    stage.log(run["id"], "a line")
+    return run["id"]
+
+
+def lines_of(stage: PrefectStage, run_id: str) -> int:
+    return len(stage.api("POST", "/logs/filter", {"logs": {"flow_run_id": {"any_": [run_id]}}}))
+
+
+def test_runs_older_than_the_setting_go_with_their_logs(prefect: PrefectStage) -> None:
+    """At the server's start, and each hour from then on."""
+    old, young = ended_run(prefect), ended_run(prefect)
+    prefect.stop()
+    life = timedelta(seconds=prefect.settings.run_life)
+    with closing(sqlite3.connect(prefect.settings.home / "prefect" / "prefect.db")) as database:
+        for run_id, age in ((old, life + timedelta(days=1)), (young, life - timedelta(days=1))):
+            ended = f"{datetime.now(UTC) - age:%F %T.%f}"
+            where = ("UPDATE flow_run SET end_time = ? WHERE id = ?", (ended, run_id))
+            assert 1 == database.execute(*where).rowcount
+        database.commit()
+    prefect.start()
+    wait_for("the end of the old run", lambda: not prefect.runs(id={"any_": [old]}), 60)
+    wait_for("the end of its log", lambda: not lines_of(prefect, old), 60)
+    assert 1 == lines_of(prefect, young)
+    assert [young] == [run["id"] for run in prefect.runs(id={"any_": [old, young]})]
+
+
+def test_what_the_owner_paused_stays_so(prefect: PrefectStage) -> None:
+    """A new start of Muster deploys anew, and would let a schedule loose on the fleet."""
+    wanted = "/deployments/name/run-playbook/run-playbook"
+    known = prefect.api("GET", wanted)
+    chosen = {"paused": True, "parameters": {"limit": "node-3"}}
+    prefect.api("PATCH", f"/deployments/{known['id']}", chosen)
+    try:
+        prefect.deploy()
+        found = prefect.api("GET", wanted)
+        assert chosen == {name: found[name] for name in chosen}
+    finally:
+        prefect.api("PATCH", f"/deployments/{known['id']}", {name: known[name] for name in chosen})

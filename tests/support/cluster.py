@@ -1,0 +1,347 @@
+"""Laboratory machines as members of a cluster, and the role `consul` applied to them."""
+
+import asyncio
+import hashlib
+import ipaddress
+import json
+import logging
+import shutil
+import threading
+import uuid
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from contextlib import contextmanager, suppress
+from datetime import UTC, datetime
+from pathlib import Path
+from typing import TypeVar
+
+import yaml
+
+from cli.laboratory.cluster_programs import ensure_consul, ensure_nomad
+from clients.cluster import connection as asked
+from clients.cluster.nomad import Nomad
+from clients.cluster.nomad_jobs import Jobs
+from clients.errors import Refused, ServiceUnreachable
+from fleet.cluster import credentials, servers
+from fleet.cluster.deployments import Deployment, JobReport, JobState, Plan
+from fleet.cluster.status import ClusterStatus
+from fleet.configuration import job_templates
+from fleet.models import Machine
+from fleet.redaction import Redactor
+from fleet.settings import CHECKOUT, Settings
+from fleet.states import MachineState
+from lab import machine as laboratory
+from lab.addresses import lab_subnet, ssh_proxy_entry
+from lab.provision import InjectedFile
+from tasks import inventory
+from tasks.ansible import playbook_runs
+from tasks.ansible.results import End, Event, PlaybookResult
+from tasks.nomad.deployment import deploy, follow
+from tasks.retry import retry_transient
+from tasks.ssh import ensure_operator_key, pin_host_keys
+from tests.support.laboratory import inside
+from tests.support.laboratory import laboratory as laboratory_of
+from tests.support.waiting import wait_for
+
+T = TypeVar("T")
+
+_VARIABLE = "muster/test"
+_LOG = logging.getLogger(__name__)
+
+
+class Cluster:
+    """Some machines, as the registry would know them once they are ready."""
+
+    def __init__(self, settings: Settings) -> None:
+        self.settings = settings
+        self.machines: dict[str, Machine] = {}
+
+    def boot(self, *names: str) -> None:
+        """Boot machines that trust the operator's key."""
+        public = ensure_operator_key(self.settings).with_suffix(".pub").read_bytes()
+        keys = InjectedFile("/root/.ssh/authorized_keys", public, 0o600)
+        for name in names:
+            booted = laboratory.boot(self.settings, name, inject=[keys])
+            shown = inside(self.settings, name, "sh", "-c", "cat /etc/ssh/ssh_host_*_key.pub")
+            self.machines[name] = _machine(name, booted.address, shown.splitlines())
+            pin_host_keys(self.settings, self.machines[name])
+
+    def form(self) -> None:
+        """Make one cluster of all machines, and wait until it is whole."""
+        self.choose()
+        self.join(*self.machines)
+
+    def change(self) -> None:
+        """Choose the servers anew, and change them as the flows do."""
+        choices = servers.choose(list(self.machines.values()))
+        voters = [each.name for each in self.look().servers if each.votes]
+        for turn in servers.turns(choices, voters):
+            self._label(turn)
+            self.join(*(choice.machine.name for choice in turn))
+
+    def join(self, *names: str) -> int:
+        """Bring machines into the cluster as the flows do; returns how many tokens it made."""
+        credentials.prepare(self.settings, list(self.machines.values()), datetime.now(UTC))
+        is_formed = credentials.is_formed(self.settings)
+        tags: list[tuple[str, ...]] = [()] if is_formed else [("consul",), ("nomad",)]
+        if not is_formed:
+            self._played(self.play(only=names, tags=tags.pop(0)))
+        made = self.ensure_agent_tokens()
+        self._played(self.play(only=names, tags=tags.pop(0)))
+        wait_for("the members to do their part", lambda: self._has_all(names))
+        credentials.mark_as_formed(self.settings)
+        return made
+
+    def _played(self, result: PlaybookResult) -> None:
+        assert End.SUCCESSFUL == result.end, result
+
+    def _has_all(self, names: Collection[str]) -> bool:
+        try:
+            asyncio.run(asked.own_nomad(self.settings, list(self.machines.values())))
+            status = self.look()
+        except (ServiceUnreachable, Refused):  # each server learns of a new token a little later
+            return False
+        return status.leader is not None and all(
+            member.is_in for member in status.members if member.name in names
+        )
+
+    def choose(self, *, wanted: int | None = None) -> None:
+        """Choose the servers among all machines."""
+        self._label(servers.choose(list(self.machines.values()), wanted=wanted))
+
+    def _label(self, choices: Sequence[servers.Choice]) -> None:
+        for choice in choices:
+            labels = {servers.LABEL: servers.SERVER if choice.is_server else servers.CLIENT}
+            name = choice.machine.name
+            self.machines[name] = choice.machine.model_copy(update={"labels": labels})
+
+    def play(
+        self, playbook: str = "cluster.yaml", only: Sequence[str] = (), tags: Sequence[str] = ()
+    ) -> PlaybookResult:
+        """Prepare the secrets, and run one of the product's playbooks on all members, or on those
+        named alone.
+        """
+        members = list(self.machines.values())
+        credentials.prepare(self.settings, members, datetime.now(UTC))
+        inventory.refresh(self.settings, lambda: members)
+        request = playbook_runs.PlaybookRun(
+            playbook=CHECKOUT / "playbooks" / playbook,
+            limit=tuple(only or self.machines),
+            tags=tuple(tags),
+            flow_run_id=f"test-{uuid.uuid4().hex}",
+        )
+        return playbook_runs.run(self.settings, request, on_event=_show)
+
+    def move(self, name: str) -> None:
+        """Give a machine another address, as a new router does."""
+        old = self.machines[name].address
+        new = str(ipaddress.IPv4Address(int(ipaddress.IPv4Address(old or "")) ^ 1))
+        script = (
+            f"ip addr del {old}/24 dev eth0 && ip addr add {new}/24 dev eth0 && "
+            f"ip route replace default via {lab_subnet(self.settings).gateway}"
+        )
+        inside(self.settings, name, "sh", "-c", script)
+        self.machines[name] = self.machines[name].model_copy(update={"address": new})
+        pin_host_keys(self.settings, self.machines[name])
+
+    def recover(self, *names: str) -> None:
+        """Do what the flow `recover-cluster` does, with these servers left."""
+        for name, known in self.machines.items():
+            if name not in names:
+                labels = {servers.LABEL: servers.CLIENT}
+                self.machines[name] = known.model_copy(update={"labels": labels})
+        credentials.mark_as_forming(self.settings)
+        self._played(self.play("cluster_recovery.yaml", names))
+        self.join(*names)
+
+    def ensure_agent_tokens(self) -> int:
+        """Give the members their tokens, once there is a leader; returns how many are new."""
+        made: list[int] = []
+
+        def works() -> bool:
+            with suppress(ServiceUnreachable):
+                made.append(
+                    asyncio.run(
+                        asked.ensure_agent_tokens(self.settings, list(self.machines.values()))
+                    )
+                )
+            return bool(made)
+
+        wait_for("the members to get their tokens", works)
+        return made[0]
+
+    def deploy(self, name: str = "web", **variables: object) -> Deployment | None:
+        """Do what the flow `deploy-expert` does, with a job of the stage's site."""
+        text = job_templates.render(self.settings.site, name, variables)
+        return self.on_nomad(lambda jobs: deploy(jobs, text, Redactor(), _LOG))
+
+    def follow(self, change: Callable[[Jobs], str | None]) -> Deployment | None:
+        """Follow the deployment that a change begins."""
+        return self.on_nomad(lambda jobs: follow(jobs, change(jobs), Redactor(), _LOG))
+
+    def report(self, job: str) -> JobReport:
+        return self.on_nomad(lambda jobs: jobs.report(job))
+
+    @contextmanager
+    def probed(self, name: str) -> Iterator[list[str]]:
+        """Ask both APIs on a machine again and again; gives the questions without an answer."""
+        missed, is_over = list[str](), threading.Event()
+        token = f"X-Consul-Token: {credentials.token_of(self.settings, 'consul')}"
+        urls = [
+            "http://127.0.0.1:8500/v1/kv/muster/proof",
+            "http://127.0.0.1:4646/v1/status/leader",
+        ]
+
+        def ask() -> None:
+            while not is_over.wait(0.2):
+                for url in urls:
+                    curl = (
+                        f"curl --silent --fail --max-time 2 --header '{token}' {url} || echo none"
+                    )
+                    if inside(self.settings, name, "sh", "-c", curl).endswith("none"):
+                        missed.append(url)
+
+        thread = threading.Thread(target=ask)
+        thread.start()
+        try:
+            yield missed
+        finally:
+            is_over.set()
+            thread.join()
+
+    def plan(self, **variables: object) -> Plan:
+        """What deploying that job would change."""
+        return self.on_nomad(lambda jobs: jobs.planned(self._web(variables)))
+
+    def register(self, plan: Plan, **variables: object) -> None:
+        """Register that job as it was planned."""
+        self.on_nomad(lambda jobs: jobs.register(jobs.parse(self._web(variables)), plan))
+
+    def jobs(self) -> list[JobState]:
+        return self.on_nomad(Jobs.listing)
+
+    def hosts(self, job: str) -> set[str]:
+        """The machines that a job runs on."""
+        return self.on_nomad(lambda jobs: jobs.hosts(job))
+
+    def serving(self, service: str) -> int:
+        """How many instances of a service answer an HTTP request now."""
+        name, token = next(iter(self.machines)), credentials.token_of(self.settings, "consul")
+        found = self.ask(name, f"catalog/service/{service}", token)
+        if not isinstance(found, list):
+            return 0
+        urls = " ".join({f"{each['ServiceAddress']}:{each['ServicePort']}" for each in found})
+        script = f"for url in {urls}; do curl -sfm 5 -o /dev/null $url && echo ok; done; true"
+        return inside(self.settings, name, "sh", "-c", script).count("ok")
+
+    def _web(self, variables: Mapping[str, object]) -> str:
+        return job_templates.render(self.settings.site, "web", variables)
+
+    def on_nomad(self, work: Callable[[Jobs], T]) -> T:
+        return self.ask_nomad(lambda nomad: work(Jobs(nomad)))
+
+    def keep(self, word: str) -> None:
+        """Write a word into one of Nomad's variables, which are encrypted."""
+        items = {"Items": {"word": word}}
+        self.ask_nomad(lambda nomad: nomad.api.variable.create_variable(_VARIABLE, items))
+
+    def kept(self) -> str:
+        found = self.ask_nomad(lambda nomad: nomad.api.variable.get_variable(_VARIABLE))
+        return str(found["Items"]["word"])
+
+    def nomads_leader(self) -> str:
+        """The machine whose Nomad leads; Consul may be led by another."""
+        told = str(self.ask_nomad(lambda nomad: nomad.api.status.leader.get_leader()))
+        return next(n for n, m in self.machines.items() if m.address == told.partition(":")[0])
+
+    def ask_nomad(self, work: Callable[[Nomad], T]) -> T:
+        """Ask as retry_transient as the flows: on a busy host servers elect a new leader now and
+        then."""
+        machines = list(self.machines.values())
+        return retry_transient(self.settings, _LOG)(
+            lambda: asyncio.run(asked.on_nomad(self.settings, machines, work))
+        )
+
+    def look(self) -> ClusterStatus:
+        return asyncio.run(asked.read_status(self.settings, list(self.machines.values())))
+
+    def is_reachable(self) -> bool:
+        """Whether a leader answers."""
+        try:
+            return self.look().leader is not None
+        except (ServiceUnreachable, Refused):
+            return False
+
+    def is_whole(self) -> bool:
+        """Whether somebody leads and every member does its part."""
+        return self._has_all(self.machines)
+
+    def ask(self, name: str, path: str, token: str = "") -> object:
+        """Consul's answer on a machine; what it says instead of JSON as text."""
+        header = f"X-Consul-Token: {token}"
+        url = f"http://127.0.0.1:8500/v1/{path}"
+        said = inside(self.settings, name, "curl", "--silent", "--header", header, url)
+        try:
+            return json.loads(said)
+        except ValueError:
+            return said
+
+
+def _show(event: Event) -> None:
+    if event.changed or event.text:
+        print(event.host, event.task, event.text)  # noqa: T201 - for pytest
+
+
+def _machine(name: str, address: str, keys: Sequence[str]) -> Machine:
+    now = datetime.now(UTC)
+    return Machine(
+        id=f"id-{name}",
+        name=name,
+        state=MachineState.READY,
+        reason=None,
+        address=address,
+        mac=None,
+        boot_id="b",
+        ssh_host_keys=tuple(" ".join(key.split()[:2]) for key in keys),
+        hardware=None,
+        created_at=now,
+        updated_at=now,
+        ready_at=now,
+    )
+
+
+@contextmanager
+def cluster_of(home: Path) -> Iterator[Cluster]:
+    """A laboratory whose machines get Consul and Nomad from given files."""
+    with laboratory_of(home) as base:
+        site = home / "site"
+        settings = base.model_copy(update={"ssh_proxies": (ssh_proxy_entry(base),), "site": site})
+        variables: dict[str, str] = {}
+        for program, path in (("consul", ensure_consul(base)), ("nomad", ensure_nomad(base))):
+            variables |= {f"{program}_file": str(path), f"{program}_file_sha256": digest(path)}
+        make_site(site, variables)
+        yield Cluster(settings)
+
+
+@contextmanager
+def three_machines(home: Path) -> Iterator[Cluster]:
+    """Three machines that are one cluster."""
+    with cluster_of(home) as made:
+        made.boot("a", "b", "c")
+        made.form()
+        yield made
+
+
+def make_site(folder: Path, variables: Mapping[str, str | bool]) -> None:
+    """A site folder whose machines have these variables."""
+    shutil.copytree(CHECKOUT / "cli" / "site", folder)
+    file = folder / "inventory" / "group_vars" / "machines.yaml"
+    file.parent.mkdir(exist_ok=True)
+    (folder / "nomad").mkdir()
+    for template in Path(__file__).parent.glob("*.nomad.j2"):
+        shutil.copy(template, folder / "nomad")
+    file.write_text(yaml.safe_dump(dict(variables)))
+
+
+def digest(path: Path) -> str:
+    with path.open("rb") as file:
+        return hashlib.file_digest(file, "sha256").hexdigest()

@@ -1,0 +1,105 @@
+"""What a model without tools is not asked, and what the person reads instead."""
+
+import asyncio
+from datetime import UTC, datetime
+from typing import Any, cast
+
+import pytest
+
+from agent_app.conversation.small_model import SmallModels
+from agent_app.conversation.turns import Turn
+from agent_app.llm.experts import Expert
+from fleet.local_expert import LocalExpertState, LocalExpertStatus, ModelOffer
+from tests.support.agent_matcher import MATCHER
+
+MACHINES = ("lab-1", "lab-2", "nas")
+UNKNOWN = (
+    "why is the sky blue?",
+    "@nobody how old is the kernel",
+    "who logged in last week",
+    "which box is the fastest",
+    "does nas have enough room for my photos",
+    "copy the photos to the other disk",
+    "Warum ist der Himmel blau?",
+    "почему небо голубое",
+)
+SMALL = Expert(name="local", model="smollm2-135m", base_url="http://small/v1", tools=False)
+CAPABLE = SMALL.model_copy(update={"name": "big", "tools": True})
+
+
+class Router:
+    """Experts that can be used, and what the program that serves the local one reports."""
+
+    def __init__(self, *experts: Expert, **known: Any) -> None:
+        self.local = LocalExpertStatus(
+            state=LocalExpertState.SERVING, model="m", since=datetime.now(UTC), **known
+        )
+        self._experts = experts
+
+    def experts(self) -> list[Any]:
+        return [type("Status", (), {"expert": expert, "usable": True}) for expert in self._experts]
+
+
+def answer(text: str, *experts: Expert, **known: Any) -> str | None:
+    async def names() -> tuple[str, ...]:
+        return MACHINES
+
+    small = SmallModels(MATCHER, cast("Any", Router(*experts, **known)), names)
+    language = MATCHER.language_of(text)
+    turn = Turn(conversation="c", text=text, requester="t", language=language)
+    return asyncio.run(small.answer(turn))
+
+
+@pytest.mark.parametrize("text", UNKNOWN)
+def test_an_unknown_sentence_reaches_neither_a_command_nor_the_model(text: str) -> None:
+    assert MATCHER.match(text, machines=MACHINES) is None
+    assert "@local" in (answer(text, SMALL) or "")
+
+
+@pytest.mark.parametrize(
+    ("text", "parts"),
+    [
+        ("starte nginx auf lab-2 jede Nacht neu", ("nicht verstanden", "„starte lab-2 neu“")),
+        ("restart nginx on lab-1 every night", ("did not understand", "“restart lab-1”")),
+        ("delete the printer", ("cannot use tools", "“")),
+        ("quelle est la capitale de la France", ("did not understand", "“which machines")),
+    ],
+)
+def test_the_answer_names_what_would_work(text: str, parts: tuple[str, str]) -> None:
+    """In the language of the question: what was not understood, near commands, a better model."""
+    said = answer(text, SMALL)
+
+    assert said is not None
+    assert text in said
+    assert [] == [
+        part for part in (*parts, "smollm2-135m", "./muster expert use") if part not in said
+    ]
+
+
+def test_a_short_question_about_faults_needs_no_model() -> None:
+    found = MATCHER.match("something faulty?", machines=MACHINES)
+
+    assert found is not None
+    assert "machines" == found.intent
+
+
+def test_a_better_model_is_named() -> None:
+    """The smallest that can use tools; one that is on its way needs no command."""
+
+    def offer(name: str, size: int, *, tools: bool) -> ModelOffer:
+        return ModelOffer(
+            name=name, title=name, licence="MIT", bytes=size, tools=tools, fetched=False
+        )
+
+    offers = (offer("a", 9, tools=True), offer("b", 5, tools=True), offer("c", 1, tools=False))
+    chosen, waited = (answer("reboot", SMALL, offers=offers, coming=c) for c in (None, "Model A"))
+
+    assert "`./muster expert use b`" in (chosen or "")
+    assert "Model A, is being fetched" in (waited or "")
+
+
+def test_an_expert_with_tools_answers_everything() -> None:
+    """Also where the small one is there too; without any expert the turn's own failure says why."""
+    assert answer("restart nginx on lab-1 every night", SMALL, CAPABLE) is None
+    assert answer("restart nginx on lab-1 every night") is None
+    assert answer("@local restart nginx on lab-1", SMALL) is None

@@ -1,0 +1,172 @@
+"""What an intent calls is a tool that there is, with arguments that fit it."""
+
+from types import SimpleNamespace
+from typing import Any, cast
+
+import pytest
+
+from agent_app.approvals.validation import validate_arguments
+from agent_app.assembly import own_tools
+from agent_app.intents.results import Match
+from agent_app.models import Risk
+from agent_app.services import Services
+from agent_app.tools.model import Tool
+from clients.muster_api import MusterApi
+from clients.prefect.client import AsyncPrefect
+from fleet.settings import Settings
+from tests.support.agent_matcher import MATCHER
+
+MACHINES = ("lab-1", "node-2", "node-3")
+READING = {
+    "machines",
+    "machine",
+    "timeline",
+    "jobs",
+    "todo",
+    "experts",
+    "check_playbook",
+    "check_playbook_everywhere",
+    "list_runs",
+    "live_runs",
+    "failed_runs",
+    "explain_run",
+    "explain_failure",
+    "uptime",
+    "disk",
+    "memory_use",
+    "remember",
+    "forget",
+    "recall",
+    "waiting_pcs",
+    "inspection",
+    "doctor",
+    "screen",
+    "awake",
+    "named",
+    "where",
+    "shell",
+    "log",
+    "updates",
+    "services",
+    "service",
+    "program_installed",
+    "processes",
+    "system",
+    "processor",
+    "users",
+    "add_new",
+    "language_model",
+    "cluster",
+    "cluster_jobs",
+    "cluster_job",
+}
+WRITING = {
+    "place_experts",
+    "deploy_job",
+    "scale_job",
+    "roll_back_job",
+    "stop_job",
+    "drain",
+    "undrain",
+    "build_cluster",
+    "recover_cluster",
+    "provision",
+    "run_playbook",
+    "run_playbook_everywhere",
+    "retry_run",
+    "retry_failed",
+    "cancel_run",
+    "inspect",
+    "inspect_new",
+    "restart",
+    "power_off",
+    "update",
+    "update_everywhere",
+    "install_program",
+    "remove_program",
+    "add_machine",
+    "use_language_model",
+}
+DESTROYING = {"install", "install_new", "remove"}
+ASKING = WRITING | DESTROYING
+EXPECTED = {Risk.READ: READING, Risk.WRITE: WRITING, Risk.DESTRUCTIVE: DESTROYING}
+# Tools that the agent makes of the deployments.
+FLOWS = dict.fromkeys(
+    (
+        "flow_build_cluster",
+        "flow_recover_cluster",
+        "flow_place_experts",
+        "flow_deploy_expert",
+        "flow_scale_expert",
+        "flow_roll_back_expert",
+        "flow_stop_expert",
+        "flow_drain_machine",
+    ),
+    Risk.WRITE,
+)
+OWN = {
+    "approvals",
+    "approve",
+    "deny",
+    "yes",
+    "no",
+    "help",
+    "more",
+    "hello",
+    "thanks",
+    "goodbye",
+    "who",
+    "mood",
+    "details",
+    "meant",
+    "instead",
+    "later",
+    "other",
+    "power_on",
+}
+
+
+@pytest.fixture(scope="module")
+def tools(tmp_path_factory: pytest.TempPathFactory) -> dict[str, Tool]:
+    """The agent's own tools; what they would call is not there, and nothing here runs them."""
+    settings = Settings(home=tmp_path_factory.mktemp("home"))
+    parts: dict[str, Any] = {
+        "settings": settings,
+        "api": MusterApi(settings),
+        "prefect": AsyncPrefect(settings),
+        "watcher": None,
+        "memory": None,
+        "router": SimpleNamespace(experts=list),
+        "gate": SimpleNamespace(redact=str),
+    }
+    return {tool.name: tool for tool in own_tools(cast("Services", SimpleNamespace(**parts)))}
+
+
+@pytest.mark.parametrize("language", MATCHER.languages)
+def test_the_arguments_fit_the_tool(language: str, tools: dict[str, Tool]) -> None:
+    """Each example's call passes the tool's own schema, and is as risky as the help text says."""
+    for intent, wording in MATCHER.wordings(language).items():
+        for example in wording.examples:
+            found = MATCHER.match(example, machines=MACHINES)
+
+            assert isinstance(found, Match), example
+            if found.tool is None:
+                assert intent in OWN
+                continue
+            if found.tool in FLOWS:
+                assert EXPECTED[FLOWS[found.tool]] >= {intent}, example
+                continue
+            tool = tools[found.tool]
+            risk = tool.risk(validate_arguments(tool, found.arguments))
+            assert intent in EXPECTED[risk], example
+
+
+def test_every_intent_is_known_here() -> None:
+    """An intent reads, asks, or is the agent's own; which one is written down."""
+    assert READING | ASKING | OWN == MATCHER.actions.keys()
+
+
+def test_what_asks_says_so() -> None:
+    """The help text marks what needs an approval, and nothing else."""
+    for intent, wording in MATCHER.wordings("en").items():
+        assert (intent in ASKING) == ("asks first" in wording.help), intent

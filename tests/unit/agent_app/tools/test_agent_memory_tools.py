@@ -1,0 +1,126 @@
+"""The tools of memory, over a real one that searches by words."""
+
+import asyncio
+from pathlib import Path
+
+import pytest
+
+from agent_app.errors import ToolFailed, UnknownMemory
+from agent_app.memory.corrections import corrects
+from agent_app.memory.embedder import choose_embedder
+from agent_app.memory.facts import Memory
+from agent_app.storage.store import Store
+from agent_app.tools.memory import make_tools
+from fleet.settings import Settings
+from tests.support.agent_gate import ME
+
+
+def test_what_is_near_can_be_forgotten_by_its_number(tmp_path: Path) -> None:
+    """The numbers that are shown where a text does not name one are those that do; a mere word
+    erases nothing, also when it is in one alone.
+    """
+
+    async def go() -> None:
+        store = Store(tmp_path / "agent.db")
+        embedder = choose_embedder(Settings(home=tmp_path, embedder="off"))
+        memory = Memory(store, embedder, tmp_path / "memory")
+        await memory.start()
+        tools = {tool.name: tool for tool in make_tools(memory)}
+
+        async def say(name: str, text: str) -> str:
+            return (await tools[name].run({"text": text}, ME)).text
+
+        try:
+            await say("remember", "the fan is loud")
+            await say("remember", "the fan is new")
+            with pytest.raises(ToolFailed, match=r"#2 .* the fan is new"):
+                await say("forget", "fan")
+            assert "Forgotten: the fan is new" == await say("forget", "number 2")
+            with pytest.raises(UnknownMemory):
+                await say("forget", "2")
+            with pytest.raises(ToolFailed, match=r"#1 .* the fan is loud"):
+                await say("forget", "fan")
+            assert "Forgotten: the fan is loud" == await say("forget", "The fan is loud")
+        finally:
+            await memory.close()
+            store.close()
+
+    asyncio.run(go())
+
+
+@pytest.mark.parametrize(
+    ("new", "old", "expected"),
+    [
+        ("the spare key hangs in the shed", "The spare key is in the pantry.", True),
+        ("the spare key is now behind the door", "the spare key hangs in the pantry", True),
+        ("der Schlüssel im Schuppen hängt", "der Schlüssel in der Küche hängt", True),
+        ("der Schlüssel liegt im Schuppen", "der Schlüssel unter der Matte liegt", True),
+        ("der Schlüssel im Schuppen liegt", "der Schlüssel liegt unter der Matte", True),
+        ("the password of the router is b", "the password of the router is a", True),
+        ("the spare key hangs in the pantry", "the spare key is in the pantry", False),
+        ("the spare key hangs in the shed", "the spare bulb hangs in the pantry", False),
+        ("a printer is in the office", "a printer is in the cellar", False),
+        ("there is a fan in the shed", "there is a fan in the cellar", False),
+        ("no, the key is under the mat, not in the shed", "the key is in the shed", True),
+        ("the key is under the mat, not in the shed", "the key is in the kitchen", False),
+        ("der Schlüssel liegt im Flur, nicht im Keller", "der Schlüssel liegt im Keller", True),
+        ("the key is in the hall", "the key is in the shed and the saw in the cellar", False),
+        ("the key is in the hall", "The key is in the shed. Mind the dog.", False),
+        ("node 3 is loud", "node 3 is old", False),
+        ("the password of the router is b", "the password of the printer is a", False),
+    ],
+)
+def test_only_what_cannot_be_true_at_once_is_corrected(new: str, old: str, expected: bool) -> None:
+    """One place for one thing; but a machine may be loud and old."""
+    assert expected == corrects(new, old)
+
+
+def test_a_corrected_fact_replaces_the_old_one(tmp_path: Path) -> None:
+    """It is said what is replaced, and that is recalled no more."""
+
+    async def go() -> None:
+        store = Store(tmp_path / "agent.db")
+        embedder = choose_embedder(Settings(home=tmp_path, embedder="off"))
+        memory = Memory(store, embedder, tmp_path / "memory")
+        await memory.start()
+        tools = {tool.name: tool for tool in make_tools(memory)}
+        try:
+            for text in ("the spare key hangs in the pantry", "the pantry has a new lamp"):
+                await tools["remember"].run({"text": text}, ME)
+            said = await tools["remember"].run({"text": "the spare key hangs in the shed"}, ME)
+            assert "replaces: “the spare key hangs in the pantry”" in said.text
+            found = await memory.recall("where is the spare key of the pantry")
+            assert ["the spare key hangs in the shed", "the pantry has a new lamp"] == [
+                each.text for each in found
+            ]
+        finally:
+            await memory.close()
+            store.close()
+
+    asyncio.run(go())
+
+
+def test_where_a_machine_stands_is_said_in_the_owners_words(tmp_path: Path) -> None:
+    """Of all that is remembered of it the place is told; without one, how to tell it."""
+
+    async def go() -> None:
+        store = Store(tmp_path / "agent.db")
+        embedder = choose_embedder(Settings(home=tmp_path, embedder="off"))
+        memory = Memory(store, embedder, tmp_path / "memory")
+        await memory.start()
+        tools = {tool.name: tool for tool in make_tools(memory)}
+        german = ME.model_copy(update={"language": "de"})
+        try:
+            unknown = await tools["where"].run({"machine": "lab-1"}, ME)
+            assert "You have not told me where lab-1 stands" in unknown.text
+            for text in ("lab-1 has a loud fan", "lab 1 stands in the kitchen", "lab-11 is in bed"):
+                await tools["remember"].run({"text": text}, ME)
+            known = await tools["where"].run({"machine": "lab-1"}, german)
+            assert "Du hast mir gesagt: „lab 1 stands in the kitchen“" == known.text
+            told = await tools["recall"].run({"text": "fan"}, ME)
+            assert "I know: “lab-1 has a loud fan”" == told.text
+        finally:
+            await memory.close()
+            store.close()
+
+    asyncio.run(go())

@@ -1,0 +1,56 @@
+"""When an utterance is complete, an echo, or allowed to approve."""
+
+import time
+from functools import partial
+from unittest.mock import Mock
+
+import pytest
+
+from agent_app.conversation.texts import translate
+from agent_app.models import LANGUAGES, Risk
+from agent_app.voice import turn_rules
+from agent_app.voice.call_state import ANSWER_SECONDS, CallState
+from tests.support.agent_matcher import MATCHER
+
+find = partial(MATCHER.match, machines=("lab-1", "lab-2"))
+
+
+def test_only_a_whole_command_ends_the_turn_early() -> None:
+    texts = ["Yes.", "Update lab-1.", "update", "update lab-1 and", "remember that lab-1 is loud"]
+    assert texts[:2] == [text for text in texts if turn_rules.is_complete(find(text))]
+
+
+@pytest.mark.parametrize("parts", [["update lab-1", "and lab-2."], ["compare lab-1 and lab-2"]])
+def test_only_commands_are_split(parts: list[str]) -> None:
+    assert parts == turn_rules.split_commands(" ".join(parts), find)
+
+
+def test_misheard_echo_is_told_from_a_reply() -> None:
+    question = "Configure lab 1. Is that what you want?"
+    heard = ["Config.", "Provision lab-1. Is that what you want?", "Yes.", "No.", "Restart lab-1."]
+    assert heard[:2] == [text for text in heard if turn_rules.is_echo(text, question)]
+
+
+@pytest.mark.parametrize("language", LANGUAGES)
+def test_no_ending_of_the_question_means_yes(language: str) -> None:
+    words = translate("call-read-back", language, what="Configure lab-1").rstrip("?").split()
+    endings = [find(" ".join(words[start:])) for start in range(len(words))]
+    assert not {found.intent for found in endings if found} & {"yes", "approve"}
+
+
+def test_a_title_that_cannot_be_read_in_full_needs_the_screen() -> None:
+    titles = ["Install git on lab-1", "Run “ls -l …”", "Run “ls > a”", "Fetch http://localhost"]
+    allowed = [turn_rules.can_approve_by_voice(Mock(risk=Risk.WRITE, action=t)) for t in titles]
+    assert [True, False, False, False] == allowed
+
+
+def test_stop_and_commands_interrupt_but_agreement_does_not() -> None:
+    texts = ["Stop.", "Restart lab-1.", "And lab-2.", "Confirm.", "Go ahead.", "Thank you.", ""]
+    assert texts[:3] == [t for t in texts if turn_rules.is_interrupting_command(t, find(t))]
+
+
+def test_a_read_back_expires() -> None:
+    state = CallState(Mock(), "main", "me", "en", read_back="a", speech_ended_at=time.monotonic())
+    assert {"a"} == state.approvable()
+    state.speech_ended_at -= ANSWER_SECONDS + 1
+    assert not state.approvable()

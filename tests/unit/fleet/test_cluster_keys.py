@@ -1,0 +1,44 @@
+"""The cluster's secrets: what is made when it is needed, and what is told when it is lost."""
+
+import asyncio
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+
+import pytest
+
+from clients.cluster.connection import read_status
+from fleet.cluster import credentials, servers
+from fleet.errors import SetupFailed
+from fleet.pki.authority import SERVER_LIFE
+from fleet.settings import Settings
+from tests.unit.fleet.test_cluster import pc
+
+NOW = datetime(2026, 11, 24, tzinfo=UTC)
+
+
+def test_lost_tokens_are_named(tmp_path: Path) -> None:
+    """Before any server is asked, which could only refuse."""
+    server = pc("a", labels={servers.LABEL: servers.SERVER})
+    with pytest.raises(SetupFailed, match=r"cluster/consul\.token cannot be read"):
+        asyncio.run(read_status(Settings(home=tmp_path), [server]))
+
+
+def test_a_member_without_a_token_gets_one(tmp_path: Path) -> None:
+    """As one whose joining ended after it was chosen; the others wait for the tokens of all."""
+    settings, member = Settings(home=tmp_path), pc("a")
+    token = credentials.node_token(settings, member)
+    credentials.prepare(settings, [member], NOW)
+    assert token == credentials.node_token(settings, member)
+
+
+def test_ended_certificates_are_found_beside_damaged_ones(tmp_path: Path) -> None:
+    """`prepare` makes the damaged one anew as well, but nobody can say when it ended."""
+    settings, members = Settings(home=tmp_path), [pc("a"), pc("b"), pc("c")]
+    credentials.prepare(settings, members[:2], NOW)
+    damaged = credentials.folder_of(settings) / "b" / "node.crt"
+    damaged.write_bytes(damaged.read_bytes()[:100])
+    later = NOW + SERVER_LIFE + timedelta(days=1)
+    assert [] == credentials.expired(settings, members, NOW)
+    assert ["a"] == credentials.expired(settings, members, later)
+    assert credentials.prepare(settings, members, later)
+    assert [] == credentials.expired(settings, members, later)

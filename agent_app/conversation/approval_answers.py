@@ -6,11 +6,11 @@ from contextlib import suppress
 from agent_app.approvals.outcomes import outcome_text
 from agent_app.approvals.policy import scope_of
 from agent_app.approvals.queue import ApprovalQueue
-from agent_app.conversation.texts import translate
 from agent_app.conversation.turns import Turn
 from agent_app.errors import ToolRefused, UnknownApproval, translated
 from agent_app.intents.results import Ambiguity, Match
 from agent_app.models import Approval, ApprovalState, Message, Origin, Role
+from fleet.messages import translate
 
 _PREVIEW_LINES = 12
 _UNDONE = frozenset(

@@ -18,7 +18,6 @@ from pipecat.frames.frames import (
 )
 from pipecat.processors.frame_processor import FrameDirection, FrameProcessor
 
-from agent_app.conversation.texts import translate
 from agent_app.intents.results import Match
 from agent_app.models import Origin
 from agent_app.services import Services
@@ -29,6 +28,7 @@ from agent_app.voice.segmenter import ClientControlFrame, Control
 from agent_app.voice.services import NothingHeardFrame
 from agent_app.web.protocols import rtvi
 from fleet.errors import MusterError
+from fleet.messages import translate
 
 # How long to wait for more words after a segment that is not a complete command.
 PAUSE_SECONDS = 0.8

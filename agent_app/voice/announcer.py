@@ -21,7 +21,6 @@ from pipecat.frames.frames import (
 from pipecat.processors.frame_processor import FrameDirection, FrameProcessor
 
 from agent_app.approvals.queue import ApprovalQueue
-from agent_app.conversation.texts import translate
 from agent_app.events import Watcher
 from agent_app.models import Approval, ApprovalState, Role, Signal
 from agent_app.pipeline.session import PipelineSession
@@ -29,6 +28,7 @@ from agent_app.voice.call_state import HOLD_SECONDS, CallState
 from agent_app.voice.spoken_text import for_speech
 from agent_app.voice.turn_rules import can_approve_by_voice
 from agent_app.web.protocols import rtvi
+from fleet.messages import translate
 
 # Older notices are dropped from a backlog; they remain in the chat.
 _MAX_NOTICES = 5

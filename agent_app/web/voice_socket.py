@@ -9,13 +9,13 @@ from typing import Annotated, Literal
 
 from fastapi import APIRouter, Query, WebSocket, status
 
-from agent_app.conversation.texts import translate
 from agent_app.models import LANGUAGES
 from agent_app.voice.call_state import CallState
 from agent_app.voice.connection import REPLACED, VoiceConnection
 from agent_app.web.api.chat import MAIN
 from agent_app.web.auth.access import LOCAL, REQUESTER
 from agent_app.web.context import CONVERSATION_PATTERN, UseWebOfSocket, Web
+from fleet.messages import translate
 
 MAX_CALLS = 8
 

@@ -198,6 +198,6 @@ def test_an_odd_disk_is_none(by: str, value: str) -> None:
 
 def test_remote_text_is_one_line_of_data() -> None:
     """Control characters, line breaks and lone surrogates are gone, and it is cut."""
-    assert "a b [31m" == installs.inert("a\r\nb\x1b[31m\u2028")
-    assert 10 == len(installs.inert("x" * 99, 10))
-    installs.inert("\ud800").encode()
+    assert "a b [31m" == installs.sanitize("a\r\nb\x1b[31m\u2028")
+    assert 10 == len(installs.sanitize("x" * 99, 10))
+    installs.sanitize("\ud800").encode()

@@ -1,14 +1,11 @@
-"""Translated replies about approvals and voice calls, from the Fluent files in `fleet/locales/`."""
+"""The message catalogue: the Fluent files in `fleet/locales/LANGUAGE/`."""
 
 from functools import cache
 from pathlib import Path
 
 from fluent.runtime import FluentBundle, FluentResource
 
-from fleet import settings
-
-_FOLDER = Path(settings.__file__).with_name("locales")
-_FILES = ["approval_answers.ftl", "call.ftl"]
+LOCALES = Path(__file__).with_name("locales")
 
 
 def translate(key: str, language: str, /, **values: object) -> str:
@@ -22,7 +19,6 @@ def translate(key: str, language: str, /, **values: object) -> str:
 def _bundle(language: str) -> FluentBundle:
     # Not FluentResourceLoader, which leaves its files open.
     bundle = FluentBundle([language], use_isolating=False)
-    for name in _FILES:
-        if (path := _FOLDER / language / name).exists():
-            bundle.add_resource(FluentResource(path.read_text(encoding="utf-8")))
+    for path in sorted((LOCALES / language).glob("*.ftl")):
+        bundle.add_resource(FluentResource(path.read_text(encoding="utf-8-sig")))
     return bundle

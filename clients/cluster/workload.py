@@ -1,0 +1,172 @@
+"""What runs on the cluster's machines, for operations that take machines away."""
+
+from collections.abc import Collection, Mapping, Sequence
+from typing import Any
+
+import httpx
+
+from clients.cluster.connection import answering, on_nomad, read_status
+from clients.cluster.nomad import Nomad
+from clients.errors import ServiceUnreachable
+from clients.ssh.tunnel import tunnel
+from fleet.cluster.servers import members
+from fleet.cluster.status import ClusterStatus
+from fleet.errors import MusterError
+from fleet.host.addresses import own_addresses
+from fleet.models import Frozen, Machine
+from fleet.operations.impact import DISRUPTIVE, Allocation, Impact, impact_of
+from fleet.operations.models import Operation
+from fleet.settings import Settings
+
+_CONSUL_PORT, _NOMAD_PORT = 8500, 4646
+_TIMEOUT_SECONDS = 10
+
+
+class Snapshot(Frozen):
+    """A cluster that has a leader. Consul and Nomad elect theirs separately."""
+
+    status: ClusterStatus
+    leaders: frozenset[str]
+    allocations: tuple[Allocation, ...] = ()
+    has_nomad: bool = False
+
+
+def control_node(machines: Sequence[Machine]) -> str | None:
+    """The name of the machine that this process runs on, if it is one of them."""
+    own = own_addresses()
+    return next((machine.name for machine in machines if machine.address in own), None)
+
+
+async def snapshot(settings: Settings, machines: Sequence[Machine]) -> Snapshot:
+    """The cluster's present state. Raises ServiceUnreachable without a leader, or Refused."""
+    status = await read_status(settings, machines)
+    if status.leader is None:
+        raise ServiceUnreachable("The cluster has no leader.")
+    leaders = frozenset({status.leader.name})
+    # Consul lists a dead server as alive for some seconds.
+    alive = {server.name for server in status.servers if server.is_alive}
+    dead = alive - await answering(settings, [each for each in machines if each.name in alive])
+    status = ClusterStatus(
+        members=tuple(
+            each.model_copy(update={"is_alive": False}) if each.name in dead else each
+            for each in status.members
+        )
+    )
+    if all(member.runs_jobs is None for member in status.members):
+        return Snapshot(status=status, leaders=leaders)
+    found, leader = await on_nomad(
+        settings, machines, lambda nomad: (allocations(nomad), nomad.leader().rpartition(":")[0])
+    )
+    return Snapshot(
+        status=status,
+        leaders=leaders | {each.name for each in machines if each.address == leader},
+        allocations=tuple(each for each in found if each.machine not in dead),
+        has_nomad=True,
+    )
+
+
+async def impact(
+    settings: Settings, machines: Sequence[Machine], operation: Operation, names: Collection[str]
+) -> Impact:
+    """What the operation on the named machines would cost now. `machines` is the whole fleet."""
+    own = control_node([machine for machine in machines if machine.name in names])
+    if operation not in DISRUPTIVE or not any(each.name in names for each in members(machines)):
+        return impact_of(operation, names, ClusterStatus(), (), own)
+    try:
+        found = await snapshot(settings, machines)
+    except MusterError:
+        return Impact(control_node=own, unknown=True)
+    return impact_of(operation, names, found.status, found.allocations, own)
+
+
+async def has_rejoined(settings: Settings, machines: Sequence[Machine], machine: Machine) -> bool:
+    """Whether the cluster counts on the machine, and its own agents have reached a leader.
+
+    The cluster's view alone may date from before a quick reboot. Raises if either is unreachable.
+    """
+    status = await read_status(settings, machines)
+    member = next((each for each in status.members if each.name == machine.name), None)
+    if status.leader is None or member is None or not member.is_in:
+        return False
+    async with (
+        tunnel(settings, machine, _CONSUL_PORT, _NOMAD_PORT) as (consul, nomad),
+        httpx.AsyncClient(trust_env=False, timeout=_TIMEOUT_SECONDS) as http,
+    ):
+        ports = [consul, nomad] if member.runs_jobs else [consul]
+        for port in ports:
+            try:
+                leader = await http.get(f"http://127.0.0.1:{port}/v1/status/leader")
+            except httpx.TransportError:
+                return False
+            if not leader.is_success or ":" not in leader.text:
+                return False
+    return True
+
+
+def allocations(nomad: Nomad) -> tuple[Allocation, ...]:
+    """The allocations that run or are starting."""
+    with nomad.errors():
+        found = nomad.api.allocations.get_allocations()
+    return tuple(
+        Allocation(
+            id=each["ID"],
+            job=each["JobID"],
+            group=each["TaskGroup"],
+            machine=each["NodeName"],
+            kind=each["JobType"],
+            is_healthy=_is_healthy(each),
+        )
+        for each in found
+        if each["ClientStatus"] in {"pending", "running"}
+    )
+
+
+def wanted_instances(nomad: Nomad, jobs: Collection[str]) -> dict[str, int]:
+    """How many instances each of these jobs should have. Stopped jobs are left out."""
+    with nomad.errors():
+        running = {each["ID"] for each in nomad.api.jobs.get_jobs() if not each["Stop"]}
+        return {
+            job: sum(group["Count"] for group in nomad.api.job.get_job(job)["TaskGroups"])
+            for job in running.intersection(jobs)
+        }
+
+
+def unplaced_jobs(nomad: Nomad) -> frozenset[str]:
+    """The jobs that wait for a machine with room, each with its revision."""
+    with nomad.errors():
+        query = {"status": "blocked"}
+        evaluations = nomad.api.evaluations.request(method="get", params=query).json()
+        blocked = {each["JobID"] for each in evaluations if each["Status"] == "blocked"}
+        return frozenset(
+            f"{each['ID']}@{each['JobModifyIndex']}"
+            for each in (nomad.api.jobs.get_jobs() if blocked else ())
+            if each["ID"] in blocked and not each["Stop"] and each["Type"] != "system"
+        )
+
+
+def start_drain(nomad: Nomad, name: str) -> None:
+    """Start moving a machine's jobs away, without a deadline that would kill them.
+
+    System jobs have nowhere to go, and run until the machine shuts down.
+    """
+    for node in nomad.nodes():
+        if node.name == name:
+            with nomad.errors():
+                spec = {"Deadline": 0, "IgnoreSystemJobs": True}
+                nomad.api.node.drain_node_with_spec(node.id, spec)
+
+
+def replace_allocation(nomad: Nomad, allocation: Allocation) -> None:
+    """Stop an allocation, so that Nomad starts a new one."""
+    with nomad.errors():
+        nomad.api.allocation.request(allocation.id, "stop", method="post")
+        if allocation.kind == "system":
+            nomad.api.job.evaluate_job(allocation.job)
+
+
+def _is_healthy(found: Mapping[str, Any]) -> bool:
+    if (found["ClientStatus"], found["DesiredStatus"]) != ("running", "run"):
+        return False
+    # Nomad judges the health of service jobs only.
+    is_judged = found["JobType"] == "service"
+    return not is_judged or bool((found.get("DeploymentStatus") or {}).get("Healthy"))

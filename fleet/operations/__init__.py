@@ -1,0 +1,1 @@
+"""Operations on machines: their results, their impact, and the decisions behind them."""

@@ -50,12 +50,13 @@ def run_to_end(
     parameters: Mapping[str, Any],
     *,
     tell: Callable[[str], None] = typer.echo,
-) -> None:
-    """Start a run of `flow/deployment` and print its log until it ends. Raises RunFailed."""
+) -> dict[str | None, Any]:
+    """Run `flow/deployment`, print its log, and return its artifacts by key. Raises RunFailed."""
     with closing(Prefect(settings)) as prefect:
         run = start(prefect, deployment, parameters)
         typer.echo(f"run {settings.flow_run_url(run.id)}", err=True)
         follow(settings, prefect, run, tell)
+        return {artifact.key: artifact.data for artifact in prefect.artifacts(run.id)}
 
 
 def start(prefect: Prefect, deployment: str, parameters: Mapping[str, Any]) -> FlowRun:

@@ -9,6 +9,7 @@ from clients.cluster.backups import save
 from fleet.cluster import credentials, servers
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import current_run
+from flows.runtime.step import run_step
 
 _KEPT = 14
 
@@ -26,7 +27,8 @@ def backup_cluster() -> str:
     folder = run.settings.home / "backups"
     folder.mkdir(mode=0o700, exist_ok=True)
     file = folder / f"cluster-{datetime.now(UTC):%Y-%m-%d}.backup"
-    asyncio.run(save(run.settings, servers.members(run.records.fleet()), file))
+    members = servers.members(run.records.fleet())
+    run_step("save snapshots", lambda: asyncio.run(save(run.settings, members, file)))
     for old in sorted(folder.glob("cluster-*.backup"))[:-_KEPT]:
         old.unlink()
     log.info("written: %s", file)

@@ -18,10 +18,11 @@ from fleet.models import Machine
 from fleet.settings import CHECKOUT, Settings
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import Run, current_run, machines_held
+from flows.runtime.step import run_step
 from flows.steps.cluster_jobs import on_jobs, redactor
 from flows.steps.join_cluster import play
 from tasks.nomad.deployment import deploy
-from tasks.retry import Log, retry_transient
+from tasks.retry import Log
 
 _JOB = "pipecatapp"
 _PLAYBOOK = "cluster_agent.yaml"
@@ -55,8 +56,10 @@ def run_agent(run: Run, here: Machine, log: Log) -> str:
     text = job_templates.render_own(run.settings.site, _JOB, _variables(run.settings, here))
     redact = redactor(run)
     try:
-        retry_transient(run.settings, log)(
-            lambda: on_jobs(run, lambda jobs: deploy(jobs, text, redact, log))
+        run_step(
+            "deploy the agent",
+            lambda: on_jobs(run, lambda jobs: deploy(jobs, text, redact, log)),
+            retry=True,
         )
         play(_PLAYBOOK, [here])
     except MusterError:

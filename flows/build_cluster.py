@@ -13,6 +13,7 @@ from fleet.errors import MusterError
 from flows.bootstrap_agent import own_member, run_agent
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import current_run, label_run, machines_held
+from flows.runtime.step import run_step
 from flows.steps.join_cluster import form_cluster, wait_for_leader
 
 
@@ -31,8 +32,8 @@ def build_cluster(
     run, log = current_run(), get_run_logger()
     wait_for_leader(run)
     known = cluster.candidates(run.records.fleet())
-    ready = asyncio.run(present(run.settings, known))
-    choices = cluster.choose(ready, wanted=servers)
+    ready = run_step("find reachable machines", lambda: asyncio.run(present(run.settings, known)))
+    choices = run_step("choose servers", lambda: cluster.choose(ready, wanted=servers))
     credentials.want_servers(run.settings, servers)
     label_run([machine.name for machine in ready])
     with machines_held(run, ready, log):

@@ -17,6 +17,7 @@ from fleet.errors import InvalidRequest, MusterError
 from fleet.models import Machine
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import Run, current_run, machines_held
+from flows.runtime.step import step
 from flows.steps.cluster_jobs import on_jobs
 from flows.steps.join_cluster import CERTIFICATES, PLAYBOOK, form_cluster, join_cluster, play
 from tasks.retry import Log
@@ -36,16 +37,16 @@ def check_cluster() -> str:
     if not credentials.is_formed(run.settings):
         return "There is no cluster."
     members = cluster.members(run.records.fleet())
-    status, problems = _seen(run, members), list[Finding]()
+    status, problems = _read_status(run, members), list[Finding]()
     if members and not status.leader:
         problems = _find_leader(run, members, log)
-        status = _seen(run, members)
-    if status.leader and _let_newcomers_in(run, log):
+        status = _read_status(run, members)
+    if status.leader and _join_new_machines(run, log):
         members = cluster.members(run.records.fleet())
-        status = _seen(run, members)
+        status = _read_status(run, members)
     if members and status.leader:
-        problems = _mend(run, members, status, log)
-        status = _seen(run, cluster.members(run.records.fleet()))
+        problems = _repair(run, members, status, log)
+        status = _read_status(run, cluster.members(run.records.fleet()))
     known = {problem.where for problem in problems}
     findings = [
         *problems,
@@ -61,7 +62,7 @@ def check_cluster() -> str:
     return " ".join(finding.text for finding in findings)
 
 
-def _let_newcomers_in(run: Run, log: Log) -> bool:
+def _join_new_machines(run: Run, log: Log) -> bool:
     """Let machines join that became ready while the cluster was being formed."""
     known = cluster.candidates(run.records.fleet())
     new = [machine for machine in known if cluster.LABEL not in machine.labels]
@@ -73,7 +74,8 @@ def _let_newcomers_in(run: Run, log: Log) -> bool:
     return bool(here)
 
 
-def _seen(run: Run, members: Sequence[Machine]) -> ClusterStatus:
+@step("read cluster status")
+def _read_status(run: Run, members: Sequence[Machine]) -> ClusterStatus:
     """How the cluster is; without members if none answers."""
     try:
         return asyncio.run(asked.read_status(run.settings, members))
@@ -105,7 +107,7 @@ def _find_leader(run: Run, members: Sequence[Machine], log: Log) -> list[Finding
     return []
 
 
-def _mend(run: Run, members: Sequence[Machine], status: ClusterStatus, log: Log) -> list[Finding]:
+def _repair(run: Run, members: Sequence[Machine], status: ClusterStatus, log: Log) -> list[Finding]:
     """Renew what has run out, repair members, and change servers if others are better.
 
     Returns what could not be repaired.
@@ -151,6 +153,7 @@ def _clocks(run: Run, members: Sequence[Machine], log: Log) -> list[Finding]:
     return clocks.findings(ahead)
 
 
+@step("check jobs")
 def _jobs(run: Run, status: ClusterStatus) -> list[Finding]:
     """Jobs that do not run everywhere they should. Some may wait for machines that are drained."""
     drained = sum(member.is_drained for member in status.members)

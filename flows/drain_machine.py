@@ -10,8 +10,8 @@ from fleet.cluster import servers
 from flows.run_playbook import MachineName
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import current_run, label_run
+from flows.runtime.step import run_step
 from flows.steps.expert_moves import move_models_away, restore_models
-from tasks.retry import retry_transient
 
 _SECONDS = 600.0
 
@@ -39,7 +39,8 @@ def drain_machine(machine: MachineName, back: bool = False) -> str:
     members = servers.members(run.records.fleet())
     if not back:
         move_models_away(run, members, chosen, log)
-    retry_transient(run.settings, log)(lambda: asyncio.run(on_nomad(run.settings, members, work)))
+    name = "undrain" if back else "drain"
+    run_step(name, lambda: asyncio.run(on_nomad(run.settings, members, work)), retry=True)
     if back:
         restore_models(run, members, chosen, log)
     told = f"{chosen.name} {'gets jobs again' if back else 'runs no jobs now'}."

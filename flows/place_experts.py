@@ -14,6 +14,7 @@ from pydantic import Field
 
 from clients.cluster.connection import present, read_status
 from fleet.cluster import credentials, servers
+from fleet.cluster.plan_digest import DIGEST_ARTIFACT, digest_of, require_approved
 from fleet.errors import InvalidRequest, MusterError
 from fleet.host.atomic_files import atomic_write
 from fleet.models import Frozen, Machine
@@ -21,6 +22,7 @@ from fleet.settings import Settings
 from flows.bootstrap_agent import own_member
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import Run, current_run, machines_held
+from flows.runtime.step import run_step, step
 from flows.steps.cluster_jobs import on_jobs
 from flows.steps.expert_engines import Engines, engines_for
 from flows.steps.expert_jobs import Plan, hosts, is_served, models_of, names, serve
@@ -52,6 +54,7 @@ def place_experts(
     check: bool = False,
     model: Annotated[str, Field(max_length=100, examples=["qwen3-4b"])] = "",
     over: Annotated[int | None, Field(ge=1, le=64)] = None,
+    digest: str | None = None,
 ) -> str:
     """Choose a language model for each machine of the cluster, bring it there, and serve it.
 
@@ -60,14 +63,15 @@ def place_experts(
     Args:
         check: Change nothing, and only say which machine would serve what.
         model: Serve this model too. If it fits on no machine, several serve it together.
-        over: How many machines serve `model` together; as few as can bear it if left out.
+        over: How many machines serve `model` together; by default, as few as it fits on.
+        digest: Leave this out. Muster sets it to the SHA-256 of the plan that was approved.
     """
     run, log = current_run(), get_run_logger()
     members = servers.members(run.records.fleet())
     if not members:
         raise InvalidRequest("There is no cluster.", remedy="Make one: muster cluster create")
     machines = at_work(run.settings, members)
-    return place_on(run, machines, Wish(model=model, over=over), log, check=check)
+    return place_on(run, machines, Wish(model=model, over=over), log, check=check, digest=digest)
 
 
 def at_work(settings: Settings, members: Sequence[Machine]) -> list[Machine]:
@@ -79,7 +83,13 @@ def at_work(settings: Settings, members: Sequence[Machine]) -> list[Machine]:
 
 
 def place_on(
-    run: Run, machines: Sequence[Machine], wish: Wish, log: Log, *, check: bool = False
+    run: Run,
+    machines: Sequence[Machine],
+    wish: Wish,
+    log: Log,
+    *,
+    check: bool = False,
+    digest: str | None = None,
 ) -> str:
     """Choose models for these machines, bring them there, and serve them, or `check` alone."""
     taken = _taken(run, machines)
@@ -87,21 +97,24 @@ def place_on(
         model = model_files.find_model(wish.model, own_models.known_models(run.settings))
         model_files.fetch(run.settings, model, _progress(log))
     plan = _planned(run, machines, taken, wish, log)
+    require_approved(plan.assignments, digest, "muster expert place")
     if not check:
-        plan = fetched(run, machines, taken, plan, log)
+        plan = step("download models")(fetched)(run, machines, taken, plan, log)
     sentences = [*plan.sentences, *downloads(run.settings, plan.models)]
     for sentence in sentences:
         log.info(sentence)
     create_markdown_artifact("\n".join(f"- {each}" for each in sentences), key=PLAN)
     if check:
+        create_markdown_artifact(digest_of(plan.assignments), key=DIGEST_ARTIFACT)
         return "Nothing was changed."
     if not plan.machines:
         raise InvalidRequest("No machine of the cluster can bear a language model.")
     able = [machine for machine in machines if machine.name in plan.machines]
     _bring(run, able, plan, wish, log)
-    return serve(run, plan, log)
+    return run_step("deploy and wait until healthy", lambda: serve(run, plan, log))
 
 
+@step("plan placement")
 def _planned(
     run: Run, machines: Sequence[Machine], taken: Counter[str], wish: Wish, log: Log
 ) -> Plan:

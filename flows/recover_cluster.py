@@ -8,6 +8,7 @@ from clients.cluster import connection as asked
 from fleet.cluster import credentials, servers
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import current_run, label_run, machines_held
+from flows.runtime.step import run_step
 from flows.steps.join_cluster import RECOVERY, join_cluster, play
 
 
@@ -20,7 +21,10 @@ def recover_cluster() -> str:
     """
     run, log = current_run(), get_run_logger()
     members = servers.members(run.records.fleet())
-    rest = servers.rest_of(members, asyncio.run(asked.answering(run.settings, members)))
+    rest = run_step(
+        "find surviving servers",
+        lambda: servers.rest_of(members, asyncio.run(asked.answering(run.settings, members))),
+    )
     label_run([machine.name for machine in rest.here])
     with machines_held(run, rest.here, log):
         for sentence in rest.sentences():

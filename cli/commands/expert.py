@@ -86,10 +86,12 @@ def place(
     """
     from cli.flow_run import PLACE_EXPERTS, run_to_end
     from cli.registry import settings_for_machines
+    from fleet.cluster.plan_digest import DIGEST_ARTIFACT
 
     loaded, wanted = settings_for_machines(), {"model": model, "over": over}
     if plan or not yes:
-        run_to_end(loaded, PLACE_EXPERTS, wanted | {"check": True})
+        preview = run_to_end(loaded, PLACE_EXPERTS, wanted | {"check": True})
+        wanted["digest"] = preview[DIGEST_ARTIFACT]
     if not plan and (yes or typer.confirm("Do this?")):
         run_to_end(loaded, PLACE_EXPERTS, wanted)
 

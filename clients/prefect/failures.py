@@ -22,6 +22,7 @@ if TYPE_CHECKING:
 NOT_RECORDED = frozenset({"record-failure"})
 PREVIEW = "preview"
 """The tag of a run that only shows its caller what would change, and leaves nothing to mend."""
+STEP_FAILED = "Step failed: "
 _EXCERPT_LINES = 20
 LATE = timedelta(minutes=5)
 """A failure is in TODO.md after this time. If it is missing later, somebody deleted the entry."""
@@ -62,6 +63,12 @@ def record(
         return 0
     step = _STEP_SUFFIX.sub("", prefect.unfinished_step(run.id, of_children=False) or run.flow)
     log = prefect.log_tail(run.id, lines=_EXCERPT_LINES)
+    for line in reversed(log):
+        if len(failed) > 1 and line.timestamp <= failed[-2][1].timestamp:
+            break  # an earlier attempt's
+        if line.message.startswith(STEP_FAILED):
+            step = line.message.removeprefix(STEP_FAILED)
+            break
     excerpt = "\n".join(excerpt_of(line.message for line in log))
     entries = entries_of(run, failed, step, excerpt, settings.flow_run_url(run.id))
     return sum(todo.record(settings.todo_file, entry, redact or Redactor()) for entry in entries)

@@ -4,6 +4,8 @@ import hashlib
 
 from fleet.errors import InvalidRequest
 
+DIGEST_ARTIFACT = "plan-digest"
+
 
 def digest_of(plan: str) -> str:
     return hashlib.sha256(plan.encode()).hexdigest()

@@ -1,6 +1,7 @@
 """Run the steps of a flow as named Prefect tasks, so that its UI and TODO.md show them."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from functools import wraps
 from typing import Any, ParamSpec, TypeVar
 
@@ -8,6 +9,7 @@ from prefect import task
 from prefect.client.schemas.objects import State
 from prefect.logging import get_run_logger
 
+from clients.prefect.failures import STEP_FAILED
 from flows.runtime.runs import current_run
 from tasks.retry import LONGEST_DELAY, TRANSIENT
 
@@ -43,10 +45,17 @@ def run_step(name: str, call: Callable[[], R], *, retry: bool = False) -> R:
     def body() -> R:
         return call()
 
-    try:
+    with logged_as_step(name):
         return body()
+
+
+@contextmanager
+def logged_as_step(name: str) -> Iterator[None]:
+    """Log the name on failure. TODO.md takes it from there: task states reach Prefect late."""
+    try:
+        yield
     except Exception:
-        log.error("Step failed: %s", name)
+        get_run_logger().error("%s%s", STEP_FAILED, name)
         raise
 
 

@@ -34,6 +34,14 @@ class Plan(Frozen):
         return [*([self.team.sentence] if self.team else []), *(p.sentence for p in self.places)]
 
     @property
+    def assignments(self) -> str:
+        """Which machine serves which model, without the reasons, whose figures vary."""
+        pairs = [(place.machine, place.model.name) for place in self.places if place.model]
+        if self.team:
+            pairs += [(part.machine, self.team.model.name) for part in self.team.parts]
+        return repr(sorted(pairs))
+
+    @property
     def models(self) -> list[Model]:
         """All models that are served."""
         return models_of(self.places) + ([self.team.model] if self.team else [])

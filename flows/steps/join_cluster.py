@@ -14,6 +14,7 @@ from fleet.errors import DeadlineExceeded
 from fleet.models import Machine
 from flows.run_playbook import run_playbook
 from flows.runtime.runs import Run
+from flows.runtime.step import logged_as_step, run_step
 from flows.steps import cluster_schedules
 from flows.steps.configure import unless_lost
 from tasks.retry import Log
@@ -35,18 +36,21 @@ def join_cluster(run: Run, names: Sequence[str], log: Log, *, restart: bool = Fa
     """
     members = servers.members(run.records.fleet())
     joining = [machine for machine in members if machine.name in names]
-    credentials.prepare(run.settings, joining, datetime.now(UTC))
+    run_step(
+        "issue certificates", lambda: credentials.prepare(run.settings, joining, datetime.now(UTC))
+    )
     is_formed = credentials.is_formed(run.settings)
     if not is_formed:
         play(PLAYBOOK, joining, "consul")
     # Nomad asks for Consul when it starts, and again only later, so it needs its token before.
-    _patiently(lambda: asked.ensure_agent_tokens(run.settings, members))
+    _polled_step("create Consul tokens", lambda: asked.ensure_agent_tokens(run.settings, members))
     tags = ("all", "rejoin") if restart else ()
     play(PLAYBOOK, joining, *(tags if is_formed else ("nomad",)))
     for machine in joining:
         credentials.mark_as_pinned(run.settings, machine)
-    _patiently(lambda: asked.own_nomad(run.settings, members))
-    told = " ".join(_patiently(lambda: _complete(run, members, names)).sentences())
+    _polled_step("bootstrap Nomad ACLs", lambda: asked.own_nomad(run.settings, members))
+    status = _polled_step("wait for members", lambda: _complete(run, members, names))
+    told = " ".join(status.sentences())
     if not is_formed:
         credentials.mark_as_formed(run.settings)
         cluster_schedules.set_paused(False)
@@ -77,16 +81,19 @@ def wait_for_leader(run: Run) -> None:
     """
     members = servers.members(run.records.fleet())
     if members and credentials.is_formed(run.settings):
-        _patiently(lambda: _complete(run, members, ()))
+        _polled_step("wait for a leader", lambda: _complete(run, members, ()))
 
 
 def play(playbook: str, machines: Sequence[Machine], *tags: str) -> None:
     """Run a playbook on machines, as a step of the present run."""
     limit = ",".join(machine.name for machine in machines)
-    unless_lost(
-        lambda: run_playbook(limit=limit, playbook=playbook, tags=list(tags)),
-        lambda: run_playbook.fn(limit=limit, playbook=playbook, tags=list(tags)),
-    )
+    name = " ".join(("run", playbook, *tags))
+    subflow = run_playbook.with_options(flow_run_name=name)
+    with logged_as_step(name):
+        unless_lost(
+            lambda: subflow(limit=limit, playbook=playbook, tags=list(tags)),
+            lambda: run_playbook.fn(limit=limit, playbook=playbook, tags=list(tags)),
+        )
 
 
 def join_if_there_is_one(run: Run, machine_id: str, log: Log) -> None:
@@ -109,12 +116,16 @@ async def _complete(run: Run, members: Sequence[Machine], names: Sequence[str]) 
     return status
 
 
-def _patiently(step: Callable[[], Coroutine[Any, Any, T]]) -> T:
+def _polled_step(name: str, call: Callable[[], Coroutine[Any, Any, T]]) -> T:
+    return run_step(name, lambda: _poll(call))
+
+
+def _poll(call: Callable[[], Coroutine[Any, Any, T]]) -> T:
     """Repeat a step until the cluster answers as it should. Raises DeadlineExceeded."""
     deadline = time.monotonic() + _JOINING_SECONDS
     while True:
         try:
-            return asyncio.run(step())
+            return asyncio.run(call())
         except (
             ServiceUnreachable,
             Refused,

@@ -7,6 +7,7 @@ from clients.cluster import connection as asked
 from fleet.cluster import credentials, servers
 from fleet.models import Machine
 from flows.runtime.runs import Run, machines_held
+from flows.runtime.step import run_step, step
 from flows.steps.join_cluster import form_cluster, play
 from tasks.retry import Log
 
@@ -36,7 +37,10 @@ def _leave(
     """Move its jobs, and its vote if it is a server, before it leaves."""
     if others := _others(members, leaving):
         log.info("the jobs of %s move to other machines", leaving.name)
-        asyncio.run(asked.drain(run.settings, members, leaving.name, _DRAIN_SECONDS))
+        run_step(
+            "drain",
+            lambda: asyncio.run(asked.drain(run.settings, members, leaving.name, _DRAIN_SECONDS)),
+        )
         if servers.is_server(leaving):
             choices = _choose(run, _others(here, leaving))
             with machines_held(run, [choice.machine for choice in choices], log):
@@ -44,17 +48,22 @@ def _leave(
     play(_LEAVING, [leaving])
     if others:
         # Read again: only those that are servers now know all of Nomad.
-        asyncio.run(asked.remove_member(run.settings, run.records.fleet(), leaving))
+        _remove_member(run, run.records.fleet(), leaving)
 
 
 def _forget(run: Run, leaving: Machine, here: Sequence[Machine], log: Log) -> None:
     """Take away the vote of one that is lost, and choose another server then."""
     # Servers cannot change while a dead one still has a vote.
-    asyncio.run(asked.remove_member(run.settings, here, leaving))
+    _remove_member(run, here, leaving)
     if servers.is_server(leaving):
         run.records.label({leaving.id: servers.CLIENT})
         with machines_held(run, here, log):
             form_cluster(run, _choose(run, here), log)
+
+
+@step("remove member")
+def _remove_member(run: Run, members: Sequence[Machine], leaving: Machine) -> None:
+    asyncio.run(asked.remove_member(run.settings, members, leaving))
 
 
 def _others(machines: Sequence[Machine], leaving: Machine) -> list[Machine]:

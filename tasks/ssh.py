@@ -1,5 +1,6 @@
 """SSH: make the operator's key, pin host keys, and verify a configured machine."""
 
+import asyncio
 import json
 import os
 import subprocess
@@ -9,15 +10,12 @@ from pathlib import Path
 from filelock import FileLock
 from pydantic import ValidationError
 
+from clients.ssh.client import error_output, query
 from fleet.configuration.file_names import require_file
 from fleet.errors import InvalidRequest, SetupFailed, VerificationFailed
 from fleet.host.atomic_files import atomic_write
 from fleet.host.ssh_options import (
-    SSH_FAILED,
-    connection_error,
     known_hosts_path,
-    ssh_command,
-    unreachable,
 )
 from fleet.models import Frozen, Machine
 from fleet.settings import Settings
@@ -144,27 +142,10 @@ def verify(settings: Settings, machine: Machine) -> Verification:
 
     Raises Unreachable (worth a retry), HostKeysChanged or VerificationFailed.
     """
-    command = [*ssh_command(settings, machine), _LOOK]
-    try:
-        answer = subprocess.run(
-            command,
-            stdin=subprocess.DEVNULL,
-            capture_output=True,
-            check=False,
-            timeout=settings.connect_timeout + _SPARE_SECONDS,
-        )
-    except subprocess.TimeoutExpired:
-        raise unreachable(machine, "it took too long") from None
-    # The machine's output goes into errors, so control characters are removed.
-    said = "\n".join(
-        "".join(c for c in line if c.isprintable())
-        for line in answer.stderr.decode("utf-8", "replace").splitlines()
-    ).strip()
-    if answer.returncode == SSH_FAILED:
-        raise connection_error(machine, said)
-    if answer.returncode != 0:
+    answer = asyncio.run(query(settings, machine, _LOOK))
+    if answer.exit_code:
         raise VerificationFailed(
-            f"{machine.name} has no facts at {FACTS_PATH}: {said[-300:]}",
+            f"{machine.name} has no facts at {FACTS_PATH}: {error_output(answer.stderr)[-300:]}",
             remedy="The playbook must include the role `common`, which writes them.",
         )
     return judge(machine, answer.stdout.decode("utf-8", "replace"))

@@ -19,9 +19,9 @@ import psutil
 
 from agent_app.errors import ToolFailed
 from agent_app.plain_text import one_line
-from agent_app.sandbox.children import Ended, PipeReader, Stop, run_child, wait_gone
 from agent_app.sandbox.seccomp import seccomp_program
 from fleet.errors import SetupFailed
+from fleet.host.children import Ended, PipeReader, Stop, run_child, wait_gone
 
 WORK = "/work"
 PROGRAM = "/code/program"

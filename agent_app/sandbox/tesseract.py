@@ -4,8 +4,8 @@ import shutil
 
 from agent_app.errors import ToolFailed
 from agent_app.plain_text import one_line, plain
-from agent_app.sandbox.children import run_child
 from fleet.errors import SetupFailed
+from fleet.host.children import run_child
 
 _SECONDS = 45.0
 # One block of text of one size, as on a console.

@@ -8,10 +8,10 @@ from collections.abc import Mapping
 from agent_app.errors import ToolRefused
 from agent_app.models import Caller, Risk, ToolResult
 from agent_app.plain_text import plain
-from agent_app.sandbox.children import Ended
 from agent_app.sandbox.sandbox import PROGRAM, Done, Job, Limits, run_in_sandbox
 from agent_app.sandbox.workspaces import Workspace, check_name
 from agent_app.tools.model import Arguments, Tool
+from fleet.host.children import Ended
 from fleet.settings import Settings
 
 COMMANDS: Mapping[str, tuple[str, ...]] = {

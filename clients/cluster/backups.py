@@ -18,7 +18,7 @@ from pathlib import Path
 
 from clients.cluster.connection import accepts_token, ensure_agent_tokens, present, reached
 from clients.errors import Refused, ServiceUnreachable
-from clients.ssh import shell
+from clients.ssh import client as ssh
 from fleet.cluster import credentials, servers
 from fleet.errors import InvalidRequest
 from fleet.host.atomic_files import atomic_write
@@ -47,7 +47,7 @@ async def save(settings: Settings, machines: Sequence[Machine], file: Path) -> N
         parts[_CONSUL] = await neighbours.consul.snapshot()
         if await neighbours.consul.has_nomad():
             parts[_NOMAD] = await asyncio.to_thread(neighbours.nomad.snapshot)
-            parts[_KEYS] = await shell.run(settings, neighbours.server, _SAVE_KEYS)
+            parts[_KEYS] = await ssh.run(settings, neighbours.server, _SAVE_KEYS)
     copy = await asyncio.to_thread(encryption.seal, _packed(parts), encryption.backup_key(settings))
     atomic_write(file, copy, 0o600)
 
@@ -89,13 +89,13 @@ async def _restore_nomad(
     # From Nomad 1.9 on the keys are in the snapshot. An offline server gets them from the others.
     if _unpacked(parts[_KEYS]):
         for server in filter(servers.is_server, online):
-            await shell.run(settings, server, _PUT_KEYS, parts[_KEYS])
-            await shell.run(settings, server, "systemctl restart nomad")
+            await ssh.run(settings, server, _PUT_KEYS, parts[_KEYS])
+            await ssh.run(settings, server, "systemctl restart nomad")
     await _retry(lambda: _check_token(settings, machines, "nomad"))
     await _restore_snapshot(settings, machines, "nomad", parts)
     # A client that is not in the snapshot registers again only when it starts.
     for machine in online:
-        await shell.run(settings, machine, "systemctl restart nomad")
+        await ssh.run(settings, machine, "systemctl restart nomad")
     await _retry(lambda: _check_token(settings, machines, "nomad"))
 
 

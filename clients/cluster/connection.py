@@ -13,7 +13,7 @@ from pydantic import SecretStr
 from clients.cluster.consul import Consul
 from clients.cluster.nomad import Node, Nomad
 from clients.errors import ServiceUnreachable
-from clients.ssh.shell import run
+from clients.ssh.client import run
 from clients.ssh.tunnel import keep_open, kept_open, tunnel
 from fleet.cluster import credentials
 from fleet.cluster import servers as cluster

@@ -7,13 +7,12 @@ the old one.
 
 import asyncio
 import logging
-import subprocess
 from datetime import UTC, datetime
 
 from sqlalchemy.orm import Session
 
-from fleet.errors import MusterError
-from fleet.host.ssh_options import ssh_command
+from clients.ssh.client import query
+from fleet.errors import HostKeysChanged, MusterError, Unreachable, VerificationFailed
 from fleet.models import Machine
 from fleet.registry import machines
 from fleet.settings import Settings
@@ -23,7 +22,6 @@ logger = logging.getLogger(__name__)
 
 # An old PC takes minutes from the network boot to its SSH server.
 FOLLOW_SECONDS = 900.0
-_SPARE_SECONDS = 20
 # A whole classroom may have new addresses.
 _MOST_TOGETHER = 4
 
@@ -77,20 +75,9 @@ class MovedMachines:
             logger.warning("%s is not followed to %s: %s", before.name, peer, error)
 
     async def _answers(self, machine: Machine) -> bool:
-        async with self._turns:
-            return await asyncio.to_thread(_logs_in, self._settings, machine)
-
-
-def _logs_in(settings: Settings, machine: Machine) -> bool:
-    """Whether the machine lets Muster in at its address, and has its own host key."""
-    try:
-        done = subprocess.run(
-            [*ssh_command(settings, machine), "true"],
-            stdin=subprocess.DEVNULL,
-            capture_output=True,
-            check=False,
-            timeout=settings.connect_timeout + _SPARE_SECONDS,
-        )
-    except subprocess.TimeoutExpired:
-        return False
-    return done.returncode == 0
+        """Whether login succeeds at the machine's address, with its pinned host key."""
+        try:
+            async with self._turns:
+                return (await query(self._settings, machine, "true")).exit_code == 0
+        except (Unreachable, HostKeysChanged, VerificationFailed):
+            return False

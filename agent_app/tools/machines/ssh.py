@@ -1,25 +1,20 @@
 """The tool `ssh`: one command on one machine of the registry, whose host keys are pinned."""
 
 import asyncio
-import contextlib
-import math
-import os
-import re
 import shlex
 from collections.abc import Awaitable, Callable
-from enum import StrEnum
 
 from agent_app.control_node import pinned_host_keys
 from agent_app.errors import ToolFailed, ToolRefused
 from agent_app.models import Caller, Risk, ToolResult
 from agent_app.plain_text import one_line, plain
-from agent_app.sandbox.children import Ended, PipeReader, run_child
 from agent_app.tools.machines.command_risk import judge_command
 from agent_app.tools.machines.ssh_text import sentence
 from agent_app.tools.model import Arguments, Tool
-from fleet.errors import HostKeysChanged, SetupFailed, UnknownMachine
+from clients.ssh.client import CommandInterrupted, run_bounded
+from fleet.errors import HostKeysChanged, UnknownMachine
+from fleet.host.children import Ended
 from fleet.host.ssh_logins import login
-from fleet.host.ssh_options import SSH_FAILED, connection_error, ssh_command
 from fleet.models import Machine
 from fleet.settings import Settings
 
@@ -30,21 +25,6 @@ _USUAL_SECONDS = 30
 _SPARE_SECONDS = 30
 _WORDS = 64
 _LETTERS = 4096
-_LOG_LIMIT = 262_144
-_LOG_SECONDS = 2.0
-# So much later than we do, the machine gives up by itself, should it not hear that we did.
-_REMOTE_SPARE_SECONDS = 5
-# The command takes the place of this shell, whose process group sshd made for it alone. Beside it
-# waits a process that reads its end of the connection; when the command has ended, when nobody is
-# there any more or after $1 seconds it kills what is left of the group. (The input is kept as 3
-# because shells give /dev/null to what they start in the background.)
-_REMOTE_SCRIPT = (
-    "exec 3<&0; "
-    'setsid sh -c \'timeout "$1" cat; kill -9 -"$0"\' "$$" "$1" <&3 3<&- >/dev/null 2>&1 & '
-    'shift; exec "$@" </dev/null 3<&-'
-)
-# ssh's log says so when the machine told how the command ended.
-_TOLD = re.compile(r"client_input_channel_req: channel \d+ rtype exit-(status|signal)")
 _PARAMETERS = {
     "type": "object",
     "additionalProperties": False,
@@ -67,30 +47,6 @@ _PARAMETERS = {
         },
     },
 }
-# Nothing but this one command goes over the connection, and nobody's agent or terminal with it.
-_CLOSED = (
-    "ClearAllForwardings=yes",
-    "ForwardAgent=no",
-    "ForwardX11=no",
-    "Tunnel=no",
-    "IdentityAgent=none",
-    "PermitLocalCommand=no",
-    "ControlPath=none",
-    "ControlMaster=no",
-    "RequestTTY=no",
-    "EscapeChar=none",
-    "PreferredAuthentications=publickey",
-    "ConnectionAttempts=1",
-    "LogLevel=DEBUG1",
-)
-
-
-class Reached(StrEnum):
-    """The stage that a connection reached."""
-
-    COMMAND = "the command ran to its end"
-    LOST = "the connection was lost while the command ran"
-    NOT = "there was no connection"
 
 
 def make_tools(settings: Settings, find_machine: FindMachine) -> list[Tool]:
@@ -182,60 +138,13 @@ async def run_on_machine(
     SetupFailed, or ToolFailed (out of time, connection lost in the middle).
     """
     await asyncio.to_thread(_see_that_it_is_pinned, settings, machine)
-    # ssh closes what it inherits, but opens its log by name: here, our end of a pipe.
-    receiving, sending = os.pipe()
-    reader = PipeReader(_LOG_LIMIT)
-    with os.fdopen(sending, "wb", buffering=0) as mine:
-        await reader.listen(os.fdopen(receiving, "rb", buffering=0))
-        try:
-            log = f"/proc/{os.getpid()}/fd/{sending}"
-            command = await asyncio.to_thread(
-                make_command, settings, machine, argv, log=log, seconds=seconds
-            )
-            ended = await run_child(
-                command, timeout=seconds, limit=settings.tool_output_limit, keep_stdin=True
-            )
-            mine.close()
-            with contextlib.suppress(TimeoutError):
-                await asyncio.wait_for(reader.closed.wait(), _LOG_SECONDS)
-        except FileNotFoundError:
-            raise SetupFailed(
-                "There is no ssh here.", remedy="Install it: apt-get install openssh-client"
-            ) from None
-        finally:
-            reader.stop()
-    _raise_for_connection(machine, ended, plain(bytes(reader.heard.kept)))
+    try:
+        ended = await run_bounded(
+            settings, machine, argv, seconds=seconds, limit=settings.tool_output_limit
+        )
+    except CommandInterrupted as error:
+        raise ToolFailed(error.detail, remedy=error.remedy) from None
     return make_result(machine, argv, ended, language)
-
-
-def make_command(
-    settings: Settings, machine: Machine, argv: list[str], *, log: str, seconds: float
-) -> list[str]:
-    """ssh's own command line. The remote shell gets each word quoted.
-
-    ssh's own words go to `log`, so that stderr is the command's alone. The command lives as long
-    as ssh's standard input is open, and at most a little longer than `seconds`.
-    """
-    *options, dashes, address = ssh_command(settings, machine)
-    closed = [part for option in _CLOSED for part in ("-o", option)]
-    limit = str(math.ceil(seconds) + _REMOTE_SPARE_SECONDS)
-    remote = shlex.join(["exec", "sh", "-c", _REMOTE_SCRIPT, "sh", limit, *argv])
-    return [*options, *closed, "-E", log, dashes, address, remote]
-
-
-def judge_connection(exit_code: int, said: str) -> Reached:
-    """How far a call came, from ssh's exit code and its log. Pure.
-
-    ssh ends with 255 when it was not told how the command ended, and by a signal of ours.
-    """
-    if 0 <= exit_code != SSH_FAILED:
-        return Reached.COMMAND
-    lines = said.splitlines()
-    if any(line.startswith("debug1: ") and _TOLD.search(line) for line in lines):
-        return Reached.COMMAND
-    if any(line.startswith("Authenticated to ") for line in lines):
-        return Reached.LOST
-    return Reached.NOT
 
 
 def make_result(
@@ -260,26 +169,6 @@ def make_result(
     return ToolResult(
         ok=ended.exit_code == 0, text=text, details="\n".join(details), data=data, untrusted=True
     )
-
-
-def _raise_for_connection(machine: Machine, ended: Ended, said: str) -> None:
-    if ended.stopped is not None:
-        raise ToolFailed(
-            f"The command on {machine.name} was given up after {ended.seconds:.0f} s: "
-            f"{ended.stopped.value}.",
-            remedy="It is ended there too. Give it more time, or ask for less output.",
-        )
-    reached = judge_connection(ended.exit_code, said)
-    if reached is Reached.NOT:
-        words = [line for line in said.splitlines() if not line.startswith("debug")]
-        error = connection_error(machine, "\n".join(words))
-        error.detail = one_line(error.detail, 600)
-        raise error
-    if reached is Reached.LOST:
-        raise ToolFailed(
-            f"The connection to {machine.name} was lost while the command ran.",
-            remedy="See what it did before you run it again.",
-        )
 
 
 async def _look_up(find_machine: FindMachine, arguments: Arguments) -> Machine:

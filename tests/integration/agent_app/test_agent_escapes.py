@@ -18,9 +18,9 @@ from pathlib import Path
 import pytest
 
 from agent_app.models import Caller, ToolResult
-from agent_app.sandbox.children import Stop, run_child
 from agent_app.sandbox.workspaces import Workspace
 from agent_app.tools.code_runner import COMMANDS, make_tools
+from fleet.host.children import Stop, run_child
 from fleet.settings import Settings
 from tests.support.agent_escape_table import ESCAPES, SYSCALLS, Escape
 

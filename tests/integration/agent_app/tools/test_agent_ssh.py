@@ -20,7 +20,8 @@ import pytest
 
 from agent_app.errors import ToolFailed, ToolRefused
 from agent_app.models import Caller, Risk, ToolResult
-from agent_app.tools.machines.ssh import make_command, make_tools
+from agent_app.tools.machines.ssh import make_tools
+from clients.ssh.client import make_command
 from fleet.errors import (
     HostKeysChanged,
     MusterError,

@@ -9,7 +9,8 @@ from hypothesis import strategies as st
 from agent_app.errors import ToolRefused
 from agent_app.models import Risk
 from agent_app.tools.machines.command_risk import judge_command, load_patterns, make_patterns
-from agent_app.tools.machines.ssh import Reached, check_command, judge_connection, show_command
+from agent_app.tools.machines.ssh import check_command, show_command
+from clients.ssh.client import Reached, judge_connection
 
 META = ";|&$`><\n\r\t\\\"'(){}[]*?~#! \0"
 READING = (

@@ -1,4 +1,4 @@
-"""The agent's child processes: limited, and killed with everything they started."""
+"""Child processes with limits of time and output, killed with everything they started."""
 
 import asyncio
 import contextlib
@@ -45,11 +45,11 @@ class Ended:
 class Capped:
     """Collects the first `limit` bytes of a stream, and counts its total size.
 
-    It counts as flooded once the total exceeds `bearable`.
+    It counts as flooded once the total exceeds `flood_limit`.
     """
 
     limit: int
-    bearable: int
+    flood_limit: int
     kept: bytearray = field(default_factory=bytearray)
     total: int = 0
 
@@ -63,7 +63,7 @@ class Capped:
 
     @property
     def flooded(self) -> bool:
-        return self.total > self.bearable
+        return self.total > self.flood_limit
 
 
 class _Child(asyncio.SubprocessProtocol):

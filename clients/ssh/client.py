@@ -1,0 +1,188 @@
+"""Run commands on machines through OpenSSH, with pinned host keys.
+
+A failed connection raises Unreachable, HostKeysChanged, or VerificationFailed (key refused).
+"""
+
+import asyncio
+import contextlib
+import math
+import os
+import re
+import shlex
+from enum import StrEnum
+
+from fleet.errors import MusterError, SetupFailed
+from fleet.host.children import Ended, PipeReader, Stop, run_child
+from fleet.host.ssh_logins import login
+from fleet.host.ssh_options import SSH_FAILED, connection_error, ssh_command, unreachable
+from fleet.models import Machine
+from fleet.settings import Settings
+
+_SPARE_SECONDS = 20
+_QUERY_LIMIT = 2**20
+_BACKUP_LIMIT = 2**28
+_ROOT_SECONDS = 600
+_LOG_LIMIT = 262_144
+_LOG_SECONDS = 2.0
+# So much later than we do, the machine gives up by itself, should it not hear that we did.
+_REMOTE_SPARE_SECONDS = 5
+# The command takes the place of this shell, whose process group sshd made for it alone. Beside it
+# waits a process that reads its end of the connection; when the command has ended, when nobody is
+# there any more or after $1 seconds it kills what is left of the group. (The input is kept as 3
+# because shells give /dev/null to what they start in the background.)
+_REMOTE_SCRIPT = (
+    "exec 3<&0; "
+    'setsid sh -c \'timeout "$1" cat; kill -9 -"$0"\' "$$" "$1" <&3 3<&- >/dev/null 2>&1 & '
+    'shift; exec "$@" </dev/null 3<&-'
+)
+# ssh's log says so when the machine told how the command ended.
+_TOLD = re.compile(r"client_input_channel_req: channel \d+ rtype exit-(status|signal)")
+# Nothing but this one command goes over the connection, and nobody's agent or terminal with it.
+_CLOSED = (
+    "ClearAllForwardings=yes",
+    "ForwardAgent=no",
+    "ForwardX11=no",
+    "Tunnel=no",
+    "IdentityAgent=none",
+    "PermitLocalCommand=no",
+    "ControlPath=none",
+    "ControlMaster=no",
+    "RequestTTY=no",
+    "EscapeChar=none",
+    "PreferredAuthentications=publickey",
+    "ConnectionAttempts=1",
+    "LogLevel=DEBUG1",
+)
+
+
+class Reached(StrEnum):
+    """The stage that a connection reached."""
+
+    COMMAND = "the command ran to its end"
+    LOST = "the connection was lost while the command ran"
+    NOT = "there was no connection"
+
+
+class CommandInterrupted(MusterError):
+    slug = "command-interrupted"
+    title = "The command did not finish"
+
+
+async def query(settings: Settings, machine: Machine, command: str) -> Ended:
+    """Run one of Muster's own quick shell commands. A timeout counts as Unreachable."""
+    seconds = settings.connect_timeout + _SPARE_SECONDS
+    return await _run(settings, machine, command, b"", seconds, _QUERY_LIMIT)
+
+
+async def run(settings: Settings, machine: Machine, command: str, given: bytes = b"") -> bytes:
+    """Run one of Muster's own shell commands as root, with `given` as stdin; return its stdout."""
+    user = (await asyncio.to_thread(login, settings, machine)).user
+    as_root = command if user == "root" else f"sudo --non-interactive {command}"
+    ended = await _run(settings, machine, as_root, given, _ROOT_SECONDS, _BACKUP_LIMIT)
+    if ended.exit_code or ended.cut:
+        cause = "its output is too large" if ended.cut else error_output(ended.stderr)[-400:]
+        raise SetupFailed(f"`{command}` failed on {machine.name}: {cause}")
+    return ended.stdout
+
+
+async def _run(
+    settings: Settings, machine: Machine, command: str, stdin: bytes, seconds: float, limit: int
+) -> Ended:
+    ssh = await asyncio.to_thread(ssh_command, settings, machine)
+    ended = await _launch([*ssh, command], stdin, seconds, limit)
+    if ended.stopped:
+        raise unreachable(
+            machine, "it took too long" if ended.stopped is Stop.TIME else ended.stopped
+        )
+    if ended.exit_code == SSH_FAILED:
+        raise connection_error(machine, error_output(ended.stderr))
+    return ended
+
+
+async def run_bounded(
+    settings: Settings, machine: Machine, argv: list[str], *, seconds: float, limit: int
+) -> Ended:
+    """Run any command, and keep `limit` bytes of each stream. When this call ends, the command's
+    process group is killed on the machine. Raises CommandInterrupted (timeout, connection lost).
+    """
+    # ssh closes what it inherits, but opens its log by name: here, our end of a pipe.
+    receiving, sending = os.pipe()
+    reader = PipeReader(_LOG_LIMIT)
+    with os.fdopen(sending, "wb", buffering=0) as mine:
+        await reader.listen(os.fdopen(receiving, "rb", buffering=0))
+        try:
+            log = f"/proc/{os.getpid()}/fd/{sending}"
+            command = await asyncio.to_thread(
+                make_command, settings, machine, argv, log=log, seconds=seconds
+            )
+            ended = await _launch(command, None, seconds, limit)
+            mine.close()
+            with contextlib.suppress(TimeoutError):
+                await asyncio.wait_for(reader.closed.wait(), _LOG_SECONDS)
+        finally:
+            reader.stop()
+    _raise_for_connection(machine, ended, error_output(bytes(reader.heard.kept)))
+    return ended
+
+
+async def _launch(ssh: list[str], stdin: bytes | None, seconds: float, limit: int) -> Ended:
+    try:
+        return await run_child(ssh, timeout=seconds, limit=limit, stdin=stdin, keep_stdin=True)
+    except FileNotFoundError:
+        raise SetupFailed(
+            "There is no ssh here.", remedy="Install it: apt-get install openssh-client"
+        ) from None
+
+
+def error_output(stderr: bytes) -> str:
+    """Decode a machine's output for an error message, without unprintable characters."""
+    lines = stderr.decode("utf-8", "replace").splitlines()
+    return "\n".join("".join(filter(str.isprintable, line)) for line in lines).strip()
+
+
+def make_command(
+    settings: Settings, machine: Machine, argv: list[str], *, log: str, seconds: float
+) -> list[str]:
+    """ssh's own command line. The remote shell gets each word quoted.
+
+    ssh's own words go to `log`, so that stderr is the command's alone. The command lives as long
+    as ssh's standard input is open, and at most a little longer than `seconds`.
+    """
+    *options, dashes, address = ssh_command(settings, machine)
+    closed = [part for option in _CLOSED for part in ("-o", option)]
+    limit = str(math.ceil(seconds) + _REMOTE_SPARE_SECONDS)
+    remote = shlex.join(["exec", "sh", "-c", _REMOTE_SCRIPT, "sh", limit, *argv])
+    return [*options, *closed, "-E", log, dashes, address, remote]
+
+
+def judge_connection(exit_code: int, said: str) -> Reached:
+    """How far a call came, from ssh's exit code and its log. Pure.
+
+    ssh ends with 255 when it was not told how the command ended, and by a signal of ours.
+    """
+    if 0 <= exit_code != SSH_FAILED:
+        return Reached.COMMAND
+    lines = said.splitlines()
+    if any(line.startswith("debug1: ") and _TOLD.search(line) for line in lines):
+        return Reached.COMMAND
+    if any(line.startswith("Authenticated to ") for line in lines):
+        return Reached.LOST
+    return Reached.NOT
+
+
+def _raise_for_connection(machine: Machine, ended: Ended, said: str) -> None:
+    if ended.stopped is not None:
+        raise CommandInterrupted(
+            f"The command on {machine.name} was given up after {ended.seconds:.0f} s: "
+            f"{ended.stopped.value}.",
+            remedy="It is ended there too. Give it more time, or ask for less output.",
+        )
+    reached = judge_connection(ended.exit_code, said)
+    if reached is Reached.NOT:
+        words = [line for line in said.splitlines() if not line.startswith("debug")]
+        raise connection_error(machine, "\n".join(words))
+    if reached is Reached.LOST:
+        raise CommandInterrupted(
+            f"The connection to {machine.name} was lost while the command ran.",
+            remedy="See what it did before you run it again.",
+        )

@@ -52,7 +52,7 @@ class Watcher:
         return self._queue.popleft()
 
     def taken_gap(self) -> int:
-        """How many signals were lost since the last call."""
+        """Return and reset the number of dropped events."""
         gap, self.gap = self.gap, 0
         return gap
 

@@ -1,1 +1,1 @@
-"""Sentences that need no language model."""
+"""Match sentences to commands without a language model."""

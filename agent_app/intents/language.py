@@ -43,7 +43,7 @@ def slot_of(value: object) -> str | None:
 
 
 def slots_in(value: object) -> frozenset[str]:
-    """The slots that an argument is made of: itself one, or a list with some among its items."""
+    """The slot names that an argument refers to, directly or in its list items."""
     items = value if isinstance(value, list) else [value]
     return frozenset(slot for item in items if (slot := slot_of(item)) is not None)
 
@@ -53,10 +53,10 @@ class _Strict(Frozen):
 
 
 class Action(_Strict):
-    """What an intent does. An argument that is "{slot}" takes that slot's value; the slots in
-    `optional` may be missing from a sentence: their arguments then have the value in `defaults`,
-    or are missing, too. Where a slot in `implied` is missing, the machine spoken of last is meant.
-    An intent without a tool is answered by the agent itself.
+    """An intent's tool call. An argument written as "{slot}" takes that slot's value. If an
+    `optional` slot is missing, its argument comes from `defaults` or is omitted. A missing
+    `implied` slot means the last mentioned machine. The agent answers intents without a tool
+    itself.
     """
 
     tool: str | None
@@ -67,7 +67,7 @@ class Action(_Strict):
 
     @property
     def slots(self) -> frozenset[str]:
-        """The slots that the arguments are made of."""
+        """The slot names that the arguments refer to."""
         return frozenset(slot for value in self.arguments.values() for slot in slots_in(value))
 
     @property
@@ -80,10 +80,10 @@ class Actions(_Strict):
 
 
 class Wording(_Strict):
-    """How one intent is asked for: what it is, examples for the help text, templates.
+    """An intent's description, help examples and sentence templates in one language.
 
-    `reply` is what the agent answers where it needs neither a tool nor a model: `{machine}` is a
-    machine that there is. While there is none, `reply_at_first` says how to begin.
+    `reply` is a fixed answer, in which `{machine}` is an existing machine. `reply_at_first`
+    replaces it while there are no machines.
     """
 
     help: str = Field(min_length=1)
@@ -94,7 +94,7 @@ class Wording(_Strict):
 
 
 class Replies(_Strict):
-    """Sentences of the matcher's own. `{said}` and `{choices}` are filled in."""
+    """The matcher's reply templates, with the placeholders `{said}` and `{choices}`."""
 
     which: str
     meant: str
@@ -105,7 +105,7 @@ class Replies(_Strict):
 
 
 class LanguageFile(_Strict):
-    """One language: what may be left out of a sentence, words around names, the intents."""
+    """The schema of a language file: filler words, words around machine names, and intents."""
 
     language: str = Field(pattern=r"[a-z]{2}")
     fillers: tuple[str, ...]
@@ -131,9 +131,9 @@ class LanguageFile(_Strict):
 
 @dataclass(frozen=True)
 class Language:
-    """A language ready for use. `never_first` are words that no text to remember begins with,
-    `never_programs` those that name no program, and `pronouns` mean the machine spoken of last.
-    `times` finds words that put something off.
+    """A compiled language. A text to remember cannot start with `never_first`, `never_programs` are
+    not package names, and `pronouns` refer to the last mentioned machine. `times` matches
+    expressions such as "tonight".
     """
 
     code: str
@@ -176,7 +176,7 @@ def load(folder: Path = FOLDER) -> tuple[Mapping[str, Action], tuple[Language, .
 
 
 def read_files(folder: Path = FOLDER) -> tuple[Mapping[str, Action], Mapping[Path, LanguageFile]]:
-    """What the files of a folder say, before it is checked as a whole. Raises SetupFailed."""
+    """Parse a folder's files, without cross-checking them. Raises SetupFailed."""
     paths = sorted(path for path in folder.glob("*.yaml") if path.name != ACTIONS)
     files = {path: _read(path, LanguageFile) for path in paths}
     return _read(folder / ACTIONS, Actions).actions, files
@@ -233,7 +233,7 @@ def _language(
 
 
 def _searched(path: Path, expressions: Iterable[str]) -> re.Pattern[str]:
-    """One pattern that finds what any of the expressions fits, as whole words."""
+    """Compile a pattern that matches any of the expressions as whole words."""
     try:
         return re.compile(rf"\b(?:{'|'.join(expressions)})(?!\w)", re.IGNORECASE)
     except re.error as error:
@@ -241,7 +241,7 @@ def _searched(path: Path, expressions: Iterable[str]) -> re.Pattern[str]:
 
 
 def _texts(file: LanguageFile) -> Iterator[str]:
-    """All that holds words of a language which people may misspell, or spell rightly."""
+    """The texts from which the spelling corrector takes its vocabulary."""
     yield from (*file.rules.values(), *file.fillers, *file.openings, *file.closings)
     yield from (*file.common_words, *file.never_names, *file.never_programs, *file.pronouns)
     for wording in file.intents.values():
@@ -249,7 +249,7 @@ def _texts(file: LanguageFile) -> Iterator[str]:
 
 
 def _compiled(file: LanguageFile) -> Intents:
-    """The templates, parsed now rather than with the first sentence that is heard."""
+    """Parse the templates now, so that the first request does not pay for it."""
     compiled = Intents.from_dict(
         {
             "language": file.language,
@@ -306,7 +306,7 @@ def _parts(
     rules: Mapping[str, Sentence],
     depth: int = 0,
 ) -> Iterator[TextChunk | ListReference]:
-    """Text and slots of a template with its rules, in order."""
+    """A template's text chunks and slots in order, with its rules expanded."""
     if isinstance(expression, TextChunk | ListReference):
         yield expression
     elif isinstance(expression, Group):
@@ -320,7 +320,7 @@ def _parts(
 
 
 def _plain(template: str) -> str:
-    """The template as sentences are heard: folded, apostrophes and hyphens as spaces."""
+    """Normalise a template like user input: case-folded, apostrophes and hyphens as spaces."""
     return fold(template).replace("'", " ").replace("-", " ")
 
 

@@ -11,8 +11,8 @@ _OWN_LETTERS: Mapping[str, frozenset[str]] = {"de": frozenset("äöüß")}
 
 
 def language_of(text: str, common: Mapping[str, frozenset[str]], before: str | None = None) -> str:
-    """The code of the language in `common` (its words by code) whose words and letters are most in
-    `text`. Where that is not clear it is the one spoken `before`, else English.
+    """Return the language code whose `common` words and letters occur most in `text`. If that is
+    unclear, return `before`, or else English.
     """
     text = text[:_LONGEST]
     words = phrase(text)

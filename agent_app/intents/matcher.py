@@ -75,9 +75,7 @@ class Matcher:
         return tuple(self._languages)
 
     def language_of(self, text: str, before: str | None = None) -> str:
-        """The code of the language that `text` is in; where its words do not say it, the one that
-        was spoken `before`, else English.
-        """
+        """Detect the language of `text`; if unclear, return `before`, or else English."""
         return language_of(text, self._common_words, before)
 
     def match(
@@ -120,7 +118,7 @@ class Matcher:
     def put_off(
         self, text: str, *, machines: Sequence[str], first: str, about: str | None
     ) -> Match | None:
-        """The command in a text that wants it later: "restart lab-1 tonight at ten"."""
+        """Match the command in a request with a time: "restart lab-1 tonight at ten"."""
         for language in self._languages.values() if len(text) <= LONGEST_TEXT else ():
             now = language.times.sub(" ", text)
             found = now != text and self.match(now, machines=machines, first=first, about=about)
@@ -129,7 +127,8 @@ class Matcher:
         return None
 
     def answer(self, asked: Ambiguity, text: str) -> Match | None:
-        """What was asked for, now that `text` says which machine; None if it does not say.
+        """Complete an ambiguous command with the machine that `text` selects; None if it selects
+        none.
 
         "node 13", "13", "the second one", "web", and "yes" where there was but one choice. Ask
         this before `match` while a question of the matcher's is open.
@@ -149,7 +148,7 @@ class Matcher:
         )
 
     def which(self, command: Match, choices: Sequence[str]) -> Ambiguity:
-        """The question which of `choices` a command about a machine is for."""
+        """Build the question that asks the user to pick a machine from `choices`."""
         spoken = self._languages[command.language].replies
         return Ambiguity(
             **command.model_dump(),
@@ -200,7 +199,7 @@ class Matcher:
         *,
         spelt: bool,
     ) -> Match | Ambiguity | None:
-        """What a text asks for in one language; with `spelt` after its words are spelt rightly."""
+        """Match a text in one language; with `spelt`, correct its typos first."""
         spoken = tokenize(text, language.fillers)
         # Spelling is forgiven, but such a word turns a command round in any language.
         if not _FOREIGN_NEGATIONS.get(language.code, frozenset()).isdisjoint(spoken.text.split()):
@@ -238,7 +237,7 @@ class Matcher:
         found: slots.Values,
         mentions: Sequence[Mention],
     ) -> _Reading | None:
-        """The best reading of a sentence by one of the intents, or None."""
+        """The best intent match for a sentence, or None."""
         lists = {name: _listed(name, found.get(name, {})) for name in SLOTS - WILDCARDS}
         heard = {mention.text: mention for mention in sorted(mentions, key=lambda m: -m.fit)}
         lists["machine"] = _listed("machine", heard)
@@ -274,7 +273,7 @@ class Matcher:
         names: MachineNames,
         spoken_of: tuple[str, ...],
     ) -> Match | Ambiguity | None:
-        """A reading with its machine looked up; None where a mere word is near to no name."""
+        """Resolve the match's machine; None if an ordinary word resembles no machine name."""
         action = self.actions[reading.intent]
         machine = reading.machine
         if machine is None and "machine" in action.implied:
@@ -300,7 +299,7 @@ class Matcher:
 
 
 def _may_be_guessed(found: Match | Ambiguity, code: str, first: str | None) -> bool:
-    """Whether a sentence may be taken for this after words of it were spelt anew."""
+    """Whether this match is acceptable if it needed typo correction."""
     is_free = "text" not in found.arguments or first in {None, code}
     return is_free and found.intent not in _AS_TYPED
 
@@ -326,7 +325,7 @@ def _filled(value: Any, values: Mapping[str, Any]) -> Any:
 
 
 def _pronouns(spoken: Utterance, language: Language, meant: tuple[str, ...]) -> list[Mention]:
-    """Words such as "it", which mean a machine spoken of; one that stands alone says nothing."""
+    """Find pronouns such as "it" that refer to a machine, unless the sentence is only that word."""
     words = {word.text for word in spoken.words} if len(spoken.words) > 1 else set[str]()
     return [Mention(word, word, meant, Fit.NAME) for word in sorted(words & language.pronouns)]
 
@@ -336,7 +335,7 @@ def _argument_of(action: Action, slot: str) -> str:
 
 
 def _names_nobody(action: Action, machine: Mention | None) -> bool:
-    """Whether an answer of the owner's own, such as "approve", comes with an unknown name."""
+    """Whether a reply such as "approve" names an unknown machine."""
     return action.tool is None and machine is not None and machine.fit in {Fit.NONE, Fit.WORD}
 
 

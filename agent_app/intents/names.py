@@ -26,25 +26,25 @@ _HEARD_LAST = 4
 
 
 class Fit(IntEnum):
-    """How well what was said fits: the lower, the better."""
+    """How well words match a machine name; lower is better."""
 
     NAME = 0
     """It is the machine's name, or several names that sound the same."""
 
     PART = 1
-    """It is a part of one or several names: ask back."""
+    """Part of one or more names: ask the user."""
 
     NONE = 2
-    """It is shaped like a name, but no machine is called so."""
+    """Looks like a name, but no machine has it."""
 
     WORD = 3
-    """It is any word: a machine is meant only where one's name is nearly so."""
+    """An ordinary word, which counts only if it resembles a machine's name."""
 
 
 @dataclass(frozen=True)
 class Mention:
-    """Words that name a machine, or look as if they did: `said` is them as a name would be
-    written, `names` the machines that they may mean; none with Fit.NONE and Fit.WORD.
+    """A possible reference to a machine. `said` is its text in the form of a name; `names` are the
+    candidate machines, empty for Fit.NONE and Fit.WORD.
     """
 
     text: str
@@ -65,7 +65,7 @@ class Nouns:
 
 
 class MachineNames:
-    """The names of one registry's machines, ready to be heard in one language."""
+    """An index of the registry's machine names, for matching in one language."""
 
     def __init__(self, names: Iterable[str], language: str, nouns: Nouns) -> None:
         self.names = tuple(dict.fromkeys(names))
@@ -99,7 +99,7 @@ class MachineNames:
         return len(spoken.words) <= max(self._longest, _LONGEST_UNKNOWN) + _AROUND
 
     def _mentions(self, spoken: Utterance) -> tuple[Mention, ...]:
-        """Every run of words that is known or shaped like a name: a word, then a number."""
+        """Find word sequences that are a known name or look like one: a word, then a number."""
         words = spoken.words[:_WORDS_LOOKED_AT]
         known = {
             (first, last): mention
@@ -171,7 +171,7 @@ class MachineNames:
     def _numbered(self, key: Phrase) -> list[str]:
         """Machines whose name ends in the number of "machine 3".
 
-        A noun that is in a machine's name means such a machine, and no other.
+        If the noun occurs in machine names, only those machines match.
         """
         generic = self._nouns.generic - self._words
         if len(key) == 2 and key[0] in generic:  # noqa: PLR2004 - noun and number
@@ -196,8 +196,8 @@ def _spans(words: Sequence[Word], longest: int) -> Iterable[tuple[int, int]]:
 def _holds_a_name(
     known: Mapping[tuple[int, int], Mention], words: Sequence[Word], first: int, last: int
 ) -> bool:
-    """Whether a name is in the run, which is not one written word: "later node 3" is no name,
-    "later-node-3" may be one.
+    """Whether a span of separate words contains a known name: "later node 3" is then not a name
+    itself, whereas "later-node-3" may be.
     """
     if all(word.glued for word in words[first + 1 : last + 1]):
         return False
@@ -209,7 +209,7 @@ def _holds_a_name(
 
 
 def _written_words(words: Sequence[Word]) -> Iterable[tuple[int, int]]:
-    """First and last index of what stands between spaces."""
+    """The first and last token index of each space-separated word."""
     first = 0
     for at in range(1, len(words) + 1):
         if at == len(words) or not words[at].glued:

@@ -2,7 +2,7 @@
 
 Most sentences are no commands, and trying every template takes much of a turn's time. For each
 template, hassil knows clauses of which one alternative must appear in the text. In our templates
-each is a whole word, so "hi" is not heard in "something".
+each is a whole word, so "hi" is not matched in "something".
 """
 
 import re
@@ -21,7 +21,7 @@ _BETWEEN_WORDS = re.compile(r"[\s_-]+")
 
 
 class _Template(NamedTuple):
-    """One template, as a block of its own, and what it needs beside the word it stands under."""
+    """A template, and the words that it requires besides its index word."""
 
     intent: str
     block: IntentData
@@ -29,7 +29,7 @@ class _Template(NamedTuple):
 
 
 class Narrowing:
-    """One language's templates by the words that they need."""
+    """An index of one language's templates by their required words."""
 
     def __init__(self, intents: Intents) -> None:
         self._intents = intents
@@ -53,10 +53,10 @@ class Narrowing:
             self._under[word].append(template)
 
     def fitting(self, text: str, *, may_be_name: bool = True) -> Intents | None:
-        """The intents that may fit a text, with those of their templates; None when there is none.
+        """Return the intents and templates that may match a text, or None.
 
-        Nothing is left out that could fit: what is asked for is what each template needs. Those
-        that need no word fit a machine's name alone, if `text` may be one.
+        There are no false negatives. Templates without required words match a bare machine name, so
+        they are included only if `text` may be one.
         """
         heard = set(_BETWEEN_WORDS.split(normalize_for_matching(text).text.casefold()))
         kept: defaultdict[str, list[IntentData]] = defaultdict(list)

@@ -1,7 +1,7 @@
-"""From what a person typed or said to plain words. Pure.
+"""Normalise and tokenise typed or transcribed text. Pure.
 
-Capitals, punctuation, umlauts, hyphens and filler words do not matter afterwards; which words
-stood together, and where in the text, is kept.
+Case, punctuation, umlauts, hyphens and filler words are normalised away. Each token keeps its
+position and whether it was joined to the previous one.
 """
 
 import re
@@ -56,13 +56,13 @@ class Utterance:
         return " ".join(word.text for word in self.words)
 
     def raw(self, first: int, last: int) -> str:
-        """The source from word `first` up to and with word `last`."""
+        """The original text from word `first` to word `last`, inclusive."""
         return self.source[self.words[first].start : self.words[last].end]
 
 
 @dataclass(frozen=True)
 class Fillers:
-    """Words that mean nothing: anywhere, at the beginning, at the end of a sentence."""
+    """Filler words to ignore: anywhere, at the start, or at the end of a sentence."""
 
     anywhere: frozenset[str]
     openings: tuple[Phrase, ...]
@@ -95,9 +95,9 @@ def _as_typed(word: str) -> str:
 
 @lru_cache(maxsize=_HEARD_LAST)
 def tokenize(text: str, fillers: Fillers, spelt: Callable[[str], str] = _as_typed) -> Utterance:
-    """The words of `text`, without what only makes it polite; "hello" alone stays.
+    """Split `text` into words and drop fillers, unless nothing else is left ("hello").
 
-    `spelt` gives a word as it should be spelt; the source keeps what was typed.
+    `spelt` corrects a word's spelling; the source text keeps what was typed.
     """
     source, heard = _heard(text)
     words = [
@@ -112,7 +112,7 @@ def tokenize(text: str, fillers: Fillers, spelt: Callable[[str], str] = _as_type
 
 @lru_cache(maxsize=_HEARD_LAST)
 def _heard(text: str) -> tuple[str, tuple[Word, ...]]:
-    """The cleaned text and its words: the same for every language in which it is tried."""
+    """Clean and split a text; the result is the same for all languages."""
     source = clean(text)
     return source, tuple(_words(source))
 
@@ -132,7 +132,7 @@ def _pieces(source: str) -> Iterable[Word]:
 
 
 def _rejoined(source: str, words: Sequence[Word]) -> Iterable[Word]:
-    """The same words, `joined` and `glued` told anew after some between them have gone."""
+    """Recompute `joined` and `glued` after words were removed."""
     before: Word | None = None
     for word in words:
         gap = source[before.end : word.start] if before else None
@@ -143,7 +143,9 @@ def _rejoined(source: str, words: Sequence[Word]) -> Iterable[Word]:
 
 
 def _inner(words: Sequence[Word]) -> frozenset[int]:
-    """Where the words start that touch a number, as in "1a2": parts of a name, and no fillers."""
+    """Start offsets of words that touch a digit, as in "1a2". They belong to a name and are never
+    fillers.
+    """
     pairs = [pair for pair in pairwise(words) if pair[0].end == pair[1].start]
     return frozenset(word.start for pair in pairs for word in pair)
 

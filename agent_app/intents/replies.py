@@ -19,9 +19,8 @@ def question(said: str, choices: Sequence[str], replies: Replies, *, unknown: bo
 
 
 def help_text(language: Language) -> str:
-    """What one can say, small talk aside: a Markdown list with examples, in the order of the
-    language's file.
-    """
+    """The help text: a Markdown list of commands with examples, without small talk, in file
+    order."""
     lines = [language.replies.help, ""]
     for wording in language.wordings.values():
         if wording.reply is not None:
@@ -32,7 +31,7 @@ def help_text(language: Language) -> str:
 
 
 def small_talk(wording: Wording, machines: Sequence[str], machine: str | None) -> str | None:
-    """The answer to a sentence that needs only words, with a machine's name in its examples."""
+    """A fixed reply, with a machine's name filled into its examples."""
     if not machines and wording.reply_at_first:
         return wording.reply_at_first
     if wording.reply is None:

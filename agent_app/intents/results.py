@@ -8,8 +8,8 @@ from fleet.models import Frozen
 class Match(Frozen):
     """A sentence that is a command: `tool` is to be called with `arguments`.
 
-    An intent without a tool (`approvals`, `approve`, `deny`, `yes`, `no`, small talk) is the
-    agent's own to answer.
+    An intent without a tool (`approvals`, `approve`, `deny`, `yes`, `no`, small talk) is answered
+    by the agent itself.
     """
 
     intent: str
@@ -19,7 +19,7 @@ class Match(Frozen):
 
 
 class Ambiguity(Frozen):
-    """A command that lacks certainty about the machine: ask `question`, do nothing yet.
+    """A command whose machine is ambiguous: ask `question` before acting.
 
     `arguments` has everything but `slot`, which is to be one of `choices`. `said` is the name as
     it was understood. `unknown`: no machine is called so; `choices` are those that are near, and

@@ -34,7 +34,7 @@ Values = Mapping[str, Mapping[str, Any]]
 
 
 def found(spoken: Utterance, language: Language) -> Values:
-    """By slot: the words that may fill it, and the value that they mean."""
+    """Candidate words and their values, by slot."""
     return {
         "number": dict(_numbers(spoken, language)),
         "run": {text: raw.lower() for text, raw in _written(spoken, _RUN)},
@@ -46,7 +46,7 @@ def found(spoken: Utterance, language: Language) -> Values:
 
 
 def rest(spoken: Utterance, text: str) -> str:
-    """The end of the sentence as it was written, beginning where its last words `text` do.
+    """Return the original spelling of the sentence's last words, `text`.
 
     Fillers before them belong to it: "remember the fan is loud" → "the fan is loud".
     """
@@ -56,8 +56,8 @@ def rest(spoken: Utterance, text: str) -> str:
 
 
 def worth_keeping(text: str, language: Language, *, is_topic: bool = False) -> bool:
-    """Whether words say something of their own: not "it", nor "when we met"; but "12" does, and
-    "pantry" where it is asked about.
+    """Whether words are specific enough to store or search: "12" is, and so is "pantry" in a
+    question; "it" and "when we met" are not.
     """
     words = text.split()
     if len(words) == 1:
@@ -108,14 +108,14 @@ def _written(spoken: Utterance, pattern: re.Pattern[str]) -> Iterator[tuple[str,
 def _own_words(
     spoken: Utterance, pattern: re.Pattern[str], language: Language
 ) -> Iterator[tuple[str, str]]:
-    """Words that may be a name of the speaker's own choice, which no word of the language is."""
+    """Words outside the language's vocabulary, which may be names that the user chose."""
     for text, raw in _written(spoken, pattern):
         if text and text not in language.never_programs:
             yield text, raw.lower()
 
 
 def _tags(spoken: Utterance, language: Language) -> Iterator[tuple[str, list[str]]]:
-    """Lists of tags after the one word for them: "firewall", "docker, nomad and consul"."""
+    """Find tag lists after the tag keyword: "firewall", "docker, nomad and consul"."""
     words = spoken.words
     starts = [at for at, word in enumerate(words[:-1]) if word.text in language.tag_words]
     if len(starts) != 1:

@@ -17,7 +17,7 @@ _PAST = ("d", "ed", "te")
 
 
 def words_of(templates: Iterable[str]) -> frozenset[str]:
-    """The words that stand in templates, without slots and rules."""
+    """The literal words of templates, without slots and rules."""
     return frozenset(word for text in templates for word in phrase(_TEMPLATE_SIGNS.sub(" ", text)))
 
 
@@ -37,7 +37,7 @@ class Speller:
                     self._near[form].add(word)
 
     def corrected(self, word: str) -> str:
-        """The known word that is meant; the word itself where none or several are as near."""
+        """Return the nearest known word, or the word itself if there is no unique one."""
         if (
             word in self._words
             or len(word) < _SHORTEST_SWAPPED

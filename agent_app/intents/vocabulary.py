@@ -14,13 +14,13 @@ _SHORTEST = 3
 
 
 def stems(text: str) -> frozenset[str]:
-    """The beginnings of the words in a text, folded."""
+    """The case-folded prefixes of a text's words."""
     return frozenset(word[:_STEM] for word in phrase(text) if len(word) >= _SHORTEST)
 
 
 @cache
 def asked_with() -> Mapping[str, frozenset[str]]:
-    """By tool: the stems of all words in the sentences that lead to it, and in their help."""
+    """The word stems of each tool's sentence templates and help text."""
     actions, files = read_files()
     found: defaultdict[str, set[str]] = defaultdict(set)
     for file in files.values():

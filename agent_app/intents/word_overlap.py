@@ -11,12 +11,12 @@ _SHORT, _LONG = 4, 5
 _WORD = re.compile(r"[^\W\d_]+")
 _TEMPLATE = re.compile(r"<[^>]*>|\{[^}]*\}")
 IT = "it"
-"""Stands for a machine's name, and says nothing about the command."""
+"""A placeholder for a machine's name; it does not affect the score."""
 
 
 class WordOverlap:
-    """Knows the words of each command: `wordings` has one per command and language. Words that are
-    `ignored` say nothing about any command.
+    """Scores commands by word overlap. `wordings` has one entry per command and language; `ignored`
+    are stop words.
     """
 
     def __init__(
@@ -53,7 +53,7 @@ def _words_of(wordings: Iterable[Wording]) -> list[str]:
 
 
 def _parts(words: Sequence[str]) -> dict[str, float]:
-    """Words and the shorter runs of letters in them, which together weigh as much as a word."""
+    """Words and their character n-grams; a word's n-grams together weigh as much as the word."""
     parts: dict[str, float] = defaultdict(float)
     for word in words:
         marked = f"<{word}>"

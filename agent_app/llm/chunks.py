@@ -1,6 +1,6 @@
 """OpenAI's streamed format: server-sent events in, validated chunks out. Pure.
 
-Whatever does not fit is garbage, said so by MalformedStream; nothing is held beyond a bound.
+Invalid input raises MalformedStream. Buffers are bounded.
 """
 
 import json
@@ -25,13 +25,13 @@ _LINE_END = re.compile(rb"\r\n|\r|\n")
 _NO_STATUS = 600
 DONE = "[DONE]"
 THOUGHTS = "reasoning_content"
-"""Where a piece's thoughts stand, however its server calls them."""
+"""The normalised name of a delta's reasoning field."""
 
 
 class MalformedStream(ValueError):
-    """A server sent what is not OpenAI's format; the text says what.
+    """A server's response is not in OpenAI's format.
 
-    `status` is the HTTP status that an error in place of a chunk would have had, if it says one.
+    `status` is the HTTP status named by an error event, if any.
     """
 
     def __init__(self, what: str, status: int | None = None) -> None:
@@ -40,7 +40,7 @@ class MalformedStream(ValueError):
 
 
 class EventReader:
-    """Takes bytes in as they come and gives out the data of each server-sent event."""
+    """An incremental parser of server-sent events."""
 
     def __init__(self) -> None:
         self._rest = b""
@@ -92,14 +92,14 @@ class EventReader:
 
 
 class Answerer:
-    """Makes the chunks of one answer alike, whoever they come from: one id, one time."""
+    """Gives all chunks of an answer the same id and timestamp, whichever expert sent them."""
 
     def __init__(self) -> None:
         self.id = f"chatcmpl-{uuid.uuid4().hex}"
         self.created = int(time.time())
 
     def read(self, data: str, *, model: str) -> ChatCompletionChunk:
-        """The chunk in an event's data. Raises MalformedStream, also for an error in its place."""
+        """Parse an event's data as a chunk. Raises MalformedStream, also for an error event."""
         value = _json(data)
         if error := value.get("error") or (value.get("object") == "error" and value):
             words = f"an error instead of an answer: {message_of(error)!r}"
@@ -115,17 +115,17 @@ class Answerer:
         raise MalformedStream(f"a chunk of another form: {_excerpt(data)}")
 
     def text(self, content: str, *, model: str) -> ChatCompletionChunk:
-        """A chunk of our own that says `content`."""
+        """Build a text chunk."""
         return self._own({"content": content}, model)
 
     def stop(self, reason: str) -> ChatCompletionChunk:
-        """A chunk of our own that ends the answer."""
+        """Build the final chunk of an answer."""
         return self._own({}, "muster", reason)
 
     def call(
         self, index: int, call_id: str, name: str, arguments: dict[str, Any]
     ) -> ChatCompletionChunk:
-        """A chunk of our own that holds one whole tool call."""
+        """Build a chunk with one complete tool call."""
         call = {
             "index": index,
             "id": call_id or new_id(),
@@ -160,7 +160,7 @@ def content_of(chunk: ChatCompletionChunk) -> str:
 
 
 def thoughts_of(chunk: ChatCompletionChunk) -> str:
-    """What a chunk adds to the model's thoughts, by either of the names that servers use."""
+    """A chunk's reasoning text, from either of the field names that servers use."""
     extra = (chunk.choices[0].delta.model_extra or {}) if chunk.choices else {}
     thoughts = extra.get(THOUGHTS) or extra.get("reasoning")
     return thoughts if isinstance(thoughts, str) else ""
@@ -172,7 +172,7 @@ def calls_tools(chunk: ChatCompletionChunk) -> bool:
 
 
 def size_of(chunk: ChatCompletionChunk) -> int:
-    """How many letters a chunk adds to the answer: text, thoughts and arguments of calls."""
+    """The number of characters in a chunk's text, reasoning and tool arguments."""
     if not chunk.choices:
         return 0
     delta = chunk.choices[0].delta
@@ -193,7 +193,7 @@ def is_token(chunk: ChatCompletionChunk) -> bool:
 
 
 def message_of(error: Any) -> str:
-    """The words of an error object, whatever its form."""
+    """Extract the message from an error object of any shape."""
     if isinstance(error, list) and error:  # as Google's
         return message_of(error[0])
     if isinstance(error, dict) and isinstance(error.get("error"), dict):

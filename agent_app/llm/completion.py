@@ -1,4 +1,4 @@
-"""A whole answer, put together from its chunks, as OpenAI's API gives it when nothing streams."""
+"""Assemble streamed chunks into a non-streaming OpenAI response."""
 
 import copy
 from collections.abc import AsyncIterable
@@ -20,7 +20,7 @@ class _Recorded(Protocol):
 
 @dataclass(frozen=True)
 class Completion:
-    """An answer in OpenAI's form, and how it came about."""
+    """A response in OpenAI's format, with its routing record."""
 
     completion: ChatCompletion
     record: RoutingRecord | None
@@ -42,7 +42,7 @@ class CompletionBuilder:
         self._top: dict[str, Any] = {}
 
     async def of(self, answer: "AsyncIterable[ChatCompletionChunk] | _Recorded") -> Completion:
-        """The completion that all chunks of an answer make."""
+        """Assemble a completion from all chunks of an answer."""
         async for chunk in answer:
             self.take(chunk)
         if overrun := getattr(answer, "overrun", 0):

@@ -1,4 +1,4 @@
-"""One expert continues what another began, and nothing is said twice. Pure."""
+"""Continue an interrupted answer on another expert without repeating text. Pure."""
 
 import re
 
@@ -8,21 +8,21 @@ _ALIKE = 24
 
 
 class Continuation:
-    """Passes on the text of a continuation, without what merely repeats the text so far.
+    """Removes repeated text from the start of a continuation.
 
-    Some servers do not go on from an assistant's message but tell it again from its beginning.
-    What could be that is held back (never more than the text so far), until it is clear.
+    Some servers restart the assistant's message instead of continuing it. A possible repeat is
+    buffered, up to the length of the earlier text, until it is confirmed or ruled out.
     """
 
     def __init__(self, said: str, *, before: str = "") -> None:
-        """`before` is what the client itself had put before the text so far, if anything."""
+        """`before` is the client's own prefill of the answer, if any."""
         self._said = said
         self._told = (said, before + said) if before else (said,)
         self._held: str | None = ""
         self._joined = False
 
     def take(self, piece: str) -> str:
-        """The part of `piece`, and of what was held back, that is new."""
+        """Add `piece`, and return the text that is known to be new."""
         if self._held is None:
             return self._join(piece)
         self._held += piece
@@ -31,7 +31,7 @@ class Continuation:
         return self.end()
 
     def end(self) -> str:
-        """What is still held back and new, when the continuation is over."""
+        """Flush the buffered text that is not a repeat."""
         held, self._held = self._held, None
         if held is None:
             return ""
@@ -48,7 +48,7 @@ class Continuation:
         return end.start() if end else alike
 
     def _join(self, text: str) -> str:
-        """Two blanks do not meet where the texts join."""
+        """Avoid a double space where the texts join."""
         if self._joined or not text:
             return text
         self._joined = True

@@ -1,5 +1,5 @@
-"""Chunks that are nearly OpenAI's format, made to be it: what LocalAI, Ollama, Gemini and others
-send, and clients in general put up with. Whatever else is strange stays so, and is found out later.
+"""Convert the chunk dialects of LocalAI, Ollama, Gemini and others to OpenAI's format. Unknown
+deviations are left for validation to reject.
 """
 
 import json
@@ -28,7 +28,7 @@ _DELTA = frozenset({"content", "tool_calls", "reasoning", "reasoning_content"})
 
 
 def normalize_chunk(chunk: dict[str, Any]) -> None:
-    """Change a chunk as it came, with its list of choices, where its form is a known dialect."""
+    """Convert a raw chunk and its choices from a known dialect."""
     chunk.pop("service_tier", None)  # of each provider's own making
     whole = chunk.get("object") == "chat.completion"  # from a server that does not stream
     if "usage" in chunk:
@@ -51,9 +51,7 @@ def normalize_chunk(chunk: dict[str, Any]) -> None:
 
 
 def essentials(chunk: dict[str, Any]) -> dict[str, Any]:
-    """A mended chunk with nothing but what an answer is made of: a field that no client reads may
-    have any form.
-    """
+    """Keep only the fields that make up an answer, so that unused ones cannot fail validation."""
     choices = [
         {
             "index": place,
@@ -67,11 +65,11 @@ def essentials(chunk: dict[str, Any]) -> dict[str, Any]:
 
 
 class CallNumbers:
-    """Numbers the tool calls of one answer, whose pieces belong together by their number.
+    """Assigns an index to each streamed tool call of an answer.
 
-    Some servers leave the numbers out, others give each call the number 0: a name with a new id,
-    with no number at all, or after a whole call begins a new one. What a piece repeats of its call
-    is taken out, and a call without arguments gets empty ones at the end.
+    Some servers omit the index, and others always send 0. A name starts a new call if it has a new
+    id, has no index, or follows a complete call. Repeated fields are removed, and a call without
+    arguments gets empty ones at the end.
     """
 
     def __init__(self) -> None:
@@ -81,7 +79,7 @@ class CallNumbers:
         self._said: dict[int, tuple[str, str]] = {}
 
     def set(self, chunk: ChatCompletionChunk) -> None:
-        """Give each piece of a call in the chunk its call's number."""
+        """Set the index of each tool call delta in the chunk."""
         if not chunk.choices:
             return
         choice = chunk.choices[0]
@@ -107,7 +105,7 @@ class CallNumbers:
             choice.delta.tool_calls = [*(choice.delta.tool_calls or ()), *pieces]
 
     def _is_over(self, told: int, function: ChoiceDeltaToolCallFunction | None) -> bool:
-        """Whether the call of this number is whole, and the piece does not repeat it."""
+        """Whether the call with this index is complete, and the delta does not repeat it."""
         name, said = self._said.get(self._by_index.get(told, _NO_INDEX), ("", ""))
         repeats = function is None or (function.name, function.arguments or said) == (name, said)
         return told not in self._by_index or (_is_object(said) and not repeats)
@@ -140,7 +138,7 @@ def _mend_delta(delta: dict[str, Any]) -> None:
     if isinstance(content, dict) and "type" in content:
         content = [content]
     if isinstance(content, list):
-        _mend_parts(delta, content)
+        _convert_parts(delta, content)
     refusal = delta.pop("refusal", None)  # a text that no client of ours shows
     if isinstance(refusal, str):
         delta["content"] = delta.get("content") or refusal
@@ -172,8 +170,8 @@ def _mend_call(call: dict[str, Any]) -> None:
         function["arguments"] = json.dumps(arguments or {}, ensure_ascii=False)
 
 
-def _mend_parts(delta: dict[str, Any], parts: list[Any]) -> None:
-    """Put the parts of a piece (Mistral's) where others have them: text and thoughts."""
+def _convert_parts(delta: dict[str, Any], parts: list[Any]) -> None:
+    """Convert Mistral's content parts to the usual text and reasoning fields."""
     told = [part for part in parts if isinstance(part, dict)]
     thoughts = [part["thinking"] for part in told if isinstance(part.get("thinking"), list)]
     delta["content"] = "".join(_texts(told)) or None
@@ -187,7 +185,7 @@ def _texts(parts: list[Any]) -> list[str]:
 
 
 def _usage(usage: Any) -> Any:
-    """Counts with their sum where that was left out; None where nothing was counted."""
+    """Token usage, with the total added if missing; None without counts."""
     if not isinstance(usage, dict) or not usage:
         return None
     asked, said = usage.get("prompt_tokens") or 0, usage.get("completion_tokens") or 0

@@ -1,4 +1,4 @@
-"""How an expert fails: the kinds, and the words for them."""
+"""Types and messages of model server failures."""
 
 import asyncio
 import json
@@ -47,14 +47,14 @@ class ExpertFailed(Exception):
 
     @property
     def may_blame_request(self) -> bool:
-        """Whether another form of the request may do: llama.cpp answers 500 where its model's
-        template refuses a conversation.
+        """Whether a simpler request may succeed: llama.cpp returns 500 if the model's chat template
+        rejects a conversation.
         """
         return self.blames_request or self.status == httpx.codes.INTERNAL_SERVER_ERROR
 
 
 async def rejection(response: httpx.Response, redact: Redactor) -> ExpertFailed:
-    """The failure that an HTTP status other than 200 is, with the server's own words."""
+    """Build the error for an HTTP status other than 200, with the server's message."""
     status = response.status_code
     words = f"HTTP {status}"
     if response.has_redirect_location:
@@ -91,7 +91,7 @@ def _error_words(body: bytes) -> str:
 
 
 def in_words(error: Exception) -> str:
-    """What broke a connection."""
+    """Describe a connection error."""
     if isinstance(error, httpx.ConnectTimeout):
         return "it could not be reached in time"
     if isinstance(error, httpx.ConnectError | httpx.UnsupportedProtocol):  # not served yet

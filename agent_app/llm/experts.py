@@ -33,7 +33,7 @@ from fleet.settings import Settings
 
 GENERAL = "general"
 AUTO = "auto"
-"""As a name, "whichever expert suits": no expert may be called so."""
+"""A reserved name that lets the router choose the expert."""
 
 _BEFORE_KEY = re.compile(
     r"\A\s*(?:export\s+)?(?:[A-Z0-9_]*(?:KEY|TOKEN)=(?=[^=\s])|(?:Authorization:\s*)?Bearer\s)"
@@ -73,7 +73,7 @@ class Expert(Frozen):
 
     @property
     def health_url(self) -> str:
-        """Where llama.cpp and vLLM say how they are."""
+        """The health endpoint of llama.cpp and vLLM."""
         return f"{self.base_url.removesuffix('/v1')}/health"
 
 
@@ -90,8 +90,8 @@ def parse_experts(entries: Sequence[str]) -> tuple[Expert, ...]:
 def local_expert(settings: Settings, status: LocalExpertStatus | None = None) -> Expert | None:
     """The expert that `./muster up` serves on this host, when the settings want one.
 
-    `status` is what its program says of itself: the model it serves, and where. While it serves
-    nowhere, the address is one that no program can have.
+    `status` gives its model and address. While it is not serving, the address is an unreachable
+    placeholder.
     """
     if not settings.local_expert or settings.experts:
         return None
@@ -104,8 +104,8 @@ def local_expert(settings: Settings, status: LocalExpertStatus | None = None) ->
 
 
 def tidy_url(url: str) -> str:
-    """The address below which a server has `/chat/completions`: as it was given where it ends in
-    that or names a version, else with `/v1`. Raises ValueError when it is none that can be asked.
+    """Return the base URL of `/chat/completions`. `/v1` is appended unless the URL ends in that
+    path or has a version. Raises ValueError for an unusable URL.
     """
     parts = urlsplit(url)
     if parts.scheme not in {"http", "https"} or not parts.hostname:
@@ -123,9 +123,9 @@ def tidy_url(url: str) -> str:
 
 
 def bare_key(text: str) -> str:
-    """The key in a file, which may have it as it was copied: after `Bearer` or `NAME=`, in quotes.
+    """Extract an API key from a file's text, ignoring `Bearer`, `NAME=` and quotes.
 
-    Raises ValueError, which never quotes it, for what no server can be sent.
+    Raises ValueError, without quoting the key, if it cannot be sent to a server.
     """
     key = _BEFORE_KEY.sub("", text).strip().strip("\"'“”„")
     if not re.fullmatch(r"[!-~]*", key):
@@ -134,7 +134,7 @@ def bare_key(text: str) -> str:
 
 
 def is_name(text: str) -> bool:
-    """Whether an expert can be called so."""
+    """Whether this is a valid expert name."""
     return _NAME.fullmatch(text) is not None and text.lower() != AUTO
 
 

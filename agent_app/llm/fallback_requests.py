@@ -1,6 +1,6 @@
-"""A request that a server refused, made easier for it: a plainer form, or less of it. Pure.
+"""Simplify or shorten a request that a server rejected. Pure.
 
-Each body asks for less than the one before, so that trying again comes to an end.
+Each fallback is simpler than the previous one, so retries terminate.
 """
 
 import hashlib
@@ -41,7 +41,7 @@ _GO_ON = {
 
 
 def fallback_request(body: Body, refusal: str) -> dict[str, Any] | None:
-    """The next body to try after a refusal in these words; None where there is none."""
+    """The next request body to try after this error message; None if none is left."""
     otherwise = _without_what_is_named(body, refusal)
     if otherwise is not None:
         return otherwise
@@ -60,7 +60,7 @@ def fallback_request(body: Body, refusal: str) -> dict[str, Any] | None:
 
 
 def _without_what_is_named(body: Body, refusal: str) -> dict[str, Any] | None:
-    """The body in another form where the refusal names what is wrong; None if nothing changes."""
+    """Remove or rewrite the part of the body that the error names; None if nothing changes."""
     without_usage = {key: value for key, value in body.items() if key != _USAGE}
     changed: dict[str, Any] = {**body}
     if _USAGE in refusal:  # Mistral's count the tokens unasked
@@ -91,7 +91,7 @@ def _is_refused(key: str, refusal: str) -> bool:
 
 
 def _with_content(message: Message, refusal: str) -> Message:
-    """A message that has a text: an empty one, or a sign where that is refused as well."""
+    """Give a message empty content, or a placeholder if that was rejected too."""
     content = message.get("content")
     if content is None:
         return {**message, "content": ""}
@@ -99,12 +99,12 @@ def _with_content(message: Message, refusal: str) -> Message:
 
 
 def is_too_long(words: str) -> bool:
-    """Whether a server refused a request because it takes in less."""
+    """Whether the error means that the request exceeds the model's context."""
     return _TOO_LONG.search(words) is not None
 
 
 def shorter(body: Body) -> dict[str, Any] | None:
-    """The body with fewer tools, then with half of what was said earlier, then without tools."""
+    """Shorten the request: first fewer tools, then half of the history, then no tools."""
     tools = body.get("tools") or []
     few = fitting_tools(tools, last_text(body), FEW_TOOLS)
     if len(few) < len(tools):
@@ -120,8 +120,8 @@ def shorter(body: Body) -> dict[str, Any] | None:
 
 
 def plainer(body: Body) -> dict[str, Any] | None:
-    """The body with messages of the oldest form: one system message in front, texts as strings,
-    and turns that alternate and begin with the user's; None where they are so already.
+    """Convert messages to the most compatible form: one leading system message, string content, and
+    alternating turns that start with the user. None if they already have it.
     """
     plain = [with_text(message) for message in body["messages"]]
     system = "\n\n".join(text_of(m.get("content")) for m in plain if _is_system(m))
@@ -139,7 +139,7 @@ def plainer(body: Body) -> dict[str, Any] | None:
 
 
 def _without_system(body: Body) -> dict[str, Any] | None:
-    """The plain body with its system message as the beginning of what the user said first.
+    """Merge the system message into the first user message.
 
     The templates of Gemma 2 and of early Mistral know no system role.
     """
@@ -151,7 +151,7 @@ def _without_system(body: Body) -> dict[str, Any] | None:
 
 
 def _kind(numbered: tuple[int, Message]) -> object:
-    """What neighbours must share to be joined: a role, both being mere text."""
+    """The grouping key for merging adjacent text messages of the same role."""
     number, message = numbered
     is_text = isinstance(message.get("content"), str) and message.keys() <= {"role", "content"}
     return message.get("role") if is_text else number
@@ -162,7 +162,7 @@ def _is_system(message: Message) -> bool:
 
 
 def _with_short_ids(messages: Sequence[Message]) -> list[Message]:
-    """The messages with ids of calls as Mistral wants them: nine letters and digits."""
+    """Shorten tool call ids to the nine alphanumeric characters that Mistral requires."""
 
     def short(name: object) -> str:
         return hashlib.sha256(str(name).encode()).hexdigest()[:9]

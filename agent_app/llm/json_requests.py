@@ -1,4 +1,4 @@
-"""Small JSON documents that experts' servers give beside their answers."""
+"""Fetch small JSON documents from model servers."""
 
 import asyncio
 from typing import Any
@@ -12,10 +12,7 @@ _MOST_BYTES = 1_048_576
 async def ask_json(
     http: httpx.AsyncClient, url: str, key: str | None = None, *, body: Any = None
 ) -> Any:
-    """The document at an address; None where there is none, in time and of a sane size.
-
-    With a `body` it is asked for by POST.
-    """
+    """GET a JSON document, or POST `body`. None on an error, a timeout or an oversized response."""
     method = "GET" if body is None else "POST"
     try:
         async with (

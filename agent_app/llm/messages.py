@@ -40,7 +40,7 @@ def text_of(content: Any) -> str:
 
 
 def has_pictures(request: Request) -> bool:
-    """Whether an answer needs an expert that sees: what was shown before is an old question."""
+    """Whether the current question has an image and needs a vision model."""
     for message in reversed(request.get("messages") or ()):
         if any(_is_picture(part) for part in _parts(message)):
             return True
@@ -50,13 +50,13 @@ def has_pictures(request: Request) -> bool:
 
 
 def has_old_pictures(request: Request) -> bool:
-    """Whether a picture was shown at any time, about which the question may be."""
+    """Whether any message of the conversation has an image."""
     messages = request.get("messages") or ()
     return any(_is_picture(part) for message in messages for part in _parts(message))
 
 
 def without_marks(request: Request, experts: Sequence[Expert]) -> dict[str, Any]:
-    """The request with the marks (`@coder …`) taken out of what the user said, now and before."""
+    """Remove mentions such as `@coder` from all user messages."""
     messages = [_unmarked(message, experts) for message in request.get("messages") or ()]
     return {**request, "messages": messages}
 
@@ -66,7 +66,7 @@ def body_for(
 ) -> dict[str, Any]:
     """The body of a streamed request to this expert; `guarded` asks llama.cpp not to repeat itself.
 
-    `said` is what was answered so far, by another that broke off: the expert goes on from there.
+    `said` is the partial answer of a failed expert, which this one continues.
     """
     body = {key: value for key, value in request.items() if value is not None}
     body.pop("n", None)  # one answer is given
@@ -94,10 +94,10 @@ def body_for(
 
 
 def _understood(messages: Sequence[Mapping[str, Any]]) -> list[Mapping[str, Any]]:
-    """The messages in the oldest form that says the same.
+    """Convert messages to the most widely supported form.
 
-    Some servers drop a role that they do not know, and some want text as a string. Thoughts are
-    for the model that goes on after its own calls; elsewhere many servers refuse them.
+    Some servers drop unknown roles or require string content. Reasoning is kept only for a model
+    that continues after its own tool calls; many servers reject it elsewhere.
     """
     return [_in_oldest_form(message) for message in messages]
 
@@ -111,7 +111,7 @@ def _in_oldest_form(message: Mapping[str, Any]) -> Mapping[str, Any]:
 
 
 def with_text(message: Mapping[str, Any]) -> Mapping[str, Any]:
-    """A message whose parts are all text, with that as its content."""
+    """Join a message's parts into one string if they are all text."""
     parts = _parts(message)
     is_text = bool(parts) and all(
         isinstance(part, dict) and part.get("type") == "text" for part in parts
@@ -122,9 +122,9 @@ def with_text(message: Mapping[str, Any]) -> Mapping[str, Any]:
 def fitting_tools(
     tools: Sequence[Mapping[str, Any]], text: str, most_tokens: int
 ) -> list[Mapping[str, Any]]:
-    """The tools that a text asks for most likely, as many as fit, in their old order.
+    """Select the tools most relevant to a text, as many as fit, in their original order.
 
-    A word counts the more, the fewer tools it speaks of.
+    Words that occur in fewer tools weigh more.
     """
     words = [_words_about(tool) for tool in tools]
     spread = Counter(word for each in words for word in each)
@@ -173,7 +173,7 @@ def prefilled(messages: Sequence[Mapping[str, Any]]) -> str:
 
 
 def can_be_continued(request: Request) -> bool:
-    """Whether an answer is free text, so that half of it can be gone on with."""
+    """Whether the answer is free text, which another expert can continue."""
     form = request.get("response_format")
     kind = form.get("type") if isinstance(form, Mapping) else None
     return kind in {None, "text"} and not request.get("grammar") and not request.get("json_schema")

@@ -1,4 +1,4 @@
-"""What only Ollama's own API says: which models can talk, and how much context they have."""
+"""Query Ollama's native API for chat models and their context sizes."""
 
 import re
 from collections.abc import Sequence
@@ -28,7 +28,7 @@ class Shown(Frozen):
 async def show(
     http: httpx.AsyncClient, root: str, names: Sequence[str], key: str | None = None
 ) -> Shown | None:
-    """The first of these models that can talk; None where the server is no Ollama."""
+    """The first of these models that supports chat; None if the server is not Ollama."""
     first: Shown | None = None
     running = await ask_json(http, f"{root}/api/ps", key)
     if not isinstance(running, dict) or "models" not in running:
@@ -46,8 +46,8 @@ async def show(
 def shown_as(name: str, found: dict[str, Any], running: dict[str, Any]) -> Shown:
     """Read the answers of `/api/show` and `/api/ps`. Pure.
 
-    A loaded model says its context. Before, it is what its owner set, or the usual one: what the
-    model was trained for is mostly more than Ollama gives it.
+    Only a loaded model reports its context size. Otherwise use the configured or default size,
+    because Ollama usually allows less than the training context.
     """
     can = found.get("capabilities")
     abilities = can if isinstance(can, list) else None

@@ -63,7 +63,7 @@ _ERROR_WORDS = 400
 class Upstream:
     """A streamed answer of one expert. Used by one task at a time; `close` ends its socket.
 
-    `knows_tools` is False once the server has said that it cannot be given any.
+    `knows_tools` is False once the server has rejected tools.
     """
 
     def __init__(
@@ -84,10 +84,10 @@ class Upstream:
         self._redact = Redactor([key] if key else ())
         self._response: httpx.Response | None = None
         self._pieces: Any = None
-        self._read_anew()
+        self._reset()
 
-    def _read_anew(self) -> None:
-        """Forget what came of an earlier response."""
+    def _reset(self) -> None:
+        """Reset the parser state for a new response."""
         self._events = EventReader()
         self._numbers = CallNumbers()
         self._thoughts = ThoughtTags()
@@ -106,17 +106,17 @@ class Upstream:
         while body is not None:
             try:
                 await self._send(body, last)
-                await self._hear_first()
+                await self._read_first_token()
                 return
             except ExpertFailed as error:
-                body = self._easier(body, error)
+                body = self._fallback(body, error)
                 if body is None or self._response is None:
                     raise
                 await self._response.aclose()
-                self._read_anew()
+                self._reset()
 
-    async def _hear_first(self) -> None:
-        """Read until the first token. Raises ExpertFailed, also for an error in its place."""
+    async def _read_first_token(self) -> None:
+        """Read until the first token. Raises ExpertFailed, also for an error event."""
         for _ in range(_PREAMBLE):
             chunk = await self._read()
             if chunk is None:
@@ -127,8 +127,8 @@ class Upstream:
                 return
         raise ExpertFailed(Fault.GARBAGE, f"{_PREAMBLE} chunks that say nothing")
 
-    def _easier(self, body: Mapping[str, Any], error: ExpertFailed) -> Mapping[str, Any] | None:
-        """The request without what the server refused; None if that was not the reason."""
+    def _fallback(self, body: Mapping[str, Any], error: ExpertFailed) -> Mapping[str, Any] | None:
+        """A fallback for a rejected request; None if the request was not the cause."""
         if _NO_TOOLS.search(error.words) and body.get("tools"):
             self.knows_tools = False
             return without_tools(body)
@@ -137,7 +137,7 @@ class Upstream:
     async def next(self, timeout: float) -> ChatCompletionChunk | None:
         """The next chunk, waited for `timeout` seconds; None at the end. Raises ExpertFailed.
 
-        What goes wrong after the answer's end (its finish reason) is its end.
+        Errors after the finish reason count as a normal end.
         """
         if self._ahead:
             return self._ahead.popleft()
@@ -216,8 +216,8 @@ class Upstream:
         return chunk
 
     def _end(self) -> ChatCompletionChunk | None:
-        """The end of the answer, with a reason if the server gave none. Raises ExpertFailed where
-        the answer just stopped.
+        """Finish the answer, adding a finish reason if missing. Raises ExpertFailed if it was
+        truncated.
         """
         self._over = True
         if self._finished:
@@ -231,7 +231,7 @@ class Upstream:
         return chunk
 
     def _part(self, chunk: ChatCompletionChunk) -> None:
-        """Move the thoughts that stand in a chunk's text to their own place."""
+        """Move inline reasoning from a chunk's text to its reasoning field."""
         if not chunk.choices:
             return
         delta = chunk.choices[0].delta
@@ -244,7 +244,7 @@ class Upstream:
         self._begun = self._begun or is_token(chunk)
 
     def _is_whole(self) -> bool:
-        """Whether the response would have failed if it had been cut off."""
+        """Whether the HTTP framing would have revealed a truncated response."""
         headers = self._response.headers if self._response else {}
         return "content-length" in headers or "transfer-encoding" in headers
 
@@ -290,7 +290,7 @@ def connect_limit(url: str, *, last: bool) -> float:
 
 
 def _written(body: Mapping[str, Any]) -> bytes:
-    """A body as JSON; half a character, as clients that shorten texts send some, becomes `?`."""
+    """Encode a body as JSON. Lone surrogates, from clients that truncate text, become `?`."""
     try:
         return to_json(body)
     except ValueError:

@@ -1,8 +1,8 @@
-"""Whether an answer repeats itself without end, as small models do. Pure: a text in, a place out.
+"""Whether an answer repeats itself without end, as small models do. Pure.
 
-Honest texts repeat as well: tables, code, refrains, logs. So a repetition counts only when it goes
+Valid texts repeat as well: tables, code, refrains, logs. So a repetition counts only when it goes
 on without a break up to the end of the text, and the shorter the repeated part, the more copies it
-takes. List numbers are not looked at: ten numbered copies of one line are ten copies.
+takes. List numbers are ignored: ten numbered copies of one line are ten copies.
 """
 
 import re
@@ -16,15 +16,15 @@ _MOST_PERIODS = 24
 # (length of the repeated part in characters, how many copies of it are a loop)
 _COPIES = ((16, 24), (40, 8), (120, 5), (TAIL, 3))
 _LINES = 10
-"""Copies of a line that is no sentence, such as one of a log."""
+"""Repeats that make a loop, for a line that is not a sentence, such as a log line."""
 _NUMBERS = 40
-"""Copies in which only numbers differ: a list of 30 machines is no loop."""
+"""Repeats that make a loop if only numbers differ; a list of 30 machines is fine."""
 _PROSE, _NUMBERED = 40, 12
-"""Copies of a sentence of so many characters, in running text, in which only numbers differ."""
+"""The thresholds of repeats and length for prose sentences that differ only in numbers."""
 _SIGNS = 400
-"""Characters of a loop without a letter: rules, rows of zeros, blanks."""
-_PATIENT = 4
-"""Code and tables may repeat themselves so many times longer."""
+"""The minimum length of a loop without letters, such as rules, zeros or spaces."""
+_CODE_FACTOR = 4
+"""The factor by which code and tables may repeat more than prose."""
 _SENTENCES, _DISTINCT, _SHORTEST = 16, 3, 12
 
 _LIST_NUMBER = re.compile(r"^([ \t]*)\d+(?=[.):]\s)", re.MULTILINE)
@@ -35,25 +35,25 @@ _CLOSING = ".!?…:;)”\"'*"
 
 
 def before_repetition(text: str) -> int | None:
-    """How many characters of an answer come before it begins to repeat itself without end, the
-    first copy included; None while it does not.
+    """The length of an answer up to and including the first copy of an endless repetition; None if
+    it has none.
     """
     start = max(0, len(text) - TAIL)
     tail = text[start:]
-    patience = _PATIENT if _is_formal(text, tail) else 1
+    hedge_delay = _CODE_FACTOR if _is_formal(text, tail) else 1
     shown, places = _without(_LIST_NUMBER, tail)
-    end = _loop(shown, lambda unit: _copies(unit) * patience)
+    end = _loop(shown, lambda unit: _copies(unit) * hedge_delay)
     if end is not None:
         return _tidy(text, start + places(end))
     counted, _ = _without(_NUMBER, tail)
-    if _loop(counted, lambda unit: _counted_copies(unit) * patience) is not None:
+    if _loop(counted, lambda unit: _counted_copies(unit) * hedge_delay) is not None:
         return _tidy(text, len(text))  # the numbers differ, so none of it was said before
-    end = None if patience > 1 else _sentences(tail)
+    end = None if hedge_delay > 1 else _sentences(tail)
     return None if end is None else _tidy(text, start + end)
 
 
 def _loop(text: str, needed: Callable[[str], int]) -> int | None:
-    """The end of the first copy of what the text repeats up to its end."""
+    """If the text ends in a loop, return the offset where its first copy ends."""
     anchor = text[-_ANCHOR:]
     if len(anchor) < _ANCHOR:
         return None
@@ -76,7 +76,7 @@ def _loop(text: str, needed: Callable[[str], int]) -> int | None:
 
 
 def _copies(unit: str) -> int:
-    """How many copies of a part, one after another, are a loop."""
+    """How many consecutive repeats of a fragment count as a loop."""
     if not any(sign.isalpha() for sign in unit):
         return max(_LINES, _SIGNS // len(unit))
     copies = next(copies for longest, copies in _COPIES if len(unit) <= longest)
@@ -86,13 +86,15 @@ def _copies(unit: str) -> int:
 
 
 def _counted_copies(unit: str) -> int:
-    """How many copies that differ in their numbers alone are a loop: 1 to 100 is none."""
+    """How many repeats that differ only in numbers count as a loop. Counting from 1 to 100 does
+    not.
+    """
     is_prose = "\n" not in unit and len(unit) >= _PROSE
     return max(_copies(unit), _NUMBERED if is_prose else _NUMBERS, _SIGNS // len(unit))
 
 
 def _sentences(text: str) -> int | None:
-    """The end of the last new sentence, where a few sentences take turns in any order."""
+    """If a few sentences repeat in any order, return the offset after the last new one."""
     found = [match for match in _SENTENCE.finditer(text) if len(match[0].strip()) >= _SHORTEST]
     said = [" ".join(match[0].lower().split()) for match in found]
     few = set(said[-_SENTENCES:])
@@ -113,7 +115,7 @@ def _is_formal(text: str, tail: str) -> bool:
 
 
 def _without(hidden: re.Pattern[str], text: str) -> tuple[str, Callable[[int], int]]:
-    """The text with what differs hidden, and which place there is which one here."""
+    """Mask the varying parts of a text; also return a mapping back to the original offsets."""
     pieces: list[str] = []
     spans: list[tuple[int, int]] = [(0, 0)]
     last = length = 0
@@ -135,7 +137,7 @@ def _place(spans: Sequence[tuple[int, int]], place: int) -> int:
 
 
 def _tidy(text: str, end: int) -> int:
-    """The place with the marks that close the sentence there, and without a torn word."""
+    """Adjust a cut offset to include closing punctuation and to avoid splitting a word."""
     while end < len(text) and text[end] in _CLOSING:
         end += 1
     return len(text[:end].rstrip())

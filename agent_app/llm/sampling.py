@@ -1,6 +1,4 @@
-"""Keeps a model's answer from going round in circles: what llama.cpp is asked for, and a check of
-our own that works with any server.
-"""
+"""Prevent repetition loops: sampling parameters for llama.cpp, and a detector for any server."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -28,7 +26,7 @@ class _Listener:
         self.text = ""
         self._looked = 0
 
-    def hears(self, more: str) -> int | None:
+    def feed(self, more: str) -> int | None:
         self.text += more
         if len(self.text) - self._looked < _EVERY:
             return None
@@ -37,19 +35,19 @@ class _Listener:
 
 
 class LoopGuard:
-    """Listens to an answer and notices when it repeats itself without end.
+    """Detects a repetition loop in a streamed answer.
 
-    `overrun` is how many characters of the answer come after its honest part.
+    `overrun` is the number of repeated characters at its end.
     """
 
     def __init__(self) -> None:
         self.overrun = 0
         self._said, self._thought = _Listener(), _Listener()
 
-    def hears(self, chunk: ChatCompletionChunk) -> bool:
-        """Take in the next chunk; whether the answer should end here."""
-        kept = self._said.hears(content_of(chunk))
+    def feed(self, chunk: ChatCompletionChunk) -> bool:
+        """Add the next chunk; return whether the answer should be stopped."""
+        kept = self._said.feed(content_of(chunk))
         if kept is not None:
             self.overrun = len(self._said.text) - kept
             return True
-        return self._thought.hears(thoughts_of(chunk)) is not None
+        return self._thought.feed(thoughts_of(chunk)) is not None

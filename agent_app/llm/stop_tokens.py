@@ -1,4 +1,4 @@
-"""Tokens that end a model's answer, where its server leaves them in the text. Pure."""
+"""Remove stop tokens that a server leaves in the text. Pure."""
 
 import re
 
@@ -23,9 +23,9 @@ _END = re.compile(rf"\s*(?:(?:{_WHOLE})\s*)+\Z")
 
 
 class StopTokens:
-    """Takes these tokens from the end of one answer, and leaves those that stand within it.
+    """Strips stop tokens from the end of a streamed answer, but not from its middle.
 
-    What may belong to them is held back until the next piece.
+    A possible partial token is buffered until the next piece.
     """
 
     def __init__(self) -> None:
@@ -34,7 +34,7 @@ class StopTokens:
         self._strikes = False
 
     def take(self, piece: str, *, last: bool = False) -> str:
-        """The text that a piece adds; `last` says that no other comes."""
+        """Add a piece and return the text that can be emitted; `last` flushes the buffer."""
         text = self._held + piece
         # HTML, whose closing tag is the same.
         self._strikes = self._strikes or "<s>" in self._before + piece

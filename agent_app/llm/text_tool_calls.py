@@ -54,7 +54,7 @@ Call = dict[str, str]
 
 
 class TextToolCalls:
-    """Tells calls from text while an answer comes. `names` are the tools that were offered."""
+    """Separates tool calls from text in a streamed answer. `names` are the offered tools."""
 
     def __init__(self, names: Collection[str]) -> None:
         self._names = names
@@ -64,7 +64,7 @@ class TextToolCalls:
         self.held = ""
 
     def take(self, piece: str) -> str:
-        """The text that can be shown now; what may be a call, or half a mark, is held back."""
+        """Return the text that can be shown now; buffer a possible call or partial marker."""
         if not piece:
             return ""
         self.held += piece
@@ -76,14 +76,14 @@ class TextToolCalls:
         return shown
 
     def end(self) -> tuple[list[Call], str]:
-        """The calls in what was held back, and the text in it if it was no call after all."""
+        """Parse the buffer: return its tool calls, or its text if it has none."""
         held, self.held = self.held, ""
         calls = calls_in(held, self._names)
         is_call = calls or (_is_marked(held) and _BEGUN.search(held))
         return calls, "" if is_call else held
 
     def _start(self) -> int:
-        """Where what must be held back begins."""
+        """The offset from which text must be buffered."""
         text = self.held
         for place, sign in enumerate(text):
             if sign not in "<[":
@@ -100,7 +100,7 @@ class TextToolCalls:
         return len(text)
 
     def _may_be_bare(self, begun: str) -> bool:
-        """Whether an answer begins with a call as JSON or as Python, or may yet."""
+        """Whether an answer starts, or may still start, with an unmarked JSON or Python call."""
         before = _BEFORE_BARE.match(begun)
         rest = begun[before.end() :] if before else begun
         self._is_call = rest.startswith(("{", *self._calls))
@@ -112,7 +112,7 @@ class TextToolCalls:
 def calls_in(text: str, names: Collection[str] = ()) -> list[Call]:
     """The calls that a model wrote as text; none where one of them cannot be read.
 
-    Without a mark of its own only JSON that calls one of `names` is a call.
+    Unmarked JSON counts only if it calls one of `names`.
     """
     readers = (_tagged, _glm, _named, _hermes, _objects, _python)
     found = next((calls for read in readers if (calls := list(read(text)))), [])
@@ -147,13 +147,13 @@ def _named(text: str) -> Found:
 
 
 def _hermes(text: str) -> Found:
-    """Nearly JSON between tags, one call in each pair."""
+    """Parse the Hermes format: one lenient JSON call in each pair of tags."""
     for written in _HERMES.findall(text):
         yield from _call(read_arguments(written, cut=True))
 
 
 def _objects(text: str) -> Found:
-    """JSON with a name and arguments, wherever it stands."""
+    """Find JSON objects with a name and arguments anywhere in the text."""
     for value in _json_in(text):
         for each in value if isinstance(value, list) else [value]:
             yield from _call(each)
@@ -208,7 +208,7 @@ def _json_in(text: str) -> Iterator[Any]:
 
 
 def _values(pairs: list[tuple[str, str]]) -> dict[str, Any]:
-    """Arguments between tags: JSON where they are such, else text."""
+    """Parse tagged arguments as JSON if possible, else as strings."""
     made: dict[str, Any] = {}
     for name, written in pairs:
         try:

@@ -1,4 +1,4 @@
-"""Thoughts that a model writes into its answer between tags, where its server leaves them. Pure."""
+"""Extract reasoning that a server leaves between tags in the answer. Pure."""
 
 from enum import Enum
 
@@ -36,9 +36,9 @@ class _At(Enum):
 
 
 class ThoughtTags:
-    """Tells the thoughts at the beginning of one answer from its text, piece by piece.
+    """Separates leading reasoning from the text of a streamed answer.
 
-    What may be half a tag is held back until the next piece.
+    A possible partial tag is buffered until the next piece.
     """
 
     def __init__(self) -> None:
@@ -48,7 +48,7 @@ class ThoughtTags:
         self._has_tags = False
 
     def split(self, piece: str, *, last: bool = False) -> tuple[str, str]:
-        """The text and the thoughts that a piece adds; `last` says that no other comes."""
+        """Add a piece and return its (text, reasoning); `last` flushes the buffer."""
         held, self._held = self._held + piece, ""
         thoughts = ""
         while self._at is not _At.TEXT:
@@ -79,7 +79,7 @@ class ThoughtTags:
         return text + rest, thoughts
 
     def _until_end(self, held: str, last: bool) -> tuple[str, str, bool]:
-        """What stands before the closing tag and after it, and whether it is there."""
+        """Split at the closing tag: (before, after, found)."""
         before, tag, after = held.partition(self._end)
         kept = 0 if tag or last else _overlap(before, self._end)
         self._held = before[len(before) - kept :]
@@ -87,7 +87,7 @@ class ThoughtTags:
 
 
 def split_thoughts(text: str) -> tuple[str, str]:
-    """A whole answer without its thoughts, and these.
+    """Split a complete answer into its text and its reasoning.
 
     Some templates open the tag themselves, so that the answer holds the closing one alone.
     """

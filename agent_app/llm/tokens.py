@@ -36,9 +36,9 @@ class CannotCount(Exception):
 async def count_tokens(
     http: httpx.AsyncClient, expert: Expert, text: str, key: str | None = None
 ) -> int | None:
-    """The number of tokens of a text by llama.cpp's `/tokenize`; None when it does not say now.
+    """Count a text's tokens with llama.cpp's `/tokenize`; None after a temporary failure.
 
-    Raises CannotCount where there is no such thing.
+    Raises CannotCount if the server lacks that endpoint.
     """
     url = expert.health_url.removesuffix("health") + "tokenize"
     headers = {"Authorization": f"Bearer {key}"} if key else {}
@@ -60,7 +60,7 @@ async def count_tokens(
 
 @dataclass
 class _Known:
-    """What is known of one expert's tokens; `quiet_until` is on time.monotonic's clock."""
+    """One expert's cached token counts. `quiet_until` is a time.monotonic value."""
 
     characters: int = 0
     tokens: int = 0
@@ -68,7 +68,7 @@ class _Known:
     counts: OrderedDict[str, int] = field(default_factory=OrderedDict)
 
     def ratio(self) -> float:
-        """Tokens per character, with caution."""
+        """A conservative estimate of tokens per character."""
         ratio = 1 / _CHARACTERS_PER_TOKEN
         if self.characters:
             ratio = max(ratio, _CAUTION * self.tokens / self.characters)
@@ -76,7 +76,7 @@ class _Known:
 
 
 class TokenCounts:
-    """Counts that the experts gave, kept; used on one event loop. `ask` is `count_tokens`."""
+    """A cache of the experts' token counts, for one event loop. `ask` is `count_tokens`."""
 
     def __init__(self, ask: Ask, *, clock: Callable[[], float] = time.monotonic) -> None:
         self._ask = ask
@@ -85,7 +85,7 @@ class TokenCounts:
         self._kept = 0
 
     def counter(self, expert: Expert | None) -> Callable[[str], int]:
-        """Counts texts without waiting: as the expert counted them, or by estimate."""
+        """A non-blocking token counter, which uses cached counts or estimates."""
         known = self._of(expert)
         counts, ratio = known.counts, known.ratio()
 
@@ -96,7 +96,7 @@ class TokenCounts:
         return count
 
     async def learn(self, expert: Expert | None, texts: Iterable[str]) -> None:
-        """Have those texts counted that are not known yet, until one is not counted in time."""
+        """Fetch counts for uncached texts, stopping at the first timeout."""
         known = self._of(expert)
         for text in texts:
             if not text or text in known.counts:
@@ -129,7 +129,7 @@ class TokenCounts:
         return known
 
     def _trim(self) -> None:
-        """Keep as many counts as may be kept, of the experts asked last."""
+        """Limit the cache's size, keeping the most recently used experts."""
         while (
             self._kept > KEPT_CHARACTERS
             or sum(len(known.counts) for known in self._known.values()) > KEPT

@@ -1,4 +1,4 @@
-"""Arguments of a tool call as small models write them: nearly JSON. Pure."""
+"""Repair the malformed JSON that small models write as tool arguments. Pure."""
 
 import ast
 import json
@@ -23,12 +23,11 @@ _BEHIND = re.compile(r"[\s}\]]*")
 
 
 def read_arguments(text: str, *, cut: bool = False) -> dict[str, Any] | None:
-    """The arguments that a model meant; None when that cannot be told.
+    """Parse tool arguments leniently; None if they cannot be recovered.
 
-    Mended are: a code fence, single quotes and Python's words, line ends within a text, a comma or
-    closing brackets too many, a wrapping string, and brackets left open after a whole value. With
-    `cut` the model was stopped by its limit: brackets are not closed then, for what is missing may
-    have been more than a bracket.
+    Repairs code fences, single quotes, Python literals, newlines in strings, extra commas or
+    brackets, a wrapping string, and unclosed brackets after a complete value. With `cut` (the token
+    limit was hit) brackets are not closed, because more may be missing.
     """
     if text.strip() in _NOTHING:
         return {}
@@ -46,9 +45,9 @@ def read_arguments(text: str, *, cut: bool = False) -> dict[str, Any] | None:
 
 
 def as_typed(arguments: Mapping[str, Any], schema: Mapping[str, Any]) -> dict[str, Any]:
-    """The arguments in the types of a tool's schema where a model wrote texts instead, such as "5".
+    """Convert strings such as "5" to the types in the tool's schema.
 
-    What does not fit either way stays as it is, for the tool to refuse.
+    Other invalid values are left for the tool to reject.
     """
     properties = schema.get("properties") or {}
     return {name: _typed(value, properties.get(name) or {}) for name, value in arguments.items()}
@@ -87,9 +86,7 @@ def _object(read: Any, text: str) -> dict[str, Any] | None:
 
 
 def _closed(text: str) -> str:
-    """The text with the brackets closed that it leaves open. A string left open stays open: what
-    it would have said is not known.
-    """
+    """Close unclosed brackets. An unterminated string stays open, because its rest is unknown."""
     open_ones: list[str] = []
     quoted = escaped = False
     for sign in text:

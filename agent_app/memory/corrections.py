@@ -1,7 +1,7 @@
-"""Whether a new fact says of the same thing that it is elsewhere, or otherwise, by now. Pure.
+"""Detect whether a new fact supersedes an old one. Pure.
 
-Only what a thing has one of at a time is corrected: "node 3 is loud" and "node 3 is old" are both
-true.
+Only single-valued attributes, such as a location, are replaced: "node 3 is loud" and "node 3 is
+old" are both true.
 """
 
 import re

@@ -72,7 +72,7 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
         self._progress = Progress()
         self._answerer = Answerer()
         self._callbacks = RaceCallbacks(
-            patience=self._patience,
+            hedge_delay=self._hedge_delay,
             begins=asking.roster.begins,
             lost=asking.roster.released,
             verdict=self._verdict,
@@ -119,7 +119,7 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
                         if fitted is None:
                             continue
                         yield fitted
-                        if self._circles(fitted):
+                        if self._is_looping(fitted):
                             yield self._answerer.stop("length")
                             break
                     error = None
@@ -135,9 +135,9 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
         finally:
             self._end(error)
 
-    def _circles(self, chunk: ChatCompletionChunk) -> bool:
-        """Whether the answer repeats itself endlessly and must stop."""
-        return self._guard is not None and self._guard.hears(chunk) and not finishes(chunk)
+    def _is_looping(self, chunk: ChatCompletionChunk) -> bool:
+        """Whether the answer is in a repetition loop and must be stopped."""
+        return self._guard is not None and self._guard.feed(chunk) and not finishes(chunk)
 
     def _continuation(self) -> Continuation | None:
         said = self._progress.said
@@ -147,7 +147,7 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
         )
 
     def _wait(self) -> float:
-        """How long the next chunk is waited for."""
+        """The timeout for the next chunk."""
         progress = self._progress
         rest = progress.began + LONGEST_ANSWER_SECONDS - time.monotonic()
         if rest <= 0:
@@ -157,12 +157,12 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
             )
         if progress.size > LONGEST_ANSWER:
             raise BrokenOff("The answer does not end.", remedy="Set max_tokens.")
-        return min(self._patient(self._asking.settings.token_timeout), rest)
+        return min(self._idle_timeout(self._asking.settings.token_timeout), rest)
 
     def _fitted(
         self, chunk: ChatCompletionChunk, continuation: Continuation | None
     ) -> ChatCompletionChunk | None:
-        """The chunk without what was said before; None when nothing of it is left."""
+        """Remove already delivered text from a chunk; None if nothing remains."""
         progress = self._progress
         if continuation is not None and chunk.choices:
             delta = chunk.choices[0].delta
@@ -181,11 +181,11 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
     async def _begun(self, left: set[str]) -> Upstream:
         """The next expert that has begun to answer; those that failed are added to `left`.
 
-        Raises AllFailed, or BrokenOff where something was said before.
+        Raises AllFailed, or BrokenOff if part of the answer was already delivered.
         """
         asking = self._asking
         began = time.monotonic()
-        deadline = began + self._patient(asking.settings.first_token_timeout)
+        deadline = began + self._idle_timeout(asking.settings.first_token_timeout)
         while True:
             upstream = await first_to_begin(
                 self._lineup(left),
@@ -216,7 +216,7 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
             for expert in asking.roster.named(names)
         ]
 
-    def _patient(self, timeout: float) -> float:
+    def _idle_timeout(self, timeout: float) -> float:
         """The timeout for silence. This host's own expert gets minutes if it is the only one: it is
         slow, and there is no other to ask.
         """
@@ -227,7 +227,7 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
         experts = self._asking.roster.named(self._asking.choice.experts)
         return [expert.source for expert in experts] == ["local"]
 
-    def _patience(self, name: str) -> float:
+    def _hedge_delay(self, name: str) -> float:
         """How long to wait for an expert before asking the next one too. An expert that was asked
         for by name may have to load its model first.
         """
@@ -236,7 +236,7 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
         wanted = asking.choice.named and name == asking.choice.experts[0]
         if wanted and asking.roster.is_cold(name):
             return longest * _COLD_SHARE
-        return asking.roster.patience(name, longest)
+        return asking.roster.hedge_delay(name, longest)
 
     def _revivable(self) -> bool:
         """Whether a failed expert worked a moment ago and may recover by itself."""

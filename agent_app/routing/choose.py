@@ -1,8 +1,8 @@
-"""Which expert a question goes to, and which ones after it. Pure: the same in, the same out.
+"""Rank the experts for a question. Pure.
 
-What counts, strongest first: a mark at the beginning (`@coder …`), a rule over the words, nearness
-to a domain's examples where it is clear, the expert that this conversation is with, and the
-general one. Who is well comes before who is not; only a mark outweighs that.
+By priority: a leading mention (`@coder …`), a keyword rule, clear similarity to a domain's
+examples, the conversation's current expert, the general one. Healthy experts come first, unless a
+mention names another.
 """
 
 import re
@@ -17,7 +17,7 @@ _MARK = re.compile(r"\s*@([A-Za-z0-9][\w.-]*)[:,]?\s+(?=\S)")
 
 
 class Candidate(Frozen):
-    """An expert as it stands now. `ttft` is its usual time to first token in seconds."""
+    """An expert with its current health. `ttft` is its usual time to first token in seconds."""
 
     expert: Expert
     usable: bool = True
@@ -25,10 +25,10 @@ class Candidate(Frozen):
 
 
 class Choice(Frozen):
-    """The experts to ask, by name and in order, and why the first is the first, in words.
+    """The names of the experts to try, in order, and the reason for the first choice.
 
-    `text` is the question without its mark; `named` says that it asks for the first. Those that are
-    not well come last: to be tried when all others have failed.
+    `text` is the question without its @mention; `named` means that it requested the first expert.
+    Unhealthy experts come last, as a last resort.
     """
 
     experts: tuple[str, ...]
@@ -54,9 +54,9 @@ def choose(
 
     `nearness` are cosines by domain, where there is an embedder; `sticky` names the expert that
     this conversation is with; `wanted` is a name, domain or model that was asked for outside the
-    text, as a mark is within it. With `vision` only experts that see are candidates; with `shown`,
-    where a picture was shown before, they come first; with `tools` those that can call tools are
-    preferred among equals.
+    text, like an @mention. With `vision` only vision models are candidates; with `shown`, where a
+    picture was shown before, they come first; with `tools` those that can call tools are preferred
+    among equals.
     """
     if vision:
         candidates = [one for one in candidates if one.expert.vision]
@@ -91,9 +91,9 @@ def uninformed(experts: Sequence[Expert], choice: Choice, *, pictures: bool) -> 
 
 
 def split_mark(text: str, experts: Sequence[Expert]) -> tuple[str | None, str]:
-    """The mark at the beginning of a text, and the text without it.
+    """Split a leading @mention from a text.
 
-    What names no expert, domain or model that there is, is no mark but part of the text.
+    A mention of an unknown expert, domain or model stays part of the text.
     """
     match = _MARK.match(text)
     if match is None or not any(answers_to(expert, match[1]) for expert in experts):
@@ -102,7 +102,7 @@ def split_mark(text: str, experts: Sequence[Expert]) -> tuple[str | None, str]:
 
 
 def answers_to(expert: Expert, mark: str) -> bool:
-    """Whether a name, a domain or a model that somebody writes means this expert."""
+    """Whether a name, domain or model refers to this expert."""
     called = {expert.name, *expert.domains, expert.model or expert.name}
     return mark.lower() in {name.lower() for name in called}
 

@@ -1,4 +1,4 @@
-"""How an expert is doing: time to first token, and a breaker that stops asking one that fails.
+"""Track an expert's time to first token, with a circuit breaker for failures.
 
 Three failures within 30 s open the breaker for 15 s; then one request is let through as a probe,
 and its outcome closes the breaker or opens it again. Pure: the clock is handed in.
@@ -16,7 +16,7 @@ _WEIGHT = 1 / 3
 
 
 class Seen(StrEnum):
-    """What the last look at an expert's `/health` said."""
+    """The result of an expert's last health check."""
 
     UNKNOWN = "unknown"
     READY = "ready"
@@ -46,12 +46,12 @@ class Ewma:
         self.mean += _WEIGHT * (sample - self.mean)
 
     def late(self) -> float | None:
-        """After how many seconds an answer is later than usual; None before any came."""
+        """The number of seconds after which a response counts as slow; None without samples."""
         return None if self.mean is None else self.mean + 4 * self.deviation
 
 
 class Health:
-    """One expert's health. `clock` gives seconds that only rise. Not safe from several threads."""
+    """One expert's health. `clock` is monotonic. Not thread-safe."""
 
     def __init__(self, clock: Callable[[], float]) -> None:
         self._clock = clock
@@ -70,7 +70,7 @@ class Health:
         return Breaker.PROBING if self._probe_runs() else Breaker.OPEN
 
     def usable(self) -> bool:
-        """Whether a request should go to it now, before others."""
+        """Whether the expert is healthy enough to be preferred."""
         if self.seen in {Seen.LOADING, Seen.DOWN}:
             return False
         if self._opened is None:
@@ -78,12 +78,12 @@ class Health:
         return self._clock() - self._opened >= OPEN and not self._probe_runs()
 
     def begins(self) -> None:
-        """A request goes to it. With an open breaker that is the probe."""
+        """Record the start of a request. If the breaker is open, this is its probe."""
         if self._opened is not None:
             self._probe = self._clock()
 
     def answered(self, ttft: float | None = None) -> None:
-        """It answered; `ttft` is how many seconds its first token took, when that was measured."""
+        """Record a success, with the seconds to the first token if measured."""
         self._failures.clear()
         self._opened = self._probe = None
         self.last_good, self.last_error = self._clock(), None
@@ -92,8 +92,8 @@ class Health:
             self.ttft.add(ttft)
 
     def failed(self, error: str, about: str | None = None) -> None:
-        """It failed a request; `error` says how. Failures that are `about` the same conversation
-        count once, for it may be the reason.
+        """Record a failure. Failures `about` the same conversation count once, because the
+        conversation may be their cause.
         """
         now = self._clock()
         self.last_error = error

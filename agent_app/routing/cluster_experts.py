@@ -1,6 +1,6 @@
 """The experts that run on the cluster, each reached through a port of this host.
 
-They answer on their own machine alone, so a connection by SSH leads to each.
+They listen only on their machine's loopback address, so each needs an SSH tunnel.
 """
 
 import asyncio
@@ -29,7 +29,7 @@ Machines = Callable[[], Awaitable[Sequence[Machine]]]
 
 
 async def follow(settings: Settings, machines: Machines, found: Found) -> None:
-    """Tell `found` the experts each time they may have changed, until cancelled.
+    """Call `found` with the experts whenever they may have changed, until cancelled.
 
     There may be no cluster yet. While it does not answer, the last good set stays.
     """
@@ -38,11 +38,11 @@ async def follow(settings: Settings, machines: Machines, found: Found) -> None:
     def told(services: Sequence[Service]) -> None:
         found(experts_from(services, tags))
 
-    async with _Roads(settings) as roads:
+    async with _Tunnels(settings) as tunnels:
         while True:
             try:
                 if credentials.is_formed(settings):
-                    await _follow(settings, machines, roads, told)
+                    await _follow(settings, machines, tunnels, told)
             except MusterError as error:
                 log.info("the cluster's experts stay as they are: %s", error)
             await asyncio.sleep(_REST)
@@ -51,7 +51,7 @@ async def follow(settings: Settings, machines: Machines, found: Found) -> None:
 async def _follow(
     settings: Settings,
     machines: Machines,
-    roads: "_Roads",
+    tunnels: "_Tunnels",
     found: Callable[[Sequence[Service]], None],
 ) -> None:
     """Follow Consul through one server, as long as that answers. Raises MusterError."""
@@ -62,32 +62,32 @@ async def _follow(
             services, index = await neighbours.consul.passing(settings.expert_service, since=index)
             if any(service.node not in {machine.name for machine in known} for service in services):
                 known = await machines()
-            found(await roads.to(services, known))
+            found(await tunnels.to(services, known))
 
 
 @dataclass(frozen=True)
-class _Road:
-    """An open way to an expert's port."""
+class _Tunnel:
+    """An SSH tunnel to an expert's port."""
 
     port: int
     stack: AsyncExitStack
 
 
-class _Roads:
-    """Connections to machines, one for each expert there."""
+class _Tunnels:
+    """The SSH tunnels, one per expert."""
 
     def __init__(self, settings: Settings) -> None:
         self._settings = settings
-        self._open: dict[str, _Road] = {}
+        self._open: dict[str, _Tunnel] = {}
 
-    async def __aenter__(self) -> "_Roads":
+    async def __aenter__(self) -> "_Tunnels":
         return self
 
     async def __aexit__(self, *_: object) -> None:
         await self._close(*self._open)
 
     async def to(self, services: Sequence[Service], known: Sequence[Machine]) -> list[Service]:
-        """The services with addresses that work here; those that cannot be reached are left out."""
+        """Return the services with their tunnels' local addresses, omitting unreachable ones."""
         await self._close(*(self._open.keys() - {service.id for service in services}))
         machines = {machine.name: machine for machine in known}
         found = await asyncio.gather(
@@ -101,7 +101,7 @@ class _Roads:
         if machine is None:
             return None
         road = self._open.get(service.id)
-        if road and not await _leads_somewhere(road.port):
+        if road and not await _is_open(road.port):
             await self._close(service.id)
             road = None
         try:
@@ -111,10 +111,10 @@ class _Roads:
             return None
         return service.model_copy(update={"port": road.port})
 
-    async def _build(self, service: Service, machine: Machine) -> _Road:
+    async def _build(self, service: Service, machine: Machine) -> _Tunnel:
         async with AsyncExitStack() as stack:
             (port,) = await stack.enter_async_context(tunnel(self._settings, machine, service.port))
-            road = self._open[service.id] = _Road(port=port, stack=stack.pop_all())
+            road = self._open[service.id] = _Tunnel(port=port, stack=stack.pop_all())
         return road
 
     async def _close(self, *services: str) -> None:
@@ -122,8 +122,8 @@ class _Roads:
             await self._open.pop(service).stack.aclose()
 
 
-async def _leads_somewhere(port: int) -> bool:
-    """Whether the local end of a connection is still there."""
+async def _is_open(port: int) -> bool:
+    """Whether a tunnel's local port is still open."""
     try:
         async with asyncio.timeout(_CONNECT_SECONDS):
             _, writer = await asyncio.open_connection(_LOOPBACK, port)

@@ -1,6 +1,6 @@
-"""The cluster's experts, from Consul: one blocking query that tells every change at once.
+"""Discover experts with a blocking query to Consul.
 
-While Consul is away the last good set stays.
+While Consul is unreachable, the last known set is kept.
 """
 
 import asyncio
@@ -34,9 +34,9 @@ def check(settings: Settings) -> None:
 
 
 async def follow(settings: Settings, found: Found) -> None:
-    """Tell `found` the experts each time they may have changed, until cancelled.
+    """Call `found` with the experts whenever they may have changed, until cancelled.
 
-    The settings are such that `check` finds nothing wrong.
+    The settings must have passed `check`.
     """
     tags, consul = _pattern(settings.expert_tags), Consul(settings)
     index: str | None = None
@@ -55,10 +55,10 @@ async def follow(settings: Settings, found: Found) -> None:
 
 
 def experts_from(services: Sequence[Service], tags: re.Pattern[str]) -> tuple[Expert, ...]:
-    """The experts among the services that carry a tag which the pattern finds. Pure.
+    """The experts among the services that carry a tag matching the pattern. Pure.
 
-    What is no expert (no usable address, meta data of another form) is left out; two of one name
-    become `name` and `name-2`, in the order of their ids.
+    Services with an invalid address or metadata are skipped; two of one name become `name` and
+    `name-2`, in the order of their ids.
     """
     found: dict[str, Expert] = {}
     for service in sorted(services, key=lambda service: service.id):

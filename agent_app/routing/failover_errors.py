@@ -12,7 +12,7 @@ MOST_BREAKS = 6
 
 
 def broken_off(what: str, *, calling: bool, breaks: int, can_continue: bool) -> BrokenOff | None:
-    """Why an answer ends where an expert broke off; None where another may continue it."""
+    """The error for an interrupted answer; None if another expert may continue it."""
     if calling:
         return BrokenOff(
             f"{what} It had begun to call a tool; nothing was run.",

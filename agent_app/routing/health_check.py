@@ -51,7 +51,7 @@ def is_due(expert: Expert, seen: Seen, since: float) -> bool:
 
 
 async def check_health(http: httpx.AsyncClient, expert: Expert, key: str | None = None) -> Look:
-    """How an expert is: 503 is loading; one without `/health` is ready when it lists its models."""
+    """Check an expert's health: 503 means loading. Without `/health`, a model list means ready."""
     try:
         status = await _status(http, expert.health_url, key)
         if status in {401, 403, 404, 405}:
@@ -70,7 +70,7 @@ async def check_health(http: httpx.AsyncClient, expert: Expert, key: str | None 
 async def read_capabilities(
     http: httpx.AsyncClient, expert: Expert, key: str | None = None
 ) -> Learned:
-    """What a server reports: the model that answers, how much it reads, and what it can do."""
+    """Query a server for its model, context size and capabilities."""
     root = expert.health_url.removesuffix("/health")
     models = await ask_json(http, f"{expert.base_url}/models", key)
     props = await ask_json(http, f"{root}/props", key)
@@ -89,7 +89,7 @@ async def read_capabilities(
 async def _context_elsewhere(
     http: httpx.AsyncClient, root: str, model: str | None, key: str | None
 ) -> int | None:
-    """The length of the context from where other servers say it."""
+    """Read the context size from the endpoints that other server types use."""
     for path, keys in _ELSEWHERE.items():
         found = await ask_json(http, f"{root}{path}", key)
         places = [one for one in _entries(found) if one.get("id") == model] or [found]
@@ -101,7 +101,7 @@ async def _context_elsewhere(
 
 
 def learned_from(models: Any, props: Any, wanted: str | None = None) -> Learned:
-    """Read an answer of `/v1/models` and one of llama.cpp's `/props`; strange ones say nothing.
+    """Parse the responses of `/v1/models` and llama.cpp's `/props`, ignoring malformed ones.
 
     `wanted` is the model that is asked for, if its owner named one.
     """
@@ -126,13 +126,13 @@ def learned_from(models: Any, props: Any, wanted: str | None = None) -> Learned:
 
 
 def _size(value: Any) -> int:
-    """A number of tokens, also as a text; 0 for anything else."""
+    """Parse a token count from a number or a string; 0 if invalid."""
     text = str(value).removesuffix(".0")
     return int(text) if re.fullmatch(r"[0-9]{1,9}", text) else 0
 
 
 def _is_loaded(entry: dict[str, Any]) -> bool:
-    """Whether a server of many models has this one in memory: asking for another would end it."""
+    """Whether a multi-model server has this model loaded; requesting another would evict it."""
     return entry.get("loaded") is True or _object(entry, "status").get("value") == "loaded"
 
 

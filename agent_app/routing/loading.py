@@ -18,7 +18,7 @@ LOAD_SECONDS = 300.0
 class Loading:
     """Keeps one request open to each expert that `is_cold`: one that has not answered lately.
 
-    `loads` is told when an expert begins to load, and when it has ended.
+    `loads` is called when an expert begins to load, and when it has ended.
     """
 
     def __init__(

@@ -1,4 +1,4 @@
-"""Keeps an eye on all experts: which there are, and whether each can answer."""
+"""Discover experts and check their health in the background."""
 
 import asyncio
 import logging
@@ -58,7 +58,7 @@ class ExpertMonitor:
         self._place_local()
 
     async def start(self) -> None:
-        """Look at all experts once, then go on looking, and follow Consul."""
+        """Check all experts once, then start the periodic checks and the Consul watch."""
         await self._look_at_all()
         self._tasks = [asyncio.create_task(self._keep_looking(), name="look at the experts")]
         if self._settings.consul_url:
@@ -69,7 +69,7 @@ class ExpertMonitor:
             self._tasks.append(asyncio.create_task(following, name="follow the cluster"))
 
     async def stop(self) -> None:
-        """End what `start` began."""
+        """Stop the background tasks."""
         for task in self._tasks:
             task.cancel()
         await asyncio.gather(*self._tasks, return_exceptions=True)
@@ -81,7 +81,7 @@ class ExpertMonitor:
             self._news(f"expert {name} {'is new' if here else 'is gone'} (Consul)")
 
     def _found_own(self, experts: tuple[Expert, ...]) -> None:
-        """Experts of Muster's own cluster, which have one key."""
+        """Register the experts of Muster's own cluster, which share one API key."""
         key = credentials.expert_key(self._settings).read_text(encoding="ascii").strip()
         self._keys.update({expert.name: key for expert in experts})
         self._found(experts)

@@ -19,14 +19,14 @@ MOST_AT_ONCE = 3
 class RaceCallbacks:
     """Callbacks of the race.
 
-    `patience` returns how many seconds to wait for an expert before asking the next one too.
+    `hedge_delay` returns how many seconds to wait for an expert before asking the next one too.
     `begins` is called when an expert is asked, `verdict` when it failed or (with None) won, `lost`
     when it is no longer needed. `loads` may take over a silent expert that seems to load its model,
     because closing the connection would make it start again; it returns whether it did. An expert
     that `seems_to_load` is waited for longer than others.
     """
 
-    patience: Callable[[str], float]
+    hedge_delay: Callable[[str], float]
     begins: Callable[[str], None]
     lost: Callable[[str], None]
     verdict: Callable[[Upstream, float, ExpertFailed | None], None]
@@ -65,7 +65,7 @@ async def first_to_begin(
             now = time.monotonic()
             if waiting and len(running) < MOST_AT_ONCE and (not running or now >= next_at):
                 upstream = waiting.pop(0)
-                next_at = now + callbacks.patience(upstream.expert.name)
+                next_at = now + callbacks.hedge_delay(upstream.expert.name)
                 callbacks.begins(upstream.expert.name)
                 task = asyncio.create_task(upstream.begin(last=not waiting and not running))
                 running[task] = _Runner(upstream)

@@ -67,13 +67,13 @@ class AllFailed(NoExpert):
 
     @property
     def refused_request(self) -> Attempt | None:
-        """The refusal, when it was the request that none of them wanted (400, 413, 422)."""
+        """The failed attempt, if all experts rejected the request itself (400, 413, 422)."""
         unwanted = [tried for tried in self.attempts if tried.status in {400, 413, 422}]
         return unwanted[0] if unwanted and len(unwanted) == len(self.attempts) else None
 
 
 class NobodySees(AllFailed):
-    """A picture was shown, and no expert takes any."""
+    """The request has an image, but no expert supports vision."""
 
     slug = "no-vision"
     title = "No expert sees"

@@ -21,8 +21,8 @@ _AWAY_SECONDS = 900.0
 
 
 class ExpertStatus(Frozen):
-    """An expert and how it is doing. `ttft` is its usual time to first token in seconds;
-    `usable` says whether questions go to it now, `error` why its last failure was one.
+    """An expert's health. `ttft` is its usual time to first token in seconds, `usable` whether it
+    gets requests now, and `error` its last failure.
     """
 
     expert: Expert
@@ -94,7 +94,7 @@ class _Member:
 
 
 class Roster:
-    """Safe from any thread; nothing in it waits. `clock` gives seconds that only rise."""
+    """The thread-safe, non-blocking list of experts. `clock` is monotonic."""
 
     def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
         self._clock = clock
@@ -104,10 +104,10 @@ class Roster:
         self._left: dict[str, tuple[float, Expert]] = {}
 
     def replace(self, source: str, experts: Iterable[Expert]) -> list[str]:
-        """Make `experts` all that come from `source`; the names of those that are new or gone.
+        """Replace the experts from `source`; return the added and removed names.
 
-        One that is as it was keeps its health, and so does the local one, whose port changes with
-        each start. A name that another source has taken is left out.
+        Unchanged experts keep their health, as does the local one, whose port changes at each
+        start. Names that another source uses are skipped.
         """
         with self._lock:
             before = {n: m for n, m in self._members.items() if m.expert.source == source}
@@ -128,7 +128,8 @@ class Roster:
             return sorted(set(before) ^ set(now))
 
     def known(self) -> list[Expert]:
-        """The experts, and those that left a short while ago, for which the others answer."""
+        """The current experts, and recently removed ones, whose requests fail over to the
+        others."""
         with self._lock:
             here = [member.described() for member in self._members.values()]
             left = [
@@ -169,7 +170,7 @@ class Roster:
             return [member.described() for member in found if member is not None]
 
     def sticky(self, conversation: str) -> str | None:
-        """The name of the expert that a conversation is with."""
+        """The name of the conversation's current expert."""
         with self._lock:
             return self._sticky.get(conversation)
 
@@ -180,7 +181,7 @@ class Roster:
             while len(self._sticky) > CONVERSATIONS:
                 self._sticky.popitem(last=False)
 
-    def patience(self, name: str, first_token_timeout: float) -> float:
+    def hedge_delay(self, name: str, first_token_timeout: float) -> float:
         """After how many seconds without a token the next expert is asked in parallel.
 
         The expert's usual time with a margin, or a quarter of the timeout if that is unknown.
@@ -202,14 +203,14 @@ class Roster:
             return member is not None and (at is None or self._clock() - at > _COLD_AFTER)
 
     def seems_to_load(self, name: str) -> bool:
-        """Whether an expert that is silent is probably loading its model: its server is well."""
+        """Whether a silent expert is probably loading its model, because its server is healthy."""
         with self._lock:
             member = self._members.get(name)
             is_well = member is not None and member.health.seen in {Seen.READY, Seen.LOADING}
         return is_well and self.is_cold(name)
 
     def loads(self, name: str, is_loading: bool) -> None:
-        """Note that an expert loads its model, or that it does no more."""
+        """Record that an expert started or finished loading its model."""
         with self._lock:
             if member := self._members.get(name):
                 member.is_loading = is_loading
@@ -268,9 +269,10 @@ class Roster:
                 member.is_outdated = learned.model is None
 
     def unlearned(self, name: str) -> bool:
-        """Whether an expert's server is to be asked what it serves: not yet known, or loaded since.
+        """Whether to query an expert's capabilities: they are unknown, or its model has loaded
+        since.
 
-        Ollama says only of a loaded model how much context it has.
+        Ollama reports the context size only of loaded models.
         """
         with self._lock:
             member = self._members.get(name)

@@ -35,12 +35,11 @@ log = logging.getLogger(__name__)
 
 
 class Router:
-    """Asks experts, for any event loop of this process.
+    """Routes requests to experts, from any event loop of this process.
 
-    `embed` makes vectors of texts, once `embed_ready`; see `Similarity`. `tokens` counts as the
-    experts do, for the loop that `start` is awaited on. `start` begins to look at the
-    experts and to follow Consul, on the loop it is awaited on; questions can be asked before.
-    Raises SetupFailed when a setting about experts cannot be understood.
+    `embed` embeds texts once `embed_ready`; see `Similarity`. `start` runs the health checks and
+    the Consul watch on its loop, to which the token counter `tokens` also belongs; requests work
+    before that. Raises SetupFailed for an invalid expert setting.
     """
 
     def __init__(
@@ -77,13 +76,12 @@ class Router:
         )
 
     async def start(self) -> None:
-        """Look at all experts once, then begin to look at them every second (less often at those
-        that are far away), and at Consul.
-        """
+        """Check all experts now and then every second (remote ones less often), and watch
+        Consul."""
         await self._watch.start()
 
     async def stop(self) -> None:
-        """End what `start` began, and release this loop's connections."""
+        """Stop the background tasks, and close this loop's connections."""
         await self._near.stop()
         await self._watch.stop()
         await self.release()
@@ -98,7 +96,7 @@ class Router:
 
     @property
     def local(self) -> LocalExpertStatus | None:
-        """How this host's own expert is doing; None where it runs none."""
+        """The status of this host's expert; None if there is none."""
         return self._watch.local
 
     def experts(self) -> list[ExpertStatus]:
@@ -106,7 +104,7 @@ class Router:
         return self.roster.statuses()
 
     def in_use(self, conversation: str) -> Expert | None:
-        """The expert that a conversation is with, or would most likely be with."""
+        """The conversation's current expert, or the one that it would most likely get."""
         experts = self.roster.experts()
         name = self.roster.sticky(conversation)
         general = [expert for expert in experts if GENERAL in expert.domains]
@@ -149,10 +147,10 @@ class Router:
     ) -> Answer:
         """An answer to a request in OpenAI's format, to be iterated over; see `Answer`.
 
-        `text` is what the choice goes by: the last thing the user said, unless given. `wanted`
-        names an expert, domain or model. `excluded` are not asked. A `guarded` answer has an end:
-        by the setting `answer_tokens`, unless the request says one, and where it repeats itself.
-        `as_agent` also excludes experts that cannot look facts up; see `choose.uninformed`.
+        `text` selects the expert, and defaults to the last user message. `wanted` names an expert,
+        domain or model. `excluded` are not asked. A `guarded` answer stops at a repetition loop,
+        and after `answer_tokens` unless the request has its own limit. `as_agent` also excludes
+        experts that cannot look facts up; see `choose.uninformed`.
         """
         if guarded and not _LENGTHS & request.keys():
             request = {**request, "max_tokens": self.settings.answer_tokens}

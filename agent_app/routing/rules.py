@@ -1,4 +1,4 @@
-"""What a question is about: rules over its words, and its nearness to examples."""
+"""Classify a question's domain by keyword rules and by similarity to examples."""
 
 import re
 from collections.abc import Iterable, Mapping, Sequence
@@ -22,12 +22,12 @@ _READ = 4_000
 
 Vector = Sequence[float]
 Places = NDArray[np.float64]
-"""A domain's examples among the embeddings, a row for each."""
+"""The embeddings of a domain's examples, one per row."""
 
 
 @dataclass(frozen=True)
 class Rule:
-    """A domain with the patterns that tell it and the sentences that stand for it."""
+    """A domain with its keyword patterns and example sentences."""
 
     domain: str
     patterns: tuple[re.Pattern[str], ...]
@@ -57,9 +57,9 @@ def load_rules(path: Path = RULES_FILE) -> tuple[Rule, ...]:
 
 
 def by_rule(text: str, rules: Iterable[Rule], domains: Iterable[str]) -> tuple[str, str] | None:
-    """The first rule's domain among `domains` that fits, and the words that told it.
+    """Return the first of `domains` whose rule matches, and the matching words.
 
-    Of a long text the beginning and the end are read.
+    Only the start and end of a long text are searched.
     """
     wanted = frozenset(domains)
     read = text if len(text) <= _READ else f"{text[: _READ // 2]}\n{text[-_READ // 2 :]}"
@@ -74,14 +74,14 @@ def by_rule(text: str, rules: Iterable[Rule], domains: Iterable[str]) -> tuple[s
 
 
 def places(vectors: Sequence[Vector]) -> Places:
-    """Vectors as a domain's places: each of length 1."""
+    """Normalise a domain's example vectors to length 1."""
     rows = np.asarray(vectors, dtype=np.float64)
     lengths = np.linalg.norm(rows, axis=1, keepdims=True)
     return rows / np.where(lengths, lengths, 1.0)
 
 
 def scores(vector: Vector, domains: Mapping[str, Places]) -> dict[str, float]:
-    """How near a vector is to each domain: the mean cosine to the three nearest of its places."""
+    """Score each domain by the mean cosine similarity to its three nearest examples."""
     row = np.asarray(vector, dtype=np.float64)
     row = row / (np.linalg.norm(row) or 1.0)
     return {
@@ -92,7 +92,7 @@ def scores(vector: Vector, domains: Mapping[str, Places]) -> dict[str, float]:
 def by_similarity(
     found: Mapping[str, float], *, near: float = NEAR, margin: float = MARGIN
 ) -> tuple[str, str] | None:
-    """The domain that is clearly the nearest, and the figures; None when it is not clear."""
+    """The clearly most similar domain, with its scores; None if there is no clear winner."""
     ranked = sorted(found.items(), key=lambda item: (-item[1], item[0]))
     if not ranked or ranked[0][1] < near:
         return None

@@ -21,10 +21,10 @@ log = logging.getLogger(__name__)
 
 
 class Similarity:
-    """Domains' places among the embeddings, learnt once the embedder works, without a restart.
+    """The embeddings of the domains' examples, computed once the embedder works.
 
-    `embed` makes vectors of texts; it blocks and runs in a thread. `is_ready` tells whether the
-    embedder works by now: then the domains are learnt at once rather than after a minute.
+    `embed` blocks and runs in a thread. A failure is retried after a minute, or as soon as
+    `is_ready` is true.
     """
 
     def __init__(
@@ -56,7 +56,7 @@ class Similarity:
         return None
 
     def learn_soon(self) -> None:
-        """Begin to learn the domains' places, unless they are known or that has just failed."""
+        """Start embedding the examples, unless that is done or has just failed."""
         if self._embed is None or self._places:
             return
         ready, now = self._is_ready(), time.monotonic()
@@ -70,7 +70,7 @@ class Similarity:
             self._learning = asyncio.create_task(self._learn(), name="learn domains")
 
     async def stop(self) -> None:
-        """End what was begun on the running loop."""
+        """Cancel the background work on the running loop."""
         learning = self._learning
         if learning is not None and learning.get_loop() is asyncio.get_running_loop():
             learning.cancel()

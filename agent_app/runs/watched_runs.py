@@ -83,7 +83,7 @@ class RunWatcher:
         self.reachable = True
 
     async def start(self) -> None:
-        """Begin to watch, also what an earlier process watched."""
+        """Start watching, including runs that were watched before a restart."""
         self._task = asyncio.create_task(self._watch_all())
 
     async def stop(self) -> None:
@@ -96,9 +96,7 @@ class RunWatcher:
     async def watch(
         self, run: FlowRun, conversation: str, *, requester: str = "local", language: str = "en"
     ) -> None:
-        """Watch a run until it ends, and tell that in `language`; committed when this returns. One
-        run is watched once.
-        """
+        """Watch a run and report its end in `language`. Idempotent, and committed on return."""
         now = datetime.now(UTC)
         row = {
             "id": run.id,
@@ -132,13 +130,13 @@ class RunWatcher:
         self._woken.set()
 
     async def watch_for(self, caller: Caller, run: FlowRun) -> None:
-        """Watch a run for whoever had it started."""
+        """Watch a run on behalf of the caller who started it."""
         await self.watch(
             run, caller.conversation, requester=caller.requester, language=caller.language
         )
 
     async def watched(self) -> list[Watched]:
-        """The runs whose end was not told yet, oldest first."""
+        """The runs whose end has not been reported yet, oldest first."""
         query = "SELECT * FROM watched_runs WHERE told = 0 ORDER BY watched_at, id"
         return await self._store.run(lambda c: [_watched(row) for row in c.execute(query)])
 
@@ -208,7 +206,7 @@ class RunWatcher:
             self._signal(known, run.state_type, progress)
 
     async def _note_missing(self, known: Watched) -> None:
-        """A run that Prefect has not, several times in a row, is gone."""
+        """Count a run as deleted once Prefect has not found it several times in a row."""
         self._missing[known.id] = self._missing.get(known.id, 0) + 1
         if self._missing[known.id] >= GONE_AFTER:
             text = gone_text(known.name, known.link, known.language)

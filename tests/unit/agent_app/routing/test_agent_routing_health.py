@@ -103,7 +103,7 @@ def test_who_is_seen_down_or_loading_is_not_asked(seen: Seen) -> None:
 
 
 def test_late_is_what_strays_far_from_the_usual() -> None:
-    """Steady answers make a short patience, restless ones a long one; none make none."""
+    """Steady answers make a short hedge_delay, restless ones a long one; none make none."""
     steady, restless = Ewma(), Ewma()
     assert steady.late() is None
     for number in range(30):

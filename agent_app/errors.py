@@ -14,9 +14,8 @@ MusterError
 Those of the neighbours (API, Prefect, Consul) are in `clients/errors.py`.
 """
 
-from collections.abc import Mapping
-
 from fleet.errors import InvalidRequest, MusterError
+from fleet.messages import has_message, translations
 
 
 class ToolFailed(MusterError):
@@ -87,9 +86,17 @@ class NoEmbedder(MusterError):
     title = "Embeddings are not available"
 
 
+def localized(kind: type[MusterError], key: str, /, **values: object) -> MusterError:
+    """An error with the catalogue messages `key` and, if it exists, `key-remedy`."""
+    details = translations(key, **values)
+    remedies = translations(f"{key}-remedy", **values) if has_message(f"{key}-remedy") else {}
+    error = kind(details["en"], remedy=remedies.get("en", ""))
+    error.translations = {code: (text, remedies.get(code, "")) for code, text in details.items()}
+    return error
+
+
 def translated(error: MusterError, language: str) -> MusterError:
     """The error in that language, where it has words in it."""
-    translations: Mapping[str, tuple[str, str]] = getattr(error, "translations", {})
-    if language in translations:
-        error.detail, error.remedy = translations[language]
+    if language in error.translations:
+        error.detail, error.remedy = error.translations[language]
     return error

@@ -39,6 +39,7 @@ class MusterError(Exception):
         super().__init__(detail)
         self.detail = detail
         self.remedy = remedy
+        self.translations: dict[str, tuple[str, str]] = {}  # detail and remedy by language
 
     def __str__(self) -> str:
         return f"{self.detail} {self.remedy}".rstrip()

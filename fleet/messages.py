@@ -1,24 +1,115 @@
-"""The message catalogue: the Fluent files in `fleet/locales/LANGUAGE/`."""
+"""The message catalogue: Fluent files in `fleet/locales/<language>/`.
 
+Each file is parsed on first use, so a message can refer only to others in its own file.
+"""
+
+import re
+import sys
+import unicodedata
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
 from functools import cache
 from pathlib import Path
+from typing import TYPE_CHECKING, Any
 
-from fluent.runtime import FluentBundle, FluentResource
+if TYPE_CHECKING:
+    from fluent.runtime import FluentBundle
 
 LOCALES = Path(__file__).with_name("locales")
+LANGUAGES = ("en", *sorted({path.parent.name for path in LOCALES.glob("*/*.ftl")} - {"en"}))
+_KEY = re.compile(r"^([a-zA-Z][\w-]*) *=", re.MULTILINE)
+
+
+@dataclass(init=False)
+class Text:
+    """A message whose language is chosen later. It can be a value of another message."""
+
+    key: str
+    values: dict[str, Any]
+
+    def __init__(self, key: str, /, **values: object) -> None:
+        self.key, self.values = key, values
+
+    def to(self, language: str) -> str:
+        return translate(self.key, language, **self.values)
 
 
 def translate(key: str, language: str, /, **values: object) -> str:
-    """The message in a language, or in English if it has no translation."""
-    bundle = _bundle(language if _bundle(language).has_message(key) else "en")
+    """The message in a language, or in English if untranslated. Raises KeyError if unknown."""
+    files = _index(language if language in LANGUAGES else "en")
+    bundle = _bundle(files.get(key) or _index("en")[key])
+    if not bundle.has_message(key):  # a syntax error in the translation
+        bundle = _bundle(_index("en")[key])
+    arguments = {name: _argument(value, language) for name, value in values.items()}
     pattern = bundle.get_message(key).value
-    return str(bundle.format_pattern(pattern, values)[0]) if pattern else key
+    return str(bundle.format_pattern(pattern, arguments)[0]) if pattern else key
+
+
+def translations(key: str, /, **values: object) -> dict[str, str]:
+    """The message in every language."""
+    return {language: translate(key, language, **values) for language in LANGUAGES}
+
+
+def has_message(key: str) -> bool:
+    return key in _index("en")
+
+
+def join_and(items: Sequence[str], language: str) -> str:
+    """Join items as in "a, b and c"."""
+    if not items[1:]:
+        return "".join(items)
+    return translate("list-and", language, first=", ".join(items[:-1]), last=items[-1])
 
 
 @cache
-def _bundle(language: str) -> FluentBundle:
-    # Not FluentResourceLoader, which leaves its files open.
-    bundle = FluentBundle([language], use_isolating=False)
-    for path in sorted((LOCALES / language).glob("*.ftl")):
-        bundle.add_resource(FluentResource(path.read_text(encoding="utf-8-sig")))
+def word_list(key: str, language: str | None = None) -> tuple[str, ...]:
+    """The items of a comma-separated message, in one language or in all of them."""
+    text = translate(key, language) if language else ",".join(translations(key).values())
+    return tuple(filter(None, map(str.strip, text.split(","))))
+
+
+def word_pattern(key: str) -> str:
+    """A regular expression for any item of a word list, in any language."""
+    return f"(?:{'|'.join(map(re.escape, word_list(key)))})"
+
+
+def fold(text: str) -> str:
+    """Normalise text for comparison: NFKC, lower case, and umlauts as two letters."""
+    return unicodedata.normalize("NFKC", text).casefold().translate(_spellings())
+
+
+@cache
+def _spellings() -> dict[int, str]:
+    return {ord(item[0]): item.partition("=")[2] for item in word_list("words-spellings")}
+
+
+def _argument(value: object, language: str) -> object:
+    from fluent.runtime.types import fluent_number  # noqa: PLC0415 - see `_bundle`
+
+    match value:
+        case Text():
+            return value.to(language)
+        case int() | float() if abs(value) <= sys.maxsize:  # Babel fails on larger numbers
+            return fluent_number(value, useGrouping=False)  # a port must not become "8,000"
+        case date():
+            return value
+    return "" if value is None else str(value)
+
+
+@cache
+def _index(language: str) -> dict[str, Path]:
+    paths = sorted((LOCALES / language).glob("*.ftl"))
+    return {key: path for path in paths for key in _KEY.findall(path.read_text("utf-8-sig"))}
+
+
+@cache
+def _bundle(path: Path) -> "FluentBundle":
+    # Imported on use: it takes 60 ms, and most commands and flow runs translate nothing.
+    from fluent.runtime import FluentBundle, FluentResource, resolver  # noqa: PLC0415
+
+    # By default, one value over 2,500 characters turns the whole message into "{???}".
+    resolver.MAX_PART_LENGTH = sys.maxsize
+    bundle = FluentBundle([path.parent.name, "en"], use_isolating=False)
+    bundle.add_resource(FluentResource(path.read_text("utf-8-sig")))
     return bundle

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 
+from fleet.messages import LANGUAGES, Text, translate
 from fleet.models import Frozen
 
 EFFECTS = "effects"
@@ -35,34 +36,21 @@ def total(found: Iterable[Effects]) -> Effects:
 
 def in_words(effects: Effects) -> dict[str, str]:
     """By language: "3 files change, nothing restarts"."""
-    counts = [
-        (effects.files, ("file changes", "files change"), ("Datei", "Dateien")),
-        (effects.packages, ("package changes", "packages change"), ("Paket", "Pakete")),
-        (effects.others, ("other change", "other changes"), ("andere Sache", "andere Sachen")),
-    ]
-    found = [(count, *words) for count, *words in counts if count]
-    if not found and not effects.restarts and not effects.reboots:
-        return {"en": "nothing changes", "de": "nichts ändert sich"}
-    english = [f"{count} {en[count > 1]}" for count, en, _ in found]
-    german = [f"{count} {de[count > 1]}" for count, _, de in found]
-    changes = {"en": ", ".join(english)}
-    if german:
-        verb = "ändert" if len(found) == 1 and found[0][0] == 1 else "ändern"
-        changes["de"] = f"{', '.join(german)} {verb} sich"
-    ends = _restarts(effects)
-    return {lang: ", ".join(filter(None, (changes.get(lang), ends[lang]))) for lang in ends}
+    return {language: _summary(effects, language) for language in LANGUAGES}
 
 
-def _restarts(effects: Effects) -> dict[str, str]:
-    if effects.reboots:
-        return {"en": "the machine restarts", "de": "der Rechner startet neu"}
-    names = effects.restarts
-    if not names:
-        return {"en": "nothing restarts", "de": "nichts startet neu"}
-    if len(names) > _SHOWN:
-        return {"en": f"{len(names)} services restart", "de": f"{len(names)} Dienste starten neu"}
-    told, several = ", ".join(names), len(names) > 1
-    return {
-        "en": f"{told} restart{'' if several else 's'}",
-        "de": f"{told} start{'en' if several else 'et'} neu",
+def _summary(effects: Effects, language: str) -> str:
+    if effects == Effects():
+        return translate("effects-none", language)
+    counts = {
+        "effects-files": effects.files,
+        "effects-packages": effects.packages,
+        "effects-others": effects.others,
     }
+    changes = ", ".join(translate(key, language, count=n) for key, n in counts.items() if n)
+    names, count = effects.restarts, sum(counts.values())
+    key = "effects-many-restarts" if len(names) > _SHOWN else "effects-restarts"
+    restarts = Text(
+        "effects-reboot" if effects.reboots else key, count=len(names), names=", ".join(names)
+    )
+    return translate("effects-summary", language, count=count, changes=changes, restarts=restarts)

@@ -5,7 +5,7 @@ import sqlite3
 
 from agent_app.approvals.canonical import canonical, digest_of
 from agent_app.approvals.policy import may_decide
-from agent_app.errors import AlreadyDecided, ChallengeFailed, ToolRefused
+from agent_app.errors import AlreadyDecided, ChallengeFailed, ToolRefused, localized
 from agent_app.models import Approval, Origin, Risk
 
 
@@ -14,24 +14,11 @@ def check_may_approve(
 ) -> None:
     """Raise ToolRefused or ChallengeFailed unless this approval may be given in this way."""
     if not row["prepared"]:
-        raise ToolRefused(
-            "What this would change is not known yet.",
-            remedy="Approve it once it is shown.",
-            german=(
-                "Was das ändern würde, ist noch nicht bekannt.",
-                "Stimm zu, sobald es dasteht.",
-            ),
-        )
+        raise localized(ToolRefused, "approval-no-preview")
     if digest is not None and digest != row["digest"]:
         raise ToolRefused("This is not what was shown.", remedy="Look at the approval again.")
     if not may_decide(Risk(row["risk"]), origin):
-        who, wer = "A program approves nothing.", "Ein Programm stimmt nichts zu."
-        if origin is Origin.VOICE:
-            who = "Voice alone does not approve what destroys something."
-            wer = "Was etwas zerstört, braucht mehr als die Stimme."
-        where = "Approve it on the page or in `./muster chat`."
-        wo = "Stimm auf der Seite oder in `./muster chat` zu."
-        raise ToolRefused(who, remedy=where, german=(wer, wo))
+        raise localized(ToolRefused, "approval-wrong-origin", origin=origin)
     needs_name = row["challenge"] is not None or row["risk"] == Risk.DESTRUCTIVE
     if needs_name and (row["challenge"] is None or typed != row["challenge"]):
         raise ChallengeFailed(

@@ -12,6 +12,7 @@ from agent_app.models import Approval, ApprovalState, Preview
 from agent_app.plain_text import written_out
 from agent_app.tools.model import Arguments, Tool
 from fleet.errors import MusterError
+from fleet.messages import translate
 
 T = TypeVar("T")
 
@@ -101,12 +102,12 @@ class Previews:
 
 def unchecked(plan: str, error: MusterError) -> Preview:
     """The preview of a call whose changes could not be found out. Pure."""
-    reasons = {"en": str(error), "de": str(translated(error, "de"))}
-    words = {
-        "en": "Muster could not check what this would change.",
-        "de": "Muster konnte nicht prüfen, was sich ändern würde.",
-    }
-    return Preview.of(lambda language: f"{plan}\n{words[language]} {reasons[language]}")
+
+    def text(language: str) -> str:
+        reason = translated(error, language)
+        return f"{plan}\n{translate('approval-preview-failed', language, reason=reason)}"
+
+    return Preview.of(text)
 
 
 def plan_of(given: Arguments, title: str = "") -> str:

@@ -23,7 +23,7 @@ from agent_app.approvals.checks import already_decided, check_may_approve, match
 from agent_app.approvals.queries import StoredApprovals
 from agent_app.approvals.rows import KEPT_FOR, approval_of, changed, moment, select
 from agent_app.approvals.titles import titles_of
-from agent_app.errors import AlreadyDecided, ToolRefused
+from agent_app.errors import AlreadyDecided, ToolRefused, localized
 from agent_app.events import Hub
 from agent_app.models import Approval, ApprovalState, Caller, Origin, PreviewFormat, Risk
 from agent_app.storage.secrets import masked
@@ -167,14 +167,7 @@ class ApprovalQueue(StoredApprovals):
             # The lifetime starts when the preview is shown.
             shown_at = datetime.fromisoformat(row["expires_at"]) - self._life
             if said_at is not None and said_at < shown_at:
-                raise ToolRefused(
-                    "What this would change came only after you had said so.",
-                    remedy="Look at it, and approve it then.",
-                    german=(
-                        "Was das ändern würde, war noch nicht bekannt, als du das gesagt hast.",
-                        "Sieh es dir an und stimm dann zu.",
-                    ),
-                )
+                raise localized(ToolRefused, "approval-too-early")
             decided = {"decided_by": by, "decided_at": moment(now)}
             return approval_of(changed(connection, row, State.APPROVED, **decided))
 

@@ -27,18 +27,10 @@ from agent_app.memory.corrections import contradiction
 from agent_app.models import Approval, Message, Risk
 from fleet.errors import MusterError
 from fleet.errors import Unreachable as MachineUnreachable
+from fleet.messages import translate, word_pattern
 
 _NAMES_SECONDS = 3.0
-_AWAY = {
-    "en": "{machine} does not answer. It is probably switched off, or without network.",
-    "de": "{machine} antwortet nicht. Wahrscheinlich ist er aus oder ohne Netz.",
-}
-_NO_DETAILS = {
-    "en": "There is nothing more to show of the last answer.",
-    "de": "Zur letzten Antwort gibt es nicht mehr zu zeigen.",
-}
-_YES = re.compile(r"(?:yes|yep|yeah|sure|ok|okay|ja|jo|klar)\b[\s,.!–-]+(?=\w)", re.IGNORECASE)
-_DROPPED = {"en": "Then nothing was done.", "de": "Dann wurde nichts getan."}
+_YES = re.compile(rf"{word_pattern('words-agreement')}\b[\s,.!–-]+(?=\w)", re.IGNORECASE)
 
 
 class MachineNames:
@@ -194,7 +186,7 @@ class Commands:
         turn.meta["intent"] = found.intent
         if asked is not None and found.intent == "no":
             thread.command = None
-            return _DROPPED.get(turn.language, _DROPPED["en"])
+            return translate("command-dropped", turn.language)
         found = await self._settled(thread, found if asked is None else _answering(asked, found))
         if found is None:
             return None
@@ -274,7 +266,9 @@ class Commands:
             ) from error
         except MachineUnreachable as error:
             turn.meta["details"] = str(error)
-            return _AWAY[turn.language].format(machine=arguments.get("machine", "?"))
+            return translate(
+                "command-unreachable", turn.language, machine=arguments.get("machine", "?")
+            )
         finally:
             turn.tainted = self._gate.is_tainted(turn.caller)
         if result.data.get("memories") == [] and tool == "recall" and self._model_answers():
@@ -292,7 +286,7 @@ class Commands:
             told = await self._told(turn.conversation)
             shown = next((m.meta["details"] for m in told if m.meta.get("details")), None)
             if not shown:
-                return _NO_DETAILS[turn.language]
+                return translate("command-no-details", turn.language)
             # The output must not close the code block.
             return f"```\n{shown.replace('```', '´´´')}\n```"
         machine = match.arguments.get("machine") or self._threads[turn.conversation].machine

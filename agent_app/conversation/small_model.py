@@ -12,6 +12,7 @@ from agent_app.plain_text import one_line
 from agent_app.routing.choose import split_mark
 from agent_app.routing.router import Router
 from fleet.local_expert import LocalExpertStatus
+from fleet.messages import Text, translate
 
 _QUOTED = 80
 _SUGGESTED = 3
@@ -20,27 +21,6 @@ _NEVER_SUGGESTED = frozenset({"remove", "install", "install_new"})
 # Shared words below this are chance: on real sentences the right command has three and more.
 _ALIKE = 2.5
 _EXAMPLE_MACHINE = re.compile(r"\b\w+[- ]\d+\b")
-
-_WORDS: Mapping[str, Mapping[str, str]] = {
-    "en": {
-        "unknown": "I did not understand “{said}”. The model {model} cannot use tools, so it "
-        "answers only messages that start with @{name}.",
-        "near": "I understand, for example: {examples}. “more” lists everything.",
-        "better": "A better model understands free sentences: `./muster expert use {better}`.",
-        "coming": "A better model, {better}, is being fetched and takes over by itself.",
-        "choose": "A better model understands free sentences: `./muster expert list` names some, "
-        "and `./muster expert use NAME` takes one.",
-    },
-    "de": {
-        "unknown": "„{said}“ habe ich nicht verstanden. Das Modell {model} kann keine Werkzeuge "
-        "benutzen und antwortet nur auf Nachrichten, die mit @{name} beginnen.",
-        "near": "Ich verstehe zum Beispiel: {examples}. „mehr“ zeigt alles.",
-        "better": "Ein besseres Modell versteht freie Sätze: `./muster expert use {better}`.",
-        "coming": "Ein besseres Modell, {better}, wird gerade geholt und übernimmt von selbst.",
-        "choose": "Ein besseres Modell versteht freie Sätze: `./muster expert list` nennt welche, "
-        "`./muster expert use NAME` nimmt eines.",
-    },
-}
 
 
 def _without_machine(text: str, machines: Sequence[str]) -> tuple[str | None, str]:
@@ -53,14 +33,14 @@ def _without_machine(text: str, machines: Sequence[str]) -> tuple[str | None, st
     return None, text
 
 
-def _better(local: LocalExpertStatus | None, words: Mapping[str, str]) -> str:
+def _better(local: LocalExpertStatus | None) -> Text:
     """How to get a model that can use tools: the smallest one that this host could serve."""
     if local is not None and local.coming is not None:
-        return words["coming"].format(better=local.coming)
+        return Text("small-model-coming", model=local.coming)
     offers = [offer for offer in local.offers if offer.tools] if local is not None else []
     if not offers:
-        return words["choose"]
-    return words["better"].format(better=min(offers, key=lambda offer: offer.bytes).name)
+        return Text("small-model-choose")
+    return Text("small-model-better", model=min(offers, key=lambda offer: offer.bytes).name)
 
 
 class SmallModels:
@@ -91,17 +71,15 @@ class SmallModels:
         if split_mark(turn.text, [status.expert for status in self._router.experts()])[0]:
             return None
         machines = await self._names()
-        language = turn.language if turn.language in _WORDS else "en"
-        words, near = _WORDS[language], self.near(turn.text, language, machines)
-        model = usable[0].model or usable[0].name
-        return "\n".join(
-            (
-                words["unknown"].format(
-                    said=one_line(turn.text, _QUOTED), model=model, name=usable[0].name
-                ),
-                words["near"].format(examples=near),
-                _better(self._router.local, words),
-            )
+        language = turn.language if turn.language in self._wordings else "en"
+        return translate(
+            "small-model-answer",
+            language,
+            said=one_line(turn.text, _QUOTED),
+            model=usable[0].model or usable[0].name,
+            name=usable[0].name,
+            examples=self.near(turn.text, language, machines),
+            advice=_better(self._router.local),
         )
 
     def near(self, text: str, language: str, machines: Sequence[str]) -> str:

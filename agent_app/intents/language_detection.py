@@ -3,11 +3,10 @@
 from collections.abc import Mapping
 
 from agent_app.intents.normalize import phrase
+from fleet.messages import word_list
 
 FALLBACK = "en"
 _LONGEST = 2_000
-# A letter that only one language uses counts as much as one of its words.
-_OWN_LETTERS: Mapping[str, frozenset[str]] = {"de": frozenset("äöüß")}
 
 
 def language_of(text: str, common: Mapping[str, frozenset[str]], before: str | None = None) -> str:
@@ -18,7 +17,7 @@ def language_of(text: str, common: Mapping[str, frozenset[str]], before: str | N
     words = phrase(text)
     points = {
         code: sum(word in known for word in words)
-        + sum(letter in _OWN_LETTERS.get(code, ()) for letter in text.casefold())
+        + sum(map(text.casefold().count, word_list("words-letters", code)))
         for code, known in common.items()
     }
     most = max(points.values(), default=0)

@@ -13,6 +13,8 @@ from itertools import pairwise
 
 from hassil.numbers import get_rbnf_engine
 
+from fleet.messages import fold
+
 NUMBER_WORDS_BELOW = 100
 # A sentence is tried in each language, as typed and spelt anew, and then searched for a machine.
 _HEARD_LAST = 8
@@ -24,7 +26,6 @@ _JOINT = re.compile(r"[\s\-_#‐‑‒–]*")
 _SIGNS = {"thumbsup": frozenset("👍👌✅✔☑🆗"), "thumbsdown": frozenset("👎❌✖⛔🚫🛑")}
 # Colours of skin, and the mark that asks for a picture, which belong to the sign before them.
 _TONES = re.compile("[\\s\ufe0f\U0001f3fb-\U0001f3ff]")
-_UMLAUTS = str.maketrans({"ä": "ae", "ö": "oe", "ü": "ue", "ß": "ss"})
 
 Phrase = tuple[str, ...]
 
@@ -67,11 +68,6 @@ class Fillers:
     anywhere: frozenset[str]
     openings: tuple[Phrase, ...]
     closings: tuple[Phrase, ...]
-
-
-def fold(text: str) -> str:
-    """Lower case, umlauts as two letters, compatible characters as plain ones."""
-    return unicodedata.normalize("NFKC", text).casefold().translate(_UMLAUTS)
 
 
 def phrase(text: str) -> Phrase:

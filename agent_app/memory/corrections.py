@@ -6,19 +6,13 @@ old" are both true.
 
 import re
 
+from fleet.messages import fold, word_pattern
+
 _LONGEST = 300
-_STANDS = (
-    "(?:is|are|hangs?|lies?|stands?|stays?|lives?|sits?"
-    "|ist|sind|haengt|liegt|steht|stehen|befindet sich)"
-)
-_PLACE = (
-    "(?:in|on|at|under|by|near|behind|beside|next to|above|below"
-    "|im|am|an|auf|unter|neben|hinter|ueber|bei|beim) .+"
-)
-_ONLY = (
-    "(?:password|passphrase|code|pin|number|address|ip|name|birthday|port|colour|color|owner"
-    "|passwort|nummer|adresse|geburtstag|farbe|besitzer)"
-)
+_STANDS = fold(word_pattern("words-located"))
+_PLACE = fold(word_pattern("words-prepositions")) + " .+"
+_ONLY = fold(word_pattern("words-attributes"))
+_OF, _IS = fold(word_pattern("words-of")), fold(word_pattern("words-is"))
 # A fact in one of a group's forms corrects one in another: German turns the words after "dass".
 _FORMS = tuple(
     tuple(re.compile(form) for form in group)
@@ -27,21 +21,17 @@ _FORMS = tuple(
             rf"(?P<subject>.+?) {_STANDS} (?P<value>{_PLACE})",
             rf"(?P<subject>.+?) (?P<value>{_PLACE}) {_STANDS}",
         ),
-        (
-            rf"(?P<subject>(?:.+ )?{_ONLY}(?: (?:of|for|von|fuer) .+?)?) (?:is|ist|lautet)"
-            r" (?P<value>.+)",
-        ),
+        (rf"(?P<subject>(?:.+ )?{_ONLY}(?: {_OF} .+?)?) {_IS} (?P<value>.+)",),
     )
 )
-_AROUND = re.compile(r"\b(?:now|jetzt|kept|stored|the|my|our|der|die|das|mein|meine|unser|unsere) ")
+_AROUND = re.compile(fold(rf"\b{word_pattern('words-ignored')} "))
 # "A printer is in the office" leaves room for another in the cellar.
-_ONE_OF_SEVERAL = re.compile(r"(?:there|here|es|an?|some|one|eine?|ich?|we|wir|it|he|she)\b")
+_ONE_OF_SEVERAL = re.compile(fold(rf"{word_pattern('words-indefinite')}\b"))
 # "under the mat, not in the shed" corrects what says "in the shed", and nothing else.
-_DENIED = re.compile(r" (?:and |und )?(?:not|nicht|no longer|nicht mehr|instead of|statt) ")
+_DENIED = re.compile(fold(f" (?:{word_pattern('words-and')} )?{word_pattern('words-instead')} "))
 # A memory that says more must not go because one part of it is outdated.
-_SAYS_MORE = re.compile(r"[.;!?] |\b(?:and|but|because|und|aber|weil)\b")
-_NO = re.compile(r"(?:no|nope|actually|nein|doch|eigentlich)\b[\s,:–-]+(?=\w)", re.IGNORECASE)
-_UMLAUTS = str.maketrans({"ä": "ae", "ö": "oe", "ü": "ue", "ß": "ss"})
+_SAYS_MORE = re.compile(fold(rf"[.;!?] |\b{word_pattern('words-conjunctions')}\b"))
+_NO = re.compile(rf"{word_pattern('words-contradiction')}\b[\s,:–-]+(?=\w)", re.IGNORECASE)
 
 
 def contradiction(text: str) -> str | None:
@@ -72,6 +62,6 @@ def _read(group: tuple[re.Pattern[str], ...], text: str) -> re.Match[str] | None
 
 
 def _plain(text: str) -> str:
-    words = " ".join(text.casefold().translate(_UMLAUTS).replace(",", " ").split())
+    words = " ".join(fold(text).replace(",", " ").split())
     words = words.strip(" .!")
     return _AROUND.sub("", contradiction(words) or words)

@@ -1,44 +1,13 @@
-"""The messages about flow runs that have ended, in English and German. Pure."""
+"""The messages about flow runs that have ended. Pure."""
 
 from clients.prefect.models import FlowRun
 from fleet import todo
+from fleet.messages import translate
 from fleet.models import Frozen
 
 SHOWN_CHANGES = 3_000
 MAKES_READY = frozenset({"handle-call-home", "provision-machine"})
 _CUT = "\n[… cut …]"
-_WORK = {
-    "en": {
-        "run-playbook": "The playbook run on {machine}",
-        "provision-machine": "Configuring {machine}",
-        "handle-call-home": "Configuring {machine}",
-        "": "{name} for {machine}",
-    },
-    "de": {
-        "run-playbook": "Der Playbook-Lauf auf {machine}",
-        "provision-machine": "Das Einrichten von {machine}",
-        "handle-call-home": "Das Einrichten von {machine}",
-        "": "{name} für {machine}",
-    },
-}
-_ENDS = {
-    "en": {
-        "check": "The check of {machine} is done, nothing was changed",
-        "ready": "{machine} is ready",
-        "done": "{work} is done",
-        "cancelled": "{work} was cancelled",
-        "failed": "{work} failed: {reason}; see TODO.md",
-        "gone": "{name} is gone: Prefect has no such run any more",
-    },
-    "de": {
-        "check": "Die Prüfung von {machine} ist fertig, nichts wurde geändert",
-        "ready": "{machine} ist bereit",
-        "done": "{work} ist fertig",
-        "cancelled": "{work} wurde abgebrochen",
-        "failed": "{work} ist fehlgeschlagen: {reason}; siehe TODO.md",
-        "gone": "{name} ist weg: Prefect hat diesen Lauf nicht mehr",
-    },
-}
 
 
 class Ending(Frozen):
@@ -53,14 +22,12 @@ class Ending(Frozen):
 
 def ending_text(ending: Ending, language: str = "en") -> str:
     """One sentence with its link; a check brings its diff."""
-    run, ends = ending.run, _ENDS.get(language, _ENDS["en"])
+    run = ending.run
     machine = run.machine if run.machine != todo.SEVERAL else run.name
-    works = _WORK.get(language, _WORK["en"])
-    work = works.get(run.deployment, works[""]).format(
-        machine=machine, name=run.deployment or run.name
+    key, name = _key(run), run.deployment or run.name
+    told = translate(
+        "run-ended", language, outcome=key, deployment=name, machine=machine, reason=ending.reason
     )
-    key = _key(run)
-    told = ends[key].format(machine=machine, work=work, reason=ending.reason)
     recap = f": {ending.recap}" if ending.recap and key in {"check", "ready", "done"} else ""
     text = f"{told}{recap} ({ending.link})"
     changes = (ending.changes or "").strip() if key == "check" else ""
@@ -71,7 +38,7 @@ def ending_text(ending: Ending, language: str = "en") -> str:
 
 def gone_text(name: str, link: str, language: str = "en") -> str:
     """The message that Prefect no longer knows a run."""
-    return f"{_ENDS.get(language, _ENDS['en'])['gone'].format(name=name)} ({link})"
+    return translate("run-gone", language, name=name, link=link)
 
 
 def _key(run: FlowRun) -> str:

@@ -8,23 +8,12 @@ from agent_app.memory.corrections import corrects
 from agent_app.memory.facts import Memory
 from agent_app.models import Caller, Recalled, ToolResult
 from agent_app.tools.model import MACHINE, Arguments, Tool, takes
+from fleet.messages import translate, word_pattern
 
 _TEXT = takes({"text": {"type": "string", "minLength": 1, "maxLength": 4000}}, "text")
-_NUMBER = re.compile(r"(?:(?:number|nummer|memory|no\.?|nr\.?) *)?#?([0-9]{1,15})", re.IGNORECASE)
+_NUMBER = re.compile(rf"(?:{word_pattern('words-number')} *)?#?([0-9]{{1,15}})", re.IGNORECASE)
 _ONE = takes({"machine": MACHINE}, "machine")
-_PLACE = re.compile(
-    r"\b(in|on|under|at|by|near|behind|beside|next to|above|below|room|rack|desk|kitchen|cellar|"
-    r"im|auf|unter|neben|hinter|über|beim?|am|zimmer|regal|tisch|küche|keller|steht|liegt|hängt)\b",
-    re.IGNORECASE,
-)
-_FORGOTTEN = {"en": "Forgotten", "de": "Vergessen"}
-_NOT_ONE = {
-    "en": ("That is not one thing I remember.", "Say “forget” and the number of what you mean:"),
-    "de": (
-        "Das ist nichts Bestimmtes, was ich weiß.",
-        "Sag „vergiss“ und die Nummer dessen, was du meinst:",
-    ),
-}
+_PLACE = re.compile(rf"\b{word_pattern('words-places')}\b", re.IGNORECASE)
 _LOOKED_AT = 12
 _RECALLED = 5
 _NEAR = 3
@@ -75,15 +64,16 @@ def make_tools(memory: Memory) -> list[Tool]:
         wanted = arguments["text"].strip()
         if number := _NUMBER.fullmatch(wanted):
             named = await memory.get(int(number[1]))
-            await memory.forget(named.id)
-            return ToolResult(ok=True, text=f"{_FORGOTTEN[caller.language]}: {named.text}")
-        found = await memory.recall(wanted, limit=_NEAR)
-        exact = [m for m in found if is_named(m.text, wanted)]
-        if len(exact) != 1:
-            said, near = _NOT_ONE[caller.language]
-            raise ToolFailed(f"{said} {near}\n{lines(found)}" if found else said)
-        await memory.forget(exact[0].id)
-        return ToolResult(ok=True, text=f"{_FORGOTTEN[caller.language]}: {exact[0].text}")
+        else:
+            found = await memory.recall(wanted, limit=_NEAR)
+            exact = [m for m in found if is_named(m.text, wanted)]
+            if len(exact) != 1:
+                key = "memory-which" if found else "memory-no-match"
+                raise ToolFailed(translate(key, caller.language, memories=lines(found)))
+            named = exact[0]
+        await memory.forget(named.id)
+        text = translate("memory-forgotten", caller.language, text=named.text)
+        return ToolResult(ok=True, text=text)
 
     return [
         Tool("remember", "Remember a fact that the owner says.", _TEXT, remember),
@@ -110,47 +100,23 @@ async def is_news(memory: Memory, text: str) -> bool:
 
 def remembered_text(replaced: Sequence[Recalled], language: str = "en") -> str:
     """That something is remembered, and what it stands in place of. Pure."""
-    german = language == "de"
-    text = "Das merke ich mir." if german else "I will remember that."
     if replaced:
-        instead = "Es ersetzt" if german else "It replaces"
-        text = f"{text} {instead}: {_said(replaced[0], german)}"
-    return text
+        return translate("memory-replaced", language, text=replaced[0].text.strip())
+    return translate("memory-saved", language)
 
 
 def recalled_text(memories: Sequence[Recalled], language: str = "en") -> str:
     """What is remembered, as it was said. Pure."""
-    german = language == "de"
-    if not memories:
-        return "Daran erinnere ich mich nicht." if german else "I remember nothing of that."
-    if len(memories) == 1:
-        return (
-            f"Ich weiß: {_said(memories[0], german)}" if german else f"I know: {_said(memories[0])}"
-        )
-    told = "Das weiß ich dazu:" if german else "This is what I know of it:"
-    return "\n".join([told, *(f"- {_said(memory, german)}" for memory in memories)])
+    heading = translate("memory-recalled", language, count=len(memories))
+    quotes = [translate("quoted", language, text=memory.text.strip()) for memory in memories]
+    return (" " if len(quotes) == 1 else "\n- ").join([heading, *quotes])
 
 
 def place_text(machine: str, found: Sequence[Recalled], language: str = "en") -> str:
     """Where a machine stands, in the words that the owner used. Pure."""
     if found:
-        if language == "de":
-            return f"Du hast mir gesagt: {_said(found[0], german=True)}"
-        return f"You told me: {_said(found[0])}"
-    if language == "de":
-        return (
-            f"Wo {machine} steht, hast du mir noch nicht gesagt. Sag zum Beispiel „merke dir, dass "
-            f"{machine} im Keller steht“."
-        )
-    return (
-        f"You have not told me where {machine} stands. Say, for example, “remember that {machine} "
-        "stands in the cellar”."
-    )
-
-
-def _said(memory: Recalled, german: bool = False) -> str:
-    text = memory.text.strip()
-    return f"„{text}“" if german else f"“{text}”"
+        return translate("memory-place", language, text=found[0].text.strip())
+    return translate("memory-no-place", language, machine=machine)
 
 
 def _names(text: str, machine: str) -> bool:

@@ -6,6 +6,7 @@ from typing import Any
 
 from agent_app.approvals.titles import titles_of
 from agent_app.models import Caller, Preview, Risk, ToolResult
+from fleet.messages import has_message, translate, word_list
 
 Arguments = Mapping[str, Any]
 
@@ -32,9 +33,15 @@ def takes(properties: Mapping[str, Any], *required: str) -> dict[str, Any]:
     return schema | ({"required": [*required]} if required else {})
 
 
-def titled(english: str, german: str) -> Callable[[Arguments, str], str]:
-    """What a call does, in both languages, with its arguments filled in."""
-    return lambda given, language: (german if language == "de" else english).format_map(given)
+def titled(title: str, *translated: str) -> Callable[[Arguments, str], str]:
+    """A tool's title from a catalogue key; the call's arguments are the message's variables.
+
+    Also accepts `str.format` templates, in the order of the message `titled-languages`.
+    """
+    if not translated and has_message(title):
+        return lambda given, language: translate(title, language, **given)
+    templates = dict(zip(word_list("titled-languages", "en"), (title, *translated), strict=False))
+    return lambda given, language: templates.get(language, title).format_map(given)
 
 
 @dataclass(frozen=True)
@@ -45,7 +52,7 @@ class Tool:
     arguments that fit it; `run` does the work, on the agent's event loop, never blocking it, and
     raises MusterError. `preview` says beforehand what a call would do (a check-mode diff, a plan);
     `challenge` is what must be typed to approve a destructive call: the machine's name.
-    `titled` says in a language ("en" or "de") what a call does: "Install vlc on lab-1". Without it
+    `titled` says in a language what a call does: "Install vlc on lab-1". Without it
     `agent_app/approvals/titles.py` has the sentence, or makes one of the tool's name.
     `settle` makes loose arguments exact ("the last run" becomes that run's id, a machine's id its
     name), before they are judged, shown and run, and raises MusterError where the call makes no

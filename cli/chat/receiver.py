@@ -8,8 +8,9 @@ from typing import Any
 
 from cli.chat.link import Link, Signal
 from cli.chat.screen import Screen, as_diff
-from cli.chat.texts import language_of, words
+from cli.chat.texts import language_of
 from fleet.errors import DeadlineExceeded, SetupFailed
+from fleet.messages import translate
 
 
 class ChatReceiver:
@@ -37,7 +38,7 @@ class ChatReceiver:
         threading.Thread(target=self._hear, name="hear", daemon=True).start()
 
     def _tell(self, key: str, style: str = "dim", **values: Any) -> None:
-        self._screen.line(words(key, self._language, **values), style)
+        self._screen.line(translate(key, self._language, **values), style)
 
     def _hear(self) -> None:
         while (signal := self._link.signals.get()) is not None:
@@ -71,13 +72,13 @@ class ChatReceiver:
 
     def _take_news_of_link(self, kind: str) -> None:
         if kind == "lost":
-            self._tell("broke", "yellow")
+            self._tell("terminal-broke", "yellow")
         elif kind == "found":
-            self._tell("found")
+            self._tell("terminal-found")
         elif kind == "restarted" and self._turn is not None and self._turn not in self._ends:
             # A restarted agent does not continue the answer.
             self._ends[self._turn] = {"ok": False}
-            self._tell("lost", "yellow")
+            self._tell("terminal-lost", "yellow")
 
     def _take_reply(self, reply: Signal) -> None:
         self._replies[reply["id"]] = reply
@@ -120,7 +121,7 @@ class ChatReceiver:
         if self._unfolds:
             self._screen.line(as_diff(self._output))
         else:
-            self._tell("folded")
+            self._tell("terminal-folded")
 
     def _take_run(self, run: dict[str, Any]) -> None:
         before = self._runs.get(run["id"])

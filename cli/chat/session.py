@@ -13,8 +13,9 @@ from rich.text import Text
 from cli.chat.link import AgentRefused, Link
 from cli.chat.receiver import ChatReceiver
 from cli.chat.screen import Screen, as_diff, as_preview, printable
-from cli.chat.texts import is_sentence, is_yes, title_of, words
+from cli.chat.texts import is_sentence, is_yes, title_of
 from fleet.errors import DeadlineExceeded, MusterError, SetupFailed
+from fleet.messages import translate
 
 DONE, FAILED, WAITS = 0, 1, 3
 TURN_SECONDS = 940.0
@@ -61,7 +62,7 @@ class ChatSession(ChatReceiver):
             except MusterError as error:
                 self._screen.line(f"✗ {error}", "red")
             except KeyboardInterrupt:
-                self._tell("stopped")
+                self._tell("terminal-stopped")
         return DONE
 
     def _typed(self) -> str | None:
@@ -69,7 +70,7 @@ class ChatSession(ChatReceiver):
         try:
             text = self._screen.ask()
         except KeyboardInterrupt:
-            self._tell("leave")
+            self._tell("terminal-leave")
             try:
                 text = self._screen.ask()
             except KeyboardInterrupt:
@@ -85,13 +86,13 @@ class ChatSession(ChatReceiver):
             for approval_id in waiting:
                 self._decide(approval_id)
             if not waiting:
-                self._tell("nothing_waits")
+                self._tell("terminal-nothing-waits")
             return
         if text == "/details":
             if self._output:
                 self._screen.line(as_diff(self._output))
             else:
-                self._tell("no_output")
+                self._tell("terminal-no-output")
             return
         self._say(text)
         for approval_id in self._asked_now():
@@ -99,11 +100,11 @@ class ChatSession(ChatReceiver):
 
     def _greeting(self) -> str:
         status = self._link.status
-        lines = [words("hello", self._language)]
+        lines = [translate("terminal-hello", self._language)]
         lines += [f"! {reason}" for reason in status.get("degraded") or []]
         for each in status.get("preparing") or []:
             about = {"what": each["what"], "percent": round(each.get("percent") or 0)}
-            lines.append(words("preparing", self._language, **about))
+            lines.append(translate("terminal-preparing", self._language, **about))
         return "\n".join(lines)
 
     # -- sending
@@ -134,7 +135,7 @@ class ChatSession(ChatReceiver):
             with self._news:
                 # Later signals of this turn are not shown.
                 self._turn, self._asked, self._held = None, None, []
-            self._tell("stopped")
+            self._tell("terminal-stopped")
             return {"ok": False}
 
     def _post_quietly(self, path: str) -> None:
@@ -187,7 +188,7 @@ class ChatSession(ChatReceiver):
             else:
                 self._link.post(f"{path}/deny")
                 return FAILED
-        self._tell("undecided", "yellow")
+        self._tell("terminal-undecided", "yellow")
         return WAITS
 
     def _prepared(self, approval_id: str) -> dict[str, Any]:
@@ -197,7 +198,7 @@ class ChatSession(ChatReceiver):
             return approval
         language = str(approval.get("language") or self._language)
         action = (approval.get("actions") or {}).get(language) or title_of(approval, language)
-        self._screen.line(words("checking", language, action=action), "dim")
+        self._screen.line(translate("terminal-checking", language, action=action), "dim")
 
         def ready() -> dict[str, Any] | None:
             seen = self._approvals.get(approval_id, approval)
@@ -207,7 +208,7 @@ class ChatSession(ChatReceiver):
             return self._wait(ready, PREVIEW_SECONDS, "what this would change")
         except KeyboardInterrupt:
             self._link.post(f"/api/approvals/{approval_id}/deny")
-            self._screen.line(words("cancelled", language), "dim")
+            self._screen.line(translate("terminal-cancelled", language), "dim")
             return {**approval, "state": "denied"}
 
     def _show(self, approval: dict[str, Any]) -> None:
@@ -215,13 +216,13 @@ class ChatSession(ChatReceiver):
         destroys = approval["risk"] == "destructive"
         language = str(approval.get("language") or self._language)
         title = title_of(approval, language)
-        told = words("destroys", language, title=title) if destroys else title
+        told = translate("terminal-destroys", language, title=title) if destroys else title
         self._screen.line(told, "bold red" if destroys else "bold yellow")
         lines = self._preview(approval).split("\n")
         shown = len(lines) if self._unfolds else _SHOWN_LINES
         self._screen.line(Text("\n").join(lines[:shown]))
         if len(lines) > shown:
-            self._screen.line(words("more", language, count=len(lines) - shown), "dim")
+            self._screen.line(translate("terminal-more", language, count=len(lines) - shown), "dim")
 
     def _preview(self, approval: dict[str, Any]) -> Text:
         is_markdown = approval.get("preview_format") == "markdown"
@@ -232,9 +233,9 @@ class ChatSession(ChatReceiver):
         challenge = approval["challenge"]
         language = str(approval.get("language") or self._language)
         question = (
-            words("type", language, challenge=printable(challenge))
+            translate("terminal-type", language, challenge=printable(challenge)) + " "
             if challenge
-            else words("yes_no", language)
+            else translate("terminal-yes-no", language) + " "
         )
         try:
             while (typed := self._screen.ask(question)) is not None:
@@ -253,7 +254,7 @@ class ChatSession(ChatReceiver):
         try:
             approval = self._wait(ended, TURN_SECONDS, "the call to be done")
         except KeyboardInterrupt:
-            self._tell("goes_on")
+            self._tell("terminal-goes-on")
             return WAITS
         self._hear_last_words(approval_id)
         return DONE if approval["state"] == "done" else FAILED
@@ -264,7 +265,7 @@ class ChatSession(ChatReceiver):
         """Wait for all runs that are not in `known`; returns the exit code."""
         new = [run_id for run_id in tuple(self._runs) if run_id not in known]
         if any(_has_ended(self._runs[run_id]) is False for run_id in new):
-            self._tell("following")
+            self._tell("terminal-following")
         try:
             for run_id in new:
                 self._wait(

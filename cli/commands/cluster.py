@@ -51,7 +51,7 @@ def create(
     if as_json:
         print_json(
             [
-                {"machine": c.machine.name, "is_server": c.is_server, "why": c.why.en}
+                {"machine": c.machine.name, "is_server": c.is_server, "why": c.why.to("en")}
                 for c in choices
             ]
         )

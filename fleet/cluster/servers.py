@@ -11,6 +11,7 @@ from collections.abc import Collection, Sequence
 from datetime import UTC, datetime
 
 from fleet.errors import InvalidRequest
+from fleet.messages import Text, translate
 from fleet.models import Frozen, Machine
 from fleet.states import MachineState
 
@@ -25,28 +26,16 @@ _NUMBERS = ((7, 5), (3, 3), (1, 1))
 ALLOWED = tuple(sorted(number for _, number in _NUMBERS))
 
 
-class Texts(Frozen):
-    """The same text in English and in German."""
-
-    en: str
-    de: str
-
-    def to(self, language: str) -> str:
-        return self.de if language == "de" else self.en
-
-
 class Choice(Frozen):
     """What one machine becomes; `why` is half a sentence."""
 
     machine: Machine
     is_server: bool
-    why: Texts
+    why: Text
 
     def sentence(self, language: str = "en") -> str:
-        name, why = self.machine.name, self.why.to(language)
-        if language == "de":
-            return f"{name} wird {'Server' if self.is_server else 'Client'}: {why}."
-        return f"{name} is a {'server' if self.is_server else 'client'}: {why}."
+        key = "cluster-choice-server" if self.is_server else "cluster-choice-client"
+        return translate(key, language, machine=self.machine.name, why=self.why)
 
 
 class Rest(Frozen):
@@ -149,12 +138,13 @@ def choose(machines: Sequence[Machine], *, wanted: int | None = None) -> list[Ch
             )
         number = wanted
     ranked = sorted(machines, key=_rank)
+    enough = Text("cluster-why-enough")
     servers = {machine.id for machine in ranked[:number]}
     return [
         Choice(
             machine=machine,
             is_server=machine.id in servers,
-            why=_strength(machine) if machine.id in servers else _weakness(machine) or _ENOUGH,
+            why=_strength(machine) if machine.id in servers else _weakness(machine) or enough,
         )
         for machine in sorted(machines, key=lambda machine: machine.name)
     ]
@@ -173,9 +163,6 @@ def turns(choices: Sequence[Choice], voters: Collection[str]) -> list[Sequence[C
     return [chosen, rest] if rest else [chosen]
 
 
-_ENOUGH = Texts(en="there are enough servers", de="es gibt genug Server")
-
-
 def _rank(machine: Machine) -> tuple[object, ...]:
     """Better servers first: healthy, a server already, a quick disk, more memory, long in use."""
     hardware = machine.hardware
@@ -192,34 +179,24 @@ def _rank(machine: Machine) -> tuple[object, ...]:
     )
 
 
-def _weakness(machine: Machine) -> Texts | None:
+def _weakness(machine: Machine) -> Text | None:
     """Why a machine had better not be a server."""
     hardware = machine.hardware
     if hardware is None:
         return None
     if any(disk.health == "failing" for disk in hardware.disks):
-        return Texts(en="its disk begins to fail", de="seine Festplatte wird schlecht")
+        return Text("cluster-why-disk")
     if hardware.memory_bytes is not None and hardware.memory_bytes < LEAST_MEMORY:
-        size = hardware.memory_bytes // 1024**2
-        return Texts(
-            en=f"it has only {size} MB of memory", de=f"er hat nur {size} MB Arbeitsspeicher"
-        )
+        return Text("cluster-why-low-memory", size=hardware.memory_bytes // 1024**2)
     return None
 
 
-def _strength(machine: Machine) -> Texts:
+def _strength(machine: Machine) -> Text:
     if weakness := _weakness(machine):
-        return Texts(
-            en=f"no other machine is healthier, though {weakness.en}",
-            de=f"kein anderer ist gesünder, und doch: {weakness.de}",
-        )
+        return Text("cluster-why-despite", weakness=weakness)
     if is_server(machine):
-        return Texts(en="it has been one, and is healthy", de="er war schon einer und ist gesund")
+        return Text("cluster-why-already")
     memory = machine.hardware.memory_bytes if machine.hardware else None
     if memory is None:
-        return Texts(en="it is healthy", de="er ist gesund")
-    size = f"{memory / _GB:.0f} GB"
-    return Texts(
-        en=f"it is healthy and has {size} of memory",
-        de=f"er ist gesund und hat {size} Arbeitsspeicher",
-    )
+        return Text("cluster-why-healthy")
+    return Text("cluster-why-memory", size=round(memory / _GB))

@@ -1,8 +1,9 @@
 """How the cluster is, in plain words. Pure."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from fleet.cluster.servers import failure_tolerance
+from fleet.messages import Text, translate
 from fleet.models import Frozen
 
 
@@ -88,7 +89,8 @@ class ClusterStatus(Frozen):
     def findings(self) -> list[Finding]:
         """What is wrong, and what to do about it."""
         if self.leader is None:
-            return [Finding(topic="leader", where="cluster", text=_NO_LEADER)]
+            text = translate("cluster-no-leader", "en")
+            return [Finding(topic="leader", where="cluster", text=text)]
         return [
             Finding(
                 topic="member",
@@ -103,14 +105,9 @@ class ClusterStatus(Frozen):
 
     def sentences(self, language: str = "en") -> list[str]:
         """The state, what is wrong, and what to do about it."""
-        return _german(self) if language == "de" else _english(self)
+        return [text.to(language) for text in _summary(self)]
 
 
-_NO_LEADER = (
-    "The cluster has no leader, because too few of its servers are there. What runs goes on, but "
-    "nothing can be changed. Switch them on. If they are on, this says why: muster cluster check. "
-    "If they are lost, or have new addresses: muster cluster recover"
-)
 # By whether the machine answers.
 _REMEDIES = {
     False: "Switch it on, or retire it: muster machine retire {name}",
@@ -118,72 +115,21 @@ _REMEDIES = {
 }
 
 
-def _english(status: ClusterStatus) -> list[str]:
-    count, clients = len(status.servers), len(status.members) - len(status.servers)
+def _summary(status: ClusterStatus) -> Iterator[Text]:
     if not status.members:
-        return ["There is no cluster yet.", "Make one: muster cluster create"]
-    said = []
-    if status.leader is None:
-        said.append(_NO_LEADER)
+        yield from (Text("cluster-none"), Text("cluster-none-remedy"))
+    elif status.leader is None:
+        yield Text("cluster-no-leader")
     elif status.lacks_nomad:
-        said.append("Consul works, but Nomad runs on no machine. Repair it: muster cluster create")
+        yield Text("cluster-no-nomad")
     else:
-        also = f", and {clients} other machine{'s' * (clients != 1)}" if clients else ""
-        servers = f"{count} server{'s' * (count != 1)} ({_names(status.servers)})"
-        said.append(f"The cluster works: {servers}{also}. {status.leader.name} leads.")
-        left = status.may_fail
-        said.append(
-            f"{'One' if left == 1 else left} of them may fail without harm."
-            if left
-            else "No server may fail now. More machines make it safer."
-            if count < 3  # noqa: PLR2004 - one of three may fail
-            else "No other server may fail now."
-        )
-    if status.missing:
-        one = len(status.missing) == 1
-        said.append(
-            f"{_names(status.missing)} {'does' if one else 'do'} not answer. Switch "
-            f"{'it' if one else 'them'} on, or retire {'it' if one else 'them'}: "
-            f"muster machine retire {status.missing[0].name}"
-        )
-    return said
-
-
-def _german(status: ClusterStatus) -> list[str]:
-    count, clients = len(status.servers), len(status.members) - len(status.servers)
-    if not status.members:
-        return ["Es gibt noch keinen Cluster.", "Sag „mach einen Cluster daraus“."]
-    said = []
-    if status.leader is None:
-        said.append(
-            "Der Cluster hat keinen Anführer, weil zu wenige seiner Server da sind. Was läuft, "
-            "läuft weiter, aber nichts lässt sich ändern."
-        )
-        said.append(
-            "Schalte sie ein. Sind sie an, sagt das den Grund: muster cluster check. Sind sie "
-            "verloren oder haben neue Adressen: muster cluster recover"
-        )
-    elif status.lacks_nomad:
-        said.append("Consul läuft, aber Nomad nirgends. Das behebt: muster cluster create")
-    else:
-        also = f" und {clients} weitere{'' if clients != 1 else 'r'} Computer" if clients else ""
-        said.append(
-            f"Der Cluster arbeitet: {count} Server ({_names(status.servers)}){also}. "
-            f"{status.leader.name} führt."
-        )
-        left = status.may_fail
-        said.append(
-            f"{'Einer' if left == 1 else left} davon {'darf' if left == 1 else 'dürfen'} ausfallen."
-            if left
-            else "Im Moment darf kein Server ausfallen."
-        )
-    if status.missing:
-        one = len(status.missing) == 1
-        said.append(
-            f"{_names(status.missing)} antwort{'et' if one else 'en'} nicht. Schalte "
-            f"{'ihn' if one else 'sie'} ein oder entferne {'ihn' if one else 'sie'}."
-        )
-    return said
+        servers, names, leader = len(status.servers), _names(status.servers), status.leader.name
+        clients = len(status.members) - servers
+        yield Text("cluster-works", servers=servers, names=names, clients=clients, leader=leader)
+        key = "cluster-tolerance" if failure_tolerance(servers) else "cluster-too-small"
+        yield Text(key, count=status.may_fail)
+    if down := status.missing:
+        yield Text("cluster-missing", count=len(down), names=_names(down), first=down[0].name)
 
 
 def _names(members: Sequence[Member]) -> str:

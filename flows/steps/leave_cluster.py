@@ -5,6 +5,7 @@ from collections.abc import Sequence
 
 from clients.cluster import connection as asked
 from fleet.cluster import credentials, servers
+from fleet.messages import Text
 from fleet.models import Machine
 from flows.runtime.runs import Run, machines_held
 from flows.runtime.step import run_step, step
@@ -78,5 +79,5 @@ def _choose(run: Run, machines: Sequence[Machine]) -> list[servers.Choice]:
 
 
 def _farewell(machine: Machine) -> servers.Choice:
-    why = servers.Texts(en="it leaves", de="er geht")
+    why = Text("cluster-why-leaving")
     return servers.Choice(machine=machine, is_server=False, why=why)

@@ -4,9 +4,10 @@ from collections.abc import Sequence
 
 from agent_app.errors import ToolFailed
 from agent_app.models import Caller, Risk, ToolResult
-from agent_app.tools.model import Arguments, Tool, takes
+from agent_app.tools.model import Arguments, Tool, takes, titled
 from fleet.errors import InvalidRequest
 from fleet.local_expert import LocalExpertStatus, ModelOffer, choose_model, read_status
+from fleet.messages import translate
 from fleet.settings import Settings
 
 _MODEL = {
@@ -16,22 +17,6 @@ _MODEL = {
     "description": "Its name in the list of language_models; auto lets Muster choose.",
 }
 _MEGABYTE = 1e6
-_WORDS = {
-    "en": {
-        "serves": "{model} answers. {why}",
-        "here": "{model} is here already and takes over in a moment.",
-        "comes": "{model} is being fetched ({size} MB). Until then the present model answers.",
-        "auto": "From now on Muster chooses the language model by itself.",
-        "title": "Answer with the language model {model}",
-    },
-    "de": {
-        "serves": "{model} antwortet. {why}",
-        "here": "{model} ist schon da und übernimmt gleich.",
-        "comes": "{model} wird geholt ({size} MB). Bis dahin antwortet das jetzige Modell.",
-        "auto": "Ab jetzt wählt Muster das Sprachmodell selbst.",
-        "title": "Mit dem Sprachmodell {model} antworten",
-    },
-}
 
 
 def make_tools(settings: Settings) -> list[Tool]:
@@ -39,7 +24,9 @@ def make_tools(settings: Settings) -> list[Tool]:
 
     async def look(_: Arguments, caller: Caller) -> ToolResult:
         status = _status(settings)
-        text = _say(caller.language, "serves", model=status.model, why=status.why or "").strip()
+        text = translate(
+            "local-model-serving", caller.language, model=status.model, why=status.why
+        ).strip()
         return ToolResult(ok=True, text=text, details="\n".join(map(_line, status.offers)))
 
     async def use(arguments: Arguments, caller: Caller) -> ToolResult:
@@ -65,7 +52,7 @@ def make_tools(settings: Settings) -> list[Tool]:
             parameters=takes({"model": _MODEL}, "model"),
             run=use,
             risk=lambda _: Risk.WRITE,
-            titled=lambda arguments, language: _say(language, "title", model=arguments["model"]),
+            titled=titled("local-model-title"),
         ),
     ]
 
@@ -73,9 +60,9 @@ def make_tools(settings: Settings) -> list[Tool]:
 def chosen_text(chosen: ModelOffer | None, language: str) -> str:
     """What happens after a choice; None stands for `auto`. Pure."""
     if chosen is None:
-        return _say(language, "auto")
-    size = round(chosen.bytes / _MEGABYTE)
-    return _say(language, "here" if chosen.fetched else "comes", model=chosen.title, size=size)
+        return translate("local-model-auto", language)
+    key = "local-model-cached" if chosen.fetched else "local-model-fetching"
+    return translate(key, language, model=chosen.title, size=round(chosen.bytes / _MEGABYTE))
 
 
 def _status(settings: Settings) -> LocalExpertStatus:
@@ -95,7 +82,3 @@ def _line(offer: ModelOffer) -> str:
         *(["here"] if offer.fetched else []),
     )
     return f"{offer.name}: {', '.join(marks)}"
-
-
-def _say(language: str, key: str, **values: object) -> str:
-    return _WORDS.get(language, _WORDS["en"])[key].format(**values)

@@ -8,7 +8,9 @@ import shlex
 import signal
 from collections.abc import Awaitable, Callable, Sequence
 
+from agent_app.errors import localized
 from clients.errors import ServiceUnreachable
+from fleet.errors import MusterError
 from fleet.host.ssh_options import proxy_command
 from fleet.models import Machine
 from fleet.settings import Settings
@@ -31,11 +33,6 @@ class MachineSilent(ServiceUnreachable):
     slug = "machine-silent"
     title = "The machine does not answer"
 
-    def __init__(self, names: Sequence[str]) -> None:
-        detail, remedy = unreachable_text(names, "en")
-        super().__init__(detail, remedy=remedy)
-        self.translations = {"de": unreachable_text(names, "de")}
-
 
 def unreachable_among(
     settings: Settings, machines: Callable[[], Awaitable[Sequence[Machine]]]
@@ -56,27 +53,17 @@ def unreachable_among(
         found = await asyncio.gather(*map(answers, chosen))
         away = tuple(m.name for m, is_on in zip(chosen, found, strict=True) if not is_on)
         if away and len(away) == len(chosen):
-            raise MachineSilent(away)
+            raise unreachable_error(away)
         return away
 
     return silent
 
 
-def unreachable_text(names: Sequence[str], language: str) -> tuple[str, str]:
-    """What happened, and what to do. Pure."""
-    more, several = len(names) - _SHOWN, len(names) > 1
+def unreachable_error(names: Sequence[str]) -> MusterError:
+    """The MachineSilent error for these machines, in every language."""
+    more = len(names) - _SHOWN
     shown = ", ".join(names[:_SHOWN]) + (f" (+{more})" if more > 0 else "")
-    if language == "de":
-        return (
-            f"{shown} antwort{'en' if several else 'et'} nicht: wohl ausgeschaltet oder ohne Netz.",
-            f"Schalte {'sie' if several else 'den Rechner'} ein, warte eine Minute, und sag es "
-            "noch einmal.",
-        )
-    return (
-        f"{shown} {'do' if several else 'does'} not answer: probably switched off, or not on the "
-        "network.",
-        f"Switch {'them' if several else 'it'} on, wait a minute, and say it again.",
-    )
+    return localized(MachineSilent, "ssh-unreachable", names=shown, count=len(names))
 
 
 async def _answers(settings: Settings, address: str) -> bool:

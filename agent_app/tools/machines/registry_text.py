@@ -7,6 +7,7 @@ from typing import Any
 
 from clients.cluster.consul import HealthCheck
 from fleet.hardware import Hardware
+from fleet.messages import translate
 from fleet.models import Event, Job, Machine
 from fleet.states import JobState, MachineState
 from fleet.todo import Listed
@@ -54,20 +55,20 @@ def machine_text(
 
 def jobs_text(jobs: Sequence[Job], language: str = "en") -> str:
     """A line for each job."""
-    nothing = "Es gibt noch keinen Auftrag." if language == "de" else "There is no job yet."
+    nothing = translate("jobs-none", language)
     return "\n".join(f"- {_job_line(job)}" for job in jobs) or nothing
 
 
 def events_text(events: Sequence[Event], language: str = "en") -> str:
     """A line for each event."""
-    nothing = "Bisher ist nichts passiert." if language == "de" else "Nothing happened yet."
+    nothing = translate("events-none", language)
     return "\n".join(f"- {_event_line(event)}" for event in events) or nothing
 
 
 def todo_text(entries: Sequence[Listed], language: str = "en") -> str:
     """A line for each entry, with a tick for what a later run healed."""
     if not entries:
-        return "Nichts ist offen." if language == "de" else "TODO.md has no open entry."
+        return translate("todo-none", language)
     return "\n".join(f"- [{' ' if e.open else 'x'}] {_one_line(e.title)}" for e in entries)
 
 

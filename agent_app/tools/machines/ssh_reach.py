@@ -12,6 +12,7 @@ from clients.muster_api import MusterApi, chosen_machine
 from fleet.errors import MusterError, Unreachable
 from fleet.host.ssh_logins import Login, login
 from fleet.host.ssh_options import ssh_options
+from fleet.messages import translate
 from fleet.models import Machine
 from fleet.settings import Settings
 
@@ -57,14 +58,11 @@ def make_tools(api: MusterApi, settings: Settings) -> list[Tool]:
     async def shell(given: Arguments, caller: Caller) -> ToolResult:
         machine = chosen_machine(given["machine"], await api.machines())
         if not machine.can_be_managed:
-            text = {"de": f"{machine.name} ist noch nicht dabei, also führt kein SSH hin."}
-            english = f"{machine.name} has not joined yet, so SSH does not lead there."
-            return ToolResult(ok=False, text=text.get(caller.language, english))
+            text = translate("shell-not-joined", caller.language, machine=machine.name)
+            return ToolResult(ok=False, text=text)
         chosen = await asyncio.to_thread(login, settings, machine)
         command = shlex.join(shell_command(settings, machine, chosen))
-        text = {"de": f"So kommst du in einem Terminal dieses Computers auf {machine.name}:"}
-        english = f"In a terminal of this computer, this gives you a shell on {machine.name}:"
-        told = text.get(caller.language, english)
+        told = translate("shell-command", caller.language, machine=machine.name)
         return ToolResult(ok=True, text=f"{told}\n\n```\n{command}\n```", data={"command": command})
 
     return [
@@ -102,44 +100,13 @@ def awake_text(
     on: Sequence[str], off: Sequence[str], new: Sequence[str], language: str = "en"
 ) -> str:
     """Which machines are on, which are not, and which never joined. Pure."""
-    german = language == "de"
-    if not (on or off or new):
-        return (
-            "Es gibt noch keinen Computer. Sag „füge meinen neuen PC hinzu“."
-            if german
-            else "There is no computer yet. Say “add my new PC”."
-        )
-    parts = []
-    if on and not off:
-        which = _some(on)
-        if len(on) > 1:
-            parts.append(
-                f"Ja, alle {len(on)} sind an." if german else f"Yes, all {len(on)} are on."
-            )
-        else:
-            parts.append(f"{which} ist an." if german else f"{which} is on.")
-    elif on:
-        parts.append(
-            f"{len(on)} von {len(on) + len(off)} sind an."
-            if german
-            else f"{len(on)} of {len(on) + len(off)} are on."
-        )
-    if off:
-        many = len(off) > 1
-        parts.append(
-            f"{_some(off)} antwort{'en' if many else 'et'} nicht: wohl aus oder ohne Netz."
-            if german
-            else f"{_some(off)} {'do' if many else 'does'} not answer: probably off, or without "
-            "network."
-        )
-    if new:
-        many = len(new) > 1
-        parts.append(
-            f"{_some(new)} {'sind' if many else 'ist'} noch nicht dabei."
-            if german
-            else f"{_some(new)} {'have' if many else 'has'} not joined yet."
-        )
-    return " ".join(parts)
+    groups = {"awake-some" if off else "awake-all": on, "awake-off": off, "awake-new": new}
+    parts = [
+        translate(key, language, names=_some(names), count=len(names), total=len(on) + len(off))
+        for key, names in groups.items()
+        if names
+    ]
+    return " ".join(parts) or translate("machines-none", language)
 
 
 def _some(names: Sequence[str]) -> str:

@@ -1,4 +1,4 @@
-"""What the output of a command means, in a sentence in English and in German. Pure.
+"""What the output of a command means, in a sentence. Pure.
 
 Output is a machine's own words: it is parsed, never trusted, and what cannot be parsed is quoted.
 """
@@ -7,10 +7,9 @@ import re
 from collections.abc import Callable, Sequence
 
 from agent_app.plain_text import one_line
+from fleet.messages import Text
 
-Said = tuple[str, str]
-"""The same sentence in English and in German."""
-Reader = Callable[[str, str], Said | None]
+Reader = Callable[[str, str], Text | None]
 """Makes a sentence of a machine's name and its output; None where it cannot be read."""
 
 _LONGEST = 160
@@ -37,43 +36,27 @@ def sentence(
     said = read(machine, output) if read is not None and output.strip() else None
     if said is None:
         said = _quoted(machine, " ".join(argv), output, errors, exit_code)
-    return said[1] if language == "de" else said[0]
+    return said.to(language)
 
 
-def _quoted(machine: str, command: str, output: str, errors: str, exit_code: int) -> Said:
+def _quoted(machine: str, command: str, output: str, errors: str, exit_code: int) -> Text:
     """Any command: its only line, how many there are, or why it failed."""
     shown, lines = one_line(command, 80), output.strip().splitlines()
     if exit_code:
         last = (errors.strip() or output.strip() or f"exit code {exit_code}").splitlines()[-1]
-        why = one_line(last, _LONGEST)
-        return (
-            f"“{shown}” failed on {machine}: {why}",
-            f"„{shown}“ ging auf {machine} schief: {why}",
-        )
-    if not lines:
-        return f"“{shown}” is done on {machine}.", f"„{shown}“ ist auf {machine} erledigt."
-    if len(lines) == 1:
-        line = one_line(lines[0], _LONGEST)
-        return f"{machine} answers: {line}", f"{machine} antwortet: {line}"
-    count = len(lines)
-    return (
-        f"“{shown}” printed {count} lines on {machine}.",
-        f"„{shown}“ hat auf {machine} {count} Zeilen ausgegeben.",
-    )
+        return Text("ssh-failed", machine=machine, command=shown, why=one_line(last, _LONGEST))
+    line = one_line(lines[0], _LONGEST) if lines else ""
+    return Text("ssh-output", machine=machine, command=shown, count=len(lines), line=line)
 
 
-def _memory(machine: str, output: str) -> Said | None:
+def _memory(machine: str, output: str) -> Text | None:
     row = next((line.split() for line in output.splitlines() if line.startswith("Mem:")), [])
     if len(row) < 7:  # noqa: PLR2004 - the column "available"
         return None
-    free, total = _sizes(row[6]), _sizes(row[1])
-    return (
-        f"{machine} has {free[0]} of memory free of {total[0]}.",
-        f"{machine} hat {free[1]} von {total[1]} Arbeitsspeicher frei.",
-    )
+    return Text("ssh-memory", machine=machine, free=_size(row[6]), total=_size(row[1]))
 
 
-def _disks(machine: str, output: str) -> Said | None:
+def _disks(machine: str, output: str) -> Text | None:
     rows = [line.split() for line in output.splitlines()[1:]]
     disks = {
         row[5]: row
@@ -82,52 +65,38 @@ def _disks(machine: str, output: str) -> Said | None:
     }
     if (root := disks.pop("/", None)) is None:
         return None
-    free, total = _sizes(root[3]), _sizes(root[1])
-    english = f"{machine} has {free[0]} free of {total[0]} on its disk ({root[4]} full)."
-    german = f"{machine} hat {free[1]} von {total[1]} auf der Platte frei ({root[4]} belegt)."
+    text = Text(
+        "ssh-disk", machine=machine, free=_size(root[3]), total=_size(root[1]), used=root[4]
+    )
     for place, row in disks.items():
         if row[4].rstrip("%").isdigit() and int(row[4].rstrip("%")) >= _FULL:
-            where = one_line(place, 60)
-            english += f" {where} is {row[4]} full."
-            german += f" {where} ist zu {row[4]} belegt."
-    return english, german
+            text = Text("ssh-disk-full", before=text, mount=one_line(place, 60), used=row[4])
+    return text
 
 
-def _uptime(machine: str, output: str) -> Said | None:
+def _uptime(machine: str, output: str) -> Text | None:
     found = _UPTIME.search(output)
     if found is None:
         return None
     days, clock, minutes = (p.search(found[1]) for p in (_DAYS, _HOURS, _MINUTES))
-    parts = [(int(days[1]), "day", "Tag", "Tagen")] if days else []
-    parts += [(int(clock[1]), "hour", "Stunde", "Stunden")] if clock and int(clock[1]) else []
+    parts = [Text("duration-days", count=int(days[1]))] if days else []
+    parts += [Text("duration-hours", count=int(clock[1]))] if clock and int(clock[1]) else []
     left = int(clock[2]) if clock else int(minutes[1]) if minutes else 0
-    parts += [(left, "minute", "Minute", "Minuten")] if left and not days else []
-    english = " and ".join(f"{n} {one}{'s' * (n != 1)}" for n, one, _, _ in parts)
-    german = " und ".join(f"{n} {one if n == 1 else more}" for n, _, one, more in parts)
+    if not parts or (left and not days):
+        parts.append(Text("duration-minutes", count=left))
+    duration = Text("list-and", first=parts[0], last=parts[1]) if parts[1:] else parts[0]
     load = found[2].replace(",", ".")
     busy = _number(load) >= _CORES_BUSY
-    return (
-        f"{machine} has been up for {english or 'less than a minute'} and is "
-        f"{'busy' if busy else 'hardly busy'} (load {load}).",
-        f"{machine} läuft seit {german or 'weniger als einer Minute'} und ist "
-        f"{'beschäftigt' if busy else 'kaum beschäftigt'} (Last {load}).",
-    )
+    return Text("ssh-uptime", machine=machine, duration=duration, busy=busy, load=load)
 
 
-def _log(machine: str, output: str) -> Said | None:
+def _log(machine: str, output: str) -> Text | None:
     lines = [line for line in output.splitlines() if line.strip() and not line.startswith("-- ")]
     if not lines:
-        return f"The log of {machine} is empty.", f"Das Protokoll von {machine} ist leer."
+        return Text("ssh-log-empty", machine=machine)
     trouble = sum(_TROUBLE.search(line) is not None for line in lines)
     shown = "\n".join(f"- {_log_line(line)}" for line in lines[-_LOG_LINES:])
-    english = {0: "none speaks of an error", 1: "one speaks of an error"}
-    german = {0: "spricht keine von einem Fehler", 1: "spricht eine von einem Fehler"}
-    return (
-        f"Of the last {len(lines)} lines in the log of {machine}, "
-        f"{english.get(trouble, f'{trouble} speak of errors')}. The newest:\n{shown}",
-        f"Von den letzten {len(lines)} Zeilen im Protokoll von {machine} "
-        f"{german.get(trouble, f'sprechen {trouble} von Fehlern')}. Die neuesten:\n{shown}",
-    )
+    return Text("ssh-log", machine=machine, count=len(lines), errors=trouble, lines=shown)
 
 
 def _log_line(line: str) -> str:
@@ -135,78 +104,49 @@ def _log_line(line: str) -> str:
     return one_line(f"{found[1]} {found[2]}" if found else line, _LONGEST)
 
 
-def _failed_services(machine: str, output: str) -> Said | None:
+def _failed_services(machine: str, output: str) -> Text | None:
     names = _FAILED_UNIT.findall(output)
-    if not names:
-        return (
-            f"All services of {machine} are fine.",
-            f"Alle Dienste von {machine} sind in Ordnung.",
-        )
-    shown = _some(names)
-    return (
-        f"{len(names)} service{'s' * (len(names) > 1)} of {machine} failed: {shown}.",
-        f"{len(names)} Dienst{'e' * (len(names) > 1)} von {machine} "
-        f"{'sind' if len(names) > 1 else 'ist'} gescheitert: {shown}.",
-    )
+    return Text("ssh-failed-services", machine=machine, count=len(names), names=_some(names))
 
 
-def _updates(machine: str, output: str) -> Said | None:
+def _updates(machine: str, output: str) -> Text | None:
     names = _UPGRADABLE.findall(output)
-    if not names:
-        return f"{machine} is up to date.", f"{machine} ist auf dem neuesten Stand."
-    shown, many = _some(names), len(names) > 1
-    return (
-        f"{len(names)} package{'s' * many} of {machine} can be updated: {shown}.",
-        f"{len(names)} Paket{'e' * many} von {machine} {'können' if many else 'kann'} aktualisiert "
-        f"werden: {shown}.",
-    )
+    return Text("ssh-updates", machine=machine, count=len(names), names=_some(names))
 
 
-def _system(machine: str, output: str) -> Said | None:
+def _system(machine: str, output: str) -> Text | None:
     found = re.search(r'^PRETTY_NAME="?([^"\n]+)', output, re.MULTILINE)
     if found is None:
         return None
-    name = one_line(found[1], 80)
-    return f"{machine} runs {name}.", f"Auf {machine} läuft {name}."
+    return Text("ssh-system", machine=machine, name=one_line(found[1], 80))
 
 
-def _processor(machine: str, output: str) -> Said | None:
+def _processor(machine: str, output: str) -> Text | None:
     facts = dict(line.split(":", 1) for line in output.splitlines() if ":" in line)
     model, cores = facts.get("Model name", "").strip(), facts.get("CPU(s)", "").strip()
-    if not model or not cores.isdigit():
+    if not model or not re.fullmatch("[0-9]{1,6}", cores):
         return None
-    name, many = one_line(model, 80), cores != "1"
-    return (
-        f"{machine} has {cores} processor core{'s' * many}: {name}.",
-        f"{machine} hat {cores} Prozessorkern{'e' * many}: {name}.",
-    )
+    return Text("ssh-processor", machine=machine, count=int(cores), name=one_line(model, 80))
 
 
-def _processes(machine: str, output: str) -> Said | None:
+def _processes(machine: str, output: str) -> Text | None:
     rows = [line.split(None, 4) for line in output.splitlines()[1:]]
     rows = [row for row in rows if len(row) == 5 and row[4] != "ps"][:3]  # noqa: PLR2004 - columns
     if not rows:
         return None
     shown = ", ".join(f"{one_line(row[4], 40)} ({row[2]} % CPU, {row[3]} % RAM)" for row in rows)
-    return f"Most of {machine} goes to: {shown}.", f"{machine} arbeitet vor allem an: {shown}."
+    return Text("ssh-processes", machine=machine, names=shown)
 
 
-def _service(machine: str, output: str) -> Said | None:
+def _service(machine: str, output: str) -> Text | None:
     state = output.split(maxsplit=1)[0]
-    words = {
-        "active": ("runs", "läuft"),
-        "inactive": ("does not run", "läuft nicht"),
-        "failed": ("has failed", "ist gescheitert"),
-    }
-    if state not in words:
-        return None
-    english, german = words[state]
-    return f"That service {english} on {machine}.", f"Dieser Dienst {german} auf {machine}."
+    known = state in {"active", "inactive", "failed"}
+    return Text("ssh-service", machine=machine, state=state) if known else None
 
 
-def _users(machine: str, output: str) -> Said | None:
+def _users(machine: str, output: str) -> Text | None:
     names = _some(sorted({line.split()[0] for line in output.splitlines() if line.strip()}))
-    return f"Logged in on {machine}: {names}.", f"Angemeldet auf {machine}: {names}."
+    return Text("ssh-users", machine=machine, names=names)
 
 
 def _some(names: Sequence[str]) -> str:
@@ -214,14 +154,13 @@ def _some(names: Sequence[str]) -> str:
     return shown + (", …" if len(names) > _SHOWN else "")
 
 
-def _sizes(text: str) -> Said:
+def _size(text: str) -> Text | str:
     """A size as `df -h` and `free -h` write it, for people: "1.5Gi" → "1.5 GB", "1,5 GB"."""
     found = _SIZE.fullmatch(text)
     if found is None:
-        return one_line(text, 12), one_line(text, 12)
-    number = found[1].replace(",", ".")
-    unit = f"{found[2]}B"
-    return f"{number} {unit}", f"{number.replace('.', ',')} {unit}"
+        return one_line(text, 12)
+    number, unit = found[1].replace(",", "."), f"{found[2]}B"
+    return Text("size", number=float(number), unit=unit) if "." in number else f"{number} {unit}"
 
 
 def _number(text: str) -> float:

@@ -15,11 +15,11 @@ from agent_app.tools.runs.playbooks import (
     RUN_PLAYBOOK,
     Playbooks,
     check_playbook,
-    plan_of_provisioning,
     settled_limit,
     still_reached,
 )
 from clients.muster_api import MusterApi, chosen_machine
+from fleet.messages import Text, translate, translations
 from fleet.models import Machine
 from fleet.settings import Settings
 
@@ -73,21 +73,6 @@ PROVISION_PARAMETERS: dict[str, Any] = {
     },
     "required": ["machine"],
     "additionalProperties": False,
-}
-
-_STARTED = {
-    "en": {
-        "check": "Muster checks what would change on {machines}.",
-        "playbook": "The playbook runs on {machines}.",
-        "provision": "{machines} is being configured.",
-        "end": "I tell you here when it is done.",
-    },
-    "de": {
-        "check": "Muster prüft, was sich auf {machines} ändern würde.",
-        "playbook": "Das Playbook läuft auf {machines}.",
-        "provision": "{machines} wird eingerichtet.",
-        "end": "Ich sage hier, wenn es fertig ist.",
-    },
 }
 
 
@@ -162,10 +147,9 @@ class AnsibleTools:
         return self._started(run.id, "provision", machine, caller.language)
 
     def _started(self, run_id: str, what: str, machines: str, language: str) -> ToolResult:
-        words = _STARTED.get(language, _STARTED["en"])
         return ToolResult(
             ok=True,
-            text=f"{words[what].format(machines=machines)} {words['end']}",
+            text=translate("run-started", language, kind=what, machines=machines),
             data={"run": run_id},
             link=self._settings.flow_run_url(run_id),
         )
@@ -176,15 +160,10 @@ class AnsibleTools:
     async def _preview_provisioning(self, given: Arguments) -> Preview:
         machine = chosen_machine(given["machine"], await self._api.machines())
         playbook = self._settings.playbook.name
-        plan = Preview.of(lambda each: plan_of_provisioning(machine.name, playbook, each))
+        plan = Preview.of(Text("provision-plan", machine=machine.name, playbook=playbook).to)
         if machine.can_be_managed:
             return (await self._playbooks.changes({"limit": machine.name})).above(plan.texts)
-        return plan.above(
-            {
-                "en": f"{machine.name} has not called home yet, so no check is possible.",
-                "de": f"{machine.name} hat sich noch nicht gemeldet; prüfen geht erst danach.",
-            }
-        )
+        return plan.above(translations("check-impossible", machine=machine.name))
 
 
 def settled_playbook(given: Arguments, known: Sequence[Machine]) -> dict[str, Any]:

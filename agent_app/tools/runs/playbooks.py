@@ -9,15 +9,16 @@ from typing import Any
 from pydantic import ValidationError
 
 from agent_app.errors import ToolRefused
-from agent_app.models import LANGUAGES, Preview
+from agent_app.models import Preview
 from agent_app.plain_text import one_line
-from agent_app.tools.machines.reachability import Silent, unreachable_text
+from agent_app.tools.machines.reachability import Silent, unreachable_error
 from clients.muster_api import chosen_machine
 from clients.prefect.client import AsyncPrefect
 from clients.prefect.failures import PREVIEW, reason_of
 from clients.prefect.models import Artifact, FlowRun
 from fleet.errors import MusterError
 from fleet.groups import without_groups
+from fleet.messages import Text, translate
 from fleet.models import Machine
 from fleet.run_effects import EFFECTS, Effects, in_words
 from fleet.settings import CHECKOUT, Settings
@@ -89,7 +90,8 @@ class Playbooks:
             raise
         if not silent:
             return found
-        return found.below({each: " ".join(unreachable_text(silent, each)) for each in LANGUAGES})
+        texts = unreachable_error(silent).translations
+        return found.below({code: " ".join(parts) for code, parts in texts.items()})
 
     async def models(self, given: Mapping[str, Any]) -> Preview:
         """Which machine of the cluster would serve which language model, and why."""
@@ -108,14 +110,7 @@ class Playbooks:
         except MusterError as error:
             with suppress(MusterError):
                 await self._prefect.cancel(run.id)
-            reason = str(error)
-            return Preview.of(
-                lambda language: (
-                    f"Was sich ändern würde, ist nicht bekannt: {reason} Siehe {link}"
-                    if language == "de"
-                    else f"What it would change is not known: {reason} See {link}"
-                )
-            )
+            return Preview.of(Text("check-unfinished", reason=error, link=link).to)
         effects = effects_among(shown) if run.state_type == "COMPLETED" else {}
         return Preview.of(
             lambda language: preview_text(run, shown, link, language),
@@ -185,39 +180,16 @@ def preview_text(run: FlowRun, shown: Sequence[Artifact], link: str, language: s
         artifact.key: artifact for artifact in shown if isinstance(artifact.data, str)
     }  # the newest of each key
     told = found.get(_CHANGES) or found.get(_RECAP)
-    parts, german = [], language == "de"
+    parts = []
     if run.state_type != "COMPLETED":
         message = run.state.message if run.state else None
         reason = reason_of(message, run.state_type.lower())
-        failed = "Der Prüflauf ist gescheitert" if german else "The check-mode run did not succeed"
-        parts.append(f"{failed}: {reason}")
-    elif german and (effects := effects_among(shown)):
-        parts.append(f"{effects['de'][:1].upper()}{effects['de'][1:]}.")
+        parts.append(translate("check-failed", language, reason=reason))
+    elif language != "en" and (effects := effects_among(shown).get(language)):
+        # The artifact's own description is in English.
+        parts.append(f"{effects[:1].upper()}{effects[1:]}.")
     elif told is not None and told.description:
         parts.append(f"{told.description}.")
     if told is not None:
         parts.append(str(told.data).strip())
-    return "\n\n".join([*parts, f"{'Der ganze Prüflauf' if german else 'The whole check'}: {link}"])
-
-
-def plan_of_provisioning(machine: str, playbook: str, language: str = "en") -> str:
-    """What provisioning does, in words, for a machine that cannot be asked. Pure."""
-    if language == "de":
-        return "\n".join(
-            [
-                f"{machine} einrichten heißt:",
-                "1. seine SSH-Schlüssel festhalten und das Inventar erneuern;",
-                f"2. das ganze Playbook {playbook} darauf ausführen, als root;",
-                "3. prüfen, dass er so ist, wie das Playbook ihn hinterlassen soll;",
-                "4. ihn als bereit führen.",
-            ]
-        )
-    return "\n".join(
-        [
-            f"Provisioning {machine}:",
-            "1. pin its SSH host keys, and refresh the inventory;",
-            f"2. run the whole playbook {playbook} on it, as root;",
-            "3. verify that it is as the playbook should leave it;",
-            "4. call it ready.",
-        ]
-    )
+    return "\n\n".join([*parts, translate("check-link", language, link=link)])

@@ -12,7 +12,7 @@ from rich.console import Console
 
 from cli.agent_keys import ensure_local_keys, read_key
 from cli.chat.screen import Screen, as_diff, as_preview, printable
-from cli.chat.texts import is_sentence, is_yes, language_of, title_of, words
+from cli.chat.texts import is_sentence, is_yes, language_of, title_of
 from fleet.errors import SetupFailed
 from fleet.registry.tokens import digest
 from fleet.settings import Settings
@@ -77,12 +77,8 @@ def test_the_terminals_language_is_that_of_other_programs(
     assert expected == language_of(environment)
 
 
-def test_both_languages_have_all_words() -> None:
+def test_title_in_the_language_of_the_question() -> None:
     """A title is in the language of whoever asked; an older agent's approvals have a name alone."""
-    values = {"title": "t", "action": "a", "challenge": "c", "count": 1, "what": "w", "percent": 2}
-    keys = ("hello", "checking", "yes_no", "type", "more", "destroys", "preparing", "goes_on")
-    for key in keys:
-        assert words(key, "en", **values) != words(key, "de", **values)
     approval = {"tool": "provision", "title": "Configure it", "titles": {"de": "Einrichten."}}
     assert ("Einrichten", "Configure it") == (title_of(approval, "de"), title_of(approval, "en"))
     assert "provision" == title_of({"tool": "provision"}, "de")

@@ -57,7 +57,7 @@ def test_the_healthy_become_servers() -> None:
     ]
     assert ["a", "b", "c"] == servers(*fleet)
     told = [choice.sentence() for choice in cluster.choose(fleet)]
-    assert "dying is a client: its disk begins to fail." in told
+    assert "dying is a client: its disk is failing." in told
     assert "small is a client: it has only 512 MB of memory." in told
     assert "a is a server: it is healthy and has 8 GB of memory." in told
 
@@ -91,7 +91,7 @@ def test_without_machines_there_is_no_cluster() -> None:
 def test_somebody_must_be_the_server() -> None:
     """The only PC is one, whatever its disk says, and it is told."""
     (choice,) = cluster.choose([pc("a", health="failing")])
-    assert "no other machine is healthier, though its disk begins to fail" in choice.sentence()
+    assert "no other machine is healthier, though its disk is failing" in choice.sentence()
 
 
 @pytest.mark.parametrize("wanted", [0, 2, 4, 5, 7])

@@ -50,8 +50,8 @@ def cluster(names: str, *, servers: int, leads: str | None, dead: str = "") -> C
         (
             cluster("abc", servers=3, leads=None),
             False,
-            ("has no leader", "What runs goes on"),
-            ("keinen Anführer", "Was läuft, läuft weiter"),
+            ("has no leader", "Running jobs continue"),
+            ("keinen Leader", "Jobs laufen weiter"),
         ),
         (
             ClusterStatus(),

@@ -48,7 +48,7 @@ async def said_by_an_mcp_client(stage: Stage) -> None:
         answer = await mcp.call_tool("say", {"text": WORDS})
         assert "approval" in (answer.structured_content or {})
         refused = await mcp.call_tool("say", {"text": "approve"})
-        assert "A program approves nothing" in str(refused.content)
+        assert "A program cannot approve" in str(refused.content)
 
 
 async def said_by_an_openai_client(stage: Stage) -> None:

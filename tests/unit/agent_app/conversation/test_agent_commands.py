@@ -239,7 +239,7 @@ def test_details_show_the_output_behind_the_last_answer(tmp_path):
     """In a terminal, too, where nothing can be clicked."""
 
     async def work(talk: Talk, calls: Calls) -> None:
-        assert "nothing more to show" in (await talk.say("details") or "")
+        assert "no further details" in (await talk.say("details") or "")
         talk.model_says(expert=None, details="$ uptime\n up 3 days")
         assert "```\n$ uptime\n up 3 days\n```" == await talk.say("zeig die Details")
 

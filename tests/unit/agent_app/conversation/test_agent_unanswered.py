@@ -5,13 +5,13 @@ from typing import Any
 
 import pytest
 
-from agent_app.conversation import unanswered
 from agent_app.conversation.unanswered import failure_text
 from agent_app.intents.matcher import Matcher
 from agent_app.llm.errors import Fault
 from agent_app.routing.records import AllFailed, Attempt, BrokenOff, NobodySees, NothingSaid
 from fleet.errors import MusterError
 from fleet.local_expert import LocalExpertState, LocalExpertStatus
+from fleet.messages import LANGUAGES, word_list
 
 DOWN = Attempt(expert="local", seconds=0, fault=Fault.REFUSED, words="it could not be reached")
 LATE = Attempt(expert="local", seconds=20, fault=Fault.SILENT, words="it did not begin")
@@ -54,7 +54,7 @@ def nobody(state: LocalExpertState | None, *tried: Attempt, **known: Any) -> All
         (NobodySees("No.", remedy=""), "cannot look at pictures", "kann ich nicht ansehen"),
         (BrokenOff("No.", remedy=""), "broke off here", "brach die Antwort ab"),
         (BrokenOff("Nothing was run.", remedy="", calling=True), "was run", "was run"),
-        (NothingSaid(thought=True), "thought until", "nachgedacht"),
+        (NothingSaid(thought=True), "token limit", "nachgedacht"),
         (NothingSaid(thought=False), "empty answer", "leere Antwort"),
         (MusterError("The answer failed."), "The answer failed.", "The answer failed."),
     ],
@@ -73,13 +73,9 @@ def test_it_is_said_in_the_language_of_the_question(
 def test_the_examples_need_no_model() -> None:
     """What is proposed meanwhile is understood as a command, in its own language."""
     matcher = Matcher.load()
-    for language, examples in unanswered._EXAMPLES.items():
+    for language in LANGUAGES:
+        examples = word_list("command-examples", language)
         for example in examples:
             found = matcher.match(example, machines=("lab-1",))
             assert found is not None, example
             assert language == found.language
-
-
-def test_every_language_has_every_sentence() -> None:
-    """None falls back to English."""
-    assert unanswered._WORDS["en"].keys() == unanswered._WORDS["de"].keys()

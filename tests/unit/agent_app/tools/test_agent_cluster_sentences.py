@@ -51,7 +51,8 @@ def run(state: str, deployment: str = "provision-machine", **parameters: object)
 def test_every_state_has_words(state: MachineState) -> None:
     """Nobody reads "called-home"."""
     for language in ("en", "de"):
-        assert " " in (told := state_words(machine("lab-1", state), language))
+        told = state_words(machine("lab-1", state), language)
+        assert told != f"lab-1 {state}"
         assert "called-home" not in told
 
 

@@ -12,7 +12,7 @@ from agent_app.tools.machines.reachability import (
     SECONDS,
     MachineSilent,
     unreachable_among,
-    unreachable_text,
+    unreachable_error,
 )
 from fleet.models import Machine
 from fleet.settings import Settings
@@ -73,7 +73,7 @@ def test_a_call_for_a_machine_that_is_off_is_answered_at_once(tmp_path: Path) ->
     """In the language of the question, with what to do; nobody is asked to approve anything."""
 
     async def settle(given: dict[str, object]) -> dict[str, object]:
-        raise MachineSilent(["lab-2"])
+        raise unreachable_error(["lab-2"])
 
     async def go() -> None:
         tools = [tool("write", Calls(), Risk.WRITE, settle=settle)]
@@ -95,5 +95,5 @@ def test_when_all_are_off_it_is_said() -> None:
 
 def test_many_names_are_cut() -> None:
     """Twenty machines behind a dead switch are one sentence."""
-    detail, _ = unreachable_text([f"lab-{number}" for number in range(20)], "en")
+    detail = unreachable_error([f"lab-{number}" for number in range(20)]).detail
     assert "lab-0, lab-1, lab-2, lab-3, lab-4 (+15) do not answer" in detail

@@ -72,10 +72,10 @@ TOP = """\
         (
             "journalctl -n 50 --no-pager",
             LOG,
-            "Of the last 2 lines in the log of lab-1, one speaks of an error. The newest:\n"
+            "Of the last 2 lines in the log of lab-1, one reports an error. The newest:\n"
             "- 22:01 sshd[12]: Accepted publickey for root\n"
             "- 22:03 nginx[40]: bind() failed: address in use",
-            "Von den letzten 2 Zeilen im Protokoll von lab-1 spricht eine von einem Fehler. "
+            "Von den letzten 2 Zeilen im Protokoll von lab-1 meldet eine einen Fehler. "
             "Die neuesten:\n"
             "- 22:01 sshd[12]: Accepted publickey for root\n"
             "- 22:03 nginx[40]: bind() failed: address in use",
@@ -119,7 +119,7 @@ TOP = """\
         (
             "ps -eo pid,user,pcpu,pmem,comm --sort=-pcpu",
             TOP,
-            "Most of lab-1 goes to: apt-get (45.0 % CPU, 3.1 % RAM), "
+            "Top processes on lab-1: apt-get (45.0 % CPU, 3.1 % RAM), "
             "systemd (0.1 % CPU, 0.3 % RAM).",
             "lab-1 arbeitet vor allem an: apt-get (45.0 % CPU, 3.1 % RAM), "
             "systemd (0.1 % CPU, 0.3 % RAM).",

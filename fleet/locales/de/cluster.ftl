@@ -1,0 +1,39 @@
+## Choosing servers
+
+cluster-choice-server = { $machine } wird Server: { $why }.
+cluster-choice-client = { $machine } wird Client: { $why }.
+cluster-why-enough = es gibt genug Server
+cluster-why-disk = seine Festplatte droht auszufallen
+cluster-why-low-memory = er hat nur { $size } MB Arbeitsspeicher
+cluster-why-despite = kein anderer ist gesünder, und doch: { $weakness }
+cluster-why-already = er war schon einer und ist gesund
+cluster-why-healthy = er ist gesund
+cluster-why-memory = er ist gesund und hat { $size } GB Arbeitsspeicher
+cluster-why-leaving = er verlässt den Cluster
+
+## Status
+
+cluster-none = Es gibt noch keinen Cluster.
+cluster-none-remedy = Sag „mach einen Cluster daraus“.
+cluster-no-leader = Der Cluster hat keinen Leader, weil seinen Servern das Quorum fehlt. Laufende Jobs laufen weiter, aber nichts lässt sich ändern. Schalte die Server ein. Sind sie an, finde den Grund: muster cluster check. Sind sie verloren oder haben neue Adressen: muster cluster recover
+cluster-no-nomad = Consul läuft, aber Nomad nirgends. Das behebt: muster cluster create
+cluster-works = Der Cluster arbeitet: { cluster-servers } ({ $names }){ cluster-clients }. { $leader } führt.
+cluster-servers = { $servers } Server
+cluster-clients =
+    { $clients ->
+        [0] { "" }
+        [one] { " " }und { $clients } weiterer Computer
+       *[other] { " " }und { $clients } weitere Computer
+    }
+cluster-tolerance =
+    { $count ->
+        [0] Im Moment darf kein Server ausfallen.
+        [one] Einer davon darf ausfallen.
+       *[other] { $count } davon dürfen ausfallen.
+    }
+cluster-too-small = Im Moment darf kein Server ausfallen.
+cluster-missing =
+    { $count ->
+        [one] { $first } antwortet nicht. Schalte ihn ein oder entferne ihn.
+       *[other] { $names } antworten nicht. Schalte sie ein oder entferne sie.
+    }

@@ -1,0 +1,47 @@
+command-unreachable = { $machine } antwortet nicht. Wahrscheinlich ist er aus oder ohne Netz.
+command-no-details = Zur letzten Antwort gibt es nicht mehr zu zeigen.
+command-dropped = Dann wurde nichts getan.
+command-examples = welche Rechner gibt es, was läuft gerade, was ist offen
+
+## The model cannot call tools
+
+small-model-answer =
+    „{ $said }“ habe ich nicht verstanden. Das Modell { $model } kann keine Werkzeuge benutzen und antwortet nur auf Nachrichten, die mit @{ $name } beginnen.
+    Ich verstehe zum Beispiel: { $examples }. „mehr“ zeigt alles.
+    { $advice }
+small-model-better = Ein besseres Modell versteht freie Sätze: `./muster expert use { $model }`.
+small-model-coming = Ein besseres Modell, { $model }, wird gerade geholt und übernimmt von selbst.
+small-model-choose = Ein besseres Modell versteht freie Sätze: `./muster expert list` nennt welche, `./muster expert use NAME` nimmt eines.
+
+## No model answered
+
+unanswered-preparing = Frei reden kann ich noch nicht: Mein Sprachmodell wird noch vorbereitet{ $progress }.
+unanswered-broken = Frei reden kann ich gerade nicht: Mein Sprachmodell läuft hier nicht. `./muster expert list` sagt, warum.
+unanswered-no-model = Frei reden kann ich nicht: Es ist kein Sprachmodell eingerichtet. docs/experts.md sagt, wie das geht.
+unanswered-slow = Das Sprachmodell hat zu lange gebraucht. Frag gleich noch einmal; ein langsames braucht ein längeres MUSTER_FIRST_TOKEN_TIMEOUT.
+unanswered-too-long = Das ist länger, als das Sprachmodell auf einmal lesen kann. Schick den Teil, auf den es ankommt.
+unanswered-unreachable = Gerade antwortet kein Sprachmodell. `./muster expert list` sagt mehr.
+unanswered-use-commands =
+    { $why }
+    Einfache Bitten gehen trotzdem: { $examples }. „Hilfe“ zeigt mehr.
+unanswered-no-vision = Bilder kann ich nicht ansehen: Keines der Sprachmodelle hier versteht welche.
+unanswered-cut-off = Hier brach die Antwort ab. Frag noch einmal nach dem Rest.
+unanswered-token-limit = Das Sprachmodell hat nachgedacht, bis sein Token-Limit erreicht war, und nichts gesagt. Frag nach weniger auf einmal oder setze MUSTER_ANSWER_TOKENS höher.
+unanswered-empty = Das Sprachmodell gab eine leere Antwort. Sag es mit anderen Worten.
+unanswered-stopped = Angehalten.
+unanswered-nothing = Darauf habe ich keine Antwort.
+unanswered-percent = { $percent } %
+unanswered-minutes-left =
+    { $count ->
+        [one] noch etwa eine Minute
+       *[other] noch etwa { $count } Minuten
+    }
+unanswered-hours-left = noch etwa { $count } Stunden
+
+## Choosing the local model
+
+local-model-serving = { $model } antwortet. { $why }
+local-model-cached = { $model } ist schon da und übernimmt gleich.
+local-model-fetching = { $model } wird geholt ({ $size } MB). Bis dahin antwortet das jetzige Modell.
+local-model-auto = Ab jetzt wählt Muster das Sprachmodell selbst.
+local-model-title = Mit dem Sprachmodell { $model } antworten

@@ -1,0 +1,43 @@
+## Choosing servers
+
+cluster-choice-server = { $machine } is a server: { $why }.
+cluster-choice-client = { $machine } is a client: { $why }.
+cluster-why-enough = there are enough servers
+cluster-why-disk = its disk is failing
+cluster-why-low-memory = it has only { $size } MB of memory
+cluster-why-despite = no other machine is healthier, though { $weakness }
+cluster-why-already = it already is one, and is healthy
+cluster-why-healthy = it is healthy
+cluster-why-memory = it is healthy and has { $size } GB of memory
+cluster-why-leaving = it is leaving
+
+## Status
+
+cluster-none = There is no cluster yet.
+cluster-none-remedy = Make one: muster cluster create
+cluster-no-leader = The cluster has no leader, because its servers have lost quorum. Running jobs continue, but nothing can be changed. Switch the servers on. If they are on, find the cause: muster cluster check. If they are lost, or have new addresses: muster cluster recover
+cluster-no-nomad = Consul works, but Nomad runs on no machine. Repair it: muster cluster create
+cluster-works = The cluster works: { cluster-servers } ({ $names }){ cluster-clients }. { $leader } leads.
+cluster-servers =
+    { $servers ->
+        [one] { $servers } server
+       *[other] { $servers } servers
+    }
+cluster-clients =
+    { $clients ->
+        [0] { "" }
+        [one] , and { $clients } other machine
+       *[other] , and { $clients } other machines
+    }
+cluster-tolerance =
+    { $count ->
+        [0] No other server may fail now.
+        [one] One of them may fail without harm.
+       *[other] { $count } of them may fail without harm.
+    }
+cluster-too-small = No server may fail now. More machines make it safer.
+cluster-missing =
+    { $count ->
+        [one] { $names } does not answer. Switch it on, or retire it: muster machine retire { $first }
+       *[other] { $names } do not answer. Switch them on, or retire them: muster machine retire { $first }
+    }

@@ -1,0 +1,47 @@
+command-unreachable = { $machine } does not answer. It is probably switched off, or without network.
+command-no-details = The last answer has no further details.
+command-dropped = Then nothing was done.
+command-examples = which machines are there, what is running, what is open
+
+## The model cannot call tools
+
+small-model-answer =
+    I did not understand “{ $said }”. The model { $model } cannot use tools, so it answers only messages that start with @{ $name }.
+    I understand, for example: { $examples }. “more” lists everything.
+    { $advice }
+small-model-better = A better model understands free sentences: `./muster expert use { $model }`.
+small-model-coming = A better model, { $model }, is being fetched and takes over by itself.
+small-model-choose = A better model understands free sentences: `./muster expert list` names some, and `./muster expert use NAME` selects one.
+
+## No model answered
+
+unanswered-preparing = I cannot talk freely yet: my language model is still being prepared{ $progress }.
+unanswered-broken = I cannot talk freely at the moment: my language model does not work here. `./muster expert list` says why.
+unanswered-no-model = I cannot talk freely: no language model is set up. docs/experts.md says how to add one.
+unanswered-slow = The language model took too long. Ask again in a moment; a slow one needs a longer MUSTER_FIRST_TOKEN_TIMEOUT.
+unanswered-too-long = This is longer than the language model can read at once. Send the part that matters.
+unanswered-unreachable = No language model answers at the moment. `./muster expert list` says more.
+unanswered-use-commands =
+    { $why }
+    Plain requests work all the same: { $examples }. “help” shows more.
+unanswered-no-vision = I cannot look at pictures: none of the language models here understands them.
+unanswered-cut-off = The answer broke off here. Ask again for the rest.
+unanswered-token-limit = The language model reached its token limit while reasoning, and said nothing. Ask for less at once, or set a higher MUSTER_ANSWER_TOKENS.
+unanswered-empty = The language model gave an empty answer. Say it in other words.
+unanswered-stopped = Stopped.
+unanswered-nothing = I have no answer.
+unanswered-percent = { $percent } %
+unanswered-minutes-left =
+    { $count ->
+        [one] about a minute left
+       *[other] about { $count } minutes left
+    }
+unanswered-hours-left = about { $count } hours left
+
+## Choosing the local model
+
+local-model-serving = { $model } answers. { $why }
+local-model-cached = { $model } is here already and takes over in a moment.
+local-model-fetching = { $model } is being fetched ({ $size } MB). Until then the current model answers.
+local-model-auto = From now on Muster chooses the language model by itself.
+local-model-title = Answer with the language model { $model }

@@ -1,0 +1,82 @@
+## Reachability
+
+ssh-unreachable =
+    { $count ->
+        [one] { $names } does
+       *[other] { $names } do
+    } not answer: probably switched off, or not on the network.
+ssh-unreachable-remedy =
+    { $count ->
+        [one] Switch it on
+       *[other] Switch them on
+    }, wait a minute, and say it again.
+awake-all =
+    { $count ->
+        [1] { $names } is on.
+       *[other] Yes, all { $count } are on.
+    }
+awake-some = { $count } of { $total } are on.
+awake-off =
+    { $count ->
+        [one] { $names } does
+       *[other] { $names } do
+    } not answer: probably off, or without network.
+awake-new =
+    { $count ->
+        [one] { $names } has not joined yet.
+       *[other] { $names } have not joined yet.
+    }
+shell-not-joined = { $machine } has not joined yet, so SSH cannot reach it.
+shell-command = In a terminal of this computer, this gives you a shell on { $machine }:
+
+## Summaries of command output
+
+ssh-failed = “{ $command }” failed on { $machine }: { $why }
+ssh-output =
+    { $count ->
+        [0] “{ $command }” is done on { $machine }.
+        [1] { $machine } answers: { $line }
+       *[other] “{ $command }” printed { $count } lines on { $machine }.
+    }
+ssh-memory = { $machine } has { $free } of memory free of { $total }.
+ssh-disk = { $machine } has { $free } free of { $total } on its disk ({ $used } full).
+ssh-disk-full = { $before } { $mount } is { $used } full.
+ssh-uptime =
+    { $machine } has been up for { $duration } and is { $busy ->
+        [1] busy
+       *[0] hardly busy
+    } (load { $load }).
+ssh-log-empty = The log of { $machine } is empty.
+ssh-log =
+    Of the last { $count } lines in the log of { $machine }, { $errors ->
+        [0] none reports an error
+        [one] one reports an error
+       *[other] { $errors } report errors
+    }. The newest:
+    { $lines }
+ssh-failed-services =
+    { $count ->
+        [0] All services of { $machine } are fine.
+        [one] { $count } service of { $machine } failed: { $names }.
+       *[other] { $count } services of { $machine } failed: { $names }.
+    }
+ssh-updates =
+    { $count ->
+        [0] { $machine } is up to date.
+        [one] { $count } package of { $machine } can be updated: { $names }.
+       *[other] { $count } packages of { $machine } can be updated: { $names }.
+    }
+ssh-system = { $machine } runs { $name }.
+ssh-processor =
+    { $count ->
+        [one] { $machine } has { $count } processor core: { $name }.
+       *[other] { $machine } has { $count } processor cores: { $name }.
+    }
+ssh-processes = Top processes on { $machine }: { $names }.
+ssh-service =
+    That service { $state ->
+        [active] runs
+        [inactive] does not run
+       *[failed] has failed
+    } on { $machine }.
+ssh-users = Logged in on { $machine }: { $names }.

@@ -1,0 +1,199 @@
+"""The agent's API keys and their roles.
+
+Named keys are kept as SHA-256 digests in `agent/keys.json`, which the command line and the running
+agent share. Keys from the settings are operators.
+"""
+
+import hashlib
+import hmac
+import os
+import re
+import secrets
+from collections.abc import Iterator
+from contextlib import contextmanager
+from datetime import UTC, datetime
+from enum import StrEnum
+from typing import Literal
+
+from filelock import FileLock
+from pydantic import ValidationError
+
+from fleet.errors import InvalidRequest, MusterError, SetupFailed
+from fleet.host.atomic_files import atomic_write
+from fleet.models import Frozen
+from fleet.settings import Settings
+
+MAX_KEYS = 1_000
+_NAME = re.compile(r"[a-z0-9][a-z0-9._-]{0,39}")
+_LOCK_SECONDS = 10
+
+
+class UnknownKey(MusterError):
+    slug = "unknown-key"
+    title = "There is no such key"
+
+
+class Forbidden(MusterError):
+    slug = "forbidden"
+    title = "This key's role does not allow it"
+
+
+class KeyRole(StrEnum):
+    """What a key may do. Each role includes those before it."""
+
+    MODELS = "models"
+    VIEWER = "viewer"
+    OPERATOR = "operator"
+
+    def includes(self, other: "KeyRole") -> bool:
+        roles = list(KeyRole)
+        return roles.index(self) >= roles.index(other)
+
+
+class Key(Frozen):
+    """A key without its secret. Keys from the settings are not `revocable`."""
+
+    id: str
+    name: str
+    role: KeyRole = KeyRole.OPERATOR
+    created_at: datetime | None = None
+    created_by: str | None = None
+    revocable: bool = False
+
+    @property
+    def requester(self) -> str:
+        """The key's name in turns, approvals and the audit log, such as `viewer:anna`."""
+        return f"{self.role}:{self.name}" if self.revocable else self.id
+
+
+class NewKey(Key):
+    """A key with its secret, which is shown once."""
+
+    key: str
+
+
+class _KeyFile(Frozen):
+    version: Literal[1] = 1
+    keys: dict[str, Key]
+
+
+def is_operator(requester: str) -> bool:
+    """Whether a `Key.requester` has the operator role. Requesters without a role do."""
+    role, separator, _ = requester.partition(":")
+    return not separator or role == KeyRole.OPERATOR
+
+
+def digest_of(secret: str) -> str:
+    """The SHA-256 of a key, ticket or cookie, in hex."""
+    return hashlib.sha256(secret.encode("utf-8", "surrogateescape")).hexdigest()
+
+
+class Keyring:
+    """All keys. Changes by other processes apply at the next call.
+
+    Methods raise SetupFailed if the file cannot be read or written.
+    """
+
+    def __init__(self, settings: Settings) -> None:
+        self._path = settings.agent_dir / "keys.json"
+        self._configured = {each: Key(id=each[:8], name=each[:8]) for each in settings.agent_keys}
+        self._cache: tuple[object, dict[str, Key]] = (None, {})
+
+    def listing(self) -> list[Key]:
+        """The keys from the settings, then the named ones, oldest first."""
+        return list(self._by_digest().values())
+
+    def authenticate(self, secret: str) -> Key | None:
+        """The key with this secret. Every digest is compared in constant time."""
+        sent = digest_of(secret)
+        found = [
+            key for known, key in self._by_digest().items() if hmac.compare_digest(sent, known)
+        ]
+        return found[0] if found else None
+
+    def get(self, key_id: str | None) -> Key | None:
+        """The key with this id, unless it was revoked."""
+        return next((key for key in self.listing() if key.id == key_id), None)
+
+    def create(self, name: str, role: KeyRole, *, by: str) -> NewKey:
+        """Add a named key. Raises InvalidRequest if the name is invalid or in use."""
+        name = name.strip().lower()
+        if not _NAME.fullmatch(name):
+            raise InvalidRequest(
+                f"{name[:60]!r} is not a valid key name.",
+                remedy="Use up to 40 of a-z, 0-9 and . _ -, starting with a letter or digit.",
+            )
+        secret = secrets.token_urlsafe(32)
+        # A random id: a later key of this name must not inherit sessions or conversations.
+        key = Key(
+            id=secrets.token_hex(6),
+            name=name,
+            role=role,
+            created_at=datetime.now(UTC),
+            created_by=by,
+            revocable=True,
+        )
+        with self._editing() as keys:
+            if any(other.name == name for other in self.listing()):
+                raise InvalidRequest(
+                    f"A key named {name} already exists.",
+                    remedy=f"Choose another name, or revoke it: muster key revoke {name}",
+                )
+            if len(keys) >= MAX_KEYS:
+                raise InvalidRequest(
+                    f"The limit of {MAX_KEYS} keys is reached.", remedy="Revoke unused keys."
+                )
+            keys[digest_of(secret)] = key
+        return NewKey(**key.model_dump(), key=secret)
+
+    def revoke(self, name: str) -> Key:
+        """Delete a named key. Raises UnknownKey, or InvalidRequest for one from the settings."""
+        name = name.strip().lower()
+        if any(key.name == name for key in self._configured.values()):
+            raise InvalidRequest(
+                f"The key {name} comes from the settings.",
+                remedy="Remove its digest from MUSTER_AGENT_KEYS and restart the agent.",
+            )
+        with self._editing() as keys:
+            for digest, key in keys.items():
+                if key.name == name:
+                    return keys.pop(digest)
+            raise UnknownKey(f"There is no key {name[:60]!r}.", remedy="See: muster key list")
+
+    def _by_digest(self) -> dict[str, Key]:
+        return self._configured | self._named()
+
+    def _named(self) -> dict[str, Key]:
+        try:
+            stat = self._path.stat()
+            version, cache = (stat.st_ino, stat.st_mtime_ns, stat.st_size), self._cache
+            if version != cache[0]:
+                cache = version, _KeyFile.model_validate_json(self._path.read_bytes()).keys
+                self._cache = cache
+        except FileNotFoundError:
+            return {}
+        except (OSError, ValidationError) as error:
+            reason = error.strerror if isinstance(error, OSError) else "it is damaged"
+            raise SetupFailed(
+                f"agent/keys.json in Muster's home cannot be read: {reason}.",
+                remedy="Check its owner, restore it, or delete it to revoke all named keys.",
+            ) from error
+        return cache[1]
+
+    @contextmanager
+    def _editing(self) -> Iterator[dict[str, Key]]:
+        folder = self._path.parent
+        try:
+            folder.mkdir(parents=True, exist_ok=True, mode=0o700)
+            if folder.stat().st_uid != os.geteuid():
+                # The agent could not read a file that root writes here.
+                raise PermissionError("its folder belongs to another user")
+            with FileLock(f"{self._path}.lock", timeout=_LOCK_SECONDS):
+                keys = dict(self._named())
+                yield keys
+                atomic_write(self._path, _KeyFile(keys=keys).model_dump_json(indent=2), 0o600)
+        except OSError as error:
+            raise SetupFailed(
+                f"{self._path} cannot be written: {error.strerror or error}.",
+                remedy="Run this as the user who runs Muster, and check that the disk is not full.",
+            ) from error

@@ -15,7 +15,6 @@ Those of the neighbours (API, Prefect, Consul) are in `clients/errors.py`.
 """
 
 from fleet.errors import InvalidRequest, MusterError
-from fleet.messages import has_message, translations
 
 
 class ToolFailed(MusterError):
@@ -84,15 +83,6 @@ class NoExpert(MusterError):
 class NoEmbedder(MusterError):
     slug = "no-embedder"
     title = "Embeddings are not available"
-
-
-def localized(kind: type[MusterError], key: str, /, **values: object) -> MusterError:
-    """An error with the catalogue messages `key` and, if it exists, `key-remedy`."""
-    details = translations(key, **values)
-    remedies = translations(f"{key}-remedy", **values) if has_message(f"{key}-remedy") else {}
-    error = kind(details["en"], remedy=remedies.get("en", ""))
-    error.translations = {code: (text, remedies.get(code, "")) for code, text in details.items()}
-    return error
 
 
 def translated(error: MusterError, language: str) -> MusterError:

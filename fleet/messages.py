@@ -13,6 +13,8 @@ from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from fleet.errors import MusterError
+
 if TYPE_CHECKING:
     from fluent.runtime import FluentBundle
 
@@ -49,6 +51,15 @@ def translate(key: str, language: str, /, **values: object) -> str:
 def translations(key: str, /, **values: object) -> dict[str, str]:
     """The message in every language."""
     return {language: translate(key, language, **values) for language in LANGUAGES}
+
+
+def localized(kind: type[MusterError], key: str, /, **values: object) -> MusterError:
+    """An error with the catalogue messages `key` and, if it exists, `key-remedy`."""
+    details = translations(key, **values)
+    remedies = translations(f"{key}-remedy", **values) if has_message(f"{key}-remedy") else {}
+    error = kind(details["en"], remedy=remedies.get("en", ""))
+    error.translations = {code: (text, remedies.get(code, "")) for code, text in details.items()}
+    return error
 
 
 def has_message(key: str) -> bool:

@@ -5,8 +5,9 @@ import sqlite3
 
 from agent_app.approvals.canonical import canonical, digest_of
 from agent_app.approvals.policy import may_decide
-from agent_app.errors import AlreadyDecided, ChallengeFailed, ToolRefused, localized
+from agent_app.errors import AlreadyDecided, ChallengeFailed, ToolRefused
 from agent_app.models import Approval, Origin, Risk
+from fleet.messages import localized
 
 
 def check_may_approve(

@@ -23,11 +23,12 @@ from agent_app.approvals.checks import already_decided, check_may_approve, match
 from agent_app.approvals.queries import StoredApprovals
 from agent_app.approvals.rows import KEPT_FOR, approval_of, changed, moment, select
 from agent_app.approvals.titles import titles_of
-from agent_app.errors import AlreadyDecided, ToolRefused, localized
+from agent_app.errors import AlreadyDecided, ToolRefused
 from agent_app.events import Hub
 from agent_app.models import Approval, ApprovalState, Caller, Origin, PreviewFormat, Risk
 from agent_app.storage.secrets import masked
 from agent_app.storage.store import Store
+from fleet.messages import localized
 from fleet.settings import Settings
 
 State = ApprovalState

@@ -8,10 +8,10 @@ import shlex
 import signal
 from collections.abc import Awaitable, Callable, Sequence
 
-from agent_app.errors import localized
 from clients.errors import ServiceUnreachable
 from fleet.errors import MusterError
 from fleet.host.ssh_options import proxy_command
+from fleet.messages import localized
 from fleet.models import Machine
 from fleet.settings import Settings
 

@@ -11,9 +11,9 @@ from fluent.syntax import ast as ftl
 from fluent.syntax import parse
 from fluent.syntax.visitor import Visitor
 
-from agent_app.errors import ToolRefused, localized, translated
+from agent_app.errors import ToolRefused, translated
 from agent_app.tools.model import titled
-from fleet.messages import LANGUAGES, LOCALES, Text, join_and, translate, word_list
+from fleet.messages import LANGUAGES, LOCALES, Text, join_and, localized, translate, word_list
 from fleet.settings import CHECKOUT
 
 PACKAGES = ("agent_app", "cli", "clients", "fleet", "flows", "lab", "netboot", "tasks")

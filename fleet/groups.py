@@ -26,7 +26,7 @@ _MOST_LABELS = 32
 
 
 def group_of(key: str, value: str) -> str:
-    """The group that a label makes; its value is empty for one without."""
+    """The group name for a label, whose value may be empty."""
     return re.sub(r"[.-]", "_", f"{key}_{value}" if value else key)
 
 
@@ -87,7 +87,7 @@ def changed(
 
 
 class Member(Protocol):
-    """What a machine tells about its groups."""
+    """The attributes of a machine that group selection needs."""
 
     @property
     def name(self) -> str: ...
@@ -106,9 +106,9 @@ def members(group: str, machines: Iterable[M]) -> list[M]:
 
 
 def without_groups(limit: str, machines: Sequence[Member]) -> str:
-    """A limit, names with commas between, with the names of its machines in place of each group.
+    """Expand the group names in a comma-separated limit to machine names.
 
-    Of a group only those count that can be managed, unless none can. Other names stay as they are.
+    A group expands to its manageable machines, or to all if it has none. Other names are unchanged.
     """
     known = {machine.name for machine in machines}
     names: list[str] = []
@@ -131,6 +131,6 @@ def _from_hardware(hardware: Hardware) -> set[str]:
 
 
 def _can_compute(gpu: Gpu) -> bool:
-    """Whether models could run on it: not on old chips, nor on a board's small graphics."""
+    """Whether a GPU can run models; old and integrated ones cannot."""
     made_for_it = (gpu.pci_id or "").startswith(_GPU_MAKERS) and gpu.driver != "radeon"
     return made_for_it and (gpu.memory_bytes is None or gpu.memory_bytes >= _LEAST_GPU_MEMORY)

@@ -6,7 +6,7 @@ from fleet.messages import LANGUAGES, Text, translate
 from fleet.models import Frozen
 
 EFFECTS = "effects"
-"""The key of the artifact in which a check-mode run keeps them."""
+"""The key of the artifact that holds a check-mode run's effects."""
 _SHOWN = 3
 
 
@@ -23,7 +23,7 @@ class Effects(Frozen):
 
 
 def total(found: Iterable[Effects]) -> Effects:
-    """All of them together; a service counts once, however often it restarts."""
+    """Sum the effects; a service counts once, however often it restarts."""
     every = list(found)
     return Effects(
         files=sum(each.files for each in every),

@@ -1,4 +1,4 @@
-"""Find out by a trial whether KVM works on this host.
+"""Probe whether KVM works on this host.
 
 The device file proves nothing: it may exist, open, and still fail in use.
 """

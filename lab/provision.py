@@ -1,4 +1,4 @@
-"""The files that turn a clone of the base into a machine with its own name."""
+"""The files that give a new laboratory machine its hostname and package sources."""
 
 import json
 from dataclasses import dataclass

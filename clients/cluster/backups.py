@@ -36,7 +36,7 @@ _NO_CLUSTER = "Make one: muster cluster create"
 
 
 async def save(settings: Settings, machines: Sequence[Machine], file: Path) -> None:
-    """Write a copy of the cluster's state. Raises InvalidRequest or Unreachable."""
+    """Write a backup of the cluster's state. Raises InvalidRequest or ServiceUnreachable."""
     if not servers.members(machines):
         raise InvalidRequest("There is no cluster.", remedy=_NO_CLUSTER)
     parts = {_SECRETS + name: text for name, text in credentials.shared(settings).items()}

@@ -1,4 +1,4 @@
-"""The cluster, asked through one of its servers: Consul and Nomad answer only on the machines."""
+"""Connect to Consul and Nomad through an SSH tunnel to a server; their APIs are local only."""
 
 import asyncio
 import time
@@ -51,10 +51,10 @@ class _Tokens(NamedTuple):
 
 @asynccontextmanager
 async def reached(settings: Settings, machines: Sequence[Machine]) -> AsyncIterator[Neighbours]:
-    """The first server that answers, and knows a leader if any does.
+    """Connect to the first server that responds, preferring one that knows the leader.
 
-    All are tried at once, because one that is off answers after many seconds, if at all. Raises
-    Unreachable with the last one's reason, and SetupFailed if the cluster's tokens are lost.
+    All are tried in parallel, because a dead one takes long to time out. Raises ServiceUnreachable
+    with the last error, and SetupFailed if the cluster's tokens are lost.
     """
     servers = [machine for machine in machines if cluster.is_server(machine)]
     tokens = _Tokens(*(credentials.token_of(settings, each) for each in ("consul", "nomad")))
@@ -69,7 +69,7 @@ async def reached(settings: Settings, machines: Sequence[Machine]) -> AsyncItera
 
 
 async def answering(settings: Settings, machines: Sequence[Machine]) -> set[str]:
-    """The names of machines that let us in by SSH."""
+    """The names of the machines that accept an SSH login."""
 
     async def answers(machine: Machine) -> bool:
         try:
@@ -83,13 +83,13 @@ async def answering(settings: Settings, machines: Sequence[Machine]) -> set[str]
 
 
 async def present(settings: Settings, machines: Sequence[Machine]) -> list[Machine]:
-    """Those of the machines that answer."""
+    """The machines that are reachable over SSH."""
     names = await answering(settings, machines)
     return [machine for machine in machines if machine.name in names]
 
 
 async def clocks(settings: Settings, machines: Sequence[Machine]) -> dict[str, float]:
-    """By how many seconds the clocks of those that answer are ahead of this host's."""
+    """The clock offset of each reachable machine from this host, in seconds."""
 
     async def ahead(machine: Machine) -> float | None:
         asked_at = time.time()
@@ -108,7 +108,7 @@ async def clocks(settings: Settings, machines: Sequence[Machine]) -> dict[str, f
 
 
 async def read_status(settings: Settings, machines: Sequence[Machine]) -> ClusterStatus:
-    """How the cluster is. Raises Unreachable or Refused."""
+    """Read the cluster's status. Raises ServiceUnreachable or Refused."""
     known = cluster.members(machines)
     if not known:
         return ClusterStatus()
@@ -157,14 +157,14 @@ async def ensure_agent_tokens(settings: Settings, machines: Sequence[Machine]) -
 
 
 async def drain(settings: Settings, machines: Sequence[Machine], name: str, seconds: float) -> None:
-    """Let the jobs on a machine move to others. Does nothing without Nomad."""
+    """Drain a machine's Nomad node. Does nothing without Nomad."""
     async with reached(settings, machines) as neighbours:
         if await neighbours.consul.has_nomad():
             await asyncio.to_thread(neighbours.nomad.drain, name, seconds)
 
 
 async def remove_member(settings: Settings, machines: Sequence[Machine], leaving: Machine) -> None:
-    """Take back a member's tokens after it has left, and forget it. The others are `machines`."""
+    """Revoke a departed member's tokens and remove it. `machines` are the remaining members."""
     token = credentials.node_token(settings, leaving)
     async with reached(settings, machines) as neighbours:
         await neighbours.consul.let_out(leaving.name, token)
@@ -173,10 +173,8 @@ async def remove_member(settings: Settings, machines: Sequence[Machine], leaving
 
 
 async def own_nomad(settings: Settings, machines: Sequence[Machine]) -> None:
-    """Make the token that may do everything in Nomad, where there is a Nomad without one.
-
-    Raises Unreachable as long as it has no leader.
-    """
+    """Bootstrap Nomad's management token if necessary. Raises ServiceUnreachable without a
+    leader."""
     token = credentials.token_of(settings, "nomad")
     async with reached(settings, cluster.members(machines)) as neighbours:
         if await neighbours.consul.has_nomad():
@@ -186,8 +184,8 @@ async def own_nomad(settings: Settings, machines: Sequence[Machine]) -> None:
 async def on_nomad(
     settings: Settings, machines: Sequence[Machine], work: Callable[[Nomad], T]
 ) -> T:
-    """Do something with the cluster's Nomad in a thread. Raises what `work` raises, Unreachable,
-    or InvalidRequest if there is no Nomad.
+    """Call `work` with a Nomad client in a thread. Raises its errors, ServiceUnreachable, or
+    InvalidRequest if the cluster has no Nomad.
     """
     if not cluster.members(machines):
         raise InvalidRequest("There is no cluster.", remedy="Make one: muster cluster create")
@@ -222,7 +220,7 @@ async def _try(
     tokens: _Tokens,
     answers: "asyncio.Queue[Neighbours | Exception]",
 ) -> None:
-    """Put the server's answer into the queue, and keep its ports open until we are cancelled."""
+    """Connect to one server, queue the result, and keep the tunnel open until cancelled."""
     try:
         async with tunnel(settings, server, _CONSUL_PORT, _NOMAD_PORT) as (consul_port, nomad_port):
             consul = await _authenticated(
@@ -267,7 +265,7 @@ async def accepts_token(client: Consul | Nomad) -> bool:
 
 
 async def _best(answers: "asyncio.Queue[Neighbours | Exception]", servers: int) -> Neighbours:
-    """The first that knows a leader, else any. Raises Unreachable."""
+    """Choose the first server that knows the leader, else any that responded."""
     lonely, why = None, ""
     for _ in range(servers):
         answer = await answers.get()
@@ -288,7 +286,7 @@ async def _best(answers: "asyncio.Queue[Neighbours | Exception]", servers: int) 
 
 
 def _on_nomads_side(nomad: Nomad) -> tuple[Sequence[Node], list[set[str]]]:
-    """The machines that run jobs, or did, and who votes; nobody while Nomad has no leader."""
+    """Nomad's client nodes and Raft voters; empty while it has no leader."""
     try:
         return nomad.nodes(), [nomad.voters()]
     except ServiceUnreachable:

@@ -59,7 +59,7 @@ class Service(_Answer):
 
 
 class Node(_Answer):
-    """A member, with what it says about itself."""
+    """A Consul node with its metadata."""
 
     name: str = Field(validation_alias="Node")
     meta: Annotated[Mapping[str, str], BeforeValidator(lambda meta: meta or {})] = Field(
@@ -126,7 +126,7 @@ class Consul:
         return len(missing)
 
     async def let_out(self, name: str, token: str) -> None:
-        """Take a member's token back, and forget the member."""
+        """Revoke a member's token and remove it from Consul."""
         accessor = _public_half(name, token)
         async with self._connected(_TIMEOUT_SECONDS) as consul:
             if accessor in {known["AccessorID"] for known in await consul.acl.token.list()}:
@@ -136,23 +136,23 @@ class Consul:
                 await consul.agent.force_leave(name, prune=True)
 
     async def write(self, key: str, value: str) -> None:
-        """Keep a value, which needs a working leader."""
+        """Write a key to the KV store, which requires a leader."""
         async with self._connected(_TIMEOUT_SECONDS) as consul:
             await consul.kv.put(key, value)
 
     async def snapshot(self) -> bytes:
-        """All that the servers agreed on."""
+        """A snapshot of the servers' Raft state."""
         async with self._connected(_SNAPSHOT_SECONDS) as consul:
             return bytes(await consul.snapshot.save())
 
     async def restore(self, snapshot: bytes) -> None:
-        """Replace all that by a snapshot, made by the same version of Consul."""
+        """Restore a snapshot made by the same version of Consul."""
         async with self._connected(_SNAPSHOT_SECONDS) as consul:
             await consul.snapshot.restore(snapshot)
 
     async def has_nomad(self) -> bool:
-        """Whether any member says that Nomad runs on it. Raises ServiceUnreachable until one has
-        spoken, which it can only with its token.
+        """Whether any member reports that it runs Nomad. Raises ServiceUnreachable until one has
+        published its metadata, for which it needs its token.
         """
         async with self._connected(_TIMEOUT_SECONDS) as consul:
             nodes = _NODES.validate_python((await consul.catalog.nodes())[1])
@@ -172,7 +172,7 @@ class Consul:
         return {each["Node"] for each in found["Servers"] if each["Voter"]}
 
     async def alive(self) -> set[str]:
-        """The names of the members that answer the others."""
+        """The names of the members that are alive in the gossip pool."""
         return {c.node for c in await self.checks() if (c.id, c.status) == (_IS_ALIVE, "passing")}
 
     async def checks(self) -> tuple[HealthCheck, ...]:
@@ -233,7 +233,7 @@ class Consul:
 
 
 def _public_half(name: str, secret: str) -> str:
-    """The name of a token, which follows from its secret."""
+    """A token's accessor id, derived from its secret."""
     return str(uuid.uuid5(uuid.UUID(secret), name))
 
 

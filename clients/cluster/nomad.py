@@ -59,7 +59,7 @@ class Nomad:
             return str(self.api.status.leader.get_leader())
 
     def nodes(self) -> tuple[Node, ...]:
-        """All machines that run jobs, or did."""
+        """All client nodes, including those that are down."""
         with self.errors():
             return _NODES.validate_python(self.api.nodes.get_nodes())
 
@@ -110,7 +110,7 @@ class Nomad:
         )
 
     def undrain(self, name: str) -> None:
-        """Give a machine jobs again."""
+        """Make a machine eligible for jobs again."""
         self._on_nodes(
             name, lambda node: self.api.node.drain_node_with_spec(node.id, {}, mark_eligible=True)
         )
@@ -122,7 +122,7 @@ class Nomad:
         self._on_nodes(name, lambda node: self.api.node.purge_node(node.id))
 
     def _on_nodes(self, name: str, work: Callable[[Node], object]) -> None:
-        """Work on all nodes of this name: a machine that was installed anew has two."""
+        """Apply an action to every node with this name; a reinstalled machine has two."""
         for node in self.nodes():
             if node.name == name:
                 with self.errors():
@@ -135,14 +135,14 @@ class Nomad:
             return bytes(answer.content)
 
     def restore(self, snapshot: bytes) -> None:
-        """Replace all that by a snapshot."""
+        """Restore the servers' state from a snapshot."""
         with self.errors():
             self.api.operator.request(
                 "snapshot", method="put", data=snapshot, timeout=_SNAPSHOT_SECONDS
             )
 
     def bootstrap(self, secret: str) -> None:
-        """Make `secret` the token that may do everything. Does nothing if it is already.
+        """Bootstrap the ACL system with `secret` as the management token. Idempotent.
 
         Raises Refused if there is another one.
         """

@@ -30,7 +30,7 @@ _TRIED = "muster_tried"
 
 
 class Job(Frozen):
-    """A job as Nomad reads it. `body` is for Nomad alone."""
+    """A job as parsed by Nomad. `body` is its raw JSON, to be sent back unchanged."""
 
     name: str
     body: Mapping[str, Any]
@@ -44,7 +44,7 @@ class Jobs:
         self._api = nomad.api
 
     def parse(self, text: str) -> Job:
-        """Read a job file. Raises InvalidRequest with the place of the fault."""
+        """Parse a job file. Raises InvalidRequest with the error's position."""
         from nomad.api.exceptions import BadRequestNomadException  # noqa: PLC0415
 
         with self._nomad.errors():
@@ -67,7 +67,7 @@ class Jobs:
         return Job(name=body["ID"], body=body)
 
     def _tried(self, name: str) -> str | None:
-        """Kept from the present version, so that the same input stays the same."""
+        """The retry marker of the current version, kept so that unchanged input gives no diff."""
         try:
             return (self._job(name).get("Meta") or {}).get(_TRIED)
         except NotFound:
@@ -78,7 +78,7 @@ class Jobs:
         return self.plan(self.parse(text))
 
     def plan(self, job: Job) -> Plan:
-        """What registering it would change, and what stands in its way."""
+        """Plan a job: its changes and its placement failures."""
         with self._nomad.errors():
             found = self._api.job.plan_job(job.name, {"Job": job.body}, diff=True)
         return Plan(
@@ -103,7 +103,7 @@ class Jobs:
         return [job_of(job) for job in sorted(found, key=lambda job: job["ID"]) if not job["Stop"]]
 
     def report(self, name: str) -> JobReport:
-        """How a job is, and why it does not run if it does not. Raises NotFound."""
+        """A job's status, with the reasons if it is not running. Raises NotFound."""
         self._job(name)
         with self._nomad.errors():
             listed = self._api.jobs.get_jobs(prefix=name)
@@ -130,15 +130,13 @@ class Jobs:
         }
 
     def models(self, prefix: str) -> dict[str, set[str]]:
-        """The language models that jobs name in their services, also those that were stopped, for
-        each job whose name begins so.
-        """
+        """The models named in the services of each job with this prefix, including stopped jobs."""
         with self._nomad.errors():
             found = self._api.jobs.get_jobs(prefix=prefix)
         return {each["ID"]: models_of(self._job(each["ID"])) for each in found}
 
     def memory(self, *, besides: Collection[str]) -> Counter[str]:
-        """What jobs have of each machine's memory, in bytes, besides those with these names."""
+        """The bytes of memory allocated on each machine, excluding the named jobs."""
         with self._nomad.errors():
             found = self._api.allocations.get_allocations(resources=True)
         return memory_of(found, besides)
@@ -150,8 +148,8 @@ class Jobs:
             self._api.job.deregister_job(name, purge=False)
 
     def scale(self, name: str, count: int) -> str | None:
-        """Run so many instances; returns the deployment. Raises NotFound, or InvalidRequest for a
-        job of several groups.
+        """Set a job's instance count; return the deployment. Raises NotFound, or InvalidRequest for
+        a job with several groups.
         """
         groups = [group["Name"] for group in self._job(name)["TaskGroups"]]
         if len(groups) > 1:
@@ -165,7 +163,7 @@ class Jobs:
         return self._decided(answer["EvalID"])
 
     def roll_back(self, name: str) -> str | None:
-        """Return to the version before this one that worked; returns the deployment.
+        """Roll back to the previous stable version; return the deployment.
 
         Raises NotFound, or InvalidRequest if there is none.
         """
@@ -189,10 +187,10 @@ class Jobs:
         return deployment_of(found) if found else None
 
     def register(self, job: Job, plan: Plan, *, again: bool = False) -> str | None:
-        """Make it the newest version, and return the id of its deployment, if it has one.
+        """Register the job, and return the id of its deployment, if it has one.
 
-        `again` tries a version anew that has failed, which Nomad would leave alone. Raises Conflict
-        if somebody else changed the job since it was planned.
+        `again` forces a retry of a failed version, which Nomad would treat as unchanged. Raises
+        Conflict if somebody else changed the job since it was planned.
         """
         meta = {**(job.body.get("Meta") or {}), _TRIED: str(plan.index)} if again else None
         body = {**job.body, "Meta": meta} if meta else job.body
@@ -216,7 +214,7 @@ class Jobs:
             time.sleep(0.2)
 
     def deployment(self, identifier: str, index: int = 0) -> tuple[Deployment, int]:
-        """How a deployment is, and the index to ask with next: then this waits for a change."""
+        """A deployment's status, and the index for the next blocking query."""
         with self._nomad.errors():
             answer = self._api.deployment.request(
                 identifier,
@@ -227,7 +225,7 @@ class Jobs:
         return deployment_of(answer.json()), int(answer.headers["X-Nomad-Index"])
 
     def troubles(self, deployment: str) -> list[str]:
-        """What went wrong with the tasks of a deployment, each once."""
+        """The distinct task failures of a deployment."""
         with self._nomad.errors():
             allocations = self._api.deployment.get_deployment_allocations(deployment)
         said: dict[str, str] = {}
@@ -243,7 +241,7 @@ class Jobs:
         return list(said.values())
 
     def _last_words(self, allocation: str, task: str) -> str:
-        """The end of a task's errors; its machine may be gone with them."""
+        """The end of a task's stderr, if its machine is still reachable."""
         with suppress(ServiceUnreachable, Refused), self._nomad.errors():
             text = self._api.client.stream_logs.stream(
                 allocation, task, "stderr", offset=_LAST_WORDS, origin="end", plain=True
@@ -252,7 +250,7 @@ class Jobs:
         return "its log is gone"
 
     def _job(self, name: str) -> Mapping[str, Any]:
-        """Nomad's own description. Raises NotFound."""
+        """The job's raw JSON. Raises NotFound."""
         from nomad.api.exceptions import URLNotFoundNomadException  # noqa: PLC0415
 
         with self._nomad.errors():

@@ -7,7 +7,7 @@ from typing import Any
 from fleet.cluster.deployments import Deployment, JobState, Placement
 
 ALIVE = ("pending", "running", "unknown")
-"""The states of a part of a job that has not ended."""
+"""The client statuses of an allocation that has not ended."""
 # What goes wrong before or while a task runs, in Nomad's names.
 _TROUBLES = (
     "Driver Failure",
@@ -37,13 +37,13 @@ def job_of(found: Mapping[str, Any]) -> JobState:
 
 
 def models_of(job: Mapping[str, Any]) -> set[str]:
-    """The language models that the services of a job's groups say they serve."""
+    """The language models named in the service metadata of a job's groups."""
     services = (service for group in job["TaskGroups"] for service in group["Services"] or ())
     return {model for each in services if (model := (each["Meta"] or {}).get("model"))}
 
 
 def memory_of(allocations: Iterable[Mapping[str, Any]], besides: Collection[str]) -> Counter[str]:
-    """What jobs have of each machine's memory, in bytes, besides those with these names."""
+    """The bytes of memory allocated on each machine, excluding the named jobs."""
     taken = Counter[str]()
     for each in allocations:
         if each["ClientStatus"] in ALIVE and each["JobID"] not in besides:
@@ -67,7 +67,7 @@ def deployment_of(found: Mapping[str, Any]) -> Deployment:
 
 
 def obstacles_of(failed: Mapping[str, Any] | None) -> tuple[str, ...]:
-    """Why groups of tasks found no machine, a sentence each."""
+    """Describe each task group's placement failure in a sentence."""
     return tuple(
         Placement(
             evaluated=metric.get("NodesEvaluated") or 0,
@@ -79,7 +79,7 @@ def obstacles_of(failed: Mapping[str, Any] | None) -> tuple[str, ...]:
 
 
 def troubles_of(events: Iterable[Mapping[str, Any]]) -> Iterator[tuple[str, bool]]:
-    """What went wrong with a task, and whether it has ended, so that its last words matter."""
+    """Describe a task's failures, and whether it has exited so that its stderr is relevant."""
     for event in events:
         told = str(event.get("DisplayMessage") or event["Type"]).rstrip(".")
         if event["Type"] in _TROUBLES or (event["Type"] == _KILLED and _MISTAKE in told):
@@ -87,7 +87,7 @@ def troubles_of(events: Iterable[Mapping[str, Any]]) -> Iterator[tuple[str, bool
 
 
 def changes(part: Mapping[str, Any], path: Sequence[str] = ()) -> Iterator[str]:
-    """A line for each difference; what is wholly new or gone is one line."""
+    """Format a job diff, one line per change. An added or deleted block is one line."""
     sign = _SIGNS.get(part.get("Type", ""))
     if sign is None:
         return

@@ -181,7 +181,7 @@ class _Runs(Deployments):
 
     @operation
     def settle_children(self, run_id: str, state_type: str, message: str) -> Steps[None]:
-        """The same for the flows that a dead run had called: they lived in its process."""
+        """Set the final state of a dead run's subflows, which ran in its process."""
         for child in (yield from self._children(run_id)):
             if not child.has_ended:
                 name = state_type.capitalize()

@@ -18,7 +18,7 @@ _NOBODY = Path(__file__).with_name("nobody.pem")
 
 
 def engine_socket(settings: Settings) -> Path:
-    """The socket of the engine, a process with preloaded imports that starts flow runs."""
+    """The socket of the fork server, which starts flow runs with preloaded imports."""
     return settings.home / "run" / "engine.sock"
 
 

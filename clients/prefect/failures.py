@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 # Recording a failure of the recorder would start the recorder again.
 NOT_RECORDED = frozenset({"record-failure"})
 PREVIEW = "preview"
-"""The tag of a run that only shows its caller what would change, and leaves nothing to mend."""
+"""The tag of a dry run, whose failure is not recorded in TODO.md."""
 STEP_FAILED = "Step failed: "
 _EXCERPT_LINES = 20
 LATE = timedelta(minutes=5)

@@ -143,9 +143,9 @@ def error_output(stderr: bytes) -> str:
 def make_command(
     settings: Settings, machine: Machine, argv: list[str], *, log: str, seconds: float
 ) -> list[str]:
-    """ssh's own command line. The remote shell gets each word quoted.
+    """Build the ssh command line. The remote shell gets each word quoted.
 
-    ssh's own words go to `log`, so that stderr is the command's alone. The command lives as long
+    ssh's diagnostics go to `log`, so that stderr is the command's alone. The command lives as long
     as ssh's standard input is open, and at most a little longer than `seconds`.
     """
     *options, dashes, address = ssh_command(settings, machine)
@@ -156,9 +156,9 @@ def make_command(
 
 
 def judge_connection(exit_code: int, said: str) -> Reached:
-    """How far a call came, from ssh's exit code and its log. Pure.
+    """Determine the stage that a connection reached, from ssh's exit code and log. Pure.
 
-    ssh ends with 255 when it was not told how the command ended, and by a signal of ours.
+    ssh exits with 255 if it got no exit status, and with a negative code if we killed it.
     """
     if 0 <= exit_code != SSH_FAILED:
         return Reached.COMMAND

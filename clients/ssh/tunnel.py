@@ -47,9 +47,8 @@ async def tunnel(settings: Settings, machine: Machine, *ports: int) -> AsyncIter
 
 
 async def keep_open(settings: Settings, machine: Machine, *ports: int) -> list[int]:
-    """The same, but the ports stay open when this process ends, until `close_kept` or until the
-    machine is gone.
-    """
+    """Open a tunnel that outlives this process, until `close_kept` or until the connection is
+    lost."""
     free = _free_ports(len(ports))
     command = await asyncio.to_thread(_command, settings, machine, free, ports, "-f")
     environment = os.environ | {processes.TUNNEL_MARK: str(settings.home)}

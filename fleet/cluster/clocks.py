@@ -1,6 +1,6 @@
-"""Whether the clocks of a cluster's machines agree. Pure.
+"""Detect clock skew between the cluster's machines. Pure.
 
-Certificates, tokens and logs mean something only where they do.
+Certificates, tokens and logs depend on correct clocks.
 """
 
 from collections.abc import Mapping
@@ -12,16 +12,16 @@ _MINUTE, _HOUR, _DAY = 60, 3600, 86400
 
 
 def wrong(ahead: Mapping[str, float]) -> list[str]:
-    """The machines whose clocks are wrong, by the seconds that each is ahead of this host's.
+    """The machines with a wrong clock, given each one's offset from this host in seconds.
 
-    Where several agree with each other and not with this host, it is this host's clock that is.
+    If several agree with each other but not with this host, this host's clock is the wrong one.
     """
     off = [name for name, seconds in ahead.items() if abs(seconds) > TOLERATED_SECONDS]
     return [] if _is_own_fault(ahead) else off
 
 
 def findings(ahead: Mapping[str, float]) -> list[Finding]:
-    """What is wrong, and what to do about it."""
+    """A finding with a remedy for each wrong clock."""
     if _is_own_fault(ahead):
         told = _difference(-min(ahead.values(), key=abs))
         text = f"The clock of Muster's own host is {told} the cluster's. Let a time server set it."

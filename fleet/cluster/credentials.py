@@ -120,7 +120,7 @@ def mark_as_formed(settings: Settings) -> None:
 
 
 def mark_as_forming(settings: Settings) -> None:
-    """Let the servers change all at once again, because there is no leader to keep."""
+    """Mark the cluster as not formed, so that all servers may be configured at once."""
     (folder_of(settings) / "formed").unlink(missing_ok=True)
 
 
@@ -135,14 +135,14 @@ def want_servers(settings: Settings, number: int | None) -> None:
 
 
 def wanted_servers(settings: Settings, machines: int) -> int | None:
-    """How many servers the owner wants, as far as so many machines can give them."""
+    """The server count that the owner requested, limited by the number of machines."""
     path = folder_of(settings) / "servers"
     wanted = int(_read(path)) if path.exists() else None
     return wanted if wanted and wanted <= machines else None
 
 
 def prepare(settings: Settings, members: list[Machine], now: datetime) -> bool:
-    """Make what is missing, and renew certificates that end soon; returns whether any is new.
+    """Create missing credentials and renew expiring certificates; return whether any changed.
 
     Raises SetupFailed.
     """
@@ -164,7 +164,7 @@ def prepare(settings: Settings, members: list[Machine], now: datetime) -> bool:
 
 
 def expired(settings: Settings, members: Sequence[Machine], now: datetime) -> list[str]:
-    """The names of members whose certificates have ended. A damaged one is not among them."""
+    """The names of members whose certificates have expired, excluding unreadable ones."""
     from fleet.pki.authority import read_facts  # noqa: PLC0415
 
     found = list[str]()
@@ -176,7 +176,7 @@ def expired(settings: Settings, members: Sequence[Machine], now: datetime) -> li
 
 
 def shared(settings: Settings) -> dict[str, bytes]:
-    """The secrets that belong to no single member, by the names of their files."""
+    """The cluster-wide secrets, by file name."""
     folder = folder_of(settings)
     return {name: (folder / name).read_bytes() for name in _SHARED if (folder / name).exists()}
 

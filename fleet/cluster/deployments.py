@@ -1,4 +1,4 @@
-"""What deploying a job would change, why it fits nowhere, and how it went, in words. Pure."""
+"""Models and descriptions of Nomad plans, placement failures and deployments. Pure."""
 
 from collections.abc import Mapping
 
@@ -49,8 +49,8 @@ class Placement(Frozen):
 
 
 class Deployment(Frozen):
-    """How a new version is doing. `is_over` once it runs everywhere, has been given up, or waits
-    for somebody to promote it after its trial.
+    """The status of a Nomad deployment. `is_over` once it has succeeded, has failed, or its canary
+    waits for promotion.
     """
 
     id: str
@@ -77,7 +77,7 @@ class Deployment(Frozen):
 
 
 class JobState(Frozen):
-    """A job on the cluster: how many of its parts run, and how many wait for a machine."""
+    """A Nomad job with its numbers of running and queued allocations."""
 
     name: str
     status: str
@@ -98,7 +98,7 @@ class JobState(Frozen):
 
 
 class JobReport(Frozen):
-    """A job, and why it does not run, or not all of it."""
+    """A job, with the reasons why some or all of its instances are not running."""
 
     state: JobState
     obstacles: tuple[str, ...] = ()

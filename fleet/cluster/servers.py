@@ -1,7 +1,7 @@
 """Which machines are the cluster's servers, and why. Pure.
 
-Servers agree on every change, so most of them must live: of three one may fail, of five two. An
-even number bears no more failures than one less, so a new cluster has 1, 3 or 5.
+Every change needs a quorum of servers: of three one may fail, of five two. An even number tolerates
+no more failures than one less, so a new cluster has 1, 3 or 5.
 
 A member has the label `cluster=server` or `cluster=client`, which makes the group `cluster_server`
 or `cluster_client` of Ansible's inventory.
@@ -27,7 +27,7 @@ ALLOWED = tuple(sorted(number for _, number in _NUMBERS))
 
 
 class Choice(Frozen):
-    """What one machine becomes; `why` is half a sentence."""
+    """A machine's role as server or client; `why` is a phrase with the reason."""
 
     machine: Machine
     is_server: bool
@@ -39,7 +39,7 @@ class Choice(Frozen):
 
 
 class Rest(Frozen):
-    """What is left of a cluster after an accident. `servers` have its data."""
+    """The surviving and lost members after an outage. `servers` still have the cluster's data."""
 
     servers: tuple[Machine, ...]
     clients: tuple[Machine, ...]
@@ -80,7 +80,7 @@ def members(machines: Sequence[Machine]) -> list[Machine]:
 
 
 def number_of_servers(machines: int) -> int:
-    """How many servers a new cluster of so many machines has."""
+    """The default number of servers for a new cluster of this size."""
     return next((servers for least, servers in _NUMBERS if machines >= least), 0)
 
 
@@ -90,7 +90,7 @@ def failure_tolerance(servers: int) -> int:
 
 
 def rest_of(machines: Sequence[Machine], answering: Collection[str]) -> Rest:
-    """Who is left of the members when only these answer.
+    """Split the members into survivors and lost ones, given those that are reachable.
 
     Raises InvalidRequest without a server.
     """
@@ -151,10 +151,10 @@ def choose(machines: Sequence[Machine], *, wanted: int | None = None) -> list[Ch
 
 
 def turns(choices: Sequence[Choice], voters: Collection[str]) -> list[Sequence[Choice]]:
-    """The machines to change in a working cluster, one list after the other.
+    """Order role changes in a running cluster into batches.
 
-    A server without data beside no other one would begin an empty cluster. So if none of the
-    `voters` stays a server, the new ones come first, and the old ones leave after that.
+    New servers without a peer would bootstrap an empty cluster. So if none of the `voters` remains
+    a server, the new ones join before the old ones leave.
     """
     chosen = [choice for choice in choices if choice.is_server]
     if any(choice.machine.name in voters for choice in chosen):

@@ -1,4 +1,4 @@
-"""How the cluster is, in plain words. Pure."""
+"""The cluster's status and its description. Pure."""
 
 from collections.abc import Iterator, Sequence
 
@@ -10,8 +10,7 @@ from fleet.models import Frozen
 class Member(Frozen):
     """One machine of the cluster, as the others see it. `runs_jobs` is None without Nomad.
 
-    One that `is_drained` gets no jobs, because somebody wanted it so. `votes` is whether the others
-    treat it as a server: it has what the cluster knows, and elects the leader.
+    `is_drained` means that it is ineligible for jobs, and `votes` that it is a Raft voter.
     """
 
     name: str
@@ -25,7 +24,7 @@ class Member(Frozen):
 
     @property
     def is_in(self) -> bool:
-        """Whether it does its part."""
+        """Whether the member is alive and working."""
         return self.is_alive and self.runs_jobs is not False and self.votes == self.is_server
 
     @property
@@ -46,7 +45,7 @@ class Member(Frozen):
 
 
 class Finding(Frozen):
-    """Something that needs a person: what kind of thing, where, and a sentence about it."""
+    """A problem that needs the owner's attention: its topic, location and description."""
 
     topic: str
     where: str

@@ -11,7 +11,7 @@ def as_saved(path: Path) -> Path:
     """The file that is meant by `path`: the same name in capitals, with `.yml`, or with the `.txt`
     that Windows appends and hides.
 
-    Raises SetupFailed if there are several, and as `require_file`.
+    Raises SetupFailed if there are several, or if it is a folder or a broken link.
     """
     try:
         found = path if path.is_symlink() or path.exists() else _other_name(path)
@@ -22,7 +22,7 @@ def as_saved(path: Path) -> Path:
 
 
 def require_file(path: Path) -> None:
-    """Raise SetupFailed for a folder, and as `require_target`."""
+    """Raise SetupFailed if the path is a folder or a broken symbolic link."""
     require_target(path)
     if path.is_dir():
         raise SetupFailed(

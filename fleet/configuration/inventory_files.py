@@ -51,8 +51,8 @@ _ENCRYPTED = "$ANSIBLE_VAULT"
 def check_inventories(folders: Iterable[Path]) -> None:
     """Raise SetupFailed for a file of groups or variables that Ansible would misread or ignore.
 
-    Ansible stops at some of them with the words of another format, and ignores those whose names
-    do not fit, so that machines silently lose their variables.
+    Ansible reports some of them with misleading errors from another parser, and ignores those whose
+    names do not fit, so that machines silently lose their variables.
     """
     for folder in folders:
         if not any(path.is_file() for path in folder.glob("[!.]*")):
@@ -108,7 +108,8 @@ def check_file(path: Path) -> "yaml.Node | None":
 
 
 def _files(folder: Path) -> Iterator[Path]:
-    """The YAML files of groups and variables. One without an ending may be anything."""
+    """The inventory's YAML files. Files without an extension are skipped: their format is
+    unknown."""
     for path in sorted(folder.glob("[!.]*")):
         if path.is_file() and _plain_suffix(path) in _READ:
             yield path
@@ -119,7 +120,7 @@ def _files(folder: Path) -> Iterator[Path]:
 
 
 def _plain_suffix(path: Path) -> str:
-    """The ending in small letters, without the `.txt` that Windows appends."""
+    """The lower-case file extension, ignoring a `.txt` that Windows appended."""
     shown = Path(path.name.lower())
     return shown.with_suffix("").suffix if shown.suffix == ".txt" else shown.suffix
 
@@ -137,7 +138,7 @@ def _check_name(path: Path) -> None:
 
 
 def _check_form(path: Path, root: "yaml.Node", *, is_variables: bool) -> None:
-    """Raise SetupFailed if the YAML in a file is not what belongs there."""
+    """Raise SetupFailed if a file's YAML structure is wrong for its location."""
     if root.tag.endswith(":null"):
         return
     try:

@@ -1,4 +1,4 @@
-"""Check the groups in an inventory file. Ansible rejects them in the words of another format."""
+"""Validate the groups in an inventory file, because Ansible's errors for them are misleading."""
 
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
@@ -12,7 +12,7 @@ _PARTS = ("hosts", "children", "vars")
 
 
 def check_groups(root: "yaml.Node") -> None:
-    """Raise Garbled with the line of what is no group, host or variable.
+    """Raise UndecodableText with the line of an invalid group, host or variable.
 
     A file for one of Ansible's inventory plugins has a form of its own.
     """
@@ -34,7 +34,7 @@ def check_groups(root: "yaml.Node") -> None:
 
 
 def _groups(root: "yaml.MappingNode") -> "Iterator[yaml.MappingNode]":
-    """All groups that have something in them, each once: an anchor may stand inside itself."""
+    """All non-empty groups, each once: a YAML anchor can be recursive."""
     import yaml  # noqa: PLC0415
 
     waiting, seen = [value for _, value in root.value], set[int]()

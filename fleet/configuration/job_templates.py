@@ -27,7 +27,7 @@ def names(site: Path) -> list[str]:
 
 
 def render_own(site: Path, name: str, variables: Mapping[str, object]) -> str:
-    """The same for one of Muster's own jobs; a template of that name in the site replaces it."""
+    """Render one of Muster's own jobs; a site template of the same name overrides it."""
     is_own = name not in names(site) and name in names(PRODUCT)
     return render(PRODUCT if is_own else site, name, variables)
 
@@ -35,7 +35,7 @@ def render_own(site: Path, name: str, variables: Mapping[str, object]) -> str:
 def render_for(
     machines: Sequence[Machine], site: Path, name: str, variables: Mapping[str, object]
 ) -> str:
-    """The same for these machines: `members` are the cluster's, each name with its address."""
+    """Render a job with the variable `members`: the addresses of the cluster's machines by name."""
     members = {machine.name: machine.address for machine in servers.members(machines)}
     return render_own(site, name, {"members": members, **variables})
 

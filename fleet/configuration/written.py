@@ -38,7 +38,7 @@ _IN_QUOTES = re.compile("[“”„‟]([^“”„‟]*)[“”„‟]|[‘’�
 
 
 class UndecodableText(ValueError):
-    """What is wrong with a text, and the line; 0 if it is unknown. Never quotes a value."""
+    """A parse error with its line (0 if unknown). It never quotes a value."""
 
     def __init__(self, cause: str, line: int = 0) -> None:
         super().__init__(cause)
@@ -52,7 +52,7 @@ def decoded(data: bytes, *, other: str = "") -> str:
     """The text of a file, with newlines as line ends. Pure.
 
     `other` is the encoding to assume for what is neither UTF-8 nor UTF-16. Without it, such letters
-    are accepted only in comments. Raises Garbled.
+    are accepted only in comments. Raises UndecodableText.
     """
     if data.startswith(_DOCUMENTS):
         raise UndecodableText("is a document of a word processor; save it as plain text")
@@ -92,7 +92,8 @@ def read_written(path: Path) -> str:
 
 
 def require_no_mark(path: Path) -> None:
-    """Raise SetupFailed for a mark that Ansible would take for a part of the first line."""
+    """Raise SetupFailed for a byte order mark, which Ansible would read as part of the first
+    line."""
     try:
         with path.open("rb") as file:
             begun = file.read(3)
@@ -130,7 +131,8 @@ def refused(path: Path, error: UndecodableText) -> SetupFailed:
 
 
 def yaml_value(text: str, *, as_texts: bool = False) -> Any:
-    """The value of a YAML text. Quotes from a word processor count as quotes. Raises Garbled.
+    """The value of a YAML text. Quotes from a word processor count as quotes. Raises
+    UndecodableText.
 
     Numbers with a leading zero, times and dates stay texts: they are passwords or names, and YAML
     would read 0123 as 83.
@@ -154,7 +156,8 @@ def yaml_value(text: str, *, as_texts: bool = False) -> Any:
 
 
 def yaml_node(text: str) -> "yaml.Node | None":
-    """The root of a YAML text, which knows its lines; None if it is empty. Raises Garbled."""
+    """The root of a YAML text, which knows its lines; None if it is empty. Raises
+    UndecodableText."""
     import yaml  # noqa: PLC0415
 
     if _PAGE.match(text):
@@ -179,14 +182,14 @@ def _begins_line(text: str, node: "yaml.Node") -> bool:
 
 
 def yaml_loader() -> "type[yaml.SafeLoader]":
-    """The parser that Ansible uses too, if it is there; the other refuses tabs behind a value."""
+    """libyaml's loader if available, as in Ansible; the pure Python one rejects trailing tabs."""
     import yaml  # noqa: PLC0415
 
     return getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 
 
 def yaml_error(text: str, error: "yaml.MarkedYAMLError") -> UndecodableText:
-    """What is wrong, in words that repeat nothing of the text: it may hold secrets."""
+    """Describe a YAML error without quoting the text, which may contain secrets."""
     mark, said = error.problem_mark or error.context_mark, str(error.problem)
     # These are noticed only on a later line.
     if error.context_mark and re.search("simple key|quoted scalar", str(error.context)):
@@ -215,9 +218,9 @@ def yaml_error(text: str, error: "yaml.MarkedYAMLError") -> UndecodableText:
 
 
 def repeated_name(root: "yaml.Node | None", *, of_mappings: bool = False) -> int:
-    """The line of a name that its mapping has already, with another value; 0 if there is none.
+    """The line of a duplicate mapping key with a different value; 0 if there is none.
 
-    With `of_mappings`, only names of mappings count.
+    With `of_mappings`, only keys whose values are mappings count.
     """
     import yaml  # noqa: PLC0415
 
@@ -234,7 +237,7 @@ def repeated_name(root: "yaml.Node | None", *, of_mappings: bool = False) -> int
 
 
 def non_breaking_space(text: str) -> int:
-    """The first line where a hard blank stands in the place of a blank of YAML; 0 if none does."""
+    """The first line with a non-breaking space where YAML needs a space; 0 if there is none."""
     for found in _BEFORE_VALUE.finditer(text):
         if "\xa0" in found[0] and text[found.end() : found.end() + 1] not in {"#", "\n", ""}:
             return text.count("\n", 0, found.end()) + 1
@@ -242,7 +245,7 @@ def non_breaking_space(text: str) -> int:
 
 
 def is_plain(node: "yaml.Node") -> bool:
-    """Whether this is a text without quotes of YAML."""
+    """Whether the node is an unquoted YAML scalar."""
     import yaml  # noqa: PLC0415
 
     return isinstance(node, yaml.ScalarNode) and not node.style
@@ -266,8 +269,8 @@ def nodes(node: "yaml.Node") -> "Iterator[yaml.Node]":
 
 
 def yaml_line(text: str, place: Sequence[str | int]) -> int:
-    """The line of a value in a YAML text, by the names and numbers that lead to it, or of the
-    nearest one around it; 0 if it is unknown.
+    """The line of the value at a path of keys and indices, or of its nearest ancestor; 0 if
+    unknown.
     """
     import yaml  # noqa: PLC0415
 
@@ -285,7 +288,7 @@ def yaml_line(text: str, place: Sequence[str | int]) -> int:
 
 
 def in_typographic_quotes(text: str) -> str | None:
-    """What stands between the quotes of a word processor; None unless they enclose all."""
+    """The text inside typographic quotes; None unless they enclose the whole string."""
     found = _IN_QUOTES.fullmatch(text.strip())
     return None if found is None else next(part for part in found.groups() if part is not None)
 
@@ -295,7 +298,7 @@ def _with_newlines(text: str) -> str:
 
 
 def invisible(text: str) -> int:
-    """The first line with a character that nobody sees; 0 if none has. Pure."""
+    """The first line with an invisible character; 0 if there is none. Pure."""
     lines = enumerate(text.removeprefix("\ufeff").split("\n"), 1)
     return next((number for number, line in lines if line != line.translate(_INVISIBLE)), 0)
 

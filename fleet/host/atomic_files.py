@@ -1,4 +1,4 @@
-"""Write files that are there as a whole or not at all, also after a power cut. Blocking."""
+"""Atomic, durable file writes. Blocking."""
 
 import os
 import tempfile
@@ -9,7 +9,7 @@ from pathlib import Path
 def atomic_write(
     path: Path, content: str | bytes | Iterable[bytes | memoryview], mode: int = 0o644
 ) -> None:
-    """Put a whole file in the place of another, never readable by more than `mode` says.
+    """Replace a file atomically. Its permissions are never wider than `mode`.
 
     `content` may come in parts. Raises OSError.
     """
@@ -27,7 +27,7 @@ def atomic_write(
 
 
 def atomic_replace(written: Path, path: Path) -> None:
-    """Move a written file of the same folder to its name, durably. Raises OSError."""
+    """Rename a file within its folder, durably. Raises OSError."""
     with written.open("rb") as file:
         os.fsync(file.fileno())
     os.replace(written, path)
@@ -44,6 +44,6 @@ def sync_folder(folder: Path) -> None:
 
 
 def remove_leftovers(folder: Path) -> None:
-    """Delete what a crash left half written; for the folder's only writer."""
+    """Delete temporary files left by a crash. Only the folder's sole writer may call this."""
     for left in folder.glob(".*.tmp"):
         left.unlink(missing_ok=True)

@@ -22,7 +22,7 @@ def addresses(units: Path = _UNITS) -> frozenset[str]:
 
 
 def folders(settings: Settings) -> dict[str, str]:
-    """The folders that the agent of a control node needs, by a word for each."""
+    """The folders that a control node's agent needs, by short name."""
     return {
         "product": str(CHECKOUT),
         "settings": str(SETTINGS.parent),

@@ -66,7 +66,7 @@ def _variables(
     groups: tuple[str, ...],  # noqa: ARG001 - they and the files decide the answer
     files: tuple[tuple[Path, int], ...],  # noqa: ARG001
 ) -> dict[str, Any]:
-    """The machine's variables; none if Ansible cannot read the inventory, as its runs will tell."""
+    """The machine's inventory variables; empty if Ansible cannot read the inventory."""
     program = Path(sys.executable).with_name("ansible-inventory")
     try:
         asked = subprocess.run(

@@ -44,7 +44,7 @@ class Pair:
 
 @dataclass(frozen=True)
 class Authority:
-    """Where the files of an authority are, and those of the server that it was made for."""
+    """The file paths of a CA and of its server certificate."""
 
     folder: Path
 
@@ -71,7 +71,7 @@ class Authority:
 
 @dataclass(frozen=True)
 class CertificateFacts:
-    """A certificate's names, its end, and its SHA-256 as `openssl` prints it."""
+    """A certificate's names, expiry and SHA-256 fingerprint."""
 
     names: tuple[str, ...]
     ends: datetime

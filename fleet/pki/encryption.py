@@ -1,4 +1,4 @@
-"""Files that only the holder of a key can read. Whoever changes one cannot make it pass."""
+"""Authenticated encryption of files, used for backups."""
 
 import os
 import secrets
@@ -34,7 +34,7 @@ def seal(content: bytes, key: Path) -> bytes:
 
 
 def unseal(sealed: bytes, key: Path) -> bytes:
-    """The content. Raises InvalidRequest for another key, and for a file that was changed."""
+    """Decrypt a file's content. Raises InvalidRequest for a wrong key or a modified file."""
     from cryptography.exceptions import InvalidTag  # noqa: PLC0415
     from cryptography.hazmat.primitives.ciphers.aead import AESGCM  # noqa: PLC0415
 

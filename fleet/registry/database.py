@@ -128,7 +128,7 @@ def newest_revision() -> str:
 
 
 def _migrate(engine: Engine, database: str | None) -> Path | None:
-    """Bring the schema up to date; returns the copy of a SQLite database that was not."""
+    """Migrate the schema; return the path of the backup if a SQLite database needed migration."""
     if _revision(engine) == newest_revision():
         return None
     # The imports are slow, and most calls find a registry that is up to date.
@@ -153,7 +153,7 @@ def _migrate(engine: Engine, database: str | None) -> Path | None:
 
 
 def _save(database: Path, revision: str | None) -> Path | None:
-    """Copy a database of an older revision, so that an update can be taken back."""
+    """Back up the database before a migration, so that the update can be rolled back."""
     if revision is None or revision >= newest_revision():
         return None
     copy = database.with_name(f"{database.name}.{revision}")

@@ -226,7 +226,7 @@ def _in_use(session: Session, asked: Sequence[BootFacts]) -> Sequence[MachineRow
 
 
 def _same_as(facts: BootFacts, known: Sequence[MachineRow]) -> str | None:
-    """What to tell the owner of a PC that only looks new."""
+    """A hint for the owner if a newly discovered PC is already registered under another name."""
     new = MachineRow(mac=facts.mac, smbios_uuid=facts.smbios_uuid)
     same = next((row for row in known if is_same_pc(new, row)), None)
     return None if same is None else f"it is {same.name}, which booted another way"

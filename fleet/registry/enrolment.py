@@ -182,10 +182,10 @@ def _judge_name(session: Session, machine: MachineRow, report: CallHome) -> Must
 def _judge_hardware(
     session: Session, machine: MachineRow, report: CallHome, refusal: MusterError | None
 ) -> MusterError | None:
-    """The reason to refuse the call, if `refusal` is none yet, because another PC makes it.
+    """Refuse a call home from a cloned disk on another PC, unless `refusal` is already set.
 
-    While the first PC is being configured, its address must not become that of a copy. Once it is
-    ready, a copy must not take itself for ready too.
+    While the original is being configured, a clone must not replace its address. Afterwards, a
+    clone must not be reported as ready.
     """
     before, after = _other_cards(machine, report)
     is_spent = isinstance(refusal, TokenSpent)

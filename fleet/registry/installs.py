@@ -48,7 +48,7 @@ class InstallStatus(Frozen):
 
 
 def judge(grant: Grant, new: Phase) -> bool:
-    """Whether a report of phase `new` is news. Pure.
+    """Whether a reported phase advances the installation. Pure.
 
     A repeated phase, an earlier one, and any phase after the end are not. Raises InvalidRequest for
     a phase that this kind of grant does not have.

@@ -62,7 +62,7 @@ def listing(
 
 
 def beginning_with(session: Session, start: str) -> list[Job]:
-    """Two jobs at most whose id begins so, which tells whether there is only one."""
+    """Up to two jobs with this id prefix, enough to detect an ambiguous one."""
     query = select(JobRow).where(JobRow.id.startswith(start, autoescape=True)).limit(2)
     return [Job.model_validate(row) for row in session.scalars(query)]
 

@@ -1,4 +1,4 @@
-"""Lists and logs in pages: the header `Link` of each leads to the next one."""
+"""Pagination with the `Link` header."""
 
 from typing import Any
 
@@ -6,6 +6,6 @@ from fastapi import Request, Response
 
 
 def link_next_page(request: Request, response: Response, **cursor: Any) -> None:
-    """Say where the next page is: at the same address, from `cursor` on."""
+    """Set the `Link` header to this URL with the next page's `cursor`."""
     onward = request.url.include_query_params(**cursor)
     response.headers["Link"] = f'<{onward.path}?{onward.query}>; rel="next"'

@@ -59,7 +59,7 @@ def append(path: Path, line: str, now: datetime) -> None:
 def part(
     settings: Settings, grant: Grant, *, before: int | None = None, most: int = LONGEST_PART
 ) -> tuple[str, int]:
-    """The last whole lines before a byte of a grant's log, and the byte where they begin."""
+    """Read the log's last complete lines before a byte offset; also return their start offset."""
     try:
         with log_path(settings, grant).open("rb") as log:
             size = log.seek(0, os.SEEK_END)

@@ -44,7 +44,7 @@ class MovedMachines:
         self._followed[machine.id] = asyncio.create_task(self._follow(machine, peer))
 
     def close(self) -> None:
-        """Follow no machine any more."""
+        """Cancel all pending address checks."""
         for machine_id in list(self._followed):
             self._stop(machine_id)
 

@@ -62,7 +62,7 @@ def never_began(run: FlowRun, *, now: datetime) -> bool:
 
 
 def can_begin_again(history: Sequence[RunState]) -> bool:
-    """Whether a run that never began may be tried anew: a worker had it, but not too often."""
+    """Whether to reschedule a run that a worker took but never started; attempts are limited."""
     return 0 < sum(state.type == "PENDING" for state in history) < _MOST_ATTEMPTS
 
 

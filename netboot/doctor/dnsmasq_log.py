@@ -59,7 +59,7 @@ def parse(lines: Iterable[str], now: datetime) -> tuple[tuple[Lease, ...], tuple
 
 
 def is_proxy(lines: Iterable[str]) -> bool:
-    """Whether dnsmasq leaves the addresses to the network's router, by the last line that tells."""
+    """Whether dnsmasq runs as a proxy DHCP server, according to its latest relevant log line."""
     found = [match for line in lines if (match := _MODE.search(line))]
     return bool(found) and found[-1]["proxy"] is not None
 

@@ -187,7 +187,7 @@ def _hooks(root: str) -> list[CpioFile]:
 
 
 def _same_address(root: str) -> tuple[str, ...]:
-    """Shell commands that let the installed system call itself by its MAC address in DHCP.
+    """Shell commands that let the installed system identify itself by its MAC address in DHCP.
 
     Firmware and installer do so too. With Debian's default, a router would see another client and
     give it another address.

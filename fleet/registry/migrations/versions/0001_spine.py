@@ -1,4 +1,4 @@
-"""The spine: machines, tokens, jobs, events"""
+"""Create the tables for machines, tokens, jobs and events"""
 
 import sqlalchemy as sa
 from alembic import op

@@ -1,4 +1,4 @@
-"""Metal: what a PC says of itself at boot, and grants to install or inspect"""
+"""Add network boot facts, and grants to install or inspect"""
 
 import sqlalchemy as sa
 from alembic import op

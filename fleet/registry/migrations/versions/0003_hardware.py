@@ -1,4 +1,4 @@
-"""Hardware in one form, and the labels that operators set"""
+"""Normalise hardware reports, and add labels"""
 
 from typing import Any
 
@@ -47,7 +47,7 @@ def downgrade() -> None:
 
 
 def _after(connection: sa.Connection, last: str) -> list[Any]:
-    """The next machines, by id, that reported anything."""
+    """The next batch of machines with a hardware report, ordered by id."""
     told = _MACHINES.c.hardware.is_not(None) | _MACHINES.c.inspection.is_not(None)
     query = sa.select(_MACHINES).where(_MACHINES.c.id > last, told)
     return list(connection.execute(query.order_by(_MACHINES.c.id).limit(_AT_ONCE)))

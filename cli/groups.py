@@ -13,7 +13,7 @@ MEANT: Mapping[str, Mapping[str, str]] = {
         "help": "--help",
         "version": "--version",
         "start": "up",
-        "status": "machine list",
+        "health": "status",
         "list": "machine list",
         "ls": "machine list",
         "logs": "job log",
@@ -50,7 +50,7 @@ class Group(TyperGroup):
         meant = MEANT.get("muster" if is_top else str(ctx.info_name), {}).get(args[0].lower())
         if meant:
             return f"Did you mean `{path} {meant}`?"
-        if not is_top or get_close_matches(args[0], self.commands):
+        if not is_top or get_close_matches(args[0], self.commands, cutoff=0.65):
             return None
         if args[0].lower() in {"stop", "down", "quit", "exit"} and len(args) == 1:
             return _ENDS.format(path=path)

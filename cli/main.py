@@ -27,7 +27,9 @@ from cli.commands import (
     lab,
     machine,
     memory,
+    notify,
     sign_in,
+    status,
     talk,
     todo,
     up,
@@ -81,6 +83,7 @@ def muster(
 
 
 app.command("up")(up.up)
+app.command("status")(status.status)
 app.command("init")(init.init)
 app.command("ansible", context_settings=ansible.CONTEXT)(ansible.ansible)
 if not IS_INSTALLED:  # a package has no tests
@@ -93,6 +96,7 @@ app.add_typer(machine.app, name="machine")
 app.add_typer(job.app, name="job")
 app.add_typer(cluster.app, name="cluster")
 app.command("todo")(todo.todo)
+app.add_typer(notify.app, name="notify")
 app.command("deploy")(deploy.deploy)
 app.command("env")(env.env)
 app.command("doctor")(doctor.doctor)

@@ -13,7 +13,8 @@ from clients.errors import NotFound, Refused, ServiceUnreachable, refusal
 from clients.http import Async
 from fleet.errors import MusterError
 from fleet.hardware import Hardware
-from fleet.models import DiskSelector, Event, Frozen, Grant, Job, Machine
+from fleet.health.models import Delivery, History, MachineHealth, NotificationSetup
+from fleet.models import DiskSelector, Event, Frozen, Grant, InstallStatus, Job, Machine
 from fleet.names import near_names
 from fleet.settings import Settings
 
@@ -60,6 +61,12 @@ _MACHINE = TypeAdapter(Machine)
 _GRANT = TypeAdapter(Grant)
 _INSPECTION = TypeAdapter(Inspection)
 _DIAGNOSIS = TypeAdapter(Diagnosis)
+_GRANTS = TypeAdapter(tuple[Grant, ...])
+_INSTALL_STATUS = TypeAdapter(InstallStatus)
+_FLEET_HEALTH = TypeAdapter(tuple[MachineHealth, ...])
+_HISTORY = TypeAdapter(History)
+_NOTIFICATIONS = TypeAdapter(NotificationSetup)
+_DELIVERIES = TypeAdapter(tuple[Delivery, ...])
 _ANY = TypeAdapter[Any](Any)
 
 
@@ -137,6 +144,43 @@ class MusterApi(Async):
         """Retire a machine. This revokes its tokens and frees its name."""
         return await self._post(_MACHINE, f"{_of(machine_id)}/retire")
 
+    async def install_status(self, machine: str) -> InstallStatus:
+        """The status of the machine's newest grant, and what to do next."""
+        return await self._get(_INSTALL_STATUS, f"{_of(machine)}/install")
+
+    async def grants(self, machine: str, *, limit: int = 1) -> tuple[Grant, ...]:
+        """The machine's grants, newest first."""
+        return await self._get(_GRANTS, f"{_of(machine)}/grants", limit=limit)
+
+    async def install_log(self, machine: str) -> str:
+        """The last lines of the newest installation's log."""
+        return (await self.run_steps(self.fetch("GET", f"{_of(machine)}/install/log"))).text
+
+    async def fleet_health(self, sparklines: bool = True) -> tuple[MachineHealth, ...]:
+        """Health and energy of all machines that are not retired, by name."""
+        return await self._get(_FLEET_HEALTH, "/api/v1/health", sparklines=sparklines)
+
+    async def health_history(self, machine: str, hours: int = 24) -> History:
+        """The machine's readings over the last 1 to 720 hours."""
+        return await self._get(_HISTORY, f"{_of(machine)}/history", hours=hours)
+
+    async def notifications(self) -> NotificationSetup:
+        """The services that get notifications."""
+        return await self._get(_NOTIFICATIONS, "/api/v1/notifications")
+
+    async def test_notifications(self) -> tuple[Delivery, ...]:
+        """Send a test message to each configured URL."""
+        return await self._post(_DELIVERIES, "/api/v1/notifications/test")
+
+    async def approval_waiting(self, approval_id: str, title: str, seconds: float) -> None:
+        """Report an approval that expires in `seconds`, so that people are notified."""
+        body = {"title": title, "seconds": max(0, seconds)}
+        await self.run_steps(self.fetch("PUT", _approval(approval_id), json=body))
+
+    async def approval_settled(self, approval_id: str) -> None:
+        """Report that an approval no longer waits."""
+        await self.run_steps(self.fetch("DELETE", _approval(approval_id)))
+
     async def _get(self, into: TypeAdapter[T], path: str, **params: Any) -> T:
         return await self.run_steps(self.ask(into, "GET", path, params=params))
 
@@ -183,6 +227,10 @@ def chosen_machine(name: str, known: Sequence[Machine]) -> Machine:
     else:
         remedy = f"There are: {', '.join(names[:20])}." if names else "There is no machine yet."
     raise NotFound(f"There is no machine {name[:80]!r}.", remedy=remedy)
+
+
+def _approval(approval_id: str) -> str:
+    return f"/api/v1/notifications/approvals/{quote(approval_id, safe='')}"
 
 
 def _of(machine: str) -> str:

@@ -9,9 +9,8 @@ from pydantic import BaseModel, ConfigDict, Field, computed_field, model_validat
 
 from fleet.groups import groups_of
 from fleet.hardware import Hardware
-from fleet.states import JobState, MachineState
-
-_AWAY = frozenset({MachineState.RETIRED, MachineState.INSTALLING, MachineState.INSTALLED})
+from fleet.health.models import Health
+from fleet.states import UNMONITORED_STATES, JobState, MachineState
 
 
 class Frozen(BaseModel):
@@ -47,6 +46,8 @@ class Machine(Frozen):
     booted_at: datetime | None = None
     inspected_at: datetime | None = None
     labels: dict[str, str] = {}
+    packages: tuple[str, ...] = ()
+    health: Health = Health()
 
     @computed_field
     @property
@@ -55,12 +56,19 @@ class Machine(Frozen):
         return groups_of(self.labels, self.hardware)
 
     @property
+    def has_failing_disk(self) -> bool:
+        """Whether SMART predicts a failure: by the live readings, else by the inspection."""
+        live = [disk for disk in self.health.readings.smart or () if disk.health != "unknown"]
+        disks = live or (self.hardware.disks if self.hardware else ())
+        return any(disk.health == "failing" for disk in disks)
+
+    @property
     def can_be_managed(self) -> bool:
         """Whether Ansible can reach it: it is not retired, and has an address and host keys.
 
         While a machine is being installed, its address and keys are those of its old system.
         """
-        return bool(self.state not in _AWAY and self.address and self.ssh_host_keys)
+        return bool(self.state not in UNMONITORED_STATES and self.address and self.ssh_host_keys)
 
 
 _DISK_VALUE = re.compile(r"[A-Za-z0-9](?:[A-Za-z0-9 ._:+=@#-]{0,126}[A-Za-z0-9._+=@#-])?")
@@ -127,6 +135,14 @@ class Grant(Frozen):
     finished_at: datetime | None
     outcome: str | None
     revoked_at: datetime | None
+
+
+class InstallStatus(Frozen):
+    """The state of a machine's newest grant: one word, one sentence, and what to do next."""
+
+    word: Literal["none", "waiting", "expired", "running", "stale", "ended", "revoked"]
+    text: str
+    remedy: str = ""
 
 
 class Job(Frozen):

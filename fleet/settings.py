@@ -11,6 +11,7 @@ import re
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Annotated, Any, Literal, get_args
+from zoneinfo import ZoneInfo
 
 from pydantic import (
     AliasChoices,
@@ -93,6 +94,18 @@ class Settings(Places, BaseSettings):
     ssh_proxies: CommaSeparated = ()
     secrets_path: Path | None = None
 
+    # health, notifications and power
+    health_every: float = Field(default=10.0, ge=0, le=3600)
+    offline_after: float = Field(default=15.0, ge=0)
+    disk_full_percent: float = Field(default=90.0, gt=0, le=100)
+    notify_urls: SecretStr | None = None
+    notify_delay: float = Field(default=60.0, ge=0, le=86_400)
+    notify_recovery_delay: float = Field(default=300.0, ge=0, le=86_400)
+    time_zone: str | None = None
+    sleep_idle_minutes: float | None = Field(default=None, gt=0, allow_inf_nan=False)
+    wake_commands: SecretStr | None = None
+    machine_watts: float = Field(default=40.0, gt=0, allow_inf_nan=False)
+
     # the laboratory
     lab_subnet: str = "10.213.0.0/24"
     debian_mirror: str | None = None
@@ -149,6 +162,8 @@ class Settings(Places, BaseSettings):
     answer_tokens: int = Field(default=1024, ge=16)
     consul_url: str | None = None
     consul_token: SecretStr | None = None
+    nomad_url: str | None = None
+    nomad_token: SecretStr | None = None
     expert_service: str = "expert"
     expert_tags: str = ".*"
 
@@ -213,6 +228,22 @@ class Settings(Places, BaseSettings):
     def _digests_only(cls, value: tuple[str, ...]) -> tuple[str, ...]:
         return values.digests(value)
 
+    # These two lists are stored as one secret with a line per entry, so that they are redacted.
+    @field_validator("notify_urls", mode="before")
+    @classmethod
+    def _url_lines(cls, value: object) -> object:
+        return values.as_url_lines(value)
+
+    @field_validator("wake_commands", mode="before")
+    @classmethod
+    def _command_lines(cls, value: object) -> object:
+        return values.as_command_lines(value)
+
+    @field_validator("time_zone")
+    @classmethod
+    def _optional_time_zone(cls, value: str | None) -> str | None:
+        return value and choices.time_zone(value)
+
     @field_validator("ssh_user")
     @classmethod
     def _one_user(cls, value: str) -> str:
@@ -268,6 +299,22 @@ class Settings(Places, BaseSettings):
             InitSettingsSource(settings_cls, found),
             InitSettingsSource(settings_cls, usual),
         )
+
+    @property
+    def zone(self) -> ZoneInfo:
+        """The site's time zone: `time_zone`, else this computer's, else UTC."""
+        from tzlocal import get_localzone_name  # noqa: PLC0415 - few commands need it
+
+        try:
+            return ZoneInfo(self.time_zone or get_localzone_name() or "UTC")
+        except (LookupError, ValueError, OSError):
+            return ZoneInfo("UTC")
+
+    def wake_command(self, name: str) -> str | None:
+        """The owner's command that switches this machine on, if any. It may contain secrets."""
+        lines = self.wake_commands.get_secret_value().split("\n") if self.wake_commands else []
+        entries = (line.partition("=") for line in lines)
+        return {key.strip().lower(): command.strip() for key, _, command in entries}.get(name)
 
     def to_environment(self) -> dict[str, str]:
         """The settings as environment variables for a child process, which then reads no

@@ -29,6 +29,9 @@ class JobState(StrEnum):
 
 _M = MachineState
 
+# Machines in these states have no system whose health could be checked.
+UNMONITORED_STATES = frozenset({_M.INSTALLING, _M.INSTALLED, _M.RETIRED})
+
 # A machine that Muster did not install calls home directly. So does one whose "installed" report
 # was lost.
 MACHINE_TRANSITIONS: Mapping[MachineState, frozenset[MachineState]] = {

@@ -27,6 +27,8 @@ succeeds. Edit this file as you like, but keep the `muster:` comments where they
 """
 # The machine's name in entries about no machine or several.
 SEVERAL = "-"
+# The run of entries that no flow run wrote.
+NO_RUN = "-"
 _FINDING = 0
 _AS_IT_IS = "surrogateescape"
 _LOCK_SECONDS = 30
@@ -75,6 +77,16 @@ class Listed:
     flow_run_id: str
     attempt: int
 
+    @property
+    def is_finding(self) -> bool:
+        """Whether a regular check wrote it, rather than a failed run."""
+        return self.attempt == _FINDING
+
+    @property
+    def summary(self) -> str:
+        """The title without time and machine."""
+        return self.title.split(" · ", 2)[-1]
+
 
 def record(path: Path, entry: Entry, redact: Callable[[str], str] | None = None) -> bool:
     """Add the entry without secrets, unless the file has its run and attempt; returns whether it
@@ -95,6 +107,18 @@ def tick(path: Path, *, flow_run_id: str, flow: str, machine: str, now: datetime
         path,
         lambda text: ticked(text, flow_run_id=flow_run_id, flow=flow, machine=machine, now=now),
     )
+
+
+def record_all(path: Path, entries: Sequence[Entry]) -> bool:
+    """Add the redacted entries of one attempt, one for each machine that failed."""
+    added = "".join(f"\n{render(entry)}" for entry in entries)
+    return bool(entries) and _edit(path, lambda text: f"{(text or HEADER).rstrip()}\n{added}")
+
+
+def tick_machine(path: Path, *, flow_run_id: str, flow: str, machine: str, now: datetime) -> bool:
+    """Tick one machine's entries of `flow`; the run may still fail on other machines."""
+    key, words = (_word(flow), _word(machine)), f"healed {now.strftime(_AT)} by run {flow_run_id}"
+    return _edit(path, lambda text: _tick(text, lambda e: (e.flow, e.machine) == key, now, words))
 
 
 def tick_retired(path: Path, *, machine: str, at: datetime) -> bool:
@@ -180,8 +204,9 @@ def render(entry: Entry) -> str:
     lines = [
         f"- [ ] {entry.at.strftime(_AT)} · {_line(entry.machine)} · {_line(entry.step)}: "
         f"{_line(entry.reason)[:_REASON_LENGTH]}",
-        f"  - run: <{entry.run_url}> (attempt {entry.attempt})",
     ]
+    if entry.flow_run_id != NO_RUN:
+        lines.append(f"  - run: <{entry.run_url}> (attempt {entry.attempt})")
     excerpt = [_line(line)[:_EXCERPT_WIDTH] for line in entry.excerpt.splitlines() if line.strip()]
     if excerpt:
         lines += ["", *(f"        {line}" for line in excerpt[-_EXCERPT_LINES:]), ""]

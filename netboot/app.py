@@ -10,7 +10,7 @@ from fastapi.openapi.utils import get_openapi
 from clients.prefect.client import Prefect
 from fleet.registry.database import Registry
 from fleet.settings import Settings
-from netboot.api import call_home, docs, jobs, machines, probes, problems, screen_route
+from netboot.api import call_home, docs, jobs, machines, monitoring, probes, problems, screen_route
 from netboot.api.access import is_operator
 from netboot.api.boundary import Boundary
 from netboot.api.limits import BodyLimit, RateLimit, parse_rate
@@ -76,6 +76,7 @@ def create_app(
         call_home,
         jobs,
         machines,
+        monitoring,
         screen_route,
         route,
         diagnosis,

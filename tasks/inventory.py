@@ -86,6 +86,7 @@ def _variables(machine: Machine, settings: Settings, own: Collection[str]) -> di
         "ansible_ssh_common_args": shlex.join(ssh_options(settings, machine)),
         "muster_machine_id": machine.id,
         **({"muster_labels": dict(machine.labels)} if machine.labels else {}),
+        **({"muster_packages": list(machine.packages)} if machine.packages else {}),
         **({"muster_cluster": str(folder_of(settings))} if LABEL in machine.labels else {}),
         **({"muster_here": _here(settings)} if machine.address in own else {}),
         # For machines that have nothing but the frozen mirror; it may get another key.

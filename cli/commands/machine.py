@@ -15,8 +15,8 @@ if TYPE_CHECKING:
 
 app = typer.Typer(
     cls=Group,
-    help="Machines: list, show, add, label, rename, token, address, retire; approve, inspect, "
-    "disks, log, preseed, revoke.",
+    help="Machines: list, show, add, label, rename, token, address, downtime, retire; approve, "
+    "inspect, disks, log, preseed, revoke.",
     no_args_is_help=True,
 )
 app.add_typer(machine_install.app)
@@ -33,7 +33,8 @@ def list_machines(
         str | None, typer.Option("--group", help="Only the machines of a group, such as gpu.")
     ] = None,
 ) -> None:
-    """List the machines with their state, address and time in that state."""
+    """List the machines with their state, health, address and time in that state."""
+    from cli.output import health_text
     from cli.output.render import print_json, print_table, since
     from cli.registry import registry, settings
     from fleet import groups
@@ -58,6 +59,7 @@ def list_machines(
     columns = {
         "name": [m.name for m in found],
         "state": [states[m.id] for m in found],
+        "health": [health_text.status(m.health) for m in found],
         "address": [m.address for m in found],
         "since": [since(m.updated_at, now) for m in found],
         "reason": [m.reason for m in found],
@@ -75,31 +77,40 @@ def show_machine(
         int | None,
         typer.Option(metavar="EVENT", max=2**31 - 1, help="Only events older than this one."),
     ] = None,
+    hours: Annotated[
+        int, typer.Option(min=1, max=720, help="How many hours of health history to show.")
+    ] = 24,
 ) -> None:
-    """Show one machine with its timeline: the newest thousand events."""
-    from cli.output.render import print_json
+    """Show one machine with its health and its timeline: the newest thousand events."""
+    from cli.output import health_text
+    from cli.output.render import print_json, print_table
     from cli.registry import registry, settings
-    from fleet.registry import events, grants, installs, machines
+    from fleet.registry import events, grants, health_history, installs, machines
 
-    loaded = settings()
+    loaded, now = settings(), datetime.now(UTC)
     with registry(loaded) as opened, opened.read() as session:
         machine = machines.find(session, reference)
+        history = health_history.history(
+            session, machine, hours=hours, now=now, watts=loaded.machine_watts
+        )
         timeline = events.timeline(session, machine.id, before=before)
         granted = grants.newest(session, machine.id)
-    status = installs.status(
-        machine, granted, now=datetime.now(UTC), after=loaded.install_stale_after
-    )
+    status = installs.status(machine, granted, now=now, after=loaded.install_stale_after)
     if as_json:
         print_json(
             machine.model_dump(mode="json")
             | {
                 "grant": granted.model_dump(mode="json") if granted else None,
                 "install": status.model_dump(mode="json"),
+                "history": history,
                 "timeline": [event.model_dump(mode="json") for event in timeline],
             }
         )
         return
     _print_machine(machine)
+    facts = health_text.facts(machine.health, history, now)
+    print_table(("health", health_text.status(machine.health)), list(facts.items()))
+    typer.echo()
     if granted is not None:
         typer.echo(f"{status.text}\n{status.remedy}\n" if status.remedy else f"{status.text}\n")
     print_timeline(machine, timeline)
@@ -228,6 +239,37 @@ def readdress_machine(
         typer.echo(f"{machine.name} is reached at {machine.address}.")
 
 
+@app.command("downtime")
+def plan_downtime(
+    reference: Reference,
+    end: Annotated[bool, typer.Option("--end", help="Expect the machine to answer again.")] = False,
+    as_json: AsJson = False,
+) -> None:
+    """Mark a machine that you switch off by hand as off on purpose, so that nobody is notified.
+
+    The mark ends when the machine is back, or if it is still on after 15 minutes.
+    """
+    import getpass
+
+    from cli.output.render import print_json
+    from cli.registry import registry
+    from fleet.registry import health, machines
+
+    now = datetime.now(UTC)
+    with registry() as opened, opened.write() as session:
+        if end:
+            health.end_downtime(session, reference, now=now)
+        else:
+            health.plan_downtime(session, reference, "off", by=getpass.getuser(), now=now)
+        machine = machines.get(session, reference)
+    if as_json:
+        print_json(machine)
+    elif end:
+        typer.echo(f"{machine.name} is expected to be online.")
+    else:
+        typer.echo(f"{machine.name} counts as off on purpose until it is back.")
+
+
 @app.command("retire")
 def retire_machine(reference: Reference, as_json: AsJson = False) -> None:
     """Retire a machine: its tokens are revoked and its name is free again.
@@ -278,7 +320,10 @@ def print_timeline(machine: "Machine", timeline: "list[Event]") -> None:
 def _print_machine(machine: "Machine") -> None:
     from cli.output.render import print_table
 
-    facts = machine.model_dump(exclude={"hardware", "ssh_host_keys", "labels"}, exclude_none=True)
+    facts = machine.model_dump(
+        exclude={"hardware", "health", "ssh_host_keys", "labels"}, exclude_none=True
+    )
+    facts["packages"] = ", ".join(machine.packages) or None
     facts["groups"] = ", ".join(machine.groups) or None
     facts |= hardware_facts(machine.hardware) if machine.hardware else {}
     print_table(("machine", machine.name), [(name, value) for name, value in facts.items()])

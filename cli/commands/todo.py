@@ -25,7 +25,11 @@ def todo(
         typer.echo(f"Nothing to do ({loaded.todo_file}).")
         return
     rows = [
-        ("open" if e.open else "healed", e.title, loaded.flow_run_url(e.flow_run_id))
+        (
+            "open" if e.open else "healed",
+            e.title,
+            None if e.flow_run_id == todo_file.NO_RUN else loaded.flow_run_url(e.flow_run_id),
+        )
         for e in entries
     ]
     print_table(("state", "failure", "run"), rows)

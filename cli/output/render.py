@@ -76,7 +76,11 @@ def since(moment: datetime | None, now: datetime) -> str:
     """How long ago, roughly: `42 s`, `5 min`, `3 h`, `12 d`."""
     if moment is None:
         return "–"
-    seconds = max(0, int((now - moment).total_seconds()))
+    return duration(max(0, int((now - moment).total_seconds())))
+
+
+def duration(seconds: int) -> str:
+    """A length of time in the largest unit that fits twice."""
     for size, unit in ((86_400, "d"), (3_600, "h"), (60, "min")):
         if seconds >= 2 * size:
             return f"{seconds // size} {unit}"

@@ -9,6 +9,8 @@ from typing import Any
 _QUOTES = {'"': '"', "'": "'", "“": "”“", "„": "“”", "‘": "’‘", "‚": "‘’", "«": "»", "»": "«"}
 # A comma only starts a new entry if a network follows: `ssh -J a,b` is one command.
 _NEXT_PROXY = re.compile(r",(?=\s*[0-9a-fA-F.:]+(?:/\d+)?\s*=)|\n")
+# A URL may contain commas, as between the recipients of a mail.
+_NEXT_URL = re.compile(r"[,\s]+(?=\w+://)|\n")
 _WORDS = re.compile(r"[\s,;]+")
 _LINES = re.compile(r"[,\n]")
 _DIGEST = re.compile(r"[0-9a-f]{64}")
@@ -57,6 +59,25 @@ def as_entries(value: object) -> object:
 def as_proxies(value: object) -> object:
     """A list of `<cidr>=<command>`."""
     return _items(value, _NEXT_PROXY, nested=False)
+
+
+def as_url_lines(value: object) -> object:
+    """A list of URLs as text with one per line. Raises ValueError."""
+    return _lines(value, _NEXT_URL, r"\w+://.*", "URLs, such as ntfys://HOST/TOPIC")
+
+
+def as_command_lines(value: object) -> object:
+    """A list of `<machine>=<command>` as text with one per line. Raises ValueError."""
+    return _lines(value, re.compile(r"\n"), r"[\w-]+ *= *\S.*", "MACHINE=COMMAND")
+
+
+def _lines(value: object, between: re.Pattern[str], form: str, wanted: str) -> object:
+    items = _items(value, between, nested=True)
+    if not isinstance(items, tuple | list | dict):
+        return items
+    if not all(re.fullmatch(form, str(item)) for item in items):
+        raise ValueError(f"must be a list of {wanted}")
+    return "\n".join(items) or None
 
 
 def as_text(items: tuple[str, ...]) -> str:

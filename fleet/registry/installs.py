@@ -6,14 +6,13 @@ phase is in the machine's timeline only once.
 
 from datetime import datetime, timedelta
 from enum import StrEnum
-from typing import Literal
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from fleet.errors import GrantRefused, InvalidRequest
 from fleet.hardware import Hardware
-from fleet.models import Frozen, Grant, GrantKind, Machine
+from fleet.models import Grant, GrantKind, InstallStatus, Machine
 from fleet.registry import events, grant_rules, grants, machines
 from fleet.registry.tables import GrantRow, MachineRow
 from fleet.remote_text import sanitize
@@ -37,14 +36,6 @@ class Phase(StrEnum):
 _ORDER = {phase: number for number, phase in enumerate(Phase)}
 _OUTCOMES = {Phase.FINISHED: "installed", Phase.ABORTED: "aborted", Phase.INSPECTED: "inspected"}
 _OF_INSPECTION = frozenset({Phase.STARTED, Phase.ABORTED, Phase.INSPECTED})
-
-
-class InstallStatus(Frozen):
-    """The state of a machine's newest grant: one word, one sentence, and what to do next."""
-
-    word: Literal["none", "waiting", "expired", "running", "stale", "ended", "revoked"]
-    text: str
-    remedy: str = ""
 
 
 def judge(grant: Grant, new: Phase) -> bool:

@@ -13,11 +13,18 @@ from sqlalchemy.orm import Session
 
 from fleet import groups
 from fleet.errors import InvalidRequest, NameTaken, UnknownMachine
+from fleet.health.models import Health
 from fleet.models import GrantKind, Machine
 from fleet.names import check_name, did_you_mean, same_names
 from fleet.registry import events
 from fleet.registry.tables import EventRow, GrantRow, JobRow, MachineRow, TokenRow
-from fleet.states import ACTIVE_JOB_STATES, JobState, MachineState, check_machine_transition
+from fleet.states import (
+    ACTIVE_JOB_STATES,
+    UNMONITORED_STATES,
+    JobState,
+    MachineState,
+    check_machine_transition,
+)
 
 
 def add(session: Session, name: str, *, now: datetime) -> Machine:
@@ -216,6 +223,8 @@ def move(
     row.updated_at = now
     if new is MachineState.READY:
         row.ready_at = now
+    if new in UNMONITORED_STATES:
+        row.stored_health = Health(wake=row.health.wake)
     events.record(
         session,
         at=now,

@@ -10,18 +10,23 @@ from typing import Any
 
 from sqlalchemy import (
     JSON,
+    BigInteger,
+    Column,
     DateTime,
     Dialect,
+    Double,
     ForeignKey,
     Index,
     Integer,
     String,
+    Table,
     Text,
     TypeDecorator,
 )
 from sqlalchemy.orm import DeclarativeBase, Mapped, mapped_column, relationship
 
 from fleet.hardware import Hardware, read_hardware
+from fleet.health.models import Health
 
 ID_LENGTH = 36
 NAME_LENGTH = 63
@@ -64,6 +69,21 @@ class HardwareJson(TypeDecorator[Hardware]):
         return None if value is None else read_hardware(value)
 
 
+class HealthJson(TypeDecorator[Health]):
+    """Health as JSON text, without unknown values."""
+
+    impl = Text
+    cache_ok = True
+
+    def process_bind_param(self, value: Health | None, dialect: Dialect) -> str | None:
+        del dialect
+        return None if value is None else value.model_dump_json(exclude_none=True)
+
+    def process_result_value(self, value: str | None, dialect: Dialect) -> Health | None:
+        del dialect
+        return None if value is None else Health.model_validate_json(value)
+
+
 class Base(DeclarativeBase):
     pass
 
@@ -99,6 +119,49 @@ class MachineRow(Base):
     inspection: Mapped[Hardware | None] = mapped_column(HardwareJson)
     inspected_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
     labels: Mapped[dict[str, str]] = mapped_column(JSON, default=dict, server_default="{}")
+    packages: Mapped[list[str]] = mapped_column(JSON, default=list, server_default="[]")
+    stored_health: Mapped[Health | None] = mapped_column("health", HealthJson)
+
+    @property
+    def health(self) -> Health:
+        """The health as of now, so that no reader takes an old status for the present one."""
+        return (self.stored_health or Health()).as_of(datetime.now(UTC))
+
+
+SAMPLED = (
+    "online",
+    "load",
+    "memory_percent",
+    "disk_percent",
+    "temperature_celsius",
+    "battery_percent",
+)
+# One row per machine and interval of `step` seconds from `start`, a Unix time.
+HEALTH_SAMPLES = Table(
+    "health_samples",
+    Base.metadata,
+    Column("step", Integer, primary_key=True),
+    Column("start", BigInteger, primary_key=True),
+    Column("machine_id", String(ID_LENGTH), primary_key=True),
+    Column("seconds_on", Double, nullable=False),
+    *(Column(f"{name}_sum", Double, nullable=False) for name in SAMPLED),
+    *(Column(f"{name}_count", Integer, nullable=False) for name in SAMPLED),
+)
+
+
+class AlertRow(Base):
+    """The fields of `fleet.health.alerts.Alert`."""
+
+    __tablename__ = "alerts"
+
+    topic: Mapped[str] = mapped_column(Text, primary_key=True)
+    machine: Mapped[str] = mapped_column(Text, primary_key=True)
+    text: Mapped[str] = mapped_column(Text)
+    opened_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    closed_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
+    expires_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
+    episodes: Mapped[int]
+    notified: Mapped[bool]
 
 
 class GrantRow(Base):

@@ -3,10 +3,9 @@
 from datetime import UTC, datetime
 
 from fleet.errors import IllegalTransition, InvalidRequest
-from fleet.models import DiskSelector, Grant, GrantKind, Machine
+from fleet.models import DiskSelector, Grant, GrantKind, InstallStatus, Machine
 from fleet.registry import grants, installs, machines
 from fleet.registry.database import Registry
-from fleet.registry.installs import InstallStatus
 from fleet.settings import Settings
 from fleet.states import MachineState
 

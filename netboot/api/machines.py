@@ -8,10 +8,9 @@ from pydantic import BaseModel, ConfigDict, Field
 from starlette.responses import PlainTextResponse
 
 from fleet.hardware import Hardware
-from fleet.models import DiskSelector, Event, Grant, Machine
+from fleet.models import DiskSelector, Event, Grant, InstallStatus, Machine
 from fleet.names import RFC1123_LABEL
 from fleet.registry import events, grants, installs, machines
-from fleet.registry.installs import InstallStatus
 from fleet.states import MachineState
 from fleet.web.pages import link_next_page
 from netboot.api import approval, enrol

@@ -83,7 +83,7 @@ def test_a_command_that_an_error_names_exists(room: str) -> None:
     [
         ("machine remove lab-1", "`muster machine retire`"),
         ("job kill 12", "`muster job cancel`"),
-        ("status", "`muster machine list`"),
+        ("health", "`muster status`"),
         ("help", "`muster --help`"),
         ("stop", "Ctrl-C"),
         ("restart lab-1", "`muster chat restart lab-1`"),

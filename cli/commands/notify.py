@@ -1,0 +1,38 @@
+"""`./muster notify`: notifications."""
+
+from typing import Annotated
+
+import typer
+
+from cli.groups import Group
+
+app = typer.Typer(cls=Group, help="Notifications: test.", no_args_is_help=True)
+
+
+@app.command("test")
+def send_test(
+    as_json: Annotated[bool, typer.Option("--json", help="Print JSON, for scripts.")] = False,
+) -> None:
+    """Send a test message to each URL in the setting notify_urls. Exits with 1 if any fails."""
+    from cli.output.render import print_json, print_table
+    from fleet.errors import SetupFailed
+    from fleet.settings import load_settings
+    from netboot.monitor import delivery
+
+    results = delivery.send_test(load_settings())
+    if as_json:
+        print_json(results)
+    elif results:
+        rows = [(r.number, r.service, "sent" if r.delivered else "failed") for r in results]
+        print_table(("URL", "service", "result"), rows)
+    if not results:
+        raise SetupFailed(
+            "No notification URL is set.",
+            remedy='Add notify_urls = ["ntfys://HOST/TOPIC"] to muster.toml. '
+            "docs/health.md lists other services.",
+        )
+    if failed := [str(each.number) for each in results if not each.delivered]:
+        raise SetupFailed(
+            f"The test message was not delivered to URL {', '.join(failed)} of notify_urls.",
+            remedy="Check its form, host and credentials. docs/health.md has examples.",
+        )

@@ -1,0 +1,1 @@
+"""Machine health: the models, and the rules for status and alerts. No I/O."""

@@ -1,0 +1,155 @@
+"""Decide which conditions to notify and when: delay, bundling and flap damping. Pure."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime, timedelta
+
+from fleet import todo
+from fleet.models import Machine
+
+HEALTH = "health"
+APPROVAL = f"{HEALTH}+approval:"
+REMEDIES = {
+    "offline": "Check its power and network. If it is off on purpose: muster machine downtime {}",
+    "disk_full": "Free some space. Details: muster machine show {}",
+    "disk_failing": "Back up the data of {} and replace the disk.",
+}
+# A condition that came back must stay away this many times longer to count as resolved.
+_FLAP_FACTOR = 12
+_MAX_LINES = 25
+
+Key = tuple[str, str]
+"""A topic and a machine's name. They are also the flow and machine of the entry in TODO.md."""
+
+
+@dataclass(frozen=True)
+class Alert:
+    """A condition that holds, or did until `closed_at`. It has begun `episodes` times.
+
+    `notified` means that people were told of it, and not yet of its end. An alert with
+    `expires_at` is a waiting approval, which ends then and needs no recovery message.
+    """
+
+    topic: str
+    machine: str
+    text: str
+    opened_at: datetime
+    closed_at: datetime | None = None
+    expires_at: datetime | None = None
+    episodes: int = 1
+    notified: bool = False
+
+    @property
+    def key(self) -> Key:
+        return self.topic, self.machine
+
+
+@dataclass(frozen=True)
+class Timing:
+    """How long a condition must hold, and how long it must be gone, before a message."""
+
+    delay: timedelta
+    recovery: timedelta
+
+    def is_settled(self, alert: Alert, now: datetime) -> bool:
+        """Whether the condition has been gone for long enough."""
+        wait = self.recovery * (_FLAP_FACTOR if alert.episodes > 1 else 1)
+        return alert.closed_at is not None and now - alert.closed_at >= wait
+
+
+def conditions(
+    fleet: Sequence[Machine], entries: Sequence[todo.Listed], known: Sequence[Alert]
+) -> dict[Key, str]:
+    """The text of each present condition: the machines' problems and open entries of TODO.md."""
+    found = {
+        (f"{HEALTH}+{problem.kind}:{problem.subject}", machine.name): problem.text
+        for machine in fleet
+        for problem in machine.health.problems
+    }
+    down = {machine.name for machine in fleet if machine.health.status in {"offline", "off"}}
+    tracked = {alert.key for alert in known if alert.closed_at is None}
+    for entry in entries:
+        key = (entry.flow, entry.machine)
+        if not entry.is_finding:
+            # Failures of one flow on one machine are one condition, however often it is retried.
+            if entry.machine == todo.SEVERAL:
+                key = (f"{entry.flow}:{entry.flow_run_id}", entry.machine)
+        elif entry.flow_run_id == todo.NO_RUN or (entry.machine in down and key not in tracked):
+            continue  # our own entry, or the cluster's view of an outage that we cover
+        if entry.open:
+            found[key] = entry.summary
+    return found
+
+
+def advance(
+    known: Sequence[Alert], present: Mapping[Key, str], now: datetime, timing: Timing
+) -> Iterator[Alert]:
+    """The alerts after opening, closing and forgetting them according to `present`."""
+    new = dict(present)
+    for alert in known:
+        text = new.pop(alert.key, None)
+        if alert.expires_at is not None:
+            if now < alert.expires_at:
+                yield alert
+        elif text is not None:
+            episodes = alert.episodes + (alert.closed_at is not None)
+            opened_at = now if timing.is_settled(alert, now) else min(alert.opened_at, now)
+            yield replace(alert, text=text, opened_at=opened_at, closed_at=None, episodes=episodes)
+        elif alert.closed_at is None:
+            yield replace(alert, closed_at=now)
+        elif alert.notified or now - alert.closed_at < timing.recovery * _FLAP_FACTOR:
+            yield alert
+    for (topic, machine), text in new.items():
+        yield Alert(topic, machine, text, opened_at=now)
+
+
+def due(alerts: Sequence[Alert], now: datetime, timing: Timing) -> list[Alert]:
+    """The alerts for the next message. Once one is due, those that still wait go with it."""
+    opened = [each for each in alerts if each.closed_at is None and not each.notified]
+    closed = [each for each in alerts if each.closed_at is not None and each.notified]
+    found = []
+    if any(now - each.opened_at >= timing.delay for each in opened):
+        found += opened
+    if any(timing.is_settled(each, now) for each in closed):
+        soon = now + timing.recovery
+        found += [each for each in closed if timing.is_settled(each, soon)]
+    return found
+
+
+def message(alerts: Sequence[Alert]) -> tuple[str, str]:
+    """The title and body of one message about these alerts."""
+    lines = [
+        ("Resolved: " if each.closed_at else "")
+        + ("" if each.machine == todo.SEVERAL else f"{each.machine}: ")
+        + each.text
+        + (f" ({each.episodes} times)" if each.episodes > 1 else "")
+        for each in alerts
+    ]
+    resolved = sum(each.closed_at is not None for each in alerts)
+    counts = {"to check": len(alerts) - resolved, "resolved": resolved}
+    title = ", ".join(f"{count} {what}" for what, count in counts.items() if count)
+    if len(lines) > _MAX_LINES:
+        lines[_MAX_LINES:] = [f"… and {len(lines) - _MAX_LINES} more. See: muster status"]
+    return f"Muster: {title}", "\n".join(lines)
+
+
+def todo_entries(alerts: Sequence[Alert], now: datetime, timing: Timing) -> Iterator[todo.Entry]:
+    """The entries that should be open in TODO.md. A flapping condition keeps one entry open."""
+    for alert in alerts:
+        source, _, kind = alert.topic.partition(":")[0].partition("+")
+        is_over = alert.closed_at and (alert.episodes == 1 or timing.is_settled(alert, now))
+        is_fresh_approval = alert.expires_at and now - alert.opened_at < timing.delay
+        if source != HEALTH or is_over or is_fresh_approval:
+            continue
+        remedy = REMEDIES.get(kind, "Approve or deny it in Mission Control.")
+        yield todo.Entry(
+            at=now,
+            flow=alert.topic,
+            machine=alert.machine,
+            step="agent" if alert.expires_at else HEALTH,
+            reason=f"{alert.text}. {remedy.format(alert.machine)}",
+            flow_run_id=todo.NO_RUN,
+            attempt=0,
+            run_url="",
+            excerpt="",
+        )

@@ -1,0 +1,182 @@
+"""A machine's health. A reading of None is unknown, which is not the same as 0."""
+
+from datetime import datetime
+from typing import Literal, Self
+
+from pydantic import BaseModel, ConfigDict
+
+from fleet.states import MachineState
+
+Status = Literal["online", "offline", "off", "unknown"]
+"""`off` is on purpose. `unknown` means never checked, or not checked recently."""
+DowntimeKind = Literal["reboot", "off", "asleep"]
+ProblemKind = Literal["offline", "disk_full", "disk_failing"]
+
+
+class _Model(BaseModel):
+    model_config = ConfigDict(frozen=True, from_attributes=True)
+
+
+class Filesystem(_Model):
+    """A mounted filesystem. `used_percent` leaves out root's reserve, as `df` does."""
+
+    mount: str
+    size_bytes: int
+    free_bytes: int
+    used_percent: float
+
+
+class SmartDisk(_Model):
+    """A disk's SMART self-assessment. `device` is a name such as sda."""
+
+    device: str
+    health: Literal["passed", "failing", "unknown"]
+
+
+class Readings(_Model):
+    """What a machine's node exporter reported at the time `at`.
+
+    `load` is the one-minute average, `disk_percent` is that of the fullest filesystem, and
+    `temperature_celsius` that of the hottest sensor. `users` counts interactive logins.
+    `auto_reboot_at` is the time of day (HH:MM) at which Muster may reboot it after an update.
+    """
+
+    at: datetime | None = None
+    load: float | None = None
+    cores: int | None = None
+    memory_bytes: int | None = None
+    memory_percent: float | None = None
+    disk_percent: float | None = None
+    filesystems: tuple[Filesystem, ...] | None = None
+    temperature_celsius: float | None = None
+    smart: tuple[SmartDisk, ...] | None = None
+    battery_percent: float | None = None
+    os: str | None = None
+    kernel: str | None = None
+    uptime_seconds: int | None = None
+    pending_updates: int | None = None
+    reboot_required: bool | None = None
+    failed_units: tuple[str, ...] | None = None
+    users: int | None = None
+    auto_reboot_at: str | None = None
+
+
+class Downtime(_Model):
+    """Planned downtime. By `until`, a reboot must be over, and a power-off must have happened."""
+
+    kind: DowntimeKind
+    by: str
+    at: datetime
+    until: datetime
+
+
+class Wake(_Model):
+    """The outcome of the last attempt to wake a machine."""
+
+    at: datetime
+    succeeded: bool
+    seconds: float | None = None
+
+
+class HealthProblem(_Model):
+    """A condition that needs a person. `subject` is the mount point or disk; `text` is English."""
+
+    kind: ProblemKind
+    subject: str = ""
+    text: str
+
+
+class Health(_Model):
+    """How a machine is. It has had this `status` from `since` on.
+
+    The last `readings` stay while it is down. `detail` explains a failed check or missing readings.
+    `failing_since` is the first of the current run of failed checks. Without another check, the
+    status is unknown after `valid_until`.
+    """
+
+    status: Status = "unknown"
+    since: datetime | None = None
+    last_seen: datetime | None = None
+    failing_since: datetime | None = None
+    valid_until: datetime | None = None
+    detail: str | None = None
+    readings: Readings = Readings()
+    problems: tuple[HealthProblem, ...] = ()
+    downtime: Downtime | None = None
+    wake: Wake | None = None
+
+    def as_of(self, now: datetime) -> Self:
+        """This health, with the status unknown if the last check is too old."""
+        if self.valid_until is None or now <= self.valid_until:
+            return self
+        detail = "Not checked recently. Is Muster running?"
+        return self.model_copy(
+            update={"status": "unknown", "since": self.valid_until, "detail": detail}
+        )
+
+
+class Sample(_Model):
+    """Mean readings over the interval that starts at `at`; `online` is a share from 0 to 1."""
+
+    at: datetime
+    online: float | None = None
+    load: float | None = None
+    memory_percent: float | None = None
+    disk_percent: float | None = None
+    temperature_celsius: float | None = None
+    battery_percent: float | None = None
+
+
+class Energy(_Model):
+    """Hours seen online in the last 30 days, and the energy at an assumed constant power."""
+
+    hours_on: float
+    assumed_watts: float
+    estimated_kwh: float
+
+
+class History(_Model):
+    """Evenly spaced samples, oldest first. An interval without data has None in every reading."""
+
+    machine: str
+    step_seconds: int
+    samples: tuple[Sample, ...]
+    energy: Energy | None
+
+
+class Sparklines(_Model):
+    """The last hour in twelve means of five minutes each, oldest first."""
+
+    load: tuple[float | None, ...]
+    memory_percent: tuple[float | None, ...]
+    disk_percent: tuple[float | None, ...]
+    temperature_celsius: tuple[float | None, ...]
+
+
+class MachineHealth(_Model):
+    """One row of the fleet's overview."""
+
+    id: str
+    name: str
+    state: MachineState
+    address: str | None
+    labels: dict[str, str]
+    groups: tuple[str, ...]
+    health: Health
+    energy: Energy | None = None
+    sparklines: Sparklines | None = None
+
+
+class Delivery(_Model):
+    """Whether the `number`th of the notification URLs accepted a message. Never holds the URL."""
+
+    number: int
+    service: str
+    delivered: bool
+
+
+class NotificationSetup(_Model):
+    """The names of the services that get notifications, such as ntfy."""
+
+    services: tuple[str, ...]
+    delay_seconds: float

@@ -1,0 +1,130 @@
+"""Derive a machine's health from its previous health and one check. Pure."""
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+from fleet.health.models import Downtime, Energy, Health, HealthProblem, Readings, Status
+from fleet.settings import Settings
+
+WATTS_LABEL = "watts"
+# A full disk must drop this many points below the limit, or one near it would flap.
+_DISK_HYSTERESIS = 2
+# A check can take this much longer than the interval before its predecessor counts as stale.
+_SLOW_CHECK_SECONDS = 60
+
+
+@dataclass(frozen=True)
+class Check:
+    """One attempt to reach a machine. It answered unless there is an `error`."""
+
+    machine_id: str
+    at: datetime
+    readings: Readings | None = None
+    error: str | None = None
+
+
+def after_check(before: Health, check: Check, settings: Settings) -> Health:
+    """The machine's health after this check."""
+    answered = check.error is None
+    current = before.as_of(check.at)
+    failing_since = None
+    if not answered:
+        # Time during which nobody checked is no evidence of an outage.
+        earlier = before.failing_since if current is before else None
+        failing_since = min(earlier or check.at, check.at)
+    downtime = _remaining_downtime(before, check)
+    status: Status
+    if failing_since is None:
+        status = "online"
+    elif downtime:
+        status = "off"
+    else:
+        is_overdue = (check.at - failing_since).total_seconds() >= settings.offline_after
+        status = "offline" if is_overdue or before.status == "offline" else current.status
+    readings = _merged(before.readings, check)
+    return Health(
+        status=status,
+        since=before.since if status == before.status else failing_since or check.at,
+        last_seen=check.at if answered else before.last_seen,
+        failing_since=failing_since,
+        valid_until=check.at + timedelta(seconds=settings.health_every + _SLOW_CHECK_SECONDS),
+        detail=check.error or _missing_readings(readings),
+        readings=readings,
+        problems=tuple(_problems(status, readings, before, settings.disk_full_percent)),
+        downtime=downtime,
+        wake=before.wake,
+    )
+
+
+def seconds_on(before: Health, check: Check) -> float:
+    """How long the machine is known to have been on since it was last seen."""
+    if check.error or before.last_seen is None or before.as_of(check.at).status != "online":
+        return 0.0
+    return max(0.0, (check.at - before.last_seen).total_seconds())
+
+
+def energy(seconds: float | None, labels: Mapping[str, str], usual_watts: float) -> Energy | None:
+    """Estimate the energy used in `seconds` of running. None if that time is unknown."""
+    if seconds is None:
+        return None
+    label = labels.get(WATTS_LABEL, "")
+    watts = float(label) if label.replace(".", "", 1).isdecimal() else usual_watts
+    hours = seconds / 3600
+    return Energy(
+        hours_on=round(hours, 2), assumed_watts=watts, estimated_kwh=round(hours * watts / 1000, 3)
+    )
+
+
+def _remaining_downtime(before: Health, check: Check) -> Downtime | None:
+    planned = before.downtime
+    if planned is None:
+        return None
+    has_expired = check.at > planned.until
+    if check.error:
+        return None if has_expired and planned.kind == "reboot" else planned
+    uptime = check.readings.uptime_seconds if check.readings else None
+    if uptime is None:
+        is_back = before.status == "off"
+    else:  # one missed check before the shutdown must not end the plan
+        is_back = uptime < (check.at - planned.at).total_seconds()
+    return None if has_expired or is_back else planned
+
+
+def _merged(before: Readings, check: Check) -> Readings:
+    """The new readings. A failing disk stays failing while it sleeps or SMART is not reported."""
+    if check.readings is None:
+        return before
+    failing = {disk.device: disk for disk in before.smart or () if disk.health == "failing"}
+    if check.readings.smart is None:
+        smart = tuple(failing.values()) or None
+    else:
+        smart = tuple(
+            failing.get(disk.device, disk) if disk.health == "unknown" else disk
+            for disk in check.readings.smart
+        )
+    return check.readings.model_copy(update={"at": check.at, "smart": smart})
+
+
+def _missing_readings(readings: Readings) -> str | None:
+    if readings.load is not None:
+        return None
+    return "The node exporter does not answer. Run the playbook on this machine to install it."
+
+
+def _problems(
+    status: Status, readings: Readings, before: Health, limit: float
+) -> Iterator[HealthProblem]:
+    if status == "offline":
+        yield HealthProblem(kind="offline", text="offline")
+    full = {each.subject: each for each in before.problems if each.kind == "disk_full"}
+    if readings.filesystems is None:
+        yield from full.values()
+    for each in readings.filesystems or ():
+        if each.used_percent >= limit - (_DISK_HYSTERESIS if each.mount in full else 0):
+            text = f"filesystem {each.mount} is {each.used_percent:.0f}% full"
+            yield HealthProblem(kind="disk_full", subject=each.mount, text=text)
+    for disk in readings.smart or ():
+        if disk.health == "failing":
+            text = f"disk {disk.device} is failing (SMART)"
+            yield HealthProblem(kind="disk_failing", subject=disk.device, text=text)

@@ -1,0 +1,53 @@
+"""Alerts in the registry, so that a restart neither repeats nor loses a notification."""
+
+from collections.abc import Iterable
+from dataclasses import asdict
+from datetime import datetime, timedelta
+
+from sqlalchemy import delete, select, update
+from sqlalchemy.orm import Session
+
+from fleet import todo
+from fleet.health.alerts import APPROVAL, Alert
+from fleet.registry.tables import AlertRow
+
+
+def listing(session: Session) -> list[Alert]:
+    """All alerts, by machine."""
+    query = select(AlertRow.__table__).order_by(AlertRow.machine, AlertRow.topic)
+    return [Alert(**row) for row in session.execute(query).mappings()]
+
+
+def store(session: Session, before: Iterable[Alert], after: Iterable[Alert]) -> None:
+    """Write the difference between two lists of alerts."""
+    old, new = set(before), set(after)
+    for alert in old - new:
+        session.execute(delete(AlertRow).filter_by(topic=alert.topic, machine=alert.machine))
+    session.add_all(AlertRow(**asdict(alert)) for alert in new - old)
+
+
+def mark_sent(session: Session, sent: Iterable[Alert]) -> None:
+    """Record that people were told of these alerts, or of their end."""
+    for alert in sent:
+        row = update(AlertRow).filter_by(topic=alert.topic, machine=alert.machine)
+        session.execute(row.values(notified=alert.closed_at is None))
+
+
+def open_approval(
+    session: Session, approval_id: str, title: str, *, now: datetime, seconds: float
+) -> None:
+    """Record that an approval waits for at most `seconds`. Repeating the call changes nothing."""
+    alert = Alert(
+        topic=APPROVAL + approval_id,
+        machine=todo.SEVERAL,
+        text=f"Approval waiting: {title}",
+        opened_at=now,
+        expires_at=now + timedelta(seconds=seconds),
+    )
+    if session.get(AlertRow, alert.key) is None:
+        store(session, (), [alert])
+
+
+def close_approval(session: Session, approval_id: str) -> None:
+    """Forget an approval that was decided."""
+    session.execute(delete(AlertRow).filter_by(topic=APPROVAL + approval_id))

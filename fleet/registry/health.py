@@ -1,0 +1,143 @@
+"""Health, planned downtime and remembered packages in the registry.
+
+Functions that take a machine's name or id raise UnknownMachine.
+"""
+
+from collections.abc import Iterable, Sequence
+from datetime import datetime, timedelta
+
+from sqlalchemy import select, update
+from sqlalchemy.orm import Session
+
+from fleet.configuration import choices
+from fleet.errors import InvalidRequest
+from fleet.health import rules
+from fleet.health.models import Downtime, DowntimeKind, Health, MachineHealth, Wake
+from fleet.health.rules import Check
+from fleet.registry import events, health_history, machines
+from fleet.registry.tables import MachineRow
+from fleet.settings import Settings
+from fleet.states import UNMONITORED_STATES
+
+# A machine that a flow saw waking counts as online for this long without a check.
+_WAKE_VALID = timedelta(minutes=1)
+
+
+def record_checks(session: Session, checks: Sequence[Check], settings: Settings) -> None:
+    """Update health, history and timelines with these checks, which are in order of time."""
+    query = select(MachineRow.id, MachineRow.name, MachineRow.stored_health).where(
+        MachineRow.id.in_({check.machine_id for check in checks}),
+        MachineRow.state.not_in(UNMONITORED_STATES),
+    )
+    rows = session.execute(query).all()
+    names = {row.id: row.name for row in rows}
+    healths = {row.id: row.stored_health or Health() for row in rows}
+    samples = []
+    for check in checks:
+        if (before := healths.get(check.machine_id)) is None:
+            continue
+        after = healths[check.machine_id] = rules.after_check(before, check, settings)
+        samples.append((check, rules.seconds_on(before, check)))
+        if after.status != before.status and {before.status, after.status} & {"offline", "off"}:
+            status = "off on purpose" if after.status == "off" else after.status
+            events.record(
+                session,
+                at=check.at,
+                kind=after.status,
+                message=f"{names[check.machine_id]} is {status}",
+                machine_id=check.machine_id,
+            )
+    if samples:
+        changes = [{"id": key, "stored_health": health} for key, health in healths.items()]
+        session.execute(update(MachineRow), changes)
+        health_history.add(session, samples)
+
+
+def overview(
+    session: Session, settings: Settings, *, now: datetime, sparklines: bool = False
+) -> list[MachineHealth]:
+    """Health and energy of all machines that are not retired, by name."""
+    seconds = health_history.seconds_on(session, now)
+    lines = health_history.sparklines(session, now) if sparklines else {}
+    return [
+        MachineHealth(
+            id=machine.id,
+            name=machine.name,
+            state=machine.state,
+            address=machine.address,
+            labels=machine.labels,
+            groups=machine.groups,
+            health=machine.health,
+            energy=rules.energy(seconds.get(machine.id), machine.labels, settings.machine_watts),
+            sparklines=lines.get(machine.id),
+        )
+        for machine in machines.listing(session)
+    ]
+
+
+def plan_downtime(
+    session: Session,
+    reference: str,
+    kind: DowntimeKind,
+    *,
+    by: str,
+    now: datetime,
+    seconds: float = 900,
+) -> None:
+    """Announce that the machine goes down, so that it counts as off on purpose.
+
+    A reboot may take `seconds`. A power-off must begin within them, and lasts until it is back.
+    """
+    downtime = Downtime(kind=kind, by=by, at=now, until=now + timedelta(seconds=seconds))
+    _change(machines.locked(session, reference), downtime=downtime)
+
+
+def end_downtime(session: Session, reference: str, *, now: datetime) -> None:
+    """Expect the machine to answer again from `now` on."""
+    row = machines.locked(session, reference)
+    _change(row, downtime=None, failing_since=row.health.failing_since and now)
+
+
+def record_wake(
+    session: Session,
+    reference: str,
+    *,
+    succeeded: bool,
+    now: datetime,
+    seconds: float | None = None,
+) -> None:
+    """Remember whether the machine woke up. If it did, it is online."""
+    row = machines.locked(session, reference)
+    _change(row, wake=Wake(at=now, succeeded=succeeded, seconds=seconds))
+    if succeeded:
+        _change(
+            row,
+            status="online",
+            since=now,
+            last_seen=now,
+            failing_since=None,
+            valid_until=now + _WAKE_VALID,
+            detail=None,
+            downtime=None,
+            problems=tuple(each for each in row.health.problems if each.kind != "offline"),
+        )
+
+
+def remember_packages(session: Session, reference: str, names: Iterable[str]) -> None:
+    """Have the role `common` keep these packages installed. Raises InvalidRequest."""
+    try:
+        checked = choices.packages(tuple(names))
+    except ValueError as error:
+        raise InvalidRequest(f"Packages {error}") from None
+    row = machines.locked(session, reference)
+    row.packages = sorted({*row.packages, *checked})
+
+
+def forget_packages(session: Session, reference: str, names: Iterable[str]) -> None:
+    """Undo `remember_packages`."""
+    row = machines.locked(session, reference)
+    row.packages = sorted(set(row.packages) - set(names))
+
+
+def _change(row: MachineRow, **changes: object) -> None:
+    row.stored_health = (row.stored_health or Health()).model_copy(update=changes)

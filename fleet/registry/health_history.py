@@ -1,0 +1,117 @@
+"""Downsampled history: each check is added to one interval of each resolution.
+
+Intervals hold sums and counts, so that a missing reading does not lower a mean.
+"""
+
+from collections import defaultdict
+from collections.abc import Sequence
+from datetime import UTC, datetime
+
+from sqlalchemy import ColumnElement, delete, func, select, text
+from sqlalchemy.orm import Session
+
+from fleet.health import rules
+from fleet.health.models import History, Sample, Sparklines
+from fleet.models import Machine
+from fleet.registry.tables import HEALTH_SAMPLES, SAMPLED
+
+MAX_HOURS = 30 * 24
+RESOLUTIONS = {300: 24, 3600: 7 * 24, 21_600: MAX_HOURS}
+"""For each interval in seconds, how many hours are kept: 576 rows per machine in all."""
+_SPARKLINE_HOURS = 1
+
+_COLUMN = HEALTH_SAMPLES.c
+_SUMS = [column.name for column in _COLUMN if not column.primary_key]
+# SQLite and PostgreSQL share this syntax; SQLAlchemy has it only per dialect.
+_UPSERT = text(
+    f"INSERT INTO health_samples ({', '.join(_COLUMN.keys())}) "  # noqa: S608 - our column names
+    f"VALUES ({', '.join(f':{column.name}' for column in _COLUMN)}) "
+    "ON CONFLICT (step, start, machine_id) DO UPDATE SET "
+    + ", ".join(f"{name} = health_samples.{name} + excluded.{name}" for name in _SUMS)
+)
+
+
+def add(session: Session, checks: Sequence[tuple[rules.Check, float]]) -> None:
+    """Add checks, each with the seconds that the machine was on, and drop expired intervals."""
+    rows = []
+    for check, seconds in checks:
+        row = {"machine_id": check.machine_id, "seconds_on": seconds}
+        for name in SAMPLED:
+            value = not check.error if name == "online" else getattr(check.readings, name, None)
+            row |= {f"{name}_sum": float(value or 0), f"{name}_count": int(value is not None)}
+        rows += [row | {"step": step, "start": _start(check.at, step)} for step in RESOLUTIONS]
+    session.execute(_UPSERT, rows)
+    now = max(check.at for check, _ in checks)
+    for step, hours in RESOLUTIONS.items():
+        oldest = _starts(now, step, hours)[0]
+        session.execute(delete(HEALTH_SAMPLES).where(_COLUMN.step == step, _COLUMN.start < oldest))
+
+
+def history(
+    session: Session, machine: Machine, *, hours: int, now: datetime, watts: float
+) -> History:
+    """The machine's last `hours`, at most MAX_HOURS, in the finest resolution that has them."""
+    step = min(step for step, kept in RESOLUTIONS.items() if kept >= hours)
+    starts = _starts(now, step, hours)
+    query = select(_COLUMN.start, *map(_mean, SAMPLED)).where(_of_machine(starts, machine.id))
+    found = {
+        start: dict(zip(SAMPLED, map(_rounded, means), strict=True))
+        for start, *means in session.execute(query)
+    }
+    month = _of_machine(_starts(now, max(RESOLUTIONS), MAX_HOURS), machine.id)
+    seconds = session.scalar(select(func.sum(_COLUMN.seconds_on)).where(month))
+    return History(
+        machine=machine.name,
+        step_seconds=step,
+        samples=tuple(
+            Sample(at=datetime.fromtimestamp(start, UTC), **found.get(start, {}))
+            for start in starts
+        ),
+        energy=rules.energy(seconds, machine.labels, watts),
+    )
+
+
+def sparklines(session: Session, now: datetime) -> dict[str, Sparklines]:
+    """The last hour of each machine that has any data in it, by machine id."""
+    starts, names = _starts(now, min(RESOLUTIONS), _SPARKLINE_HOURS), list(Sparklines.model_fields)
+    query = select(_COLUMN.machine_id, _COLUMN.start, *map(_mean, names)).where(_within(starts))
+    lines: dict[str, dict[str, list[float | None]]]
+    lines = defaultdict(lambda: {name: [None] * len(starts) for name in names})
+    for machine_id, start, *means in session.execute(query):
+        for name, mean in zip(names, means, strict=True):
+            lines[machine_id][name][starts.index(start)] = _rounded(mean)
+    return {machine_id: Sparklines.model_validate(each) for machine_id, each in lines.items()}
+
+
+def seconds_on(session: Session, now: datetime) -> dict[str, float]:
+    """How long each machine was seen online in the last 30 days, by machine id."""
+    month = _within(_starts(now, max(RESOLUTIONS), MAX_HOURS))
+    query = select(_COLUMN.machine_id, func.sum(_COLUMN.seconds_on)).where(month)
+    return {row[0]: row[1] for row in session.execute(query.group_by(_COLUMN.machine_id))}
+
+
+def _start(at: datetime, step: int) -> int:
+    return int(at.timestamp()) // step * step
+
+
+def _starts(now: datetime, step: int, hours: int) -> range:
+    end = _start(now, step) + step
+    return range(end - hours * 3600 // step * step, end, step)
+
+
+def _within(starts: range) -> ColumnElement[bool]:
+    return (_COLUMN.step == starts.step) & _COLUMN.start.between(starts[0], starts[-1])
+
+
+def _of_machine(starts: range, machine_id: str) -> ColumnElement[bool]:
+    # Listing the starts makes each row a primary key lookup, so no second index is needed.
+    is_wanted = (_COLUMN.step == starts.step) & _COLUMN.start.in_(starts)
+    return is_wanted & (_COLUMN.machine_id == machine_id)
+
+
+def _mean(name: str) -> ColumnElement[float]:
+    return _COLUMN[f"{name}_sum"] / func.nullif(_COLUMN[f"{name}_count"], 0)
+
+
+def _rounded(mean: float | None) -> float | None:
+    return None if mean is None else round(mean, 2)

@@ -1,0 +1,91 @@
+"""API routes for the machines' health and for notifications."""
+
+from typing import Annotated
+
+from fastapi import APIRouter, Path, Query
+from pydantic import BaseModel, ConfigDict, Field
+
+from fleet.health.models import Delivery, History, MachineHealth, NotificationSetup
+from fleet.redaction import Redactor
+from fleet.registry import alerts, health, health_history, machines
+from fleet.remote_text import sanitize
+from netboot.api.access import ForOperators
+from netboot.api.problems import documented
+from netboot.monitor import delivery
+from netboot.services import MachineReference, Use, utc_now
+
+router = APIRouter(prefix="/api/v1", tags=["monitoring"], dependencies=[ForOperators])
+
+_ALWAYS = (401, 408, 413, 422, 429, 500)
+_MAX_TITLE = 200
+
+ApprovalId = Annotated[
+    str, Path(pattern=r"^[A-Za-z0-9_-]{1,64}$", description="The agent's id of the approval.")
+]
+
+
+class WaitingApproval(BaseModel):
+    """What is to be approved, and in how many seconds the request expires."""
+
+    model_config = ConfigDict(
+        extra="forbid",
+        strict=True,
+        json_schema_extra={"examples": [{"title": "Reboot node-3", "seconds": 900}]},
+    )
+
+    title: str
+    seconds: float = Field(ge=0, le=366 * 86_400)
+
+
+@router.get("/health", responses=documented(*_ALWAYS))
+def fleet_health(services: Use, sparklines: bool = False) -> list[MachineHealth]:
+    """The health of all machines, sorted by name. `sparklines=true` adds the last hour."""
+    with services.registry.read() as session:
+        return health.overview(session, services.settings, now=utc_now(), sparklines=sparklines)
+
+
+@router.get("/machines/{machine}/history", responses=documented(404, *_ALWAYS))
+def show_history(
+    machine: MachineReference,
+    services: Use,
+    hours: Annotated[int, Query(ge=1, le=health_history.MAX_HOURS)] = 24,
+) -> History:
+    """A machine's mean readings: per 5 minutes for a day, per hour for a week, else per 6 hours."""
+    watts = services.settings.machine_watts
+    with services.registry.read() as session:
+        found = machines.get(session, machine)
+        return health_history.history(session, found, hours=hours, now=utc_now(), watts=watts)
+
+
+@router.get("/notifications", responses=documented(*_ALWAYS))
+def show_notifications(services: Use) -> NotificationSetup:
+    """The services that get notifications, without their URLs."""
+    settings = services.settings
+    return NotificationSetup(
+        services=delivery.services(settings), delay_seconds=settings.notify_delay
+    )
+
+
+@router.post("/notifications/test", responses=documented(*_ALWAYS))
+def send_test_notification(services: Use) -> list[Delivery]:
+    """Send a test message to each configured URL."""
+    return delivery.send_test(services.settings)
+
+
+@router.put(
+    "/notifications/approvals/{approval}", status_code=204, responses=documented(400, 404, *_ALWAYS)
+)
+def report_approval(approval: ApprovalId, body: WaitingApproval, services: Use) -> None:
+    """Report a waiting approval. It is notified if it still waits after MUSTER_NOTIFY_DELAY."""
+    title = sanitize(Redactor()(body.title), _MAX_TITLE)
+    with services.registry.write() as session:
+        alerts.open_approval(session, approval, title, now=utc_now(), seconds=body.seconds)
+
+
+@router.delete(
+    "/notifications/approvals/{approval}", status_code=204, responses=documented(404, *_ALWAYS)
+)
+def settle_approval(approval: ApprovalId, services: Use) -> None:
+    """Report that an approval no longer waits."""
+    with services.registry.write() as session:
+        alerts.close_approval(session, approval)

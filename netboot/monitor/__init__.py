@@ -1,0 +1,1 @@
+"""Health checks and notifications. Both run as threads of the API process."""

@@ -1,0 +1,110 @@
+"""Check all machines at intervals, and record the results in the registry."""
+
+import asyncio
+import logging
+import threading
+import time
+
+from fleet.health.rules import Check
+from fleet.host.ssh_options import known_hosts_path
+from fleet.models import Machine
+from fleet.registry import health, machines
+from fleet.registry.database import Registry
+from fleet.settings import Settings
+from netboot.monitor.probe import Probe
+
+logger = logging.getLogger(__name__)
+
+_MAX_LOGINS = 64
+# The share of the interval for which a round waits. Slower checks count in a later round.
+_ROUND_SHARE = 0.9
+
+
+class Collector:
+    """A thread that checks every machine once in `settings.health_every` seconds."""
+
+    def __init__(self, settings: Settings, registry: Registry, probe: type[Probe] = Probe) -> None:
+        self._settings = settings
+        self._registry = registry
+        self._new_probe = probe
+        self._logins = asyncio.Semaphore(_MAX_LOGINS)
+        self._probes: dict[object, Probe] = {}
+        self._running: dict[object, asyncio.Task[Check]] = {}
+        self._stopping = threading.Event()
+        self._thread = threading.Thread(
+            target=lambda: asyncio.run(self._run()), name="collector", daemon=True
+        )
+
+    def start(self) -> None:
+        if self._settings.health_every:
+            self._thread.start()
+
+    def stop(self, timeout: float = 20.0) -> None:
+        self._stopping.set()
+        if self._thread.is_alive():
+            self._thread.join(timeout)
+
+    async def collect(self) -> None:
+        """Run one round of checks."""
+        with self._registry.read() as session:
+            fleet = {_identity(each): each for each in machines.listing(session)}
+        for key in self._probes.keys() - fleet.keys():
+            self._drop(key)
+        for key, machine in fleet.items():
+            if key not in self._probes and self._is_monitored(machine):
+                self._probes[key] = self._new_probe(self._settings, machine, self._logins)
+        self._record()
+        for key in self._probes.keys() - self._running.keys():
+            self._running[key] = asyncio.create_task(self._probes[key].check())
+        if self._running:
+            timeout = self._settings.health_every * _ROUND_SHARE
+            await asyncio.wait(self._running.values(), timeout=timeout)
+        self._record()
+
+    def close(self) -> None:
+        """End all connections. Call it on the event loop of `collect`."""
+        for key in list(self._probes):
+            self._drop(key)
+
+    async def _run(self) -> None:
+        rounds = asyncio.create_task(self._repeat())
+        await asyncio.to_thread(self._stopping.wait)
+        rounds.cancel()
+        self.close()
+
+    async def _repeat(self) -> None:
+        while True:
+            next_round = time.monotonic() + self._settings.health_every
+            try:
+                await self.collect()
+            except Exception:
+                logger.exception("the health checks failed and will be retried")
+            await asyncio.sleep(next_round - time.monotonic())
+
+    def _record(self) -> None:
+        checks = []
+        for key in [key for key, task in self._running.items() if task.done()]:
+            task = self._running.pop(key)
+            if error := task.exception():
+                # A fault of this computer, such as no free descriptor, is no outage.
+                logger.error("a health check could not run: %r", error)
+                self._drop(key)
+            else:
+                checks.append(task.result())
+        if checks:
+            with self._registry.write() as session:
+                health.record_checks(session, checks, self._settings)
+
+    def _drop(self, key: object) -> None:
+        if task := self._running.pop(key, None):
+            task.cancel()
+        self._probes.pop(key).close()
+
+    def _is_monitored(self, machine: Machine) -> bool:
+        was_configured = machine.can_be_managed and machine.ready_at is not None
+        return was_configured and known_hosts_path(self._settings, machine).exists()
+
+
+def _identity(machine: Machine) -> object:
+    """Changes when the machine needs a new connection: with its name, address or state."""
+    return machine.id, machine.updated_at, machine.ssh_host_keys

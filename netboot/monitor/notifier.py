@@ -1,0 +1,85 @@
+"""Keep alerts and their entries in TODO.md up to date, and send the messages that are due."""
+
+import logging
+import threading
+from datetime import UTC, datetime, timedelta
+
+from fleet import todo
+from fleet.health import alerts
+from fleet.redaction import Redactor
+from fleet.registry import alerts as stored
+from fleet.registry import machines
+from fleet.registry.database import Registry
+from fleet.settings import Settings
+from netboot.monitor import delivery
+
+logger = logging.getLogger(__name__)
+
+_EVERY_SECONDS = 10.0
+_RETRY_AFTER = timedelta(minutes=1)
+
+
+class Notifier:
+    """A thread of its own, so that a slow mail server does not delay the health checks."""
+
+    def __init__(self, settings: Settings, registry: Registry) -> None:
+        self._settings = settings
+        self._registry = registry
+        self._timing = alerts.Timing(
+            delay=timedelta(seconds=settings.notify_delay),
+            recovery=timedelta(seconds=settings.notify_recovery_delay),
+        )
+        self._failed_at: datetime | None = None
+        self._stopping = threading.Event()
+        self._thread = threading.Thread(target=self._run, name="notifier", daemon=True)
+
+    def start(self) -> None:
+        self._thread.start()
+
+    def stop(self, timeout: float = 20.0) -> None:
+        self._stopping.set()
+        self._thread.join(timeout)
+
+    def notify(self, now: datetime) -> None:
+        """Run once."""
+        entries = todo.read(self._settings.todo_file)
+        with self._registry.read() as session:
+            fleet = machines.listing(session)
+        with self._registry.write() as session:
+            known = stored.listing(session)
+            present = alerts.conditions(fleet, entries, known)
+            current = list(alerts.advance(known, present, now, self._timing))
+            stored.store(session, known, current)
+        try:
+            findings = list(alerts.todo_entries(current, now, self._timing))
+            todo.note(self._settings.todo_file, alerts.HEALTH, findings, now)
+        except OSError as error:
+            logger.warning("cannot update TODO.md: %s", error)
+        is_paused = self._failed_at and abs(now - self._failed_at) < _RETRY_AFTER
+        if not is_paused and (due := alerts.due(current, now, self._timing)):
+            self._send(due, now)
+
+    def _send(self, due: list[alerts.Alert], now: datetime) -> None:
+        title, body = alerts.message(due)
+        is_warning = any(alert.closed_at is None for alert in due)
+        results = delivery.send(self._settings, title, Redactor()(body), is_warning=is_warning)
+        for each in results:
+            if not each.delivered:
+                logger.warning(
+                    "notification URL %d (%s) failed; check it with `muster notify test`",
+                    each.number,
+                    each.service,
+                )
+        if any(each.delivered for each in results):
+            with self._registry.write() as session:
+                stored.mark_sent(session, due)
+        else:
+            self._failed_at = now
+
+    def _run(self) -> None:
+        every = min(self._settings.health_every or _EVERY_SECONDS, _EVERY_SECONDS)
+        while not self._stopping.wait(every):
+            try:
+                self.notify(datetime.now(UTC))
+            except Exception:
+                logger.exception("the notifier failed and will retry")

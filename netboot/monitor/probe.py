@@ -1,0 +1,113 @@
+"""Check one machine over a lasting SSH connection.
+
+The pinned host key proves whose readings these are, and the machine needs no further port. A new
+login for each check would cost an old PC more than the check, and fill its journal.
+"""
+
+import asyncio
+import shlex
+import socket
+import subprocess
+import time
+from datetime import UTC, datetime
+from pathlib import Path
+
+from fleet.errors import MusterError, Unreachable
+from fleet.health.exporter import parse_readings
+from fleet.health.rules import Check
+from fleet.host.ssh_options import connection_error, ssh_command, unreachable
+from fleet.models import Machine
+from fleet.redaction import Redactor
+from fleet.remote_text import sanitize
+from fleet.settings import Settings
+
+SCRIPT = Path(__file__).with_suffix(".sh")
+CHECKS_PER_READING = 6
+_END = b"\n# muster: end\n"
+_MAX_ANSWER = 4 << 20
+_MAX_ERROR = 600
+_ANSWER_SECONDS = 8.0
+# Frequent refused logins would make sshd or fail2ban block the control node.
+_REFUSED_PAUSE_SECONDS = 300.0
+
+
+class Probe:
+    """The connection to one machine. `logins` limits how many probes connect at once."""
+
+    def __init__(self, settings: Settings, machine: Machine, logins: asyncio.Semaphore) -> None:
+        self._settings = settings
+        self._machine = machine
+        self._logins = logins
+        self._process: subprocess.Popen[bytes] | None = None
+        self._streams: tuple[asyncio.StreamReader, asyncio.StreamWriter] | None = None
+        self._checks = 0
+        self._error = ""
+        self._paused_until = 0.0
+
+    def command(self) -> list[str]:
+        """The command that runs probe.sh on the machine."""
+        remote = shlex.join(["exec", "sh", "-c", SCRIPT.read_text(encoding="utf-8")])
+        return [*ssh_command(self._settings, self._machine), remote]
+
+    async def check(self) -> Check:
+        """Find out whether the machine answers. Every sixth check also fetches its readings."""
+        if time.monotonic() >= self._paused_until:
+            try:
+                if self._streams:
+                    return await self._ask(*self._streams, _ANSWER_SECONDS)
+                async with self._logins:
+                    self._streams = await self._connect()
+                    timeout = self._settings.connect_timeout + _ANSWER_SECONDS
+                    return await self._ask(*self._streams, timeout)
+            except MusterError as error:
+                self.close()
+                self._error = sanitize(Redactor()(error.detail), _MAX_ERROR)
+                if not isinstance(error, Unreachable):
+                    self._error += f" {error.remedy}"
+                    self._paused_until = time.monotonic() + _REFUSED_PAUSE_SECONDS
+        return Check(self._machine.id, datetime.now(UTC), error=self._error)
+
+    def close(self) -> None:
+        """End the connection. The next check opens a new one."""
+        if self._streams:
+            self._streams[1].close()
+        if self._process:
+            self._process.terminate()  # unlike SIGKILL, this lets ssh end its ProxyCommand
+            try:
+                self._process.wait(1)
+            except subprocess.TimeoutExpired:
+                self._process.kill()
+                self._process.wait()
+        self._process, self._streams, self._checks = None, None, 0
+
+    async def _connect(self) -> tuple[asyncio.StreamReader, asyncio.StreamWriter]:
+        command = await asyncio.to_thread(self.command)
+        # One descriptor per machine; asyncio's subprocesses take three and a thread.
+        ours, theirs = socket.socketpair()
+        with ours, theirs:
+            end = theirs.fileno()
+            self._process = subprocess.Popen(command, stdin=end, stdout=end, stderr=end)
+            return await asyncio.open_connection(sock=ours.dup(), limit=_MAX_ANSWER)
+
+    async def _ask(
+        self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter, timeout: float
+    ) -> Check:
+        wants_readings = self._checks % CHECKS_PER_READING == 0
+        try:
+            async with asyncio.timeout(timeout):
+                if not self._checks:
+                    # Wait for the greeting: unread input would reset the socket if ssh fails,
+                    # and its error message would be lost.
+                    await reader.readuntil(_END)
+                writer.write(b"readings\n" if wants_readings else b"ping\n")
+                answer = await reader.readuntil(_END)
+        except asyncio.IncompleteReadError as error:
+            output = error.partial.decode(errors="replace") or "the connection was closed"
+            raise connection_error(self._machine, output) from None
+        except asyncio.LimitOverrunError:
+            raise unreachable(self._machine, f"its metrics exceed {_MAX_ANSWER >> 20} MB") from None
+        except OSError as error:
+            raise unreachable(self._machine, error.strerror or "timed out") from None
+        self._checks += 1
+        readings = parse_readings(answer.decode(errors="replace")) if wants_readings else None
+        return Check(self._machine.id, datetime.now(UTC), readings)

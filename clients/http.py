@@ -49,8 +49,8 @@ class Client:
             return into.validate_json(answer.content)
         except ValidationError as error:
             raise ServiceUnreachable(
-                f"The response from {self.http.base_url} is not one of {self.name}. "
-                "Another program may use this port."
+                f"The response from {self.http.base_url} did not come from {self.name}. Another "
+                f"program may use this port."
             ) from error
 
     def fetch(self, method: str, path: str, **more: Any) -> Steps[httpx.Response]:

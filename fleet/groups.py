@@ -48,7 +48,7 @@ def parse_changes(texts: Sequence[str]) -> dict[str, str | None]:
         key = key.removesuffix("-") if removed else key
         if not _KEY.fullmatch(key) or (equals and not _VALUE.fullmatch(value)):
             raise InvalidRequest(
-                f"{text[:80]!r} is no label.",
+                f"{text[:80]!r} is not a valid label.",
                 remedy="Write KEY or KEY=VALUE in a-z, 0-9 and _, such as server or rack=attic; "
                 "KEY- removes a label.",
             )
@@ -72,7 +72,7 @@ def changed(
         group = None if value is None else group_of(key, value)
         if group in RESERVED_NAMES:
             raise InvalidRequest(
-                f"{group!r} is a group of Ansible's or of the inventory itself.",
+                f"{group!r} is a reserved group name of Ansible or of the inventory.",
                 remedy="Take another label.",
             )
         if group in machines:

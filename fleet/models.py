@@ -91,9 +91,11 @@ class DiskSelector(Frozen):
     def _fits(self) -> Self:
         if self.by == "smallest":
             if self.value:
-                raise ValueError("the smallest disk has no further name")
+                raise ValueError("selecting the smallest disk takes no value")
         elif not _DISK_VALUE.fullmatch(self.value):
-            raise ValueError("letters, digits, inner blanks and . _ : + = @ # - name a disk")
+            raise ValueError(
+                "a disk's name may contain only letters, digits, inner spaces and . _ : + = @ # -"
+            )
         return self
 
     @property

@@ -38,7 +38,7 @@ def bootstrap_agent() -> str:
     here = own_member(servers.members(run.records.fleet()))
     if here is None:
         raise InvalidRequest(
-            "This computer is no control node that belongs to its own cluster.",
+            "This computer is not a control node, or not a member of its own cluster.",
             remedy="On a control node: muster cluster create",
         )
     with machines_held(run, [here], log):

@@ -108,7 +108,7 @@ def place_on(
         create_markdown_artifact(digest_of(plan.assignments), key=DIGEST_ARTIFACT)
         return "Nothing was changed."
     if not plan.machines:
-        raise InvalidRequest("No machine of the cluster can bear a language model.")
+        raise InvalidRequest("No language model fits on any machine of the cluster.")
     able = [machine for machine in machines if machine.name in plan.machines]
     _bring(run, able, plan, wish, log)
     return run_step("deploy and wait until healthy", lambda: serve(run, plan, log))

@@ -130,7 +130,7 @@ def nspawn_command(spec: LaunchSpec) -> list[str]:
 def _mount_clone(spec: LaunchSpec) -> None:
     libc = ctypes.CDLL(None, use_errno=True)
     if libc.unshare(_CLONE_NEWNS) != 0 or libc.mount(None, b"/", None, _MS_REC_SLAVE, None) != 0:
-        raise OSError(ctypes.get_errno(), "no mount namespace of its own")
+        raise OSError(ctypes.get_errno(), "cannot create a private mount namespace")
     for folder in (spec.root, spec.upper, spec.work):
         folder.mkdir(parents=True, exist_ok=True)
     # Relative paths, because a comma or colon in the home's path would split the options.

@@ -296,7 +296,7 @@ def _parsed(path: Path, where: str, template: str) -> Sentence:
     try:
         return parse_sentence(_plain(template))
     except (ParseError, HassilError, AssertionError) as error:
-        raise _wrong(path, where, f"{template!r} is no template: {error}") from error
+        raise _wrong(path, where, f"{template!r} is not a valid template: {error}") from error
 
 
 def _parts(
@@ -315,7 +315,7 @@ def _parts(
     elif isinstance(expression, RuleReference):
         rule = rules.get(expression.rule_name)
         if rule is None or depth > _DEEPEST:
-            raise _wrong(path, intent, f"<{expression.rule_name}> is no rule, or one of itself")
+            raise _wrong(path, intent, f"<{expression.rule_name}> is an unknown or recursive rule")
         yield from _parts(path, intent, rule.expression, rules, depth + 1)
 
 

@@ -80,7 +80,9 @@ class EventReader:
         elif line.startswith(b"event:"):
             self._is_error = line[6:].strip() == b"error"
         elif _FIELD.match(line) is None:
-            raise MalformedStream(f"a line that is no server-sent event: {_excerpt(_text(line))}")
+            raise MalformedStream(
+                f"a line that is not a server-sent event: {_excerpt(_text(line))}"
+            )
 
     def _event(self) -> Iterator[str]:
         data, self._data = _text(b"\n".join(self._data)).strip(), []
@@ -112,7 +114,7 @@ class Answerer:
         for form in (lambda: value, lambda: dialects.essentials(value)):
             with suppress(ValidationError):
                 return ChatCompletionChunk.model_validate(form())
-        raise MalformedStream(f"a chunk of another form: {_excerpt(data)}")
+        raise MalformedStream(f"an invalid chunk: {_excerpt(data)}")
 
     def text(self, content: str, *, model: str) -> ChatCompletionChunk:
         """Build a text chunk."""
@@ -228,7 +230,7 @@ def _text(data: bytes) -> str:
     try:
         return data.decode("utf-8")
     except UnicodeDecodeError as error:
-        raise MalformedStream("bytes that are no UTF-8") from error
+        raise MalformedStream("invalid UTF-8") from error
 
 
 def _excerpt(text: str) -> str:

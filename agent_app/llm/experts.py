@@ -111,9 +111,9 @@ def tidy_url(url: str) -> str:
     if parts.scheme not in {"http", "https"} or not parts.hostname:
         raise ValueError(f"{url!r} is not a URL that begins with http:// or https://")
     if re.search(r"\s", url):
-        raise ValueError(f"{url!r} has a blank within it")
+        raise ValueError(f"{url!r} contains a space")
     if parts.username or parts.password or parts.query or parts.fragment:
-        raise ValueError("a URL with a key, a query or a fragment is not understood")
+        raise ValueError("the URL must not contain credentials, a query or a fragment")
     given = _OLLAMA.sub("", parts.path.rstrip("/"))
     if parts.port == _OLLAMA_PORT:  # raises ValueError when it is no number
         given = given.removesuffix("/api")
@@ -159,7 +159,7 @@ def _options(items: Sequence[str]) -> dict[str, object]:
     words = [item.lower() for item in items if "=" not in item]
     strange = next((word for word in words if not is_domain(word)), None)
     if strange is not None:
-        raise ValueError(f"{strange!r} is no domain: letters, digits, `_` and `-`")
+        raise ValueError(f"{strange!r} is not a valid domain: use letters, digits, `_` and `-`")
     options: dict[str, object] = {}
     for key, _, value in (item.partition("=") for item in items if "=" in item):
         name = key.strip().lower()
@@ -185,6 +185,6 @@ def _reason(error: ValueError) -> str:
 
 def _misfit(reason: str) -> SetupFailed:
     return SetupFailed(
-        f"MUSTER_EXPERTS cannot be understood: {reason}.",
+        f"MUSTER_EXPERTS is invalid: {reason}.",
         remedy="Write it as name=url;domain, for example coder=http://10.0.0.6:8080/v1;coder.",
     )

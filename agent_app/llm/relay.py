@@ -125,7 +125,7 @@ class Upstream:
                 self._ahead.append(chunk)
             if is_token(chunk):
                 return
-        raise ExpertFailed(Fault.GARBAGE, f"{_PREAMBLE} chunks that say nothing")
+        raise ExpertFailed(Fault.GARBAGE, f"{_PREAMBLE} empty chunks")
 
     def _fallback(self, body: Mapping[str, Any], error: ExpertFailed) -> Mapping[str, Any] | None:
         """A fallback for a rejected request; None if the request was not the cause."""

@@ -69,7 +69,7 @@ def _typed(value: Any, schema: Mapping[str, Any]) -> Any:
 def _json(text: str) -> Any:
     value, end = json.JSONDecoder(strict=False).raw_decode(text)
     if not _BEHIND.fullmatch(text, end):
-        raise ValueError("there is more behind the value")
+        raise ValueError("extra data after the JSON value")
     return value
 
 

@@ -164,10 +164,10 @@ def _parse(
     """Return the file's content. Raises ValueError if it is corrupt."""
     start = len(_MAGIC) + _LENGTH.size
     if len(data) < start + _CRC.size or not data.startswith(_MAGIC):
-        raise ValueError("it does not begin as an index")
+        raise ValueError("invalid file signature")
     view = memoryview(data)
     if zlib.crc32(view[: -_CRC.size]) != _CRC.unpack(view[-_CRC.size :])[0]:
-        raise ValueError("its checksum does not fit")
+        raise ValueError("checksum mismatch")
     (length,) = _LENGTH.unpack_from(data, len(_MAGIC))
     if length > _LONGEST_HEADER:
         raise ValueError("its header is too long")
@@ -175,10 +175,10 @@ def _parse(
     count, dimension = header.state.count, header.state.dimension
     body = view[start + length : -_CRC.size]
     if len(body) != count * (8 + 4 + 4 * dimension):
-        raise ValueError("its length does not fit its header")
+        raise ValueError("the file's length does not match its header")
     ids = np.frombuffer(body[: 8 * count], dtype=np.int64)
     codes = np.frombuffer(body[8 * count : 12 * count], dtype=np.int32)
     vectors = np.frombuffer(body[12 * count :], dtype=np.float32).reshape(count, dimension)
     if len(codes) and not 0 <= codes.min() <= codes.max() < len(header.labels):
-        raise ValueError("it names a label that it does not have")
+        raise ValueError("reference to an unknown label")
     return header, ids, codes, vectors

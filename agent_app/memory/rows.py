@@ -91,7 +91,7 @@ def require_valid(memory: Remembered) -> None:
     """Raises InvalidRequest if this memory has been replaced."""
     if memory.valid_to is not None:
         raise InvalidRequest(
-            f"Memory {memory.id} is history: memory {memory.superseded_by} stands for it.",
+            f"Memory {memory.id} was replaced by memory {memory.superseded_by}.",
             remedy="Change that one.",
         )
 

@@ -41,7 +41,8 @@ def find_sentence_model(wanted: str, environment: Mapping[str, str] | None = Non
         dimension = _dimension(folder)
     except (OSError, ValueError, KeyError, TypeError, AttributeError) as error:
         raise NoEmbedder(
-            f"{folder} holds no model of sentence-transformers: {type(error).__name__}: {error}",
+            f"{folder} does not contain a sentence-transformers model: {type(error).__name__}: "
+            f"{error}",
             remedy="Name the folder that has its modules.json.",
         ) from error
     return SentenceModel(name=wanted.rstrip("/"), folder=folder, dimension=dimension)

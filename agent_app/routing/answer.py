@@ -156,7 +156,7 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
                 remedy="Ask for less at once.",
             )
         if progress.size > LONGEST_ANSWER:
-            raise BrokenOff("The answer does not end.", remedy="Set max_tokens.")
+            raise BrokenOff("The answer exceeded the maximum length.", remedy="Set max_tokens.")
         return min(self._idle_timeout(self._asking.settings.token_timeout), rest)
 
     def _fitted(

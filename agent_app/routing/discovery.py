@@ -103,7 +103,7 @@ def _name(given: str | None, service_id: str) -> str:
 
 def _base_url(host: str, port: int) -> str:
     if ":" not in host and not _HOST.fullmatch(host):
-        raise ValueError(f"{host!r} is no address")
+        raise ValueError(f"{host!r} is not a valid address")
     return tidy_url(http_url(host, port))
 
 
@@ -121,6 +121,6 @@ def _pattern(text: str) -> re.Pattern[str]:
         return re.compile(text)
     except re.error as error:
         raise SetupFailed(
-            f"MUSTER_EXPERT_TAGS {text!r} is no regular expression: {error}.",
+            f"MUSTER_EXPERT_TAGS {text!r} is not a valid regular expression: {error}.",
             remedy="Use .* to have every expert.",
         ) from error

@@ -16,16 +16,16 @@ def broken_off(what: str, *, calling: bool, breaks: int, can_continue: bool) -> 
     if calling:
         return BrokenOff(
             f"{what} It had begun to call a tool; nothing was run.",
-            remedy="A tool call is never repeated unasked: say it again if it is still wanted.",
+            remedy="Tool calls are not retried automatically. Repeat your request to try again.",
             calling=True,
         )
     if breaks >= MOST_BREAKS:
         return BrokenOff(
-            f"{what} That was the break number {breaks} of one answer.",
+            f"{what} The answer was interrupted {breaks} times.",
             remedy="/api/status says how each expert is doing.",
         )
     if not can_continue:
-        return BrokenOff(f"{what} Nobody else can go on from there.", remedy="Ask again.")
+        return BrokenOff(f"{what} No other expert can continue it.", remedy="Ask again.")
     return None
 
 
@@ -33,7 +33,7 @@ def nobody_continues(attempts: Sequence[Attempt]) -> BrokenOff:
     """No expert is left that could continue an answer."""
     slow = " One that writes tool calls slowly needs a longer MUSTER_TOKEN_TIMEOUT."
     return BrokenOff(
-        f"The answer broke off, and nobody could go on with it ({_tried(attempts)}).",
+        f"The answer broke off, and no expert could continue it ({_tried(attempts)}).",
         remedy=f"Ask again when an expert is back.{slow if _was_silent(attempts) else ''}",
     )
 

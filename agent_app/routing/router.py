@@ -265,6 +265,6 @@ def _read_keys(experts: Sequence[Expert]) -> dict[str, str]:
         except (OSError, ValueError, SetupFailed) as error:
             raise SetupFailed(
                 f"The key of the expert {expert.name} cannot be read: {error}",
-                remedy="Mend key_file in MUSTER_EXPERTS.",
+                remedy="Correct key_file in MUSTER_EXPERTS.",
             ) from error
     return keys

@@ -51,7 +51,7 @@ def load_rules(path: Path = RULES_FILE) -> tuple[Rule, ...]:
         )
     except (OSError, yaml.YAMLError, KeyError, TypeError, re.error) as error:
         raise SetupFailed(
-            f"The rules in {path} cannot be understood: {error}",
+            f"The rules in {path} are invalid: {error}",
             remedy="Each needs a domain, and patterns and examples as lists.",
         ) from error
 

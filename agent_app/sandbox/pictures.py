@@ -74,7 +74,7 @@ def _open(data: bytes) -> tuple[Any, str]:
         image.load()
     except UnidentifiedImageError:
         raise ToolRefused(
-            "This is no picture that can be read.", remedy=f"Use one of {', '.join(_FORMATS)}."
+            "This file is not a readable image.", remedy=f"Use one of {', '.join(_FORMATS)}."
         ) from None
     except (Image.DecompressionBombError, Image.DecompressionBombWarning):
         raise _too_many_pixels("far too many pixels") from None
@@ -83,7 +83,7 @@ def _open(data: bytes) -> tuple[Any, str]:
     # Decoders raise whatever a damaged file leads them to.
     except Exception as error:
         raise ToolRefused(
-            f"The picture is damaged: {type(error).__name__}.", remedy="Save it anew as PNG."
+            f"The picture is damaged: {type(error).__name__}.", remedy="Save it again as PNG."
         ) from None
     return image, image.format or "?"
 

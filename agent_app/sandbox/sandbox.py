@@ -129,7 +129,7 @@ def find_bubblewrap(search_path: str | None = None) -> str:
     found = shutil.which("bwrap", path=search_path)
     if found is None:
         raise SetupFailed(
-            "There is no bubblewrap here, and code never runs outside of it.",
+            "bubblewrap is not installed, and code runs only in its sandbox.",
             remedy="Install it: apt-get install bubblewrap",
         )
     return str(Path(found).resolve())
@@ -373,7 +373,7 @@ async def _wait_gone(info: PipeReader) -> None:
         return
     if not await wait_gone(first, timeout=_GONE_SECONDS):
         raise ToolFailed(
-            f"The sandbox lives on {_GONE_SECONDS:g} s after its end was ordered (pid {first}).",
+            f"The sandbox is still running {_GONE_SECONDS:g} s after it was killed (pid {first}).",
             remedy=f"See what it waits for in /proc/{first}/stack.",
         )
 

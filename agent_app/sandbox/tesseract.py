@@ -20,7 +20,7 @@ async def read_text(png: bytes, *, limit: int, search_path: str | None = None) -
     program = shutil.which("tesseract", path=search_path)
     if program is None:
         raise SetupFailed(
-            "There is no tesseract here to read text in pictures with.",
+            "tesseract is not installed, so text in pictures cannot be read.",
             remedy="Install it: apt-get install tesseract-ocr",
         )
     ended = await run_child(

@@ -27,8 +27,9 @@ def check_name(name: str) -> str:
     normal = unicodedata.normalize("NFC", name)
     if not _NAME.fullmatch(normal) or normal[-1] in ". ":
         raise ToolRefused(
-            f"{one_line(repr(name), 120)} is no name for a file here.",
-            remedy="Use 1 to 100 letters, digits, blanks and _ - . ( ) +, a letter or digit first.",
+            f"{one_line(repr(name), 120)} is not a valid file name.",
+            remedy="Use 1 to 100 letters, digits, spaces and _ - . ( ) +, starting with a letter "
+            "or digit.",
         )
     return normal
 

@@ -24,7 +24,9 @@ def show(
 
     authority = authority_of(load_settings())
     if not authority.folder.exists():
-        raise SetupFailed("There is no authority yet.", remedy="Make it: ./muster ca issue")
+        raise SetupFailed(
+            "There is no certificate authority yet.", remedy="Make it: ./muster ca issue"
+        )
     rows = [
         {
             "certificate": which,

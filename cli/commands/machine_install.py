@@ -245,7 +245,7 @@ def _selector(disk: str | None, by_id: str | None, smallest: bool) -> "DiskSelec
         return DiskSelector.model_validate(named[0])
     except ValidationError as error:
         why = error.errors(include_url=False)[0]["msg"].removeprefix("Value error, ")
-        raise InvalidRequest(f"This names no disk: {why}.") from error
+        raise InvalidRequest(f"Invalid disk selection: {why}.") from error
 
 
 def _size(size: int | None) -> str:

@@ -108,7 +108,7 @@ def up(
     if phone:
         settings = open_to_phones(settings)
     if cluster and lab_kind is not LabKind.NSPAWN:
-        raise typer.BadParameter("only --lab-kind nspawn can have it", param_hint="--cluster")
+        raise typer.BadParameter("it requires --lab-kind nspawn", param_hint="--cluster")
     count = int(is_described or cluster) if lab is None else lab
     wish = LabRequest(count, lab_kind.value, firmware.value, cluster)
     status = run(settings, lab=wish, check=check)

@@ -158,7 +158,7 @@ class Consul:
             nodes = _NODES.validate_python((await consul.catalog.nodes())[1])
         said = {node.meta["nomad"] for node in nodes if "nomad" in node.meta}
         if not said:
-            raise ServiceUnreachable("The cluster's members have not said yet what runs on them.")
+            raise ServiceUnreachable("The cluster's members have not published their metadata yet.")
         return "yes" in said
 
     async def voters(self) -> set[str]:

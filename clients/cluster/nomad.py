@@ -86,7 +86,7 @@ class Nomad:
         self._on_nodes(name, begin)
         while nodes := [node for node in self.nodes() if node.name == name and node.is_drained]:
             if time.monotonic() > deadline + _DRAIN_SPARE_SECONDS:
-                raise ServiceUnreachable(f"Nomad still moves jobs away from {name}.")
+                raise ServiceUnreachable(f"The drain of {name} has not finished.")
             for node in nodes:
                 with self.errors():
                     jobs = self._movable_jobs(node)
@@ -188,4 +188,6 @@ class Nomad:
                 f"{answer.text[:_LONGEST_REASON]}"
             ) from error
         except ValueError as error:
-            raise ServiceUnreachable(f"What answers on {self._machine} is not Nomad.") from error
+            raise ServiceUnreachable(
+                f"The server on {self._machine} did not send a valid Nomad response."
+            ) from error

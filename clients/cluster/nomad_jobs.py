@@ -154,8 +154,8 @@ class Jobs:
         groups = [group["Name"] for group in self._job(name)["TaskGroups"]]
         if len(groups) > 1:
             raise InvalidRequest(
-                f"{name} has several groups of tasks: {', '.join(groups)}.",
-                remedy="Change their numbers in its template, and deploy it.",
+                f"{name} has several task groups: {', '.join(groups)}.",
+                remedy="Change their counts in its template, and deploy it.",
             )
         order = {"Count": count, "Target": {"Group": groups[0]}}
         with self._nomad.errors():

@@ -130,7 +130,7 @@ async def _launch(ssh: list[str], stdin: bytes | None, seconds: float, limit: in
         return await run_child(ssh, timeout=seconds, limit=limit, stdin=stdin, keep_stdin=True)
     except FileNotFoundError:
         raise SetupFailed(
-            "There is no ssh here.", remedy="Install it: apt-get install openssh-client"
+            "The ssh client is not installed.", remedy="Install it: apt-get install openssh-client"
         ) from None
 
 
@@ -173,9 +173,9 @@ def judge_connection(exit_code: int, said: str) -> Reached:
 def _raise_for_connection(machine: Machine, ended: Ended, said: str) -> None:
     if ended.stopped is not None:
         raise CommandInterrupted(
-            f"The command on {machine.name} was given up after {ended.seconds:.0f} s: "
+            f"The command on {machine.name} was stopped after {ended.seconds:.0f} s: "
             f"{ended.stopped.value}.",
-            remedy="It is ended there too. Give it more time, or ask for less output.",
+            remedy="It was killed on the machine too. Allow more time, or ask for less output.",
         )
     reached = judge_connection(ended.exit_code, said)
     if reached is Reached.NOT:

@@ -51,7 +51,7 @@ def keymap(value: str) -> str:
         return text
     near = _OTHER_NAMES.get(text) or next(iter(re.findall("[a-z]+", text)), "")
     hint = f"; did you mean {near}?" if near in layouts else ", such as us, de or ch(fr)."
-    raise ValueError(f"must be a keyboard layout, and {value[:40]!r} is none{hint}")
+    raise ValueError(f"must be a keyboard layout, and {value[:40]!r} is not one{hint}")
 
 
 def locale(value: str) -> str:
@@ -66,7 +66,7 @@ def locale(value: str) -> str:
     usual = (f"{language}_{language.upper()}", f"{language}_US")
     near = next((place for place in usual if place in places), "")
     hint = f"; did you mean {near}.UTF-8?" if near else ", such as en_US.UTF-8."
-    raise ValueError(f"must be a locale, and {value[:40]!r} is none{hint}")
+    raise ValueError(f"must be a locale, and {value[:40]!r} is not one{hint}")
 
 
 def time_zone(value: str) -> str:
@@ -85,7 +85,7 @@ def time_zone(value: str) -> str:
     cities = {name.rpartition("/")[2].lower(): name for name in sorted(known)}
     near = difflib.get_close_matches(text.rpartition("/")[2].lower(), cities, n=1, cutoff=0.8)
     hint = f"; did you mean {cities[near[0]]}?" if near else ", such as Europe/Berlin."
-    raise ValueError(f"must be a time zone, and {value[:40]!r} is none{hint}")
+    raise ValueError(f"must be a time zone, and {value[:40]!r} is not one{hint}")
 
 
 def packages(names: Iterable[str]) -> tuple[str, ...]:

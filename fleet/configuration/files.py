@@ -65,7 +65,7 @@ def refuse_unknown(found: Mapping[str, Any], known: Collection[str], config: Pat
     for name, value in found.items():
         if name not in known and isinstance(value, dict):
             raise SetupFailed(
-                f"{config} has a section [{name}], but settings stand in none.",
+                f"{config} has a section [{name}], but settings must be at the top level.",
                 remedy=f"Delete the line [{name}].",
             )
         if name not in known:

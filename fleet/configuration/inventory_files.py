@@ -91,12 +91,14 @@ def check_file(path: Path) -> "yaml.Node | None":
         _require_utf8(data)
         if line := invisible(data.decode()):
             raise UndecodableText(
-                "has an invisible character, as web pages do; type the line anew", line
+                "has an invisible character, perhaps copied from a web page; retype the line", line
             )
         if "\t" in text and path.suffix == ".json":
             return None  # which may be indented with tabs
         if line := non_breaking_space(text):
-            raise UndecodableText("has hard blanks, as web pages do; type plain ones", line)
+            raise UndecodableText(
+                "has non-breaking spaces; replace them with ordinary spaces", line
+            )
         node = yaml_node(text)
         if node is not None:
             _check_values(node)
@@ -132,7 +134,7 @@ def _check_name(path: Path) -> None:
     right = path.name[: path.name.lower().rindex(ending)] + ending
     if not path.with_name(right).exists():  # else it is a copy
         raise SetupFailed(
-            f"Ansible does not read {path} as YAML, because of the end of its name.",
+            f"Ansible does not read {path} as YAML, because of its file extension.",
             remedy=f"Rename it to {right}.",
         )
 
@@ -176,7 +178,7 @@ def _check_values(root: "yaml.Node") -> None:
             is_text = value.tag.endswith(":str") and value.value and "{{" not in value.value
             if name.value in _LISTS and is_text:
                 raise UndecodableText(
-                    f"has one text for {name.value}, which must be a list: begin each entry "
-                    "with `- `",
+                    f"has a string for {name.value}, which must be a list: begin each entry with "
+                    f"`- `",
                     value.start_mark.line + 1,
                 )

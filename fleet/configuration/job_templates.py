@@ -72,9 +72,9 @@ def render(site: Path, name: str, variables: Mapping[str, object]) -> str:
         raise InvalidRequest(error.detail, remedy=error.remedy) from error
     except mistakes as error:
         raise InvalidRequest(
-            f"The template of {name} cannot be filled in: {_where(error)}{error}",
-            remedy=f"Correct {site / 'nomad' / name}{_SUFFIX}, or give the variable. Lists in "
-            "lists need a blank: [ [1], [2] ].",
+            f"The template of {name} cannot be rendered: {_where(error)}{error}",
+            remedy=f"Correct {site / 'nomad' / name}{_SUFFIX}, or set the variable. Nested lists "
+            f"need a space: [ [1], [2] ].",
         ) from error
 
 

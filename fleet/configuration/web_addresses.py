@@ -18,7 +18,7 @@ def url(value: str | None) -> str | None:
     text = value.strip().rstrip("/")
     if "://" not in text:
         shown = text.rpartition("@")[2][:60]  # without a password
-        raise ValueError(f"must be a URL, and {shown!r} is none; did you mean http://{shown}?")
+        raise ValueError(f"must be a URL, and {shown!r} is not one; did you mean http://{shown}?")
     return text
 
 

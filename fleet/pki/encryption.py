@@ -52,7 +52,7 @@ def _read(key: Path) -> bytes:
     try:
         content = bytes.fromhex(key.read_text(encoding="ascii"))
     except (OSError, ValueError) as error:
-        raise InvalidRequest(f"{key} is no readable key: {error}") from error
+        raise InvalidRequest(f"The key {key} cannot be read: {error}") from error
     if len(content) != _KEY_BYTES:
-        raise InvalidRequest(f"{key} is no key of {_KEY_BYTES} bytes.")
+        raise InvalidRequest(f"{key} is not a key of {_KEY_BYTES} bytes.")
     return content

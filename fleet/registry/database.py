@@ -83,7 +83,9 @@ def open_registry(url: str) -> Registry:
         parsed = make_url(url)
     except (ArgumentError, ValueError):
         # Leave out the error's text: it may quote a part of the password.
-        raise SetupFailed("MUSTER_DATABASE_URL is no URL of a database.", remedy=_REMEDY) from None
+        raise SetupFailed(
+            "MUSTER_DATABASE_URL is not a valid database URL.", remedy=_REMEDY
+        ) from None
     try:
         engine = _engine(parsed)
         saved = _migrate(engine, parsed.database)

@@ -172,7 +172,7 @@ def _judge_name(session: Session, machine: MachineRow, report: CallHome) -> Must
         is_same = other.ssh_host_keys == list(report.host_keys)
         if is_same and Machine.model_validate(other).can_be_managed:
             return AlreadyEnrolled(
-                f"The PC that calls as {machine.name} is {other.name} already.",
+                f"The PC that calls home as {machine.name} is already registered as {other.name}.",
                 remedy=f"To enrol it afresh: muster machine retire {other.name}; it then calls "
                 f"again by itself. To leave it {other.name}: muster machine retire {machine.name}",
             )

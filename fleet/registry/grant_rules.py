@@ -85,7 +85,7 @@ def check_request(row: MachineRow, kind: GrantKind, selector: DiskSelector | Non
         if state in _NO_INSPECTION:
             raise IllegalTransition(
                 f"Machine {row.name} is {state} and cannot be inspected now.",
-                remedy=f"See how it stands: muster machine show {row.name}",
+                remedy=f"See its state: muster machine show {row.name}",
             )
         return
     if selector is None:

@@ -68,7 +68,7 @@ def _valid_boot_id(value: str) -> str:
 
 def _valid_address(value: str) -> str:
     if "%" in value:
-        raise ValueError("an address with a zone is of no use to another host")
+        raise ValueError("an IPv6 address with a zone id is not reachable from another host")
     return str(ipaddress.ip_address(value))
 
 

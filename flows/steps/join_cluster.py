@@ -112,7 +112,7 @@ async def _complete(run: Run, members: Sequence[Machine], names: Sequence[str]) 
     status = await asked.read_status(run.settings, members)
     away = [member.name for member in status.members if member.name in names and not member.is_in]
     if away or not status.leader:
-        raise ServiceUnreachable(f"Not there yet: {', '.join(away) or 'a leader'}.")
+        raise ServiceUnreachable(f"Still waiting for: {', '.join(away) or 'a leader'}.")
     return status
 
 

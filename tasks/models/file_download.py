@@ -187,7 +187,7 @@ def _extent(response: httpx.Response, have: int) -> tuple[int, int | None]:
         found = _RANGE.fullmatch(response.headers.get("Content-Range", ""))
         if found is not None and int(found["start"]) == have:
             return have, int(found["total"])
-        raise httpx.RemoteProtocolError("it sent another part than requested")
+        raise httpx.RemoteProtocolError("the server sent a different byte range than requested")
     length = response.headers.get("Content-Length", "")
     return 0, int(length) if length.isdigit() else None
 

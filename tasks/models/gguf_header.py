@@ -107,7 +107,7 @@ def read_header(read: Read, source: str) -> Header:
         ArithmeticError,
     ) as error:
         raise InvalidRequest(
-            f"{source} is no GGUF file that llama.cpp can load: {error}.",
+            f"{source} is not a GGUF file that llama.cpp can load: {error}.",
             remedy="Look for a file that ends in .gguf. An address must lead to the file itself, "
             "not to a page about it.",
         ) from error
@@ -119,7 +119,7 @@ class _Reader:
 
     def values(self) -> dict[str, Any]:
         if self._bytes(4) != _MAGIC:
-            raise ValueError("it begins with other bytes")
+            raise ValueError("it does not start with the GGUF signature")
         version = self._number("I")
         if version not in _VERSIONS:
             raise ValueError(f"it has version {version} of the format")
@@ -188,7 +188,7 @@ def _header(values: Mapping[str, Any], sizes: Mapping[str, int]) -> Header:
     def of(name: str, default: Any = None) -> Any:
         found = values.get(f"{kind}.{name}", default)
         if found is None:
-            raise ValueError(f"it does not say its {name.replace('_', ' ').replace('.', ' ')}")
+            raise ValueError(f"its header has no {name.replace('_', ' ').replace('.', ' ')}")
         return found
 
     layers, heads = int(of("block_count")), of("attention.head_count")
@@ -239,11 +239,9 @@ def _header(values: Mapping[str, Any], sizes: Mapping[str, int]) -> Header:
 def _check_that_it_is_whole(values: Mapping[str, Any]) -> None:
     """Reject GGUF files that are not a complete model."""
     if (parts := values.get("split.count", 0)) > 1:
-        raise ValueError(
-            f"it is one of {parts} parts, which `llama-gguf-split --merge` makes one file"
-        )
+        raise ValueError(f"it is one of {parts} parts; join them with `llama-gguf-split --merge`")
     if (kind := values.get("general.type")) in _BELONGINGS:
-        raise ValueError(f"it belongs to a model (its type is {kind!r}), and is none itself")
+        raise ValueError(f"it is an add-on to a model (its type is {kind!r}), not a model itself")
 
 
 def _kept_heads(of: Callable[..., Any], layers: int, own: Any) -> list[int]:

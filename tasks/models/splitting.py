@@ -58,7 +58,7 @@ def split_model(
     ranked = sorted(machines, key=lambda machine: (-free[machine.name], machine.name))
     if over is not None and not 1 <= over <= min(len(ranked), layers):
         raise InvalidRequest(
-            f"{model.title} cannot be divided among {over} machines: the cluster has {len(ranked)}."
+            f"{model.title} cannot be split across {over} machines: the cluster has {len(ranked)}."
         )
     for number in (over,) if over else range(1, min(len(ranked), layers) + 1):
         chosen = ranked[:number]

@@ -76,7 +76,7 @@ def test_a_labelled_machine_is_found_by_its_group(home: Path):
     [found] = from_json(muster(home, "machine", "list", "--group", "media", "--json"))  # type: ignore[misc]
     assert ("node-3", {"media": "", "rack": "attic"}) == (found["name"], found["labels"])
     refused = muster(home, "machine", "label", "node-3", "all")
-    assert (1, True) == (refused.returncode, "group of Ansible's" in refused.stderr)
+    assert (1, True) == (refused.returncode, "reserved group name" in refused.stderr)
 
 
 def test_a_machine_gets_another_name(home: Path):
@@ -116,7 +116,7 @@ def test_a_new_token_is_another(home: Path):
         (("machine", "add", "localhost"), ("reserved", "node-3")),
         (("machine", "add", "Büro"), ("RFC 1123", "node-3")),
         (("job", "show", "1234"), ("no job '1234'", "muster job list")),
-        (("ca", "show"), ("no authority yet", "muster ca issue")),
+        (("ca", "show"), ("no certificate authority yet", "muster ca issue")),
         (("job", "list", "--state", "lost"), ("no state", "queued")),
     ],
 )

@@ -94,7 +94,7 @@ def test_approving_names_the_disk_and_renames(muster: Callable[..., Any], opened
         (("--disk", "WD-1"), "--wipe"),
         (("--wipe",), "--disk SERIAL"),
         (("--disk", "WD-1", "--smallest-disk", "--wipe"), "Exactly one disk"),
-        (("--disk", "$(reboot)", "--wipe"), "names no disk"),
+        (("--disk", "$(reboot)", "--wipe"), "Invalid disk selection"),
         (("--disk", "WD-1", "--wipe", "--name", "localhost"), "reserved"),
     ],
 )

@@ -180,7 +180,7 @@ def test_a_page_instead_of_a_model_is_refused_before_the_download(
     settings = Settings(home=tmp_path / "home", cache_dir=tmp_path / "cache")
     settings.home.mkdir()
     server.content, told = b"<!DOCTYPE html>" * 1000, list[str]()
-    with pytest.raises(InvalidRequest, match="begins with other bytes"):
+    with pytest.raises(InvalidRequest, match="GGUF signature"):
         own_models.add(settings, server.url, lambda *_: None, name="mine")
     assert [None] == server.asked
     server.content = gguf(USUAL) + bytes(10**6)

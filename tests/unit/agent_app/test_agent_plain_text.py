@@ -86,7 +86,7 @@ def test_one_line_is_short() -> None:
 )
 def test_what_is_no_name_is_refused(name: str) -> None:
     """No path, no option, nothing hidden, nothing that a shell or terminal would interpret."""
-    with pytest.raises(ToolRefused, match="no name for a file"):
+    with pytest.raises(ToolRefused, match="not a valid file name"):
         check_name(name)
 
 

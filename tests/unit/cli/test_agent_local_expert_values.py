@@ -327,7 +327,7 @@ def test_a_model_of_ones_own_is_added_and_chosen(tmp_path: Path):
         choose_model(settings.home, "my-modle-1b", offers)
     assert "Did you mean my-model-1b?" == caught.value.remedy
     file.write_text("<html>")
-    with pytest.raises(InvalidRequest, match="no GGUF file"):
+    with pytest.raises(InvalidRequest, match="not a GGUF file"):
         own_models.add(settings, str(file), lambda *_: None)
 
 

@@ -32,7 +32,7 @@ SAVED: dict[str, Callable[[str], bytes]] = {
     "old Mac line ends": lambda text: text.replace("\n", "\r").encode(),
     "blanks at the ends": lambda text: text.replace("\n", "  \n").encode(),
     "tabs at the ends": lambda text: text.replace("\n", "\t\n").encode(),
-    "hard blanks": lambda text: text.replace(": ", ":\xa0").replace("\n  ", "\n\xa0 ").encode(),
+    "non-breaking spaces": lambda text: text.replace(": ", ":\xa0").replace("\n  ", "\n\xa0 ").encode(),
     "Windows-1252 in a comment": lambda text: f"# für uns\n{text}".encode("cp1252"),
     "invisible characters": lambda text: (
         text.replace(":", "\u200b:").replace("\n", "\xad\n").encode()
@@ -195,7 +195,7 @@ INVENTORY = "machines:\n  vars:\n    own_keys:\n      - ssh-ed25519 AAAA me\n"
         ("hosts.ini", b"[web]\nnode-1\n", ""),
         ("static.yaml", SAVED["UTF-16"](INVENTORY), "line 1 is not in UTF-8"),
         ("static.yaml", SAVED["Windows-1252 in a comment"](INVENTORY), "line 1 is not in UTF-8"),
-        ("static.yaml", SAVED["hard blanks"](INVENTORY), "line 2 has hard blanks"),
+        ("static.yaml", SAVED["non-breaking spaces"](INVENTORY), "line 2 has non-breaking spaces"),
         ("static.yaml", SAVED["invisible characters"](INVENTORY), "line 1 has an invisible"),
         ("static.yaml", b"<html>\n<body>404</body>", "is a web page"),
         ("static.yaml", "machines:\n  hosts:\n    • a:\n".encode(), "line 3 begins with the dash"),
@@ -219,7 +219,7 @@ INVENTORY = "machines:\n  vars:\n    own_keys:\n      - ssh-ed25519 AAAA me\n"
         ("static.yaml", b"- node-1\n", "line 1 does not begin with a group"),
         ("host_vars/node-1.yml", b"a=1\n", "line 1 has no variables"),
         ("hosts", codecs.BOM_UTF8 + b"[web]\r\nnode-1\r\n", "line 1 begins with a byte order"),
-        ("static.yaml", INVENTORY.replace("\n      - ", " ").encode(), "line 3 has one text for"),
+        ("static.yaml", INVENTORY.replace("\n      - ", " ").encode(), "line 3 has a string for"),
         ("static.YAML", INVENTORY.encode(), "Rename it to static.yaml"),
         ("static.yaml.txt", INVENTORY.encode(), "Rename it to static.yaml"),
         ("host_vars/node-1.YML", b"a: 1\n", "Rename it to node-1.yml"),

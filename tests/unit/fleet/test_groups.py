@@ -53,7 +53,7 @@ def test_labels_are_written_as_for_kubectl() -> None:
 )
 def test_what_is_no_label_is_refused(text: str) -> None:
     """Nothing that Ansible, YAML or a shell could read otherwise becomes a group."""
-    with pytest.raises(InvalidRequest, match="no label"):
+    with pytest.raises(InvalidRequest, match="not a valid label"):
         parse_changes([text])
 
 
@@ -62,7 +62,7 @@ def test_what_is_no_label_is_refused(text: str) -> None:
     [
         ({"all": ""}, "Ansible"),
         ({"ungrouped": ""}, "Ansible"),
-        ({"control": "nodes"}, "inventory itself"),
+        ({"control": "nodes"}, "reserved group name"),
         ({"printer": ""}, "name of a machine"),
         ({"gone": None}, "no label 'gone'"),
         ({"gpu": None}, "follows from its hardware"),

@@ -119,13 +119,13 @@ def test_the_catalogue_knows_what_was_measured() -> None:
 @pytest.mark.parametrize(
     ("data", "cause"),
     [
-        (b"<!DOCTYPE html>", "it begins with other bytes"),
+        (b"<!DOCTYPE html>", "it does not start with the GGUF signature"),
         (gguf(USUAL, version=9), "it has version 9 of the format"),
         (gguf(USUAL)[:200], "it ends in the middle of its header"),
         (b"GGUF" + struct.pack("<IQQ", 3, 0, 1 << 60), "its header is damaged"),
-        (gguf({"general.architecture": "llama"}), "it does not say its"),
+        (gguf({"general.architecture": "llama"}), "its header has no"),
         (gguf(USUAL | {"split.count": 3}), "it is one of 3 parts"),
-        (gguf(USUAL | {"general.type": "mmproj"}), "it belongs to a model"),
+        (gguf(USUAL | {"general.type": "mmproj"}), "it is an add-on to a model"),
     ],
 )
 def test_other_files_are_refused_with_the_cause(data: bytes, cause: str) -> None:

@@ -77,7 +77,7 @@ def test_an_update_supersedes_and_keeps_history(tmp_path: Path) -> None:
             assert ("fact", "ben", "node-3") == (present.kind, present.source, present.machine)
             assert [new] == [one.id for one in await memory.listing()]
             assert [new, old] == [one.id for one in await memory.listing(history=True)]
-            with pytest.raises(InvalidRequest, match=f"memory {new} stands for it"):
+            with pytest.raises(InvalidRequest, match=f"replaced by memory {new}"):
                 await memory.update(old, "again")
             assert 1 == memory.status()["facts"]
 

@@ -226,7 +226,7 @@ def test_json_in_a_prescribed_form_is_not_glued_together(tmp_path: Path) -> None
     broken = Script(say=('{"a":', " 1"), fault="cut", after=2)
     with ScriptedExpert(broken) as bad, ScriptedExpert(GOOD) as good:
         router = Router(settings(tmp_path, *pair(bad, good)))
-        with pytest.raises(BrokenOff, match="Nobody else can go on"):
+        with pytest.raises(BrokenOff, match="No other expert can continue"):
             ask(router, HELLO | {"response_format": {"type": "json_object"}})
 
 
@@ -279,7 +279,7 @@ def test_an_answer_without_an_end_is_ended(
     monkeypatch.setattr(answers, "LONGEST_ANSWER", 100)
     with ScriptedExpert(script) as expert:
         router = Router(settings(tmp_path, f"a={expert.url}"))
-        with pytest.raises(BrokenOff, match="does not end"):
+        with pytest.raises(BrokenOff, match="maximum length"):
             ask(router)
         wait_for("the connection to be closed", lambda: expert.left + expert.ended == 1)
 

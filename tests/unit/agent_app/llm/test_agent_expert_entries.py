@@ -82,12 +82,12 @@ MISFITS = {
     "a b=http://a": "does not begin with a name",
     "a=ftp://a": "not a URL that begins with http",
     "a=": "not a URL",
-    "a=http://user:pass@a": "a URL with a key",
+    "a=http://user:pass@a": "must not contain credentials",
     "a=http://a:port": "a: ",
     "a=http://a;context=many": "context: ",
     "a=http://a;context=0": "context: ",
     "a=http://a;colour=red": "'colour' is not among",
-    "a=http://a;no good": "is no domain",
+    "a=http://a;no good": "is not a valid domain",
 }
 
 

@@ -96,7 +96,7 @@ def test_a_success_is_one_by_any_number() -> None:
             "no room",
         ),
         (b"", 308, {"location": "https://a.example/v1"}, "has moved to https://a.example/v1"),
-        (b"<!DOCTYPE html><html>", 200, {}, "no server-sent event"),
+        (b"<!DOCTYPE html><html>", 200, {}, "not a server-sent event"),
         (b'data: {"choices": [{"del', 200, {}, "ended in the middle"),
     ],
 )

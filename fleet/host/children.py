@@ -9,7 +9,7 @@ import time
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from enum import StrEnum
-from typing import IO, Any
+from typing import IO, Any, cast
 
 # A child that says this much more than is kept is not worth the reading.
 _FLOOD_FACTOR = 64
@@ -77,15 +77,14 @@ class _Child(asyncio.SubprocessProtocol):
         self._transport: asyncio.SubprocessTransport | None = None
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
-        assert isinstance(transport, asyncio.SubprocessTransport)  # noqa: S101 (asyncio's contract)
-        self._transport = transport
+        # No isinstance checks: uvloop's transports do not inherit from asyncio's.
+        self._transport = cast("asyncio.SubprocessTransport", transport)
 
     def pipe_data_received(self, fd: int, data: bytes) -> None:
         self.streams[fd].take(data)
         if self.streams[fd].flooded and self._transport is not None:
-            pipe = self._transport.get_pipe_transport(fd)
-            if isinstance(pipe, asyncio.ReadTransport):
-                pipe.pause_reading()
+            if pipe := self._transport.get_pipe_transport(fd):
+                cast("asyncio.ReadTransport", pipe).pause_reading()
             self.flooded.set()
 
     def process_exited(self) -> None:
@@ -185,8 +184,7 @@ async def _watch(pid: int, watch: Callable[[int], Stop | None]) -> Stop:
 
 
 def _feed(transport: asyncio.SubprocessTransport, stdin: bytes) -> None:
-    pipe = transport.get_pipe_transport(0)
-    assert isinstance(pipe, asyncio.WriteTransport)  # noqa: S101 (a pipe was asked for)
+    pipe = cast("asyncio.WriteTransport", transport.get_pipe_transport(0))
     pipe.write(stdin)
     pipe.write_eof()
 

@@ -32,7 +32,9 @@ SAVED: dict[str, Callable[[str], bytes]] = {
     "old Mac line ends": lambda text: text.replace("\n", "\r").encode(),
     "blanks at the ends": lambda text: text.replace("\n", "  \n").encode(),
     "tabs at the ends": lambda text: text.replace("\n", "\t\n").encode(),
-    "non-breaking spaces": lambda text: text.replace(": ", ":\xa0").replace("\n  ", "\n\xa0 ").encode(),
+    "non-breaking spaces": lambda text: (
+        text.replace(": ", ":\xa0").replace("\n  ", "\n\xa0 ").encode()
+    ),
     "Windows-1252 in a comment": lambda text: f"# für uns\n{text}".encode("cp1252"),
     "invisible characters": lambda text: (
         text.replace(":", "\u200b:").replace("\n", "\xad\n").encode()

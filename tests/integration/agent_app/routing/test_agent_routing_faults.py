@@ -309,7 +309,7 @@ def test_an_only_expert_that_breaks_off_for_ever_is_given_up(tmp_path: Path) -> 
     """An answer does not go on in ever more pieces: after some breaks it is over."""
     with ScriptedExpert(Script(say=("x ", "y"), fault="cut", after=1)) as expert:
         router = Router(settings(tmp_path, f"a={expert.url}"))
-        with pytest.raises(BrokenOff, match="break number 6"):
+        with pytest.raises(BrokenOff, match="interrupted 6 times"):
             ask(router)
     assert 6 == len(expert.requests)
 

@@ -238,7 +238,7 @@ def is_named(process: psutil.Process, names: tuple[str, ...]) -> bool:
 def test_a_command_that_takes_too_long_is_ended(site: Site) -> None:
     """ssh and its proxy are gone, and the command too, with all that it started."""
     before = time.monotonic()
-    with pytest.raises(ToolFailed, match=r"given up after \d+ s") as raised:
+    with pytest.raises(ToolFailed, match=r"stopped after \d+ s") as raised:
         site.call("sh", "-c", "sleep 3141 & sleep 3141", seconds=1)
     took = time.monotonic() - before
     told = re.search(r"after (\d+) s", str(raised.value))

@@ -66,5 +66,5 @@ def test_another_models_vectors_are_kept_apart(tmp_path: Path) -> None:
 
 def test_a_folder_without_a_model_is_told(tmp_path: Path) -> None:
     """The error names the folder and what is looked for in it."""
-    with pytest.raises(NoEmbedder, match=r"holds no model.*modules\.json"):
+    with pytest.raises(NoEmbedder, match=r"does not contain.*modules\.json"):
         find_sentence_model(str(tmp_path))

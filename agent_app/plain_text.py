@@ -45,3 +45,8 @@ def one_line(text: str, limit: int = 300) -> str:
     """The text on one plain line of at most `limit` letters. Pure."""
     line = " ".join(plain(text).split())
     return line if len(line) <= limit else line[: limit - 1] + "…"
+
+
+def storable(text: str) -> str:
+    """The text without what SQLite cannot keep or search: NUL and lone surrogates."""
+    return text.replace("\0", "").encode("utf-8", "replace").decode("utf-8")

@@ -8,8 +8,8 @@ from agent_app.conversation.unanswered import quoted_examples
 from agent_app.intents.language import Wording
 from agent_app.intents.matcher import Matcher
 from agent_app.intents.word_overlap import IT, WordOverlap
+from agent_app.llm.experts import split_mark
 from agent_app.plain_text import one_line
-from agent_app.routing.choose import split_mark
 from agent_app.routing.router import Router
 from fleet.local_expert import LocalExpertStatus
 from fleet.messages import Text, translate

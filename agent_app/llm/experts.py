@@ -32,6 +32,7 @@ from fleet.models import Frozen
 from fleet.settings import Settings
 
 GENERAL = "general"
+_MARK = re.compile(r"\s*@([A-Za-z0-9][\w.-]*)[:,]?\s+(?=\S)")
 AUTO = "auto"
 """A reserved name that lets the router choose the expert."""
 
@@ -188,3 +189,20 @@ def _misfit(reason: str) -> SetupFailed:
         f"MUSTER_EXPERTS is invalid: {reason}.",
         remedy="Write it as name=url;domain, for example coder=http://10.0.0.6:8080/v1;coder.",
     )
+
+
+def split_mark(text: str, experts: Sequence[Expert]) -> tuple[str | None, str]:
+    """Split a leading @mention from a text.
+
+    A mention of an unknown expert, domain or model stays part of the text.
+    """
+    match = _MARK.match(text)
+    if match is None or not any(answers_to(expert, match[1]) for expert in experts):
+        return None, text
+    return match[1].lower(), text[match.end() :]
+
+
+def answers_to(expert: Expert, mark: str) -> bool:
+    """Whether a name, domain or model refers to this expert."""
+    called = {expert.name, *expert.domains, expert.model or expert.name}
+    return mark.lower() in {name.lower() for name in called}

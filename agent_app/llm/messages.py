@@ -7,9 +7,8 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from agent_app.intents.vocabulary import asked_with, stems
-from agent_app.llm.experts import Expert
+from agent_app.llm.experts import Expert, split_mark
 from agent_app.llm.sampling import PENALTIES
-from agent_app.routing.choose import split_mark
 
 Request = Mapping[str, Any]
 # What stands in brackets before what a person said, as memories do.

@@ -8,7 +8,6 @@ from datetime import UTC, datetime
 from typing import Any
 
 from agent_app.events import redacted
-from agent_app.memory.text import storable
 from agent_app.memory.windows import (
     MESSAGE_OVERHEAD,
     CountTokens,
@@ -22,6 +21,7 @@ from agent_app.memory.windows import (
     window,
 )
 from agent_app.models import Message, Role
+from agent_app.plain_text import storable
 from agent_app.storage.store import Store
 from fleet.redaction import Redactor
 

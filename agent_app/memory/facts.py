@@ -15,9 +15,9 @@ from agent_app.memory.frequencies import Frequencies
 from agent_app.memory.live_index import LiveIndex
 from agent_app.memory.recall import fuse
 from agent_app.memory.rows import NewMemory, Remembered
-from agent_app.memory.text import storable
 from agent_app.memory.vectors import Engine, Vectors
 from agent_app.models import Recalled
+from agent_app.plain_text import storable
 from agent_app.storage.store import Store
 from fleet.errors import InvalidRequest
 from fleet.redaction import Redactor

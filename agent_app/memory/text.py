@@ -4,6 +4,8 @@ import re
 import unicodedata
 from collections.abc import Mapping, Sequence
 
+from agent_app.plain_text import storable
+
 # Letters and digits, with combining accents.
 _WORD = re.compile(r"[^\W_](?:[^\W_]|[\u0300-\u036f])*")
 _MOST_WORDS = 32
@@ -13,11 +15,6 @@ _COMMON = 0.02
 _ALWAYS_RARE = 20
 # The maximum number of rows to rank, which bounds the search time.
 _ROWS_TO_RANK = 1_000
-
-
-def storable(text: str) -> str:
-    """The text without what SQLite cannot keep or search: NUL and lone surrogates."""
-    return text.replace("\0", "").encode("utf-8", "replace").decode("utf-8")
 
 
 def words(text: str) -> list[str]:

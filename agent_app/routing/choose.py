@@ -5,15 +5,13 @@ examples, the conversation's current expert, the general one. Healthy experts co
 mention names another.
 """
 
-import re
 from collections.abc import Mapping, Sequence
 
-from agent_app.llm.experts import GENERAL, Expert
+from agent_app.llm.experts import GENERAL, Expert, answers_to, split_mark
 from agent_app.routing.rules import Rule, by_rule, by_similarity
 from fleet.models import Frozen
 
 NOBODY_SEES = "no expert here understands pictures"
-_MARK = re.compile(r"\s*@([A-Za-z0-9][\w.-]*)[:,]?\s+(?=\S)")
 
 
 class Candidate(Frozen):
@@ -88,23 +86,6 @@ def uninformed(experts: Sequence[Expert], choice: Choice, *, pictures: bool) -> 
         if not (expert.tools or choice.named or (pictures and expert.vision))
         and choice.domain not in set(expert.domains) - {GENERAL}
     )
-
-
-def split_mark(text: str, experts: Sequence[Expert]) -> tuple[str | None, str]:
-    """Split a leading @mention from a text.
-
-    A mention of an unknown expert, domain or model stays part of the text.
-    """
-    match = _MARK.match(text)
-    if match is None or not any(answers_to(expert, match[1]) for expert in experts):
-        return None, text
-    return match[1].lower(), text[match.end() :]
-
-
-def answers_to(expert: Expert, mark: str) -> bool:
-    """Whether a name, domain or model refers to this expert."""
-    called = {expert.name, *expert.domains, expert.model or expert.name}
-    return mark.lower() in {name.lower() for name in called}
 
 
 def _domain(

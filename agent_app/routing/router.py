@@ -10,13 +10,13 @@ from collections.abc import Callable, Sequence
 import httpx
 
 from agent_app.events import Hub
-from agent_app.llm.completion import Completion, CompletionBuilder
 from agent_app.llm.experts import GENERAL, Expert, bare_key, parse_experts
 from agent_app.llm.messages import Request, has_old_pictures, has_pictures, last_text, without_marks
 from agent_app.llm.tokens import TokenCounts, count_tokens
 from agent_app.routing.answer import Answer, AnswerRequest
 from agent_app.routing.choose import Choice, choose, uninformed
 from agent_app.routing.cluster_experts import Machines
+from agent_app.routing.completion import Completion, CompletionBuilder
 from agent_app.routing.loading import Loading
 from agent_app.routing.monitor import ExpertMonitor
 from agent_app.routing.records import BrokenOff, RoutingRecord

@@ -16,9 +16,11 @@ from agent_app.voice.engines import Progress
 from agent_app.voice.segmenter import ClientControlFrame, Control, Segmenter, load_vad
 from agent_app.voice.services import MusterSTTService, MusterTTSService, SpeechFilter
 from agent_app.voice.transport import OUTPUT_RATE, VoiceSerializer, voice_transport
-from agent_app.web.api.status import VERSION
 from agent_app.web.protocols import rtvi
+from fleet.configuration.product import version
 from fleet.errors import InvalidRequest, MusterError
+
+_VERSION = version()
 
 
 async def run_call(services: Services, state: CallState, *, hands_free: bool) -> None:
@@ -91,7 +93,7 @@ class VoiceCall:
                 services.conversations.attach(state.conversation, self._session),
                 asyncio.TaskGroup() as tasks,
             ):
-                self._client.send(rtvi.bot_ready(greeting, VERSION))
+                self._client.send(rtvi.bot_ready(greeting, _VERSION))
                 state.ready = True
                 tasks.create_task(self._announcer.follow(watcher))
                 tasks.create_task(self._announcer.announce())

@@ -18,8 +18,8 @@ from pydantic import BaseModel, ConfigDict, Field, TypeAdapter, ValidationError
 from starlette.websockets import WebSocketDisconnect
 
 from agent_app.events import Watcher
-from agent_app.memory.text import storable
 from agent_app.models import Origin, Signal
+from agent_app.plain_text import storable
 from agent_app.web import problems
 from agent_app.web.api.chat import MAIN
 from agent_app.web.api.status import VERSION

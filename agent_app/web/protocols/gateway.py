@@ -20,9 +20,8 @@ from starlette.requests import ClientDisconnect
 from starlette.types import Receive, Scope, Send
 
 from agent_app.errors import NoExpert
-from agent_app.llm.experts import AUTO, Expert
+from agent_app.llm.experts import AUTO, Expert, answers_to
 from agent_app.routing.answer import Answer
-from agent_app.routing.choose import answers_to
 from agent_app.routing.records import AllFailed, BrokenOff, NobodySees
 from agent_app.routing.router import Router
 from agent_app.web.protocols.background_requests import is_background_request

@@ -10,12 +10,12 @@ import httpx
 import pytest
 
 from agent_app.llm.chunks import Answerer
-from agent_app.llm.completion import Completion, CompletionBuilder
 from agent_app.llm.errors import ExpertFailed
 from agent_app.llm.experts import Expert
 from agent_app.llm.messages import body_for
 from agent_app.llm.relay import Upstream
 from agent_app.llm.stop_tokens import StopTokens
+from agent_app.routing.completion import Completion, CompletionBuilder
 
 EXPERT = Expert(name="a", base_url="http://a.example/v1")
 HELLO = {"messages": [{"role": "user", "content": "A tree?"}]}

@@ -9,7 +9,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from agent_app.memory.frequencies import Frequencies
-from agent_app.memory.text import all_of, any_of, significant_words, storable, words
+from agent_app.memory.text import all_of, any_of, significant_words, words
+from agent_app.plain_text import storable
 
 HOSTILE = st.one_of(
     st.text(),

@@ -4,8 +4,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from agent_app.llm.experts import Expert
-from agent_app.routing.choose import Candidate, choose, split_mark, uninformed
+from agent_app.llm.experts import Expert, split_mark
+from agent_app.routing.choose import Candidate, choose, uninformed
 from agent_app.routing.rules import by_rule, by_similarity, load_rules, places, scores
 
 RULES = load_rules()

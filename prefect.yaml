@@ -43,7 +43,7 @@ deployments:
 
   - name: recover-cluster
     entrypoint: flows.recover_cluster.recover_cluster
-    description: Bring back a cluster that has lost most of its servers, or whose addresses changed.
+    description: Recover a cluster that has lost its quorum, or whose addresses changed.
     tags: [agent:write]
     work_pool: *provisioning
 
@@ -73,7 +73,7 @@ deployments:
 
   - name: place-experts
     entrypoint: flows.place_experts.place_experts
-    description: Give each machine of the cluster the language model that it can bear.
+    description: Give each machine of the cluster the language model that fits it.
     tags: [agent:write]
     work_pool: *provisioning
 
@@ -92,7 +92,7 @@ deployments:
   # These two are paused until there is a cluster (flows/steps/cluster_schedules.py).
   - name: check-cluster
     entrypoint: flows.check_cluster.check_cluster
-    description: Mend what can be mended in the cluster, and note in TODO.md what needs a person.
+    description: Repair the cluster where possible, and note in TODO.md what needs a person.
     tags: [agent:write]
     work_pool: *provisioning
     schedules:

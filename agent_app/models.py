@@ -1,4 +1,4 @@
-"""The agent's nouns: frozen values that its rooms hand to each other."""
+"""The frozen models that the agent's packages share."""
 
 import re
 from collections.abc import Callable, Mapping
@@ -73,8 +73,8 @@ class ToolResult(Frozen):
 
     @property
     def marked(self) -> str:
-        """The whole text for a language model: what others wrote stands between marks, which
-        nothing in it can close.
+        """The full text for a language model, with untrusted output in delimiters that it cannot
+        close.
         """
         if not self.untrusted:
             return self.whole
@@ -103,11 +103,11 @@ class Preview(Frozen):
         return cls(text=texts["en"], texts=texts, **more)
 
     def below(self, words: str | Texts) -> "Preview":
-        """The same with these words above it."""
+        """A copy of the preview with this text prepended."""
         return self._with(words, lambda text, told: f"{told}\n\n{text}")
 
     def above(self, words: str | Texts) -> "Preview":
-        """The same with these words below it."""
+        """A copy of the preview with this text appended."""
         return self._with(words, lambda text, told: f"{text}\n\n{told}")
 
     def _with(self, words: str | Texts, join: Callable[[str, str], str]) -> "Preview":

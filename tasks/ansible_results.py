@@ -1,4 +1,4 @@
-"""The former place of `tasks.ansible.results`, by which results that Prefect keeps name a class."""
+"""Alias of `tasks.ansible.results`; Prefect's stored results refer to this path."""
 
 from tasks.ansible.results import PlaybookResult
 

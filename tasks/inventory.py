@@ -73,7 +73,7 @@ def refresh(settings: Settings, read: Callable[[], Iterable[Machine]]) -> Invent
 
 
 def _here(settings: Settings) -> dict[str, Any]:
-    """What roles know of a control node that configures itself."""
+    """The inventory variables of a control node that is also a managed machine."""
     return {"folders": control_node.folders(settings), "agent_port": settings.agent_port}
 
 

@@ -72,9 +72,9 @@ class Audit:
         error: str | None = None,
         lazily: bool = False,
     ) -> int:
-        """Write a call's row; its number, for `end` when it was only started.
+        """Insert a call's row and return its id, which `end` takes.
 
-        `lazily` leaves it, for a moment, to the next commit that there is.
+        With `lazily`, the insert briefly waits to share another commit.
         """
         row = {
             "at": moment(self._clock()),

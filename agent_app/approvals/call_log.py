@@ -17,7 +17,7 @@ log = logging.getLogger(__name__)
 
 
 class CallRecord:
-    """Notes the calls of the gate; used on the agent's event loop."""
+    """Records the gate's tool calls; used on the agent's event loop."""
 
     def __init__(self, audit: Audit, hub: Hub, debug: DebugRecord, redact: AgentRedactor) -> None:
         self._audit = audit
@@ -27,9 +27,9 @@ class CallRecord:
         self._waiting: set[asyncio.Task[int]] = set()
 
     async def begun(self, tool: Tool, given: Arguments, caller: Caller, risk: Risk) -> int | None:
-        """Note that a call begins, before it does; its row's number.
+        """Record a call before it starts, and return its row id.
 
-        What only reads needs no trace before it is done, and a commit takes milliseconds: None.
+        Returns None for read-only calls, which are recorded afterwards to save a commit.
         """
         self._signal(tool.name, given, caller, "started")
         if risk is Risk.READ:
@@ -47,7 +47,7 @@ class CallRecord:
         error: MusterError | None,
         seconds: float,
     ) -> None:
-        """Note how the call ended whose row has that number: with a result, or an error."""
+        """Record the result or error of the call with this row id."""
         ok = result is not None and result.ok
         told = str(error) if error else None
         outcome: Outcome = "ok" if ok else "failed"
@@ -69,7 +69,7 @@ class CallRecord:
     async def asked(
         self, tool: Tool, given: Arguments, caller: Caller, approval: Approval, why: str
     ) -> None:
-        """Note that the owner is asked."""
+        """Record that a call is waiting for approval."""
         await self._audit.add(
             tool.name, given, caller, risk=approval.risk, outcome="asked", approval=approval.id
         )
@@ -99,8 +99,8 @@ class CallRecord:
         seconds: float,
         error: str | None,
     ) -> None:
-        """Write the row of a call that read. In a conversation the commit of the answer takes it
-        along, before the answer is told; who called otherwise is answered when the row is there.
+        """Record a read-only call. In a conversation it shares the answer's commit; other callers
+        wait until the row is committed.
         """
         lazily = caller.origin is not Origin.MCP
         row = self._audit.add(

@@ -1,4 +1,4 @@
-"""The one written form of a tool call, and its digest: what an approval is bound to. Pure."""
+"""The canonical form of a tool call and its digest, to which an approval is bound. Pure."""
 
 import hashlib
 import json

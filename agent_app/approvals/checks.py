@@ -1,4 +1,4 @@
-"""Whether an approval may be decided, and whether it is still what was asked. Pure."""
+"""Check that an approval may be decided and that its arguments are unchanged. Pure."""
 
 import json
 import sqlite3

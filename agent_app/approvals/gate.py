@@ -136,8 +136,8 @@ class Gate:
         return caller.tainted or (caller.conversation, caller.turn) in self._tainted
 
     async def settled(self, tool: Tool, given: Arguments) -> Arguments:
-        """The exact arguments of loose ones that fit. Raises what the tool's `settle` raises,
-        ToolRefused if they do not fit, and ToolFailed when it takes too long.
+        """Resolve valid arguments to their exact form with the tool's `settle`. Raises its errors,
+        ToolRefused for invalid arguments, and ToolFailed on a timeout.
         """
         if tool.settle is None:
             return given
@@ -284,6 +284,6 @@ class Gate:
 
 
 def _forget(task: "asyncio.Future[Any]") -> None:
-    """Look at how a task ended, so that asyncio does not complain that nobody did."""
+    """Retrieve a task's exception, so that asyncio does not warn about it."""
     if not task.cancelled():
         task.exception()

@@ -1,4 +1,4 @@
-"""Names in policy rules as people write them, made into one form: “DB–*”, `SSH, ansible`. Pure."""
+"""Normalise and match the name patterns of policy rules, such as `SSH, ansible`. Pure."""
 
 import difflib
 import re
@@ -28,14 +28,14 @@ def plain_words(text: str) -> list[str]:
 
 
 def patterns(value: str | Iterable[str]) -> str:
-    """Globs as a rule keeps them: in lower case, with commas between; "*" where one fits all."""
+    """Normalise globs to a lower-case, comma-separated string; "*" if one matches everything."""
     texts = [value] if isinstance(value, str) else value
     found = dict.fromkeys(word for text in texts for word in plain_words(text))
     return EVERYTHING if any(not word.strip("*") for word in found) else ",".join(found)
 
 
 def fits(name: str, globs: str) -> bool:
-    """Whether one of the globs, with commas between, fits the name in whatever case."""
+    """Whether any of the comma-separated globs matches the name, ignoring case."""
     return any(fnmatchcase(name.lower(), glob) for glob in globs.split(","))
 
 
@@ -53,9 +53,9 @@ def tool_patterns(value: str | Iterable[str]) -> str:
 
 
 def unknown_tool(globs: str, tools: Collection[str]) -> tuple[str, str] | None:
-    """The first glob that fits no tool, and the nearest name or ""; None if all fit some.
+    """The first glob that matches no tool, with the closest name or ""; None if all match.
 
-    Tools made of flows are there only once Prefect is: until then nobody can tell.
+    Flow tools cannot be checked until Prefect is reachable.
     """
     no_flows = not any(name.startswith(FLOW) for name in tools)
     for glob in globs.split(","):
@@ -66,7 +66,7 @@ def unknown_tool(globs: str, tools: Collection[str]) -> tuple[str, str] | None:
 
 
 def unknown_machine(globs: str) -> tuple[str, str] | None:
-    """The first glob that no machine's name can fit, and the nearest that one could, or ""."""
+    """The first glob that cannot match a valid machine name, with a corrected one or ""."""
     for glob in globs.split(","):
         if not _can_be_name(glob):
             near = re.sub("[^a-z0-9*?-]", "", glob.replace(".*", "*").replace("_", "-"))

@@ -32,7 +32,7 @@ MACHINE_ARGUMENTS = ("machine", "machines", "limit", "host", "hosts", "node", "n
 
 CHANGES, DESTROYS = "It changes something.", "It destroys something."
 PLAIN_REASONS = frozenset({CHANGES, DESTROYS})
-"""Reasons to ask that the call's own title makes plain."""
+"""Reasons for an approval that are obvious from the call's title."""
 
 
 class Verdict(StrEnum):
@@ -99,7 +99,7 @@ def stricter(one: Policy, other: Policy) -> Policy:
 
 
 class Scope(Frozen):
-    """The machines that a call is about: those named, all of them, or nobody can tell."""
+    """The machines that a call affects: a list of names, all machines, or unknown."""
 
     names: tuple[str, ...] = ()
     every: bool = False

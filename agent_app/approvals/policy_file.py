@@ -1,4 +1,4 @@
-"""The policy file, read again when it changes. A broken one never opens anything."""
+"""Reloads the policy file when it changes. An invalid file never grants more permissions."""
 
 import logging
 from collections.abc import Callable, Collection
@@ -10,7 +10,7 @@ from agent_app.approvals.policy_parser import ParsedPolicy, PolicyBroken, read, 
 log = logging.getLogger(__name__)
 
 _Mark = tuple[int, int, int] | None
-"""Which file it is, when it was changed, and its size; None where it cannot be looked at."""
+"""A file's identity, modification time and size; None if `stat` fails."""
 
 
 class PolicyFile:

@@ -1,4 +1,4 @@
-"""Reads a policy file, and refuses what can match nothing: by file, line and the nearest name."""
+"""Parse a policy file. Rules that can never match are rejected with their line and a suggestion."""
 
 from collections.abc import Collection
 from dataclasses import dataclass, field
@@ -36,7 +36,7 @@ _SOMETIMES = frozenset({"consul_health", "experts"})
 
 
 class PolicyBroken(SetupFailed):
-    """The file cannot be taken as it is. `understood` holds the rules that can."""
+    """The policy file is invalid. `understood` holds its valid rules."""
 
     def __init__(self, path: Path, problems: list[str], understood: Policy) -> None:
         told = "; ".join(problems[:_SHOWN])
@@ -91,7 +91,7 @@ def read(path: Path | None) -> ParsedPolicy:
 
 
 def unmatched_rules(reading: ParsedPolicy, tools: Collection[str]) -> list[str]:
-    """What is wrong with rules for tools that are not there. Pure."""
+    """Error messages for rules that name unknown tools. Pure."""
     known = _SOMETIMES.union(tools)
     found = [(line, unknown_tool(rule.tool, known)) for rule, line in reading.places]
     return [_at(line, _no("tool", *strange)) for line, strange in found if strange]
@@ -128,7 +128,7 @@ def _risks(texts: tuple[str, ...]) -> list[Risk | None]:
 
 
 def _known(word: str, names: Collection[str], kind: str) -> str:
-    """The word as one of the names. Raises ValueError with the nearest."""
+    """Validate a word against the known names. Raises ValueError with the closest one."""
     plain = "".join(plain_words(word))
     if plain in names:
         return plain

@@ -12,7 +12,7 @@ from fleet.configuration import written
 
 
 class Unreadable(Exception):
-    """The text is no YAML or TOML, or says something twice; `line` is 0 where nobody knows it."""
+    """The text is invalid YAML or TOML, or has a duplicate key; `line` is 0 if unknown."""
 
     def __init__(self, why: str, line: int = 0) -> None:
         super().__init__(why)
@@ -83,7 +83,7 @@ def _pairs(loader: yaml.SafeLoader, node: yaml.MappingNode) -> list[tuple[str, y
 
 
 def _texts(node: yaml.Node) -> tuple[str, ...]:
-    """The texts of a value, as written: `no` is a name here, and `1` too."""
+    """A value's scalars as strings, without type conversion of `no` or `1`."""
     if isinstance(node, yaml.SequenceNode):
         return tuple(text for each in node.value for text in _texts(each))
     if isinstance(node, yaml.MappingNode):

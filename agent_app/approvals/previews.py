@@ -28,7 +28,7 @@ class Limited(Protocol):
 class Previews:
     """Makes the previews of open approvals, one task each.
 
-    `tools` are the gate's, as they come and go. `begin` starts a task that outlives its caller.
+    `tools` is the gate's live mapping of tools. `begin` starts a task that outlives its caller.
     """
 
     def __init__(
@@ -59,13 +59,13 @@ class Previews:
             self._making[approval.id] = self._begin(self._prepare(tool, approval))
 
     async def stop_vain(self) -> None:
-        """Stop previews whose approvals are decided by now."""
+        """Cancel the previews of approvals that have been decided."""
         for approval_id, task in tuple(self._making.items()):
             if (await self._approval_queue.get(approval_id)).state is not ApprovalState.OPEN:
                 task.cancel()
 
     def cancel(self) -> None:
-        """Stop all of them."""
+        """Cancel all running previews."""
         for task in tuple(self._making.values()):
             task.cancel()
 
@@ -111,8 +111,8 @@ def unchecked(plan: str, error: MusterError) -> Preview:
 
 
 def plan_of(given: Arguments, title: str = "") -> str:
-    """The arguments of a call that its title does not show to the last letter, one on each line.
-    What is switched off is not named, nor the id of a machine whose name is there.
+    """List the arguments that the title does not show in full, one per line. Omits options that are
+    off, and a machine's id if its name is present.
     """
     shown = {k: v for k, v in given.items() if k != "machine_id" or "machine" not in given}
     return "\n".join(

@@ -1,4 +1,4 @@
-"""Approvals as they are stored: one, those that are open, the newest."""
+"""Queries for stored approvals."""
 
 from collections.abc import Callable
 from datetime import datetime, timedelta

@@ -75,7 +75,7 @@ class ApprovalQueue(StoredApprovals):
         challenge: str | None = None,
         prepared: bool = True,
     ) -> Approval:
-        """Put a question into the queue; committed when this returns."""
+        """Create an approval request; committed when this returns."""
         now = self._clock()
         waiting = timedelta(0) if prepared else timedelta(seconds=PREVIEW_SECONDS)
         row = {
@@ -118,7 +118,7 @@ class ApprovalQueue(StoredApprovals):
         preview_format: PreviewFormat = "text",
         effects: Mapping[str, str] | None = None,
     ) -> Approval:
-        """Give an open question its final preview; its time to be decided begins now.
+        """Store an open approval's final preview, which starts its expiry timer.
 
         `previews` has it in other languages. `effects` says by language, in a few words for the
         title, what the call would change.
@@ -178,7 +178,7 @@ class ApprovalQueue(StoredApprovals):
         return approval
 
     async def deny(self, approval_id: str, *, by: str, told: bool = False) -> Approval:
-        """Say no. The conversation hears of it unless it is `told` already.
+        """Deny an approval. The conversation is notified, unless `told` is set.
 
         Raises UnknownApproval or AlreadyDecided.
         """
@@ -201,7 +201,7 @@ class ApprovalQueue(StoredApprovals):
         return approval
 
     async def deny_unprepared(self, conversation: str, *, by: str) -> None:
-        """Say no to what is asked in a conversation and still waits for its preview."""
+        """Deny the conversation's approvals whose preview is not ready yet."""
         for approval in await self.in_state(State.OPEN):
             if approval.conversation == conversation and not approval.prepared:
                 with suppress(AlreadyDecided):

@@ -47,7 +47,7 @@ def changed(
 
 
 def approval_of(row: sqlite3.Row) -> Approval:
-    """The row as a value; arguments that are no JSON object any more are shown as none."""
+    """Convert a row to an Approval; corrupt arguments become empty."""
     arguments = _object(row["arguments"])
     # Rows that are older than the column have no sentences of their own.
     actions = _object(row["actions"]) or titles_of(row["tool"], None, arguments)

@@ -1,4 +1,4 @@
-"""Do a call's arguments fit the tool's schema, and what does its result look like outside? Pure."""
+"""Validate a call's arguments, and redact and truncate its result. Pure."""
 
 from collections.abc import Callable, Mapping
 from functools import lru_cache

@@ -66,8 +66,8 @@ class ApprovalAnswers:
         return (asked or not here) and await self.answers_a_model(turn)
 
     async def by_name(self, turn: Turn, approval: Approval) -> str | None:
-        """Approve with the machine's name, which was said alone; None if the last answer here did
-        not ask for that.
+        """Approve if the message is just the machine's name; None if the last answer did not ask
+        for it.
         """
         last = answer_in(await self._told(turn.conversation))
         if last is not None and last.meta.get("approval") != approval.id:
@@ -154,7 +154,9 @@ class ApprovalAnswers:
     def _meant(
         self, turn: Turn, match: Match, waiting: Sequence[Approval]
     ) -> Approval | Ambiguity | str:
-        """The approval that is meant, the question which one, or the reply if it is none."""
+        """The approval that the user means, or a clarifying question, or a reply that there is
+        none.
+        """
         number, machine = match.arguments.get("number"), match.arguments.get("machine")
         here = asked_in(turn.conversation, waiting)
         about = here or waiting

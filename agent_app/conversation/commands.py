@@ -60,9 +60,8 @@ class MachineNames:
 
 @dataclass(frozen=True)
 class Understood:
-    """A turn as a command, where it is one: the approval whose words were typed, or what the
-    sentence asks for, `instead` of what was asked before. `waiting` are all open approvals, oldest
-    first.
+    """A turn's interpretation: the approval whose challenge was typed, or the matched command;
+    `instead` if it replaces the previous request. `waiting` are the open approvals, oldest first.
     """
 
     waiting: Sequence[Approval]
@@ -150,7 +149,7 @@ class Commands:
     async def _contradiction(
         self, turn: Turn, names: tuple[str, ...], about: str | None
     ) -> Match | Ambiguity | None:
-        """What is asked for, or is so, instead of what was said before: "no, restart lab-2"."""
+        """Parse a correction of the previous request or fact: "no, restart lab-2"."""
         rest = contradiction(turn.text)
         if rest is None:
             return None
@@ -198,7 +197,7 @@ class Commands:
         return f"{taken_back}\n{said}" if taken_back and said else said
 
     async def _settled(self, thread: Thread, found: Match | Ambiguity) -> Match | Ambiguity | None:
-        """What is found, with the machine that "no, lab-2" or "the other one" means."""
+        """Resolve the machine of a follow-up such as "no, lab-2" or "the other one"."""
         if isinstance(found, Match):
             if found.intent not in SAME:
                 return found
@@ -212,8 +211,8 @@ class Commands:
     async def _asked_again(
         self, turn: Turn, found: Match | Ambiguity | None, waiting: Sequence[Approval]
     ) -> tuple[Match | Ambiguity | None, Sequence[Approval]]:
-        """What is found, and the approvals that it may be about. If it waits here already, "yes,
-        restart it" is a yes to that, and "restart lab-1" shows it `again`.
+        """Match a command against pending approvals. If it is already pending, "yes, restart it"
+        approves it, and "restart lab-1" shows it `again`.
         """
         here, agreed = asked_in(turn.conversation, waiting), _YES.match(turn.text)
         again = found
@@ -236,7 +235,7 @@ class Commands:
         return Match(intent=intent, tool=None, arguments={}, language=turn.language), about
 
     async def _is_for_a_model(self, turn: Turn, found: Match | Ambiguity) -> bool:
-        """Whether a bare name answers what a model has just asked, or "no, lab-2" what it said."""
+        """Whether a bare name or "no, lab-2" is a reply to the model's last message."""
         if found.intent not in {"named", *INSTEAD}:
             return False
         last = answer_in(await self._told(turn.conversation))
@@ -297,7 +296,7 @@ class Commands:
 
 
 def _answering(asked: Ambiguity, found: Match | Ambiguity) -> Match | Ambiguity:
-    """What words mean after a question of ours: a yes does not say which one. Pure."""
+    """Interpret a reply to our clarifying question; a bare yes selects nothing. Pure."""
     if asked.slot != "number":
         return asked if found.intent == "yes" else found
     if found.intent == "named":

@@ -49,7 +49,7 @@ def _why(failure: AllFailed, language: str) -> str:
 
 
 def _left(status: LocalExpertStatus, language: str) -> str:
-    """How far a model is, in brackets, as far as that is known."""
+    """The model's download or build progress in parentheses, if known."""
     parts = [] if status.percent is None else [Text("unanswered-percent", percent=status.percent)]
     if (seconds := status.seconds_left) is not None:
         if seconds > _LONG:

@@ -104,7 +104,7 @@ def make_job(workspace: Workspace, arguments: Arguments) -> Job:
 
 
 def make_result(done: Done, *, untrusted: bool) -> ToolResult:
-    """What the tool says of a run. Pure."""
+    """Build the tool's result from a sandbox run. Pure."""
     ended = done.ended
     stdout, stderr = plain(ended.stdout), plain(ended.stderr)
     data = {

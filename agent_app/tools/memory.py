@@ -99,14 +99,14 @@ async def is_news(memory: Memory, text: str) -> bool:
 
 
 def remembered_text(replaced: Sequence[Recalled], language: str = "en") -> str:
-    """That something is remembered, and what it stands in place of. Pure."""
+    """The confirmation that a fact was stored, with the facts that it replaces. Pure."""
     if replaced:
         return translate("memory-replaced", language, text=replaced[0].text.strip())
     return translate("memory-saved", language)
 
 
 def recalled_text(memories: Sequence[Recalled], language: str = "en") -> str:
-    """What is remembered, as it was said. Pure."""
+    """Format recalled memories in their original wording. Pure."""
     heading = translate("memory-recalled", language, count=len(memories))
     quotes = [translate("quoted", language, text=memory.text.strip()) for memory in memories]
     return (" " if len(quotes) == 1 else "\n- ").join([heading, *quotes])
@@ -126,14 +126,14 @@ def _names(text: str, machine: str) -> bool:
 
 
 def is_named(text: str, said: str) -> bool:
-    """Whether what was said is a memory, or most of it: "forget lab-1" may mean anything, and what
-    is forgotten is erased. Pure.
+    """Whether the request quotes all or most of a memory. Forgetting is permanent, so a vague
+    "forget lab-1" is not enough. Pure.
     """
     return said.lower() in text.lower() and 2 * len(said) >= len(text)
 
 
 def _require_untainted(caller: Caller) -> None:
-    """What a machine or a stranger wrote must not get into the memory, nor take anything out."""
+    """Refuse to change the memory in a turn that has read untrusted text."""
     if caller.tainted:
         raise ToolFailed(
             "What others wrote was read in this conversation, so no model changes the memory.",

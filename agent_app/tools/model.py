@@ -1,4 +1,4 @@
-"""What a tool is. The gate in `tools.gate` is the only one who calls its `run`."""
+"""The definition of a tool. Only `approvals.gate` calls its `run`."""
 
 from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass
@@ -20,7 +20,7 @@ THIS_MACHINE: dict[str, Any] = {
         "description": "Leave this out: it is filled in.",
     },
 }
-"""A machine whose id is settled too, so that an approval never reaches another of its name."""
+"""A machine's name and id, so that an approval never applies to a new machine of that name."""
 
 
 def takes(properties: Mapping[str, Any], *required: str) -> dict[str, Any]:

@@ -1,4 +1,4 @@
-"""JSON schemas that every model server takes: some refuse each question because of one tool. Pure.
+"""Simplify JSON schemas, because one unsupported tool schema can fail a whole request. Pure.
 
 llama.cpp reads no schema that is `true` and none without a type, and a tool's schema reaches a
 server without the definitions beside it.

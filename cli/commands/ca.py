@@ -1,15 +1,15 @@
-"""`./muster ca`: the authority behind the API's HTTPS certificate."""
+"""`./muster ca`: the certificate authority for the API's HTTPS certificate."""
 
 from typing import Annotated
 
 import typer
 
-app = typer.Typer(help="The authority behind the API's HTTPS.", no_args_is_help=True)
+app = typer.Typer(help="The certificate authority for the API's HTTPS.", no_args_is_help=True)
 
 
 @app.callback()
 def certificates() -> None:
-    """The authority behind the API's HTTPS."""
+    """The certificate authority for the API's HTTPS."""
 
 
 @app.command("show")

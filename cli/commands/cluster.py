@@ -121,7 +121,7 @@ def check() -> None:
 def recover(
     yes: Annotated[bool, typer.Option("--yes", help="Do not ask.")] = False,
 ) -> None:
-    """Bring the cluster back after most of its servers were lost, or all addresses changed.
+    """Recover the cluster after it lost its quorum, or all addresses changed.
 
     The servers that answer go on with the cluster's data. After a mere power cut this is not
     needed: the cluster starts by itself once most servers are on.

@@ -51,7 +51,7 @@ def jobs(
 def scale(
     name: JobName, count: Annotated[int, typer.Argument(min=0, max=1000, help="How many.")]
 ) -> None:
-    """Run so many instances of a job at once, until it is deployed anew."""
+    """Set the number of instances of a job, until its next deployment."""
     from cli.flow_run import SCALE_EXPERT
 
     _run(SCALE_EXPERT, name=name, count=count)

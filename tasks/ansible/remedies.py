@@ -1,4 +1,4 @@
-"""What to do about a failure, by Ansible's words. Pure, but for a table of Ansible's own."""
+"""Suggest remedies for Ansible's error messages. Pure, except for reading its module table."""
 
 import re
 from functools import cache
@@ -45,7 +45,7 @@ def remedy_for(message: str) -> str:
 
 @cache
 def _collection_of(module: str) -> str | None:
-    """The collection of a module. Ansible itself knows where the modules went that it once had."""
+    """The collection that now contains a module, according to Ansible's redirect table."""
     spec = find_spec("ansible")
     if "." not in module and spec and spec.origin:
         moved = Path(spec.origin).parent / "config" / "ansible_builtin_runtime.yml"

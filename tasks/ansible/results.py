@@ -154,7 +154,7 @@ def transient_failures(result: PlaybookResult) -> tuple[TaskFailure, ...]:
 
 
 def left_again(before: PlaybookResult, now: PlaybookResult) -> frozenset[str]:
-    """The hosts that worked, and then went away at the same task in both tries of a playbook. Pure.
+    """The hosts that became unreachable at the same task in both attempts of a playbook. Pure.
 
     It probably reboots them or closes their network itself, and would do so at every retry.
     """

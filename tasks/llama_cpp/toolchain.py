@@ -77,7 +77,7 @@ def cpu_level(machine: str, flags: Iterable[str]) -> Level:
 
 
 def cpu_kind(level: Level, *, avx: bool) -> Kind:
-    """What llama.cpp makes use of: some CPUs of x86-64-v2 have AVX. Pure."""
+    """The CPU's class for llama.cpp, which distinguishes x86-64-v2 with and without AVX. Pure."""
     return "avx" if avx and level == "x86-64-v2" else level
 
 

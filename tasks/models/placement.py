@@ -157,7 +157,7 @@ def _largest_file(hardware: Hardware) -> float:
 
 
 def _most(hardware: Hardware) -> int:
-    """The rest is for other jobs of the cluster."""
+    """The share of memory that models may use; the rest is for other jobs."""
     return int((hardware.memory_bytes or 0) * _FOR_MODELS)
 
 
@@ -168,7 +168,7 @@ def _sooner(place: Place) -> Place:
 
 
 def _rank(place: Place) -> tuple[float, float, str]:
-    """The machine with the best answers comes last, and the quickest of those."""
+    """A sort key: by the quality of the machine's model, then its speed, best last."""
     answers = place.model.answers if place.model else None
     return answers or 0, -place.seconds, place.machine
 

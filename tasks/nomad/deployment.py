@@ -47,7 +47,7 @@ def deploy(
 
 
 def _is_down(jobs: Jobs, name: str, latest: Deployment) -> bool:
-    """Whether its newest version has failed, also later: Nomad waits longer before each try."""
+    """Whether the job's newest version has failed, during its deployment or since."""
     has_ended = latest.is_over and latest.wanted > 0 and not jobs.hosts(name)
     return latest.has_failed or has_ended
 
@@ -60,7 +60,7 @@ def _is_replaced(jobs: Jobs, deployment: str | None) -> bool:
 def replace(
     jobs: Jobs, old: Iterable[str], texts: Iterable[str], redact: Redactor, log: Log
 ) -> None:
-    """Deploy jobs in place of others, which run until there is no room for both."""
+    """Replace jobs with new ones, stopping the old ones early only if both do not fit."""
     rest = list(old)
     for text in texts:
         if jobs.planned(text).obstacles:

@@ -1,4 +1,4 @@
-"""Tools that look at the one cluster of all machines and at its jobs; what changing it would do."""
+"""Tools that read the status of the cluster and its jobs, and previews of changes to them."""
 
 from collections.abc import Mapping
 from functools import partial
@@ -18,7 +18,7 @@ _SECONDS = 60.0
 
 
 def make_tools(api: MusterApi, settings: Settings) -> list[Tool]:
-    """The tool, which only looks."""
+    """The read-only cluster tools."""
 
     async def status(given: Arguments, caller: Caller) -> ToolResult:
         del given
@@ -83,7 +83,7 @@ async def _changes(api: MusterApi, settings: Settings, given: Arguments) -> Prev
 
 
 async def _rest(api: MusterApi, settings: Settings, given: Arguments) -> Preview:
-    """Who would go on with the cluster's data. Raises InvalidRequest."""
+    """Preview a recovery: which servers would keep the cluster's data. Raises InvalidRequest."""
     del given
     members = servers.members(await api.machines())
     rest = servers.rest_of(members, await answering(settings, members))

@@ -1,4 +1,4 @@
-"""Tools for PCs that boot from the network: who waits, inspect, install, and what is wrong."""
+"""Tools to list, inspect, install and diagnose PCs that boot from the network."""
 
 import re
 from collections.abc import Sequence
@@ -26,7 +26,7 @@ from fleet.settings import Settings
 from fleet.states import MachineState
 
 NEW = "(new)"
-"""Said for a machine: the only one that waits."""
+"""The machine argument that means the only PC waiting for approval."""
 
 SMALLEST = "smallest"
 _MAC = re.compile(r"(?:[0-9a-f]{2}[:-]){5}[0-9a-f]{2}", re.IGNORECASE)
@@ -47,8 +47,6 @@ _DISK = {
 
 
 class InstallationTools:
-    """Makes the tools."""
-
     def __init__(self, api: MusterApi, settings: Settings) -> None:
         self._api = api
         self._minutes = settings.grant_life // 60
@@ -192,7 +190,7 @@ class InstallationTools:
 
 
 def waiting_among(machines: Sequence[Machine]) -> list[Machine]:
-    """The machines that have shown themselves, and about which nobody has decided. Pure."""
+    """The discovered machines that are waiting for approval. Pure."""
     return [m for m in machines if m.state is MachineState.DISCOVERED]
 
 
@@ -221,7 +219,7 @@ def resolve_machine(name: str, known_as: str | None, known: Sequence[Machine]) -
 
 
 def check_has_booted(machine: Machine) -> Machine:
-    """The machine, if a boot can be told to be its own; else raises ToolRefused. Pure."""
+    """Return the machine if it has a network boot identity; otherwise raise ToolRefused. Pure."""
     if machine.mac is None or machine.smbios_uuid is None:
         raise ToolRefused(
             f"{machine.name} has never booted from the network.",

@@ -1,6 +1,6 @@
-"""How PCs, their disks and what keeps them from booting read in a conversation. Pure.
+"""Format PCs, disks and boot diagnoses for the chat. Pure.
 
-What a PC said of itself is put on plain lines; it is data, whatever it looks like.
+Values reported by a PC are untrusted, and are reduced to plain lines.
 """
 
 from collections.abc import Sequence
@@ -19,7 +19,7 @@ _EMPTY = frozenset({MachineState.DISCOVERED, MachineState.APPROVED, MachineState
 
 
 def pc_line(machine: Machine) -> str:
-    """What a PC is, in the words of its firmware."""
+    """Describe a PC by the values that its firmware reported."""
     made = " ".join(part for part in (machine.vendor, machine.product) if part)
     parts = [made or "a PC", f"MAC {machine.mac}" if machine.mac else "", machine.firmware or ""]
     return one_line(", ".join(part for part in parts if part), _LONGEST)

@@ -19,8 +19,6 @@ _RETIRE = "retire-machine/retire-machine"
 
 
 class MemberTools:
-    """Makes the tools."""
-
     def __init__(self, api: MusterApi, playbooks: Playbooks, watcher: RunWatcher) -> None:
         self._api = api
         self._playbooks = playbooks
@@ -129,7 +127,7 @@ class MemberTools:
 
 
 def leaving_text(machine: Machine, language: str) -> str:
-    """What it means that a machine leaves the cluster. Pure."""
+    """Describe the consequences of removing a machine from the cluster. Pure."""
     if language == "de":
         return (
             f"{machine.name} ({machine.address or 'ohne Adresse'}) verlässt den Cluster: Sein "
@@ -144,7 +142,7 @@ def leaving_text(machine: Machine, language: str) -> str:
 
 
 def joining_text(waiting: Sequence[Machine], language: str = "en") -> str:
-    """How a new PC joins; first those that have shown themselves already. Pure."""
+    """Instructions for adding a PC, after a list of those already discovered. Pure."""
     german = language == "de"
     if waiting:
         lines = [f"- {machine.name}: {pc_line(machine)}" for machine in waiting[:_SHOWN]]

@@ -103,9 +103,8 @@ def is_open(settings: Settings) -> bool:
 
 
 def own_origins(settings: Settings) -> tuple[str, ...]:
-    """The origins that may ask beside the one that a request itself names: those of the setting,
-    and where people open the page. Pure.
-    """
+    """The allowed origins besides the request's own host: the configured ones and the page's.
+    Pure."""
     url = settings.agent_public_url
     page = urlsplit(url) if url else None
     return (*settings.agent_origins, *([f"{page.scheme}://{page.netloc}"] if page else ()))

@@ -28,12 +28,9 @@ from agent_app.intents.names import Fit, MachineNames, Mention
 from agent_app.intents.narrowing import Narrowing
 from agent_app.intents.normalize import Utterance, tokenize
 from agent_app.intents.results import Ambiguity, Match
+from fleet.messages import word_list
 
 LONGEST_TEXT = 300
-_FOREIGN_NEGATIONS = {
-    "en": frozenset({"nicht", "kein", "keine", "nie"}),
-    "de": frozenset({"not", "never"}),
-}
 _REGISTRIES_KEPT = 8
 # Decisions and deletions must be typed correctly.
 _AS_TYPED = frozenset({"yes", "no", "approve", "deny", "forget"})
@@ -62,6 +59,10 @@ class Matcher:
         self._languages = {language.code: language for language in languages}
         self._narrowing = {code: Narrowing(one.intents) for code, one in self._languages.items()}
         self._common_words = {one.code: one.common_words for one in languages}
+        negations = frozenset(word_list("words-negations"))
+        self._foreign_negations = {
+            code: negations - {*word_list("words-negations", code)} for code in self._languages
+        }
         self._names = lru_cache(maxsize=_REGISTRIES_KEPT)(self._heard_in)
 
     @classmethod
@@ -202,7 +203,7 @@ class Matcher:
         """Match a text in one language; with `spelt`, correct its typos first."""
         spoken = tokenize(text, language.fillers)
         # Spelling is forgiven, but such a word turns a command round in any language.
-        if not _FOREIGN_NEGATIONS.get(language.code, frozenset()).isdisjoint(spoken.text.split()):
+        if not self._foreign_negations[language.code].isdisjoint(spoken.text.split()):
             return None
         if spelt:
             typed = spoken.text

@@ -1,0 +1,34 @@
+title-provision = Configure { $machines }
+title-flow-provision-machine = Configure { $machines }
+title-ssh = Run “{ $command }” on { $machines }
+title-inspect-machine = Look at the parts of { $machines } when it starts next
+title-approve-install = Erase a disk of { $machines } and install Debian on it
+title-retry-run = Repeat the last task for { $machines }
+title-cancel-run = Stop the running task for { $machines }
+title-flow-build-cluster = Make one cluster of all computers that are ready
+title-flow-bootstrap-agent = Run the agent itself on the cluster
+title-flow-recover-cluster = Let the cluster go on with the servers that are left
+title-flow-deploy-expert = Run “{ $name }” on the cluster
+title-flow-stop-expert = Stop “{ $name }” on the cluster
+title-flow-place-experts = Give each computer of the cluster a language model
+title-flow-scale-expert = Run “{ $name }” { $count } times on the cluster
+title-flow-roll-back-expert = Return “{ $name }” to its last version that worked
+title-flow-drain-machine = Change whether { $machines } runs jobs of the cluster
+title-flow-retire-machine = Remove { $machines } from the cluster
+title-flow-check-cluster = Look after the cluster now
+title-flow-backup-cluster = Copy the cluster's state into a file
+title-flow-build-llama-cpp = Build the program that serves language models
+title-flow-build-netboot-assets = Download the files that PCs start from
+title-flow-restart-job = Restart “{ $name }” on the cluster
+
+titles-playbook = Run the playbook on { $machines }
+titles-named-playbook = Run { $playbook } on { $machines }
+titles-other = Run “{ $name }”
+titles-other-for = Run “{ $name }” for { $machines }
+titles-all-machines = all machines
+titles-machine-count = { $count } machines
+
+asked-by-chat = asked by you
+asked-by-voice = asked by you, by voice
+asked-by-mcp = asked by another program
+asked-by-model = asked by the agent

@@ -3,13 +3,14 @@
 import asyncio
 import time
 from collections.abc import Iterable, Mapping, Sequence
+from datetime import UTC, datetime, timedelta
 from typing import Any, ClassVar
 
 from pydantic import TypeAdapter
 
 from clients.errors import NotFound, Refused, ServiceUnreachable
 from clients.http import Async, Blocking, Steps, operation
-from clients.prefect.deployments import NAMED, PAGE, Deployments
+from clients.prefect.deployments import NAMED, PAGE
 from clients.prefect.models import (
     FINAL_STATES,
     LIVE_STATES,
@@ -19,9 +20,11 @@ from clients.prefect.models import (
     PrefectAnswer,
     RunState,
 )
+from clients.prefect.schedules import Schedules
 from fleet.errors import DeadlineExceeded
 
 _POLL_SECONDS = 0.5
+_CLOCK_SKEW = timedelta(minutes=1)
 _LONGEST_SILENCE = 60.0
 
 
@@ -39,7 +42,7 @@ _LOGS = TypeAdapter(tuple[LogLine, ...])
 _ARTIFACTS = TypeAdapter(tuple[Artifact, ...])
 
 
-class _Runs(Deployments):
+class _Runs(Schedules):
     """Operations on flow runs. Each raises ServiceUnreachable (no response, 5xx, wrong password) or
     Refused.
     """
@@ -81,6 +84,8 @@ class _Runs(Deployments):
     ) -> Steps[tuple[FlowRun, ...]]:
         """The newest runs without child runs, newest first, after the first `offset` of them."""
         wanted: dict[str, Any] = {"parent_task_run_id": {"is_null_": True}}
+        # Runs of schedules exist days ahead, and would pass for the newest.
+        wanted["expected_start_time"] = {"before_": (datetime.now(UTC) + _CLOCK_SKEW).isoformat()}
         if states:
             wanted["state"] = {"type": {"any_": list(states)}}
         if tags:
@@ -161,6 +166,12 @@ class _Runs(Deployments):
             "limit": PAGE,
         }
         return tuple(reversed((yield from self.post(_ARTIFACTS, "/artifacts/filter", body))))
+
+    @operation
+    def latest_artifact(self, key: str) -> Steps[Artifact | None]:
+        """The newest artifact with this key, of any run."""
+        body = {"artifacts": {"key": {"any_": [key]}}, "sort": "CREATED_DESC", "limit": 1}
+        return next(iter((yield from self.post(_ARTIFACTS, "/artifacts/filter", body))), None)
 
     @operation
     def retry(self, run_id: str) -> Steps[None]:

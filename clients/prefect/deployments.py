@@ -3,6 +3,7 @@
 import base64
 import json
 from collections.abc import Mapping, Sequence
+from datetime import datetime
 from typing import Any, ClassVar, TypeVar
 
 import httpx
@@ -37,7 +38,7 @@ class Named(PrefectAnswer):
 
 
 NAMED = TypeAdapter(tuple[Named, ...])
-_ONE_NAMED = TypeAdapter(Named)
+_ONE_DEPLOYMENT = TypeAdapter(Deployment)
 _JSON = TypeAdapter(dict[str, Any])
 _ROWS = TypeAdapter(tuple[dict[str, Any], ...])
 _DEPLOYMENTS = TypeAdapter(tuple[Deployment, ...])
@@ -59,6 +60,7 @@ class Deployments(Client):
         basic = base64.b64encode(secret.get_secret_value().encode()).decode() if secret else ""
         headers = {"Authorization": f"Basic {basic}"} if basic else {}
         super().__init__(f"{settings.prefect_url}/api", headers=headers, timeout=self.timeout)
+        self._settings = settings
         self._pool = settings.work_pool
         self._deployments: dict[str, Deployment] = {}
         self._flows: dict[str, str] = {}
@@ -104,8 +106,7 @@ class Deployments(Client):
         ]
         return json.dumps(found, sort_keys=True)
 
-    @operation
-    def create_run(
+    def _create_run(
         self,
         deployment: str,
         parameters: Mapping[str, Any],
@@ -113,29 +114,38 @@ class Deployments(Client):
         idempotency_key: str,
         name: str,
         tags: Sequence[str] = (),
+        at: datetime | None = None,
     ) -> Steps[FlowRun]:
         """Create a run of `flow/deployment`. A repeated `idempotency_key` returns the earlier run.
 
         Also raises ServiceUnreachable while the deployment does not exist: `./muster up` creates it
         some time after Prefect has started.
         """
-        try:
-            made_from = yield from self.ask(_ONE_NAMED, "GET", f"/deployments/name/{deployment}")
-        except NotFound as error:
-            raise ServiceUnreachable(
-                f"Prefect has no deployment {deployment} yet.",
-                remedy="Run: python -m flows.runtime.register",
-            ) from error
+        made_from = yield from self._deployment(deployment)
         body = {
             "name": name,
             "parameters": dict(parameters),
             "idempotency_key": idempotency_key,
             "tags": list(tags),
-            "state": {"type": "SCHEDULED"},
+            "state": {
+                "type": "SCHEDULED",
+                "state_details": {"scheduled_time": at and at.isoformat()},
+            },
         }
         made = yield from self.post(_RUN, f"/deployments/{made_from.id}/create_flow_run", body)
         flow, _, name = deployment.partition("/")
         return made.model_copy(update={"flow": flow, "deployment": name})
+
+    create_run = operation(_create_run)
+
+    def _deployment(self, deployment: str) -> Steps[Deployment]:
+        try:
+            return (yield from self.ask(_ONE_DEPLOYMENT, "GET", f"/deployments/name/{deployment}"))
+        except NotFound as error:
+            raise ServiceUnreachable(
+                f"Prefect has no deployment {deployment} yet.",
+                remedy="Run: python -m flows.runtime.register",
+            ) from error
 
     def made_from(self, runs: Sequence[FlowRun]) -> Steps[tuple[FlowRun, ...]]:
         """The runs with the names of their flows and deployments."""

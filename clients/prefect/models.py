@@ -45,6 +45,7 @@ class FlowRun(PrefectAnswer):
     idempotency_key: str | None = None
     parent_task_run_id: str | None = None
     created: datetime | None = None
+    expected_start_time: datetime | None = None
     state: RunState | None = None
 
     @property
@@ -69,6 +70,38 @@ class LogLine(PrefectAnswer):
     message: str
 
 
+class DeploymentSchedule(PrefectAnswer):
+    """A deployment's schedule as Prefect stores it."""
+
+    id: str
+    slug: str | None = None
+    active: bool = True
+    schedule: dict[str, Any]
+    parameters: dict[str, Any] = Field(default_factory=dict)
+
+
+class Schedule(PrefectAnswer):
+    """A scheduled operation; a one-off has no `cron`. `parameters` are those of the flow."""
+
+    id: str
+    deployment: str
+    deployment_id: str
+    parameters: dict[str, Any]
+    cron: str | None = None
+    timezone: str
+    next_run: datetime | None
+    active: bool = True
+
+    @property
+    def short_id(self) -> str:
+        """The end of the id. The beginning of a run's id is a timestamp, which others share."""
+        return self.id[-8:]
+
+    @property
+    def machines(self) -> tuple[str, ...]:
+        return tuple(self.parameters.get("machines", ()))
+
+
 class Deployment(PrefectAnswer):
     """A deployment. `parameters` is the JSON schema of its parameters."""
 
@@ -77,6 +110,8 @@ class Deployment(PrefectAnswer):
     flow_id: str = ""
     flow: str = ""
     description: str | None = None
+    paused: bool = False
+    schedules: tuple[DeploymentSchedule, ...] = ()
     tags: tuple[str, ...] = ()
     parameters: dict[str, Any] = Field(
         default_factory=dict, validation_alias="parameter_openapi_schema"
@@ -96,6 +131,11 @@ class Artifact(PrefectAnswer):
     description: str | None = None
     data: Any = None
     updated: datetime
+
+
+def machine_tags(names: Sequence[str]) -> list[str]:
+    """The tags of a run on these machines."""
+    return [f"{MACHINE_TAG}{name}" for name in names]
 
 
 def machine_of(tags: Sequence[str]) -> str:

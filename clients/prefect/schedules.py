@@ -1,0 +1,122 @@
+"""Scheduled operations. Prefect stores them: a one-off as a run with a later start, a recurring one
+as a deployment's schedule with its own parameters.
+"""
+
+from collections.abc import Mapping, Sequence
+from datetime import UTC, datetime
+from typing import Any
+from zoneinfo import ZoneInfo
+
+from pydantic import TypeAdapter
+
+from clients.errors import NotFound, Refused
+from clients.http import Steps, operation
+from clients.prefect.deployments import PAGE, Deployments
+from clients.prefect.models import Deployment, DeploymentSchedule, FlowRun, Schedule, machine_tags
+from fleet.messages import localized
+from fleet.schedules import When, next_run
+
+ONE_OFF_TAG = "scheduled"
+SLUG_PREFIX = "muster-"
+_SHORTEST_ID = 4
+_RUN = TypeAdapter(FlowRun)
+_RUNS = TypeAdapter(tuple[FlowRun, ...])
+_SCHEDULES = TypeAdapter(tuple[DeploymentSchedule, ...])
+
+
+class Schedules(Deployments):
+    """Operations on schedules. Each raises Unreachable or Refused."""
+
+    @operation
+    def create_schedule(
+        self, deployment: str, parameters: Mapping[str, Any], when: When, *, key: str
+    ) -> Steps[Schedule]:
+        """Schedule `flow/deployment` in the site's time zone. A repeated `key` adds nothing."""
+        if isinstance(when, datetime):
+            tags = [ONE_OFF_TAG, *machine_tags(parameters.get("machines", ()))]
+            run = yield from self._create_run(
+                deployment, parameters, idempotency_key=key, name="", tags=tags, at=when
+            )
+            return self._one_off(run)
+        target = yield from self._deployment(deployment)
+        slug = f"{SLUG_PREFIX}{key}"
+        found = [each for each in target.schedules if each.slug == slug]
+        if not found:
+            cron = {"cron": when, "timezone": self._settings.zone.key}
+            body = [{"schedule": cron, "slug": slug, "parameters": dict(parameters)}]
+            path = f"/deployments/{target.id}/schedules"
+            found = yield from self.ask(_SCHEDULES, "POST", path, json=body)
+        return _recurring(target, found[0])
+
+    @operation
+    def schedules(self) -> Steps[tuple[Schedule, ...]]:
+        """The schedules that were made through Muster, soonest first."""
+        yield from self._read_deployments()
+        found = [
+            _recurring(deployment, each)
+            for deployment in self._deployments.values()
+            for each in deployment.schedules
+            if (each.slug or "").startswith(SLUG_PREFIX) and "cron" in each.schedule
+        ]
+        wanted = {"tags": {"all_": [ONE_OFF_TAG]}, "state": {"type": {"any_": ["SCHEDULED"]}}}
+        runs: list[FlowRun] = []
+        while True:
+            body = {"flow_runs": wanted, "limit": PAGE, "offset": len(runs)}
+            page = yield from self.post(_RUNS, "/flow_runs/filter", body)
+            runs += yield from self.made_from(page)
+            if len(page) < PAGE:
+                break
+        found += [self._one_off(run) for run in runs if not run.run_count]
+        never = datetime.max.replace(tzinfo=UTC)
+        return tuple(sorted(found, key=lambda each: (each.next_run or never, each.id)))
+
+    @operation
+    def cancel_schedule(self, schedule: Schedule) -> Steps[None]:
+        """Delete a schedule with its future runs. Raises Refused if a one-off has started."""
+        path = f"/deployments/{schedule.deployment_id}/schedules/{schedule.id}"
+        if schedule.cron is None:
+            path = f"/flow_runs/{schedule.id}"
+            if (yield from self.ask(_RUN, "GET", path)).state_type != "SCHEDULED":
+                raise localized(Refused, "schedule-started", id=schedule.short_id)
+        yield from self.fetch("DELETE", path)
+
+    def _one_off(self, run: FlowRun) -> Schedule:
+        zone = self._settings.zone
+        return Schedule(
+            id=run.id,
+            deployment=run.deployment,
+            deployment_id=run.deployment_id or "",
+            parameters=run.parameters,
+            timezone=zone.key,
+            next_run=run.expected_start_time and run.expected_start_time.astimezone(zone),
+        )
+
+
+def find_schedule(schedules: Sequence[Schedule], reference: str = "") -> Schedule:
+    """The schedule whose id begins or ends with `reference`; without one, the only schedule.
+
+    Raises NotFound for none, Refused for several. Pure.
+    """
+    part = reference.strip().lower()
+    found = [each for each in schedules if each.id.startswith(part) or each.id.endswith(part)]
+    if not found or 0 < len(part) < _SHORTEST_ID:
+        raise localized(NotFound, "schedule-unknown")
+    if len(found) > 1:
+        ids = ", ".join(each.short_id for each in found[:10])
+        raise localized(Refused, "schedule-ambiguous", ids=ids)
+    return found[0]
+
+
+def _recurring(deployment: Deployment, stored: DeploymentSchedule) -> Schedule:
+    cron, zone = stored.schedule["cron"], stored.schedule.get("timezone") or "UTC"
+    active = stored.active and not deployment.paused
+    return Schedule(
+        id=stored.id,
+        deployment=deployment.name,
+        deployment_id=deployment.id,
+        parameters=stored.parameters,
+        cron=cron,
+        timezone=zone,
+        next_run=next_run(cron, datetime.now(ZoneInfo(zone))) if active else None,
+        active=active,
+    )

@@ -1,0 +1,27 @@
+when-locale = de
+when-once = am { $day } um { $time }
+when-daily = täglich um { $time }
+when-weekdays = montags bis freitags um { $time }
+when-weekly = jeden { $days } um { $time }
+when-cron = nach dem Cron-Zeitplan „{ $cron }“
+when-unclear = { $text } ist keine genaue Zeit, darum wurde nichts geplant.
+when-unclear-remedy = Sag zum Beispiel „heute Nacht um 3“, „in 2 Stunden“ oder „werktags um 18:00“.
+when-past = { $time } ist schon vorbei.
+when-past-remedy = Wähle eine spätere Zeit.
+when-too-far = Bis { $time } ist es mehr als ein Jahr.
+when-too-far-remedy = Prüfe das Datum.
+when-too-often = „{ $cron }“ liefe öfter als einmal pro Stunde.
+when-too-often-remedy = Nenne im ersten Feld eine Minute, wie in „0 18 * * 1-5“.
+
+schedule-preview = Erster Lauf: { $first } ({ $zone }). Er gilt für genau diese Rechner, ohne neue Nachfrage. Diese Vorschau zeigt ihren jetzigen Stand.
+schedule-created = Geplant. Zum Aufheben sag „lösche den Zeitplan { $id }“.
+schedule-none = Es ist nichts geplant.
+schedule-paused = in Prefect angehalten
+schedule-cancelled = Der Zeitplan { $id } ist gelöscht.
+schedule-denied = Ein Zeitplan wurde gelöscht: { $schedule }. { $reason }
+schedule-unknown = Einen solchen Zeitplan gibt es nicht.
+schedule-unknown-remedy = Frage „was ist geplant“ oder siehe: muster schedule list
+schedule-ambiguous = Mehrere Zeitpläne passen: { $ids }.
+schedule-ambiguous-remedy = Nenne einen mit seiner Kennung.
+schedule-started = Der geplante Lauf { $id } hat schon begonnen.
+schedule-started-remedy = Brich stattdessen den Lauf ab.

@@ -1,0 +1,10 @@
+selection-empty = Es ist kein Rechner ausgewählt.
+selection-empty-remedy = Nenne Rechner, die schon dabei sind, eine Gruppe oder alle.
+selection-too-large = Eine Aktion gilt für höchstens { $most } Rechner.
+selection-too-large-remedy = Führe sie Gruppe für Gruppe aus.
+selection-not-joined = { $machine } ist noch nicht dabei und darum nicht erreichbar.
+selection-not-joined-remedy = Siehe: muster machine show { $machine }
+selection-unknown = Es gibt keinen Rechner und keine Gruppe { $term }.
+selection-unknown-remedy = Siehe: muster machine list
+selection-misspelt = { selection-unknown }
+selection-misspelt-remedy = Meintest du { $near }?

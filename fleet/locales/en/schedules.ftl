@@ -1,0 +1,27 @@
+when-locale = en_GB
+when-once = on { $day } at { $time }
+when-daily = every day at { $time }
+when-weekdays = Monday to Friday at { $time }
+when-weekly = every { $days } at { $time }
+when-cron = on the cron schedule “{ $cron }”
+when-unclear = { $text } is not an exact time, so nothing was scheduled.
+when-unclear-remedy = Use a form such as “tonight at 3”, “in 2 hours” or “on weekdays at 18:00”.
+when-past = { $time } has passed.
+when-past-remedy = Choose a later time.
+when-too-far = { $time } is more than a year away.
+when-too-far-remedy = Check the date.
+when-too-often = “{ $cron }” would run more than once an hour.
+when-too-often-remedy = Give one minute in the first field, as in “0 18 * * 1-5”.
+
+schedule-preview = First run: { $first } ({ $zone }). It runs on exactly these machines, without asking again. This preview shows their present state.
+schedule-created = Scheduled. To undo it, say “cancel schedule { $id }”.
+schedule-none = Nothing is scheduled.
+schedule-paused = paused in Prefect
+schedule-cancelled = The schedule { $id } is cancelled.
+schedule-denied = A schedule was cancelled: { $schedule }. { $reason }
+schedule-unknown = There is no such schedule.
+schedule-unknown-remedy = Ask “what is scheduled”, or see: muster schedule list
+schedule-ambiguous = Several schedules match: { $ids }.
+schedule-ambiguous-remedy = Name one by its id.
+schedule-started = The scheduled run { $id } has already started.
+schedule-started-remedy = Cancel the run instead.

@@ -1,0 +1,10 @@
+selection-empty = No machine is selected.
+selection-empty-remedy = Name machines that have joined, a group, or all.
+selection-too-large = An operation takes at most { $most } machines.
+selection-too-large-remedy = Run it group by group.
+selection-not-joined = { $machine } has not joined yet, so it cannot be reached.
+selection-not-joined-remedy = See: muster machine show { $machine }
+selection-unknown = There is no machine or group { $term }.
+selection-unknown-remedy = See: muster machine list
+selection-misspelt = { selection-unknown }
+selection-misspelt-remedy = Did you mean { $near }?

@@ -1,0 +1,160 @@
+"""Parse and describe when an operation runs: once, or by a cron expression.
+
+`locales/<language>/times.yaml` maps a language's phrases to the tokens that are read here. Every
+word must be understood: a parser that skips words would reboot a machine at the wrong time.
+"""
+
+import re
+from collections.abc import Mapping
+from contextlib import suppress
+from datetime import UTC, date, datetime, time, timedelta
+from functools import cache
+from pathlib import Path
+
+import yaml
+from babel.dates import format_date, get_day_names
+from cronsim import CronSim, CronSimError
+
+from fleet.errors import InvalidRequest
+from fleet.messages import localized, translate
+
+When = datetime | str
+"""A time with its zone, or a cron expression."""
+
+_WEEKDAYS = ("mon", "tue", "wed", "thu", "fri", "sat", "sun")
+_DAYS_AHEAD = {"today": 0, "tomorrow": 1, "overmorrow": 2}
+_PERIODS = frozenset({"am", "pm", "night", "overnight"})
+_NOON, _DAWN = 12, 6
+_FURTHEST = timedelta(days=366)
+_CRON = re.compile(r"[\d*/,-]+ [\d*/,-]+ [\dl*/,-]+ \S+ \S+")
+_WEEKLY = re.compile(r"(\d+) (\d+) \* \* (\*|[0-7](?:,[0-7])*)")
+_ISO = re.compile(r"\d{4}-\d\d-\d\d[t ]\d\d:\d\d[\d:.+z-]*")
+_DATE = re.compile(r"\d{4}-\d\d-\d\d")
+_WORD = re.compile(rf"{_DATE.pattern}|\d+(?:[:.]\d\d)?|[^\W\d]+|[^\s,.'’]")
+_CLOCK = re.compile(r"(half )?(\d{1,2})(?:(?:[:.]| oclock )(\d\d)| oclock)?")
+_DELAY = re.compile(r"in (\d{1,6}) (seconds|minutes|hours|days|weeks)")
+_LONGEST_PHRASE = 4
+
+
+def parse_when(text: str, now: datetime) -> When:
+    """Read an ISO time, a cron expression or words such as "on weekdays at 18:00".
+
+    `now` carries the site's time zone. Raises InvalidRequest for anything else, for a time that is
+    past or over a year away, and for more than one run an hour.
+    """
+    try:
+        when = _parse(" ".join(text.lower().split()), now)
+        first = next_run(when, now).astimezone(UTC)
+    except (ValueError, OverflowError, CronSimError, StopIteration):
+        raise localized(InvalidRequest, "when-unclear", text=repr(text[:80])) from None
+    if isinstance(when, str):
+        if not when.split()[0].isdigit():
+            raise localized(InvalidRequest, "when-too-often", cron=when)
+        return when
+    if not now < first <= now + _FURTHEST:
+        key = "when-past" if first <= now else "when-too-far"
+        raise localized(InvalidRequest, key, time=f"{when:%F %H:%M}")
+    # By way of UTC, a time that daylight saving skips becomes the real time an hour later.
+    return first.astimezone(now.tzinfo).replace(microsecond=0)
+
+
+def next_run(when: When, now: datetime) -> datetime:
+    """The time of the next run, in the zone of `now`."""
+    return next(CronSim(when, now)) if isinstance(when, str) else when.astimezone(now.tzinfo)
+
+
+def dump_when(when: When) -> str:
+    """The exact text form, which `parse_when` and `load_when` read back."""
+    return when if isinstance(when, str) else when.isoformat()
+
+
+def load_when(text: str) -> When:
+    """The inverse of `dump_when`, without any check."""
+    return datetime.fromisoformat(text) if _ISO.fullmatch(text.lower()) else text
+
+
+def describe_when(when: When, language: str) -> str:
+    """A phrase such as "every day at 18:00"."""
+    locale = translate("when-locale", language)
+    if isinstance(when, datetime):
+        day = format_date(when.date(), "full", locale)
+        return translate("when-once", language, day=day, time=f"{when:%H:%M}")
+    if not (weekly := _WEEKLY.fullmatch(when)):
+        return translate("when-cron", language, cron=when)
+    minute, hour, days = weekly.groups()
+    names = get_day_names(locale=locale)
+    listed = ", ".join(names[(int(day) - 1) % 7] for day in re.findall(r"\d", days))
+    key = {"*": "when-daily", "1,2,3,4,5": "when-weekdays"}.get(days, "when-weekly")
+    return translate(key, language, days=listed, time=f"{hour:0>2}:{minute:0>2}")
+
+
+def _parse(text: str, now: datetime) -> When:
+    if _ISO.fullmatch(text):
+        moment = datetime.fromisoformat(text.upper())
+        return moment if moment.tzinfo else moment.replace(tzinfo=now.tzinfo)
+    if _CRON.fullmatch(text):
+        return text
+    for vocabulary in _vocabularies():
+        with suppress(ValueError):
+            return _from_tokens(_tokens(text, vocabulary), now)
+    raise ValueError(text)
+
+
+@cache
+def _vocabularies() -> list[dict[str, str]]:
+    """For each language, the tokens by phrase."""
+    paths = sorted(Path(__file__).with_name("locales").glob("*/times.yaml"))
+    files = [yaml.safe_load(path.read_text(encoding="utf-8")) for path in paths]
+    return [{phrase: tokens for tokens in file for phrase in file[tokens]} for file in files]
+
+
+def _tokens(text: str, vocabulary: Mapping[str, str]) -> list[str]:
+    words = _WORD.findall(text)
+    tokens: list[str] = []
+    while words:
+        phrases = (" ".join(words[:length]) for length in range(_LONGEST_PHRASE, 0, -1))
+        phrase = next((each for each in phrases if each in vocabulary), words[0])
+        if phrase not in vocabulary and not phrase[0].isdigit():
+            raise ValueError(phrase)
+        tokens += vocabulary.get(phrase, phrase).split()
+        words = words[len(phrase.split()) :]
+    return tokens
+
+
+def _from_tokens(tokens: list[str], now: datetime) -> When:
+    if delay := _DELAY.fullmatch(" ".join(tokens)):
+        return now.astimezone(UTC) + timedelta(**{delay[2]: int(delay[1])})
+    if tokens == ["every", "hours"]:
+        return "0 * * * *"
+    weekdays = [number for number, name in enumerate(_WEEKDAYS) if name in tokens]
+    dates = [token for token in tokens if token in _DAYS_AHEAD or _DATE.fullmatch(token)]
+    read = {"every", *_WEEKDAYS, *_PERIODS, *dates}
+    clock = _clock(" ".join(token for token in tokens if token not in read), _PERIODS & {*tokens})
+    if "every" in tokens and not dates:
+        days = ",".join(str((day + 1) % 7) for day in weekdays)
+        return f"{clock.minute} {clock.hour} * * {days or '*'}"
+    if "every" in tokens or len(dates) + len(weekdays) > 1:
+        raise ValueError("several days")
+    after_midnight = "overnight" in tokens and clock.hour < _DAWN
+    today = datetime.combine(now.date(), clock, now.tzinfo)
+    if not dates or (dates == ["today"] and after_midnight):
+        week = (today + timedelta(days=ahead) for ahead in range(8))
+        return next(at for at in week if at > now and weekdays in ([], [at.weekday()]))
+    if dates[0] in _DAYS_AHEAD:
+        return today + timedelta(days=_DAYS_AHEAD[dates[0]] + after_midnight)
+    return datetime.combine(date.fromisoformat(dates[0]), clock, now.tzinfo)
+
+
+def _clock(text: str, periods: frozenset[str]) -> time:
+    """The time of day. Without a period such as pm, the clock has 24 hours."""
+    found = _CLOCK.fullmatch(text)
+    if not found or (found[1] and found[3]) or {"am", "pm"} <= periods:
+        raise ValueError(text)
+    hour, minute = int(found[2]), int(found[3] or 0)
+    if found[1]:
+        hour, minute = hour - 1, 30
+    if periods and hour <= _NOON:
+        hour %= _NOON
+        if "pm" in periods or ("am" not in periods and hour >= _DAWN):
+            hour += _NOON
+    return time(hour, minute)

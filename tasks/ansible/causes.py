@@ -1,4 +1,4 @@
-"""Why a task failed, by Ansible's words: what waiting may cure, what a person must mend. Pure."""
+"""Classify Ansible's task failures as transient or permanent errors. Pure."""
 
 import re
 

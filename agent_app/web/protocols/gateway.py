@@ -166,7 +166,7 @@ def read_body(raw: bytes, experts: Sequence[Expert], *, with_agent: bool = False
 
 
 def _model_of(body: Mapping[str, Any]) -> str:
-    """The model that a request names; capitals do not matter for our own two."""
+    """The requested model; `auto` and `muster` are case-insensitive."""
     model = body.get("model")
     if not isinstance(model, str) or not model.strip():
         raise _unfit("`model` must be `auto` or an expert's name.", param="model")
@@ -241,7 +241,7 @@ async def _streamed(router: Router, body: Mapping[str, Any]) -> Response:
 
 
 class StreamedAnswer(StreamingResponse):
-    """An answer as server-sent events; when the client goes, the expert is let go of."""
+    """An answer as server-sent events. A client's disconnect closes the upstream request."""
 
     def __init__(
         self, answer: Answer, first: ChatCompletionChunk | None, *, with_usage: bool

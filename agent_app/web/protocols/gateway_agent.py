@@ -50,9 +50,9 @@ async def answer(web: Web, request: Request, body: Mapping[str, Any]) -> Respons
 
 
 def previews(approvals: Sequence[Mapping[str, Any]], said: str) -> str:
-    """What the owner is asked to approve would change, as far as it was not said. Pure.
+    """The previews of pending approvals that the answer does not include. Pure.
 
-    On the page that is on a card; these clients have none.
+    The page shows them on cards, which these clients lack.
     """
     texts: list[str] = []
     for approval in approvals:

@@ -1,6 +1,4 @@
-"""What other people's clients expect of every layer: OpenAI's errors, and addresses as they are
-typed.
-"""
+"""Compatibility with OpenAI clients: their error format, and common mistakes in the base URL."""
 
 import json
 import re
@@ -18,7 +16,7 @@ _TYPED = re.compile(r"(?:/v1)*(/chat/completions|/models|/audio/speech|/audio/tr
 
 
 def meant(path: str) -> str:
-    """The path that is meant by one that a client made of the address it was given. Pure."""
+    """Normalise a path that a client built from a slightly wrong base URL. Pure."""
     if path == "/mcp/":  # a redirect would name http:// behind a proxy with TLS
         return "/mcp"
     found = _TYPED.fullmatch(path)

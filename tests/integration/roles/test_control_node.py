@@ -4,6 +4,8 @@ import json
 import os
 import re
 import subprocess
+import sys
+import wave
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import Path
@@ -12,14 +14,20 @@ import pytest
 from websockets.exceptions import InvalidStatus
 
 from agent_app.memory.reference import compare
+from agent_app.voice.downloads import piper_files, whisper_files
+from agent_app.voice.language import speech_language
+from clients import model_hub
 from fleet.settings import CHECKOUT, Settings
 from lab import teardown
+from lab.addresses import lab_names
+from lab.control_node import MODELS_FOLDER
 from lab.image import ensure_base
 from lab.packages import missing_packages
 from lab.processes import wait_until
 from lab.proxy_process import ensure_proxy
 from tasks.cache import sha256_of
 from tasks.models.export_embedder import export_embedder
+from tests.support import speech
 from tests.support.control_node import Node, Run, boot
 
 # What systemd-analyze calls "OK" ends at 5; the API and what runs beside it must be well below.
@@ -195,6 +203,28 @@ def test_the_pages_socket_opens(node: Node) -> None:
         pass
 
 
+def test_a_spoken_question_is_answered_through_nginx(node: Node, tmp_path: Path) -> None:
+    """The speech processes run inside the agent's hardened unit."""
+    for file in (*whisper_files("base"), *piper_files(speech_language("en").voice)):
+        source = model_hub.download(node.settings, file)
+        target = f"{node.root}{MODELS_FOLDER}/{file}"
+        subprocess.run(["install", "-D", "--mode=644", source, target], check=True)
+    node.inside("muster", "machine", "add", "kitchen")
+    question, answer = tmp_path / "question.wav", tmp_path / "answer.wav"
+    question.write_bytes(speech.wav(speech.synthesize("Which machines are there?")))
+    home = node.root / "var/lib/muster"
+    talk = [
+        *("ip", "netns", "exec", lab_names(node.settings.home).netns, sys.executable, "-m", "cli"),
+        *("talk", "--url", f"https://{node.address}/agent", "--input", question),
+        *("--key-file", home / "keys/agent_chat_key", "--ca-file", home / "ca/ca.crt"),
+        *("--output", answer),
+    ]
+    subprocess.run(talk, check=True, cwd=CHECKOUT, timeout=600)
+    with wave.open(str(answer)) as audio:
+        heard = speech.transcribe(audio.readframes(audio.getnframes()), audio.getframerate())
+    assert "kitchen" in heard.lower()
+
+
 def test_the_model_is_made_once_and_served_by_its_hash(node: Node, tmp_path: Path) -> None:
     """Another host takes the control node's embedding model by HTTPS, and it is the one that this
     host makes; its vectors are compared on the way.
@@ -226,19 +256,21 @@ def test_the_play_says_where_the_model_is(made: Made) -> None:
 
 
 def test_a_control_node_without_its_model_is_told(node: Node) -> None:
-    """Where the package cannot be had the play passes, and says why and what to do."""
+    """Where the model cannot be had the play passes, and says why and what to do."""
     models = node.root / "var/cache/muster/embeddings"
     (kept,) = models.glob("[0-9a-f]*")
     aside = kept.rename(models / ".aside")
+    node.inside("mv", MODELS_FOLDER, f"{MODELS_FOLDER}.aside")
     try:
-        nowhere = {"PIP_NO_INDEX": "1"}
+        nowhere = {"HF_HUB_OFFLINE": "1"}
         run = node.play(
             "--tags=embeddings", variables={"provisioning_api_pip_environment": nowhere}
         )
     finally:
         aside.rename(kept)
+        node.inside("mv", f"{MODELS_FOLDER}.aside", MODELS_FOLDER)
     assert (0, 0) == (run.code, run.changed), run.output
-    assert "pip could not download" in run.output
+    assert "forbids downloading" in run.output
     assert "with --tags embeddings" in run.output
 
 

@@ -3,6 +3,7 @@
 import os
 import subprocess
 from collections.abc import Mapping
+from contextlib import suppress
 from functools import cache
 from importlib import metadata
 from pathlib import Path
@@ -16,7 +17,14 @@ def playbook_path(path: Path) -> Path:
     """The path itself; or, for a missing `PRODUCT/NAME`, the playbook `playbooks/NAME`."""
     own = PRODUCT / "playbooks" / path.name
     is_alias = not os.path.exists(path) and os.path.isfile(own) and path.resolve().parent == PRODUCT
-    return own if is_alias else path
+    if not is_alias:
+        return path
+    # Ansible reads these only beside the playbook, and a clone's owner keeps them at its root.
+    for name in ("group_vars", "host_vars"):
+        if (PRODUCT / name).is_dir():
+            with suppress(FileExistsError):
+                (own.parent / name).symlink_to(f"../{name}")
+    return own
 
 
 def state_folder() -> Path:

@@ -132,7 +132,11 @@ class ApprovalAnswers:
 
     async def _deny(self, turn: Turn, approval: Approval) -> str:
         await self._approval_queue.deny(approval.id, by=turn.requester, told=True)
-        return translate("answer-denied", turn.language, what=approval.actions[turn.language])
+        return translate(
+            "answer-denied",
+            turn.language,
+            what=approval.actions.get(turn.language, approval.action),
+        )
 
     async def _not_meant(self, turn: Turn, match: Match, approval: Approval) -> str | None:
         """The key of the message that explains why this approval was probably not meant; None if it
@@ -217,7 +221,11 @@ class ApprovalAnswers:
             )
         except ToolRefused as error:
             raise translated(error, turn.language) from None
-        return translate("answer-approved", turn.language, what=approval.actions[turn.language])
+        return translate(
+            "answer-approved",
+            turn.language,
+            what=approval.actions.get(turn.language, approval.action),
+        )
 
 
 def answer_in(told: Sequence[Message]) -> Message | None:

@@ -89,6 +89,60 @@ deployments:
     tags: [agent:destructive]
     work_pool: *provisioning
 
+  - name: install-packages
+    entrypoint: flows.install_packages.install_packages
+    description: Install Debian packages on machines, and remember them for a reinstallation.
+    tags: [agent:write, operation]
+    work_pool: *provisioning
+
+  - name: remove-packages
+    entrypoint: flows.remove_packages.remove_packages
+    description: Remove Debian packages from machines.
+    tags: [agent:write, operation]
+    work_pool: *provisioning
+
+  - name: update-machines
+    entrypoint: flows.update_machines.update_machines
+    description: Install all updates and reboot if required, one machine at a time.
+    tags: [agent:write, operation]
+    work_pool: *provisioning
+
+  - name: reboot-machines
+    entrypoint: flows.reboot_machines.reboot_machines
+    description: Drain and reboot machines, one at a time.
+    tags: [agent:write, operation]
+    work_pool: *provisioning
+
+  - name: power-off-machines
+    entrypoint: flows.power_off_machines.power_off_machines
+    description: Drain machines and switch them off.
+    tags: [agent:write, operation]
+    work_pool: *provisioning
+
+  - name: wake-machines
+    entrypoint: flows.wake_machines.wake_machines
+    description: Switch machines on, by Wake-on-LAN or their own command.
+    tags: [agent:write, operation]
+    work_pool: *provisioning
+
+  - name: restart-service
+    entrypoint: flows.restart_service.restart_service
+    description: Restart a systemd service on machines.
+    tags: [agent:write, operation]
+    work_pool: *provisioning
+
+  - name: run-command
+    entrypoint: flows.run_command.run_command
+    description: Run a command on machines.
+    tags: [agent:destructive, operation]
+    work_pool: *provisioning
+
+  - name: restart-job
+    entrypoint: flows.restart_job.restart_job
+    description: Restart a job on the cluster, one instance at a time.
+    tags: [agent:write]
+    work_pool: *provisioning
+
   # These two are paused until there is a cluster (flows/steps/cluster_schedules.py).
   - name: check-cluster
     entrypoint: flows.check_cluster.check_cluster

@@ -37,6 +37,8 @@ def check_cluster() -> str:
     if not credentials.is_formed(run.settings):
         return "There is no cluster."
     members = cluster.members(run.records.fleet())
+    if cluster.is_shut_down(members):
+        return "The cluster is switched off."
     status, problems = _read_status(run, members), list[Finding]()
     if members and not status.leader:
         problems = _find_leader(run, members, log)
@@ -47,7 +49,8 @@ def check_cluster() -> str:
     if members and status.leader:
         problems = _repair(run, members, status, log)
         status = _read_status(run, cluster.members(run.records.fleet()))
-    known = {problem.where for problem in problems}
+    off = {each.name for each in run.records.fleet() if each.health.status == "off"}
+    known = {problem.where for problem in problems} | off
     findings = [
         *problems,
         *(finding for finding in status.findings if finding.where not in known),

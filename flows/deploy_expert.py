@@ -11,6 +11,7 @@ from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import Run, current_run
 from flows.runtime.step import step
 from flows.steps.cluster_jobs import JobName, on_jobs, redactor
+from flows.steps.wake import wake_until
 from tasks.nomad.deployment import deploy
 
 
@@ -33,9 +34,11 @@ def deploy_expert(
     run = current_run()
     text = _render(run, name, variables, digest)
     _validate(run, text)
+    wake_until(run, lambda: _fits(run, text))
     deployment = _deploy(run, text)
     summary = f"{name} runs. {deployment.sentence}" if deployment else f"{name} is registered."
     get_run_logger().info(summary)
+    _report(run, text)
     return summary
 
 
@@ -49,6 +52,17 @@ def _render(run: Run, name: str, variables: Mapping[str, object], digest: str | 
 @step("validate job", retry=True)
 def _validate(run: Run, text: str) -> None:
     on_jobs(run, lambda jobs: jobs.parse(text))
+
+
+@step("look for room", retry=True)
+def _fits(run: Run, text: str) -> bool:
+    return not on_jobs(run, lambda jobs: jobs.planned(text)).obstacles
+
+
+@step("report where it runs", retry=True)
+def _report(run: Run, text: str) -> None:
+    for sentence in on_jobs(run, lambda jobs: jobs.report(jobs.parse(text).name)).sentences:
+        get_run_logger().info("%s", redactor(run)(sentence))
 
 
 @step("deploy and wait until healthy", retry=True)

@@ -40,9 +40,7 @@ def attach(names: LabNames, subnet: Subnet, number: int) -> str:
     detach(names, number)
     netns, port = names.machine_netns(number), _port(number)
     _add_namespace(netns)
-    # The same MAC address at every boot, like a real network card.
-    card = ":".join(["02", "00", *(f"{byte:02x}" for byte in number.to_bytes(4))])
-    peer = ["peer", "name", INTERFACE, "address", card, "netns", netns]
+    peer = ["peer", "name", INTERFACE, "address", mac_address(number), "netns", netns]
     link = ["link", "add", port, "type", "veth", *peer]
     _ip("-n", names.netns, *link)
     _ip("-n", names.netns, "link", "set", port, "master", BRIDGE, "up")
@@ -53,6 +51,11 @@ def attach(names: LabNames, subnet: Subnet, number: int) -> str:
     _ip("-n", netns, "route", "add", "default", "via", subnet.gateway)
     _ip("-n", names.netns, "neigh", "flush", "to", subnet.address(number), "dev", BRIDGE)
     return netns
+
+
+def mac_address(number: int) -> str:
+    """A machine's MAC address: the same at every boot, like a real network card's."""
+    return f"02:00:{number.to_bytes(4).hex(':')}"
 
 
 def detach(names: LabNames, number: int) -> None:

@@ -6,6 +6,8 @@ so machines need no route to the outside. They ask for
     http://<gateway>:3142/debian/…            Debian
     http://<gateway>:3142/debian-security/…   its security updates
     http://<gateway>:3142/hashicorp/…         Consul and Nomad
+
+Its process also hosts the Wake-on-LAN listener, because every laboratory has one proxy.
 """
 
 import asyncio
@@ -30,6 +32,7 @@ from fleet.errors import MusterError
 from fleet.host.apt_sources import Mirrors, apt_proxy, find_mirrors
 from fleet.host.namespaces import open_listening_socket
 from fleet.settings import Settings, load_settings
+from lab import wake
 from lab.addresses import PROXY_PORT, lab_names, lab_subnet
 from lab.proxy_cache import ArchiveCache, NotInArchive, UpstreamFailed, check_path, never_changes
 from lab.proxy_process import record_proxy
@@ -174,6 +177,7 @@ def main(arguments: list[str], build_fallback: Callable[[Settings], None] | None
     try:
         mirrors = find_mirrors(settings)
         opened = listen(settings)
+        wake.start_listener(settings)
         record_proxy(settings, standalone="--standalone" in arguments)
     except MusterError as error:
         log.error("%s", error)

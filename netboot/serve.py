@@ -22,6 +22,7 @@ from fleet.settings import Settings, load_settings
 from netboot.app import create_app
 from netboot.boot import syslog
 from netboot.dispatch.outbox import Outbox
+from netboot.dispatch.power import PowerManager
 from netboot.dispatch.reconciler import Reconciler
 
 logger = logging.getLogger(__name__)
@@ -64,6 +65,7 @@ def run(settings: Settings) -> None:
         opened.callback(orchestrator.close)
         outbox = Outbox(settings, registry, orchestrator)
         reconciler = Reconciler(settings, registry, orchestrator)
+        power = PowerManager(settings, registry, orchestrator)
         log_sockets = syslog.open_sockets(settings)
         for each in log_sockets:
             opened.callback(each.close)
@@ -73,7 +75,7 @@ def run(settings: Settings) -> None:
         # before the callbacks above have closed everything.
         for signum in (signal.SIGINT, signal.SIGTERM):
             signal.signal(signum, _noted)
-        for thread in (outbox, reconciler, installer_log):
+        for thread in (outbox, reconciler, power, installer_log):
             thread.start()
             opened.callback(thread.stop)
         _tune_garbage_collection()

@@ -79,6 +79,12 @@ def members(machines: Sequence[Machine]) -> list[Machine]:
     return [machine for machine in machines if LABEL in machine.labels]
 
 
+def is_shut_down(machines: Sequence[Machine]) -> bool:
+    """Whether the cluster lacks its quorum because servers are off on purpose."""
+    off = [machine.health.status == "off" for machine in machines if is_server(machine)]
+    return sum(off) > failure_tolerance(len(off))
+
+
 def number_of_servers(machines: int) -> int:
     """The default number of servers for a new cluster of this size."""
     return next((servers for least, servers in _NUMBERS if machines >= least), 0)
@@ -182,10 +188,10 @@ def _rank(machine: Machine) -> tuple[object, ...]:
 def _weakness(machine: Machine) -> Text | None:
     """Why a machine had better not be a server."""
     hardware = machine.hardware
+    if machine.has_failing_disk:
+        return Text("cluster-why-disk")
     if hardware is None:
         return None
-    if any(disk.health == "failing" for disk in hardware.disks):
-        return Text("cluster-why-disk")
     if hardware.memory_bytes is not None and hardware.memory_bytes < LEAST_MEMORY:
         return Text("cluster-why-low-memory", size=hardware.memory_bytes // 1024**2)
     return None

@@ -22,6 +22,7 @@ from prefect.workers.process import ProcessWorker
 from clients.prefect.environment import engine_socket
 from fleet.cluster import credentials
 from fleet.errors import SetupFailed
+from fleet.operations.models import Operation
 from fleet.settings import CHECKOUT, Settings
 from flows.steps import cluster_schedules
 
@@ -41,11 +42,13 @@ RECORDED = (
     "place-experts",
     "provision-machine",
     "recover-cluster",
+    "restart-job",
     "retire-machine",
     "roll-back-expert",
     "run-playbook",
     "scale-expert",
     "stop-expert",
+    *(operation.value for operation in Operation),
 )
 # `python -m prefect.engine` without garbage collection during its imports, which is a fifth faster.
 _ENGINE = (

@@ -3,14 +3,15 @@
 Import this module only after a run has started, because SQLAlchemy's import is slow.
 """
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from datetime import UTC, datetime
 from typing import Any
 
 from fleet.cluster import servers
+from fleet.health.models import DowntimeKind
 from fleet.models import Machine
-from fleet.registry import events, jobs, machines, provisioning, reboots
+from fleet.registry import events, health, jobs, machines, provisioning, reboots
 from fleet.registry.database import Registry, open_registry
 from fleet.settings import Settings
 from fleet.states import JobState
@@ -18,7 +19,7 @@ from fleet.states import JobState
 PLAYBOOK_FINISHED = "playbook-finished"
 _RECENT_EVENTS = 50
 # A machine's id, a line for its timeline, and its data.
-Note = tuple[str, str, Mapping[str, str | int]]
+Note = tuple[str, str, Mapping[str, Any]]
 
 
 class Records:
@@ -101,6 +102,36 @@ class Records:
                 if is_it and data.get("tasks"):
                     return int(data["tasks"])
         return None
+
+    def saved_by_run(self, machine_id: str, flow_run_id: str) -> dict[str, Any]:
+        """The merged data of a run's events in the machine's timeline; later values win."""
+        with self._registry.read() as session:
+            data = [event.data or {} for event in events.timeline(session, machine_id)]
+        own = [each for each in data if each.get("flow_run_id") == flow_run_id]
+        return {key: value for each in own for key, value in each.items()}
+
+    def remember_packages(self, machine_id: str, names: Sequence[str]) -> None:
+        with self._registry.write() as session:
+            health.remember_packages(session, machine_id, names)
+
+    def forget_packages(self, machine_id: str, names: Sequence[str]) -> None:
+        with self._registry.write() as session:
+            health.forget_packages(session, machine_id, names)
+
+    def plan_downtime(self, machine_id: str, kind: DowntimeKind, by: str) -> None:
+        """Record that the machine is about to go down on purpose, so that nobody is notified."""
+        with self._registry.write() as session:
+            health.plan_downtime(session, machine_id, kind, by=by, now=now())
+
+    def end_downtime(self, machine_id: str) -> None:
+        with self._registry.write() as session:
+            health.end_downtime(session, machine_id, now=now())
+
+    def record_wake(self, machine_id: str, *, seconds: float | None) -> None:
+        """Record how long the machine took to wake; None if it did not."""
+        with self._registry.write() as session:
+            woke = seconds is not None
+            health.record_wake(session, machine_id, succeeded=woke, seconds=seconds, now=now())
 
     def note(self, kind: str, notes: Iterable[Note]) -> None:
         """Add the notes to the timelines of their machines."""

@@ -19,6 +19,7 @@ import httpx
 import psutil
 import pytest
 
+from cli.laboratory.machines import laboratory_settings
 from clients.errors import ServiceUnreachable
 from clients.prefect.client import Prefect
 from clients.prefect.environment import engine_socket, prefect_environment
@@ -32,7 +33,6 @@ from fleet.registry.reports import CallHome
 from fleet.settings import CHECKOUT, Settings
 from lab import machine as laboratory
 from lab import teardown
-from lab.addresses import ssh_proxy_entry
 from lab.packages import missing_packages
 from lab.provision import InjectedFile
 from tasks.ssh import ensure_operator_key
@@ -333,12 +333,13 @@ def set_stage(port: int) -> Iterator[Stage]:
     if missing_packages():
         pytest.skip(f"Debian packages are missing: {' '.join(missing_packages())}")
     home = Path(tempfile.mkdtemp(prefix="muster-stage-"))
-    base = Settings(home=home)
+    base = laboratory_settings(Settings(home=home))
     settings = Settings(
         home=home,
         prefect_port=port,
         playbook=home / "playbooks" / "site.yaml",
-        ssh_proxies=(ssh_proxy_entry(base),),
+        ssh_proxies=base.ssh_proxies,
+        api_namespace_binds=base.api_namespace_binds,
         connect_timeout=6,
         transient_retries=2,
         transient_retry_delay=0.5,

@@ -264,6 +264,15 @@ def test_who_may_start_what_is_said_by_tags() -> None:
         "backup-cluster": ["agent:write"],
         "build-netboot-assets": ["agent:write"],
         "build-llama-cpp": ["agent:write"],
+        "install-packages": ["agent:write", "operation"],
+        "remove-packages": ["agent:write", "operation"],
+        "update-machines": ["agent:write", "operation"],
+        "reboot-machines": ["agent:write", "operation"],
+        "power-off-machines": ["agent:write", "operation"],
+        "wake-machines": ["agent:write", "operation"],
+        "restart-service": ["agent:write", "operation"],
+        "run-command": ["agent:destructive", "operation"],
+        "restart-job": ["agent:write"],
         "record-failure": ["internal"],
     }
     assert expected == tags

@@ -1,0 +1,172 @@
+"""Take members out of the cluster's service and back: quorum check, drain, verify, undrain."""
+
+import asyncio
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import AbstractContextManager, contextmanager, suppress
+from typing import TypeVar
+
+from prefect.logging import get_run_logger
+
+from clients.cluster import workload
+from clients.cluster.connection import on_nomad
+from clients.cluster.nomad import Nomad
+from clients.cluster.workload import Snapshot
+from fleet.cluster.servers import LABEL, failure_tolerance
+from fleet.errors import DeadlineExceeded, InvalidRequest, MusterError
+from fleet.host import locks
+from fleet.operations import drains
+from fleet.operations.impact import busy_machines, healthy_instances, impact_of
+from fleet.operations.models import Operation
+from flows.runtime.runs import Run
+from flows.steps.target import Target, wait_until
+
+T = TypeVar("T")
+
+_ELECTION_SECONDS = 45.0
+_DRAIN_SECONDS = 600.0
+_REJOIN_SECONDS = 300.0
+_JOBS_SECONDS = 900.0
+_FORCE = "To accept that, ask again and approve the warning, or run the flow with `force`."
+
+
+def is_member(target: Target) -> bool:
+    return LABEL in target.machine.labels
+
+
+def ask_nomad(run: Run, work: Callable[[Nomad], T]) -> T:
+    return asyncio.run(on_nomad(run.settings, run.records.fleet(), work))
+
+
+def read_snapshot(run: Run) -> Snapshot:
+    return asyncio.run(workload.snapshot(run.settings, run.records.fleet()))
+
+
+def maintenance_lock(run: Run) -> AbstractContextManager[None]:
+    """Keep two runs from each taking one server down. Take it before any machine's lock."""
+    return locks.hold(
+        run.settings.locks_dir / "maintenance.lock",
+        what="the cluster",
+        timeout=run.settings.lock_timeout,
+        waiting=get_run_logger().info,
+    )
+
+
+def check_quorum(
+    run: Run, operation: Operation, names: Sequence[str], *, force: bool
+) -> Snapshot | None:
+    """The cluster's state, if it can spare these members; None if it is down and `force` is set.
+
+    Raises InvalidRequest or DeadlineExceeded.
+    """
+    try:
+        problem, remedy = "The cluster does not answer", f"Its jobs cannot move first. {_FORCE}"
+        cluster = wait_until(lambda: read_snapshot(run), _ELECTION_SECONDS, problem, remedy)
+    except DeadlineExceeded:
+        if force:
+            return None
+        raise
+    impact = impact_of(operation, names, cluster.status, cluster.allocations)
+    # A cluster with one server could otherwise never be rebooted.
+    has_spare = failure_tolerance(len(cluster.status.servers)) > 0
+    if impact.quorum and not force and (has_spare or operation is Operation.POWER_OFF):
+        raise InvalidRequest(
+            f"Without {', '.join(names)} the cluster would lose its quorum.", remedy=_FORCE
+        )
+    return cluster
+
+
+@contextmanager
+def drained(target: Target, cluster: Snapshot | None, *, force: bool) -> Iterator[None]:
+    """Move the machine's jobs away, and let it take jobs again afterwards, also after a failure.
+
+    A drain that a person started is left alone. With `force`, jobs that cannot move are ignored.
+    """
+    try:
+        if cluster is not None and _should_drain(target, cluster):
+            target.step("drain", lambda: _drain(target, force=force), retry=True)
+        yield
+    except MusterError:
+        with suppress(MusterError):  # the API's process tries again
+            _undrain(target)
+        raise
+    if cluster is not None and drains.is_marked(target.run.settings, target.machine):
+        target.step("undrain", lambda: _undrain(target), retry=True)
+
+
+@contextmanager
+def out_of_service(target: Target, *, force: bool) -> Iterator[None]:
+    """Drain a member for the block, and then wait until it and its jobs are healthy again."""
+    if not is_member(target):
+        yield
+        return
+    run = target.run
+    cluster = target.step(
+        "check quorum", lambda: check_quorum(run, Operation.REBOOT, [target.name], force=force)
+    )
+    if cluster is None:
+        yield
+        return
+    if "instances" not in target.saved:
+        jobs = {each.job for each in cluster.allocations if each.machine == target.name}
+        healthy = healthy_instances(cluster.allocations)
+        before = {job: count for job, count in healthy.items() if job in jobs}
+        target.save("maintenance", "taken out of service", instances=before)
+    with drained(target, cluster, force=force):
+        yield
+        wait_until_rejoined(target)
+    if instances := target.saved["instances"]:
+        target.step("wait for its jobs", lambda: wait_for_instances(run, instances))
+
+
+def wait_until_rejoined(target: Target) -> None:
+    def has_rejoined() -> bool:
+        fleet = target.run.records.fleet()
+        return asyncio.run(workload.has_rejoined(target.run.settings, fleet, target.machine))
+
+    problem = f"{target.name} has not rejoined the cluster"
+    remedy = "See its logs: journalctl -u consul -u nomad"
+    target.step("verify", lambda: wait_until(has_rejoined, _REJOIN_SECONDS, problem, remedy))
+
+
+def wait_for_instances(run: Run, instances: Mapping[str, int]) -> None:
+    """Wait until each job has this many healthy instances, or all that it wants by now."""
+
+    def are_healthy(nomad: Nomad) -> bool:
+        healthy = healthy_instances(workload.allocations(nomad))
+        wanted = workload.wanted_instances(nomad, instances)
+        return all(healthy[job] >= min(count, instances[job]) for job, count in wanted.items())
+
+    problem = f"Not all instances of {', '.join(instances)} are healthy again"
+    remedy = "See why: muster cluster jobs NAME"
+    wait_until(lambda: ask_nomad(run, are_healthy), _JOBS_SECONDS, problem, remedy)
+
+
+def _should_drain(target: Target, cluster: Snapshot) -> bool:
+    """Whether the machine takes jobs, and another one could take them over.
+
+    The control node keeps its jobs: the agent is one of them, and can run nowhere else.
+    """
+    eligible = {m.name for m in cluster.status.members if m.runs_jobs and not m.is_drained}
+    is_ours = target.name in eligible or drains.is_marked(target.run.settings, target.machine)
+    return is_ours and not target.is_control_node and bool(eligible - {target.name})
+
+
+def _drain(target: Target, *, force: bool) -> None:
+    def is_empty() -> bool:
+        return target.name not in busy_machines(ask_nomad(target.run, workload.allocations))
+
+    get_run_logger().info("Moving jobs away from %s.", target.name)
+    drains.mark(target.run.settings, target.machine)
+    ask_nomad(target.run, lambda nomad: workload.start_drain(nomad, target.name))
+    remedy = f"Make room for them, or stop them: muster cluster drain {target.name}"
+    try:
+        wait_until(is_empty, _DRAIN_SECONDS, f"Jobs still run on {target.name}", remedy)
+    except DeadlineExceeded:
+        if not force:
+            raise
+
+
+def _undrain(target: Target) -> None:
+    if drains.is_marked(target.run.settings, target.machine):
+        ask_nomad(target.run, lambda nomad: nomad.undrain(target.name))
+        drains.unmark(target.run.settings, target.machine)

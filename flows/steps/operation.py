@@ -1,0 +1,226 @@
+"""Run one operation on many machines: locks, timeline, a result for each, TODO.md and Retry.
+
+Each result is stored in its machine's timeline as soon as it is known. A retry reads it there, so
+it never repeats a success, even after the run was killed.
+"""
+
+import re
+import time
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import closing, contextmanager
+from contextvars import copy_context
+from datetime import timedelta
+from multiprocessing.pool import ThreadPool
+from typing import Annotated
+
+from prefect.artifacts import create_table_artifact
+from prefect.logging import get_run_logger
+from prefect.runtime import flow_run
+from pydantic import Field
+
+from clients.cluster.workload import control_node
+from clients.prefect.client import RetryingPrefect
+from clients.prefect.failures import attempts
+from fleet import todo
+from fleet.errors import (
+    ConfigurationFailed,
+    DeadlineExceeded,
+    MusterError,
+    UnknownMachine,
+    Unreachable,
+)
+from fleet.groups import without_groups
+from fleet.operations.apt import PACKAGE
+from fleet.operations.models import RESULTS, MachineResult, Operation
+from fleet.operations.power import is_switched_off
+from fleet.remote_text import sanitize
+from flows.runtime.failures import redactor
+from flows.runtime.runs import current_run, label_run, machines_held, now
+from flows.steps.target import Target
+from tasks.ssh import pin_host_keys
+
+Machines = Annotated[
+    list[Annotated[str, Field(pattern=r"^[A-Za-z0-9_.-]+$", max_length=253)]],
+    Field(min_length=1, max_length=1000, examples=[["node-3", "node-4"]]),
+]
+Packages = Annotated[
+    list[Annotated[str, Field(pattern=re.compile(PACKAGE))]],
+    Field(min_length=1, max_length=50, examples=[["htop"]]),
+]
+Requester = Annotated[str, Field(max_length=200)]
+Action = Callable[[Target], MachineResult]
+
+PREFECT_USER = "a user of Prefect"
+_MAX_PARALLEL = 16
+_MAX_LATENESS = timedelta(hours=2)
+
+
+class Batch:
+    """The machines of one run. `pending` are those on which it has not succeeded yet."""
+
+    def __init__(self, operation: Operation, subject: str) -> None:
+        self.run, self.log = current_run(), get_run_logger()
+        self.operation = operation
+        self.pending: list[Target] = []
+        self.results: dict[str, MachineResult] = {}
+        self._redact = redactor(self.run.settings)
+        self._title = sanitize(self._redact(f"{operation} {subject}"), 200)
+        # Only a success with the same packages, service or command resolves a TODO.md entry.
+        self._work = self._title.replace(" ", ":")
+
+    @property
+    def summary(self) -> str:
+        return " ".join(result.sentence() for _, result in sorted(self.results.items()))
+
+    def select(self, selection: Sequence[str], ids: Sequence[str], requested_by: str) -> None:
+        """Find the machines. One that has gone since the approval fails without the others."""
+        fleet = self.run.records.fleet()
+        known = {machine.name: machine for machine in fleet if machine.can_be_managed}
+        names = without_groups(",".join(selection), fleet).split(",")
+        names = sorted({*names, *known} - {"machines"} if "machines" in names and known else names)
+        label_run(names)
+        own, requester = control_node(fleet), sanitize(requested_by) or PREFECT_USER
+        for name in names:
+            machine = known.get(name)
+            if machine is None or (ids and machine.id not in ids):
+                self.results[name] = _failure(name, _gone(name))
+                continue
+            saved = self.run.records.saved_by_run(machine.id, self.run.id)
+            if saved.get("result", {}).get("status") == "ok":
+                self.results[name] = MachineResult.model_validate(saved["result"])
+            else:
+                pin_host_keys(self.run.settings, machine)
+                self.pending.append(Target(self.run, machine, requester, name == own, saved))
+
+    def skip_if_missed(self) -> None:
+        """Raise DeadlineExceeded if this is a first attempt that is hours late."""
+        due = flow_run.scheduled_start_time
+        if flow_run.run_count > 1 or now() - due <= _MAX_LATENESS:
+            return
+        when = f"{due.astimezone(self.run.settings.zone):%F %H:%M}"
+        for target in self.pending:
+            self.record(target, target.result("missed", "skipped", detail=when))
+        raise DeadlineExceeded(
+            f"Skipped {self._title}: it was due at {when}, while Muster was off or busy.",
+            remedy="Retry the run to do it now.",
+        )
+
+    def in_parallel(self, action: Action, targets: Sequence[Target] | None = None) -> None:
+        """Apply the action to these machines, or to all pending ones, several at a time."""
+        work = [(copy_context(), each) for each in (self.pending if targets is None else targets)]
+        # Unlike an executor's threads, a pool's do not keep a cancelled run alive.
+        with ThreadPool(min(len(work), _MAX_PARALLEL) or 1) as pool:
+            pool.starmap(lambda context, each: context.run(self.apply, action, each), work, 1)
+
+    def apply(self, action: Action, target: Target) -> MachineResult:
+        """Apply the action to one machine under its lock, and record the result."""
+        began = time.monotonic()
+        try:
+            with machines_held(self.run, [target.machine], self.log):
+                self._begin(target)
+                result = action(target)
+        except Unreachable as error:
+            off = Unreachable(f"{target.name} is switched off.", remedy="Wake it, then retry.")
+            result = _failure(target.name, off if is_switched_off(target.machine) else error)
+        except MusterError as error:
+            result = _failure(target.name, error)
+        seconds = round(time.monotonic() - began, 1)
+        self.record(target, result.model_copy(update={"seconds": seconds}))
+        return result
+
+    def record(self, target: Target, result: MachineResult) -> None:
+        """Store a result without secrets. A success resolves the machine's TODO.md entries."""
+        clean = {
+            "detail": sanitize(self._redact(result.detail), 800),
+            "stdout": self._redact(result.stdout),
+            "stderr": self._redact(result.stderr),
+        }
+        result = self.results[target.name] = result.model_copy(update=clean)
+        self._note(target, "operation-finished", result.sentence(), result=result.model_dump())
+        (self.log.info if result.ok else self.log.warning)("%s", result.sentence())
+        if result.ok:
+            todo.tick_machine(
+                self.run.settings.todo_file,
+                flow_run_id=self.run.id,
+                flow=self._work,
+                machine=target.name,
+                now=now(),
+            )
+
+    def publish(self) -> None:
+        rows = [result.model_dump() for _, result in sorted(self.results.items())]
+        create_table_artifact(rows, key=RESULTS, description="The result for each machine")
+
+    def raise_for_failures(self) -> None:
+        """Write a TODO.md entry for each machine that failed, and fail the run."""
+        failed = [each for _, each in sorted(self.results.items()) if each.status == "failed"]
+        if not failed:
+            return
+        settings = self.run.settings
+        # The failure hook finds this attempt's number in the file, and adds no entry of its own.
+        with closing(RetryingPrefect(settings)) as prefect:
+            attempt = len(attempts(prefect.history(self.run.id))) + 1
+        steps = {target.name: target.last_step for target in self.pending}
+        entries = [
+            todo.Entry(
+                at=now(),
+                flow=self._work,
+                machine=each.machine,
+                step=f"{self._title} ({steps.get(each.machine) or 'start'})",
+                reason=each.detail,
+                flow_run_id=self.run.id,
+                attempt=attempt,
+                run_url=settings.flow_run_url(self.run.id),
+                excerpt=each.stderr,
+            )
+            for each in failed
+        ]
+        todo.record_all(settings.todo_file, entries)
+        names = sanitize(", ".join(each.machine for each in failed), 200)
+        raise ConfigurationFailed(f"{self._title} failed on {names}: {failed[0].detail}")
+
+    def _begin(self, target: Target) -> None:
+        # The machine may have changed while the run waited for its lock.
+        machine = self.run.records.machine(target.machine.id)
+        if not machine.can_be_managed or machine.name != target.name:
+            raise _gone(target.name)
+        target.machine = machine
+        self._note(target, "operation-started", f"{self._title}, asked by {target.requested_by}")
+
+    def _note(self, target: Target, kind: str, message: str, **data: object) -> None:
+        operation = self.operation.value
+        target.save(kind, message, operation=operation, requested_by=target.requested_by, **data)
+
+
+@contextmanager
+def operation_on(
+    operation: Operation,
+    machines: Sequence[str],
+    machine_ids: Sequence[str] | None,
+    requested_by: str,
+    subject: str = "",
+) -> Iterator[Batch]:
+    """The batch of the current run. On leaving, its results are published.
+
+    `subject` names the packages, service or command. Raises ConfigurationFailed if a machine
+    failed, and DeadlineExceeded for a missed run.
+    """
+    batch = Batch(operation, subject)
+    batch.select(machines, machine_ids or (), requested_by)
+    try:
+        batch.skip_if_missed()
+        yield batch
+    finally:
+        batch.publish()
+    batch.raise_for_failures()
+
+
+def _failure(name: str, error: MusterError) -> MachineResult:
+    return MachineResult(machine=name, status="failed", outcome="failed", detail=str(error))
+
+
+def _gone(name: str) -> UnknownMachine:
+    return UnknownMachine(
+        f"{name} has not joined, or was retired, renamed or replaced since the request.",
+        remedy="See: muster machine list",
+    )

@@ -1,0 +1,76 @@
+"""One machine of an operation, with all that the operation's steps need."""
+
+import time
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from typing import Any, TypeVar
+
+from fleet.errors import DeadlineExceeded, MusterError
+from fleet.models import Machine
+from fleet.operations.models import MachineResult, Outcome, Status
+from flows.runtime.runs import Run
+from flows.runtime.step import run_step
+from tasks.machines.shell import Shell
+
+T = TypeVar("T")
+
+_POLL_SECONDS = 2.0
+
+
+@dataclass
+class Target:
+    """`saved` holds what earlier attempts of this run passed to `save`."""
+
+    run: Run
+    machine: Machine
+    requested_by: str
+    is_control_node: bool
+    saved: dict[str, Any] = field(default_factory=dict)
+    last_step: str = ""
+
+    @property
+    def name(self) -> str:
+        return self.machine.name
+
+    @property
+    def shell(self) -> Shell:
+        return Shell(self.run.settings, self.machine)
+
+    @property
+    def is_expected_up(self) -> bool:
+        """False if the health checks found it down, so that automatic retries would only delay."""
+        health = self.machine.health
+        return health.status not in {"off", "offline"} and health.downtime is None
+
+    def step(self, name: str, call: Callable[[], T], *, retry: bool = False) -> T:
+        """Run `call` as a named step of this machine."""
+        self.last_step = name
+        return run_step(f"{self.name}: {name}", call, retry=retry)
+
+    def save(self, kind: str, message: str, **data: Any) -> None:
+        """Add an event to the timeline. A retry finds its data in `saved`."""
+        self.run.records.note(
+            kind, [(self.machine.id, message, {"flow_run_id": self.run.id, **data})]
+        )
+        self.saved |= data
+
+    def result(self, outcome: Outcome, status: Status = "ok", **fields: Any) -> MachineResult:
+        return MachineResult(machine=self.name, status=status, outcome=outcome, **fields)
+
+
+def wait_until(check: Callable[[], T | None], seconds: float, problem: str, remedy: str) -> T:
+    """Poll until `check` returns something true, and return that. Raises DeadlineExceeded.
+
+    Errors count as "not yet": machines and servers that are starting fail in many ways.
+    """
+    deadline = time.monotonic() + seconds
+    while True:
+        cause = ""
+        try:
+            if found := check():
+                return found
+        except MusterError as error:
+            cause = f" {error.detail}"
+        if time.monotonic() > deadline:
+            raise DeadlineExceeded(f"{problem} after {seconds:.0f} s.{cause}", remedy=remedy)
+        time.sleep(_POLL_SECONDS)

@@ -1,0 +1,67 @@
+"""Wake machines, on request or because a job needs room."""
+
+import time
+from collections.abc import Callable
+
+from fleet.errors import MusterError
+from fleet.operations.models import MachineResult, Operation
+from fleet.operations.power import sleepers
+from flows.runtime.runs import Run
+from flows.steps.maintenance import wait_until_rejoined
+from flows.steps.operation import Batch
+from flows.steps.target import Target, wait_until
+from tasks.machines import systemd, wake
+
+_WAKE_SECONDS = 300.0
+
+
+def wake_until(run: Run, fits: Callable[[], bool]) -> None:
+    """Wake sleeping members one by one until a job fits, or none is left."""
+
+    def wake_and_rejoin(target: Target) -> MachineResult:
+        result = wake_machine(target)
+        wait_until_rejoined(target)
+        return result
+
+    for machine in sleepers(run.records.fleet()):
+        if fits():
+            return
+        target = Target(run, machine, "Muster (wake on demand)", is_control_node=False)
+        Batch(Operation.WAKE, "").apply(wake_and_rejoin, target)
+
+
+def wake_machine(target: Target) -> MachineResult:
+    """Switch the machine on unless it answers, and remember whether that worked."""
+    records = target.run.records
+    if target.step("check whether it is on", lambda: systemd.is_on(target.shell)):
+        records.end_downtime(target.machine.id)
+        return target.result("already-on")
+    began = time.monotonic()
+    try:
+        _switch_on(target)
+    except MusterError:
+        records.record_wake(target.machine.id, seconds=None)
+        raise
+    records.record_wake(target.machine.id, seconds=time.monotonic() - began)
+    return target.result("woken")
+
+
+def _switch_on(target: Target) -> None:
+    settings, fleet = target.run.settings, target.run.records.fleet()
+    command = settings.wake_command(target.name)
+
+    def send() -> None:
+        wake.send_magic_packets(settings, target.machine, fleet)
+
+    def is_awake() -> bool:
+        if not command:
+            send()  # a machine that is still shutting down ignores the first packets
+        return systemd.is_on(target.shell)
+
+    if command:
+        target.step("run its wake command", lambda: wake.run_wake_command(target.name, command))
+    else:
+        target.step("send magic packet", send)
+    problem = f"{target.name} has not woken"
+    remedy = "Press its power button, and check its firmware's settings: docs/power.md"
+    target.step("wait for boot", lambda: wait_until(is_awake, _WAKE_SECONDS, problem, remedy))

@@ -1,0 +1,135 @@
+"""Start the operations that nobody asks for: sleep, wake on demand and unattended reboots.
+
+This thread polls, and starts a flow run only when there is something to do. It also ends the drains
+that a killed or cancelled run left behind.
+"""
+
+import asyncio
+import logging
+import threading
+import uuid
+from collections.abc import Sequence
+from datetime import datetime, timedelta
+
+from clients.cluster import workload
+from clients.cluster.connection import on_nomad
+from clients.cluster.nomad import Nomad
+from clients.prefect.client import Prefect
+from fleet.errors import MusterError
+from fleet.host import locks
+from fleet.models import Machine
+from fleet.operations import drains
+from fleet.operations.impact import busy_machines
+from fleet.operations.models import Operation
+from fleet.operations.power import SleepPlanner, due_reboots, is_asleep, may_sleep
+from fleet.registry import machines
+from fleet.registry.database import Registry
+from fleet.settings import Settings
+
+logger = logging.getLogger(__name__)
+
+
+class PowerManager:
+    """A thread that looks at the fleet every `settings.reconcile_every` seconds."""
+
+    def __init__(self, settings: Settings, registry: Registry, prefect: Prefect) -> None:
+        self._settings = settings
+        self._registry = registry
+        self._prefect = prefect
+        self._planner = SleepPlanner()
+        self._last_run: str | None = None
+        self._stopping = threading.Event()
+        self._thread = threading.Thread(target=self._run, name="power", daemon=True)
+
+    def start(self) -> None:
+        self._thread.start()
+
+    def stop(self, timeout: float = 5.0) -> None:
+        self._stopping.set()
+        self._thread.join(timeout)
+
+    def poll(self) -> None:
+        """Look once. A service that is unreachable is asked again next time."""
+        with self._registry.read() as session:
+            fleet = machines.listing(session)
+        for part in (self._end_abandoned_drains, self._reboot, self._sleep_or_wake):
+            try:
+                part(fleet)
+            except MusterError as error:
+                logger.info("%s postponed: %s", part.__name__.strip("_"), error.detail)
+
+    def _run(self) -> None:
+        while not self._stopping.wait(self._settings.reconcile_every):
+            try:
+                self.poll()
+            except Exception:
+                logger.exception("power management failed and will retry")
+
+    def _end_abandoned_drains(self, fleet: Sequence[Machine]) -> None:
+        for machine in fleet:
+            if drains.is_marked(self._settings, machine) and not self._is_locked(machine):
+                self._undrain(fleet, machine)
+
+    def _undrain(self, fleet: Sequence[Machine], machine: Machine) -> None:
+        lock = locks.machine_lock_path(self._settings.locks_dir, machine.id)
+        with locks.hold(lock, what=machine.name, timeout=0):
+            asyncio.run(on_nomad(self._settings, fleet, lambda nomad: nomad.undrain(machine.name)))
+            drains.unmark(self._settings, machine)
+        logger.warning("%s takes jobs again: the run that drained it has ended", machine.name)
+
+    def _reboot(self, fleet: Sequence[Machine]) -> None:
+        for start, due in due_reboots(fleet, datetime.now(self._settings.zone)).items():
+            # One run a night: a second one would go on where the first stopped at a failure.
+            key = f"unattended-{start:%F-%H%M}"
+            self._start(Operation.REBOOT, due, "unattended upgrades", key, only_if_required=True)
+
+    def _sleep_or_wake(self, fleet: Sequence[Machine]) -> None:
+        minutes = self._settings.sleep_idle_minutes
+        if not any(is_asleep(each) or (minutes and may_sleep(each)) for each in fleet):
+            self._planner.idle_since.clear()
+            return
+        last = self._prefect.runs([self._last_run]) if self._last_run else {}
+        if not all(run.has_ended for run in last.values()):
+            return
+        self._last_run = None
+        busy, waiting = asyncio.run(on_nomad(self._settings, fleet, _demand))
+        own, now = workload.control_node(fleet), datetime.now().astimezone()
+        busy |= {each.name for each in fleet if each.name == own or self._is_locked(each)}
+        if sleeper := self._planner.to_wake(fleet, waiting, now):
+            self._last_run = self._start(Operation.WAKE, [sleeper], "wake on demand")
+        elif minutes and (
+            idle := self._planner.to_sleep(fleet, busy, waiting, timedelta(minutes=minutes), now)
+        ):
+            reason = "sleep when idle"
+            self._last_run = self._start(Operation.POWER_OFF, idle, reason, only_if_idle=True)
+
+    def _is_locked(self, machine: Machine) -> bool:
+        return locks.is_held(locks.machine_lock_path(self._settings.locks_dir, machine.id))
+
+    def _start(
+        self,
+        operation: Operation,
+        chosen: Sequence[Machine],
+        reason: str,
+        key: str = "",
+        **options: object,
+    ) -> str:
+        parameters = {
+            "machines": [machine.name for machine in chosen],
+            "machine_ids": [machine.id for machine in chosen],
+            "requested_by": f"Muster ({reason})",
+            **options,
+        }
+        return self._prefect.create_run(
+            operation.deployment, parameters, idempotency_key=key or uuid.uuid4().hex, name=reason
+        ).id
+
+
+def _demand(nomad: Nomad) -> tuple[set[str], frozenset[str]]:
+    """The machines that run jobs or were drained by a person, and the jobs that wait for room."""
+    drained = {
+        node.name
+        for node in nomad.nodes()
+        if node.status == "ready" and node.eligibility != "eligible"
+    }
+    return busy_machines(workload.allocations(nomad)) | drained, workload.unplaced_jobs(nomad)

@@ -1,0 +1,1 @@
+"""Changes to a running machine: commands, packages and power."""

@@ -1,0 +1,111 @@
+"""Switch a machine on, by Wake-on-LAN or by the owner's own command."""
+
+import socket
+import subprocess
+from collections.abc import Sequence
+from contextlib import suppress
+from functools import partial
+from ipaddress import IPv4Interface, ip_address
+
+import psutil
+
+from fleet.errors import InvalidRequest, MusterError, SetupFailed
+from fleet.host.namespaces import parse_namespace_bind, run_in_namespace
+from fleet.models import Machine
+from fleet.operations.power import magic_packet
+from fleet.settings import Settings
+from tasks.machines.shell import Shell
+
+_PORTS = (7, 9)
+_COMMAND_SECONDS = 120
+_MAX_RELAYS = 3
+# Runs on a neighbour. With SO_DONTROUTE, `connect` fails unless the address is on one of its links.
+_RELAY = """
+import sys
+from socket import *
+sender = socket(AF_INET, SOCK_DGRAM)
+sender.setsockopt(SOL_SOCKET, SO_DONTROUTE, 1)
+sender.setsockopt(SOL_SOCKET, SO_BROADCAST, 1)
+sender.connect((sys.argv[1], 9))
+for packet in sys.argv[2:]:
+    sender.sendto(bytes.fromhex(packet), ("255.255.255.255", 9))
+"""
+
+
+def send_magic_packets(settings: Settings, machine: Machine, fleet: Sequence[Machine]) -> None:
+    """Broadcast in the machine's subnet, from this computer or else from a neighbour there.
+
+    Raises InvalidRequest without a MAC address, and SetupFailed without a way into that subnet.
+    """
+    macs = {machine.mac, *(machine.hardware.macs if machine.hardware else ())}
+    packets = [magic_packet(mac) for mac in macs if mac]
+    remedy = "Give it a command in the setting wake_commands, or press its power button."
+    if not packets or not machine.address:
+        raise InvalidRequest(f"{machine.name} has reported no MAC address.", remedy=remedy)
+    send = partial(_broadcast, machine.address, packets)
+    namespaces = [parse_namespace_bind(entry).netns for entry in settings.api_namespace_binds]
+    if any(run_in_namespace(netns, send) for netns in namespaces) or send():
+        return
+    if not any(relay(Shell(settings, m), machine.address, packets) for m in _near(machine, fleet)):
+        raise SetupFailed(
+            f"Neither this computer nor a running machine is in the subnet of {machine.name} "
+            f"({machine.address}), and Wake-on-LAN does not cross routers.",
+            remedy=remedy,
+        )
+
+
+def relay(neighbour: Shell, address: str, packets: Sequence[bytes]) -> bool:
+    """Broadcast from another machine; returns whether it shares a subnet with `address`."""
+    with suppress(MusterError):
+        command = ["python3", "-c", _RELAY, address, *(packet.hex() for packet in packets)]
+        return neighbour.run(command, as_root=False).exit_code == 0
+    return False
+
+
+def run_wake_command(name: str, command: str) -> None:
+    """Run the owner's command on this computer. Raises SetupFailed.
+
+    It may hold a password, so the shell reads it from its input and its output is discarded.
+    """
+    code = subprocess.run(
+        ["timeout", "--kill-after=5", str(_COMMAND_SECONDS), "sh"],
+        input=command.encode(),
+        stdout=subprocess.DEVNULL,
+        stderr=subprocess.DEVNULL,
+        check=False,
+    ).returncode
+    if code:
+        raise SetupFailed(
+            f"The wake command of {name} ended with exit code {code}.",
+            remedy=f"Try its entry of wake_commands in a shell; it gets {_COMMAND_SECONDS} s.",
+        )
+
+
+def _broadcast(address: str, packets: Sequence[bytes]) -> bool:
+    """Send on each interface whose subnet holds the address; returns whether there was one."""
+    interfaces = [
+        IPv4Interface(f"{each.address}/{each.netmask}")
+        for card in psutil.net_if_addrs().values()
+        for each in card
+        if each.family == socket.AF_INET and each.netmask
+    ]
+    sent = False
+    for interface in (each for each in interfaces if ip_address(address) in each.network):
+        with suppress(OSError), socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as sender:
+            sender.setsockopt(socket.SOL_SOCKET, socket.SO_BROADCAST, 1)
+            sender.bind((str(interface.ip), 0))
+            for packet in packets:
+                for port in _PORTS:
+                    sender.sendto(packet, (str(interface.network.broadcast_address), port))
+            sent = True
+    return sent
+
+
+def _near(machine: Machine, fleet: Sequence[Machine]) -> list[Machine]:
+    """The running machines whose addresses share the longest prefix with this one's."""
+
+    def number(each: Machine) -> int:
+        return int(ip_address(each.address or 0))
+
+    running = [m for m in fleet if m.id != machine.id and m.health.status == "online"]
+    return sorted(running, key=lambda each: number(each) ^ number(machine))[:_MAX_RELAYS]

@@ -1,0 +1,211 @@
+"""Operations on three real machines without a cluster, through Prefect and SSH."""
+
+import subprocess
+import sys
+import uuid
+from collections.abc import Iterator
+from datetime import UTC, datetime, timedelta
+
+import pytest
+
+from fleet.operations.models import Operation
+from fleet.operations.power import magic_packet
+from fleet.registry import enrolment, jobs, machines, tokens
+from fleet.registry.reports import CallHome
+from fleet.settings import CHECKOUT
+from lab import machine as laboratory
+from lab.provision import InjectedFile
+from lab.proxy_process import ensure_proxy, stop_proxy
+from tasks.machines import systemd, wake
+from tasks.machines.shell import Shell
+from tasks.ssh import ensure_operator_key, pin_host_keys
+from tests.support.flows import CANARY, Stage
+from tests.support.laboratory import inside
+from tests.support.operations import Operations
+from tests.support.waiting import wait_for
+
+pytestmark = [pytest.mark.root, pytest.mark.timeout(900)]
+
+NAMES = ONE, TWO, THREE = ("pc-1", "pc-2", "pc-3")
+
+
+@pytest.fixture(scope="module")
+def fleet(stage: Stage) -> Iterator[Operations]:
+    ensure_proxy(stage.settings)
+    for name in NAMES:
+        _enrol(stage, name)
+    yield Operations(stage.settings, stage.registry, stage.orchestrator)
+    stop_proxy(stage.settings)
+    for name in NAMES:
+        laboratory.destroy(stage.settings, name)
+        with stage.registry.write() as session:
+            machines.retire(session, name, now=datetime.now(UTC))
+
+
+@pytest.fixture(autouse=True)
+def _all_on(fleet: Operations) -> None:
+    for name in NAMES:
+        laboratory.boot(fleet.settings, name)
+
+
+def _enrol(stage: Stage, name: str) -> None:
+    settings, now = stage.settings, datetime.now(UTC)
+    key = ensure_operator_key(settings).with_suffix(".pub").read_bytes()
+    booted = laboratory.boot(
+        settings, name, [InjectedFile("/root/.ssh/authorized_keys", key, 0o600)]
+    )
+    report = CallHome(
+        hostname=name,
+        boot_id=str(uuid.uuid4()),
+        mac=inside(settings, name, "cat", "/sys/class/net/eth0/address"),
+        ssh_host_keys=(inside(settings, name, "cat", "/etc/ssh/ssh_host_ed25519_key.pub"),),
+    )
+    with stage.registry.write() as session:
+        token = tokens.mint(session, machines.add(session, name, now=now), now=now, life=3600)
+        accepted = enrolment.call_home(session, token, report, peer=booted.address, now=now)
+        assert isinstance(accepted, enrolment.Accepted)
+        jobs.started(session, accepted.job.id, str(uuid.uuid4()), now=now)
+        jobs.succeeded(session, accepted.job.id, now=now)
+        pin_host_keys(settings, machines.get(session, name))
+
+
+def test_install_with_one_of_three_off(fleet: Operations, stage: Stage) -> None:
+    """Two successes and one TODO entry; after a wake, Retry finishes the third alone."""
+    assert ["off"] == fleet.run(Operation.POWER_OFF, THREE).outcomes
+    wait_for("its end", lambda: laboratory.get_machine(fleet.settings, THREE).state == "stopped")
+
+    first = fleet.run(Operation.INSTALL, *NAMES, packages=["htop"])
+    assert ("FAILED", ["installed", "installed", "failed"]) == (first.state, first.outcomes)
+    stage.wait_for_worker(fleet.prefect.run(first.id))
+    assert [THREE] == fleet.open_entries(first.id)
+    assert [("htop",), ("htop",), ()] == [fleet.machine(name).packages for name in NAMES]
+
+    assert ["already-on", "woken"] == fleet.run(Operation.WAKE, TWO, THREE).outcomes
+    assert fleet.machine(TWO).health.wake is None
+    health = fleet.machine(THREE).health
+    assert (True, None) == (health.wake.succeeded, health.downtime)
+
+    second = fleet.retry(first.id)
+    assert ("COMPLETED", ["installed"] * 3) == (second.state, second.outcomes)
+    started = [fleet.events(name, first.id, "operation-started") for name in NAMES]
+    assert [1, 1, 2] == [len(each) for each in started]
+    assert "install-packages htop, asked by the test" == started[0][0].message
+    assert inside(fleet.settings, THREE, "htop", "--version").startswith("htop")
+    assert [] == fleet.open_entries(first.id)
+
+
+def test_a_command_has_a_result_for_each_machine(fleet: Operations) -> None:
+    """Arguments are not interpreted, secrets are redacted, and a reused name is refused."""
+    script = 'echo "$@"; [ "$(uname -n)" = pc-1 ] || exit 255'
+    ended = fleet.run(
+        Operation.RUN_COMMAND,
+        *NAMES,
+        command=["sh", "-c", script, "sh", "$(id); *", CANARY],
+        machine_ids=[fleet.machine(name).id for name in (ONE, TWO)],
+    )
+    assert [0, 255, None] == [result.exit_code for result in ended.results]
+    assert ended.results[0].stdout.startswith("$(id); * ")
+    assert "replaced since the request" in ended.results[2].detail
+    assert [TWO, THREE] == fleet.open_entries(ended.id)
+    assert CANARY not in f"{ended}{fleet.settings.todo_file.read_text()}"
+
+
+def test_a_rolling_reboot_stops_at_the_first_failure(fleet: Operations) -> None:
+    def boot_id(name: str) -> str:
+        return inside(fleet.settings, name, "cat", "/proc/sys/kernel/random/boot_id")
+
+    first, third = boot_id(ONE), boot_id(THREE)
+    laboratory.crash(fleet.settings, TWO)
+    ended = fleet.run(Operation.REBOOT, *NAMES)
+    assert ["rebooted", "failed", "not-reached"] == ended.outcomes
+    assert first != boot_id(ONE)
+    assert third == boot_id(THREE)
+    assert [TWO] == fleet.open_entries(ended.id)
+
+
+def test_a_missed_run_is_skipped_until_it_is_retried(fleet: Operations, stage: Stage) -> None:
+    def process() -> str:
+        return inside(fleet.settings, ONE, "systemctl", "show", "--property=MainPID", "ssh")
+
+    before, due = process(), datetime.now(UTC) - timedelta(hours=5)
+    deployment = stage.api("GET", f"/deployments/name/{Operation.RESTART_SERVICE.deployment}")
+    order = {
+        "parameters": {"machines": [ONE], "service": "ssh"},
+        "state": {"type": "SCHEDULED", "state_details": {"scheduled_time": due.isoformat()}},
+    }
+    run = stage.api("POST", f"/deployments/{deployment['id']}/create_flow_run", order)["id"]
+    assert ["missed"] == fleet.end_of(run).outcomes
+    assert "it was due at" in stage.wait_for_entry(fleet.prefect.run(run)).title
+    assert before == process()
+    stage.wait_for_worker(fleet.prefect.run(run))
+    assert ["restarted"] == fleet.retry(run).outcomes
+    assert before != process()
+
+
+def test_a_neighbour_relays_the_magic_packet(fleet: Operations) -> None:
+    neighbour, sleeper = Shell(fleet.settings, fleet.machine(ONE)), fleet.machine(TWO)
+    laboratory.stop(fleet.settings, TWO)
+    assert wake.relay(neighbour, sleeper.address, [magic_packet(sleeper.mac)])
+    wait_for("it to boot", lambda: systemd.is_on(Shell(fleet.settings, sleeper)))
+
+
+def test_a_terminal_counts_as_a_login(fleet: Operations) -> None:
+    shell = Shell(fleet.settings, fleet.machine(ONE))
+    assert not systemd.has_logins(shell)
+    terminal = "import os, signal; os.openpty(); signal.pause()"
+    shell.output(["systemd-run", "--unit=terminal", "python3", "-c", terminal])
+    wait_for("the terminal", lambda: systemd.has_logins(shell))
+    shell.output(["systemctl", "stop", "terminal"])
+
+
+@pytest.mark.long
+def test_packages_are_removed_unless_muster_needs_them(fleet: Operations) -> None:
+    pattern = fleet.run(Operation.INSTALL, ONE, packages=["tre.+"])
+    assert "Unable to locate package tre.+" in pattern.message
+    assert ["installed"] == fleet.run(Operation.INSTALL, ONE, packages=["tree"]).outcomes
+    assert [ONE] == fleet.open_entries(pattern.id)
+    assert ["already-installed"] == fleet.run(Operation.INSTALL, ONE, packages=["tree"]).outcomes
+    removed = fleet.run(Operation.REMOVE, ONE, TWO, packages=["tree"])
+    assert ["removed", "not-installed"] == removed.outcomes
+    assert "tree" not in fleet.machine(ONE).packages
+    refused = fleet.run(Operation.REMOVE, ONE, packages=["openssh-client"])
+    assert "would remove openssh-server" in refused.message
+
+
+# Like Debian's kernel: version 2 of a metapackage depends on a package with a new name.
+_FAKE_KERNEL = """
+mkdir -p /srv/repo /tmp/deb/DEBIAN && cd /srv/repo
+build() {
+    printf 'Package: %s\\nVersion: %s\\nDepends: %s\\nArchitecture: all\\n' "$@" >/tmp/control
+    cp /tmp/control /tmp/deb/DEBIAN/ && dpkg-deb --build /tmp/deb "$1_$2.deb"
+    cat /tmp/control >>Packages
+    printf 'Filename: ./%s\\nSize: %s\\nSHA256: %.64s\\n\\n' "$1_$2.deb" \
+        "$(stat -c %s "$1_$2.deb")" "$(sha256sum "$1_$2.deb")" >>Packages
+}
+build fake-kernel 1 dpkg; build fake-kernel 2 linux-image-0-fake; build linux-image-0-fake 1 dpkg
+dpkg --install fake-kernel_1.deb
+echo 'deb [trusted=yes] file:/srv/repo ./' >/etc/apt/sources.list.d/fake.list
+"""
+
+
+@pytest.mark.long
+def test_an_update_installs_a_new_kernel_and_reboots(fleet: Operations) -> None:
+    inside(fleet.settings, ONE, "sh", "-ec", _FAKE_KERNEL)
+    assert ["updated-reboot-required"] == fleet.run(Operation.UPDATE, ONE, reboot=False).outcomes
+    assert "ok installed" in inside(fleet.settings, ONE, "dpkg", "--status", "linux-image-0-fake")
+    assert ["updated-rebooted"] == fleet.run(Operation.UPDATE, ONE).outcomes
+    unattended = fleet.run(Operation.REBOOT, ONE, only_if_required=True)
+    assert ["reboot-not-required"] == unattended.outcomes
+
+
+@pytest.mark.long
+def test_a_schedule_survives_a_redeployment(stage: Stage) -> None:
+    deployment = stage.api("GET", f"/deployments/name/{Operation.WAKE.deployment}")
+    path = f"/deployments/{deployment['id']}/schedules"
+    yearly = {"schedule": {"cron": "0 3 29 2 *"}, "parameters": {"machines": [ONE]}}
+    (made,) = stage.api("POST", path, [{**yearly, "slug": "muster-test"}])
+    register = [sys.executable, "-m", "flows.runtime.register"]
+    subprocess.run(register, env=stage.environment, cwd=CHECKOUT, check=True)
+    kept = [(each["id"], each["active"], each["parameters"]) for each in stage.api("GET", path)]
+    assert [(made["id"], True, yearly["parameters"])] == kept
+    stage.api("DELETE", f"{path}/{made['id']}")

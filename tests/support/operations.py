@@ -1,0 +1,87 @@
+"""Start operations on a running Prefect, and read what they leave behind."""
+
+import uuid
+from collections.abc import Callable
+from contextlib import suppress
+from dataclasses import dataclass
+from typing import TypeVar
+
+from clients.errors import ServiceUnreachable
+from clients.prefect.client import Prefect
+from fleet import todo
+from fleet.models import Event, Machine
+from fleet.operations.models import MachineResult, read_results
+from fleet.registry import events, machines
+from fleet.registry.database import Registry
+from fleet.settings import Settings
+from tests.support.waiting import wait_for
+
+T = TypeVar("T")
+
+
+@dataclass(frozen=True)
+class Ended:
+    id: str
+    state: str
+    message: str
+    results: list[MachineResult]
+
+    @property
+    def outcomes(self) -> list[str]:
+        return [result.outcome for result in self.results]
+
+
+@dataclass(frozen=True)
+class Operations:
+    settings: Settings
+    registry: Registry
+    prefect: Prefect
+
+    def start(self, flow: str, *names: str, **parameters: object) -> str:
+        given = parameters | ({"machines": names, "requested_by": "the test"} if names else {})
+        key = uuid.uuid4().hex
+        return _retried(
+            lambda: self.prefect.create_run(f"{flow}/{flow}", given, idempotency_key=key, name="")
+        ).id
+
+    def run(self, flow: str, *names: str, **parameters: object) -> Ended:
+        return self.end_of(self.start(flow, *names, **parameters))
+
+    def retry(self, run_id: str) -> Ended:
+        _retried(lambda: self.prefect.retry(run_id))
+        return self.end_of(run_id)
+
+    def end_of(self, run_id: str) -> Ended:
+        wait_for(
+            "the run's end", lambda: _retried(lambda: self.prefect.run(run_id)).has_ended, 1500
+        )
+        state = _retried(lambda: self.prefect.run(run_id)).state
+        assert state is not None
+        results = read_results(_retried(lambda: self.prefect.artifacts(run_id)))
+        print(state.type, state.message or "", *(each.sentence() for each in results))  # noqa: T201
+        return Ended(run_id, state.type, state.message or "", results)
+
+    def machine(self, name: str) -> Machine:
+        with self.registry.read() as session:
+            return machines.get(session, name)
+
+    def events(self, name: str, run_id: str, kind: str) -> list[Event]:
+        with self.registry.read() as session:
+            found = events.timeline(session, machines.get(session, name).id)
+        return [e for e in found if e.kind == kind and (e.data or {}).get("flow_run_id") == run_id]
+
+    def open_entries(self, run_id: str) -> list[str]:
+        """The machines of the run's open entries in TODO.md."""
+        entries = todo.read(self.settings.todo_file)
+        return [each.machine for each in entries if each.open and each.flow_run_id == run_id]
+
+
+def _retried(request: Callable[[], T]) -> T:
+    """Prefect may be restarting, or its SQLite busy."""
+
+    def attempt() -> tuple[T] | None:
+        with suppress(ServiceUnreachable):
+            return (request(),)
+        return None
+
+    return wait_for("Prefect", attempt, 300)[0]

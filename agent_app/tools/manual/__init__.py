@@ -1,0 +1,1 @@
+"""The tool `search_manual`: passages of the shipped documentation."""

@@ -1,0 +1,1 @@
+"""The tool `query_fleet`: questions about the registry, health and history."""

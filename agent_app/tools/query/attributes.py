@@ -1,0 +1,182 @@
+"""The attributes of a machine that a query can ask for. Their wording is in `query.ftl`."""
+
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
+from typing import Literal
+
+from fleet.hardware import Disk, Hardware
+from fleet.health.models import Energy, Readings
+from fleet.models import Machine
+
+Value = float | str | None
+"""None is unknown. An empty string means that the machine has none."""
+Unit = Literal["text", "flag", "count", "number", "gb", "percent", "celsius", "hours", "w", "kwh"]
+_GIB, _GB = 1024**3, 1000**3
+
+
+@dataclass(frozen=True)
+class Row:
+    """The data of one machine."""
+
+    machine: Machine
+    energy: Energy | None = None
+
+    @property
+    def hardware(self) -> Hardware:
+        return self.machine.hardware or Hardware()
+
+    @property
+    def readings(self) -> Readings:
+        return self.machine.health.readings
+
+
+@dataclass(frozen=True)
+class Attribute:
+    """`live` values come from the health checks; `series` is their field in the history.
+
+    A machine can lack an `optional` one, so "which machines have it" is a filter.
+    """
+
+    unit: Unit
+    read: Callable[[Row], Value]
+    live: bool = False
+    series: str | None = None
+    optional: bool = False
+
+    @property
+    def is_numeric(self) -> bool:
+        return self.unit not in {"text", "flag"}
+
+    @property
+    def is_additive(self) -> bool:
+        return self.is_numeric and self.unit not in {"percent", "celsius"}
+
+
+def _per(value: float | None, unit: float) -> float | None:
+    return None if value is None else value / unit
+
+
+def _joined(items: Iterable[str] | None) -> str | None:
+    return None if items is None else ", ".join(items)
+
+
+def _memory(row: Row) -> float | None:
+    return _per(row.readings.memory_bytes or row.hardware.memory_bytes, _GIB)
+
+
+def _memory_free(row: Row) -> float | None:
+    size, used = _memory(row), row.readings.memory_percent
+    return None if size is None or used is None else size * (1 - used / 100)
+
+
+def _disks(row: Row) -> list[Disk]:
+    return [disk for disk in row.hardware.disks if not disk.removable]
+
+
+def _disk_size(row: Row) -> float | None:
+    parts = _disks(row) or row.readings.filesystems or ()
+    return sum(part.size_bytes or 0 for part in parts) / _GB or None
+
+
+def _disk_free(row: Row) -> float | None:
+    mounted = row.readings.filesystems
+    return sum(each.free_bytes for each in mounted) / _GB if mounted else None
+
+
+def _disk_text(disk: Disk) -> str:
+    size = f"{disk.size_bytes / _GB:.0f} GB" if disk.size_bytes else ""
+    return " ".join(filter(None, (disk.name, size, disk.kind, disk.model)))
+
+
+def _disk_failing(row: Row) -> bool | None:
+    verdicts = {disk.health for disk in (*(row.readings.smart or ()), *row.hardware.disks)}
+    return row.machine.has_failing_disk if verdicts & {"passed", "failing"} else None
+
+
+def _ssd(row: Row) -> bool | None:
+    kinds = {disk.kind for disk in _disks(row)} - {""}
+    return kinds != {"HDD"} if kinds else None
+
+
+def _gpus(row: Row) -> str | None:
+    return _joined(gpu.name for gpu in row.hardware.gpus) if row.machine.hardware else None
+
+
+def _model(row: Row) -> str | None:
+    source = row.hardware if row.hardware.product else row.machine
+    return " ".join(filter(None, (source.vendor, source.product))) or None
+
+
+def _status(row: Row) -> str | None:
+    return None if row.machine.health.status == "unknown" else row.machine.health.status
+
+
+def _uptime(row: Row) -> float | None:
+    return None if _status(row) in {"off", "offline"} else _per(row.readings.uptime_seconds, 3600)
+
+
+def _power(row: Row) -> float | None:
+    if row.energy is None or _status(row) is None:
+        return None
+    return row.energy.assumed_watts if _status(row) == "online" else 0
+
+
+def _last_seen(row: Row) -> str | None:
+    seen = row.machine.health.last_seen
+    return seen.isoformat() if seen else None
+
+
+def _reading(unit: Unit, field: str) -> Attribute:
+    return Attribute(unit, lambda row: getattr(row.readings, field), live=True, series=field)
+
+
+def _optional(unit: Unit, read: Callable[[Row], Value]) -> Attribute:
+    return Attribute(unit, read, live=True, optional=True)
+
+
+ATTRIBUTES = {
+    "status": Attribute("text", _status),
+    "state": Attribute("text", lambda row: row.machine.state.value),
+    "last_seen": Attribute("text", _last_seen),
+    "address": Attribute("text", lambda row: row.machine.address),
+    "mac": Attribute(
+        "text", lambda row: row.machine.mac or _joined(sorted(row.hardware.macs)) or None
+    ),
+    "model": Attribute("text", _model),
+    "serial": Attribute("text", lambda row: row.hardware.serial or row.machine.serial),
+    "bios": Attribute("text", lambda row: row.hardware.bios_version),
+    "architecture": Attribute("text", lambda row: row.hardware.architecture),
+    "groups": Attribute("text", lambda row: _joined(row.machine.groups), optional=True),
+    "cpu": Attribute("text", lambda row: row.hardware.cpu_model),
+    "cores": Attribute("count", lambda row: row.hardware.cores or row.readings.cores),
+    "avx": Attribute("flag", lambda row: row.hardware.avx, optional=True),
+    "gpu": Attribute("text", _gpus, optional=True),
+    "memory": Attribute("gb", _memory),
+    "memory_free": Attribute("gb", _memory_free, live=True),
+    "memory_used": _reading("percent", "memory_percent"),
+    "disks": Attribute("text", lambda row: _joined(map(_disk_text, _disks(row))) or None),
+    "ssd": Attribute("flag", _ssd, optional=True),
+    "disk_size": Attribute("gb", _disk_size),
+    "disk_free": Attribute("gb", _disk_free, live=True),
+    "disk_used": _reading("percent", "disk_percent"),
+    "disk_failing": _optional("flag", _disk_failing),
+    "load": _reading("number", "load"),
+    "cpu_used": Attribute(
+        "percent",
+        lambda row: (
+            _per(row.readings.load, row.readings.cores / 100) if row.readings.cores else None
+        ),
+        live=True,
+    ),
+    "temperature": _reading("celsius", "temperature_celsius"),
+    "battery": _reading("percent", "battery_percent"),
+    "os": Attribute("text", lambda row: row.readings.os, live=True),
+    "kernel": Attribute("text", lambda row: row.readings.kernel, live=True),
+    "uptime": Attribute("hours", _uptime, live=True),
+    "updates": _optional("count", lambda row: row.readings.pending_updates),
+    "reboot_required": _optional("flag", lambda row: row.readings.reboot_required),
+    "failed_units": _optional("text", lambda row: _joined(row.readings.failed_units)),
+    "users": _optional("count", lambda row: row.readings.users),
+    "power": Attribute("w", _power),
+    "energy": Attribute("kwh", lambda row: row.energy.estimated_kwh if row.energy else None),
+}

@@ -1,0 +1,95 @@
+"""A query, as the tool's arguments describe it."""
+
+import operator
+import re
+from typing import Literal
+
+from agent_app.errors import ToolRefused
+from agent_app.tools.query.attributes import ATTRIBUTES, Value
+from fleet.messages import Text, localized
+from fleet.models import Frozen
+
+Aggregate = Literal["list", "most", "least", "total", "average", "count", "any", "all"]
+Operator = Literal[">", ">=", "<", "<=", "=", "has"]
+ARITHMETIC = ("most", "least", "total", "average")
+_COMPARE = {">": operator.gt, ">=": operator.ge, "<": operator.lt, "<=": operator.le}
+# Firmware and the kernel reserve memory: a PC with 8 GB reports about 7.6.
+_USABLE_MEMORY = 0.9
+
+
+class Condition(Frozen):
+    """A filter. `has` looks for a word in the attribute, or without a value for anything."""
+
+    attribute: str
+    operator: Operator = "has"
+    value: float | str | None = None
+    negate: bool = False
+
+    def holds(self, found: Value) -> bool | None:
+        """Whether a machine's value passes; None if the value is unknown."""
+        return None if found is None else self._matches(found) != self.negate
+
+    def _matches(self, found: float | str) -> bool:
+        wanted = self.value
+        if wanted is None:
+            return bool(found)
+        if isinstance(found, str) or isinstance(wanted, str):
+            words = (wanted if isinstance(wanted, str) else f"{wanted:g}").split()
+            return all(re.search(rf"(?i)(?<!\w){re.escape(w)}(?!\w)", str(found)) for w in words)
+        if self.attribute == "memory" and wanted * _USABLE_MEMORY <= found <= wanted:
+            found = wanted
+        if self.operator in {"=", "has"}:
+            return wanted in {round(found), round(found, 1), found}
+        return _COMPARE[self.operator](found, wanted)
+
+
+class Query(Frozen):
+    """See the tool's schema for the fields."""
+
+    attributes: tuple[str, ...] = ()
+    machine: str = "all"
+    exclude: str = ""
+    where: tuple[Condition, ...] = ()
+    aggregate: Aggregate = "list"
+    limit: int | None = None
+    events: str | None = None
+    about: str = ""
+    since: str | None = None
+    until: str | None = None
+    ignored: tuple[str, ...] = ()
+
+    @property
+    def needed(self) -> list[str]:
+        """The attributes that it shows or filters by."""
+        return [*dict.fromkeys((*self.attributes, *(each.attribute for each in self.where)))]
+
+    @property
+    def has_period(self) -> bool:
+        return bool(self.since or self.until)
+
+    def check(self) -> None:
+        """Raise ToolRefused if one part of the query could not be applied."""
+        if self.events or self.about:
+            if self.needed or self.aggregate not in {"list", "count", "any"}:
+                raise localized(ToolRefused, "query-events-alone")
+            return
+        ranks = self.aggregate in {"most", "least"}
+        if (self.aggregate in ARITHMETIC and not self.attributes) or (self.limit and not ranks):
+            raise localized(ToolRefused, "query-incomplete")
+        for name in self.needed:
+            label = Text("query-label", attribute=name)
+            if self.has_period and not ATTRIBUTES[name].series:
+                raise localized(ToolRefused, "query-no-history", label=label)
+            if not self._can_compute(name):
+                raise localized(ToolRefused, "query-not-computable", label=label)
+
+    def _can_compute(self, name: str) -> bool:
+        attribute = ATTRIBUTES[name]
+        for each in (each for each in self.where if each.attribute == name):
+            is_number = attribute.is_numeric and isinstance(each.value, float)
+            is_word = attribute.unit == "text" and each.operator in {"=", "has"}
+            if not (each.operator == "has" if each.value is None else is_number or is_word):
+                return False
+        if name not in self.attributes or self.aggregate not in ARITHMETIC:
+            return True
+        return attribute.is_additive if self.aggregate == "total" else attribute.is_numeric

@@ -1,0 +1,49 @@
+"""Values, times and lists in the reader's language. Pure."""
+
+from collections.abc import Sequence
+from datetime import datetime
+
+from agent_app.plain_text import one_line
+from agent_app.tools.query.attributes import ATTRIBUTES, Value
+from fleet.messages import join_and, translate
+
+SHOWN = 8
+"""How many items an answer lists. The rest is in its details."""
+
+
+def moment(at: datetime, now: datetime, language: str) -> str:
+    """A time in the zone of `now`, such as "yesterday 14:05"."""
+    local = at.astimezone(now.tzinfo)
+    days = (now.date() - local.date()).days
+    return translate("query-moment", language, days=days, date=local.date(), time=f"{local:%H:%M}")
+
+
+def duration(seconds: float, language: str) -> str:
+    for unit, length in (("days", 86400), ("hours", 3600)):
+        if seconds >= 2 * length:
+            return translate(f"duration-{unit}", language, count=int(seconds // length))
+    return translate("duration-minutes", language, count=max(0, int(seconds // 60)))
+
+
+def listed(items: Sequence[str], language: str) -> str:
+    more = [translate("query-more", language, count=len(items) - SHOWN)] if items[SHOWN:] else []
+    return join_and([*items[:SHOWN], *more], language)
+
+
+def value_text(name: str, value: Value, now: datetime, language: str) -> str:
+    """An attribute's value with its unit."""
+    unit = ATTRIBUTES[name].unit
+    if value is None or value == "":
+        return translate("query-word", language, word="unknown" if value is None else "none")
+    if unit == "flag":
+        return translate("query-word", language, word="yes" if value else "no")
+    if isinstance(value, str):
+        if name == "last_seen":
+            return moment(datetime.fromisoformat(value), now, language)
+        is_ours = name in {"status", "state"}
+        return translate("query-word", language, word=value) if is_ours else one_line(value, 200)
+    if unit == "hours":
+        return duration(value * 3600, language)
+    return translate(
+        "query-number", language, unit=unit, number=round(value, 2 if value < 1 else 1)
+    )

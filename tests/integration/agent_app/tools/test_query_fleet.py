@@ -1,0 +1,147 @@
+"""Questions are answered in the first sentence, from a real registry behind the real API."""
+
+import asyncio
+from datetime import UTC, datetime, timedelta
+from typing import Any
+
+import pytest
+
+from agent_app.models import Caller
+from agent_app.tools.query.question import parse_question
+from agent_app.tools.query.tool import query_tool
+from clients.muster_api import MusterApi
+from fleet.errors import MusterError
+from fleet.health.models import Filesystem, Readings
+from fleet.health.rules import Check
+from fleet.operations.models import MachineResult
+from fleet.registry import events, health
+from fleet.settings import Settings
+from tests.integration.conftest import OPERATOR_KEY, Api
+
+NAMES = ("lab-1", "lab-2", "lab-3")
+ENGLISH = {
+    "which machine has the most RAM": "lab-2 has 16 GB of memory, the highest of 3 machines.",
+    "which has the fewest cores": "Cores, lowest: lab-1 (2) and lab-3 (2).",
+    "how many cores do I have in total": "Cores: 12 in total",
+    "average cores except lab three": "Cores: 5 on average",
+    "top 2 machines by ram": "Memory, highest: lab-2 (16 GB) and lab-1 (7.6 GB).",
+    "is any disk nearly full?": "Yes, lab-2 uses 95 % of its fullest filesystem.",
+    "is any disk over 99% full?": "No, 0 of 3 checked machines match “Disk usage: above 99 %”.",
+    "how many machines have at least 8GB of RAM": "2 of 3 checked machines match",
+    "which PCs have over 8 GB RAM and no gpu": "lab-2 has 16 GB of memory and has no GPU.",
+    "what kernel is LAB1 running": "lab-1 runs kernel 6.12.1. Measured",
+    "what kernel is lab-3 running": "lab-3 runs kernel 6.12.1. Some readings are old: lab-3 (",
+    "how long has lab-1 been up": "lab-1 has been up for 3 days.",
+    "how hot is lab-2": "Temperature: unknown for lab-2.",
+    "is anything overheating": "0 of 1 checked machines match",
+    "are all machines online": "No, lab-3 is offline.",
+    "does lab-1 need a reboot": "No, lab-1 needs no reboot.",
+    "how much power do my machines use": "Estimated power: 80 W in total",
+    "give me an overview": "3 machines: 2 online and 1 offline.",
+    "who installed vim": "Muster has no record of that so far.",
+    "when was lab-1 last rebooted": "Muster has no record",
+    "did anything go down in the last 5 hours": "Yes, lab-3 is offline (",
+    "how many machines do we have": "3 machines: lab-1, lab-2 and lab-3.",
+}
+GERMAN = {
+    "Wie viel Platz ist noch auf allen Rechnern?": "Freier Plattenplatz: lab-1 (60 GB), lab-2",
+    "Wie viel RAM hat lab-1?": "lab-1 hat 7,6 GB Arbeitsspeicher.",
+    "Läuft lab-3?": "Nein, lab-3 ist offline.",
+    "Welche Rechner sind nicht erreichbar?": "lab-3 ist offline.",
+    "Wer hat lab-1 ausgeschaltet?": "Muster hat dazu bisher nichts verzeichnet.",
+}
+
+
+@pytest.fixture
+def fleet(sqlite_api: Api) -> Settings:
+    """Three machines: lab-1 was hot two hours ago, lab-2 has a full disk, lab-3 is offline."""
+    api, now, ids = sqlite_api, datetime.now(UTC), []
+    api.settings.operator_key_file.write_text(OPERATOR_KEY)
+    for name, cores, memory in zip(NAMES, (2, 8, 2), (7.6, 16, 4), strict=True):
+        added, hardware = api.add(name), {"cores": cores, "memory_bytes": int(memory * 2**30)}
+        api.call_home(added["token"], api.report(name, hardware=hardware)).raise_for_status()
+        ids.append(added["machine_id"])
+
+    def check(number: int, hours_ago: int, used: int, celsius: float | None = None) -> Check:
+        at = now - timedelta(hours=hours_ago)
+        root = Filesystem(
+            mount="/", size_bytes=10**11, free_bytes=(100 - used) * 10**9, used_percent=used
+        )
+        readings = Readings(
+            at=at,
+            kernel="6.12.1",
+            uptime_seconds=300_000,
+            reboot_required=False,
+            disk_percent=used,
+            filesystems=(root,),
+            temperature_celsius=celsius,
+        )
+        return Check(ids[number], at, readings=readings)
+
+    checks = [check(0, 2, 40, 91), check(2, 2, 10), check(0, 0, 40, 45), check(1, 0, 95)]
+    checks += [Check(ids[2], now - timedelta(seconds=ago), error="timeout") for ago in (30, 15, 0)]
+    rarely = api.settings.model_copy(update={"health_every": 600})
+    with api.registry.write() as session:
+        for each in checks:
+            health.record_checks(session, [each], rarely)
+        for outcome, detail in (("installed", "htop, vim-tiny"), ("restarted", "cron")):
+            result = MachineResult.model_validate(
+                {"machine": "lab-1", "status": "ok", "outcome": outcome, "detail": detail}
+            )
+            events.record(
+                session,
+                at=now - timedelta(days=3),
+                kind="operation-finished",
+                message=result.sentence(),
+                machine_id=ids[0],
+                data={"requested_by": "operator:desk", "result": result.model_dump()},
+            )
+    return api.settings
+
+
+def ask(settings: Settings, question: str | dict[str, Any], language: str = "en") -> str:
+    arguments = parse_question(question, NAMES) if isinstance(question, str) else question
+    assert arguments is not None, question
+
+    async def run() -> str:
+        api = MusterApi(settings)
+        caller = Caller(conversation="main", turn="1", requester="local", language=language)
+        try:
+            return (await query_tool(api, settings).run(arguments, caller)).whole
+        finally:
+            await api.close()
+
+    return asyncio.run(run())
+
+
+@pytest.mark.parametrize(("language", "expected"), [("en", ENGLISH), ("de", GERMAN)])
+def test_the_answer_comes_first(fleet: Settings, language: str, expected: dict[str, str]) -> None:
+    assert expected == {q: ask(fleet, q, language)[: len(start)] for q, start in expected.items()}
+
+
+def test_history(fleet: Settings) -> None:
+    assert "requested by operator:desk" in ask(fleet, "who installed htop")
+    assert "im Auftrag von operator:desk" in ask(fleet, "Wer hat cron neu gestartet?", "de")
+    assert "htop" in ask(fleet, "what changed on lab-1 in the last week")
+    recent = ask(fleet, "what changed since yesterday")
+    assert "lab-3 is offline" in recent
+    assert "htop" not in recent
+    assert "91 °C" in ask(fleet, "what was the peak temperature of lab-1 in the last 5 hours")
+    assert "45 °C" in ask(fleet, "how hot was lab-1 in the last hour")
+
+
+def test_no_part_is_dropped(fleet: Settings) -> None:
+    assert ask(fleet, {"attributes": ["cores"], "ignored": ["beige"]}).startswith(
+        "Leaving out “beige”"
+    )
+    for question, reason in (
+        ("how much ram does lab-9 have", "lab-9"),
+        ({"exclude": "cellar"}, "cellar"),
+        ({"attributes": ["kernel"], "since": "3d"}, "no history"),
+        ({"attributes": ["temperature"], "aggregate": "total"}, "added up"),
+        ({"where": [{"attribute": "cores", "operator": ">", "value": "many"}]}, "compared"),
+        ({"attributes": ["cores"], "events": "all"}, "not combined"),
+        ({"since": "2999-01-01"}, "in the past"),
+    ):
+        with pytest.raises(MusterError, match=reason):
+            ask(fleet, question)

@@ -8,6 +8,7 @@ from collections.abc import Sequence
 from agent_app.plain_text import one_line
 from clients.muster_api import Diagnosis, Inspection
 from fleet.hardware import Disk, Hardware
+from fleet.messages import Text, translate
 from fleet.models import DiskSelector, Machine
 from fleet.states import MachineState
 
@@ -27,13 +28,12 @@ def pc_line(machine: Machine) -> str:
 
 def waiting_text(machines: Sequence[Machine], language: str = "en") -> str:
     """The PCs that an operator has not decided about."""
-    if not machines and language == "de":
-        return "Kein PC wartet. Hier erscheint einer, sobald er vom Netzwerk gestartet ist."
     if not machines:
-        return "No PC is waiting. One appears here once it has booted from the network."
+        return translate("pcs-none-waiting", language)
     lines = [f"- {m.name}: {pc_line(m)}{_looked_at(m)}" for m in machines[:_SHOWN]]
     more = len(machines) - _SHOWN
-    return "\n".join([*lines, *([f"… and {more} more"] if more > 0 else [])])
+    lines += [translate("list-more", language, count=more)] if more > 0 else []
+    return "\n".join(lines)
 
 
 def _looked_at(machine: Machine) -> str:
@@ -80,39 +80,9 @@ def _parts(facts: Hardware) -> str:
 
 def inspection_plan(machine: Machine, minutes: int, language: str = "en") -> str:
     """What an inspection does."""
-    if language == "de":
-        return (
-            f"Startet {machine.name} ({pc_line(machine)}) in den nächsten {minutes} Minuten vom "
-            "Netzwerk, meldet er Prozessor, Speicher und Platten. Keine Platte wird beschrieben."
-        )
-    return (
-        f"The next boot of {machine.name} ({pc_line(machine)}) from the network, within {minutes} "
-        "minutes, reports its processor, memory and disks. Nothing is written to any disk."
+    return translate(
+        "inspection-plan", language, machine=machine.name, pc=pc_line(machine), minutes=minutes
     )
-
-
-_INSTALL = {
-    "en": {
-        "install": "Install Debian on {machine} ({pc}){called}.",
-        "called": ", named {name} from then on",
-        "in_use": "IT IS IN USE: {machine} is {state}, and what it does now ends.",
-        "disk": "Disk: {disk}",
-        "unseen": "{words}; no inspection has seen its disks",
-        "lost": "EVERYTHING ON THIS DISK IS LOST.",
-        "kept": "Not touched: {disk}",
-        "begins": "It begins at its next boot from the network, within {minutes} minutes.",
-    },
-    "de": {
-        "install": "Debian auf {machine} ({pc}) installieren{called}.",
-        "called": ", der dann {name} heißt",
-        "in_use": "ER IST IN BETRIEB: {machine} ist {state}, und was er gerade tut, endet.",
-        "disk": "Platte: {disk}",
-        "unseen": "{words}; noch keine Untersuchung hat seine Platten gesehen",
-        "lost": "ALLES AUF DIESER PLATTE GEHT VERLOREN.",
-        "kept": "Unberührt bleibt: {disk}",
-        "begins": "Es beginnt mit dem nächsten Start vom Netzwerk, binnen {minutes} Minuten.",
-    },
-}
 
 
 def install_plan(
@@ -124,17 +94,17 @@ def install_plan(
     language: str = "en",
 ) -> str:
     """What an installation does, and what it destroys."""
-    words = _INSTALL[language]
-    called = words["called"].format(name=name) if name else ""
+    key = "install-plan-renamed" if name else "install-plan"
     chosen = next((d for d in facts.disks if is_named(d, selector)), None) if facts else None
-    disk = disk_line(chosen) if chosen else words["unseen"].format(words=selector.words)
+    disk = disk_line(chosen) if chosen else Text("install-disk-unseen", selector=selector.words)
     others = [d for d in facts.disks if d is not chosen] if facts and chosen else []
-    lines = [words["install"].format(machine=machine.name, pc=pc_line(machine), called=called)]
+    lines = [Text(key, machine=machine.name, pc=pc_line(machine), name=name)]
     if machine.state not in _EMPTY:
-        lines.append(words["in_use"].format(machine=machine.name, state=machine.state.value))
-    lines += [words["disk"].format(disk=disk), words["lost"]]
-    lines += [words["kept"].format(disk=disk_line(other)) for other in others]
-    return "\n".join([*lines, words["begins"].format(minutes=minutes)])
+        lines.append(Text("install-in-use", machine=machine.name, state=machine.state.value))
+    lines.append(Text("install-disk", disk=disk))
+    lines += [Text("install-disk-kept", disk=disk_line(other)) for other in others]
+    lines.append(Text("install-begins", minutes=minutes))
+    return "\n".join(line.to(language) for line in lines)
 
 
 def is_named(disk: Disk, selector: DiskSelector) -> bool:

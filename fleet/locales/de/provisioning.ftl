@@ -1,0 +1,35 @@
+## Adding and removing machines
+
+member-add-title = { $name } hinzufügen
+member-remove-title = { $machine } aus dem Cluster nehmen
+member-added = { $name } ist angelegt. Damit der Computer dazukommt, gib hier im Terminal `./muster machine token { $name }` ein und führe die Zeile, die es zeigt, auf { $name } als root aus.
+member-removed = { $machine } gehört nicht mehr dazu. Auf seiner Platte ist alles, wie es war.
+member-leaving = { $machine } verlässt den Cluster, sobald seine Aufgaben woanders laufen. Ich sage hier, wenn es fertig ist.
+member-remove-plan = { $machine } ({ $address }, Status { $state }) verlässt den Cluster: Sein Token gilt nicht mehr, Muster konfiguriert ihn nicht mehr, und sein Name wird frei. Was auf seiner Platte ist, bleibt.
+member-no-address = ohne Adresse
+
+## New PCs
+
+pcs-waiting =
+    { $count ->
+        [one] { $count } neuer PC wartet schon:
+       *[other] { $count } neue PCs warten schon:
+    }
+    { $pcs }
+    
+    Sag „untersuche { $first }“, um zu sehen, was darin steckt, oder „installiere Debian auf { $first }“. Ich frage, bevor ich etwas lösche.
+pcs-how-to-join =
+    Es gibt zwei Wege:
+    - Der PC ist leer oder darf gelöscht werden: Verbinde ihn per Kabel und starte ihn vom Netzwerk. Er erscheint hier, und ich frage dich, bevor ich etwas installiere.
+    - Auf ihm läuft schon Debian: Sag „füge einen Rechner namens lab-7 hinzu“.
+pcs-none-waiting = Kein PC wartet. Hier erscheint einer, sobald er vom Netzwerk gestartet ist.
+inspection-plan = Startet { $machine } ({ $pc }) in den nächsten { $minutes } Minuten vom Netzwerk, meldet er Prozessor, Speicher und Platten. Keine Platte wird beschrieben.
+install-plan = Debian auf { $machine } ({ $pc }) installieren.
+install-plan-renamed = Debian auf { $machine } ({ $pc }) installieren, der dann { $name } heißt.
+install-in-use = ER IST IN BETRIEB: { $machine } ist { $state }, und was er gerade tut, endet.
+install-disk =
+    Platte: { $disk }
+    ALLES AUF DIESER PLATTE GEHT VERLOREN.
+install-disk-unseen = { $selector }; noch keine Untersuchung hat seine Platten gesehen
+install-disk-kept = Unberührt bleibt: { $disk }
+install-begins = Es beginnt mit dem nächsten Start vom Netzwerk, binnen { $minutes } Minuten.

@@ -1,0 +1,35 @@
+## Adding and removing machines
+
+member-add-title = Add { $name }
+member-remove-title = Remove { $machine } from the cluster
+member-added = { $name } is added. To let that computer join, type `./muster machine token { $name }` in a terminal here, and run the line that it shows on { $name }, as root.
+member-removed = { $machine } is removed. Its disk is as it was.
+member-leaving = { $machine } leaves the cluster once its jobs run elsewhere. I will tell you here when it is done.
+member-remove-plan = { $machine } ({ $address }) is { $state }. It leaves the cluster: its token stops working, Muster no longer configures it, and its name is free again. What is on its disk stays.
+member-no-address = without an address
+
+## New PCs
+
+pcs-waiting =
+    { $count ->
+        [one] { $count } new PC waits already:
+       *[other] { $count } new PCs wait already:
+    }
+    { $pcs }
+    
+    Say “inspect { $first }” to see what is in it, or “install Debian on { $first }”. I ask before I erase anything.
+pcs-how-to-join =
+    There are two ways:
+    - The PC is empty, or may be erased: connect it by cable and let it start from the network. It appears here, and I ask you before I install anything.
+    - It runs Debian already: say “add a machine called lab-7”.
+pcs-none-waiting = No PC is waiting. One appears here once it has booted from the network.
+inspection-plan = The next boot of { $machine } ({ $pc }) from the network, within { $minutes } minutes, reports its processor, memory and disks. Nothing is written to any disk.
+install-plan = Install Debian on { $machine } ({ $pc }).
+install-plan-renamed = Install Debian on { $machine } ({ $pc }), named { $name } from then on.
+install-in-use = IT IS IN USE: { $machine } is { $state }, and what it does now ends.
+install-disk =
+    Disk: { $disk }
+    EVERYTHING ON THIS DISK IS LOST.
+install-disk-unseen = { $selector }; no inspection has seen its disks
+install-disk-kept = Not touched: { $disk }
+install-begins = It begins at its next boot from the network, within { $minutes } minutes.

@@ -25,6 +25,7 @@ RECOVER_CLUSTER = "recover-cluster/recover-cluster"
 RETIRE_MACHINE = "retire-machine/retire-machine"
 ROLL_BACK_EXPERT = "roll-back-expert/roll-back-expert"
 SCALE_EXPERT = "scale-expert/scale-expert"
+RESTART_JOB = "restart-job/restart-job"
 STOP_EXPERT = "stop-expert/stop-expert"
 _FOLLOW_SECONDS = 1.0
 # Prefect delivers the last lines of a log after the run has ended.

@@ -1,4 +1,4 @@
-"""`./muster cluster jobs|scale|roll-back|stop|drain`: what runs on the cluster, and where."""
+"""The `muster cluster` commands that show and change jobs."""
 
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Annotated, TypeVar
@@ -26,7 +26,7 @@ def jobs(
     ] = None,
     as_json: Annotated[bool, typer.Option("--json", help="Print JSON, for scripts.")] = False,
 ) -> None:
-    """Show what runs on the cluster."""
+    """Show what runs on the cluster, on which machines and at which addresses."""
     from cli.output.render import print_json, print_table
     from cli.registry import settings_for_machines
     from clients.cluster.nomad_jobs import Jobs
@@ -43,8 +43,61 @@ def jobs(
     if as_json:
         print_json(found)
     else:
-        columns = ("job", "status", "running", "waiting")
-        print_table(columns, [(j.name, j.status, j.running, j.waiting) for j in found])
+        columns = ("job", "status", "running", "waiting", "where")
+        print_table(
+            columns, [(j.name, j.status, j.running, j.waiting, "\n".join(j.places)) for j in found]
+        )
+
+
+@app.command("logs")
+def logs(
+    name: JobName,
+    follow: Annotated[
+        bool, typer.Option("--follow", "-f", help="Keep printing new lines, until Ctrl-C.")
+    ] = False,
+    lines: Annotated[
+        int,
+        typer.Option("--lines", "--tail", "-n", min=0, max=100_000, help="Last lines of each log."),
+    ] = 100,
+    machine: Annotated[str | None, typer.Option(help="Only the logs on this machine.")] = None,
+    as_json: Annotated[
+        bool, typer.Option("--json", help="Print JSON; with --follow, one object per line.")
+    ] = False,
+) -> None:
+    """Show what a job writes to stdout and stderr, on all its machines."""
+    import asyncio
+    from contextlib import suppress
+
+    from cli.output.job_logs import follow_logs, print_logs
+    from cli.output.render import print_json
+    from cli.registry import known_machines, settings_for_machines
+    from clients.cluster.connection import on_nomad
+    from clients.cluster.nomad_logs import LogReader
+    from fleet.redaction import Redactor
+
+    loaded = settings_for_machines()
+    reader = LogReader(name, Redactor(), lines=lines, machine=machine)
+    if follow:
+        with suppress(KeyboardInterrupt):
+            asyncio.run(follow_logs(loaded, known_machines(loaded), reader, as_json=as_json))
+        return
+    found = asyncio.run(on_nomad(loaded, known_machines(loaded), reader.read))
+    if as_json:
+        print_json(found)
+    elif any(log.text or log.error for log in found):
+        print_logs(found)
+    else:
+        typer.echo(f"{name} has no log lines. Its state: muster cluster jobs {name}", err=True)
+    if any(log.error for log in found):
+        raise typer.Exit(1)
+
+
+@app.command("restart")
+def restart(name: JobName) -> None:
+    """Restart a job's instances, one at a time."""
+    from cli.flow_run import RESTART_JOB
+
+    _run(RESTART_JOB, name=name)
 
 
 @app.command("scale")

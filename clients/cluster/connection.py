@@ -3,10 +3,11 @@
 import asyncio
 import time
 from collections.abc import AsyncIterator, Callable, Sequence
-from contextlib import asynccontextmanager, suppress
+from contextlib import AbstractAsyncContextManager, asynccontextmanager, suppress
 from dataclasses import dataclass
 from functools import partial
 from typing import NamedTuple, TypeVar
+from urllib.parse import urlsplit
 
 from pydantic import SecretStr
 
@@ -42,6 +43,9 @@ class Neighbours:
     consul: Consul
     nomad: Nomad
     leader: str
+
+
+Connect = Callable[[Settings, Sequence[Machine]], AbstractAsyncContextManager[Neighbours]]
 
 
 class _Tokens(NamedTuple):
@@ -107,12 +111,14 @@ async def clocks(settings: Settings, machines: Sequence[Machine]) -> dict[str, f
     }
 
 
-async def read_status(settings: Settings, machines: Sequence[Machine]) -> ClusterStatus:
+async def read_status(
+    settings: Settings, machines: Sequence[Machine], connect: Connect = reached
+) -> ClusterStatus:
     """Read the cluster's status. Raises ServiceUnreachable or Refused."""
     known = cluster.members(machines)
     if not known:
         return ClusterStatus()
-    async with reached(settings, known) as neighbours:
+    async with connect(settings, known) as neighbours:
         if not neighbours.leader:
             return ClusterStatus(members=tuple(_unseen(machine) for machine in known))
         alive = await neighbours.consul.alive()
@@ -182,14 +188,20 @@ async def own_nomad(settings: Settings, machines: Sequence[Machine]) -> None:
 
 
 async def on_nomad(
-    settings: Settings, machines: Sequence[Machine], work: Callable[[Nomad], T]
+    settings: Settings,
+    machines: Sequence[Machine],
+    work: Callable[[Nomad], T],
+    connect: Connect = reached,
 ) -> T:
     """Call `work` with a Nomad client in a thread. Raises its errors, ServiceUnreachable, or
     InvalidRequest if the cluster has no Nomad.
     """
+    if url := settings.nomad_url:
+        token = settings.nomad_token.get_secret_value() if settings.nomad_token else None
+        return await asyncio.to_thread(work, Nomad(url, token, machine=str(urlsplit(url).hostname)))
     if not cluster.members(machines):
         raise InvalidRequest("There is no cluster.", remedy="Make one: muster cluster create")
-    async with reached(settings, machines) as neighbours:
+    async with connect(settings, machines) as neighbours:
         if neighbours.leader and not await neighbours.consul.has_nomad():
             raise InvalidRequest(
                 "The cluster runs no jobs, because it has no Nomad.",

@@ -5,9 +5,12 @@ from collections import Counter
 from collections.abc import Collection, Mapping
 from contextlib import suppress
 from typing import Any
+from urllib.parse import quote
 
 from clients.cluster.nomad import Nomad
 from clients.cluster.nomad_responses import (
+    allocation_of,
+    capacity_of,
     changes,
     deployment_of,
     job_of,
@@ -17,9 +20,10 @@ from clients.cluster.nomad_responses import (
     troubles_of,
 )
 from clients.errors import NotFound, Refused, ServiceUnreachable
-from fleet.cluster.deployments import Deployment, JobReport, JobState, Plan
+from fleet.cluster.deployments import Allocation, Capacity, Deployment, JobReport, JobState, Plan
 from fleet.errors import InvalidRequest
 from fleet.models import Frozen
+from fleet.names import near_names
 
 _WAIT_SECONDS = 10
 _DECISION_SECONDS = 60.0
@@ -100,20 +104,59 @@ class Jobs:
         """All jobs that were not stopped, by name."""
         with self._nomad.errors():
             found = self._api.jobs.get_jobs()
-        return [job_of(job) for job in sorted(found, key=lambda job: job["ID"]) if not job["Stop"]]
+        found.sort(key=lambda job: job["ID"])
+        allocations = self._allocations()
+        return [job_of(job, allocations) for job in found if not job["Stop"]]
+
+    def allocations(self, name: str) -> list[Allocation]:
+        """The allocations of a job and of its periodic runs, oldest first. Raises NotFound."""
+        name = self._listed(name)["ID"]
+        return [
+            allocation_of(each)
+            for each in self._allocations()
+            if each["JobID"] == name or each["JobID"].startswith(f"{name}/periodic-")
+        ]
+
+    def capacity(self) -> list[Capacity]:
+        """The resources of the machines that accept jobs, by name."""
+        with self._nomad.errors():
+            nodes = self._api.nodes.get_nodes(resources=True)
+        allocations = self._allocations()
+        return [
+            capacity_of(node, allocations)
+            for node in sorted(nodes, key=lambda node: node["Name"])
+            if (node["Status"], node["SchedulingEligibility"]) == ("ready", "eligible")
+        ]
+
+    def _allocations(self) -> list[Mapping[str, Any]]:
+        with self._nomad.errors():
+            found = self._api.allocations.get_allocations(resources=True)
+        return sorted(found, key=lambda each: (each["CreateIndex"], each["ID"]))
+
+    def _listed(self, name: str) -> Mapping[str, Any]:
+        """A job's entry in Nomad's list. Raises NotFound, with similar names."""
+        with self._nomad.errors():
+            jobs = {job["ID"]: job for job in self._api.jobs.get_jobs()}
+        if found := jobs.get(name) or jobs.get(name.lower()):
+            return found
+        near = " or ".join(near_names(name.lower(), list(jobs)))
+        raise NotFound(
+            f"The cluster has no job {name[:100]!r}.",
+            remedy=f"Did you mean {near}?" if near else "See: muster cluster jobs",
+        )
 
     def report(self, name: str) -> JobReport:
         """A job's status, with the reasons if it is not running. Raises NotFound."""
-        self._job(name)
+        listed = self._listed(name)
+        path = quote(listed["ID"], safe="")
         with self._nomad.errors():
-            listed = self._api.jobs.get_jobs(prefix=name)
-            decided = self._api.job.get_evaluations(name)
-            found = self._api.job.get_deployment(name)
+            decided = self._api.job.get_evaluations(path)
+            found = self._api.job.get_deployment(path)
         newest = max(decided, key=lambda each: each["CreateIndex"], default={})
         deployment = deployment_of(found) if found else None
         has_failed = deployment is not None and deployment.has_failed
         return JobReport(
-            state=next(job_of(job) for job in listed if job["ID"] == name),
+            state=job_of(listed, self._allocations()),
             obstacles=obstacles_of(newest.get("FailedTGAllocs")),
             failed=deployment if has_failed else None,
             troubles=tuple(self.troubles(deployment.id)) if deployment and has_failed else (),
@@ -137,9 +180,7 @@ class Jobs:
 
     def memory(self, *, besides: Collection[str]) -> Counter[str]:
         """The bytes of memory allocated on each machine, excluding the named jobs."""
-        with self._nomad.errors():
-            found = self._api.allocations.get_allocations(resources=True)
-        return memory_of(found, besides)
+        return memory_of(self._allocations(), besides)
 
     def stop(self, name: str) -> None:
         """Stop a job, and keep its versions. Raises NotFound."""

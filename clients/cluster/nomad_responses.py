@@ -4,7 +4,8 @@ from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
-from fleet.cluster.deployments import Deployment, JobState, Placement
+from fleet.cluster.deployments import Allocation, Capacity, Deployment, JobState, Placement
+from fleet.remote_text import sanitize
 
 ALIVE = ("pending", "running", "unknown")
 """The client statuses of an allocation that has not ended."""
@@ -25,7 +26,7 @@ _SIGNS = {"Added": "+", "Deleted": "-", "Edited": "~"}
 _WAITS_FOR_PERSON = "requires manual promotion"
 
 
-def job_of(found: Mapping[str, Any]) -> JobState:
+def job_of(found: Mapping[str, Any], allocations: Iterable[Mapping[str, Any]] = ()) -> JobState:
     """A job from Nomad's list."""
     groups = ((found.get("JobSummary") or {}).get("Summary") or {}).values()
     return JobState(
@@ -33,7 +34,56 @@ def job_of(found: Mapping[str, Any]) -> JobState:
         status="scheduled" if found.get("Periodic") else found["Status"],
         running=sum(group["Running"] for group in groups),
         waiting=sum(group["Queued"] for group in groups),
+        allocations=tuple(
+            allocation_of(each)
+            for each in allocations
+            if each["JobID"] == found["ID"] and each["ClientStatus"] in ALIVE
+        ),
     )
+
+
+def allocation_of(found: Mapping[str, Any]) -> Allocation:
+    """An allocation from Nomad's list with resources."""
+    resources = found.get("AllocatedResources") or {}
+    ports = (resources.get("Shared") or {}).get("Ports") or ()
+    return Allocation(
+        id=found["ID"],
+        machine=sanitize(found["NodeName"]),
+        group=found["TaskGroup"],
+        status=found["ClientStatus"],
+        tasks=tuple(resources.get("Tasks") or ()),
+        addresses={port["Label"]: _address(port["HostIP"], port["Value"]) for port in ports},
+    )
+
+
+def _address(host: str, port: int) -> str:
+    return sanitize(f"[{host}]:{port}" if ":" in host else f"{host}:{port}")
+
+
+def capacity_of(node: Mapping[str, Any], allocations: Iterable[Mapping[str, Any]]) -> Capacity:
+    """A node's resources without the system's reserve, and the share of its live allocations."""
+    total, reserved = node["NodeResources"], node.get("ReservedResources") or {}
+    tasks = [
+        task
+        for each in allocations
+        if each["NodeID"] == node["ID"] and each["ClientStatus"] in ALIVE
+        for task in each["AllocatedResources"]["Tasks"].values()
+    ]
+    return Capacity(
+        machine=sanitize(node["Name"]),
+        cpu_mhz=_cpu(total) - _cpu(reserved),
+        cpu_used_mhz=sum(map(_cpu, tasks)),
+        memory_bytes=_memory(total) - _memory(reserved),
+        memory_used_bytes=sum(map(_memory, tasks)),
+    )
+
+
+def _cpu(resources: Mapping[str, Any]) -> int:
+    return resources.get("Cpu", {}).get("CpuShares", 0)
+
+
+def _memory(resources: Mapping[str, Any]) -> int:
+    return resources.get("Memory", {}).get("MemoryMB", 0) << 20
 
 
 def models_of(job: Mapping[str, Any]) -> set[str]:
@@ -48,7 +98,7 @@ def memory_of(allocations: Iterable[Mapping[str, Any]], besides: Collection[str]
     for each in allocations:
         if each["ClientStatus"] in ALIVE and each["JobID"] not in besides:
             tasks = each["AllocatedResources"]["Tasks"].values()
-            taken[each["NodeName"]] += sum(task["Memory"]["MemoryMB"] for task in tasks) << 20
+            taken[each["NodeName"]] += sum(map(_memory, tasks))
     return taken
 
 

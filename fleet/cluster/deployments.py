@@ -1,7 +1,9 @@
 """Models and descriptions of Nomad plans, placement failures and deployments. Pure."""
 
 from collections.abc import Mapping
+from typing import Literal
 
+from fleet.messages import translate
 from fleet.models import Frozen
 
 _LACKING = {
@@ -76,6 +78,48 @@ class Deployment(Frozen):
         return f"{told} nomad deployment promote {self.id}" if self.waits_for_person else told
 
 
+class Allocation(Frozen):
+    """One instance of a job's task group. `addresses` maps port labels to `host:port`."""
+
+    id: str
+    machine: str
+    group: str
+    status: str
+    tasks: tuple[str, ...] = ()
+    addresses: Mapping[str, str] = {}
+
+    @property
+    def place(self) -> str:
+        """The machine with its addresses, such as `lab-1 (http 10.0.0.5:8080)`."""
+        ports = ", ".join(f"{label} {address}" for label, address in self.addresses.items())
+        return f"{self.machine} ({ports})" if ports else self.machine
+
+
+class TaskLog(Frozen):
+    """Output of one task, or the `error` that kept it from being read."""
+
+    allocation: str
+    machine: str
+    task: str
+    stream: Literal["stdout", "stderr"]
+    text: str = ""
+    error: str | None = None
+
+    @property
+    def source(self) -> str:
+        return f"{self.machine} {self.task} {self.allocation[:8]}"
+
+
+class Capacity(Frozen):
+    """What a machine offers to jobs, and how much of it they have reserved."""
+
+    machine: str
+    cpu_mhz: int
+    cpu_used_mhz: int
+    memory_bytes: int
+    memory_used_bytes: int
+
+
 class JobState(Frozen):
     """A Nomad job with its numbers of running and queued allocations."""
 
@@ -83,18 +127,26 @@ class JobState(Frozen):
     status: str
     running: int
     waiting: int
+    allocations: tuple[Allocation, ...] = ()
 
     @property
     def sentence(self) -> str:
-        if self.waiting:
-            run = "runs" if self.running == 1 else "run"
-            wait = "waits" if self.waiting == 1 else "wait"
-            return f"{self.name}: {self.running} {run}, and {self.waiting} {wait} for a machine."
-        if self.running:
-            return f"{self.name} runs{f', {self.running} times' if self.running > 1 else ''}."
-        if self.status == "scheduled":
-            return f"{self.name} runs at its times."
-        return f"{self.name} does not run."
+        return self.describe("en")
+
+    @property
+    def places(self) -> list[str]:
+        """The machine and addresses of each running allocation."""
+        return sorted(each.place for each in self.allocations if each.status == "running")
+
+    def describe(self, language: str) -> str:
+        """Whether the job runs, and where."""
+        idle = "scheduled" if self.status == "scheduled" else "stopped"
+        state = "waiting" if self.waiting else "running" if self.running else idle
+        counts = {"running": self.running, "waiting": self.waiting}
+        text = translate(f"nomad-job-{state}", language, job=self.name, **counts)
+        if not self.places:
+            return text
+        return f"{text} {translate('nomad-job-on', language, places=', '.join(self.places))}"
 
 
 class JobReport(Frozen):
@@ -107,8 +159,12 @@ class JobReport(Frozen):
 
     @property
     def sentences(self) -> list[str]:
+        return self.describe("en")
+
+    def describe(self, language: str) -> list[str]:
+        """The job's state in that language, then Nomad's reasons in English."""
         newest = [self.failed.sentence] if self.failed else []
-        return [self.state.sentence, *self.obstacles, *newest, *self.troubles]
+        return [self.state.describe(language), *self.obstacles, *newest, *self.troubles]
 
 
 def _plain(rule: str) -> str:

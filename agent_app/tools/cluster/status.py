@@ -5,6 +5,7 @@ from functools import partial
 from typing import Any
 
 from agent_app.models import Caller, Preview, ToolResult
+from agent_app.tools.cluster.jobs import JobTools
 from agent_app.tools.machines.sentences import machines_sentence
 from agent_app.tools.model import Arguments, Tool, takes
 from clients.cluster.connection import answering, on_nomad, read_status
@@ -34,26 +35,8 @@ def make_tools(api: MusterApi, settings: Settings) -> list[Tool]:
             data=found.model_dump(mode="json"),
         )
 
-    async def jobs(given: Arguments, caller: Caller) -> ToolResult:
-        del caller
-        known, name = await api.machines(), given.get("job")
-        if name:
-            report = await on_nomad(settings, known, lambda nomad: Jobs(nomad).report(name))
-            sentences, data = report.sentences, report.model_dump(mode="json")
-        else:
-            found = await on_nomad(settings, known, lambda nomad: Jobs(nomad).listing())
-            sentences = [job.sentence for job in found] or ["Nothing runs on the cluster yet."]
-            data = {"jobs": [job.model_dump(mode="json") for job in found]}
-        return ToolResult(ok=True, text="\n".join(sentences), data=data, untrusted=True)
-
     return [
-        Tool(
-            name="cluster_jobs",
-            description="What runs on the cluster; or one job, and why it does not run.",
-            parameters=takes({"job": {"type": "string", "minLength": 1, "maxLength": 100}}),
-            run=jobs,
-            timeout=_SECONDS,
-        ),
+        *JobTools(api, settings).tools(),
         Tool(
             name="cluster",
             description="How the cluster of all machines is: its servers, who leads, how many may "

@@ -1,0 +1,111 @@
+"""Read-only tools for the cluster's Nomad jobs: where they run, their logs, and free capacity."""
+
+import asyncio
+from collections.abc import Callable, Sequence
+from typing import TypeVar
+
+from agent_app.models import Caller, ToolResult
+from agent_app.storage.secrets import AgentRedactor
+from agent_app.tools.model import MACHINE, Arguments, Tool, takes
+from clients.cluster.connection import on_nomad
+from clients.cluster.nomad import Nomad
+from clients.cluster.nomad_jobs import Jobs
+from clients.cluster.nomad_logs import LogReader
+from clients.muster_api import MusterApi
+from fleet.cluster.deployments import Capacity
+from fleet.messages import translate
+from fleet.settings import Settings
+
+T = TypeVar("T")
+_SECONDS = 60.0
+_LINES = 20
+_JOB = {"type": "string", "minLength": 1, "maxLength": 100}
+
+
+class JobTools:
+    """Makes the tools."""
+
+    def __init__(self, api: MusterApi, settings: Settings) -> None:
+        self._api = api
+        self._settings = settings
+
+    def tools(self) -> list[Tool]:
+        return [
+            Tool(
+                name="cluster_jobs",
+                description="What runs on the cluster or on one machine, and at which address; or "
+                "one job, and why it does not run.",
+                parameters=takes({"job": _JOB, "machine": MACHINE}),
+                run=self._jobs,
+                timeout=_SECONDS,
+            ),
+            Tool(
+                name="cluster_logs",
+                description="The last lines of a cluster job's log.",
+                parameters=takes({"job": _JOB}, "job"),
+                run=self._logs,
+                timeout=_SECONDS,
+            ),
+            Tool(
+                name="cluster_capacity",
+                description="How much memory and CPU the cluster has left for jobs.",
+                parameters=takes({}),
+                run=self._capacity,
+                timeout=_SECONDS,
+            ),
+        ]
+
+    async def _jobs(self, given: Arguments, caller: Caller) -> ToolResult:
+        language = caller.language
+        if name := given.get("job"):
+            report = await self._on_nomad(lambda nomad: Jobs(nomad).report(name))
+            lines, data = report.describe(language), report.model_dump(mode="json")
+        else:
+            jobs = await self._on_nomad(lambda nomad: Jobs(nomad).listing())
+            nothing = translate("nomad-jobs-none", language)
+            if "machine" in given:
+                machine = (await self._api.machine(given["machine"])).name
+                jobs = [job for job in jobs if any(a.machine == machine for a in job.allocations)]
+                nothing = translate("nomad-jobs-none-on", language, machine=machine)
+            lines = [job.describe(language) for job in jobs] or [nothing]
+            data = {"jobs": [job.model_dump(mode="json") for job in jobs]}
+        return ToolResult(ok=True, text="\n".join(lines), data=data, untrusted=True)
+
+    async def _logs(self, given: Arguments, caller: Caller) -> ToolResult:
+        job, redact = given["job"], await asyncio.to_thread(AgentRedactor, self._settings)
+        logs = await self._on_nomad(LogReader(job, redact, lines=_LINES).read)
+        parts = [
+            f"{log.source} {log.stream}\n{log.error or log.text.rstrip()}"
+            for log in logs
+            if log.error or log.text
+        ]
+        if not parts:
+            return ToolResult(ok=True, text=translate("nomad-log-empty", caller.language, job=job))
+        # The log must not close the code block.
+        block = "\n\n".join(parts).replace("```", "´´´")
+        text = f"{translate('nomad-log-tail', caller.language, job=job)}\n```\n{block}\n```"
+        return ToolResult(ok=True, text=text, untrusted=True)
+
+    async def _capacity(self, given: Arguments, caller: Caller) -> ToolResult:
+        del given
+        machines = await self._on_nomad(lambda nomad: Jobs(nomad).capacity())
+        return ToolResult(
+            ok=True,
+            text=_free(machines, caller.language),
+            details="\n".join(f"{m.machine}: {_free([m], caller.language)}" for m in machines),
+            data={"machines": [each.model_dump() for each in machines]},
+        )
+
+    async def _on_nomad(self, work: Callable[[Nomad], T]) -> T:
+        return await on_nomad(self._settings, await self._api.machines(), work)
+
+
+def _free(machines: Sequence[Capacity], language: str) -> str:
+    return translate(
+        "nomad-capacity",
+        language,
+        memory=sum(each.memory_bytes for each in machines) >> 20,
+        memory_free=sum(each.memory_bytes - each.memory_used_bytes for each in machines) >> 20,
+        cpu=sum(each.cpu_mhz for each in machines),
+        cpu_free=sum(each.cpu_mhz - each.cpu_used_mhz for each in machines),
+    )

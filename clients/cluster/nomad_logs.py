@@ -1,0 +1,145 @@
+"""Reads and follows the logs of a Nomad job. Blocking, like python-nomad.
+
+It reads the log files by offset instead of using Nomad's log stream, so that following survives a
+lost connection without repeating lines.
+"""
+
+import re
+from collections import defaultdict
+from collections.abc import Callable, Mapping
+from concurrent.futures import ThreadPoolExecutor
+from functools import partial
+
+from clients.cluster.nomad import Nomad
+from clients.cluster.nomad_jobs import Jobs
+from clients.cluster.nomad_responses import ALIVE
+from clients.errors import NotFound, Refused, ServiceUnreachable
+from fleet.cluster.deployments import Allocation, TaskLog
+
+_FOLDER = "alloc/logs"
+_FILE = re.compile(r"(?P<task>.+)\.(?P<stream>stdout|stderr)\.(?P<index>\d+)")
+# Colour codes, and control characters other than tab and newline.
+_CONTROL = re.compile(r"\x1b\[[0-9;]*[A-Za-z]|[\x00-\x08\x0b-\x1f\x7f-\x9f]")
+_BYTES_PER_LINE = 500
+_MIN_TAIL_BYTES = 64 * 1024
+_PARALLEL = 8
+
+
+class LogReader:
+    """The first `read` returns the last `lines` of each log; later ones return what was added."""
+
+    def __init__(
+        self, job: str, redact: Callable[[str], str], *, lines: int, machine: str | None = None
+    ) -> None:
+        self._job = job
+        self._redact = redact
+        self._lines = lines
+        self._machine = machine.lower() if machine else None
+        self._offsets: dict[str, dict[str, int]] = {}
+        self._unfinished: dict[tuple[str, str, str], bytes] = {}
+        self._ended: set[str] = set()
+        self._initial: set[str] | None = None
+
+    def read(self, nomad: Nomad) -> list[TaskLog]:
+        """The logs of the live allocations, or of the newest one if all have ended.
+
+        A log that cannot be read has an `error`. Raises NotFound, ServiceUnreachable or Refused.
+        """
+        found = [
+            a for a in Jobs(nomad).allocations(self._job) if self._machine in {None, a.machine}
+        ]
+        if self._initial is None:
+            if self._machine and not found:
+                raise NotFound(
+                    f"{self._job} has not run on {self._machine}.",
+                    remedy="See: muster cluster jobs",
+                )
+            self._initial = {a.id for a in found if a.status in ALIVE} or {a.id for a in found[-1:]}
+            self._ended = {a.id for a in found} - self._initial
+        wanted = [a for a in found if a.id not in self._ended]
+        with ThreadPoolExecutor(_PARALLEL) as pool:
+            return [log for logs in pool.map(partial(self._logs, nomad), wanted) for log in logs]
+
+    def _logs(self, nomad: Nomad, allocation: Allocation) -> list[TaskLog]:
+        log = partial(TaskLog, allocation=allocation.id, machine=allocation.machine)
+        if allocation.status not in ALIVE:
+            self._ended.add(allocation.id)
+        try:
+            files = _files(nomad, allocation.id)
+            offsets = self._offsets.get(allocation.id, {})
+            is_tail = allocation.id in (self._initial or ()) and not offsets
+            if is_tail:
+                limit = max(_MIN_TAIL_BYTES, self._lines * _BYTES_PER_LINE)
+                for sizes in files.values():
+                    offsets = offsets | tail_offsets(sizes, limit)
+            added = {
+                key: _read(nomad, allocation.id, sizes, offsets) for key, sizes in files.items()
+            }
+        except (ServiceUnreachable, Refused) as error:
+            if allocation.status == "pending":
+                return []
+            reason = f"The log on {allocation.machine} cannot be read. {error.detail}"
+            return [log(task=allocation.group, stream="stderr", error=self._redact(reason))]
+        self._offsets[allocation.id] = {n: s for sizes in files.values() for n, s in sizes.items()}
+        logs = []
+        for (task, stream), data in added.items():
+            if is_tail:
+                is_cut = any(offsets[name] for name in files[task, stream])
+                text = self._tail(data, is_cut=is_cut)
+            else:
+                text = self._whole_lines((allocation.id, task, stream), data)
+            logs.append(log(task=task, stream=stream, text=text))
+        return logs
+
+    def _tail(self, data: bytes, *, is_cut: bool) -> str:
+        lines = self._redact(printable(data)).splitlines(keepends=True)
+        if is_cut and len(lines) > 1:
+            del lines[0]  # it may start in the middle
+        return "".join(lines[max(0, len(lines) - self._lines) :])
+
+    def _whole_lines(self, key: tuple[str, str, str], added: bytes) -> str:
+        """Hold back an unfinished line, which could be half a character or half a secret."""
+        data = self._unfinished.pop(key, b"") + added
+        end = data.rfind(b"\n") + 1
+        if key[0] not in self._ended and len(data) - end < _MIN_TAIL_BYTES:
+            data, self._unfinished[key] = data[:end], data[end:]
+        return self._redact(printable(data))
+
+
+def tail_offsets(sizes: Mapping[str, int], limit: int) -> dict[str, int]:
+    """Where to start in each file, oldest first, to read their last `limit` bytes. Pure."""
+    skip, offsets = max(0, sum(sizes.values()) - limit), {}
+    for name, size in sizes.items():
+        offsets[name] = min(skip, size)
+        skip -= offsets[name]
+    return offsets
+
+
+def printable(data: bytes) -> str:
+    """A job's output as text that cannot control a terminal. Pure."""
+    return _CONTROL.sub("", data.decode("utf-8", "replace"))
+
+
+def _files(nomad: Nomad, allocation: str) -> dict[tuple[str, str], dict[str, int]]:
+    """The sizes of an allocation's rotated log files, oldest first, by task and stream."""
+    with nomad.errors():
+        listed = nomad.api.client.ls.list_files(allocation, _FOLDER)
+    sizes = {each["Name"]: each["Size"] for each in listed}
+    names = filter(None, map(_FILE.fullmatch, sizes))
+    files = defaultdict[tuple[str, str], dict[str, int]](dict)
+    for name in sorted(names, key=lambda n: (n["task"], n["stream"] == "stderr", int(n["index"]))):
+        files[name["task"], name["stream"]][name[0]] = sizes[name[0]]
+    return files
+
+
+def _read(
+    nomad: Nomad, allocation: str, sizes: Mapping[str, int], offsets: Mapping[str, int]
+) -> bytes:
+    """The files' contents between their offsets and these sizes."""
+    data, api = b"", nomad.api.client.read_at
+    for name, size in sizes.items():
+        if (start := offsets.get(name, 0)) < size:
+            query = {"path": f"{_FOLDER}/{name}", "offset": start, "limit": size - start}
+            with nomad.errors():
+                data += api.request(allocation, params=query, method="get").content
+    return data

@@ -1,0 +1,19 @@
+nomad-job-waiting = { $job }: { $running ->
+        [one] 1 läuft
+       *[other] { $running } laufen
+    }, und { $waiting ->
+        [one] 1 wartet
+       *[other] { $waiting } warten
+    } auf einen Computer.
+nomad-job-running = { $running ->
+        [one] { $job } läuft.
+       *[other] { $job } läuft { $running }-mal.
+    }
+nomad-job-scheduled = { $job } läuft nach Zeitplan.
+nomad-job-stopped = { $job } läuft nicht.
+nomad-job-on = Auf { $places }.
+nomad-jobs-none = Im Cluster läuft noch nichts.
+nomad-jobs-none-on = Auf { $machine } läuft kein Job.
+nomad-log-empty = { $job } hat nichts ins Log geschrieben.
+nomad-log-tail = Das Ende des Logs von { $job }:
+nomad-capacity = Für Jobs sind { $memory_free } von { $memory } MiB Speicher und { $cpu_free } von { $cpu } MHz CPU frei.

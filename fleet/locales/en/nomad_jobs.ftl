@@ -1,0 +1,19 @@
+nomad-job-waiting = { $job }: { $running ->
+        [one] 1 runs
+       *[other] { $running } run
+    }, and { $waiting ->
+        [one] 1 waits
+       *[other] { $waiting } wait
+    } for a machine.
+nomad-job-running = { $running ->
+        [one] { $job } runs.
+       *[other] { $job } runs, { $running } times.
+    }
+nomad-job-scheduled = { $job } runs at its times.
+nomad-job-stopped = { $job } does not run.
+nomad-job-on = On { $places }.
+nomad-jobs-none = Nothing runs on the cluster yet.
+nomad-jobs-none-on = No job runs on { $machine }.
+nomad-log-empty = { $job } has written nothing to its log.
+nomad-log-tail = The end of the log of { $job }:
+nomad-capacity = { $memory_free } of { $memory } MiB of memory and { $cpu_free } of { $cpu } MHz of CPU are free for jobs.

@@ -8,11 +8,11 @@ from typing import Any, Literal
 
 from pydantic import Field
 
+from fleet.messages import LANGUAGES
 from fleet.models import Frozen
 
 _MARK = re.compile("untrusted-output", re.IGNORECASE)
 PreviewFormat = Literal["text", "markdown"]
-LANGUAGES = ("en", "de")
 
 
 class Risk(StrEnum):

@@ -29,6 +29,8 @@ from agent_app.storage.secrets import AgentRedactor
 from agent_app.storage.store import Store
 from agent_app.tools.model import Arguments, Tool
 from fleet.errors import MusterError
+from fleet.keys import Forbidden, is_operator
+from fleet.messages import translate
 from fleet.settings import Settings
 
 log = logging.getLogger(__name__)
@@ -38,6 +40,15 @@ MOST_OPEN = 50
 _KEPT_TAINTS = 1_000
 _LONGEST_ERROR = 4_000
 _MAY_HAVE_BEGUN = "It may have begun; look before you try again."
+# The risk `read` is not enough: it also covers SSH commands, the sandbox and the shared memory.
+VIEWER_TOOLS = frozenset(
+    {
+        *("machines", "machine", "timeline", "jobs", "todo", "awake", "package_installed"),
+        *("new_pc", "waiting_pcs", "inspection", "doctor"),
+        *("cluster", "cluster_jobs", "cluster_logs", "cluster_capacity", "consul_health"),
+        *("experts", "language_models", "list_runs", "explain_run", "list_schedules"),
+    }
+)
 
 
 class Gate:
@@ -87,6 +98,11 @@ class Gate:
         self.tools |= new
         self._groups[group] = set(new)
 
+    def tools_for(self, requester: str) -> list[Tool]:
+        """The tools that the requester's role may call, by name. Safe from any thread."""
+        tools = sorted(self.tools.copy().items())
+        return [tool for name, tool in tools if name in VIEWER_TOOLS or is_operator(requester)]
+
     def tool(self, name: str) -> Tool:
         """The tool of that name. Raises UnknownTool, naming those that are there."""
         tool = self.tools.get(name)
@@ -107,9 +123,13 @@ class Gate:
         caller = caller.model_copy(update={"approval": None, "tainted": self.is_tainted(caller)})
         try:
             tool = self.tool(name)
+            if name not in VIEWER_TOOLS:
+                _require_operator(caller)
             given = await self.settled(tool, validate_arguments(tool, arguments))
             risk = tool.risk(given)
             decision = self.judged(tool, given, risk, caller)
+            if risk is not Risk.READ or decision.verdict is Verdict.ASK:
+                _require_operator(caller)
             if decision.verdict is not Verdict.ALLOW:
                 await self._check_may_ask(tool, given, decision)
         except MusterError as error:
@@ -287,3 +307,11 @@ def _forget(task: "asyncio.Future[Any]") -> None:
     """Retrieve a task's exception, so that asyncio does not warn about it."""
     if not task.cancelled():
         task.exception()
+
+
+def _require_operator(caller: Caller) -> None:
+    if not is_operator(caller.requester):
+        raise Forbidden(
+            translate("role-read-only", caller.language),
+            remedy=translate("role-read-only-remedy", caller.language),
+        )

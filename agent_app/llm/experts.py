@@ -70,6 +70,7 @@ class Expert(Frozen):
     tools: bool = True
     llama_cpp: bool = False
     source: str = "settings"
+    machine: str | None = None
     key_file: Path | None = Field(default=None, exclude=True)
 
     @property

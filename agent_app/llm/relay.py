@@ -77,6 +77,7 @@ class Upstream:
     ) -> None:
         self.expert = expert
         self.knows_tools = True
+        self.is_active = False
         self._http = http
         self._body = body
         self._answerer = answerer
@@ -102,6 +103,7 @@ class Upstream:
 
         `last` means that no other expert can be asked, so a slow connection gets more time.
         """
+        self.is_active = True
         body: Mapping[str, Any] | None = self._body
         while body is not None:
             try:
@@ -160,7 +162,7 @@ class Upstream:
         After a complete answer it is kept for the next request, if the server ends its response
         promptly.
         """
-        self._over = True
+        self._over, self.is_active = True, False
         if self._response is None:
             return
         if self._finished and self._waiting and self._waiting[0] == DONE:

@@ -205,7 +205,7 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
     def _lineup(self, left: set[str]) -> list[Upstream]:
         asking = self._asking
         names = [name for name in asking.choice.experts if name not in left]
-        return [
+        requests = [
             Upstream(
                 asking.http,
                 expert,
@@ -215,6 +215,7 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
             )
             for expert in asking.roster.named(names)
         ]
+        return asking.roster.track(requests)
 
     def _idle_timeout(self, timeout: float) -> float:
         """The timeout for silence. This host's own expert gets minutes if it is the only one: it is

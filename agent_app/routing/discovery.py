@@ -86,6 +86,7 @@ def _expert(service: Service) -> Expert | None:
                 "vision": _yes(meta.get("vision", "no")),
                 "tools": _yes(meta.get("tools", "yes")),
                 "source": SOURCE,
+                "machine": service.node or None,
             }
         )
     except ValueError as error:  # pydantic's are such, too

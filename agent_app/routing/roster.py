@@ -4,9 +4,11 @@ import threading
 import time
 from collections import OrderedDict
 from collections.abc import Callable, Iterable
+from weakref import WeakSet
 
 from agent_app.llm.errors import ExpertFailed, Fault
 from agent_app.llm.experts import GENERAL, Expert
+from agent_app.llm.relay import Upstream
 from agent_app.routing.choose import Candidate
 from agent_app.routing.circuit_breaker import Breaker, Health, Seen
 from fleet.models import Frozen
@@ -33,6 +35,8 @@ class ExpertStatus(Frozen):
     error: str | None
     answers: int
     failures: int
+    active: int = 0
+    """This agent's requests that the expert is answering or has queued."""
 
 
 class Learned(Frozen):
@@ -51,6 +55,7 @@ class _Member:
         self.health = Health(clock)
         self.learned = Learned()
         self.answers = 0
+        self.requests = WeakSet[Upstream]()
         self.answered_at: float | None = None
         self.is_loading = False
         self.is_outdated = True
@@ -90,6 +95,7 @@ class _Member:
             error=health.last_error,
             answers=self.answers,
             failures=self.failures,
+            active=sum(request.is_active for request in self.requests),
         )
 
 
@@ -126,6 +132,14 @@ class Roster:
             gone = before.keys() - now.keys()
             self._left |= {name: (self._clock(), before[name].described()) for name in gone}
             return sorted(set(before) ^ set(now))
+
+    def track(self, requests: list[Upstream]) -> list[Upstream]:
+        """Count these requests in their experts' status while they are active; returns them."""
+        with self._lock:
+            for request in requests:
+                if member := self._members.get(request.expert.name):
+                    member.requests.add(request)
+        return requests
 
     def known(self) -> list[Expert]:
         """The current experts, and recently removed ones, whose requests fail over to the

@@ -4,28 +4,51 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from functools import partial
 
+import httpx
 from fastapi import FastAPI
 from starlette.middleware.cors import CORSMiddleware
 
 from agent_app.web import page, problems, socket, voice_socket
-from agent_app.web.api import approvals, chat, debug, files, memory, runs, saved_states, status
+from agent_app.web.api import (
+    approvals,
+    chat,
+    cluster,
+    debug,
+    experts,
+    files,
+    keys,
+    machines,
+    memory,
+    notifications,
+    runs,
+    saved_states,
+    status,
+    todo,
+    tools,
+)
 from agent_app.web.auth import browser_session, ticket_route
 from agent_app.web.auth.access import Access
 from agent_app.web.auth.sign_ins import SignIns
 from agent_app.web.boundary import BodyLimit, Boundary
 from agent_app.web.context import Services, Web
+from agent_app.web.live import Feeds, url_of
 from agent_app.web.protocols import audio, gateway, gateway_agent
 from agent_app.web.protocols.mcp_endpoint import McpEndpoint
 from agent_app.web.protocols.openai_errors import OpenAIErrors
+from clients.cluster.shared_connection import SharedConnection
+from fleet.keys import Keyring
 
 DESCRIPTION = """\
 The HTTP API of Muster's agent. Errors are RFC 9457 problem documents whose
 `remedy` says what to do next; every answer carries its request's id in `X-Request-ID`.
 """
+# Their GET routes can be watched over `/ws`, so their responses must not depend on who asks.
+LIVE_MODULES = (status, machines, cluster, experts, runs, todo, keys)
 ROUTE_MODULES = (
     page,
-    status,
-    runs,
+    *LIVE_MODULES,
+    tools,
+    notifications,
     chat,
     approvals,
     memory,
@@ -42,7 +65,14 @@ ROUTE_MODULES = (
 
 def create_app(services: Services) -> FastAPI:
     """Create the application. It may run on a different event loop than the services."""
-    web = Web(services, SignIns(services.store, services.settings.sign_in_life))
+    settings, live = services.settings, _live_app()
+    web = Web(
+        services,
+        SignIns(services.store, settings.sign_in_life),
+        Keyring(settings),
+        Feeds(partial(_read, live)),
+        SharedConnection(settings, lambda: services.on_main(services.api.machines())),
+    )
     endpoint = McpEndpoint(web)
 
     @asynccontextmanager
@@ -51,6 +81,7 @@ def create_app(services: Services) -> FastAPI:
         await web.sign_ins.load()
         async with endpoint.lifespan():
             yield
+        await web.cluster.close()
 
     app = FastAPI(
         title="Muster's agent",
@@ -61,6 +92,7 @@ def create_app(services: Services) -> FastAPI:
         docs_url=None,
         redoc_url=None,
     )
+    live.state = app.state
     app.state.web = web
     app.state.services = services
     app.state.redact = services.gate.redact
@@ -86,3 +118,19 @@ def create_app(services: Services) -> FastAPI:
     app.add_middleware(OpenAIErrors)
     problems.document_problems(app)
     return app
+
+
+def _live_app() -> FastAPI:
+    """The watchable routes, for calls within this process. The socket checks the role."""
+    app = FastAPI(openapi_url=None, redirect_slashes=False)
+    for module in LIVE_MODULES:
+        app.include_router(module.router)
+    problems.PROBLEMS.install(app)
+    app.add_middleware(Boundary)
+    return app
+
+
+async def _read(app: FastAPI, path: str) -> tuple[bool, str]:
+    transport = httpx.ASGITransport(app, raise_app_exceptions=False)
+    response = await transport.handle_async_request(httpx.Request("GET", url_of(path)))
+    return response.is_success, (await response.aread()).decode()

@@ -8,9 +8,13 @@ from typing import TYPE_CHECKING, Annotated, Any
 from fastapi import Depends, Path, Request, WebSocket
 
 from agent_app.voice.call_state import CallState
-from agent_app.web.auth.access import LOCAL, REQUESTER
+from agent_app.web.auth.access import key_of
+from agent_app.web.auth.roles import stored_name
 from agent_app.web.auth.sign_ins import SignIns
 from agent_app.web.auth.tickets import Tickets
+from agent_app.web.live import Feeds
+from clients.cluster.shared_connection import SharedConnection
+from fleet.keys import Key, Keyring
 
 if TYPE_CHECKING:
     from agent_app.services import Services
@@ -18,7 +22,8 @@ else:
     # FastAPI reads annotations; the web server itself needs none of what the services import.
     Services = Any
 
-_NAME = r"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"
+# Operators address a viewer's conversation with its prefix.
+_NAME = r"^(key-[0-9a-f]{12}\.)?[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"
 
 
 @dataclass(frozen=True)
@@ -31,6 +36,9 @@ class Web:
 
     services: Services
     sign_ins: SignIns
+    keys: Keyring
+    feeds: Feeds
+    cluster: SharedConnection
     tickets: Tickets = field(default_factory=Tickets)
     closing: asyncio.Event = field(default_factory=asyncio.Event)
     sockets: set[Any] = field(default_factory=set)
@@ -39,25 +47,35 @@ class Web:
     epoch: str = field(default_factory=lambda: uuid.uuid4().hex[:12])
 
 
-def _web(request: Request) -> Web:
+async def _web(request: Request) -> Web:
     return request.app.state.web
 
 
-def _web_of_socket(socket: WebSocket) -> Web:
+async def _web_of_socket(socket: WebSocket) -> Web:
     return socket.app.state.web
 
 
-def _services(request: Request) -> Services:
+async def _services(request: Request) -> Services:
     return request.app.state.web.services
 
 
-def _requester(request: Request) -> str:
-    return request.scope.get(REQUESTER, LOCAL)
+async def _requester(request: Request) -> str:
+    return key_of(request.scope).requester
+
+
+async def _key(request: Request) -> Key:
+    return key_of(request.scope)
+
+
+async def _conversation(request: Request, conversation: Annotated[str, Path(pattern=_NAME)]) -> str:
+    return stored_name(key_of(request.scope), conversation)
 
 
 UseWeb = Annotated[Web, Depends(_web)]
 UseWebOfSocket = Annotated[Web, Depends(_web_of_socket)]
 Use = Annotated[Services, Depends(_services)]
 Requester = Annotated[str, Depends(_requester)]
-ConversationName = Annotated[str, Path(pattern=_NAME, description="A conversation's name.")]
+UseKey = Annotated[Key, Depends(_key)]
+ConversationName = Annotated[str, Depends(_conversation)]
+"""The stored name of the conversation in the path."""
 CONVERSATION_PATTERN = _NAME

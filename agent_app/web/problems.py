@@ -16,6 +16,7 @@ from fleet.errors import (
     UnknownJob,
     UnknownMachine,
 )
+from fleet.keys import Forbidden, UnknownKey
 from fleet.web.problems import (
     MEDIA_TYPE,
     REQUEST_ID,
@@ -70,6 +71,7 @@ STATUS: Mapping[type[MusterError], int] = {
     KeyNeeded: 401,
     LinkUsed: 403,
     Closed: 403,
+    Forbidden: 403,
     WrongPlace: 403,
     errors.ChallengeFailed: 403,
     errors.UnknownApproval: 404,
@@ -77,6 +79,8 @@ STATUS: Mapping[type[MusterError], int] = {
     errors.UnknownTool: 404,
     errors.UnknownMemory: 404,
     UnknownFile: 404,
+    UnknownKey: 404,
+    clients.NotFound: 404,
     UnknownMachine: 404,
     UnknownJob: 404,
     BodyTooSlow: 408,

@@ -2,13 +2,14 @@
 
 Out, as JSON texts: each signal as it is (`kind`, `seq`, …), and of kinds of their own: `hello`
 (the newest `seq`, and the `epoch` that sequence numbers belong to), `gap` (how many signals this
-client was too slow for), `heartbeat`, and `reply` to each message that came in.
-In: {type: chat|approve|deny|interrupt|ping, id?, …}, or RTVI as `agent_app.web.protocols.rtvi`
+client was too slow for), `heartbeat`, `data` for watched paths, and a `reply` to each message.
+In: {type: chat|approve|deny|interrupt|ping|watch, id?, …}, or RTVI as `protocols.rtvi`
 allows it; a client that has sent RTVI's client-ready hears RTVI.
 """
 
 import asyncio
 import json
+import time
 from collections.abc import Mapping
 from contextlib import suppress
 from typing import Annotated, Any, Literal
@@ -23,10 +24,13 @@ from agent_app.plain_text import storable
 from agent_app.web import problems
 from agent_app.web.api.chat import MAIN
 from agent_app.web.api.status import VERSION
-from agent_app.web.auth.access import LOCAL, REQUESTER
+from agent_app.web.auth.access import key_of
+from agent_app.web.auth.roles import as_seen_by, require, role_for, stored_name
 from agent_app.web.context import CONVERSATION_PATTERN, UseWebOfSocket, Web
+from agent_app.web.live import MAX_PATHS, Subscription, url_of
 from agent_app.web.protocols import rtvi
 from fleet.errors import InvalidRequest, MusterError
+from fleet.keys import Key, KeyRole
 
 HEARTBEAT_SECONDS = 20.0
 LARGEST_MESSAGE = 128 * 1024
@@ -70,7 +74,14 @@ class Ping(_Message):
     type: Literal["ping"]
 
 
-Inbound = Chat | Approve | Deny | Interrupt | Ping
+class Watch(_Message):
+    type: Literal["watch"]
+    paths: list[Annotated[str, Field(pattern=r"^/api/[!-~]+$", max_length=1_000)]] = Field(
+        max_length=MAX_PATHS
+    )
+
+
+Inbound = Chat | Approve | Deny | Interrupt | Ping | Watch
 _INBOUND: TypeAdapter[Inbound] = TypeAdapter(Annotated[Inbound, Field(discriminator="type")])
 
 
@@ -89,7 +100,7 @@ def parse(text: str) -> Inbound | rtvi.Inbound:
     except ValidationError as error:
         raise InvalidRequest(
             "Invalid message.",
-            remedy="Send {type: chat|approve|deny|interrupt|ping} with its fields.",
+            remedy="Send {type: chat|approve|deny|interrupt|ping|watch} with its fields.",
         ) from error
 
 
@@ -105,8 +116,7 @@ async def ws(
     if len(web.sockets) >= MOST_SOCKETS:
         await socket.close(_TRY_LATER, "Too many are connected.")
         return
-    requester = socket.scope.get(REQUESTER, LOCAL)
-    connection = Connection(socket, web, requester, conversation)
+    connection = Connection(socket, web, key_of(socket.scope), conversation)
     web.sockets.add(connection)
     try:
         await connection.serve(since)
@@ -117,14 +127,15 @@ async def ws(
 class Connection:
     """One client's socket."""
 
-    def __init__(
-        self, socket: WebSocket, web: Web, requester: str, conversation: str | None
-    ) -> None:
+    def __init__(self, socket: WebSocket, web: Web, key: Key, conversation: str | None) -> None:
         self._socket = socket
         self._web = web
-        self._requester = requester
+        self._key = key
+        self._requester = key.requester
+        self._subscription = Subscription(web.feeds)
         self._conversation = conversation
         self._speaks_rtvi = False
+        self._sent_at = 0.0
         self._sending = asyncio.Lock()
 
     async def serve(self, since: int | None) -> None:
@@ -134,6 +145,7 @@ class Connection:
                 asyncio.create_task(work)
                 for work in (
                     self._send_all(watcher),
+                    self._send_data(),
                     self._receive_all(),
                     self._close_with_server(),
                 )
@@ -141,6 +153,7 @@ class Connection:
             try:
                 await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
             finally:
+                self._subscription.watch(())
                 for task in tasks:
                     task.cancel()
                 ended = await asyncio.gather(*tasks, return_exceptions=True)
@@ -163,12 +176,22 @@ class Connection:
             lost = watcher.taken_gap()
             if lost and not self._speaks_rtvi:
                 await self._send({"kind": "gap", "lost": lost})
-            if signal is not None:
-                await self._send_signal(signal)
-            elif not self._speaks_rtvi:
+            if signal is not None and (visible := as_seen_by(self._key, signal)):
+                await self._send_signal(visible)
+            # Signals that this client may not see must not delay its heartbeat.
+            is_due = signal is None or time.monotonic() - self._sent_at >= HEARTBEAT_SECONDS
+            if is_due and not self._speaks_rtvi:
                 await self._send({"kind": "heartbeat", "seq": hub.seq})
 
+    async def _send_data(self) -> None:
+        while True:
+            text = await self._subscription.next()
+            async with self._sending:
+                await self._socket.send_text(text)
+
     async def _send_signal(self, signal: Signal) -> None:
+        if signal.kind in {"run", "approval"}:
+            self._web.feeds.refresh()
         if self._conversation not in {None, signal.conversation}:
             return
         if not self._speaks_rtvi:
@@ -179,6 +202,7 @@ class Connection:
     async def _send(self, message: Mapping[str, Any]) -> None:
         async with self._sending:
             await self._socket.send_text(json.dumps(message, ensure_ascii=False))
+        self._sent_at = time.monotonic()
 
     async def _receive_all(self) -> None:
         while True:
@@ -235,7 +259,14 @@ class Connection:
 
     async def _do(self, message: Inbound) -> dict[str, Any]:
         services = self._web.services
+        if isinstance(message, Approve | Deny):
+            require(self._key, KeyRole.OPERATOR)
         match message:
+            case Watch():
+                for path in message.paths:
+                    require(self._key, role_for("GET", url_of(path).path))
+                self._subscription.watch(message.paths)
+                return {}
             case Chat():
                 turn = await self._say(message.text, message.conversation, Origin.CHAT)
                 return {"turn": turn}
@@ -251,7 +282,8 @@ class Connection:
                 work = services.approval_queue.deny(message.approval, by=self._requester)
                 return (await services.on_main(work)).model_dump(mode="json")
             case Interrupt():
-                await services.on_main(services.stop(message.conversation, by=self._requester))
+                name = stored_name(self._key, message.conversation)
+                await services.on_main(services.stop(name, by=self._requester))
                 return {}
             case Ping():
                 return {"seq": services.hub.seq}
@@ -259,7 +291,9 @@ class Connection:
     async def _say(self, text: str, conversation: str, origin: Origin) -> str:
         services = self._web.services
         return await services.on_main(
-            services.conversations.say(conversation, text, requester=self._requester, origin=origin)
+            services.conversations.say(
+                stored_name(self._key, conversation), text, requester=self._requester, origin=origin
+            )
         )
 
 

@@ -11,8 +11,10 @@ from pydantic import BaseModel
 
 from agent_app.events import Watcher
 from agent_app.models import Origin, Signal
+from agent_app.web.auth.roles import as_seen_by, stored_name
 from agent_app.web.context import Services, Web
 from agent_app.web.problems import NoAnswerInTime
+from fleet.keys import Key
 
 # A turn ends by itself before that.
 TURN_SECONDS = 930.0
@@ -64,13 +66,11 @@ def result_of(turn: str, conversation: str, signals: list[Signal]) -> TurnResult
 class StartedTurn:
     """One turn that was begun from the web, and its signals."""
 
-    def __init__(
-        self, web: Web, conversation: str, requester: str, origin: Origin = Origin.CHAT
-    ) -> None:
+    def __init__(self, web: Web, conversation: str, key: Key, origin: Origin = Origin.CHAT) -> None:
         self.id = ""
         self._web = web
         self._conversation = conversation
-        self._requester = requester
+        self._key = key
         self._origin = origin
         self._since = 0
         self._asked: dict[str, dict[str, Any]] = {}
@@ -81,7 +81,10 @@ class StartedTurn:
         self._since = services.hub.seq
         self.id = await services.on_main(
             services.conversations.say(
-                self._conversation, text, requester=self._requester, origin=self._origin
+                stored_name(self._key, self._conversation),
+                text,
+                requester=self._key.requester,
+                origin=self._origin,
             )
         )
 
@@ -127,8 +130,9 @@ class StartedTurn:
         return [approval for approval in self._asked.values() if approval["state"] == "open"]
 
     async def _pump(self, watcher: Watcher, kept: deque[Signal], more: asyncio.Event) -> None:
-        async for signal in watcher:
-            if not belongs(signal, self._conversation, self.id):
+        async for published in watcher:
+            signal = as_seen_by(self._key, published)
+            if signal is None or not belongs(signal, self._conversation, self.id):
                 continue
             if signal.kind == "delta" and len(kept) >= _MOST_WAITING:
                 continue

@@ -9,13 +9,13 @@ from typing import Annotated, Literal
 
 from fastapi import APIRouter, Query, WebSocket, status
 
-from agent_app.models import LANGUAGES
 from agent_app.voice.call_state import CallState
 from agent_app.voice.connection import REPLACED, VoiceConnection
 from agent_app.web.api.chat import MAIN
-from agent_app.web.auth.access import LOCAL, REQUESTER
+from agent_app.web.auth.access import key_of
+from agent_app.web.auth.roles import stored_name
 from agent_app.web.context import CONVERSATION_PATTERN, UseWebOfSocket, Web
-from fleet.messages import translate
+from fleet.messages import LANGUAGES, translate
 
 MAX_CALLS = 8
 
@@ -31,6 +31,8 @@ async def voice(
     mode: Literal["hands-free", "push-to-talk"] = "hands-free",
 ) -> None:
     """A voice call. A conversation has one at a time: a new call replaces the previous one."""
+    key = key_of(socket.scope)
+    conversation = stored_name(key, conversation)
     await socket.accept()
     connection = VoiceConnection(socket)
     sending = asyncio.create_task(connection.pump())
@@ -42,7 +44,7 @@ async def voice(
         reason = translate("call-too-many", language, count=MAX_CALLS)
         connection.fail(reason, status.WS_1013_TRY_AGAIN_LATER)
     else:
-        state = CallState(connection, conversation, socket.scope.get(REQUESTER, LOCAL), language)
+        state = CallState(connection, conversation, key.requester, language)
         await _serve(web, state, hands_free=mode == "hands-free")
     await sending
 

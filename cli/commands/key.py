@@ -1,8 +1,13 @@
 """`./muster key`: keys for the API and for the agent."""
 
-from typing import Annotated
+from typing import TYPE_CHECKING, Annotated, Literal
 
 import typer
+
+if TYPE_CHECKING:
+    from fleet.settings import Settings
+
+AsJson = Annotated[bool, typer.Option("--json", help="Print JSON, for scripts.")]
 
 app = typer.Typer(help="Keys for the API and for the agent.", no_args_is_help=True)
 
@@ -14,9 +19,80 @@ def keys() -> None:
 
 @app.command("new")
 def new_key(
-    as_json: Annotated[bool, typer.Option("--json", help="Print JSON, for scripts.")] = False,
+    name: Annotated[
+        str | None, typer.Argument(metavar="NAME", help="Who or what gets the key.")
+    ] = None,
+    role: Annotated[
+        Literal["models", "viewer", "operator"] | None,
+        typer.Option(
+            case_sensitive=False,
+            help="models: language models only. viewer (default): also sees the fleet. "
+            "operator: everything.",
+        ),
+    ] = None,
+    as_json: AsJson = False,
 ) -> None:
-    """Generate an API key and its SHA-256 digest. Only the digest goes into the settings."""
+    """Create a key for the agent. It works immediately.
+
+    Without NAME, only print an operator's key and its SHA-256 digest, for the settings.
+    """
+    from cli.output.render import print_json
+    from fleet.keys import Keyring, KeyRole
+
+    if name is None:
+        if role is not None:
+            raise typer.BadParameter(f"A role needs a name: muster key new NAME --role {role}")
+        _print_unnamed_key(as_json)
+        return
+    settings = _settings()
+    key = Keyring(settings).create(name, KeyRole(role or "viewer"), by="command line")
+    if as_json:
+        print_json(key)
+    else:
+        typer.echo(f"Created the {key.role} key {key.name}. It is shown only once:\n")
+        typer.echo(f"  {key.key}\n")
+        typer.echo("Use it as a client's API key, or to sign in to the page.")
+    if settings.agent_open_on_loopback and not settings.agent_keys:
+        typer.echo("MUSTER_AGENT_OPEN_ON_LOOPBACK is set: local programs need no key.", err=True)
+
+
+@app.command("list")
+def list_keys(as_json: AsJson = False) -> None:
+    """Show the agent's keys and their roles."""
+    from cli.output.render import print_json, print_table
+    from fleet.keys import Keyring
+
+    found = Keyring(_settings()).listing()
+    if as_json:
+        print_json(found)
+    elif found:
+        rows = [(key.name, key.role, key.created_at, key.created_by or "settings") for key in found]
+        print_table(("name", "role", "created", "by"), rows)
+    else:
+        typer.echo("There are no named keys. Create one: muster key new NAME --role viewer")
+
+
+@app.command("revoke")
+def revoke(name: Annotated[str, typer.Argument(metavar="NAME", help="The key's name.")]) -> None:
+    """Revoke a key, and sign out the browsers that use it."""
+    from fleet.keys import Keyring
+
+    typer.echo(f"Revoked the key {Keyring(_settings()).revoke(name).name}.")
+
+
+def _settings() -> "Settings":
+    """The settings. If the laboratory's control node runs the agent, the command runs there."""
+    import sys
+
+    from cli.laboratory.passed_on import pass_on
+    from cli.registry import settings
+
+    loaded = settings()
+    pass_on(loaded, "muster", *sys.argv[1:])
+    return loaded
+
+
+def _print_unnamed_key(as_json: bool) -> None:
     import secrets
 
     from cli.output.render import print_json

@@ -2,6 +2,7 @@
 
 import json
 from collections.abc import AsyncIterator
+from datetime import datetime
 from typing import Annotated
 
 from fastapi import APIRouter, Header, Query, Request, Response
@@ -10,13 +11,34 @@ from pydantic import BaseModel, ConfigDict, Field
 from sse_starlette import EventSourceResponse, ServerSentEvent
 
 from agent_app.models import Message
-from agent_app.web.context import CONVERSATION_PATTERN, ConversationName, Requester, Use, UseWeb
+from agent_app.web.auth.roles import namespace
+from agent_app.web.context import (
+    CONVERSATION_PATTERN,
+    ConversationName,
+    Requester,
+    Services,
+    Use,
+    UseKey,
+    UseWeb,
+)
 from agent_app.web.problems import NoAnswerInTime
 from agent_app.web.turns import StartedTurn, TurnResult
+from fleet.keys import Key
 from fleet.web.pages import link_next_page
 
 MAIN = "main"
 _PING_SECONDS = 15
+_SUMMARIES = """
+    SELECT substr(span.conversation, length(:prefix) + 1) AS name,
+        substr(oldest.text, 1, 100) AS title, newest.at
+    FROM (
+        SELECT conversation, min(id) AS low, max(id) AS high FROM messages
+        WHERE conversation GLOB :prefix || '*'
+        GROUP BY conversation ORDER BY high DESC LIMIT :limit OFFSET :offset
+    ) AS span
+    JOIN messages AS oldest ON oldest.id = low JOIN messages AS newest ON newest.id = high
+    ORDER BY high DESC
+"""
 
 router = APIRouter(tags=["conversation"])
 
@@ -30,6 +52,14 @@ class Said(BaseModel):
     conversation: str = Field(default=MAIN, pattern=CONVERSATION_PATTERN)
 
 
+class ConversationSummary(BaseModel):
+    """`title` is the start of the first message, and `at` the time of the last."""
+
+    name: str
+    title: str
+    at: datetime
+
+
 @router.post(
     "/api/chat",
     response_model=TurnResult,
@@ -38,13 +68,13 @@ class Said(BaseModel):
 async def chat(
     said: Said,
     web: UseWeb,
-    requester: Requester,
+    key: UseKey,
     accept: Annotated[str, Header()] = "*/*",
 ) -> Response:
     """Say something; the answer comes as server-sent events, one for each signal of the turn,
     until `turn-end`. With `Accept: application/json` one JSON document comes at the end.
     """
-    turn = StartedTurn(web, said.conversation, requester)
+    turn = StartedTurn(web, said.conversation, key)
     await turn.say(said.text)
     if "application/json" in accept and "text/event-stream" not in accept:
         return JSONResponse((await turn.result()).model_dump(mode="json"))
@@ -56,14 +86,26 @@ async def conversations(
     request: Request,
     response: Response,
     services: Use,
+    key: UseKey,
     limit: Annotated[int, Query(ge=1, le=500)] = 100,
     offset: Annotated[int, Query(ge=0, le=2**62)] = 0,
 ) -> list[str]:
     """The names of the conversations, the newest first. The header `Link` leads to older ones."""
-    found = await services.on_main(services.log.conversations(limit=limit, offset=offset))
+    found = [each.name for each in await _summaries(services, key, limit, offset)]
     if len(found) == limit:
         link_next_page(request, response, offset=offset + limit)
     return found
+
+
+@router.get("/api/conversation-summaries")
+async def conversation_summaries(
+    services: Use,
+    key: UseKey,
+    limit: Annotated[int, Query(ge=1, le=500)] = 100,
+    offset: Annotated[int, Query(ge=0, le=2**62)] = 0,
+) -> list[ConversationSummary]:
+    """The conversations with their titles, the newest first."""
+    return await _summaries(services, key, limit, offset)
 
 
 @router.get("/api/conversations/{conversation}/messages")
@@ -72,6 +114,7 @@ async def messages(
     response: Response,
     conversation: ConversationName,
     services: Use,
+    key: UseKey,
     limit: Annotated[int, Query(ge=1, le=500)] = 100,
     before: Annotated[int | None, Query(ge=0, le=2**62)] = None,
 ) -> list[Message]:
@@ -82,7 +125,8 @@ async def messages(
     found = await services.on_main(looking)
     if len(found) == limit:
         link_next_page(request, response, before=found[0].id)
-    return found
+    own_name = {"conversation": conversation.removeprefix(namespace(key))}
+    return [message.model_copy(update=own_name) for message in found]
 
 
 @router.post("/api/conversations/{conversation}/interrupt", status_code=204)
@@ -98,3 +142,11 @@ async def _events(turn: StartedTurn) -> AsyncIterator[ServerSentEvent]:
     except NoAnswerInTime as error:
         told = {"detail": error.detail, "remedy": error.remedy}
         yield ServerSentEvent(json.dumps(told), event="error")
+
+
+async def _summaries(
+    services: Services, key: Key, limit: int, offset: int
+) -> list[ConversationSummary]:
+    values = {"prefix": namespace(key), "limit": limit, "offset": offset}
+    rows = await services.store.run(lambda db: db.execute(_SUMMARIES, values).fetchall())
+    return [ConversationSummary.model_validate(dict(row)) for row in rows]

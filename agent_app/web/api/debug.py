@@ -7,7 +7,8 @@ from fastapi import APIRouter, Query
 from pydantic import BaseModel, ConfigDict
 
 from agent_app.models import Signal
-from agent_app.web.context import Requester, Use
+from agent_app.web.auth.roles import as_seen_by
+from agent_app.web.context import Requester, Use, UseKey
 
 router = APIRouter(tags=["debug"])
 _LOGGED = frozenset({"log", "tool", "run", "approval"})
@@ -43,6 +44,9 @@ async def switch(wanted: Switch, services: Use, requester: Requester) -> Switch:
 
 
 @router.get("/api/log")
-async def log(services: Use, limit: Annotated[int, Query(ge=1, le=1_000)] = 200) -> list[Signal]:
+async def log(
+    services: Use, key: UseKey, limit: Annotated[int, Query(ge=1, le=1_000)] = 200
+) -> list[Signal]:
     """The events published on `/ws` since the agent started, oldest first."""
-    return services.hub.newest(_LOGGED, limit)
+    signals = (as_seen_by(key, signal) for signal in services.hub.newest(_LOGGED, limit))
+    return [signal for signal in signals if signal]

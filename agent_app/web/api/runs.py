@@ -1,33 +1,50 @@
-"""The newest runs of flows, whoever started them."""
+"""Flow runs and schedules, whoever started them."""
 
+import asyncio
 from datetime import datetime
-from typing import Annotated
+from typing import Annotated, Any
+from uuid import UUID
 
 from fastapi import APIRouter, Query, Request, Response
 from pydantic import BaseModel
 
-from agent_app.web.context import Use
+from agent_app.tools.runs.run_tools import machines_of
+from agent_app.web.context import Services, Use
 from clients.errors import Refused, ServiceUnreachable
+from clients.prefect.failures import NOT_RECORDED, reason_of
+from clients.prefect.models import FAILED_STATES, MACHINE_TAG, Artifact, FlowRun, LogLine, Schedule
 from fleet.todo import SEVERAL
 from fleet.web.pages import link_next_page
 
-router = APIRouter(tags=["status"])
-# Muster's internal runs are not shown.
-_UNSEEN = frozenset({"record-failure"})
+router = APIRouter(tags=["runs"])
+_LOG_LINES = 200
 
 
 class Run(BaseModel):
-    """A flow run, with the fields of the `run` event; `machine` is empty unless it has exactly
-    one."""
+    """A flow run. `machine` is empty unless it has exactly one; `cause` explains a failure."""
 
     id: str
     name: str
     deployment: str
     machine: str
+    machines: list[str]
     state: str
     progress: float
     link: str
     created: datetime | None
+    updated: datetime | None
+    cause: str | None
+    retryable: bool
+    requested_by: str | None
+
+
+class RunDetail(Run):
+    """A run with its current or failed step and the end of its log, including Ansible's output."""
+
+    step: str | None
+    parameters: dict[str, Any]
+    log: list[LogLine]
+    artifacts: list[Artifact]
 
 
 @router.get("/api/runs")
@@ -37,29 +54,84 @@ async def runs(
     services: Use,
     limit: Annotated[int, Query(ge=1, le=100)] = 20,
     offset: Annotated[int, Query(ge=0, le=1_000_000)] = 0,
+    machine: Annotated[str | None, Query(max_length=253)] = None,
+    strict: bool = False,
 ) -> list[Run]:
-    """The newest runs first; empty while Prefect is unreachable. The `Link` header points to the
-    next page.
+    """The newest runs first. The `Link` header points to the next page.
+
+    While Prefect is unreachable the list is empty, or with `strict` the response is an error.
     """
+    tags = [f"{MACHINE_TAG}{machine.lower()}"] if machine else []
     try:
-        asking = services.prefect.recent_runs(limit=limit, offset=offset)
-        found = await services.on_main(asking)
+        found = await services.on_main(
+            services.prefect.recent_runs(limit=limit, offset=offset, tags=tags)
+        )
     except (ServiceUnreachable, Refused):
+        if strict:
+            raise
         return []
     if len(found) == limit:
         link_next_page(request, response, offset=offset + limit)
-    watched = {run.id: run.progress for run in await services.on_main(services.watcher.watched())}
+    shown = [run for run in found if run.deployment not in NOT_RECORDED]
+    return await services.on_main(_summaries(services, shown))
+
+
+@router.get("/api/runs/{run_id}")
+async def run_detail(run_id: UUID, services: Use) -> RunDetail:
+    """One run with its log and artifacts."""
+    detail = await services.on_main(_detail(services, str(run_id)))
+    return RunDetail.model_validate(services.gate.redact.value(detail.model_dump(mode="json")))
+
+
+@router.get("/api/schedules")
+async def schedules(services: Use) -> list[Schedule]:
+    """Scheduled operations, soonest first."""
+    redact = services.gate.redact.value
     return [
-        Run(
-            id=run.id,
-            name=run.name,
-            deployment=run.deployment,
-            machine="" if run.machine == SEVERAL else run.machine,
-            state=run.state_type,
-            progress=watched.get(run.id, 0.0),
-            link=services.settings.flow_run_url(run.id),
-            created=run.created,
-        )
-        for run in found
-        if run.deployment not in _UNSEEN
+        each.model_copy(update={"parameters": redact(each.parameters)})
+        for each in await services.on_main(services.prefect.schedules())
     ]
+
+
+async def _detail(services: Services, run_id: str) -> RunDetail:
+    prefect = services.prefect
+    run = await prefect.run(run_id)
+    [summary], step, log, artifacts = await asyncio.gather(
+        _summaries(services, [run]),
+        prefect.unfinished_step(run_id),
+        prefect.log_tail(run_id, lines=_LOG_LINES),
+        prefect.artifacts(run_id),
+    )
+    return RunDetail(
+        **summary.model_dump(),
+        step=None if run.state_type == "COMPLETED" else step,
+        parameters=run.parameters,
+        log=list(log),
+        artifacts=list(artifacts),
+    )
+
+
+async def _summaries(services: Services, found: list[FlowRun]) -> list[Run]:
+    progress = {run.id: run.progress for run in await services.watcher.watched()}
+    return [await _summary(services, run, progress.get(run.id, 0.0)) for run in found]
+
+
+async def _summary(services: Services, run: FlowRun, progress: float) -> Run:
+    failure = run.state if run.state_type in FAILED_STATES else None
+    deployment = await services.prefect.deployment_of(run) if failure and run.deployment else None
+    machines = machines_of(run)
+    return Run(
+        id=run.id,
+        name=run.name,
+        deployment=run.deployment,
+        machine="" if run.machine == SEVERAL else run.machine,
+        machines=machines.split(",") if machines else [],
+        state=run.state_type,
+        progress=progress,
+        link=services.settings.flow_run_url(run.id),
+        created=run.created,
+        updated=run.state.timestamp if run.state else None,
+        cause=services.gate.redact(reason_of(failure.message, failure.name)) if failure else None,
+        retryable=deployment is not None and "agent:destructive" not in deployment.tags,
+        requested_by=str(run.parameters.get("requested_by") or "") or None,
+    )

@@ -55,7 +55,9 @@ async def save(wanted: Named, services: Use) -> Snapshot:
 async def load(wanted: Named, services: Use) -> Loaded:
     """Restore a snapshot, after saving the current state. Refused while an approval is open."""
     before = await services.on_main(services.snapshots.load(wanted.name))
-    services.hub.publish("log", "", level="warning", text=f"State {wanted.name} was loaded.")
+    services.hub.publish(
+        "log", "", level="warning", text=f"State {wanted.name} was loaded.", snapshot=wanted.name
+    )
     return Loaded(loaded=wanted.name, before=before)
 
 

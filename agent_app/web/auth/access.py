@@ -1,33 +1,35 @@
 """Access control for HTTP and WebSockets, before all routes.
 
-Only the SHA-256 of each key is stored, in `settings.agent_keys`. Without keys the agent is closed,
+A request needs a key whose role allows its route. Without keys the agent is closed,
 unless it listens on loopback only and a setting opens it there. The decisions are pure; `Access`
 applies them.
 """
 
-import hashlib
-import hmac
 import ipaddress
 import re
 import time
 from collections import OrderedDict, deque
 from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
 from urllib.parse import parse_qs, urlsplit
 
-from starlette.types import ASGIApp, Receive, Scope, Send
+from starlette.types import ASGIApp, Message, Receive, Scope, Send
+from starlette.websockets import WebSocketDisconnect
 
 from agent_app.web import problems
+from agent_app.web.auth.roles import require, role_for
 from agent_app.web.auth.sign_ins import SignIns, cookie_name, is_own_request, sent_cookie
 from agent_app.web.auth.tickets import Tickets
 from agent_app.web.problems import Closed, KeyNeeded, TooManyFailures, WrongPlace
 from fleet.errors import InvalidRequest, MusterError
+from fleet.keys import Key, Keyring, digest_of
 from fleet.settings import Settings
 
 OPEN_PATHS = frozenset({"/", "/healthz"})
 SESSION_PATH = "/session"
 _STATIC = "/static/"
-REQUESTER = "muster.requester"
-LOCAL = "local"
+KEY = "muster.key"
+LOCAL = Key(id="local", name="local")
 FAILURES = 20
 FAILURE_SECONDS = 60.0
 _SOURCES = 10_000
@@ -35,14 +37,9 @@ _HOST = re.compile(r"(?P<name>\[[0-9A-Fa-f:.]+\]|[A-Za-z0-9._-]+)(?::(?P<port>[0
 _LOCAL_NAMES = frozenset({"localhost", "localhost.localdomain", "ip6-localhost"})
 
 
-def requester_of(key: str, digests: Sequence[str]) -> str | None:
-    """The name of whoever holds `key` (its digest's first 8 digits), None if it is none of ours.
-
-    All digests are compared, each in constant time. Pure.
-    """
-    digest = hashlib.sha256(key.encode("utf-8", "surrogateescape")).hexdigest()
-    known = [hmac.compare_digest(digest, each) for each in digests]
-    return digest[:8] if any(known) else None
+def key_of(scope: Scope) -> Key:
+    """The key that a request was admitted with."""
+    return scope[KEY]
 
 
 def is_loopback(host: str) -> bool:
@@ -150,7 +147,7 @@ class Failures:
 
 
 class Access:
-    """ASGI layer: lets a request in, with its requester in the scope, or answers it itself."""
+    """ASGI layer: lets a request in, with its key in the scope, or answers it itself."""
 
     def __init__(
         self,
@@ -162,6 +159,7 @@ class Access:
     ) -> None:
         self._app = app
         self._settings = settings
+        self._keys = Keyring(settings)
         self._tickets = tickets
         self._sign_ins = sign_ins
         self._origins = own_origins(settings)
@@ -172,14 +170,20 @@ class Access:
             await self._app(scope, receive, send)
             return
         try:
-            scope[REQUESTER] = self._admit(scope)
+            if key := self._admit(scope):
+                require(key, role_for(scope.get("method", "WEBSOCKET"), scope["path"]))
+                scope[KEY] = key
         except MusterError as error:
             answer = problems.answer_to(error) or problems.UNEXPECTED
             await refuse(answer, scope, receive, send)
             return
+        if key and key.revocable and scope["type"] == "websocket":
+            socket = _RevocableSocket(lambda: self._keys.get(key.id) == key, receive, send)
+            receive, send = socket.receive, socket.send
         await self._app(scope, receive, send)
 
-    def _admit(self, scope: Scope) -> str | None:
+    def _admit(self, scope: Scope) -> Key | None:
+        """The request's key; None for a route that needs none. Raises the refusal."""
         headers = headers_of(scope)
         hosts, settings = headers.get("host", []), self._settings
         wrong = judge_host(hosts, settings.agent_host, self._origins) or judge_origin(
@@ -187,14 +191,16 @@ class Access:
         )
         if wrong is not None:
             raise wrong
-        if is_open(settings) or _is_for_everybody(scope):
-            return LOCAL
+        if _is_for_everybody(scope):
+            return None
+        if is_open(settings):
+            return self._keys.authenticate(sent_key(headers) or "") or LOCAL
         if _is_signing_in(scope) and "authorization" not in headers:
             return None
         return self._signed_in(scope, headers) or self._holder(scope, headers)
 
-    def _signed_in(self, scope: Scope, headers: Mapping[str, Sequence[str]]) -> str | None:
-        """The requester who signed this browser in; None if nobody did. A key in the header takes
+    def _signed_in(self, scope: Scope, headers: Mapping[str, Sequence[str]]) -> Key | None:
+        """The key that signed this browser in; None if nobody did. A key in the header takes
         precedence, and a sign-in ends with the key it came from.
         """
         settings = self._settings
@@ -204,11 +210,10 @@ class Access:
         method = scope.get("method")
         if not is_own_request(headers, headers["host"][0], settings.agent_page_url, method):
             return None
-        requester = self._sign_ins.holder(token)
-        return requester if requester in {key[:8] for key in settings.agent_keys} else None
+        return self._keys.get(self._sign_ins.holder(token))
 
-    def _holder(self, scope: Scope, headers: Mapping[str, Sequence[str]]) -> str:
-        if not self._settings.agent_keys:
+    def _holder(self, scope: Scope, headers: Mapping[str, Sequence[str]]) -> Key:
+        if not self._keys.listing():
             raise Closed(
                 "No key is set, so the agent answers nobody.",
                 remedy="`./muster up` sets one. Or `./muster key new` makes a key; put its digest "
@@ -217,19 +222,18 @@ class Access:
         source = source_of(scope)
         key, ticket = sent_key(headers), sent_ticket(scope)
         # A ticket cannot be guessed, so wrong keys of others must not delay it.
-        if key is None and ticket is not None and (holder := self._tickets.redeem(ticket)):
+        if key is None and ticket and (holder := self._keys.get(self._tickets.redeem(ticket))):
             return holder
-        wait = self._failures.blocked_for(source, _digest(key or ""))
+        wait = self._failures.blocked_for(source, digest_of(key or ""))
         if wait > 0:
             raise TooManyFailures(
                 f"{FAILURES} wrong keys came from this address within {FAILURE_SECONDS:.0f} s.",
                 remedy=f"Wait {wait:.0f} s and send the right key.",
                 retry_after=max(1, round(wait)),
             )
-        requester = requester_of(key, self._settings.agent_keys) if key else None
-        if requester is not None:
-            self._failures.succeeded(source, _digest(key or ""))
-            return requester
+        if key and (holder := self._keys.authenticate(key)):
+            self._failures.succeeded(source, digest_of(key or ""))
+            return holder
         if key is not None or ticket is not None:
             self._failures.failed(source)
         raise KeyNeeded(
@@ -237,6 +241,33 @@ class Access:
             remedy="People sign in with the link that `./muster sign-in` prints. Programs send a "
             "key as `Authorization: Bearer <key>`; `./muster key new` makes one.",
         )
+
+
+class _RevocableSocket:
+    """A WebSocket that closes at its next message, in either direction, once its key is revoked."""
+
+    def __init__(self, is_valid: Callable[[], bool], receive: Receive, send: Send) -> None:
+        self._is_valid = is_valid
+        self._receive = receive
+        self._send = send
+
+    async def receive(self) -> Message:
+        message = await self._receive()
+        if message["type"] == "websocket.receive" and await self._close_if_revoked():
+            return {"type": "websocket.disconnect", "code": 1008}
+        return message
+
+    async def send(self, message: Message) -> None:
+        if message["type"] == "websocket.send" and await self._close_if_revoked():
+            raise WebSocketDisconnect(1008)
+        await self._send(message)
+
+    async def _close_if_revoked(self) -> bool:
+        if self._is_valid():
+            return False
+        with suppress(RuntimeError, OSError):  # already closed
+            await self._send({"type": "websocket.close", "code": 1008, "reason": "Key revoked."})
+        return True
 
 
 async def refuse(answer: problems.Answer, scope: Scope, receive: Receive, send: Send) -> None:
@@ -275,7 +306,3 @@ def source_of(scope: Scope) -> str:
             return str(address.ipv4_mapped)
         return str(ipaddress.ip_network((address, 64), strict=False))
     return str(address)
-
-
-def _digest(key: str) -> str:
-    return hashlib.sha256(key.encode("utf-8", "surrogateescape")).hexdigest()

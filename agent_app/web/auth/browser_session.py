@@ -10,10 +10,12 @@ from typing import Annotated
 from fastapi import APIRouter, Body, Request, Response
 from pydantic import BaseModel, ConfigDict, Field
 
-from agent_app.web.auth.access import LOCAL, REQUESTER, headers_of, sent_key
+from agent_app.web.api.status import VERSION
+from agent_app.web.auth.access import KEY, LOCAL, headers_of, sent_key
 from agent_app.web.auth.sign_ins import LINK_SECONDS, cookie_name, sent_cookie
-from agent_app.web.context import Requester, UseWeb
+from agent_app.web.context import Use, UseKey, UseWeb
 from agent_app.web.problems import KeyNeeded, LinkUsed
+from fleet.keys import KeyRole
 
 router = APIRouter(tags=["signing in"])
 
@@ -40,12 +42,39 @@ class Session(BaseModel):
     expires_at: datetime
 
 
+class Me(BaseModel):
+    """The key in use, and which features it can use."""
+
+    name: str
+    requester: str
+    role: KeyRole
+    voice: bool
+    vision: bool
+    prefect_url: str
+    version: str
+
+
+@router.get("/api/me")
+async def me(services: Use, key: UseKey) -> Me:
+    """The name and role of this key or browser session."""
+    settings = services.settings
+    return Me(
+        name=key.name,
+        requester=key.requester,
+        role=key.role,
+        voice=bool(settings.voice) and key.role.includes(KeyRole.VIEWER),
+        vision=any(tool.name == "vision" for tool in services.gate.tools_for(key.requester)),
+        prefect_url=settings.prefect_url,
+        version=VERSION,
+    )
+
+
 @router.post("/api/sign-in-links", status_code=201)
-async def make_link(request: Request, web: UseWeb, requester: Requester) -> SignInLink:
+async def make_link(request: Request, web: UseWeb, key: UseKey) -> SignInLink:
     """Make a sign-in link. This needs a key: a signed-in browser cannot sign others in."""
-    if requester != LOCAL and sent_key(headers_of(request.scope)) is None:
+    if key != LOCAL and sent_key(headers_of(request.scope)) is None:
         raise KeyNeeded("Only a key makes sign-in links.", remedy="`./muster sign-in` prints one.")
-    token = await web.sign_ins.make_link(requester)
+    token = await web.sign_ins.make_link(key.id)
     # After the `#` no browser sends it anywhere, and no server logs it.
     url = f"{web.services.settings.agent_page_url}/#sign-in={token}"
     return SignInLink(url=url, expires_in=LINK_SECONDS)
@@ -61,11 +90,12 @@ async def sign_in(
     """Sign this browser in, by a link's token or by a key in the header."""
     if link is not None:
         made = await web.sign_ins.exchange(link.token)
-    elif (requester := request.scope.get(REQUESTER)) is not None:
-        made = await web.sign_ins.sign_in(requester)
+    elif (key := request.scope.get(KEY)) is not None:
+        made = await web.sign_ins.sign_in(key.id)
     else:
         raise KeyNeeded("A key or a link's token is needed.", remedy="`./muster sign-in` helps.")
-    if made is None:
+    holder = made and (LOCAL if made.requester == LOCAL.id else web.keys.get(made.requester))
+    if made is None or holder is None:
         raise LinkUsed(
             "This sign-in link was used already, or is too old.",
             remedy="`./muster sign-in` prints a new one.",
@@ -81,7 +111,7 @@ async def sign_in(
         httponly=True,
         samesite="strict",
     )
-    return Session(requester=made.requester, expires_at=made.expires_at)
+    return Session(requester=holder.requester, expires_at=made.expires_at)
 
 
 @router.delete("/session", status_code=204)

@@ -4,7 +4,6 @@ Their SHA-256 digests are stored in the agent's database, so they survive a rest
 process writes them, so lookups are served from memory.
 """
 
-import hashlib
 import secrets
 import sqlite3
 from collections.abc import Callable, Mapping, Sequence
@@ -14,6 +13,7 @@ from urllib.parse import urlsplit
 
 from agent_app.approvals.rows import moment
 from agent_app.storage.store import Store
+from fleet.keys import digest_of
 from fleet.settings import Settings
 
 LINK_SECONDS = 600
@@ -55,7 +55,7 @@ class SignIns:
     async def make_link(self, requester: str) -> str:
         """A new token for a link that signs in as `requester`, once, within LINK_SECONDS."""
         token, now = secrets.token_urlsafe(32), self._clock()
-        row = (_digest(token), requester, moment(now + timedelta(seconds=LINK_SECONDS)))
+        row = (digest_of(token), requester, moment(now + timedelta(seconds=LINK_SECONDS)))
 
         def work(connection: sqlite3.Connection) -> None:
             connection.execute("DELETE FROM sign_in_links WHERE expires_at <= ?", (moment(now),))
@@ -66,7 +66,7 @@ class SignIns:
 
     async def exchange(self, link_token: str) -> SignedIn | None:
         """Redeem a one-time link; None if it is unknown, used or expired."""
-        now, digest = moment(self._clock()), _digest(link_token)
+        now, digest = moment(self._clock()), digest_of(link_token)
 
         def work(connection: sqlite3.Connection) -> str | None:
             query = "DELETE FROM sign_in_links WHERE digest = ? RETURNING requester, expires_at"
@@ -80,7 +80,7 @@ class SignIns:
         """Sign a browser in; committed when this returns."""
         now = self._clock()
         made = SignedIn(secrets.token_urlsafe(32), requester, now + self._life)
-        row = (_digest(made.token), requester, moment(made.expires_at))
+        row = (digest_of(made.token), requester, moment(made.expires_at))
 
         def work(connection: sqlite3.Connection) -> None:
             connection.execute("DELETE FROM sign_ins WHERE expires_at <= ?", (moment(now),))
@@ -93,14 +93,14 @@ class SignIns:
 
     async def sign_out(self, token: str) -> None:
         """End a browser's session and invalidate its cookie."""
-        digest = _digest(token)
+        digest = digest_of(token)
         self._known.pop(digest, None)
         query = "DELETE FROM sign_ins WHERE digest = ?"
         await self._store.run(lambda c: c.execute(query, (digest,)))
 
     def holder(self, token: str) -> str | None:
         """The requester that this cookie belongs to; None if it is unknown or expired."""
-        requester, expires_at = self._known.get(_digest(token), ("", ""))
+        requester, expires_at = self._known.get(digest_of(token), ("", ""))
         return requester if expires_at > moment(self._clock()) else None
 
 
@@ -138,7 +138,3 @@ def is_own_request(
     return all(origin.lower() in own for origin in origins) and all(
         site in {"same-origin", "none"} for site in sites
     )
-
-
-def _digest(token: str) -> str:
-    return hashlib.sha256(token.encode("utf-8", "surrogateescape")).hexdigest()

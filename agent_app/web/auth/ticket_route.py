@@ -4,7 +4,7 @@ from fastapi import APIRouter
 from pydantic import BaseModel
 
 from agent_app.web.auth.tickets import TICKET_SECONDS
-from agent_app.web.context import Requester, UseWeb
+from agent_app.web.context import UseKey, UseWeb
 
 router = APIRouter(tags=["conversation"])
 
@@ -17,6 +17,6 @@ class Ticket(BaseModel):
 
 
 @router.post("/api/ticket")
-async def ticket(web: UseWeb, requester: Requester) -> Ticket:
+async def ticket(web: UseWeb, key: UseKey) -> Ticket:
     """A ticket that opens the WebSocket `/ws` once."""
-    return Ticket(ticket=web.tickets.issue(requester), expires_in=TICKET_SECONDS)
+    return Ticket(ticket=web.tickets.issue(key.id), expires_in=TICKET_SECONDS)

@@ -3,11 +3,12 @@
 A ticket is good once, for a few seconds; what is kept of it is its digest.
 """
 
-import hashlib
 import secrets
 import time
 from collections import OrderedDict
 from collections.abc import Callable
+
+from fleet.keys import digest_of
 
 TICKET_SECONDS = 30
 _MOST_TICKETS = 1_000
@@ -20,16 +21,16 @@ class Tickets:
         self._clock = clock
         self._open: OrderedDict[str, tuple[float, str]] = OrderedDict()
 
-    def issue(self, requester: str) -> str:
-        """A new ticket for `requester`, good once within TICKET_SECONDS."""
+    def issue(self, key_id: str) -> str:
+        """A new ticket for `key_id`, good once within TICKET_SECONDS."""
         self._drop_old()
         ticket = secrets.token_urlsafe(32)
-        self._open[_digest(ticket)] = (self._clock() + TICKET_SECONDS, requester)
+        self._open[digest_of(ticket)] = (self._clock() + TICKET_SECONDS, key_id)
         return ticket
 
     def redeem(self, ticket: str) -> str | None:
         """Whose ticket this is, once; None if it is unknown, used or too old."""
-        found = self._open.pop(_digest(ticket), None)
+        found = self._open.pop(digest_of(ticket), None)
         if found is None or found[0] < self._clock():
             return None
         return found[1]
@@ -41,7 +42,3 @@ class Tickets:
             if len(self._open) < _MOST_TICKETS and self._open[oldest][0] >= now:
                 return
             del self._open[oldest]
-
-
-def _digest(ticket: str) -> str:
-    return hashlib.sha256(ticket.encode("utf-8", "surrogateescape")).hexdigest()

@@ -24,8 +24,11 @@ from agent_app.llm.experts import AUTO, Expert, answers_to
 from agent_app.routing.answer import Answer
 from agent_app.routing.records import AllFailed, BrokenOff, NobodySees
 from agent_app.routing.router import Router
+from agent_app.web.auth.access import key_of
+from agent_app.web.auth.roles import require
 from agent_app.web.protocols.background_requests import is_background_request
 from fleet.errors import MusterError
+from fleet.keys import KeyRole
 from fleet.models import Frozen
 
 LONGEST_BODY = 32 * 2**20
@@ -83,12 +86,12 @@ def routes(router: Router, talk: Talk | None = None) -> APIRouter:
 
     @api.get("/models/", include_in_schema=False)
     @api.get("/models", summary="The experts, as models")
-    async def models() -> dict[str, Any]:
-        return {"object": "list", "data": listed(router.roster.experts(), with_agent=bool(talk))}
+    async def models(request: Request) -> dict[str, Any]:
+        return {"object": "list", "data": _models_for(request, router, talk)}
 
     @api.get("/models/{name:path}", summary="One expert, as a model")
-    async def model(name: str) -> Response:
-        known = listed(router.roster.experts(), with_agent=bool(talk))
+    async def model(name: str, request: Request) -> Response:
+        known = _models_for(request, router, talk)
         found = [one for one in known if one["id"] == name]
         return JSONResponse(found[0]) if found else _no_such_model(name).response()
 
@@ -107,6 +110,7 @@ def routes(router: Router, talk: Talk | None = None) -> APIRouter:
         except ClientDisconnect:
             return Response(status_code=_DISCONNECTED)
         if talk is not None and is_agent(body["model"], experts):
+            require(key_of(request.scope), KeyRole.VIEWER)
             if not is_background_request(body["messages"]):
                 return await talk(request, body)
             body["model"] = AUTO
@@ -124,6 +128,11 @@ def routes(router: Router, talk: Talk | None = None) -> APIRouter:
         ).response()
 
     return api
+
+
+def _models_for(request: Request, router: Router, talk: Talk | None) -> list[dict[str, Any]]:
+    with_agent = talk is not None and key_of(request.scope).role.includes(KeyRole.VIEWER)
+    return listed(router.roster.experts(), with_agent=with_agent)
 
 
 def is_agent(model: str, experts: Sequence[Expert]) -> bool:
@@ -196,11 +205,8 @@ def problem_of(error: MusterError) -> Problem:
     return Problem(status=status, message=str(error), type="server_error", code=error.slug)
 
 
-def conversation_of(body: Mapping[str, Any]) -> str:
-    """A name for the conversation that a request goes on with: its user and how it began. Pure.
-
-    An expert that has read the beginning before need not read it again.
-    """
+def affinity_of(body: Mapping[str, Any]) -> str:
+    """A name that sends chats with the same beginning to the same expert, which has it cached."""
     first = next((m for m in body["messages"] if m.get("role") == "user"), body["messages"][0])
     said = json.dumps([body.get("user"), first.get("content")], sort_keys=True)
     return f"v1-{hashlib.sha256(said.encode()).hexdigest()[:16]}"
@@ -208,14 +214,14 @@ def conversation_of(body: Mapping[str, Any]) -> str:
 
 async def _answer(router: Router, body: Mapping[str, Any]) -> Answer:
     return await router.stream(
-        _request(body), conversation=conversation_of(body), wanted=_as(body), guarded=False
+        _request(body), conversation=affinity_of(body), wanted=_as(body), guarded=False
     )
 
 
 async def _whole(router: Router, body: Mapping[str, Any]) -> Response:
     try:
         whole = await router.complete(
-            _request(body), conversation=conversation_of(body), wanted=_as(body), guarded=False
+            _request(body), conversation=affinity_of(body), wanted=_as(body), guarded=False
         )
     except MusterError as error:
         return problem_of(error).response()

@@ -11,20 +11,17 @@ from typing import Any
 from fastapi import Request, Response
 from fastapi.responses import JSONResponse, StreamingResponse
 
-from agent_app.web.auth.access import LOCAL, REQUESTER
+from agent_app.web.auth.access import key_of
 from agent_app.web.context import Web
 from agent_app.web.protocols.background_requests import text_of
-from agent_app.web.protocols.gateway import AGENT, Problem, conversation_of, problem_of
+from agent_app.web.protocols.gateway import AGENT, Problem, problem_of
+from agent_app.web.protocols.openai_chats import conversation_for
 from agent_app.web.turns import StartedTurn
 from fleet.errors import MusterError
+from fleet.messages import translate
 
 _PREVIEW_SECONDS = 30.0
 _SHOWN_LINES = 60
-_LOOKING = {
-    "en": "What this would change is not known yet. Ask “what is waiting for me” before you agree.",
-    "de": "Was das ändern würde, ist noch nicht bekannt. Frag „was wartet auf mich“, bevor du "
-    "zustimmst.",
-}
 
 
 async def answer(web: Web, request: Request, body: Mapping[str, Any]) -> Response:
@@ -35,8 +32,8 @@ async def answer(web: Web, request: Request, body: Mapping[str, Any]) -> Respons
         message = f"The model `{AGENT}` answers a user's text; pictures go to an expert."
         kind = "invalid_request_error"
         return Problem(status=400, message=message, type=kind, param="messages").response()
-    requester = request.scope.get(REQUESTER, LOCAL)
-    turn = StartedTurn(web, conversation_of(body), requester)
+    key = key_of(request.scope)
+    turn = StartedTurn(web, await conversation_for(web.services, key, body), key)
     try:
         await turn.say(text)
         if body.get("stream"):
@@ -59,7 +56,7 @@ def previews(approvals: Sequence[Mapping[str, Any]], said: str) -> str:
         language = approval["language"]
         text = approval["previews"].get(language) or approval["preview"]
         if not approval["prepared"]:
-            texts.append(_LOOKING.get(language, _LOOKING["en"]))
+            texts.append(translate("gateway-preview-pending", language))
         elif text.strip() and text.strip() not in said:
             lines = text.strip().splitlines()
             text = "\n".join([*lines[:_SHOWN_LINES], *(["…"] if len(lines) > _SHOWN_LINES else [])])

@@ -27,10 +27,12 @@ from agent_app.models import Caller, Origin, Risk, ToolResult
 from agent_app.tools.model import Tool as OurTool
 from agent_app.tools.schemas import inlined
 from agent_app.web.api.status import VERSION
-from agent_app.web.auth.access import LOCAL, REQUESTER
+from agent_app.web.auth.access import key_of
+from agent_app.web.auth.roles import require, stored_name
 from agent_app.web.context import Web
 from agent_app.web.turns import StartedTurn
 from fleet.errors import InvalidRequest, MusterError
+from fleet.keys import Key, KeyRole
 
 CONVERSATION = "mcp"
 APPROVAL_STATE = "approval_state"
@@ -70,37 +72,35 @@ class McpEndpoint:
             yield
 
     async def _list(self, context: Any, params: PaginatedRequestParams | None) -> ListToolsResult:
-        del context, params
-        tools = await self._services.on_main(self._known())
+        del params
+        tools = self._services.gate.tools_for(key_of(context.request.scope).requester)
         return ListToolsResult(
             tools=[*(described(tool) for tool in tools), _SAY_TOOL, _APPROVAL_TOOL]
         )
 
-    async def _known(self) -> list[OurTool]:
-        return [tool for _, tool in sorted(self._services.gate.tools.items())]
-
     async def _call(self, context: Any, params: CallToolRequestParams) -> CallToolResult:
         request, arguments = context.request, params.arguments or {}
+        key = key_of(request.scope)
         try:
             if params.name == APPROVAL_STATE:
+                require(key, KeyRole.OPERATOR)
                 return await self._approval_state(arguments)
-            requester = request.scope.get(REQUESTER, LOCAL)
             # The address that the client used: the one we listen on, such as 0.0.0.0, may not work
             # for it.
             agent_url = str(request.base_url).rstrip("/")
             if params.name == SAY:
-                return told(await self._say(arguments, requester), agent_url)
-            caller = caller_of(requester, str(context.request_id))
+                return told(await self._say(arguments, key), agent_url)
+            caller = caller_of(key, str(context.request_id))
             work = self._services.gate.call(params.name, arguments, caller)
             return told(await self._services.on_main(work), agent_url)
         except MusterError as error:
             return _text(str(error), is_error=True)
 
-    async def _say(self, arguments: dict[str, Any], requester: str) -> ToolResult:
+    async def _say(self, arguments: dict[str, Any], key: Key) -> ToolResult:
         text = arguments.get("text")
         if not isinstance(text, str):
             raise InvalidRequest("`text` must be what you want to say.")
-        turn = StartedTurn(self._web, CONVERSATION, requester, Origin.MCP)
+        turn = StartedTurn(self._web, CONVERSATION, key, Origin.MCP)
         await turn.say(text)
         result = await turn.result()
         approvals = [{"approval": approval["id"]} for approval in result.approvals]
@@ -127,16 +127,16 @@ class McpEndpoint:
         return _text(told_of.marked, data=said)
 
 
-def caller_of(requester: str, request_id: str) -> Caller:
+def caller_of(key: Key, request_id: str) -> Caller:
     """The caller for an MCP client's request.
 
     We do not know what the client has read, so its calls count as tainted: changes always need an
     approval. Pure.
     """
     return Caller(
-        conversation=CONVERSATION,
+        conversation=stored_name(key, CONVERSATION),
         turn=f"mcp-{request_id}"[:64],
-        requester=requester,
+        requester=key.requester,
         origin=Origin.MCP,
         tainted=True,
     )

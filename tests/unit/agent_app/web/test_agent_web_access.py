@@ -16,7 +16,6 @@ from agent_app.web.auth.access import (
     is_open,
     judge_host,
     judge_origin,
-    requester_of,
     sent_key,
     sent_ticket,
     source_of,
@@ -24,6 +23,7 @@ from agent_app.web.auth.access import (
 from agent_app.web.auth.tickets import TICKET_SECONDS, Tickets
 from agent_app.web.problems import WrongPlace
 from fleet.errors import InvalidRequest
+from fleet.keys import Keyring
 from fleet.settings import Settings
 
 KEY = "correct-horse"
@@ -46,10 +46,11 @@ LOOP = "127.0.0.1"
     ],
 )
 def test_a_key_counts_by_its_digest(
-    key: str, digests: tuple[str, ...], expected: str | None
+    key: str, digests: tuple[str, ...], expected: str | None, tmp_path: Path
 ) -> None:
     """Only the key itself opens the door; its digest does not."""
-    assert expected == requester_of(key, digests)
+    found = Keyring(Settings(home=tmp_path, agent_keys=digests)).authenticate(key)
+    assert expected == (found and found.requester)
 
 
 @pytest.mark.parametrize(

@@ -21,6 +21,7 @@ from agent_app.web.page_texts import read_texts
 from agent_app.web.protocols import mcp_endpoint, rtvi
 from agent_app.web.turns import belongs, result_of
 from fleet.errors import InvalidRequest, MusterError
+from fleet.keys import Key
 from fleet.local_expert import LocalExpertState, LocalExpertStatus
 from tests.support.agent_matcher import MATCHER
 
@@ -424,7 +425,7 @@ def test_nothing_that_others_wrote_closes_its_marks(end: str) -> None:
 
 def test_an_mcp_client_counts_as_tainted() -> None:
     """What it has read is not known, so no policy lets a write of it run unasked."""
-    caller = mcp_endpoint.caller_of("ab", "1")
+    caller = mcp_endpoint.caller_of(Key(id="ab", name="ab"), "1")
     assert (True, Origin.MCP) == (caller.tainted, caller.origin)
 
 

@@ -1,0 +1,77 @@
+"""The cluster: its members, capacity, jobs and their logs."""
+
+import asyncio
+from typing import Annotated
+
+from fastapi import APIRouter, Query
+
+from agent_app.web.context import Use, UseWeb
+from clients.cluster.nomad_jobs import Jobs
+from clients.cluster.nomad_logs import LogReader
+from fleet.cluster.deployments import Capacity, JobReport, JobState, TaskLog
+from fleet.cluster.status import Member
+from fleet.configuration import job_templates
+from fleet.models import Frozen
+
+router = APIRouter(tags=["cluster"])
+# A query parameter, because the names of periodic jobs' runs contain a slash.
+JobName = Annotated[str, Query(min_length=1, max_length=200)]
+
+
+class Cluster(Frozen):
+    """`members` is empty without a cluster. `may_fail` counts servers that the quorum can spare."""
+
+    members: tuple[Member, ...]
+    leader: str | None
+    may_fail: int
+    is_healthy: bool
+
+
+@router.get("/api/cluster")
+async def cluster(web: UseWeb) -> Cluster:
+    """The members and their leader."""
+    status = await web.cluster.status()
+    return Cluster(
+        members=status.members,
+        leader=status.leader.name if status.leader else None,
+        may_fail=status.may_fail if status.leader else 0,
+        is_healthy=status.is_healthy,
+    )
+
+
+@router.get("/api/cluster/capacity")
+async def capacity(web: UseWeb) -> list[Capacity]:
+    """The CPU and memory of each machine, and how much jobs have reserved."""
+    return await web.cluster.on_nomad(lambda nomad: Jobs(nomad).capacity(), without_cluster=[])
+
+
+@router.get("/api/cluster/jobs")
+async def jobs(web: UseWeb) -> list[JobState]:
+    """All jobs, with their machines and addresses."""
+    return await web.cluster.on_nomad(lambda nomad: Jobs(nomad).listing(), without_cluster=[])
+
+
+@router.get("/api/cluster/job")
+async def job(name: JobName, web: UseWeb) -> JobReport:
+    """One job, and the reason if it is not running."""
+    report = await web.cluster.on_nomad(lambda nomad: Jobs(nomad).report(name))
+    troubles = tuple(map(web.services.gate.redact, report.troubles))
+    return report.model_copy(update={"troubles": troubles})
+
+
+@router.get("/api/cluster/logs")
+async def logs(
+    job: JobName,
+    web: UseWeb,
+    lines: Annotated[int, Query(ge=1, le=1_000)] = 200,
+    machine: Annotated[str | None, Query(max_length=253)] = None,
+) -> list[TaskLog]:
+    """The last lines of stdout and stderr of each of a job's tasks."""
+    reader = LogReader(job, web.services.gate.redact, lines=lines, machine=machine)
+    return await web.cluster.on_nomad(reader.read)
+
+
+@router.get("/api/cluster/templates")
+async def templates(services: Use) -> list[str]:
+    """The names of the site's job templates, which can be deployed."""
+    return await asyncio.to_thread(job_templates.names, services.settings.site)

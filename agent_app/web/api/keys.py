@@ -1,0 +1,43 @@
+"""Routes to list, create and revoke keys."""
+
+import asyncio
+
+from fastapi import APIRouter
+from pydantic import BaseModel, ConfigDict
+
+from agent_app.web.context import Requester, UseWeb
+from fleet.keys import Key, KeyRole, NewKey
+
+router = APIRouter(tags=["keys"])
+
+
+class KeyRequest(BaseModel):
+    """The name and role of a new key."""
+
+    model_config = ConfigDict(extra="forbid")
+
+    name: str
+    role: KeyRole
+
+
+@router.get("/api/keys")
+async def keys(web: UseWeb) -> list[Key]:
+    """All keys, without their secrets."""
+    return web.keys.listing()
+
+
+@router.post("/api/keys", status_code=201)
+async def create(wanted: KeyRequest, web: UseWeb, requester: Requester) -> NewKey:
+    """Create a key. Only this response contains its secret."""
+    key = await asyncio.to_thread(web.keys.create, wanted.name, wanted.role, by=requester)
+    web.services.hub.publish("log", "", level="info", text=f"{requester} created {key.requester}.")
+    web.feeds.refresh()
+    return key
+
+
+@router.delete("/api/keys/{name}", status_code=204)
+async def revoke(name: str, web: UseWeb, requester: Requester) -> None:
+    """Revoke a key, with its browser sessions, sign-in links and sockets."""
+    key = await asyncio.to_thread(web.keys.revoke, name)
+    web.services.hub.publish("log", "", level="info", text=f"{requester} revoked {key.requester}.")
+    web.feeds.refresh()

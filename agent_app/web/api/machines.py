@@ -1,0 +1,118 @@
+"""The fleet and its machines, read from Muster's API."""
+
+from datetime import datetime
+from typing import Annotated
+
+from fastapi import APIRouter, Path, Query
+
+from agent_app.web.context import Use
+from clients.muster_api import Diagnosis, Inspection
+from fleet.health.models import HealthProblem, History, MachineHealth, Status
+from fleet.models import Event, Frozen, Grant, GrantKind, InstallStatus, Machine
+from fleet.states import MachineState
+
+router = APIRouter(tags=["machines"])
+Name = Annotated[
+    str, Path(pattern=r"^[A-Za-z0-9][A-Za-z0-9.:_-]{0,252}$", description="Or its id.")
+]
+# Values of `fleet.registry.installs.Phase`; importing it would load SQLAlchemy into the agent.
+_INSPECTION = ["started", "inspected"]
+_INSTALLATION = ["started", "disk-chosen", "partitioned", "base-installed", "finished"]
+
+
+class FleetSparklines(Frozen):
+    """The last hour, oldest value first."""
+
+    load: tuple[float | None, ...]
+    memory_percent: tuple[float | None, ...]
+
+
+class FleetRow(Frozen):
+    """What a list shows of a machine. Its readings date from `readings_at`; None is unknown."""
+
+    id: str
+    name: str
+    state: MachineState
+    address: str | None
+    groups: tuple[str, ...]
+    status: Status
+    since: datetime | None
+    last_seen: datetime | None
+    problems: tuple[HealthProblem, ...]
+    readings_at: datetime | None
+    load: float | None
+    cores: int | None
+    memory_percent: float | None
+    disk_percent: float | None
+    temperature_celsius: float | None
+    reboot_required: bool | None
+    pending_updates: int | None
+    sparklines: FleetSparklines | None
+
+
+class Installation(Frozen):
+    """The newest installation or inspection: `grant.phase` is its place among `phases`."""
+
+    status: InstallStatus
+    grant: Grant | None
+    phases: list[str]
+    log: str
+
+
+def _row(machine: MachineHealth) -> FleetRow:
+    readings = machine.health.readings
+    fields = vars(readings) | vars(machine.health) | vars(machine)
+    return FleetRow.model_validate(fields | {"readings_at": readings.at})
+
+
+@router.get("/api/fleet")
+async def fleet(services: Use) -> list[FleetRow]:
+    """All machines with their health."""
+    return [
+        _row(each) for each in await services.on_main(services.api.fleet_health(sparklines=True))
+    ]
+
+
+@router.get("/api/machines/{name}")
+async def machine(name: Name, services: Use) -> Machine:
+    """One machine with its hardware and latest readings."""
+    return await services.on_main(services.api.machine(name))
+
+
+@router.get("/api/machines/{name}/history")
+async def history(
+    name: Name, services: Use, hours: Annotated[int, Query(ge=1, le=720)] = 24
+) -> History:
+    """A machine's health over time."""
+    return await services.on_main(services.api.health_history(name, hours=hours))
+
+
+@router.get("/api/machines/{name}/timeline")
+async def timeline(name: Name, services: Use) -> tuple[Event, ...]:
+    """A machine's events, oldest first."""
+    return await services.on_main(services.api.timeline(name))
+
+
+@router.get("/api/machines/{name}/inspection")
+async def inspection(name: Name, services: Use) -> Inspection:
+    """The hardware that the last inspection found."""
+    return await services.on_main(services.api.inspection(name))
+
+
+@router.get("/api/machines/{name}/diagnosis")
+async def diagnosis(name: Name, services: Use) -> Diagnosis:
+    """The findings of `muster doctor`."""
+    return await services.on_main(services.api.diagnosis(name))
+
+
+@router.get("/api/machines/{name}/installation")
+async def installation(name: Name, services: Use) -> Installation:
+    """The progress and log of the newest installation or inspection."""
+    api = services.api
+    grant = next(iter(await services.on_main(api.grants(name, limit=1))), None)
+    return Installation(
+        status=await services.on_main(api.install_status(name)),
+        grant=grant,
+        phases=_INSPECTION if grant and grant.kind is GrantKind.INSPECT else _INSTALLATION,
+        log=services.gate.redact(await services.on_main(api.install_log(name))) if grant else "",
+    )

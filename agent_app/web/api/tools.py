@@ -1,0 +1,56 @@
+"""Tool calls for the page's buttons and for scripts, with the same policy and approvals as chat."""
+
+import uuid
+from typing import Any
+
+from fastapi import APIRouter
+from pydantic import BaseModel, ConfigDict, Field
+
+from agent_app.models import Caller, ToolResult
+from agent_app.web.api.chat import MAIN
+from agent_app.web.auth.roles import stored_name
+from agent_app.web.context import CONVERSATION_PATTERN, Requester, Use, UseKey
+from fleet.messages import LANGUAGES
+from fleet.models import Frozen
+
+router = APIRouter(tags=["tools"])
+
+
+class ToolDescription(Frozen):
+    """A tool; `parameters` is the JSON schema of its arguments."""
+
+    name: str
+    description: str
+    parameters: dict[str, Any]
+
+
+class ToolCall(BaseModel):
+    """The outcome of an approved call is posted to `conversation`, in `language` or English."""
+
+    model_config = ConfigDict(extra="forbid")
+
+    arguments: dict[str, Any] = Field(default_factory=dict)
+    conversation: str = Field(default=MAIN, pattern=CONVERSATION_PATTERN)
+    language: str = "en"
+
+
+@router.get("/api/tools")
+async def tools(services: Use, requester: Requester) -> list[ToolDescription]:
+    """The tools that this key may call."""
+    return [ToolDescription.model_validate(tool) for tool in services.gate.tools_for(requester)]
+
+
+@router.post("/api/tools/{name}")
+async def call_tool(
+    name: str, services: Use, key: UseKey, call: ToolCall | None = None
+) -> ToolResult:
+    """Call a tool. If it needs an approval, nothing runs yet and `data.approval` is its id."""
+    call = call or ToolCall()
+    language = call.language.lower().partition("-")[0]
+    caller = Caller(
+        conversation=stored_name(key, call.conversation),
+        turn=uuid.uuid4().hex[:16],
+        requester=key.requester,
+        language=language if language in LANGUAGES else "en",
+    )
+    return await services.on_main(services.gate.call(name, call.arguments, caller))

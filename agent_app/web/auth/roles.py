@@ -1,0 +1,67 @@
+"""Which role a route needs, and which conversations and signals a key may see. Pure."""
+
+import re
+from typing import Any
+
+from agent_app.models import Signal
+from fleet.keys import Forbidden, Key, KeyRole
+
+# Patterns for "METHOD /path". Everything else needs an operator, so a new route starts closed.
+_ROUTES = {
+    KeyRole.MODELS: (
+        r"GET /api/me",
+        r"(POST|DELETE) /session",
+        r"\w+ /v1/(?!audio/).*",
+    ),
+    KeyRole.VIEWER: (
+        r"GET /openapi\.json",
+        r"GET /api/(status|log|fleet|schedules|todo|tools|conversation-summaries)",
+        r"GET /api/(machines|cluster|models|runs|conversations)(/.+)?",
+        r"POST /api/(chat|ticket|sign-in-links|tools/[^/]+|conversations/[^/]+/interrupt)",
+        r"POST /v1/audio/.+",
+        r"\w+ /mcp",
+        r"WEBSOCKET /ws(/voice)?",
+    ),
+}
+_PATTERNS = {role: re.compile("|".join(routes)) for role, routes in _ROUTES.items()}
+
+
+def role_for(method: str, path: str) -> KeyRole:
+    """The least role that may use a route. The method of a socket is WEBSOCKET."""
+    route = f"{method} {path}"
+    return next((r for r, known in _PATTERNS.items() if known.fullmatch(route)), KeyRole.OPERATOR)
+
+
+def require(key: Key, role: KeyRole) -> None:
+    """Raise Forbidden unless the key has at least this role."""
+    if not key.role.includes(role):
+        raise Forbidden(
+            f"The key {key.name} has the role {key.role}, and this needs the role {role}.",
+            remedy=f"An operator can create such a key: muster key new NAME --role {role}",
+        )
+
+
+def namespace(key: Key) -> str:
+    """The prefix under which the key's conversations are stored. Operators see all of them."""
+    return "" if key.role is KeyRole.OPERATOR else f"key-{key.id}."
+
+
+def stored_name(key: Key, conversation: str) -> str:
+    """The stored name of the conversation that the key's holder calls `conversation`."""
+    return namespace(key) + conversation
+
+
+def as_seen_by(key: Key, signal: Signal) -> Signal | None:
+    """The signal with the key's own name for its conversation; None if the key may not see it."""
+    prefix = namespace(key)
+    if not prefix:
+        return signal
+    if signal.conversation.startswith(prefix) and signal.kind != "approval":
+        name = signal.conversation.removeprefix(prefix)
+    elif signal.kind == "run":
+        name = ""
+    else:
+        return None
+    renamed: dict[str, Any] = {"conversation": name}
+    data = signal.data | renamed if "conversation" in signal.data else signal.data
+    return signal.model_copy(update=renamed | {"data": data})

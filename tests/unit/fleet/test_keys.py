@@ -1,0 +1,59 @@
+"""Named keys, and `muster key`."""
+
+import json
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+import pytest
+
+from fleet.errors import InvalidRequest, SetupFailed
+from fleet.keys import Keyring, KeyRole, digest_of, is_operator
+from fleet.settings import Settings
+from tests.support.command_line import run_muster
+
+
+def test_the_command_line_changes_the_keys_of_a_running_agent(tmp_path: Path) -> None:
+    def muster(*arguments: str) -> str:
+        done = run_muster("key", *arguments, MUSTER_HOME=str(tmp_path))
+        return done.stderr if done.returncode else done.stdout
+
+    agent, file = Keyring(Settings(home=tmp_path)), tmp_path / "agent" / "keys.json"
+    secret = json.loads(muster("new", "Anna", "--json"))["key"]
+    key = agent.authenticate(secret)
+    assert key is not None
+    assert ("viewer:anna", False) == (key.requester, is_operator(key.requester))
+    assert "models key webui" in muster("new", "webui", "--role", "Models")
+    assert ["anna", "webui"] == [each["name"] for each in json.loads(muster("list", "--json"))]
+    assert secret not in file.read_text() + muster("list")
+    assert 0o600 == file.stat().st_mode & 0o777
+    assert "already exists" in muster("new", "anna")
+    assert "needs a name" in muster("new", "--role", "viewer")
+    assert "Revoked" in muster("revoke", "anna")
+    assert agent.authenticate(secret) is None
+    assert "no key 'anna'" in muster("revoke", "anna")
+
+
+@pytest.mark.parametrize("name", ["", "a b", "operator:x", "../x", "x" * 41, "<b>"])
+def test_invalid_names_are_refused(tmp_path: Path, name: str) -> None:
+    with pytest.raises(InvalidRequest, match="not a valid key name"):
+        Keyring(Settings(home=tmp_path)).create(name, KeyRole.VIEWER, by="test")
+
+
+def test_a_key_from_the_settings_is_revoked_there(tmp_path: Path) -> None:
+    with pytest.raises(InvalidRequest, match="MUSTER_AGENT_KEYS"):
+        Keyring(Settings(home=tmp_path, agent_keys=(digest_of("k"),))).revoke(digest_of("k")[:8])
+
+
+def test_concurrent_writers_lose_no_key(tmp_path: Path) -> None:
+    settings = Settings(home=tmp_path)
+    with ThreadPoolExecutor(4) as pool:
+        list(pool.map(lambda n: Keyring(settings).create(n, KeyRole.MODELS, by="test"), "abcdef"))
+    assert set("abcdef") == {key.name for key in Keyring(settings).listing()}
+
+
+def test_a_damaged_file_admits_nobody(tmp_path: Path) -> None:
+    keys = Keyring(Settings(home=tmp_path))
+    secret = keys.create("anna", KeyRole.VIEWER, by="test").key
+    (tmp_path / "agent" / "keys.json").write_text("{")
+    with pytest.raises(SetupFailed, match="damaged"):
+        keys.authenticate(secret)

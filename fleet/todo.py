@@ -1,9 +1,9 @@
 """TODO.md: one entry per failed attempt of a run, newest last. A later success ticks the entry.
 
-What a regular look finds is an entry as well, with attempt 0: the look ticks it once it is gone.
+A periodic check's finding is an entry with attempt 0, which only that check resolves.
 
-`with_entry` and `ticked` are pure functions of the text. `record` and `tick` apply them to the file
-under a lock, so that hooks, recorder and reconciler can all report the same failure.
+Every writer goes through `update`. It holds a lock and skips duplicates, so that hooks, recorder
+and reconciler can all report the same failure.
 """
 
 import os
@@ -88,68 +88,71 @@ class Listed:
         return self.title.split(" · ", 2)[-1]
 
 
-def record(path: Path, entry: Entry, redact: Callable[[str], str] | None = None) -> bool:
-    """Add the entry without secrets, unless the file has its run and attempt; returns whether it
-    was added.
-    """
+@dataclass(frozen=True)
+class Resolution:
+    """Resolves the open entries that match and are not newer than `at`, with a note below each."""
+
+    matches: Callable[[Listed], bool]
+    at: datetime
+    note: str
+
+
+def update(
+    path: Path,
+    opens: Sequence[Entry] = (),
+    resolves: Resolution | None = None,
+    redact: Callable[[str], str] | None = None,
+) -> bool:
+    """Resolve and open entries, without secrets; return whether the file changed."""
     redact = redact or Redactor()
-    clean = replace(entry, reason=redact(entry.reason), excerpt=redact(entry.excerpt))
-    return _edit(path, lambda text: with_entry(text, clean))
+    clean = [replace(e, reason=redact(e.reason), excerpt=redact(e.excerpt)) for e in opens]
+    path = path.resolve()  # replace the target of a symbolic link, not the link
+    path.parent.mkdir(parents=True, exist_ok=True)
+    with FileLock(f"{path}.lock", timeout=_LOCK_SECONDS):
+        # People edit this file too, so keep bytes that are not UTF-8 as they are.
+        before = path.read_text(encoding="utf-8", errors=_AS_IT_IS) if path.exists() else ""
+        after = with_entries(resolved(before, resolves) if resolves else before, *clean)
+        if after != before:
+            _replace(path, after)
+        return after != before
 
 
-def tick(path: Path, *, flow_run_id: str, flow: str, machine: str, now: datetime) -> bool:
-    """Tick the open entries that the success of run `flow_run_id` resolves: its own earlier
-    attempts, and those of the same flow for the same machine.
-
-    `now` is the time of the success; later failures stay open. Returns whether any was ticked.
-    """
-    return _edit(
-        path,
-        lambda text: ticked(text, flow_run_id=flow_run_id, flow=flow, machine=machine, now=now),
+def run_succeeded(*, flow_run_id: str, flow: str, machine: str, now: datetime) -> Resolution:
+    """Resolves the run's earlier attempts, and failures of its flow on the same machine."""
+    return Resolution(
+        lambda failed: heals(flow_run_id=flow_run_id, flow=flow, machine=machine, failed=failed),
+        now,
+        f"healed {now.strftime(_AT)} by run {flow_run_id}",
     )
 
 
-def record_all(path: Path, entries: Sequence[Entry]) -> bool:
-    """Add the redacted entries of one attempt, one for each machine that failed."""
-    added = "".join(f"\n{render(entry)}" for entry in entries)
-    return bool(entries) and _edit(path, lambda text: f"{(text or HEADER).rstrip()}\n{added}")
+def machine_succeeded(*, flow_run_id: str, flow: str, machine: str, now: datetime) -> Resolution:
+    """Resolves one machine's entries of `flow`; the run may still fail on other machines."""
+    key, note = (_word(flow), _word(machine)), f"healed {now.strftime(_AT)} by run {flow_run_id}"
+    return Resolution(lambda each: (each.flow, each.machine) == key, now, note)
 
 
-def tick_machine(path: Path, *, flow_run_id: str, flow: str, machine: str, now: datetime) -> bool:
-    """Tick one machine's entries of `flow`; the run may still fail on other machines."""
-    key, words = (_word(flow), _word(machine)), f"healed {now.strftime(_AT)} by run {flow_run_id}"
-    return _edit(path, lambda text: _tick(text, lambda e: (e.flow, e.machine) == key, now, words))
+def renamed(*, machine: str, name: str, at: datetime) -> Resolution:
+    """Resolves the entries under the old name of a machine that is ready now."""
+    note = f"{machine} is called {name} now, and was made ready"
+    return Resolution(lambda each: each.machine == _word(machine), at, note)
 
 
 def tick_retired(path: Path, *, machine: str, at: datetime) -> bool:
-    """Tick the open entries of a machine that was retired at `at`, as no run will resolve them.
-
-    Later failures stay open: they belong to a new machine with the same name. Returns whether any
-    was ticked.
-    """
-    return _tick_until(path, machine, at, f"{machine} was retired {at.strftime(_AT)}")
+    """Resolve a retired machine's entries. Later ones belong to a new machine of that name."""
+    note = f"{machine} was retired {at.strftime(_AT)}"
+    return update(path, resolves=Resolution(lambda e: e.machine == _word(machine), at, note))
 
 
-def tick_renamed(path: Path, *, machine: str, name: str, at: datetime) -> bool:
-    """Tick the open entries of a machine that was renamed to `name` at `at` and is ready now.
+def no_longer_found(check: str, findings: Sequence[Entry], now: datetime) -> Resolution:
+    """Resolves the check's other findings. A finding's flow is `<check>+<topic>`."""
+    found = {(_word(each.flow), _word(each.machine)) for each in findings}
 
-    Its runs have the new name and do not resolve them. Returns whether any was ticked.
-    """
-    return _tick_until(path, machine, at, f"{machine} is called {name} now, and was made ready")
+    def is_gone(listed: Listed) -> bool:
+        is_ours = listed.is_finding and listed.flow.startswith(f"{_word(check)}+")
+        return is_ours and (listed.flow, listed.machine) not in found
 
-
-def _tick_until(path: Path, machine: str, at: datetime, words: str) -> bool:
-    return _edit(
-        path, lambda text: _tick(text, lambda each: each.machine == _word(machine), at, words)
-    )
-
-
-def note(path: Path, flow: str, findings: Sequence[Entry], now: datetime) -> bool:
-    """Replace what a regular look found before by what it finds now, as `with_findings` does.
-
-    Returns whether the file changed.
-    """
-    return _edit(path, lambda text: with_findings(text, flow, findings, now))
+    return Resolution(is_gone, now, f"gone {now.strftime(_AT)}")
 
 
 def read(path: Path) -> list[Listed]:
@@ -173,30 +176,17 @@ def _listed(found: re.Match[str]) -> Listed:
     )
 
 
-def with_entry(text: str, entry: Entry) -> str:
-    """`text` with `entry` appended, or unchanged if it has an entry for this run and attempt."""
-    marks = {(listed.flow_run_id, listed.attempt) for listed in parse(text)}
-    if (entry.flow_run_id, entry.attempt) in marks:
-        return text
-    return f"{(text or HEADER).rstrip()}\n\n{render(entry)}"
-
-
-def with_findings(text: str, flow: str, findings: Sequence[Entry], now: datetime) -> str:
-    """`text` with one open entry for each finding, and a tick at what `flow` found before and does
-    not find now. The flow of a finding is `<flow>+<topic>`.
-    """
-    found = {(_word(each.flow), _word(each.machine)): each for each in findings}
-
-    def is_gone(listed: Listed) -> bool:
-        is_ours = listed.attempt == _FINDING and listed.flow.startswith(f"{_word(flow)}+")
-        return is_ours and (listed.flow, listed.machine) not in found
-
-    text = _tick(text, is_gone, now, f"gone {now.strftime(_AT)}")
-    known = {(each.flow, each.machine) for each in parse(text) if each.open}
-    for key, finding in found.items():
-        if key not in known:
-            entry = render(replace(finding, attempt=_FINDING))
-            text = f"{(text or HEADER).rstrip()}\n\n{entry}"
+def with_entries(text: str, *entries: Entry) -> str:
+    """Append entries, except attempts that the text has and findings that are still open."""
+    listed = parse(text)
+    attempts = {(each.flow_run_id, each.attempt) for each in listed}
+    still_open = {(each.flow, each.machine) for each in listed if each.open}
+    for entry in entries:
+        key = _word(entry.flow), _word(entry.machine)
+        is_recorded = (entry.flow_run_id, entry.attempt) in attempts
+        if not (key in still_open if entry.attempt == _FINDING else is_recorded):
+            text = f"{(text or HEADER).rstrip()}\n\n{render(entry)}"
+            still_open.add(key)
     return text
 
 
@@ -222,8 +212,8 @@ def heals(*, flow_run_id: str, flow: str, machine: str, failed: Listed) -> bool:
     """Whether the success of a run resolves the entry `failed`.
 
     It resolves its own earlier attempts, and failures of the same flow, or of a part of it
-    (`flow+<part>`), for the same machine. A run for several machines resolves only its own. What a
-    look has found is resolved by the next look alone.
+    (`flow+<part>`), for the same machine. A run for several machines resolves only its own.
+    Findings are not affected.
     """
     if failed.attempt == _FINDING:
         return False
@@ -234,28 +224,17 @@ def heals(*, flow_run_id: str, flow: str, machine: str, failed: Listed) -> bool:
     return machine != SEVERAL and _word(machine) == failed.machine and is_same
 
 
-def ticked(text: str, *, flow_run_id: str, flow: str, machine: str, now: datetime) -> str:
-    """`text` with the entries that the run resolves ticked, and run and time below each."""
-
-    def is_healed(failed: Listed) -> bool:
-        return heals(flow_run_id=flow_run_id, flow=flow, machine=machine, failed=failed)
-
-    return _tick(text, is_healed, now, f"healed {now.strftime(_AT)} by run {flow_run_id}")
-
-
-def _tick(text: str, fits: Callable[[Listed], bool], at: datetime, words: str) -> str:
-    """`text` with the open entries that match `fits` ticked, and `words` below each. Failures after
-    `at` stay open.
-    """
+def resolved(text: str, by: Resolution) -> str:
+    """`text` with the matching entries ticked."""
 
     def change(found: re.Match[str]) -> str:
         failed = _listed(found)
         failed_at = _BEGINS_WITH_TIME.match(found["title"])
-        is_newer = failed_at is not None and failed_at[0] > at.strftime(_AT)
-        if not failed.open or is_newer or not fits(failed):
+        is_newer = failed_at is not None and failed_at[0] > by.at.strftime(_AT)
+        if not failed.open or is_newer or not by.matches(failed):
             return found[0]
         head, _, mark = found[0].rpartition("\n")
-        return f"- [x]{head[5:]}\n  - {words}\n{mark}"
+        return f"- [x]{head[5:]}\n  - {by.note}\n{mark}"
 
     return _ENTRY.sub(change, text)
 
@@ -270,19 +249,6 @@ def _line(text: str) -> str:
     flat = _CONTROL.sub(" ", text.replace("\n", " ").replace("\t", " "))
     flat = _TAG.sub("< ", flat.replace("`", "'").replace("](", "] (")).replace("-->", "-- >")
     return flat.encode("utf-8", "replace").decode().strip()
-
-
-def _edit(path: Path, change: Callable[[str], str]) -> bool:
-    path = path.resolve()  # replace the target of a symbolic link, not the link
-    path.parent.mkdir(parents=True, exist_ok=True)
-    with FileLock(f"{path}.lock", timeout=_LOCK_SECONDS):
-        # People edit this file too, so keep bytes that are not UTF-8 as they are.
-        before = path.read_text(encoding="utf-8", errors=_AS_IT_IS) if path.exists() else ""
-        after = change(before)
-        if after == before:
-            return False
-        _replace(path, after)
-        return True
 
 
 def _replace(path: Path, text: str) -> None:

@@ -59,7 +59,8 @@ def check_cluster() -> str:
     ]
     for finding in findings:
         log.warning(finding.text)
-    todo.note(run.settings.todo_file, _FLOW, _entries(run, findings), datetime.now(UTC))
+    entries, now = _entries(run, findings), datetime.now(UTC)
+    todo.update(run.settings.todo_file, entries, todo.no_longer_found(_FLOW, entries, now))
     if not findings:
         log.info("the cluster is well")
     return " ".join(finding.text for finding in findings)

@@ -12,7 +12,6 @@ from typing import TYPE_CHECKING, Any
 
 from clients.prefect.models import FAILED_STATES, FlowRun, RunState
 from fleet import errors, todo
-from fleet.redaction import Redactor
 from fleet.settings import Settings
 
 if TYPE_CHECKING:
@@ -71,7 +70,7 @@ def record(
             break
     excerpt = "\n".join(excerpt_of(line.message for line in log))
     entries = entries_of(run, failed, step, excerpt, settings.flow_run_url(run.id))
-    return sum(todo.record(settings.todo_file, entry, redact or Redactor()) for entry in entries)
+    return sum(todo.update(settings.todo_file, [entry], redact=redact) for entry in entries)
 
 
 def entries_of(

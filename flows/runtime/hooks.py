@@ -72,14 +72,13 @@ def tick_entries(flow: Flow[..., Any], flow_run: FlowRun, state: State) -> None:
     settings = load_settings()
     with get_client(sync_client=True) as client:
         tags = client.read_flow_run(flow_run.id).tags
-    ticked = todo.tick(
-        settings.todo_file,
+    success = todo.run_succeeded(
         flow_run_id=str(flow_run.id),
         flow=work_name(flow.name, flow_run.parameters or {}),
         machine=subject_of(flow.name, flow_run.parameters or {}, machine_of(tags)),
         now=now(),
     )
-    if ticked:
+    if todo.update(settings.todo_file, resolves=success):
         flow_run_logger(flow_run, flow).info("entries in TODO.md ticked")
 
 

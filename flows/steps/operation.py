@@ -139,13 +139,10 @@ class Batch:
         self._note(target, "operation-finished", result.sentence(), result=result.model_dump())
         (self.log.info if result.ok else self.log.warning)("%s", result.sentence())
         if result.ok:
-            todo.tick_machine(
-                self.run.settings.todo_file,
-                flow_run_id=self.run.id,
-                flow=self._work,
-                machine=target.name,
-                now=now(),
+            success = todo.machine_succeeded(
+                flow_run_id=self.run.id, flow=self._work, machine=target.name, now=now()
             )
+            todo.update(self.run.settings.todo_file, resolves=success)
 
     def publish(self) -> None:
         rows = [result.model_dump() for _, result in sorted(self.results.items())]
@@ -175,7 +172,7 @@ class Batch:
             )
             for each in failed
         ]
-        todo.record_all(settings.todo_file, entries)
+        todo.update(settings.todo_file, entries)
         names = sanitize(", ".join(each.machine for each in failed), 200)
         raise ConfigurationFailed(f"{self._title} failed on {names}: {failed[0].detail}")
 

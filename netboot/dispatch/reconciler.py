@@ -329,7 +329,7 @@ class Reconciler:
             about = failures.subject_of(run.flow, run.parameters, run.machine)
             subject = {"flow_run_id": run.id, "flow": done, "machine": about}
             if any(todo.heals(**subject, failed=entry) for entry in unhealed):
-                todo.tick(path, **subject, now=run.state.timestamp)
+                todo.update(path, resolves=todo.run_succeeded(**subject, now=run.state.timestamp))
 
     def _tick_gone(self) -> None:
         """Tick entries that no later run will resolve, because nothing bears the machine's name any
@@ -347,7 +347,7 @@ class Reconciler:
                 todo.tick_retired(path, machine=machine.name, at=machine.updated_at)
         for machine, old, at in renames:
             if old in names and machine.state is MachineState.READY:
-                todo.tick_renamed(path, machine=old, name=machine.name, at=at)
+                todo.update(path, resolves=todo.renamed(machine=old, name=machine.name, at=at))
 
 
 def _reason(state: RunState | None) -> str:

@@ -22,4 +22,4 @@ def record(settings: Settings, job: Job, reason: str, *, now: datetime) -> None:
         run_url=f"{settings.api_url}/api/v1/jobs/{job.id}",
         excerpt=f"./muster job retry {job.id}",
     )
-    todo.record(settings.todo_file, entry)
+    todo.update(settings.todo_file, [entry])

@@ -52,7 +52,8 @@ class Notifier:
             stored.store(session, known, current)
         try:
             findings = list(alerts.todo_entries(current, now, self._timing))
-            todo.note(self._settings.todo_file, alerts.HEALTH, findings, now)
+            gone = todo.no_longer_found(alerts.HEALTH, findings, now)
+            todo.update(self._settings.todo_file, findings, gone)
         except OSError as error:
             logger.warning("cannot update TODO.md: %s", error)
         is_paused = self._failed_at and abs(now - self._failed_at) < _RETRY_AFTER

@@ -209,7 +209,7 @@ def test_what_failed_under_a_former_name_is_ticked(
     for run_id, at in (("r1", now - timedelta(hours=1)), ("r2", now + timedelta(hours=1))):
         parts = dict.fromkeys(("flow", "step", "reason", "run_url", "excerpt"), "x")
         entry = todo.Entry(at=at, machine="lab-1", flow_run_id=run_id, attempt=1, **parts)
-        todo.record(settings.todo_file, entry)
+        todo.update(settings.todo_file, [entry])
     orchestrator.ended = ()
     reconciler = reconciler_of(settings, registry, orchestrator)
     reconciler.reconcile()

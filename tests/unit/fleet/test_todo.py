@@ -24,7 +24,14 @@ ENTRY = todo.Entry(
 
 
 def heal(text: str, run: str, flow: str = "handle-call-home", machine: str = "lab-1") -> str:
-    return todo.ticked(text, flow_run_id=run, flow=flow, machine=machine, now=NOW)
+    return todo.resolved(
+        text, todo.run_succeeded(flow_run_id=run, flow=flow, machine=machine, now=NOW)
+    )
+
+
+def checked(text, check, findings, now):
+    gone = todo.no_longer_found(check, findings, now)
+    return todo.with_entries(todo.resolved(text, gone), *findings)
 
 
 def test_the_file_is_as_documented() -> None:
@@ -36,20 +43,20 @@ def test_the_file_is_as_documented() -> None:
         "  <!-- muster: run=6f1c2f6e-0000-4000-8000-000000000001 attempt=1 "
         "flow=handle-call-home machine=lab-1 -->\n"
     )
-    assert expected == todo.with_entry("", ENTRY)
+    assert expected == todo.with_entries("", ENTRY)
 
 
 def test_one_entry_per_run_and_attempt() -> None:
     """Telling of the same attempt again changes nothing; another attempt comes last."""
-    once = todo.with_entry("", ENTRY)
-    assert once == todo.with_entry(once, replace(ENTRY, reason="told by another"))
-    twice = todo.with_entry(once, replace(ENTRY, attempt=2))
+    once = todo.with_entries("", ENTRY)
+    assert once == todo.with_entries(once, replace(ENTRY, reason="told by another"))
+    twice = todo.with_entries(once, replace(ENTRY, attempt=2))
     assert [1, 2] == [listed.attempt for listed in todo.parse(twice)]
 
 
 def test_a_later_run_of_the_same_flow_heals() -> None:
     """Success of the run itself, or of the same flow for the same machine, ticks the entry."""
-    text = todo.with_entry("", ENTRY)
+    text = todo.with_entries("", ENTRY)
     for run in (ENTRY.flow_run_id, "another"):
         healed = heal(text, run)
         assert [False] == [listed.open for listed in todo.parse(healed)]
@@ -59,41 +66,41 @@ def test_a_later_run_of_the_same_flow_heals() -> None:
 
 def test_nothing_else_heals() -> None:
     """Another machine's success, or another flow's, leaves the entry open."""
-    text = todo.with_entry("", ENTRY)
+    text = todo.with_entries("", ENTRY)
     assert text == heal(text, "another", machine="lab-2")
     assert text == heal(text, "another", flow="run-playbook")
 
 
 def test_a_run_about_several_machines_heals_itself_alone() -> None:
     """Success on one group of machines says nothing of a failure on another."""
-    text = todo.with_entry("", replace(ENTRY, machine="-"))
+    text = todo.with_entries("", replace(ENTRY, machine="-"))
     assert text == heal(text, "another", machine="-")
     assert text != heal(text, ENTRY.flow_run_id, machine="-")
 
 
 def finding(topic: str, machine: str = "lab-1") -> todo.Entry:
-    return replace(ENTRY, flow=f"check-cluster+{topic}", machine=machine, reason=f"{topic} it is")
+    return replace(ENTRY, flow=f"check-cluster+{topic}", machine=machine, reason=topic, attempt=0)
 
 
 def test_what_a_look_finds_is_one_entry_until_it_is_gone() -> None:
     """It is written once however often it is found, and the look alone ticks it."""
     away, full = finding("member"), finding("job:web", "cluster")
-    text = todo.with_findings("", "check-cluster", [away, full], NOW)
+    text = checked("", "check-cluster", [away, full], NOW)
     assert [True, True] == [each.open for each in todo.parse(text)]
-    assert text == todo.with_findings(text, "check-cluster", [full, away], NOW)
+    assert text == checked(text, "check-cluster", [full, away], NOW)
     assert text == heal(text, ENTRY.flow_run_id, flow="check-cluster")
 
-    less = todo.with_findings(text, "check-cluster", [full], NOW)
+    less = checked(text, "check-cluster", [full], NOW)
     assert [False, True] == [each.open for each in todo.parse(less)]
     assert "gone 2026-11-24 12:00:01Z" in less
-    again = todo.with_findings(less, "check-cluster", [away, full], NOW)
+    again = checked(less, "check-cluster", [away, full], NOW)
     assert [False, True, True] == [each.open for each in todo.parse(again)]
 
 
 def test_handwriting_survives() -> None:
     """Lines that people add stay where they are."""
-    text = todo.with_entry("# Mine\n\n- [ ] buy a switch\n", ENTRY) + "\nA note.\n"
-    healed = heal(todo.with_entry(text, replace(ENTRY, attempt=2)), ENTRY.flow_run_id)
+    text = todo.with_entries("# Mine\n\n- [ ] buy a switch\n", ENTRY) + "\nA note.\n"
+    healed = heal(todo.with_entries(text, replace(ENTRY, attempt=2)), ENTRY.flow_run_id)
     assert healed.startswith("# Mine\n\n- [ ] buy a switch\n")
     assert "\nA note.\n" in healed
     assert [False, False] == [listed.open for listed in todo.parse(healed)]
@@ -114,8 +121,8 @@ remote = st.text(max_size=200) | st.sampled_from(
 @given(remote, remote, remote)
 def test_remote_text_forges_nothing(reason: str, excerpt: str, machine: str) -> None:
     """Whatever a machine says, the file has exactly the entries that were made, all open."""
-    text = todo.with_entry("", ENTRY)
-    text = todo.with_entry(
+    text = todo.with_entries("", ENTRY)
+    text = todo.with_entries(
         text, replace(ENTRY, attempt=2, reason=reason, excerpt=excerpt, machine=machine)
     )
     found = [(listed.flow_run_id, listed.attempt, listed.open) for listed in todo.parse(text)]
@@ -125,7 +132,7 @@ def test_remote_text_forges_nothing(reason: str, excerpt: str, machine: str) -> 
 def test_remote_text_is_inert() -> None:
     """No viewer of the file makes a picture, a link or a tag of it, and any text can be written."""
     said = "![x](http://a/b) <img src=x> \udcff"
-    text = todo.with_entry("", replace(ENTRY, reason=said))
+    text = todo.with_entries("", replace(ENTRY, reason=said))
     assert "![x] (http://a/b) < img src=x> ?\n" in text
 
 
@@ -133,18 +140,18 @@ def test_record_and_tick_report_change(tmp_path: Path) -> None:
     """The caller learns whether the file changed, and a missing file is an empty one."""
     path = tmp_path / "deep" / "TODO.md"
     assert [] == todo.read(path)
-    assert todo.record(path, ENTRY)
-    assert not todo.record(path, ENTRY)
+    assert todo.update(path, [ENTRY])
+    assert not todo.update(path, [ENTRY])
     heals = {"flow_run_id": "r", "flow": ENTRY.flow, "machine": "lab-1", "now": NOW}
-    assert todo.tick(path, **heals)
-    assert not todo.tick(path, **heals)
+    assert todo.update(path, resolves=todo.run_succeeded(**heals))
+    assert not todo.update(path, resolves=todo.run_succeeded(**heals))
 
 
 def test_notes_in_another_encoding_are_kept(tmp_path: Path) -> None:
     """An old editor's letters neither keep a failure from being recorded nor are they changed."""
     path = tmp_path / "TODO.md"
     path.write_bytes("für später\n".encode("latin-1"))
-    assert todo.record(path, ENTRY)
+    assert todo.update(path, [ENTRY])
     assert path.read_bytes().startswith("für später\n".encode("latin-1"))
     assert 1 == len(todo.read(path))
 
@@ -155,7 +162,7 @@ def test_the_file_stays_its_owners(tmp_path: Path) -> None:
     notes.touch()
     notes.chmod(0o660)
     link.symlink_to(notes)
-    assert todo.record(link, ENTRY)
+    assert todo.update(link, [ENTRY])
     assert link.is_symlink()
     assert 0o660 == notes.stat().st_mode & 0o777
     assert 1 == len(todo.read(notes))
@@ -163,8 +170,8 @@ def test_the_file_stays_its_owners(tmp_path: Path) -> None:
 
 def test_a_success_heals_only_what_failed_before_it() -> None:
     """What failed after the success stays open, however late the tick is made."""
-    text = todo.with_entry("", ENTRY)
-    text = todo.with_entry(text, replace(ENTRY, attempt=2, at=NOW + timedelta(seconds=1)))
+    text = todo.with_entries("", ENTRY)
+    text = todo.with_entries(text, replace(ENTRY, attempt=2, at=NOW + timedelta(seconds=1)))
     assert [False, True] == [listed.open for listed in todo.parse(heal(text, "another"))]
 
 
@@ -173,7 +180,7 @@ def test_what_a_retired_machine_left_is_ticked(tmp_path: Path) -> None:
     path = tmp_path / "TODO.md"
     later = NOW + timedelta(hours=1)
     for number, change in enumerate(({}, {"at": later}, {"machine": "lab-2"}), start=1):
-        assert todo.record(path, replace(ENTRY, attempt=number, **change))
+        assert todo.update(path, [replace(ENTRY, attempt=number, **change)])
     assert todo.tick_retired(path, machine=ENTRY.machine, at=NOW)
     assert [False, True, True] == [listed.open for listed in todo.read(path)]
     assert f"  - {ENTRY.machine} was retired {NOW:%F %T}Z\n" in path.read_text()
@@ -182,14 +189,14 @@ def test_what_a_retired_machine_left_is_ticked(tmp_path: Path) -> None:
 
 def test_the_whole_heals_its_parts_and_no_part_the_whole() -> None:
     """A check that failed is done with once the real run succeeded."""
-    part = todo.with_entry("", replace(ENTRY, flow='handle-call-home+{"check":true}'))
+    part = todo.with_entries("", replace(ENTRY, flow='handle-call-home+{"check":true}'))
     assert [False] == [listed.open for listed in todo.parse(heal(part, "another"))]
-    whole = todo.with_entry("", ENTRY)
+    whole = todo.with_entries("", ENTRY)
     assert whole == heal(whole, "another", flow='handle-call-home+{"check":true}')
 
 
 def test_a_tick_of_either_kind_is_one() -> None:
     """Markdown knows both; the entry is there, and not made a second time."""
-    text = todo.with_entry("", ENTRY).replace("- [ ]", "- [X]")
+    text = todo.with_entries("", ENTRY).replace("- [ ]", "- [X]")
     assert [False] == [listed.open for listed in todo.parse(text)]
-    assert text == todo.with_entry(text, ENTRY)
+    assert text == todo.with_entries(text, ENTRY)

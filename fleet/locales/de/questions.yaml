@@ -208,11 +208,11 @@ manual:  # The manual is in English.
   remove retire: entferne, entfernen, lösche, löschen
   rename: umbenennen, benenne
   change set: ändere, ändern, einstellen, wechsle, wechseln
-  create make: erstelle, erstellen, anlegen, erzeuge
+  create new make: erstelle, erstellen, anlegen, erzeuge
   use: benutze, benutzen, nutze, nutzen, verwende, verwenden
   notification notify: benachrichtigung, benachrichtigungen, benachrichtigt, benachrichtigen
   mail email mailto: e-mail, mail
-  store kept: gespeichert, liegen, liegt, abgelegt
+  store kept keep: gespeichert, liegen, liegt, abgelegt
   wipe erase: gelöscht, formatieren
   disk: platte, platten, festplatte, festplatten
   memory: speicher, arbeitsspeicher, gedächtnis

@@ -237,7 +237,7 @@ manual:  # read by agent_app/tools/manual/search.py. The tags are the manual's o
   remove retire: remove, delete, decommission, get rid of
   notification notify: alert, alerts, alerted, notified, notify, notifications
   mail email mailto: email, e-mail, mail
-  store kept: stored, saved, kept
+  store kept keep: stored, saved, kept
   wipe erase: erase, format, wipe
   memory ram: ram
   model expert: llm, llms, ai
@@ -245,5 +245,7 @@ manual:  # read by agent_app/tools/manual/search.py. The tags are the manual's o
   sign: log in, login
   offline internet: without internet, air-gapped
   laboratory lab: lab
-  phone: smartphone, iphone, android, mobile
+  phone: smartphone, mobile
+  offline down: goes down
+  create new make: create, generate
   raspberry arm64: raspberry pi

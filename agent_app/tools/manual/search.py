@@ -1,0 +1,129 @@
+"""Full-text search over the shipped documentation: BM25 in SQLite's FTS5, without a model."""
+
+import math
+import re
+import sqlite3
+import threading
+from collections import defaultdict
+from collections.abc import Mapping
+from functools import cache
+
+from agent_app.tools.manual.pages import passages_of, read_page, route
+from agent_app.tools.query.tokens import lexicons, tokenize
+from fleet.models import Frozen
+from fleet.settings import CHECKOUT
+
+_LONGEST_QUESTION = 2000
+# The share of a question, weighted by the rarity of its words, that a passage must contain.
+_LEAST_COVERAGE = 0.55
+_HEADING_BONUS = 0.5
+# A pasted error has names and addresses that no page contains, so a quoted run of words counts too.
+_QUOTE_WORDS = 4
+_ERROR_CODE = re.compile(r"\b[a-z]{3,}-[a-z][0-9][0-9a-f]\b")
+_OPENING_BONUS = 1.2
+# These pages mention everything, and explain how to do little.
+_BACKGROUND = dict.fromkeys(("benchmarks", "architecture", "glossary", "readme", "questions"), 0.6)
+_PAGE_WEIGHTS = _BACKGROUND | {"settings": 0.8, "agent-developing": 0.8, "cli": 0.85}
+
+
+class Passage(Frozen):
+    """A piece of a page, in Markdown. `link` is a URL fragment of Mission Control."""
+
+    page: str
+    title: str
+    anchor: str
+    text: str
+    link: str
+
+
+class Manual:
+    """The pages by name, and their index. Safe to use from several threads."""
+
+    def __init__(self, texts: Mapping[str, str]) -> None:
+        self.pages = {name: read_page(name, text, texts) for name, text in texts.items()}
+        self._passages: list[Passage] = []
+        self._weights: list[float] = []
+        self._lock = threading.Lock()
+        self._index = sqlite3.connect(":memory:", check_same_thread=False)
+        self._index.execute(
+            "CREATE VIRTUAL TABLE passages USING fts5(page, heading, text, tokenize=porter)"
+        )
+        for page in self.pages.values():
+            for section in page.sections:
+                title = " › ".join(dict.fromkeys((page.title, section.title)))
+                link = route(page.name, section.anchor)
+                for at, (text, shown) in enumerate(passages_of(section)):
+                    row = (f"{page.name} {page.title}", section.title, text)
+                    self._index.execute("INSERT INTO passages VALUES (?, ?, ?)", row)
+                    self._passages.append(
+                        Passage(
+                            page=page.name,
+                            title=title,
+                            anchor=section.anchor,
+                            text=shown,
+                            link=link,
+                        )
+                    )
+                    self._weights.append(
+                        _PAGE_WEIGHTS.get(page.name, 1) * (1 if at else _OPENING_BONUS)
+                    )
+
+    def search(self, question: str, limit: int = 3) -> list[Passage]:
+        """The best passage of each matching section, best first; [] if nothing matches well."""
+        question = question[:_LONGEST_QUESTION]
+        scores, covered, whole = defaultdict[int, float](float), defaultdict[int, float](float), 0.0
+        for synonyms in _concepts(question):
+            hits: dict[int, float] = {}
+            for word in synonyms:
+                for at, score in self._find(word).items():
+                    hits[at] = max(score, hits.get(at, 0))
+            # BM25 saturates, so a column weight alone cannot favour the section about a word.
+            for at in {at for word in synonyms for at in self._find(word, "heading:")}:
+                hits[at] *= 1 + _HEADING_BONUS
+            rarity = math.log(1 + len(self._passages) / (len(hits) + 0.5))
+            whole += rarity
+            for at, score in hits.items():
+                scores[at] += score
+                covered[at] += rarity
+        for quote in _quotes(question):
+            covered.update(dict.fromkeys(self._find(quote), whole))
+        ranked = sorted(
+            (at for at in scores if covered[at] >= whole * _LEAST_COVERAGE),
+            key=lambda at: -scores[at] * covered[at] * self._weights[at],
+        )
+        best: dict[str, Passage] = {}
+        for at in ranked:
+            best.setdefault(self._passages[at].link, self._passages[at])
+        return [*best.values()][:limit]
+
+    def _find(self, phrase: str, column: str = "") -> dict[int, float]:
+        words = " ".join(re.findall(r"[^\W_]+", phrase))
+        query = "SELECT rowid - 1, -bm25(passages, 2, 6, 1) FROM passages WHERE passages MATCH ?"
+        with self._lock:
+            return dict(self._index.execute(query, (f'{column}"{words}"',)))
+
+
+@cache
+def manual() -> Manual:
+    """The manual that was shipped with this code. The first call reads and indexes it."""
+    paths = [*CHECKOUT.glob("README.md"), *sorted(CHECKOUT.glob("docs/*.md"))]
+    return Manual({path.stem.lower(): path.read_text("utf-8") for path in paths})
+
+
+def _concepts(question: str) -> list[frozenset[str]]:
+    """The question's content words, each with its synonyms or translations."""
+    readings = [tokenize(question, lexicon, ()) for lexicon in lexicons("manual")]
+    tokens = min(readings, key=lambda reading: sum(token.tag == "word" for token in reading))
+    found = defaultdict[int, set[str]](set)
+    for token in tokens:
+        if token.tag not in {"-", "ip"} and token.text[0].isalnum():
+            found[token.at].add(token.value or token.tag)
+    return [*dict.fromkeys(map(frozenset, found.values()))]
+
+
+def _quotes(question: str) -> list[str]:
+    """Error codes, and runs of words with at most one filler among them."""
+    words, english = re.findall(r"\w+", question.lower()), lexicons("manual")[0]
+    runs = [words[at : at + _QUOTE_WORDS] for at in range(len(words) - _QUOTE_WORDS + 1)]
+    telling = [run for run in runs if sum(english.get((word,)) == "-" for word in run) <= 1]
+    return [*_ERROR_CODE.findall(question.lower()), *map(" ".join, telling)]

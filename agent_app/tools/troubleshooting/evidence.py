@@ -1,0 +1,86 @@
+"""Runs `probe.py` on a machine over SSH, and validates its output."""
+
+import asyncio
+from pathlib import Path
+from typing import Annotated
+
+from pydantic import Field, ValidationError
+
+from agent_app.errors import ToolFailed
+from clients.ssh.client import error_output, run_bounded
+from fleet.host.ssh_logins import login
+from fleet.models import Frozen, Machine
+from fleet.settings import Settings
+
+SECONDS = 100
+_OUTPUT_LIMIT = 2**20
+_Amount = Annotated[float, Field(allow_inf_nan=False)]
+
+
+class FullFilesystem(Frozen):
+    """Sizes are in bytes, `inodes` in percent. `caches` are the sizes of apt's and the journal."""
+
+    mount: str
+    percent: _Amount
+    inodes: _Amount = 0
+    free: _Amount
+    largest: tuple[tuple[str, _Amount], ...] = ()
+    caches: dict[str, _Amount] = Field(default_factory=dict)
+
+
+class Process(Frozen):
+    """`cpu` is in percent of one core, `memory` in bytes."""
+
+    pid: int
+    name: str
+    unit: str | None = None
+    cpu: _Amount
+    never_sleeps: bool = False
+    memory: _Amount = 0
+
+
+class Unit(Frozen):
+    """A systemd unit; `asked` marks the one in the question."""
+
+    name: str
+    asked: bool = False
+    state: str
+    result: str
+    journal: tuple[str, ...] = ()
+
+
+class Apt(Frozen):
+    """`files` hold only broken sources; `working` counts the other source files."""
+
+    errors: tuple[str, ...]
+    files: tuple[str, ...]
+    working: int
+
+
+class Evidence(Frozen):
+    """`unchecked` has the error of each check that failed. `sudo` precedes root's commands."""
+
+    filesystems: tuple[FullFilesystem, ...] = ()
+    processes: tuple[Process, ...] = ()
+    memory_percent: _Amount = 0
+    io_wait: _Amount = 0
+    units: tuple[Unit, ...] = ()
+    oom_kills: tuple[str, ...] = ()
+    apt: Apt | None = None
+    unchecked: dict[str, str] = Field(default_factory=dict)
+    sudo: tuple[str, ...] = ()
+
+
+async def gather(settings: Settings, machine: Machine, *, with_apt: bool, service: str) -> Evidence:
+    """Probe a machine. Raises the SSH client's errors, or ToolFailed."""
+    script = await asyncio.to_thread(Path(__file__).with_name("probe.py").read_text, "utf-8")
+    user = (await asyncio.to_thread(login, settings, machine)).user
+    sudo = () if user == "root" else ("sudo", "-n")
+    options = [str(settings.disk_full_percent), "apt" if with_apt else "", service]
+    command = [*sudo, "python3", "-I", "-c", script, *options]
+    ended = await run_bounded(settings, machine, command, seconds=SECONDS, limit=_OUTPUT_LIMIT)
+    try:
+        return Evidence.model_validate_json(ended.stdout).model_copy(update={"sudo": sudo})
+    except ValidationError:
+        cause = error_output(ended.stderr) or "its output is not valid"
+        raise ToolFailed(f"The check on {machine.name} failed: {cause}") from None

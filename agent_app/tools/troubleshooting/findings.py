@@ -1,0 +1,102 @@
+"""Possible causes, their order for each symptom, and the answer made from them. Pure."""
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, field
+from typing import Any
+
+from agent_app.models import ToolResult
+from agent_app.plain_text import one_line
+from fleet.messages import Text, translate
+
+# The kinds of finding that can explain a symptom, the likeliest first.
+_ALWAYS = ("asked", "unreachable", "job-memory", "job")
+_EXPLAINS = {
+    "slow": (*_ALWAYS, "memory", "cpu", "smart", "io", "heat", "disk", "oom"),
+    "down": _ALWAYS,
+    "service": (*_ALWAYS, "disk", "memory"),
+    "disk": (*_ALWAYS, "disk", "smart"),
+    "updates": (*_ALWAYS, "apt", "disk", "run"),
+    "failing": (
+        *_ALWAYS,
+        "disk",
+        "smart",
+        "apt",
+        "unit",
+        "run",
+        "oom",
+        "memory",
+        "cpu",
+        "heat",
+        "io",
+    ),
+}
+_OTHERS_SHOWN = 4
+
+
+@dataclass(frozen=True)
+class Finding:
+    """`evidence` is quoted from the source. `fix` is the tool call that `remedy` suggests."""
+
+    kind: str
+    cause: Text
+    evidence: Sequence[str]
+    remedy: Text
+    fix: dict[str, Any] | None = None
+
+
+@dataclass
+class Report:
+    """`checked` says what was examined, `gaps` what could not be; `changes` are recent events."""
+
+    findings: list[Finding] = field(default_factory=list)
+    checked: list[Text] = field(default_factory=list)
+    gaps: list[Text] = field(default_factory=list)
+    changes: list[str] = field(default_factory=list)
+
+
+def call(tool: str, **arguments: object) -> dict[str, Any]:
+    return {"tool": tool, "arguments": arguments}
+
+
+def explain(
+    reports: Sequence[Report], symptom: str, language: str, redact: Callable[[str], str]
+) -> ToolResult:
+    """Name the likeliest cause. A finding that cannot explain the symptom is only mentioned."""
+
+    def line(text: Text | str) -> str:
+        # Redact before cutting, or half of a secret would remain.
+        return one_line(redact(text if isinstance(text, str) else text.to(language)), 500)
+
+    def section(heading: Text, items: Sequence[Text | str]) -> str:
+        return "\n".join([line(heading), *(f"- {line(each)}" for each in items)]) if items else ""
+
+    order = _EXPLAINS[symptom]
+    findings = sorted(
+        (finding for report in reports for finding in report.findings),
+        key=lambda each: order.index(each.kind) if each.kind in order else len(order),
+    )
+    best = findings[0] if findings and findings[0].kind in order else None
+    others = [each for each in findings if each is not best]
+    if best:
+        quoted = "\n".join(line(each).replace("```", "'''") for each in best.evidence)
+        parts = [line(Text("why-likeliest", cause=best.cause)), quoted and f"```\n{quoted}\n```"]
+    else:
+        checked = [line(each) for report in reports for each in report.checked]
+        parts = [" ".join([translate("why-no-evidence", language), *checked])]
+    parts += [
+        section(Text("why-others"), [each.cause for each in others[:_OTHERS_SHOWN]]),
+        section(Text("why-changes"), [each for r in reports for each in r.changes][:_OTHERS_SHOWN]),
+        *(line(gap) for report in reports for gap in report.gaps),
+        line(best.remedy) if best else "",
+    ]
+    listed = [
+        {"kind": f.kind, "cause": line(f.cause), "evidence": [*map(line, f.evidence)], "fix": f.fix}
+        for f in findings
+    ]
+    return ToolResult(
+        ok=True,
+        text="\n\n".join(filter(None, parts)),
+        details="\n\n".join(section(f.cause, [*f.evidence, f.remedy]) for f in others) or None,
+        data={"cause": best and best.kind, "fix": best and best.fix, "findings": listed},
+        untrusted=True,
+    )

@@ -1,0 +1,212 @@
+"""Runs on a machine as root, and prints evidence as JSON. It uses only the standard library.
+
+Arguments: the percentage from which a filesystem is full, "apt" or "", and a service or "".
+It changes nothing and reads no command lines, which may hold secrets.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+import subprocess
+import sys
+import tempfile
+import time
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
+from pathlib import Path
+from typing import Any
+
+# Network filesystems are left out: statvfs hangs if their server is down.
+_LOCAL = {"ext2", "ext3", "ext4", "xfs", "btrfs", "zfs", "f2fs", "vfat", "exfat", "tmpfs"}
+_CACHES = {"apt": "/var/cache/apt/archives", "journal": "/var/log/journal"}
+_SAMPLES = 10
+# Fetch only the release files, into a temporary folder, and run no hooks.
+_APT_CONFIG = """
+#clear Acquire::IndexTargets;
+#clear APT::Update;
+Dir::State::lists "{0}"; Dir::Cache "{0}";
+Acquire::Retries "0"; Acquire::http::Timeout "10"; Acquire::https::Timeout "10";
+"""
+
+
+def output(*command: str, seconds: float = 30, errors: bool = False) -> str:
+    """A command's stdout, or its stderr."""
+    done = subprocess.run(
+        command,
+        capture_output=True,
+        timeout=seconds,
+        check=False,
+        env={**os.environ, "LC_ALL": "C"},
+    )
+    return (done.stderr if errors else done.stdout).decode(errors="replace")
+
+
+def read(path: str | Path) -> str:
+    return Path(path).read_text(errors="replace")
+
+
+def full_filesystems(limit: float) -> list[dict[str, Any]]:
+    found: dict[int, dict[str, Any]] = {}
+    for line in read("/proc/mounts").splitlines():
+        _, escaped, kind, options = line.split()[:4]
+        mount = re.sub(r"\\([0-7]{3})", lambda code: chr(int(code[1], 8)), escaped)
+        if (kind not in _LOCAL and mount != "/") or "ro" in options.split(","):
+            continue
+        with suppress(OSError, ZeroDivisionError):
+            stats, device = os.statvfs(mount), os.stat(mount).st_dev
+            used = stats.f_blocks - stats.f_bfree
+            percent = 100 * used / (used + stats.f_bavail)
+            inodes = 100 - 100 * stats.f_ffree / stats.f_files if stats.f_files else 0
+            if max(percent, inodes) >= limit and device not in found:
+                free = stats.f_bavail * stats.f_frsize
+                found[device] = {"mount": mount, "percent": percent, "inodes": inodes, "free": free}
+    for device, each in list(found.items())[:3]:
+        each["largest"] = largest_on(each["mount"])
+        each["caches"] = {
+            name: sum(size for _, size in usage("-s", path))
+            for name, path in _CACHES.items()
+            if os.path.isdir(path) and os.stat(path).st_dev == device
+        }
+    return list(found.values())
+
+
+def usage(*arguments: str) -> list[tuple[str, int]]:
+    """Paths and their sizes, as far as `du` gets in ten seconds."""
+    text = output("timeout", "10", "du", "-x0B1", *arguments)
+    return [(path, int(size)) for size, path in re.findall(r"(\d+)\t([^\0]*)\0", text)]
+
+
+def largest_on(mount: str) -> list[tuple[str, int]]:
+    """The largest files or folders, without the folders that contain them."""
+    stats = os.statvfs(mount)
+    sizes = usage("-a", f"--threshold={stats.f_blocks * stats.f_frsize // 20}", mount)
+    parents = {os.path.dirname(path) for path, _ in sizes} | {mount}
+    return sorted((each for each in sizes if each[0] not in parents), key=lambda e: -e[1])[:3]
+
+
+def process_stats() -> dict[str, list[str]]:
+    """The fields of /proc/PID/stat, from the state on."""
+    found = {}
+    for pid in filter(str.isdigit, os.listdir("/proc")):
+        with suppress(OSError):
+            found[pid] = read(f"/proc/{pid}/stat").rpartition(")")[2].split()
+    del found[str(os.getpid())]
+    return found
+
+
+def processes() -> list[dict[str, Any]]:
+    """The busiest and the largest processes, over about a second."""
+    began, samples = time.monotonic(), [process_stats()]
+    for _ in range(_SAMPLES):
+        time.sleep(1 / _SAMPLES)
+        samples.append(process_stats())
+    ticks = (time.monotonic() - began) * os.sysconf("SC_CLK_TCK")
+    found = []
+    for pid, last in samples[-1].items():
+        with suppress(OSError, KeyError, IndexError):
+            used = sum(int(last[at]) - int(samples[0][pid][at]) for at in (11, 12))
+            unit = re.search(
+                r"(?m)/system\.slice/(?:.*/)?([^/\n]+\.service)$", read(f"/proc/{pid}/cgroup")
+            )
+            found.append(
+                {
+                    "pid": int(pid),
+                    "name": read(f"/proc/{pid}/comm").strip(),
+                    "unit": unit[1] if unit else None,
+                    "cpu": 100 * used / ticks,
+                    "never_sleeps": all(sample[pid][0] == "R" for sample in samples),
+                    "memory": int(last[21]) * os.sysconf("SC_PAGE_SIZE"),
+                }
+            )
+    return (
+        sorted(found, key=lambda p: -p["cpu"])[:3] + sorted(found, key=lambda p: -p["memory"])[:1]
+    )
+
+
+def memory_percent() -> float:
+    fields = dict(re.findall(r"(\w+): +(\d+)", read("/proc/meminfo")))
+    return 100 - 100 * int(fields["MemAvailable"]) / int(fields["MemTotal"])
+
+
+def io_wait() -> float:
+    """The share of half a second that the CPUs spent waiting for disks."""
+    before = read("/proc/stat").split()[1:9]
+    time.sleep(0.5)
+    spent = [int(now) - int(before[at]) for at, now in enumerate(read("/proc/stat").split()[1:9])]
+    return 100 * spent[4] / max(1, sum(spent))
+
+
+def units(service: str) -> list[dict[str, Any]]:
+    """The given service, and the units that have failed or keep restarting."""
+    listing = output(
+        "systemctl", "list-units", "--state=failed,auto-restart", "--plain", "--no-legend"
+    )
+    found = {}
+    for name in filter(None, [service, *re.findall(r"(?m)^\S+", listing)[:8]]):
+        shown = output("systemctl", "show", "-pId,LoadState,ActiveState,Result", "--", name)
+        fields = dict(re.findall(r"(\w+)=(.*)", shown))
+        journal = output("journalctl", "-qb", "-n8", "-ocat", f"--unit={fields['Id']}")
+        unit = {
+            "name": fields["Id"],
+            "asked": name == service,
+            "state": "missing" if fields["LoadState"] == "not-found" else fields["ActiveState"],
+            "result": fields.get("Result", "success"),
+            "journal": [line[:2000] for line in journal.splitlines()[-8:]],
+        }
+        found.setdefault(fields["Id"], unit)
+    return list(found.values())
+
+
+def oom_kills() -> list[str]:
+    found = output("journalctl", "-qk", "--since=-24h", "-perr", "-n500", "-oshort-iso")
+    return [line for line in found.splitlines() if "Killed process" in line][-3:]
+
+
+def apt() -> dict[str, Any]:
+    """The errors of `apt-get update`, and the source files in which every source fails."""
+    with tempfile.TemporaryDirectory(dir="/run") as folder:
+        os.chmod(folder, 0o755)  # noqa: S103 - apt downloads as its own user
+        config = Path(folder, "config")
+        config.write_text(_APT_CONFIG.format(folder))
+        text = output(
+            "apt-get", "-c", str(config), "update", "--error-on=any", errors=True, seconds=45
+        )
+    errors = [line for line in text.splitlines() if line.startswith("E: ")]
+    said, broken, working = "\n".join(errors), [], 0
+    for path in [
+        *Path("/etc/apt").glob("sources.list"),
+        *Path("/etc/apt/sources.list.d").glob("*"),
+    ]:
+        if path.suffix in {".list", ".sources"}:
+            urls = re.findall(
+                r"(?:https?|file):/\S+", re.sub(r"#.*|(?<=//)[^/\s]*@", "", read(path))
+            )
+            if str(path) in said.split() or (urls and all(url.rstrip("/") in said for url in urls)):
+                broken.append(str(path))
+            elif urls:
+                working += 1
+    return {"errors": errors[:4], "files": broken, "working": working}
+
+
+def main(full_percent: str, with_apt: str, service: str) -> None:
+    with ThreadPoolExecutor() as pool:
+        checks: dict[str, Any] = {
+            "processes": pool.submit(processes),
+            "io_wait": pool.submit(io_wait),
+        }
+        checks["processes"].exception()  # finish sampling before the other checks add load
+        checks["filesystems"] = pool.submit(full_filesystems, float(full_percent))
+        checks["memory_percent"] = pool.submit(memory_percent)
+        checks["units"] = pool.submit(units, service)
+        checks["oom_kills"] = pool.submit(oom_kills)
+        if with_apt:
+            checks["apt"] = pool.submit(apt)
+    failed = {name: repr(each.exception()) for name, each in checks.items() if each.exception()}
+    found = {name: each.result() for name, each in checks.items() if name not in failed}
+    json.dump({**found, "unchecked": failed}, sys.stdout)
+
+
+if __name__ == "__main__":
+    main(*sys.argv[1:])

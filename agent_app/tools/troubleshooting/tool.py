@@ -1,0 +1,214 @@
+"""Finds out what a question is about, and collects a report on each machine and job."""
+
+import asyncio
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+from agent_app.errors import ToolFailed, ToolRefused
+from agent_app.models import Caller, ToolResult
+from agent_app.tools.model import Arguments, Tool, takes
+from agent_app.tools.query.history import event_line, matches
+from agent_app.tools.query.wording import listed, moment
+from agent_app.tools.troubleshooting import evidence, machine_rules
+from agent_app.tools.troubleshooting.findings import Finding, Report, explain
+from agent_app.tools.troubleshooting.job_rules import job_findings
+from agent_app.tools.troubleshooting.question import SYMPTOMS
+from clients.cluster.connection import on_nomad
+from clients.cluster.nomad import Nomad
+from clients.cluster.nomad_jobs import Jobs
+from clients.cluster.nomad_logs import LogReader
+from clients.cluster.task_failures import task_failures
+from clients.errors import NotFound
+from clients.muster_api import MusterApi
+from clients.ssh.client import CommandInterrupted
+from fleet.cluster.deployments import JobState
+from fleet.errors import InvalidRequest, MusterError, SetupFailed, UnknownMachine
+from fleet.messages import Text, localized, translate
+from fleet.models import Machine
+from fleet.names import near_names
+from fleet.operations.models import SERVICE
+from fleet.selection import select
+from fleet.settings import Settings
+
+_MOST_TARGETS = 8
+_RECENT = timedelta(hours=24)
+PARAMETERS = takes(
+    {
+        "target": {
+            "type": "string",
+            "minLength": 1,
+            "maxLength": 1000,
+            "description": "Machines, a group or a Nomad job. Default: whatever looks worst",
+        },
+        "symptom": {"type": "string", "enum": [*SYMPTOMS]},
+        "service": {"type": "string", "pattern": SERVICE, "description": "A systemd unit there"},
+    }
+)
+
+
+def troubleshooting_tool(api: MusterApi, settings: Settings, redact: Callable[[str], str]) -> Tool:
+    async def run(arguments: Arguments, caller: Caller) -> ToolResult:
+        symptom, service = arguments.get("symptom", "failing"), arguments.get("service", "")
+        known, target = await api.machines(), arguments.get("target", "").strip().lower()
+        case = _Investigation(api, settings, redact, known, symptom, service, caller.language)
+        reports = await (case.of_target(target) if target else case.of_everything())
+        return explain(
+            reports,
+            "service" if service and symptom != "slow" else symptom,
+            caller.language,
+            redact,
+        )
+
+    return Tool(
+        name="troubleshoot",
+        description="Why a machine, service or job is slow, down or failing: the likeliest "
+        "cause, its evidence and a fix. Changes nothing.",
+        parameters=PARAMETERS,
+        run=run,
+        timeout=2 * evidence.SECONDS,
+    )
+
+
+@dataclass(frozen=True)
+class _Investigation:
+    api: MusterApi
+    settings: Settings
+    redact: Callable[[str], str]
+    known: Sequence[Machine]
+    symptom: str
+    service: str
+    language: str
+
+    async def of_everything(self) -> list[Report]:
+        reports = await self._machines(self.known)
+        try:
+            jobs = sorted(await self._jobs(), key=lambda job: (not job.waiting, job.running))
+            for job in jobs[:_MOST_TARGETS]:
+                found = (await self._job(job.name))[0]
+                # A batch job that has simply ended is nobody's complaint.
+                reports.append(Report([each for each in found.findings if each.evidence]))
+            reports += self._skipped([job.name for job in jobs[_MOST_TARGETS:]])
+        except MusterError as error:
+            reports.append(Report(gaps=[Text("why-unchecked", what="Nomad", error=error.detail)]))
+        return reports or [Report(checked=[Text("machines-none")])]
+
+    async def of_target(self, target: str) -> list[Report]:
+        with suppress(UnknownMachine):
+            named = [machine for machine in self.known if machine.name == target]
+            return await self._machines(named or select(target, self.known))
+        jobs = {job.name.lower(): job.name for job in await self._jobs()}
+        # The target may come with stray words of the sentence.
+        words = [word for word in (target, *target.split()) if word in jobs]
+        reports, hosts = list[Report](), set[str]()
+        try:
+            for name in dict.fromkeys(
+                [jobs[word] for word in words] or [target]
+            ):  # or a stopped one
+                report, machines = await self._job(name)
+                reports.append(report)
+                hosts |= machines
+        except (NotFound, InvalidRequest):
+            near = near_names(target, [*(machine.name for machine in self.known), *jobs])
+            raise localized(
+                ToolRefused,
+                "why-unknown",
+                target=target[:80],
+                near=", ".join(near),
+                count=len(near),
+            ) from None
+        if self.symptom == "slow":
+            reports += await self._machines([each for each in self.known if each.name in hosts])
+        return reports
+
+    async def _jobs(self) -> list[JobState]:
+        with suppress(InvalidRequest):  # there is no cluster
+            return await on_nomad(self.settings, self.known, lambda nomad: Jobs(nomad).listing())
+        return []
+
+    async def _job(self, name: str) -> tuple[Report, set[str]]:
+        """The report on a job, and the machines that run it."""
+
+        def read(nomad: Nomad) -> tuple[Report, set[str]]:
+            found, failures = Jobs(nomad).report(name), task_failures(nomad, name)
+            logs = LogReader(name, self.redact, lines=4).read(nomad) if failures else []
+            own = [log for log in logs if (log.stream, log.task) == ("stderr", failures[0].task)]
+            stderr = own[-1].text.splitlines() if own else []
+            checked = Text("why-checked-job", job=name, count=found.state.running)
+            report = Report([*job_findings(found, failures, stderr)], [checked])
+            return report, {each.machine for each in found.state.allocations}
+
+        return await on_nomad(self.settings, self.known, read)
+
+    async def _machines(self, machines: Sequence[Machine]) -> list[Report]:
+        ranked = sorted(machines, key=_suspicion, reverse=True)
+        # Among several, one that is off on purpose or not installed explains nothing but "down".
+        if ranked[1:] and self.symptom != "down":
+            ranked = [
+                m
+                for m in ranked
+                if m.health.status != "off" and (m.can_be_managed or m.state == "failed")
+            ]
+        chosen = ranked[:_MOST_TARGETS]
+        reports = await asyncio.gather(*map(self._machine, chosen))
+        return [*reports, *self._skipped([each.name for each in machines if each not in chosen])]
+
+    def _skipped(self, names: Sequence[str]) -> list[Report]:
+        return (
+            [Report(gaps=[Text("why-skipped", names=listed(names, self.language))])]
+            if names
+            else []
+        )
+
+    async def _machine(self, machine: Machine) -> Report:
+        if not machine.can_be_managed:
+            return await self._not_joined(machine)
+        name, now, language = machine.name, datetime.now(self.settings.zone), self.language
+        events = [each for each in await self.api.timeline(machine.id) if now - each.at < _RECENT]
+        changes = [event_line(name, e, now, language) for e in events[::-1] if matches(e, "all")]
+        report = Report([*machine_rules.from_records(machine, events)], changes=changes[:3])
+        with_apt = self.symptom in {"failing", "updates"} and not self.service
+        try:
+            found = await evidence.gather(
+                self.settings, machine, with_apt=with_apt, service=self.service
+            )
+        except (ToolFailed, CommandInterrupted, SetupFailed) as error:
+            report.gaps.append(Text("why-unchecked", what=name, error=error.detail))
+        except MusterError as error:
+            at, unknown = (
+                machine.health.last_seen,
+                translate("query-word", language, word="unknown"),
+            )
+            seen = moment(at, now, language) if at else unknown
+            report.findings.append(machine_rules.from_failure(machine, error, seen))
+        else:
+            report.findings += machine_rules.ProbeRules(name, found).findings()
+            report.checked += [
+                Text("why-checked-unit", machine=name, unit=unit.name, state=unit.state)
+                for unit in found.units
+                if unit.asked
+            ]
+            report.checked.append(Text("why-checked", machine=name, apt=found.apt is not None))
+            for check, error in found.unchecked.items():
+                report.gaps.append(Text("why-unchecked", what=f"{name} ({check})", error=error))
+        return report
+
+    async def _not_joined(self, machine: Machine) -> Report:
+        findings = [
+            Finding(
+                "unreachable",
+                Text("why-quote", text=each.what),
+                [each.evidence],
+                Text("why-quote", text=each.remedy),
+            )
+            for each in (await self.api.diagnosis(machine.id)).findings
+            if each.severity != "says"
+        ]
+        return Report(findings, [Text("why-not-joined", machine=machine.name)])
+
+
+def _suspicion(machine: Machine) -> tuple[bool, bool, float]:
+    readings = machine.health.readings
+    has_problem = bool(machine.health.problems) or machine.state == "failed"
+    return has_problem, bool(readings.failed_units), (readings.load or 0) / (readings.cores or 1)

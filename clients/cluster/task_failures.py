@@ -1,0 +1,70 @@
+"""The failures of a Nomad job's tasks, from the events of its allocations. Blocking."""
+
+from collections.abc import Iterator, Mapping
+from datetime import UTC, datetime, timedelta
+from typing import Any, Literal
+
+from clients.cluster.nomad import Nomad
+from clients.cluster.nomad_responses import troubles_of
+from fleet.models import Frozen
+
+_RECENT = timedelta(hours=24)
+_KILLED_EXIT_CODE = "137"
+# After these events, Nomad itself ends the task.
+_ON_PURPOSE = {"Killing", "Restart Signaled", "Signaling"}
+
+
+class TaskFailure(Frozen):
+    """`sigkill` usually means out of memory too: not every task driver reports `oom`."""
+
+    at: datetime
+    machine: str
+    task: str
+    kind: Literal["oom", "sigkill", "lost", "error"]
+    message: str
+    memory_mb: int = 0
+
+
+def task_failures(nomad: Nomad, job: str) -> list[TaskFailure]:
+    """Failures of the job's newest version, newest first; only recent ones if it runs."""
+    with nomad.errors():
+        listed = nomad.api.allocations.get_allocations(resources=True)
+    own = [each for each in listed if job in {each["JobID"], each["JobID"].split("/periodic-")[0]}]
+    version = max((each["JobVersion"] for each in own), default=0)
+    found = [f for each in own if each["JobVersion"] == version for f in failures_of(each)]
+    if any(each["ClientStatus"] == "running" for each in own):
+        found = [each for each in found if datetime.now(UTC) - each.at < _RECENT]
+    return sorted(found, key=lambda each: each.at, reverse=True)
+
+
+def failures_of(allocation: Mapping[str, Any]) -> Iterator[TaskFailure]:
+    """The failures in one entry of Nomad's list of allocations. Pure."""
+    machine = allocation["NodeName"]
+    if allocation["ClientStatus"] == "lost":
+        at, message = _time(allocation["ModifyTime"]), allocation["DesiredDescription"]
+        yield TaskFailure(
+            at=at, machine=machine, task=allocation["TaskGroup"], kind="lost", message=message
+        )
+    for task, state in (allocation.get("TaskStates") or {}).items():
+        events = state.get("Events") or []
+        for before, event in zip([{}, *events], events, strict=False):
+            details = event.get("Details") or {}
+            is_intended = before.get("Type") in _ON_PURPOSE or details.get("exit_code") == "0"
+            if event["Type"] == "Alloc Unhealthy" or (
+                event["Type"] == "Terminated" and is_intended
+            ):
+                continue
+            kind = "sigkill" if details.get("exit_code") == _KILLED_EXIT_CODE else "error"
+            for message, _ in troubles_of([event]):
+                yield TaskFailure(
+                    at=_time(event["Time"]),
+                    machine=machine,
+                    task=task,
+                    kind="oom" if details.get("oom_killed") == "true" else kind,
+                    message=message,
+                    memory_mb=allocation["AllocatedResources"]["Tasks"][task]["Memory"]["MemoryMB"],
+                )
+
+
+def _time(nanoseconds: int) -> datetime:
+    return datetime.fromtimestamp(nanoseconds / 1e9, UTC)

@@ -1,0 +1,2 @@
+manual-source = From the manual, “{ $title }”:
+manual-no-match = I found nothing about that in the manual.

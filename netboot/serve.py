@@ -1,14 +1,16 @@
 """`python -m netboot.serve`: the API's process.
 
-It also runs the outbox, the reconciler and the syslog receiver for installers.
+It also runs the outbox, the reconciler, health checks, notifications and the syslog receiver for
+installers.
 """
 
 import gc
 import logging
+import resource
 import signal
 import socket
 import sys
-from contextlib import ExitStack
+from contextlib import ExitStack, suppress
 from types import FrameType
 
 import uvicorn
@@ -24,6 +26,8 @@ from netboot.boot import syslog
 from netboot.dispatch.outbox import Outbox
 from netboot.dispatch.power import PowerManager
 from netboot.dispatch.reconciler import Reconciler
+from netboot.monitor.collector import Collector
+from netboot.monitor.notifier import Notifier
 
 logger = logging.getLogger(__name__)
 
@@ -55,6 +59,9 @@ def open_sockets(settings: Settings) -> list[socket.socket]:
 def run(settings: Settings) -> None:
     """Serve until SIGINT or SIGTERM. Raises SetupFailed if the start fails."""
     sys.setswitchinterval(_SWITCH_SECONDS)
+    with suppress(OSError, ValueError):  # each machine's health check holds a descriptor
+        _, most = resource.getrlimit(resource.RLIMIT_NOFILE)
+        resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
     with ExitStack() as opened:
         sockets = open_sockets(settings)
         for each in sockets:
@@ -75,7 +82,8 @@ def run(settings: Settings) -> None:
         # before the callbacks above have closed everything.
         for signum in (signal.SIGINT, signal.SIGTERM):
             signal.signal(signum, _noted)
-        for thread in (outbox, reconciler, power, installer_log):
+        monitor = (Collector(settings, registry), Notifier(settings, registry))
+        for thread in (*monitor, outbox, reconciler, power, installer_log):
             thread.start()
             opened.callback(thread.stop)
         _tune_garbage_collection()

@@ -5,10 +5,13 @@ login for each check would cost an old PC more than the check, and fill its jour
 """
 
 import asyncio
+import os
 import shlex
+import signal
 import socket
 import subprocess
 import time
+from contextlib import suppress
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -72,12 +75,9 @@ class Probe:
         if self._streams:
             self._streams[1].close()
         if self._process:
-            self._process.terminate()  # unlike SIGKILL, this lets ssh end its ProxyCommand
-            try:
-                self._process.wait(1)
-            except subprocess.TimeoutExpired:
-                self._process.kill()
-                self._process.wait()
+            with suppress(ProcessLookupError):  # the group includes ssh's ProxyCommand
+                os.killpg(self._process.pid, signal.SIGKILL)
+            self._process.wait()
         self._process, self._streams, self._checks = None, None, 0
 
     async def _connect(self) -> tuple[asyncio.StreamReader, asyncio.StreamWriter]:
@@ -86,7 +86,9 @@ class Probe:
         ours, theirs = socket.socketpair()
         with ours, theirs:
             end = theirs.fileno()
-            self._process = subprocess.Popen(command, stdin=end, stdout=end, stderr=end)
+            self._process = subprocess.Popen(
+                command, stdin=end, stdout=end, stderr=end, start_new_session=True
+            )
             return await asyncio.open_connection(sock=ours.dup(), limit=_MAX_ANSWER)
 
     async def _ask(

@@ -52,6 +52,13 @@ SYSTEM = (
     "usbutils",
     "zstd",
 )
+# Frozen, but left to the role `common`: installed without it, the exporter would open a port.
+HEALTH = (
+    "ethtool",
+    "prometheus-node-exporter",
+    "prometheus-node-exporter-collectors",
+    "smartmontools",
+)
 KERNELS = ("linux-image-amd64", "linux-image-cloud-amd64")
 # Packages of one group conflict with those of the other.
 LOADERS = (
@@ -124,7 +131,7 @@ def resolve(apt: PrivateApt, index: PackageIndex, extra: Iterable[str]) -> list[
 
     Raises AptFailed, naming the packages, if `extra` cannot be installed.
     """
-    common = [*index.base, *BASE, *SYSTEM, *extra]
+    common = [*index.base, *BASE, *SYSTEM, *HEALTH, *extra]
     wanted: dict[str, str] = {}
     for loader in LOADERS:
         wanted |= apt.closure([*common, *KERNELS, *loader])

@@ -189,7 +189,7 @@ class Fleet:
     def have_healed(self, name: str) -> None:
         """See to it that TODO.md holds an entry of this machine that a retry has healed."""
         entries = todo.read(self.stand.settings.todo_file)
-        if any(entry.machine == name and not entry.open for entry in entries):
+        if any(e.machine == name and not e.open and not e.is_finding for e in entries):
             return
         run_id = self.stand.job(self.begin_work()[name]).flow_run_id
         self.stand.kill(_flow(self.stand, run_id or ""))

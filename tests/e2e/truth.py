@@ -75,7 +75,9 @@ def observe(stand: Stand) -> Snapshot:
         machines=tuple(stand.machines()),
         jobs=tuple(stand.jobs()),
         runs=tuple(Run(run, stand.history(run)) for run in runs),
-        entries=tuple(todo.read(stand.settings.todo_file)),
+        entries=tuple(
+            e for e in todo.read(stand.settings.todo_file) if e.flow_run_id != todo.NO_RUN
+        ),
         alive=_alive_runs(stand, ("handle-call-home", "run-playbook")),
         recorders=_alive_runs(stand, tuple(NOT_RECORDED)),
         leftovers=_leftovers(stand, {run.id for run in runs if run.state_type in FINAL_STATES}),

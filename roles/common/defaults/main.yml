@@ -27,9 +27,15 @@ common_time_servers: []
 
 # Install Debian's security updates without being asked.
 common_upgrades_enabled: true
-# Reboot at common_upgrades_reboot_time when an update asks for it.
+# Let Muster reboot the machine when an update asks for it: one machine after the other, from
+# common_upgrades_reboot_time on, in the site's time zone.
 common_upgrades_reboot: false
 common_upgrades_reboot_time: "04:00"
+
+# Serve health readings to Muster, with Debian's node exporter on a Unix socket.
+common_health_enabled: true
+# Arm Wake-on-LAN on all network cards at every boot.
+common_wake_on_lan: true
 
 # Public keys of the operators, one OpenSSH line each, for the admin user and for root.
 common_authorized_keys: []

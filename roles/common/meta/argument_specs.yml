@@ -50,13 +50,21 @@ argument_specs:
         type: bool
         default: true
       common_upgrades_reboot:
-        description: Whether the machine reboots when an update asks for it.
+        description: Whether Muster reboots the machine when an update asks for it.
         type: bool
         default: false
       common_upgrades_reboot_time:
-        description: Local time of such a reboot.
+        description: Time of such a reboot, in the site's time zone.
         type: str
         default: "04:00"
+      common_health_enabled:
+        description: Whether the machine serves health readings to Muster.
+        type: bool
+        default: true
+      common_wake_on_lan:
+        description: Whether Wake-on-LAN is armed at every boot.
+        type: bool
+        default: true
       common_authorized_keys:
         description: Public keys of the operators, one OpenSSH line each.
         type: list

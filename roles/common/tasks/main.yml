@@ -40,6 +40,14 @@
   ansible.builtin.import_tasks: journald.yml
   tags: [journald]
 
+# They depend on what install.yml found, and health.yml may run it again for other packages.
+- name: Run the handlers so far
+  ansible.builtin.meta: flush_handlers
+
+- name: Provide health readings and Wake-on-LAN
+  ansible.builtin.import_tasks: health.yml
+  tags: [health]
+
 - name: Record the facts
   ansible.builtin.import_tasks: facts.yml
   tags: [facts]

@@ -18,10 +18,42 @@ __common_zram_wanted: >-
   {{ not __common_is_container and ansible_facts.memtotal_mb < common_zram_below_mb }}
 
 __common_packages_wanted: >-
-  {{ (common_packages + common_extra_packages + ['dbus', 'sudo']) | unique
+  {{ (common_packages + common_extra_packages + muster_packages | default([]) + ['dbus', 'sudo']) | unique
      + (['systemd-timesyncd'] if common_time_enabled else [])
      + (['unattended-upgrades'] if common_upgrades_enabled else [])
      + (['systemd-zram-generator'] if __common_zram_wanted else []) }}
+
+__common_smart_wanted: "{{ common_health_enabled | bool and not __common_is_container }}"
+__common_wake_wanted: "{{ common_wake_on_lan | bool and not __common_is_container }}"
+
+# A machine that cannot get these packages is still configured.
+__common_optional_packages: >-
+  {{ (['curl', 'prometheus-node-exporter', 'prometheus-node-exporter-collectors']
+      if common_health_enabled | bool else [])
+     + (['smartmontools'] if __common_smart_wanted else [])
+     + (['ethtool'] if __common_wake_wanted else []) }}
+
+__common_optional_missing: >-
+  {{ __common_optional_packages
+     | difference(common_health_found.stdout | regex_findall('^.i (\S+)$', multiline=True)) }}
+
+__common_health_files:
+  - path: /etc/systemd/system/muster-health.socket
+    wanted: "{{ common_health_enabled | bool }}"
+  - path: /etc/systemd/system/muster-health.service
+    wanted: "{{ common_health_enabled | bool }}"
+  - path: /etc/apt/apt.conf.d/60muster-health
+    wanted: "{{ common_health_enabled | bool }}"
+  - path: /etc/systemd/system/prometheus-node-exporter-smartmon.timer.d/muster-nvme.conf
+    wanted: "{{ __common_smart_wanted }}"
+  - path: /etc/systemd/system/muster-wake-on-lan.service
+    wanted: "{{ __common_wake_wanted }}"
+
+__common_health_units:
+  - name: muster-health.socket
+    wanted: "{{ common_health_enabled | bool }}"
+  - name: muster-wake-on-lan.service
+    wanted: "{{ __common_wake_wanted }}"
 
 __common_packages_missing: >-
   {{ common_install

@@ -61,6 +61,24 @@ def test_a_control_node_is_one_of_its_own_machines(node: Node) -> None:
     assert (0, 0) == (again.code, again.changed), again.output
 
 
+def test_a_control_node_checks_health(node: Node) -> None:
+    """Its hardened API unit reads the exporter over SSH, and writes PostgreSQL and TODO.md."""
+
+    def health() -> dict:
+        return node.machines()[0]["health"]
+
+    wait_for("readings", lambda: health()["readings"]["load"] is not None)
+    assert "online" == health()["status"]
+    address = node.machines()[0]["address"]
+    node.inside("muster", "machine", "address", NAME, "10.214.3.250")  # unused in the laboratory
+    try:
+        wait_for("the entry", lambda: "offline" in node.inside("muster", "todo"))
+        assert 3 == node.attempt("muster", "status").returncode
+    finally:
+        node.inside("muster", "machine", "address", NAME, address)
+    wait_for("the tick", lambda: "offline" not in node.inside("muster", "todo"))
+
+
 def test_its_agent_moves_into_the_cluster_and_back(node: Node) -> None:
     """The job serves while systemd's agent waits; when it ends, the other takes over."""
     formed = node.inside("muster", "cluster", "create", "--yes", timeout=600)

@@ -5,7 +5,7 @@ import re
 import yaml
 
 from fleet.settings import CHECKOUT
-from tasks.assets.apt_index import SYSTEM
+from tasks.assets.apt_index import HEALTH, SYSTEM
 
 ROLE = CHECKOUT / "roles" / "common"
 
@@ -17,3 +17,8 @@ def test_the_frozen_mirror_has_what_every_machine_gets() -> None:
     features = re.findall(r"\['([a-z0-9.+-]+)'\]", wanted)
     assert 3 == len(features)
     assert set() == {*always, *features} - {*SYSTEM, "ca-certificates"}
+
+
+def test_the_frozen_mirror_has_the_packages_for_health() -> None:
+    optional = yaml.safe_load((ROLE / "vars/main.yml").read_text())["__common_optional_packages"]
+    assert set(HEALTH) == set(re.findall(r"'([a-z0-9.+-]+)'", optional)) - set(SYSTEM)

@@ -1,0 +1,234 @@
+"""Health history and notifications, with a real registry, API and webhook on a simulated clock."""
+
+import asyncio
+import json
+from collections.abc import Iterator
+from datetime import UTC, datetime, timedelta
+
+import pytest
+from sqlalchemy import func, select
+
+from clients.muster_api import MusterApi
+from fleet import todo
+from fleet.errors import InvalidRequest
+from fleet.health.models import Readings, SmartDisk
+from fleet.health.rules import Check
+from fleet.registry import alerts, events, health, health_history, machines
+from fleet.registry.database import Registry
+from fleet.registry.tables import HEALTH_SAMPLES
+from fleet.settings import Settings
+from netboot.monitor.notifier import Notifier
+from tasks import inventory
+from tests.integration.conftest import OPERATOR_KEY
+from tests.support.command_line import run_muster
+from tests.support.enrolled import key
+from tests.support.health import URL_SECRET, Receiver, add_ready, receiving
+
+
+class SimulatedFleet:
+    """Machines whose checks are made up. Each `run` has a new notifier, as after a restart."""
+
+    def __init__(self, settings: Settings, registry: Registry) -> None:
+        self.settings, self.registry = settings, registry
+        self.machines = [add_ready(registry, "pc-1")]
+        self.now = datetime.now(UTC)
+
+    def run(self, seconds: int, *, down: int = 0, step: int = 30, **readings: object) -> None:
+        notifier = Notifier(self.settings, self.registry)
+        for _ in range(seconds // step):
+            self.now += timedelta(seconds=step)
+            checks = [Check(m.id, self.now, error="timed out") for m in self.machines[:down]]
+            checks += [Check(m.id, self.now, Readings(**readings)) for m in self.machines[down:]]
+            with self.registry.write() as session:
+                health.record_checks(session, checks, self.settings)
+            notifier.notify(self.now)
+
+    def open_entries(self) -> list[bool]:
+        return [entry.open for entry in todo.read(self.settings.todo_file)]
+
+
+@pytest.fixture
+def receiver() -> Iterator[Receiver]:
+    with receiving() as server:
+        yield server
+
+
+@pytest.fixture
+def fleet(settings: Settings, receiver: Receiver, make_registry) -> SimulatedFleet:
+    notifying = Settings(home=settings.home, notify_urls=receiver.url)
+    return SimulatedFleet(notifying, make_registry(settings.registry_url))
+
+
+def test_one_message_for_an_outage_and_one_for_the_recovery(settings, registry, receiver):
+    fleet = SimulatedFleet(Settings(home=settings.home, notify_urls=receiver.url), registry)
+    fleet.run(90, down=1)
+    assert ([], [True]) == (receiver.messages, fleet.open_entries())
+    fleet.run(120, down=1)
+    fleet.run(120, down=1)
+    fleet.run(60)
+    assert (["pc-1: offline"], [False]) == (receiver.messages, fleet.open_entries())
+    fleet.run(7200, step=600)
+    assert ["pc-1: offline", "Resolved: pc-1: offline"] == receiver.messages
+    with registry.read() as session:
+        assert [] == alerts.listing(session)
+        timeline = events.timeline(session, fleet.machines[0].id)
+    assert ["offline", "online"] == [event.kind for event in timeline]
+
+
+def test_twenty_machines_lost_together_give_one_message(fleet, receiver):
+    fleet.machines += [add_ready(fleet.registry, f"pc-{number}") for number in range(2, 21)]
+    fleet.run(30, down=7)
+    fleet.run(300, down=20)
+    assert [20] == [message.count("offline") for message in receiver.messages]
+    fleet.run(90, down=7)
+    fleet.run(600)
+    assert [0, 20] == [message.count("Resolved") for message in receiver.messages]
+
+
+@pytest.mark.parametrize("step", [20, 60])
+def test_twenty_flaps_give_one_message(fleet, receiver, step):
+    for _ in range(20):
+        fleet.run(3 * step, down=1, step=step)
+        fleet.run(2 * step, step=step)
+    assert (1, [False, True]) == (len(receiver.messages), fleet.open_entries())
+    fleet.run(4200, step=600)
+    assert ["Resolved: pc-1: offline (20 times)"] == receiver.messages[1:]
+    assert not any(fleet.open_entries())
+
+
+def test_a_short_outage_is_silent(fleet, receiver):
+    fleet.run(60, down=1)
+    fleet.run(600)
+    assert ([], [False]) == (receiver.messages, fleet.open_entries())
+
+
+def test_planned_downtime_is_silent_and_ends_with_the_wake(fleet, receiver):
+    with fleet.registry.write() as session:
+        health.plan_downtime(session, "pc-1", "asleep", by="op", now=fleet.now)
+    fleet.run(1200, down=1, step=60)
+    assert ([], []) == (receiver.messages, fleet.open_entries())
+    with fleet.registry.write() as session:
+        health.record_wake(session, "pc-1", succeeded=True, now=fleet.now)
+        woken = machines.get(session, "pc-1").health
+    assert ("online", None, True) == (woken.status, woken.downtime, woken.wake.succeeded)
+
+
+def test_a_failing_disk_is_reported_until_the_machine_is_retired(fleet, receiver):
+    fleet.run(120, smart=[SmartDisk(device="sda", health="failing")])
+    assert ["pc-1: disk sda is failing (SMART)"] == receiver.messages
+    with fleet.registry.write() as session:
+        assert machines.get(session, "pc-1").has_failing_disk
+        machines.retire(session, "pc-1", now=fleet.now)
+    fleet.run(120, down=1)
+    assert [False] == fleet.open_entries()
+
+
+def test_a_failed_flow_is_notified_once_over_its_retries(fleet, receiver):
+    path = fleet.settings.todo_file
+    for attempt in (1, 2):
+        todo.record(path, todo.Entry(fleet.now, "f", "pc-1", "apt", "locked", "r", attempt, "", ""))
+        fleet.run(120)
+    todo.tick(path, flow_run_id="r", flow="f", machine="pc-1", now=fleet.now)
+    fleet.run(360)
+    assert ["pc-1: apt: locked", "Resolved: pc-1: apt: locked"] == receiver.messages
+
+
+def test_a_refused_message_is_retried_and_its_url_never_logged(fleet, receiver, caplog):
+    caplog.set_level("INFO")
+    receiver.status = 500
+    fleet.run(180, down=1)
+    receiver.status = 200
+    fleet.run(180, down=1)
+    assert ["pc-1: offline"] == receiver.messages
+    assert "URL 1 (JSON) failed" in caplog.text
+    assert URL_SECRET not in caplog.text
+
+
+def test_the_client_reads_health_and_reports_approvals(fleet, receiver, serve_api, settings):
+    api = serve_api(fleet.registry, settings, notify_urls=receiver.url)
+    api.settings.operator_key_file.parent.mkdir(parents=True, exist_ok=True)
+    api.settings.operator_key_file.write_text(OPERATOR_KEY)
+    assert 401 == api.http.get("/api/v1/health").status_code
+    fleet.now -= timedelta(minutes=10)
+    fleet.run(600, load=2)
+
+    async def use(client: MusterApi) -> None:
+        (row,) = await client.fleet_health()
+        assert {None, 2} == set(row.sparklines.load)
+        assert 168 == len((await client.health_history("pc-1", 168)).samples)
+        assert ("JSON",) == (await client.notifications()).services
+        assert [True] == [each.delivered for each in await client.test_notifications()]
+        for name in ("quick", "slow", "slow"):
+            await client.approval_waiting(name, f"Reboot {name}", 900)
+        await client.approval_settled("quick")
+        await client.close()
+
+    asyncio.run(use(MusterApi(api.settings)))
+    fleet.run(600, step=300)
+    assert [True] == fleet.open_entries()
+    fleet.run(1200, step=300)
+    assert ["Approval waiting: Reboot slow"] == receiver.messages[1:]
+    assert [False] == fleet.open_entries()
+
+
+def test_history_has_means_gaps_and_energy(registry: Registry, settings: Settings):
+    machine = add_ready(registry, "pc-1", labels={"watts": "100"})
+    start = datetime(2026, 11, 24, 12, tzinfo=UTC)
+    checks = [
+        Check(
+            machine.id, start + timedelta(minutes=minute), Readings(load=[1, 2, None][minute % 3])
+        )
+        for minute in (*range(60), 150, 151)
+    ]
+    with registry.write() as session:
+        health.record_checks(session, checks, settings)
+        found = health_history.history(session, machine, hours=48, now=checks[-1].at, watts=40)
+    assert [1.5, None, 1.5] == [sample.load for sample in found.samples[-3:]]
+    assert {None} == {sample.battery_percent for sample in found.samples}
+    assert (1, 0.1) == (found.energy.hours_on, found.energy.estimated_kwh)
+
+
+def test_history_is_bounded(registry: Registry, settings: Settings):
+    machine, now = add_ready(registry, "pc-1"), datetime.now(UTC)
+    minutes = (*range(35 * 1440, 1500, -60), *range(1500, -1, -5))
+    checks = [Check(machine.id, now - timedelta(minutes=each)) for each in minutes]
+    with registry.write() as session:
+        health.record_checks(session, checks, settings)
+        assert 576 == session.scalar(select(func.count()).select_from(HEALTH_SAMPLES))
+
+
+def test_remembered_packages_reach_the_inventory(registry: Registry, settings: Settings):
+    add_ready(registry, "pc-1", address="127.0.0.1", ssh_host_keys=[key("a")])
+    with registry.write() as session:
+        health.remember_packages(session, "pc-1", ["htop", "tree"])
+        health.forget_packages(session, "pc-1", ["tree"])
+        with pytest.raises(InvalidRequest):
+            health.remember_packages(session, "pc-1", ["{{ template }}"])
+        view = inventory.render(machines.listing(session), settings)
+    assert "- htop" in view
+    assert "tree" not in view
+
+
+def test_status_command(fleet, monkeypatch):
+    monkeypatch.setenv("MUSTER_HOME", str(fleet.settings.home))
+    assert "No recent health check" in run_muster("status").stdout
+    fleet.run(300, load=0.25)
+    well = run_muster("status")
+    assert (0, "Nothing needs you.") == (well.returncode, well.stdout.splitlines()[0])
+    assert "battery unknown" in " ".join(run_muster("machine", "show", "pc-1").stdout.split())
+    fleet.run(60, down=1)
+    down = run_muster("status", "--json")
+    assert 3 == down.returncode
+    assert ["offline"] == [item["kind"] for item in json.loads(down.stdout)["attention"]]
+    assert 0 == run_muster("machine", "downtime", "pc-1").returncode
+    fleet.run(30, down=1)
+    assert "off on purpose" in run_muster("machine", "list").stdout
+
+
+def test_notify_command(receiver):
+    assert "No notification URL" in run_muster("notify", "test").stderr
+    assert 0 == run_muster("notify", "test", MUSTER_NOTIFY_URLS=receiver.url).returncode
+    mixed = run_muster("notify", "test", MUSTER_NOTIFY_URLS=f"typo://{URL_SECRET},{receiver.url}")
+    assert (1, 2) == (mixed.returncode, len(receiver.messages))
+    assert "invalid URL" in mixed.stdout
+    assert URL_SECRET not in mixed.stdout + mixed.stderr

@@ -1,0 +1,138 @@
+"""The role's node exporter on a laboratory machine, read by the collector over SSH."""
+
+import subprocess
+from collections.abc import Callable, Iterator
+
+import pytest
+
+from fleet.health.models import Health
+from fleet.registry import machines
+from fleet.registry.database import Registry
+from fleet.settings import Settings
+from lab import machine
+from lab.addresses import ssh_proxy_entry
+from lab.proxy_process import ensure_proxy
+from netboot.monitor.collector import Collector
+from tasks.ssh import pin_host_keys
+from tests.integration.roles.test_role_common import NAME, Site, boot, close_connections
+from tests.support.enrolled import key
+from tests.support.health import add_ready
+from tests.support.laboratory import laboratory, traces
+from tests.support.waiting import wait_for
+
+pytestmark = [pytest.mark.root, pytest.mark.timeout(900)]
+Look = Callable[..., Health]
+
+
+@pytest.fixture(scope="module")
+def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
+    folder = tmp_path_factory.mktemp("health")
+    with laboratory(folder / "home") as settings:
+        ensure_proxy(settings)
+        yield boot(settings, folder)
+        close_connections(folder)
+
+
+@pytest.fixture
+def health(site: Site, make_registry: Callable[[str], Registry], sqlite_url: str) -> Iterator[Look]:
+    """Runs the collector for the machine, and for `former`, which had its address before."""
+    settings = Settings(
+        home=site.settings.home,
+        ssh_key_path=site.key,
+        ssh_proxies=(ssh_proxy_entry(site.settings),),
+        health_every=0.5,
+        offline_after=0,
+    )
+    registry = make_registry(sqlite_url)
+    own = " ".join((site.folder / "host.pub").read_text().split()[:2])
+    for name, host_key in ((NAME, own), ("former", key("a"))):
+        added = add_ready(registry, name, address=site.address, ssh_host_keys=[host_key])
+        pin_host_keys(settings, added)
+
+    def look(name: str = NAME) -> Health:
+        with registry.read() as session:
+            return machines.get(session, name).health
+
+    collector = Collector(settings, registry)
+    collector.start()
+    yield look
+    collector.stop()
+    assert [] == [trace for trace in traces(settings) if "muster: end" in trace]
+
+
+def play(site: Site, tags: str, *arguments: str, **variables: object) -> int:
+    run = site.play("--tags", tags, *arguments, variables=variables)
+    assert 0 == run.code, run.output
+    return run.changed
+
+
+def test_the_playbook_adds_readings_and_no_port(site: Site, health: Look):
+    wait_for("the hint", lambda: "Run the playbook" in (health().detail or ""))
+    assert health().readings.load is None
+    site.inside("sh", "-c", "touch /run/reboot-required; systemd-run --unit broken false")
+    play(site, "health,upgrades", common_upgrades_reboot=True)
+
+    def complete():
+        readings = health().readings
+        return readings.pending_updates is not None and readings.failed_units and readings
+
+    readings = wait_for("the readings", complete)
+    assert "broken.service" in readings.failed_units
+    assert readings.os.startswith("Debian GNU/Linux 13")
+    assert "/" == readings.filesystems[0].mount
+    assert (True, "04:00") == (readings.reboot_required, readings.auto_reboot_at)
+    assert 'Automatic-Reboot "false"' in site.inside("apt-config", "dump")
+    listening = site.inside("ss", "-Hltn").splitlines()
+    assert {"22"} == {line.split()[3].rpartition(":")[2] for line in listening}
+
+
+def test_a_person_counts_as_logged_in_and_muster_does_not(site: Site, health: Look):
+    wait_for("nobody", lambda: 0 == health().readings.users)
+    command = ["ssh", "-tt", *site.ssh_command("cat")[1:]]
+    with subprocess.Popen(command, stdin=subprocess.PIPE) as person:
+        try:
+            assert 1 == wait_for("the login", lambda: health().readings.users)
+        finally:
+            person.terminate()
+
+
+def test_no_machine_reports_for_another(health: Look):
+    wait_for("the refusal", lambda: "other SSH host keys" in (health("former").detail or ""))
+    assert ("offline", None) == (health("former").status, health("former").readings.at)
+
+
+@pytest.mark.long
+def test_the_role_as_on_a_real_pc(site: Site):
+    """From bare packages on: no port, no failed unit, Wake-on-LAN at boot, and no second change."""
+    site.inside("apt-get", "purge", "--yes", "prometheus-node-exporter")
+    site.inside("sh", "-c", "systemctl unmask prometheus-node-exporter; systemctl reset-failed")
+    real = {"__common_is_container": False}
+    assert play(site, "health", "--check", **real)
+    assert play(site, "health", **real)
+    assert 0 == play(site, "health", **real)
+    assert ":9100" not in site.inside("ss", "-Hltn")
+    assert "" == site.inside("systemctl", "--failed", "--no-legend")
+    assert "enabled" == site.inside("systemctl", "is-enabled", "muster-wake-on-lan").strip()
+    assert 1 == play(site, "health", common_wake_on_lan=False, **real)
+
+
+@pytest.mark.long
+def test_remembered_packages_are_installed(site: Site):
+    play(site, "packages", muster_packages=["hello"])
+    assert "Hello" in site.inside("hello")
+
+
+@pytest.mark.long
+def test_a_mirror_without_the_packages_only_warns(site: Site):
+    run = site.play("--tags", "health", variables={"__common_optional_packages": ["not-frozen"]})
+    assert 0 == run.code, run.output
+    assert "could not install not-frozen" in run.output
+
+
+def test_a_killed_machine_is_offline_until_it_is_back(site: Site, health: Look):
+    wait_for("online", lambda: "online" == health().status)
+    machine.crash(site.settings, NAME)
+    wait_for("offline", lambda: "offline" == health().status)
+    assert health().last_seen is not None
+    machine.boot(site.settings, NAME)
+    wait_for("online again", lambda: "online" == health().status)

@@ -122,6 +122,7 @@ BENCHMARKS: dict[str, Callable[[], list[Figure]]] = {
     "throughput": _throughput,
     "scaling": _scaling,
     "large-site": _large_site,
+    "health": lambda: import_module("bench.health").measure(),
     "boot": _boot,
     "playbook": _playbook,
     "memory": _rest,

@@ -22,6 +22,7 @@ __provisioning_api_parts:
   - cli
   - clients
   - constraints.txt
+  - docs
   - fleet
   - flows
   - hatch_build.py

@@ -51,7 +51,7 @@ def test_a_control_node_gets_every_part_of_the_product() -> None:
         ["git", "ls-files"], cwd=CHECKOUT, capture_output=True, text=True, check=True
     ).stdout
     parts = {path.partition("/")[0] for path in listed.splitlines()}
-    left_out = {"CONTRIBUTING.md", "bench", "docs", "muster_product", "tests"}
+    left_out = {"CONTRIBUTING.md", "bench", "muster_product", "tests"}
     hidden = {part for part in parts if part.startswith(".")}
     assert parts - left_out - hidden == set(VARIABLES["__provisioning_api_parts"])
 

@@ -126,9 +126,13 @@ def test_a_failing_disk_is_reported_until_the_machine_is_retired(fleet, receiver
 def test_a_failed_flow_is_notified_once_over_its_retries(fleet, receiver):
     path = fleet.settings.todo_file
     for attempt in (1, 2):
-        todo.record(path, todo.Entry(fleet.now, "f", "pc-1", "apt", "locked", "r", attempt, "", ""))
+        todo.update(
+            path, [todo.Entry(fleet.now, "f", "pc-1", "apt", "locked", "r", attempt, "", "")]
+        )
         fleet.run(120)
-    todo.tick(path, flow_run_id="r", flow="f", machine="pc-1", now=fleet.now)
+    todo.update(
+        path, resolves=todo.run_succeeded(flow_run_id="r", flow="f", machine="pc-1", now=fleet.now)
+    )
     fleet.run(360)
     assert ["pc-1: apt: locked", "Resolved: pc-1: apt: locked"] == receiver.messages
 

@@ -4,6 +4,7 @@ import asyncio
 import logging
 from collections.abc import AsyncIterator, Callable, Mapping, Sequence
 from contextlib import AsyncExitStack, asynccontextmanager
+from functools import partial
 from typing import Any
 
 from agent_app.approvals.gate import Gate
@@ -11,6 +12,7 @@ from agent_app.approvals.policy import Policy
 from agent_app.approvals.policy_file import PolicyFile
 from agent_app.approvals.queue import ApprovalQueue
 from agent_app.approvals.runner import ApprovalRunner
+from agent_app.background import cancel_denied_schedules, repeating, report_approvals
 from agent_app.conversation.commands import Commands, MachineNames
 from agent_app.conversation.conversations import Conversations
 from agent_app.conversation.history import History
@@ -39,8 +41,8 @@ from agent_app.tools import code_runner, vision
 from agent_app.tools import memory as memory_tools
 from agent_app.tools.cluster import local_model
 from agent_app.tools.cluster import status as cluster_members
-from agent_app.tools.machines import ssh, ssh_reach
-from agent_app.tools.machines.power import UNDER_WAY, PowerTools
+from agent_app.tools.machines import schedules, ssh_reach
+from agent_app.tools.machines.operations import OperationTools
 from agent_app.tools.machines.reachability import unreachable_among
 from agent_app.tools.machines.registry import RegistryTools
 from agent_app.tools.model import Tool
@@ -54,6 +56,7 @@ from agent_app.voice.engines import SpeechEngines
 from clients.cluster.consul import Consul
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
+from fleet.selection import group_names
 from fleet.settings import Settings
 
 log = logging.getLogger(__name__)
@@ -108,7 +111,8 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
         )
         matcher = await asyncio.to_thread(Matcher.load)
         await asyncio.to_thread(asked_with)  # or the first question would wait for it
-        names = MachineNames(lambda: _names(api))
+        groups: list[str] = []
+        names = MachineNames(lambda: _names(api, groups))
         commands = Commands(
             matcher,
             gate,
@@ -116,6 +120,7 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
             names,
             lambda conversation: _recent_replies(conversation_log, conversation),
             model_answers=lambda: any(status.usable for status in router.experts()),
+            groups=lambda: groups,
             is_news=lambda text: memory_tools.is_news(memory, text),
         )
         history = History(conversation_log, router)
@@ -191,6 +196,7 @@ async def _start(stack: AsyncExitStack, services: Services) -> None:
             **cluster_members.previews(services.api, settings),
         },
         silent=silent,
+        approval=services.approval_queue.get,
     )
     gate.offer("own", own_tools(services))
     if gate.policy_file is not None:
@@ -204,6 +210,8 @@ async def _start(stack: AsyncExitStack, services: Services) -> None:
     await approvals.start()
     stack.push_async_callback(approvals.stop)
     stack.push_async_callback(services.conversations.close)
+    await stack.enter_async_context(repeating(partial(report_approvals, services, set()), 3))
+    await stack.enter_async_context(repeating(partial(cancel_denied_schedules, services), 30))
     await services.conversations.warm_up()
 
 
@@ -231,9 +239,9 @@ def own_tools(services: Services) -> list[Tool]:
         *cluster_members.make_tools(api, settings),
         *RunTools(services.prefect, services.watcher, settings, redact=redact).tools(),
         *AnsibleTools(playbooks, api, services.watcher, settings).tools(),
-        *ssh.make_tools(settings, find_machine=api.machine),
+        *OperationTools(api, services.prefect, services.watcher, settings).tools(),
         *ssh_reach.make_tools(api, settings),
-        *PowerTools(api, settings, lambda: services.prefect.recent_runs(states=UNDER_WAY)).tools(),
+        *schedules.make_tools(services.prefect),
         *MemberTools(api, playbooks, services.watcher).tools(),
         *code_runner.make_tools(settings),
         *InstallationTools(api, settings).tools(),
@@ -259,8 +267,11 @@ def _log_to(hub: Hub, level: str, text: str) -> None:
     hub.publish("log", "", level=level, text=text)
 
 
-async def _names(api: MusterApi) -> list[str]:
-    return [machine.name for machine in await api.machines()]
+async def _names(api: MusterApi, groups: list[str]) -> list[str]:
+    """The machines' names. The same request refreshes `groups`."""
+    machines = await api.machines()
+    groups[:] = group_names(machines)
+    return [machine.name for machine in machines]
 
 
 async def _recent_replies(log: ConversationLog, conversation: str) -> list[Message]:

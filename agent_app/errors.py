@@ -23,16 +23,8 @@ class ToolFailed(MusterError):
 
 
 class ToolRefused(InvalidRequest):
-    """`german` is the same detail and remedy for somebody who asked in German."""
-
     slug = "tool-refused"
     title = "This call is not allowed"
-
-    def __init__(
-        self, detail: str, *, remedy: str = "", german: tuple[str, str] | None = None
-    ) -> None:
-        super().__init__(detail, remedy=remedy)
-        self.translations = {"de": german} if german else {}
 
 
 class UnknownTool(InvalidRequest):

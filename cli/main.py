@@ -28,6 +28,8 @@ from cli.commands import (
     machine,
     memory,
     notify,
+    operations,
+    schedule,
     sign_in,
     status,
     talk,
@@ -93,6 +95,8 @@ app.command("chat")(chat.chat)
 app.command("talk")(talk.talk)
 app.command("sign-in")(sign_in.sign_in)
 app.add_typer(machine.app, name="machine")
+app.add_typer(operations.app)
+app.add_typer(schedule.app, name="schedule")
 app.add_typer(job.app, name="job")
 app.add_typer(cluster.app, name="cluster")
 app.command("todo")(todo.todo)

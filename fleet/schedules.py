@@ -9,14 +9,13 @@ from collections.abc import Mapping
 from contextlib import suppress
 from datetime import UTC, date, datetime, time, timedelta
 from functools import cache
-from pathlib import Path
 
 import yaml
 from babel.dates import format_date, get_day_names
 from cronsim import CronSim, CronSimError
 
 from fleet.errors import InvalidRequest
-from fleet.messages import localized, translate
+from fleet.messages import LANGUAGES, LOCALES, localized, translate
 
 When = datetime | str
 """A time with its zone, or a cron expression."""
@@ -102,8 +101,8 @@ def _parse(text: str, now: datetime) -> When:
 
 @cache
 def _vocabularies() -> list[dict[str, str]]:
-    """For each language, the tokens by phrase."""
-    paths = sorted(Path(__file__).with_name("locales").glob("*/times.yaml"))
+    """The tokens by phrase, for each language. English is first: German would skip "am"."""
+    paths = [path for code in LANGUAGES for path in (LOCALES / code).glob("times.yaml")]
     files = [yaml.safe_load(path.read_text(encoding="utf-8")) for path in paths]
     return [{phrase: tokens for tokens in file for phrase in file[tokens]} for file in files]
 

@@ -22,13 +22,15 @@ from uuid import UUID
 
 from pydantic import BaseModel, ConfigDict, Field, field_validator
 
-from agent_app.approvals.patterns import fits, machine_patterns, tool_patterns
+from agent_app.approvals.patterns import FLOW, fits, machine_patterns, tool_patterns
 from agent_app.models import Origin, Risk
 from fleet.models import Frozen
 
 EVERY_MACHINE = "machines"
 # The arguments by which tools name machines; one name, several with commas, or a list.
 MACHINE_ARGUMENTS = ("machine", "machines", "limit", "host", "hosts", "node", "nodes")
+# No allow rule covers a schedule, the loss of the quorum, or a reboot as part of an update.
+_ALWAYS_ASK = ("when", "force", "reboot")
 
 CHANGES, DESTROYS = "It changes something.", "It destroys something."
 PLAIN_REASONS = frozenset({CHANGES, DESTROYS})
@@ -116,16 +118,33 @@ def judge(
     write that names none), a rule that denies or asks for some makes it ask.
     """
     scope = scope_of(arguments)
-    if denied := _first(policy.deny, tool, risk, scope):
-        return Decision(verdict=Verdict.DENY, why=f"The policy denies it ({denied}).")
-    if why := _must_ask(policy, tool, risk, scope, tainted=tainted):
-        return Decision(verdict=Verdict.ASK, why=why)
+    tools = _with_included(tool, arguments)
+    for name in tools:
+        if denied := _first(policy.deny, name, risk, scope):
+            return Decision(verdict=Verdict.DENY, why=f"The policy denies it ({denied}).")
+    for name in tools:
+        if why := _must_ask(policy, name, risk, scope, tainted=tainted):
+            return Decision(verdict=Verdict.ASK, why=why)
     if risk is Risk.READ:
         return Decision(verdict=Verdict.ALLOW, why="It only reads.")
-    for rule in policy.allow:
+    always_asks = not tool.startswith(FLOW) and any(map(arguments.get, _ALWAYS_ASK))
+    for rule in () if always_asks else policy.allow:
         if _fits_kind(rule, tool, risk) and _covers(rule.machine, scope):
             return Decision(verdict=Verdict.ALLOW, why=f"The policy allows it ({rule}).")
     return Decision(verdict=Verdict.ASK, why=CHANGES)
+
+
+def _with_included(tool: str, arguments: Mapping[str, Any]) -> list[str]:
+    """The tool, and those whose work the call includes. Their deny and ask rules apply too."""
+    match tool:
+        case "retry_run" if arguments.get("action", tool) != tool:
+            return [tool, *_with_included(arguments["action"], arguments)]
+        case "update_machine" if arguments.get("reboot"):
+            return [tool, "restart_machine"]
+        case "restart_service":
+            return [tool, "ssh"]
+        case _:
+            return [tool]
 
 
 def _must_ask(policy: Policy, tool: str, risk: Risk, scope: Scope, *, tainted: bool) -> str | None:

@@ -114,7 +114,8 @@ def plan_of(given: Arguments, title: str = "") -> str:
     """List the arguments that the title does not show in full, one per line. Omits options that are
     off, and a machine's id if its name is present.
     """
-    shown = {k: v for k, v in given.items() if k != "machine_id" or "machine" not in given}
+    hidden = {"digest", "machine_id"} if "machine" in given else {"digest"}
+    shown = {name: value for name, value in given.items() if name not in hidden}
     return "\n".join(
         f"{name.replace('_', ' ')}: {_short(value)}"
         for name, value in shown.items()

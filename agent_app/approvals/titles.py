@@ -47,14 +47,14 @@ def with_effects(actions: Mapping[str, str], effects: Mapping[str, str]) -> dict
     }
 
 
-def machines_in(arguments: Arguments, language: str) -> str:
+def machines_in(arguments: Arguments, language: str, counted: str = "titles-machine-count") -> str:
     """The machines that arguments name, as a sentence names them; "" for none."""
     scope = scope_of(arguments)
     if scope.every:
         return translate("titles-all-machines", language)
     names = join_and(scope.names, language)
     if len(scope.names) > 1 and len(names) > _LONGEST_NAMES:
-        return translate("titles-machine-count", language, count=len(scope.names))
+        return translate(counted, language, count=len(scope.names))
     return names
 
 

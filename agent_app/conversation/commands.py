@@ -102,11 +102,13 @@ class Commands:
         *,
         model_answers: Callable[[], bool] = lambda: False,
         is_news: Callable[[str], Awaitable[bool]] = _no_news,
+        groups: Callable[[], Sequence[str]] = tuple,
     ) -> None:
         self._matcher = matcher
         self._gate = gate
         self._approval_queue = approval_queue
         self._names = names
+        self._groups = groups
         self._approvals = ApprovalAnswers(approval_queue, told)
         self._told = told
         self._model_answers = model_answers
@@ -125,7 +127,11 @@ class Commands:
             names = await self._names()
             chosen = self._matcher.answer(thread.asked, turn.text) if thread.asked else None
             found = chosen or self._matcher.match(
-                turn.text, machines=names, first=turn.language, about=thread.machine
+                turn.text,
+                machines=names,
+                first=turn.language,
+                about=thread.machine,
+                groups=self._groups(),
             )
             if found is not None:
                 # A sentence that fits only one language's templates decides the language.
@@ -153,7 +159,9 @@ class Commands:
         rest = contradiction(turn.text)
         if rest is None:
             return None
-        found = self._matcher.match(rest, machines=names, first=turn.language, about=about)
+        found = self._matcher.match(
+            rest, machines=names, first=turn.language, about=about, groups=self._groups()
+        )
         if found is not None and found.tool:
             return found
         if not is_operator(turn.requester) or not await self._is_news(rest):
@@ -162,11 +170,15 @@ class Commands:
         return Match(intent="remember", tool="remember", arguments=said, language=turn.language)
 
     def _put_off(self, turn: Turn, names: tuple[str, ...], about: str | None) -> Match | None:
-        """The reply to a change that is wanted later; a model would ask to make it at once."""
-        found = self._matcher.put_off(turn.text, machines=names, first=turn.language, about=about)
+        """A scheduled operation, or the reply that this change cannot be scheduled."""
+        found = self._matcher.put_off(
+            turn.text, machines=names, first=turn.language, about=about, groups=self._groups()
+        )
         tool = self._gate.tools.get(found.tool or "") if found is not None else None
         if found is None or tool is None or tool.risk(found.arguments) is Risk.READ:
             return None
+        if "when" in found.arguments:
+            return found
         return Match(intent="later", tool=None, arguments={}, language=found.language)
 
     async def answer(self, turn: Turn, understood: Understood | None = None) -> str | None:
@@ -226,6 +238,8 @@ class Commands:
             if isinstance(again, Match)
             and again.tool == asked.tool
             and again.arguments.items() <= asked.arguments.items()
+            # "Restart lab-1" is a new request while "restart lab-1 tonight" waits.
+            and (agreed or not {"when", "reboot"} & (asked.arguments.keys() - again.arguments))
         ]
         if not about:
             return found, waiting

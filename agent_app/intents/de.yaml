@@ -65,14 +65,22 @@ common_words:
    ok, okay, hi, hey, stop, help, log, logs, update, reboot, restart, nochmal, noch, neuen, erste, zweite, genehmige, ablehnen, prüfe, status, passiert, merke, merk,
    vergiss, weißt, name, jetzt, gibt, geht, los, doch, mal, wieder, auch, schon, gerade, steht, fahre, fahr]
 and_words: [und]
+all_words: [alle, allen, alle meine, allen meinen, alle unsere, allen unseren, jede, jeden, jedem, jeder]
+all_nouns: [maschinen, maschine, rechner, rechnern, computer, computern, pcs, pc, knoten, nodes, geräte, geräten]
+except_words: [außer, außer auf, außer von, bis auf, ohne, aber nicht, aber nicht auf, ausgenommen]
+group_forms:
+  ["{}", "gruppe {}", "ganze {}", "ganzen {}", "alle rechner im {}", "allen rechnern im {}", "alle rechner in {}",
+   "alle rechner gruppe {}", "allen rechnern gruppe {}"]
 tag_words: [tag, tags]
 agreeing: [ja, jo, jawohl, genau, richtig, stimmt]
 ordinals: [erste, zweite, dritte, vierte, fünfte, sechste]
 answer_words: [ich, meine, meinte, es, ist]
-# Reguläre Ausdrücke für das, was einen Befehl aufschiebt: Nichts geschieht zu einer bestimmten Zeit.
+# Reguläre Ausdrücke für die Wörter einer Zeit. Ihre Bedeutung steht in fleet/locales/de/times.yaml.
 times:
+  - werktags|wochentags|an (werktagen|wochentagen|wochenenden)|jeden werktag
+  - ((am|jeden|immer) )?(montag|dienstag|mittwoch|donnerstag|freitag|samstag|sonntag)s?((,| und| bis) (montag|dienstag|mittwoch|donnerstag|freitag|samstag|sonntag)s?)*( (früh|mittag|abend|nacht))?
   - (aber )?(erst )?(um|gegen|ab|vor|nach) (\d{1,2}([:.]\d\d)?|halb \w+|eins?|zwei|drei|vier|fünf|sechs|sieben|acht|neun|zehn|elf|zwölf|mitternacht|feierabend)( uhr)?( \d\d)?( (früh|morgens|mittags|nachmittags|abends|nachts))?
-  - (aber )?(erst )?((heute|morgen|übermorgen) (früh|vormittag|mittag|nachmittag|abend|nacht)|morgen|übermorgen|später|spaeter|nachher|nachts)
+  - (aber )?(erst )?((heute|morgen|übermorgen) (früh|vormittag|mittag|nachmittag|abend|nacht)|morgen|übermorgen|später|spaeter|nachher|nachts|heute|am \d{4}-\d\d-\d\d)
   - (am|an jedem|jeden?|jedes|nächsten?|nächstes|diesen?|dieses) (montag|dienstag|mittwoch|donnerstag|freitag|samstag|sonntag|tag|morgen|abend|nacht|stunde|woche|wochenende|monat)( (früh|mittag|abend|nacht))?
   - (montags|dienstags|mittwochs|donnerstags|freitags|samstags|sonntags|stündlich|täglich|wöchentlich|monatlich|regelmäßig)
   - in (einer|einem|zwei|drei|fünf|zehn|ein paar|einer halben|\d+) ?(sekunden?|minuten?|min|stunden?|tag|tagen|wochen?)
@@ -146,6 +154,7 @@ intents:
       - "ist [mein|unser] cluster (ok|okay|gesund|in ordnung|bereit|vollständig)"
       - "wer (führt|leitet|ist leader|ist anführer) [im|in] [meinen|meinem|unseren] [cluster]"
       - "wie viele (server|<nouns>) (dürfen|können) ausfallen"
+      - "läuft (im cluster alles|alles im cluster)"
 
   build_cluster:
     help: Aus allen bereiten Maschinen einen Cluster machen (fragt vorher)
@@ -182,6 +191,33 @@ intents:
     sentences:
       - "(warum|wieso|weshalb) (läuft|startet|geht|funktioniert) [job|dienst] {program} nicht [(auf|im) [meinem|unserem] cluster]"
       - "wie (läuft|geht es) [job] {program} (auf|im) [meinem|unserem] cluster"
+      - "wo läuft [job] {program}"
+      - "welche adresse hat [job] {program}"
+
+  cluster_jobs_on:
+    help: Welche Jobs des Clusters auf einer Maschine laufen
+    examples: ["welche Jobs laufen auf lab-1"]
+    sentences:
+      - "welche jobs laufen auf <m>"
+
+  cluster_logs:
+    help: Das Log eines Jobs auf dem Cluster
+    examples: ["zeig die Logs vom Job web"]
+    sentences:
+      - "[<show>] (log|logs) (von|vom) [job] {program}"
+
+  cluster_capacity:
+    help: Wie viel Platz der Cluster noch hat
+    examples: ["wie viel Speicher ist im Cluster frei"]
+    sentences:
+      - "(wie viel|wieviel) (<ram>|platz) ist [noch] (im|auf) cluster [noch] <free>"
+
+  restart_job:
+    help: Einen Job auf dem Cluster neu starten (fragt vorher)
+    examples: ["starte den Job web neu"]
+    sentences:
+      - "(starte|start) job {program} neu"
+      - "(starte|start) [job] {program} (auf|im) cluster neu"
 
   deploy_job:
     help: Einen Job aus deinem Site-Ordner auf dem Cluster ausführen (fragt vorher)
@@ -576,9 +612,8 @@ intents:
       - "(stoppe|stopp|beende|shutdown) <m>"
 
   power_on:
-    help: Eine Maschine einschalten
+    help: Eine Maschine einschalten (fragt vorher)
     examples: [schalte lab-1 ein]
-    reply: "Einen Computer, der aus ist, kann ich nicht einschalten. Drücke den Einschaltknopf von {machine} und frage nach einer Minute „ist {machine} an“."
     sentences:
       - "(schalte|schalt|schalten sie|mach|mache|stell|stelle) <m> [wieder] (an|ein)"
       - "(fahre|fahr|fahren sie) <m> [wieder] hoch"
@@ -610,7 +645,7 @@ intents:
     help: Ein Programm auf einer Maschine installieren (fragt vorher)
     examples: [installiere vlc auf lab-1]
     sentences:
-      - "(installiere|installier|installieren sie|pack|packe|mach|mache|spiele|spiel) [paket|programm] {program} auf <m> [drauf|ein|rauf]"
+      - "(installiere|installier|installieren sie|pack|packe|mach|mache|spiele|spiel) [paket|programm] {program} (auf|im|in) <m> [drauf|ein|rauf]"
       - "(installiere|installier|installieren sie|pack|packe) auf <m> [paket|programm] {program}"
       - "[paket|programm] {program} auf <m> (installieren|installierst|einspielen|packen)"
       - "(installiere|installier|installieren sie) [paket|programm] {program}"
@@ -628,6 +663,48 @@ intents:
       - "(entferne|entfern|entfernen sie|lösche|lösch|löschen sie) (paket|programm) {program}"
       - "(deinstalliere|deinstallier|deinstallieren sie) [paket|programm] {program}"
       - "[paket|programm] {program} (deinstallieren|deinstallierst)"
+
+  install_everywhere:
+    help: Ein Programm auf allen Maschinen installieren (fragt vorher)
+    examples: ["installiere htop überall"]
+    sentences:
+      - "(installiere|installier) ({program} überall|überall {program})"
+
+  update_and_reboot:
+    help: Aktualisieren und wenn nötig neu starten (fragt vorher)
+    examples: ["aktualisiere alle Rechner und starte wenn nötig neu"]
+    sentences:
+      - "(aktualisiere|aktualisier) <m> und starte [ihn|sie] ((wenn|falls|wo) nötig|bei bedarf) neu"
+      - "(aktualisiere|aktualisier) <m> mit neustart"
+
+  restart_service:
+    help: Einen Dienst neu starten (fragt vorher)
+    examples: ["starte nginx auf lab-1 neu"]
+    sentences:
+      - "(starte|start|starten sie) [dienst] {program} (auf|im) <m> neu"
+      - "[dienst] {program} (auf|im) <m> (neu starten|neustarten)"
+
+  run_command:
+    help: Einen Befehl in Anführungszeichen ausführen (fragt vorher)
+    examples: ["führe `apt-get clean` auf lab-1 aus"]
+    sentences:
+      - "(führe|führ|führen sie) [befehl] {command} (auf|im) <m> aus"
+      - "[befehl] {command} (auf|im) <m> ausführen"
+
+  schedules:
+    help: Was geplant ist, etwa mit „starte lab-1 heute Nacht um 3 neu“
+    examples: ["was ist geplant"]
+    sentences:
+      - "(was ist|ist etwas) [<of> <m>] geplant"
+      - "[<show>] [alle] [meine] (zeitpläne|zeitplan) [<of> <m>]"
+      - "welche zeitpläne gibt es"
+
+  cancel_schedule:
+    help: Einen Zeitplan löschen (fragt vorher)
+    examples: ["lösche den Zeitplan für lab-1"]
+    sentences:
+      - "(lösche|lösch|entferne|storniere) (zeitplan|geplanten neustart) [{schedule}|<of> <m>]"
+      - "zeitplan [{schedule}|<of> <m>] (löschen|entfernen|abbrechen)"
 
   program_installed:
     help: Ob ein Programm auf einer Maschine installiert ist
@@ -928,7 +1005,7 @@ intents:
   later:
     help: Eine Zeit, die noch kommt
     examples: [später]
-    reply: "Ich tue alles sofort und nichts zu einer bestimmten Zeit. Sag es wieder, wenn es so weit ist; getan wurde nichts."
+    reply: "Es wurde nichts getan. Planen kann ich nur Pakete, Updates, Neustarts, Ein- und Ausschalten und Befehle, mit der Zeit im selben Satz: „starte {machine} heute Nacht um 3 neu“."
     sentences:
       - "[ja|aber|ja aber] (später|nachher|heute abend|erst morgen|erst später)"
 

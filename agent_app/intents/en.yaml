@@ -73,12 +73,22 @@ common_words:
    deny, try, check, log, logs, status, wrong, happened, remember, forget, know, yours, name, now,
    remote, stopped, match, shout, ease, salt]
 and_words: [and]
+# Selections: one of `all_words` and one of `all_nouns` mean every machine; {} is a group's name.
+all_words: [all, all my, all our, all of, all of my, all of our, every, each, everything]
+all_nouns: [machines, machine, computers, computer, pcs, pc, nodes, node, hosts, host, boxes]
+except_words: [except, except for, except on, except from, but, but not, but not on, apart from, excluding]
+group_forms:
+  ["{}", "group {}", "{} group", "whole {}", "{} machines", "{} computers", "{} pcs", "all {} machines",
+   "all {} computers", "all {} pcs", "all machines in {}", "all computers in {}", "all pcs in {}", "machines labelled {}"]
 tag_words: [tag, tags]
 agreeing: ["yes", yep, yeah, right, correct, exactly]
 ordinals: [first, second, third, fourth, fifth, sixth]
 answer_words: [i, mean, meant, it, is, one, that]
-# Regular expressions of what puts a command off: nothing is done at a set time.
+# Regular expressions that find the words of a time. fleet/locales/en/times.yaml has their meaning.
 times:
+  - ((on|every|each) )?(weekdays?|workdays|weekends|monday to friday)
+  - ((on|every|each) )?(mon|tues|wednes|thurs|fri|satur|sun)days?((,| and) (mon|tues|wednes|thurs|fri|satur|sun)days?)*( (morning|afternoon|evening|night))?
+  - today|the day after tomorrow|on \d{4}-\d\d-\d\d
   - (but )?(only )?(at|by|around|before|after) (\d{1,2}([:.]\d\d)?( ?[ap]\.?m\.?)?|one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|midnight|noon|night|lunch|work)( o'?clock)?( in the (morning|afternoon|evening))?
   - (but )?(only )?(later|tonight|overnight|tomorrow( (morning|afternoon|evening|night))?)( today)?
   - (on|this|next|every|each) (other )?((mon|tues|wednes|thurs|fri|satur|sun)days?|night|morning|afternoon|evening|day|hour|week|weekend|month)( (morning|afternoon|evening|night))?
@@ -150,6 +160,7 @@ intents:
       - "is [my|our] cluster (ok|okay|fine|healthy|alright|complete)"
       - "who (leads|is leading|is leader) [of|in] [my|our] [cluster]"
       - "how many (servers|<nouns>) (may|can|could) fail"
+      - "which <noun> is [cluster] leader"
 
   build_cluster:
     help: Make one cluster of all machines that are ready (asks first)
@@ -189,6 +200,33 @@ intents:
       - "why (isn't|doesn't) [job|service] {program} (running|run|start|started|starting|healthy|working|work) [(on|in) [my|our] cluster]"
       - "<how> [job] {program} [doing|running] on [my|our] cluster"
       - "how is job {program} [doing]"
+      - "where (does [job] {program} run|is [job] {program} running)"
+      - "<what> (address|url) of [job] {program}"
+
+  cluster_jobs_on:
+    help: Which jobs of the cluster run on a machine
+    examples: ["which jobs run on lab-1"]
+    sentences:
+      - "(which|what) jobs run on <m>"
+
+  cluster_logs:
+    help: The log of a job on the cluster
+    examples: ["show the logs of job web"]
+    sentences:
+      - "[<show>] (log|logs) (of|for|from) [job] {program} [job]"
+
+  cluster_capacity:
+    help: How much room the cluster has left
+    examples: ["how much memory is left in the cluster"]
+    sentences:
+      - "how much (memory|ram|cpu|room|capacity) is [still] <free> (in|on) [my|our] cluster"
+
+  restart_job:
+    help: Restart a job on the cluster (asks first)
+    examples: ["restart the web job"]
+    sentences:
+      - "restart (job {program}|{program} job)"
+      - "restart [job] {program} (on|in) [my|our] cluster"
 
   deploy_job:
     help: Run a job of your site folder on the cluster (asks first)
@@ -567,9 +605,8 @@ intents:
       - "(shut down|shutdown|power off|poweroff)"
 
   power_on:
-    help: Switch a machine on
+    help: Switch a machine on (asks first)
     examples: [turn lab-1 on]
-    reply: "I cannot switch on a computer that is off. Press the power button of {machine}; ask “is {machine} on” after a minute."
     sentences:
       - "(turn on|switch on|power on|power up|wake up|wake|boot|start up|start|boot up) <m>"
       - "(turn|switch|power|wake|boot|start) <m> [back] (on|up)"
@@ -612,6 +649,46 @@ intents:
       - "(uninstall|deinstall) [package|program|app|software] {program}"
       - "take [package|program|app|software] {program} off <m>"
       - "i (want|would like) [package|program|app] {program} removed from <m>"
+
+  install_everywhere:
+    help: Install a program on all machines (asks first)
+    examples: ["install htop everywhere"]
+    sentences:
+      - "install [package|program|app|software] {program} everywhere"
+
+  update_and_reboot:
+    help: Update, and reboot where needed (asks first)
+    examples: ["update all machines and reboot if needed"]
+    sentences:
+      - "(update|upgrade|patch) <m> and (reboot|restart) [it|them] (if|where|as) (needed|necessary|required)"
+      - "[do|run|start] rolling (update|upgrade) (of|on) <m>"
+
+  restart_service:
+    help: Restart a service (asks first)
+    examples: ["restart nginx on lab-1"]
+    sentences:
+      - "restart [service] {program} [service] (on|in) <m>"
+
+  run_command:
+    help: Run a command in quotes (asks first)
+    examples: ["run `apt-get clean` on lab-1"]
+    sentences:
+      - "(run|execute) [command] {command} (on|in) <m>"
+
+  schedules:
+    help: What is scheduled, as by “restart lab-1 tonight at 3”
+    examples: ["what is scheduled"]
+    sentences:
+      - "(<what>|is anything) (scheduled|planned) [<of> <m>]"
+      - "[<show>] [all] [my|our] (schedules|schedule|scheduled (tasks|operations|runs)) [<of> <m>]"
+      - "(which|what) schedules (are there|do (i|we) have)"
+
+  cancel_schedule:
+    help: Cancel a schedule (asks first)
+    examples: ["cancel the schedule for lab-1"]
+    sentences:
+      - "(cancel|delete|remove|stop) [that|this|my] schedule [{schedule}|<of> <m>]"
+      - "cancel scheduled (reboot|restart|shutdown|update|task|run) [<of> <m>]"
 
   program_installed:
     help: Whether a program is installed on a machine
@@ -916,7 +993,7 @@ intents:
   later:
     help: A time that is yet to come
     examples: [later]
-    reply: "I do things at once, and nothing at a set time. Say it again when it is time; nothing was done."
+    reply: "Nothing was done. I can schedule only packages, updates, restarts, power and commands, with the time in the same sentence: “restart {machine} tonight at 3”."
     sentences:
       - "[yes|but|yes but] (later|tonight|tomorrow)"
 

@@ -19,7 +19,7 @@ from hassil.parser import ParseError
 from pydantic import ConfigDict, Field, ValidationError
 
 from agent_app.intents.names import Nouns
-from agent_app.intents.normalize import Fillers, fold, number_words, phrase
+from agent_app.intents.normalize import Fillers, Phrase, fold, number_words, phrase
 from agent_app.intents.typos import Speller, words_of
 from fleet.configuration.written import yaml_loader
 from fleet.errors import SetupFailed
@@ -27,7 +27,20 @@ from fleet.models import Frozen
 
 FOLDER = Path(__file__).parent
 ACTIONS = "actions.yaml"
-SLOTS = frozenset({"machine", "number", "run", "playbook", "tags", "program", "name", "text"})
+SLOTS = frozenset(
+    {
+        "machine",
+        "number",
+        "run",
+        "playbook",
+        "tags",
+        "program",
+        "name",
+        "command",
+        "schedule",
+        "text",
+    }
+)
 WILDCARDS = frozenset({"text"})
 _REMEDY = "Correct the file; docs/agent-developing.md says what belongs into it."
 _DEEPEST = 20
@@ -60,6 +73,7 @@ class Action(_Strict):
     """
 
     tool: str | None
+    operation: bool = False
     arguments: dict[str, Any] = Field(default_factory=dict)
     optional: frozenset[str] = frozenset()
     implied: frozenset[str] = frozenset()
@@ -119,6 +133,10 @@ class LanguageFile(_Strict):
     pronouns: tuple[str, ...]
     common_words: tuple[str, ...]
     and_words: tuple[str, ...]
+    all_words: tuple[str, ...] = ()
+    all_nouns: tuple[str, ...] = ()
+    except_words: tuple[str, ...] = ()
+    group_forms: tuple[str, ...] = ()
     tag_words: tuple[str, ...]
     agreeing: tuple[str, ...]
     ordinals: tuple[str, ...]
@@ -144,6 +162,10 @@ class Language:
     pronouns: frozenset[str]
     common_words: frozenset[str]
     and_words: frozenset[str]
+    all_words: frozenset[str]
+    all_machines: tuple[Phrase, ...]
+    except_words: tuple[Phrase, ...]
+    group_forms: tuple[str, ...]
     tag_words: frozenset[str]
     agreeing: frozenset[str]
     ordinals: tuple[str, ...]
@@ -220,6 +242,12 @@ def _language(
         pronouns=_folded(file.pronouns),
         common_words=_folded(file.common_words),
         and_words=_folded(file.and_words),
+        all_words=_folded(file.all_words),
+        all_machines=tuple(
+            phrase(f"{word} {noun}") for word in file.all_words for noun in file.all_nouns
+        ),
+        except_words=tuple(map(phrase, file.except_words)),
+        group_forms=file.group_forms,
         tag_words=_folded(file.tag_words),
         agreeing=_folded(file.agreeing),
         ordinals=tuple(fold(word) for word in file.ordinals),

@@ -28,6 +28,7 @@ from agent_app.intents.names import Fit, MachineNames, Mention
 from agent_app.intents.narrowing import Narrowing
 from agent_app.intents.normalize import Utterance, tokenize
 from agent_app.intents.results import Ambiguity, Match
+from agent_app.intents.selections import find_selections
 from fleet.messages import word_list
 
 LONGEST_TEXT = 300
@@ -87,6 +88,7 @@ class Matcher:
         language: str | None = None,
         first: str | None = None,
         about: str | None = None,
+        groups: Sequence[str] = (),
     ) -> Match | Ambiguity | None:
         """What `text` asks for, or None when it is no command (or over 300 characters).
 
@@ -107,6 +109,8 @@ class Matcher:
             asks: list[Ambiguity] = []
             for each in tried:
                 result = self._match_in(each, text, names, about, spelt=spelt)
+                if not spelt and not isinstance(result, Match):
+                    result = self._match_selection(each, text, names, groups) or result
                 if spelt and result is not None and not _may_be_guessed(result, each.code, first):
                     continue
                 if isinstance(result, Match):
@@ -117,14 +121,28 @@ class Matcher:
         return None
 
     def put_off(
-        self, text: str, *, machines: Sequence[str], first: str, about: str | None
+        self,
+        text: str,
+        *,
+        machines: Sequence[str],
+        first: str,
+        about: str | None,
+        groups: Sequence[str] = (),
     ) -> Match | None:
-        """Match the command in a request with a time: "restart lab-1 tonight at ten"."""
-        for language in self._languages.values() if len(text) <= LONGEST_TEXT else ():
-            now = language.times.sub(" ", text)
-            found = now != text and self.match(now, machines=machines, first=first, about=about)
+        """The command in a text that names a time. An operation gets those words as `when`."""
+        if len(text) > LONGEST_TEXT:
+            return None
+        unquoted = slots.QUOTED.sub(lambda hit: "_" * len(hit[0]), text)
+        for language in self._languages.values():
+            times, now = list(language.times.finditer(unquoted)), text
+            for hit in reversed(times):
+                now = f"{now[: hit.start()]} {now[hit.end() :]}"
+            found = times and self.match(
+                now, machines=machines, first=first, about=about, groups=groups
+            )
             if isinstance(found, Match) and found.tool:
-                return found
+                when = " ".join(hit[0] for hit in times)
+                return _with(found, when=when) if self.actions[found.intent].operation else found
         return None
 
     def answer(self, asked: Ambiguity, text: str) -> Match | None:
@@ -227,6 +245,27 @@ class Matcher:
             reading = read(written)
         return None if reading is None else self._bind(language, reading, names, spoken_of)
 
+    def _match_selection(
+        self, language: Language, text: str, machines: tuple[str, ...], groups: Sequence[str]
+    ) -> Match | None:
+        """The operation that a text asks for on several machines."""
+        spoken, names = tokenize(text, language.fillers), self._names(language.code, machines)
+        intents = self._narrowing[language.code].fitting(spoken.text, may_be_name=False)
+        if intents is None or not any(self.actions[name].operation for name in intents.intents):
+            return None
+        found = find_selections(spoken, language, names.mentions(spoken), groups)
+        negated = self._foreign_negations[language.code].intersection(found.rest.text.split())
+        if negated or not (found.mentions or found.exclude):
+            return None
+        values = slots.found(found.rest, language)
+        reading = self._read(language, intents, found.rest, values, found.mentions)
+        if reading is None or not self.actions[reading.intent].operation:
+            return None
+        match = self._bind(language, reading, names, ())
+        if not isinstance(match, Match):
+            return None
+        return _with(match, exclude=found.exclude) if found.exclude else match
+
     def _heard_in(self, code: str, machines: tuple[str, ...]) -> MachineNames:
         return MachineNames(machines, code, self._languages[code].nouns)
 
@@ -297,6 +336,10 @@ class Matcher:
             question=replies.question(machine.said, choices, language.replies, unknown=unknown),
             **bound,
         )
+
+
+def _with(match: Match, **arguments: str) -> Match:
+    return match.model_copy(update={"arguments": match.arguments | arguments})
 
 
 def _may_be_guessed(found: Match | Ambiguity, code: str, first: str | None) -> bool:

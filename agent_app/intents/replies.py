@@ -36,7 +36,8 @@ def small_talk(wording: Wording, machines: Sequence[str], machine: str | None) -
         return wording.reply_at_first
     if wording.reply is None:
         return None
-    return wording.reply.format(machine=machine or next(iter(machines), "lab-1")).strip()
+    example = machine if machine in machines else next(iter(machines), "lab-1")
+    return wording.reply.format(machine=example).strip()
 
 
 def _either(choices: Sequence[str], either: str) -> str:

@@ -4,6 +4,7 @@ Each is found in the text as it was written and handed to the templates as the w
 """
 
 import re
+import shlex
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
@@ -17,6 +18,9 @@ _PLAYBOOK = re.compile(
     re.IGNORECASE,
 )
 _TAG = re.compile(r"[A-Za-z0-9][A-Za-z0-9_-]{0,40}")
+QUOTED = re.compile(r'`[^`]+`|"[^"]+"|[“„][^“”]+[“”]')
+_SHELL_SYNTAX = re.compile(r"[|&;<>$*?`~]")
+_SCHEDULE = re.compile(r"(?<![\w-])[0-9a-f]{8}(?![\w-])", re.IGNORECASE)
 _MOST_TAGS = 6
 # A package, program or service as Debian names it, and a machine's name, each a whole word.
 _PROGRAM = re.compile(
@@ -38,6 +42,8 @@ def found(spoken: Utterance, language: Language) -> Values:
     return {
         "number": dict(_numbers(spoken, language)),
         "run": {text: raw.lower() for text, raw in _written(spoken, _RUN)},
+        "schedule": {text: raw.lower() for text, raw in _written(spoken, _SCHEDULE)},
+        "command": dict(_commands(spoken)),
         "playbook": dict(_written(spoken, _PLAYBOOK)),
         "tags": dict(_tags(spoken, language)),
         "program": dict(_own_words(spoken, _PROGRAM, language)),
@@ -103,6 +109,18 @@ def _written(spoken: Utterance, pattern: re.Pattern[str]) -> Iterator[tuple[str,
         first, last = hit.span()
         words = [w.text for w in spoken.words if first <= w.start and w.end <= last]
         yield " ".join(words), hit[0]
+
+
+def _commands(spoken: Utterance) -> Iterator[tuple[str, list[str]]]:
+    """Quoted commands as argument lists. One with pipes, globs or variables gets a shell."""
+    for text, raw in _written(spoken, QUOTED):
+        line = raw[1:-1]
+        try:
+            argv = shlex.split(line)
+        except ValueError:
+            continue
+        if text:
+            yield text, ["sh", "-c", line] if _SHELL_SYNTAX.search(line) else argv
 
 
 def _own_words(

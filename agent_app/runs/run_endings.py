@@ -1,12 +1,17 @@
 """The messages about flow runs that have ended. Pure."""
 
+from collections.abc import Sequence
+
+from agent_app.plain_text import one_line, plain
 from clients.prefect.models import FlowRun
 from fleet import todo
 from fleet.messages import translate
 from fleet.models import Frozen
+from fleet.operations.models import MachineResult, Operation
 
 SHOWN_CHANGES = 3_000
 MAKES_READY = frozenset({"handle-call-home", "provision-machine"})
+_SHOWN_RESULTS = 40
 _CUT = "\n[… cut …]"
 
 
@@ -18,11 +23,18 @@ class Ending(Frozen):
     recap: str | None = None
     changes: str | None = None
     reason: str | None = None
+    results: tuple[MachineResult, ...] = ()
 
 
 def ending_text(ending: Ending, language: str = "en") -> str:
     """One sentence with its link; a check brings its diff."""
     run = ending.run
+    has_failure = any(result.status == "failed" for result in ending.results)
+    # After a crash or a cancellation, the results may be those of an earlier attempt.
+    if ending.results and run.state_type == ("FAILED" if has_failure else "COMPLETED"):
+        can_retry = has_failure and run.deployment != Operation.RUN_COMMAND
+        hint = f"{translate('operation-retry-hint', language)} " if can_retry else ""
+        return f"{results_text(ending.results, language)}\n\n{hint}({ending.link})"
     machine = run.machine if run.machine != todo.SEVERAL else run.name
     key, name = _key(run), run.deployment or run.name
     told = translate(
@@ -34,6 +46,24 @@ def ending_text(ending: Ending, language: str = "en") -> str:
     if not changes:
         return text
     return f"{text}\n{changes[:SHOWN_CHANGES]}{_CUT if len(changes) > SHOWN_CHANGES else ''}"
+
+
+def results_text(results: Sequence[MachineResult], language: str) -> str:
+    """A line for each machine, failures first, with the beginning of a command's output."""
+    lines, bullet = [], ""
+    if len(results) > 1:
+        ok = sum(result.ok for result in results)
+        lines, bullet = [translate("operation-summary", language, ok=ok, count=len(results))], "- "
+    shown = sorted(results, key=lambda each: (each.ok, each.status))[:_SHOWN_RESULTS]
+    for result in shown:
+        lines.append(bullet + one_line(result.sentence(language), 500))
+        # The output must not close the code block.
+        if output := plain(result.stdout + result.stderr).strip().replace("```", "´´´"):
+            room = SHOWN_CHANGES // len(shown)
+            lines.append(f"```\n{output[:room]}{_CUT if output[room:] else ''}\n```")
+    if more := len(results) - len(shown):
+        lines.append(translate("list-more", language, count=more))
+    return "\n".join(lines)
 
 
 def gone_text(name: str, link: str, language: str = "en") -> str:

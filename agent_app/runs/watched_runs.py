@@ -26,6 +26,7 @@ from clients.prefect.failures import reason_of
 from clients.prefect.models import FAILED_STATES, Artifact, FlowRun
 from fleet.errors import MusterError
 from fleet.models import Frozen
+from fleet.operations.models import Operation, read_results
 from fleet.settings import Settings
 
 log = logging.getLogger(__name__)
@@ -251,6 +252,7 @@ class RunWatcher:
             reason=reason,
             recap=_description(shown, "recap"),
             changes=_text(shown, "changes"),
+            results=tuple(read_results(shown if run.deployment in {*Operation} else ())),
         )
 
         return cleaned(ending, self._redact)

@@ -1,208 +1,97 @@
-"""Tools for the packages of machines: update, install, remove, and whether one is installed."""
+"""Read-only questions to apt and dpkg: what is installed, and what a change would do."""
 
-import asyncio
+import re
 from collections.abc import Sequence
+from contextlib import suppress
 
 from agent_app.errors import ToolRefused
-from agent_app.models import LANGUAGES, Caller, Preview, Risk, Texts, ToolResult
-from agent_app.tools.machines import shell_commands as commands
-from agent_app.tools.machines.managed import (
-    SHORT_SECONDS,
-    SPARE_SECONDS,
-    ManagedMachines,
-    output_of,
-)
-from agent_app.tools.model import THIS_MACHINE, Arguments, Tool, takes, titled
-from agent_app.tools.runs.playbooks import EVERY_MACHINE, LONGEST_LIMIT, settled_limit
-from fleet.errors import MusterError
+from agent_app.models import ToolResult
+from agent_app.plain_text import one_line
+from agent_app.tools.machines.ssh import run_on_machine
+from fleet.errors import Unreachable
+from fleet.messages import Text, localized, translate
+from fleet.models import Machine
+from fleet.operations import apt
+from fleet.operations.models import Operation
+from fleet.settings import Settings
 
-# An old PC with a slow line may take an hour for its first updates.
-_PACKAGE_SECONDS = 3600.0
-_SEVERAL = {**THIS_MACHINE, "machine": {**THIS_MACHINE["machine"], "maxLength": LONGEST_LIMIT}}
-_PACKAGE = {"type": "string", "pattern": commands.PACKAGE, "description": "A Debian package."}
-_ONE_PACKAGE = takes({**THIS_MACHINE, "package": _PACKAGE}, "machine", "package")
+_SECONDS = 30.0
+_MOST_PACKAGES = 50
+_SHOWN = 6
+# apt lists the packages last, so a cut simulation would look like "nothing to do".
+_OUTPUT_LIMIT = 1 << 20
+_PLANNED = re.compile(r"^Inst (\S+)", re.MULTILINE)
+_ERRORS = re.compile(r"^E: (.+)$", re.MULTILINE)
+_UNKNOWN = re.compile(r"^E: Unable to locate package (\S+)", re.MULTILINE)
 
 
-class PackageTools:
-    """Makes the tools."""
+def package_names(text: str) -> list[str]:
+    """Debian's names for a comma-separated list of programs. Raises ToolRefused. Pure."""
+    names = [*dict.fromkeys(apt.package_named(name.strip()) for name in text.lower().split(","))]
+    if len(names) > _MOST_PACKAGES or not all(re.search(apt.PACKAGE, name) for name in names):
+        raise localized(ToolRefused, "package-bad-name", name=repr(text[:80]), most=_MOST_PACKAGES)
+    return names
 
-    def __init__(self, machines: ManagedMachines) -> None:
-        self._machines = machines
 
-    def tools(self) -> list[Tool]:
-        return [
-            Tool(
-                name="update_machine",
-                description="Install the updates of all packages of a machine, or of several with "
-                "commas between, or of all with `machines`.",
-                parameters=takes(_SEVERAL, "machine"),
-                run=self._update,
-                risk=lambda _: Risk.WRITE,
-                titled=titled(
-                    "Install the updates on {machine}", "Die Updates auf {machine} einspielen"
-                ),
-                settle=self._settle_several,
-                preview=self._planned_updates,
-                timeout=_PACKAGE_SECONDS + SPARE_SECONDS,
-                idempotent=True,
-            ),
-            Tool(
-                name="install_package",
-                description="Install a program on a machine, as a package of Debian.",
-                parameters=_ONE_PACKAGE,
-                run=self._install,
-                risk=lambda _: Risk.WRITE,
-                titled=titled(
-                    "Install {package} on {machine}", "{package} auf {machine} installieren"
-                ),
-                settle=self._settle_package,
-                preview=lambda given: self._planned(
-                    given, commands.planned_install(given["package"])
-                ),
-                timeout=_PACKAGE_SECONDS + SPARE_SECONDS,
-                idempotent=True,
-            ),
-            Tool(
-                name="remove_package",
-                description="Remove a program, which is a package of Debian, from a machine.",
-                parameters=_ONE_PACKAGE,
-                run=self._remove,
-                risk=lambda _: Risk.WRITE,
-                titled=titled(
-                    "Remove the program {package} from {machine}",
-                    "Das Programm {package} von {machine} entfernen",
-                ),
-                settle=self._settle_removal,
-                preview=self._planned_removal,
-                timeout=_PACKAGE_SECONDS + SPARE_SECONDS,
-                idempotent=True,
-            ),
-            Tool(
-                name="package_installed",
-                description="Whether a program is installed on a machine, and in which version.",
-                parameters=_ONE_PACKAGE,
-                run=self._installed,
-            ),
-        ]
+async def installed(settings: Settings, machine: Machine, name: str, language: str) -> ToolResult:
+    """Whether a package is installed, with its `version` in the result's data."""
+    package = apt.package_named(name)
+    version = apt.version_in(await _output(settings, machine, apt.installed_version(package)))
+    key = "package-version" if version else "package-absent"
+    text = translate(key, language, package=package, version=version, machine=machine.name)
+    return ToolResult(ok=True, text=text, data={"version": version}, untrusted=True)
 
-    async def _settle_several(self, given: Arguments) -> Arguments:
-        names = given["machine"]
-        if names == EVERY_MACHINE or "," in names:
-            names = settled_limit(names, await self._machines.known())
-        if "," not in names:
-            return await self._machines.settle({**given, "machine": names})
-        for name in names.split(","):
-            await self._machines.settle({"machine": name})
-        return {"machine": names}
 
-    async def _settle_package(self, given: Arguments) -> Arguments:
-        settled = await self._machines.settle(given)
-        return {**settled, "package": commands.package_named(given["package"])}
+async def simulate(
+    settings: Settings, machine: Machine, operation: Operation, names: Sequence[str]
+) -> str:
+    """The output of `apt-get -s` for an installation, a removal or an update."""
+    commands = {
+        Operation.INSTALL: apt.planned_install(*names),
+        Operation.REMOVE: apt.planned_removal(*names),
+        Operation.UPDATE: apt.planned_upgrade(),
+    }
+    return await _output(settings, machine, commands[operation])
 
-    async def _settle_removal(self, given: Arguments) -> Arguments:
-        """Refuses to remove what is not there, and what Muster needs to reach the machine."""
-        settled = await self._settle_package(given)
-        check_may_go(settled["machine"], settled["package"], await self._removals(settled))
-        return settled
 
-    async def _update(self, given: Arguments, caller: Caller) -> ToolResult:
-        names = given["machine"].split(",")
-        if len(names) == 1:
-            return await self._update_one(given, caller.language)
+async def check_removal(
+    settings: Settings, machines: Sequence[Machine], names: Sequence[str]
+) -> None:
+    """Raise ToolRefused for a removal that is not worth an approval.
 
-        async def update(name: str) -> ToolResult:
-            try:
-                return await self._update_one({"machine": name}, caller.language)
-            except MusterError as error:
-                return ToolResult(ok=False, text=str(error), untrusted=True)
-
-        ends = await asyncio.gather(*map(update, names))
-        return ToolResult(
-            ok=all(end.ok for end in ends),
-            text="\n".join(f"- {end.text}" for end in ends),
-            details="\n".join(end.details for end in ends if end.details) or None,
-            untrusted=True,
+    Only a single machine is asked; with several, the flow reports on each.
+    """
+    removals = names
+    if len(machines) == 1 and apt.NEEDED.isdisjoint(names):
+        with suppress(Unreachable):
+            output = await simulate(settings, machines[0], Operation.REMOVE, names)
+            removals = apt.removals_in(output)
+    if needed := ", ".join(sorted(apt.NEEDED.intersection(removals))):
+        raise localized(ToolRefused, "package-needed", needed=needed)
+    # A remembered package can be forgotten although it is not installed.
+    if len(names) == 1 and not removals and names[0] not in machines[0].packages:
+        raise localized(
+            ToolRefused, "package-not-there", package=names[0], machine=machines[0].name
         )
 
-    async def _update_one(self, given: Arguments, language: str) -> ToolResult:
-        machine = await self._machines.meant(given)
-        ran = await self._machines.run(machine, commands.upgrade(), _PACKAGE_SECONDS)
-        made = commands.updated_text if ran.ok else commands.failed_text
-        return ran.model_copy(update={"text": made(machine.name, output_of(ran), language)})
 
-    async def _install(self, given: Arguments, caller: Caller) -> ToolResult:
-        machine, package = await self._machines.meant(given), given["package"]
-        ran = await self._machines.run(machine, commands.install(package), _PACKAGE_SECONDS)
-        output, language = output_of(ran), caller.language
-        text = (
-            commands.installed_text(machine.name, package, output, language)
-            if ran.ok
-            else commands.failed_text(machine.name, output, language)
-        )
-        return ran.model_copy(update={"text": text})
-
-    async def _remove(self, given: Arguments, caller: Caller) -> ToolResult:
-        machine, package = await self._machines.meant(given), given["package"]
-        ran = await self._machines.run(machine, commands.remove(package), _PACKAGE_SECONDS)
-        text = (
-            commands.removed_text(machine.name, package, caller.language)
-            if ran.ok
-            else commands.failed_text(machine.name, output_of(ran), caller.language)
-        )
-        return ran.model_copy(update={"text": text})
-
-    async def _installed(self, given: Arguments, caller: Caller) -> ToolResult:
-        machine = await self._machines.meant(given)
-        package = commands.package_named(given["package"])
-        ran = await self._machines.run(machine, commands.installed_version(package), SHORT_SECONDS)
-        version = commands.version_in(output_of(ran))
-        text = commands.version_text(machine.name, package, version, caller.language)
-        return ToolResult(ok=True, text=text, data={"version": version}, untrusted=True)
-
-    async def _removals(self, given: Arguments) -> tuple[str, ...]:
-        argv = commands.planned_removal(given["package"])
-        ran = await self._machines.run(await self._machines.meant(given), argv, SHORT_SECONDS)
-        return commands.removals_in(output_of(ran))
-
-    async def _planned_removal(self, given: Arguments) -> Preview:
-        removals = await self._removals(given)
-        return Preview.of(lambda language: commands.removal_text(removals, language))
-
-    async def _planned_updates(self, given: Arguments) -> Preview:
-        """What changes on each machine. One that cannot be asked does not hold up the others."""
-
-        async def planned(name: str) -> Texts:
-            try:
-                texts = (await self._planned({"machine": name}, commands.planned_upgrade())).texts
-            except MusterError as error:
-                texts = dict.fromkeys(LANGUAGES, str(error))
-            return {language: f"{name}: {text}" for language, text in texts.items()}
-
-        found = await asyncio.gather(*map(planned, given["machine"].split(",")))
-        return Preview.of(lambda language: "\n".join(texts[language] for texts in found))
-
-    async def _planned(self, given: Arguments, argv: list[str]) -> Preview:
-        output = output_of(
-            await self._machines.run(await self._machines.meant(given), argv, SHORT_SECONDS)
-        )
-        return Preview.of(lambda language: commands.plan_text(output, language))
+def plan_text(output: str) -> Text:
+    """A summary of apt's simulation. Removals are listed in full. Pure."""
+    if unknown := _UNKNOWN.search(output):
+        return Text("package-plan-unknown", package=one_line(unknown[1], 100))
+    if errors := _ERRORS.findall(output):
+        return Text("package-plan-fails", reason=one_line(errors[-1], 300))
+    added, removed = _PLANNED.findall(output), apt.removals_in(output)
+    shown = ", ".join(added[:_SHOWN]) + (", …" if added[_SHOWN:] else "")
+    adds = Text("package-plan-install", count=len(added), names=one_line(shown, 300))
+    gone = one_line(", ".join(removed), 2_000)
+    removes = Text("package-plan-remove", count=len(removed), names=gone)
+    if added and removed:
+        return Text("package-plan-both", adds=adds, removes=removes)
+    return adds if added else removes if removed else Text("package-plan-nothing")
 
 
-def check_may_go(machine: str, package: str, removals: Sequence[str]) -> None:
-    """Raise ToolRefused unless a package can be removed; `removals` go together with it. Pure."""
-    if package not in removals:
-        raise ToolRefused(
-            f"{package} is not installed on {machine}: there is nothing to remove.",
-            german=(f"{package} ist auf {machine} nicht installiert: nichts zu entfernen.", ""),
-        )
-    if needed := ", ".join(sorted(commands.NEEDED.intersection(removals))):
-        raise ToolRefused(
-            f"Removing {package} would also remove {needed}, and Muster could no longer manage "
-            f"{machine}.",
-            remedy="Remove it by hand if you mean it.",
-            german=(
-                f"Mit {package} ginge auch {needed}, und Muster könnte {machine} nicht mehr "
-                "verwalten.",
-                "Entferne es von Hand, wenn du es meinst.",
-            ),
-        )
+async def _output(settings: Settings, machine: Machine, argv: list[str]) -> str:
+    in_english = ["env", "LC_ALL=C.UTF-8", *argv]
+    ran = await run_on_machine(settings, machine, in_english, seconds=_SECONDS, limit=_OUTPUT_LIMIT)
+    return f"{ran.data['stdout']}\n{ran.data['stderr']}"

@@ -25,6 +25,7 @@ from agent_app.tools.model import Arguments, Tool, takes
 from clients.cluster.consul import Consul
 from clients.errors import ServiceUnreachable
 from clients.muster_api import MusterApi
+from fleet.messages import translate
 from fleet.models import Job
 from fleet.settings import Settings
 
@@ -61,13 +62,13 @@ class RegistryTools:
         made = [
             Tool(
                 name="machines",
-                description="All machines with their states and addresses.",
+                description="All machines with their states, health and addresses.",
                 parameters=takes({}),
                 run=self._machines,
             ),
             Tool(
                 name="machine",
-                description="One machine: its state, why it fails, its last jobs, open TODO "
+                description="One machine: state, health, why it fails, last jobs, open TODO "
                 "entries and newest events.",
                 parameters=takes({"machine": _MACHINE}, "machine"),
                 run=self._machine,
@@ -136,12 +137,25 @@ class RegistryTools:
         del given
         known = await self._api.machines()
         states = Counter(machine.state.value for machine in known)
-        rows = [{"name": m.name, "state": m.state.value, "address": m.address} for m in known]
+        rows = [
+            {
+                "name": m.name,
+                "state": m.state.value,
+                "address": m.address,
+                "health": m.health.status,
+            }
+            for m in known
+        ]
+        text = machines_sentence(known, caller.language)
+        if waiting := sum(entry.open for entry in await todo_entries(self._settings)):
+            text += "\n\n" + translate("health-todo", caller.language, count=waiting)
         return ToolResult(
             ok=True,
-            text=machines_sentence(known, caller.language),
+            text=text,
             details=machines_text(known) if known else None,
             data={"machines": rows, "states": dict(states)},
+            # Machines name their own disks and mount points.
+            untrusted=any(problem.subject for m in known for problem in m.health.problems),
         )
 
     async def _machine(self, given: Arguments, caller: Caller) -> ToolResult:

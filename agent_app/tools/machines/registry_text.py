@@ -26,7 +26,7 @@ def machines_text(machines: Sequence[Machine]) -> str:
     lines = [count + ", ".join(f"{n} {state}" for state, n in sorted(states.items()))]
     for machine in machines[:_SHOWN_MACHINES]:
         address = f" ({machine.address})" if machine.address else ""
-        lines.append(f"- {machine.name}: {machine.state.value}{address}")
+        lines.append(f"- {machine.name}: {machine.state.value}{address}, {_health(machine)}")
     more = len(machines) - _SHOWN_MACHINES
     return "\n".join([*lines, *([f"… and {more} more"] if more > 0 else [])])
 
@@ -40,6 +40,9 @@ def machine_text(
     why = why_failing(machine, jobs, entries)
     if why:
         lines.append(f"Why: {why}")
+    lines.append(f"Health: {_health(machine)}")
+    readings = machine.health.readings.model_dump(mode="json", exclude_none=True)
+    lines += [_one_line(f"- {name}: {value}") for name, value in readings.items()]
     if machine.hardware:
         lines.append(_one_line(f"Hardware: {_hardware(machine.hardware)}"))
     if machine.groups:
@@ -103,6 +106,10 @@ def why_failing(machine: Machine, jobs: Sequence[Job], entries: Sequence[Listed]
     if jobs and jobs[0].state is JobState.FAILED and jobs[0].error:
         return _one_line(jobs[0].error)
     return _one_line(entries[-1].title) if is_failing and entries else None
+
+
+def _health(machine: Machine) -> str:
+    return translate(f"health-status-{machine.health.status}", "en")
 
 
 def _hardware(reported: Hardware) -> str:

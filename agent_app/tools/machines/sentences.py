@@ -1,8 +1,10 @@
 """How machines and runs are spoken of in a conversation. Pure."""
 
 from collections.abc import Sequence
+from datetime import UTC, datetime
 
 from agent_app.plain_text import one_line
+from agent_app.tools.machines.health_text import down_words, is_down, readings_sentence, warnings
 from clients.prefect.models import FINAL_STATES, FlowRun
 from fleet.hardware import Hardware
 from fleet.messages import join_and, translate
@@ -14,9 +16,14 @@ _SHOWN = 30
 _LONGEST = 300
 
 
-def state_words(machine: Machine, language: str) -> str:
-    """A machine's name and lifecycle state: "lab-1 is ready"."""
-    return translate("machine-state", language, machine=machine.name, state=machine.state)
+def state_words(machine: Machine, language: str, note: str = "") -> str:
+    """A machine's name, state and warnings: "lab-1 is ready", "lab-2 is offline"."""
+    parts = [down_words(machine, language, datetime.now(UTC))] if is_down(machine) else []
+    if not parts or machine.state is not MachineState.READY:
+        parts.append(
+            translate("machine-state", language, machine=machine.name, state=machine.state)
+        )
+    return "; ".join([parts[0] + note, *parts[1:], *warnings(machine, language)])
 
 
 def machines_sentence(machines: Sequence[Machine], language: str = "en") -> str:
@@ -25,9 +32,14 @@ def machines_sentence(machines: Sequence[Machine], language: str = "en") -> str:
         return translate("machines-none", language)
     if len(machines) == 1:
         return f"{state_words(machines[0], language)}."
-    ready = sum(machine.state is MachineState.READY for machine in machines)
+    ready = sum(
+        machine.state is MachineState.READY and not is_down(machine) for machine in machines
+    )
     key = "machines-all-ready" if ready == len(machines) else "machines-some-ready"
     lines = [translate(key, language, ready=ready, count=len(machines))]
+    if troubled := sum(bool(machine.health.problems) for machine in machines):
+        lines.insert(0, translate("health-attention", language, count=troubled))
+    machines = sorted(machines, key=lambda machine: not machine.health.problems)
     lines += [f"- {state_words(machine, language)}" for machine in machines[:_SHOWN]]
     if len(machines) > _SHOWN:
         lines.append(translate("list-more", language, count=len(machines) - _SHOWN))
@@ -37,7 +49,9 @@ def machines_sentence(machines: Sequence[Machine], language: str = "en") -> str:
 def machine_sentence(machine: Machine, why: str | None, language: str = "en") -> str:
     """How one machine is, where it is reached, what it is, and what is wrong if something is."""
     at = f" ({machine.address})" if machine.address else ""
-    parts = [f"{state_words(machine, language)}{at}."]
+    parts = [f"{state_words(machine, language, at)}."]
+    if machine.health.status == "online":
+        parts.append(readings_sentence(machine, language, datetime.now(UTC)))
     if hardware := _parts(machine, language):
         parts.append(translate("machine-hardware", language, parts=hardware))
     if why:

@@ -14,15 +14,17 @@ from typing import Any
 from agent_app.approvals.gate import Gate
 from agent_app.approvals.policy import MACHINE_ARGUMENTS
 from agent_app.errors import ToolRefused
-from agent_app.models import Caller, Preview, Risk, ToolResult
+from agent_app.models import Approval, Caller, Preview, Risk, ToolResult
 from agent_app.runs.watched_runs import RunWatcher
 from agent_app.tools.machines.reachability import Silent
 from agent_app.tools.model import Arguments, Tool
 from agent_app.tools.runs.playbooks import (
     EVERY_MACHINE,
+    PLACE_EXPERTS,
     PROVISION,
     RUN_PLAYBOOK,
     check_playbook,
+    digest_in,
     settled_limit,
     still_reached,
 )
@@ -31,8 +33,12 @@ from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
 from clients.prefect.models import Deployment
 from fleet.cluster import servers
-from fleet.errors import MusterError
+from fleet.cluster.plan_digest import digest_of
+from fleet.configuration import job_templates
+from fleet.errors import InvalidRequest, MusterError
 from fleet.groups import without_groups
+from fleet.messages import localized
+from fleet.operations.models import Operation
 from fleet.settings import Settings
 
 log = logging.getLogger(__name__)
@@ -48,6 +54,7 @@ _ON_CLUSTER = (
     "drain-machine",
     "place-experts",
     "recover-cluster",
+    "restart-job",
     "roll-back-expert",
     "scale-expert",
     "stop-expert",
@@ -72,7 +79,9 @@ class FlowTools:
         *,
         previews: Mapping[str, MakePreview] | None = None,
         silent: Silent | None = None,
+        approval: Callable[[str], Awaitable[Approval]] | None = None,
     ) -> None:
+        self._approval = approval
         self._prefect = prefect
         self._watcher = watcher
         self._api = api
@@ -99,7 +108,9 @@ class FlowTools:
 
     def made_of(self, deployments: Sequence[Deployment]) -> list[Tool]:
         """The tools of those deployments that are tagged for the agent."""
-        chosen = [(each, risk) for each in deployments if (risk := risk_of(each.tags))]
+        # Operations have their own tools. A second name would bypass the policy's rules for them.
+        others = [each for each in deployments if each.flow not in {*Operation}]
+        chosen = [(each, risk) for each in others if (risk := risk_of(each.tags))]
         names = tool_names([deployment for deployment, _ in chosen])
         return [self._tool(names[each.id], each, risk) for each, risk in chosen]
 
@@ -125,18 +136,24 @@ class FlowTools:
     def _settles(self) -> Mapping[str, Callable[[Arguments], Awaitable[Arguments]]]:
         on_cluster = {f"{name}/{name}": self._settle_on_cluster for name in _ON_CLUSTER}
         own = {RUN_PLAYBOOK: self._settle_playbook, PROVISION: self._settle_provisioning}
-        return on_cluster | own
+        return on_cluster | own | {"deploy-expert/deploy-expert": self._settle_deploy}
+
+    async def _settle_deploy(self, given: Arguments) -> Arguments:
+        """Add the job file's digest: an edit then voids the approval, or stops the run."""
+        await self._settle_on_cluster(given)
+        known, variables = await self._api.machines(), given.get("variables") or {}
+        try:
+            text = await asyncio.to_thread(
+                job_templates.render_for, known, self._settings.site, given["name"], variables
+            )
+        except InvalidRequest:
+            # An agent on the cluster has no site folder. Its preview says that it has no plan.
+            return given
+        return {**given, "digest": digest_of(text)}
 
     async def _settle_on_cluster(self, given: Arguments) -> Arguments:
         if not servers.members(await self._api.machines()):
-            raise ToolRefused(
-                "This needs a cluster, and there is none yet.",
-                remedy="Say “make a cluster of them”.",
-                german=(
-                    "Dafür braucht es einen Cluster, und es gibt noch keinen.",
-                    "Sag „mach einen Cluster daraus“.",
-                ),
-            )
+            raise localized(ToolRefused, "flow-needs-cluster")
         return given
 
     async def _settle_provisioning(self, given: Arguments) -> Arguments:
@@ -161,6 +178,11 @@ class FlowTools:
         if deployment.path == RUN_PLAYBOOK and "," in given["limit"]:
             limit = still_reached(given["limit"], await self._api.machines())
             given = {**given, "limit": limit}
+        if deployment.path == PLACE_EXPERTS and caller.approval and self._approval:
+            # This plan takes a check run, so its digest is in the preview, not in the arguments.
+            given = {**given, "digest": digest_in((await self._approval(caller.approval)).preview)}
+        if "requested_by" in deployment.parameters.get("properties", {}):
+            given = {**given, "requested_by": f"{caller.requester} ({caller.origin})"}
         named = (machine_in(given) or "")[:200]
         run = await self._prefect.create_run(
             deployment.path,

@@ -1,6 +1,7 @@
 """What a playbook would change: a check-mode run, waited for, and its diff. For previews."""
 
 import asyncio
+import re
 import uuid
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
@@ -16,6 +17,7 @@ from clients.muster_api import chosen_machine
 from clients.prefect.client import AsyncPrefect
 from clients.prefect.failures import PREVIEW, reason_of
 from clients.prefect.models import Artifact, FlowRun
+from fleet.cluster.plan_digest import DIGEST_ARTIFACT
 from fleet.errors import MusterError
 from fleet.groups import without_groups
 from fleet.messages import Text, translate
@@ -97,10 +99,11 @@ class Playbooks:
         """Which machine of the cluster would serve which language model, and why."""
         run = await self.start(PLACE_EXPERTS, {**given, "check": True}, name="experts", key=None)
         run = await self._prefect.ended(run.id, seconds=self._seconds)
-        shown = [each for each in await self._prefect.artifacts(run.id) if each.key == _PLAN]
-        if not shown:
+        shown = {each.key: each.data for each in await self._prefect.artifacts(run.id)}
+        if not {_PLAN, DIGEST_ARTIFACT} <= shown.keys():
             raise ToolRefused(reason_of(run.state.message if run.state else None, "It failed."))
-        return Preview.of(lambda _: str(shown[-1].data), format="markdown")
+        text = f"{shown[_PLAN]}\n\nSHA-256: {shown[DIGEST_ARTIFACT]}"
+        return Preview.of(lambda _: text, format="markdown")
 
     async def _found(self, run: FlowRun) -> Preview:
         link = self._settings.flow_run_url(run.id)
@@ -117,6 +120,12 @@ class Playbooks:
             format="markdown",
             effects=effects,
         )
+
+
+def digest_in(preview: str) -> str | None:
+    """The plan's digest that ends a preview from `Playbooks.models`. Pure."""
+    found = re.search(r"SHA-256: ([0-9a-f]{64})$", preview)
+    return found[1] if found else None
 
 
 def settled_limit(asked: str, known: Sequence[Machine]) -> str:

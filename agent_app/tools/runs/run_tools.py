@@ -8,12 +8,14 @@ from typing import Any
 from agent_app.control_node import todo_entries
 from agent_app.errors import ToolFailed, ToolRefused
 from agent_app.models import Caller, Risk, ToolResult
+from agent_app.runs.run_endings import results_text
 from agent_app.runs.watched_runs import RunWatcher
 from agent_app.storage.secrets import cleaned
+from agent_app.tools.machines.operation_request import TOOL_NAMES
 from agent_app.tools.machines.sentences import run_sentence, runs_sentence
-from agent_app.tools.model import Arguments, Tool
+from agent_app.tools.model import Arguments, Tool, takes
 from agent_app.tools.runs.flows import machine_in, risk_of
-from agent_app.tools.runs.playbooks import LONGEST_LIMIT
+from agent_app.tools.runs.playbooks import EVERY_MACHINE, LONGEST_LIMIT
 from clients.prefect.client import AsyncPrefect
 from clients.prefect.failures import NOT_RECORDED
 from clients.prefect.models import (
@@ -24,6 +26,7 @@ from clients.prefect.models import (
     LogLine,
     RunState,
 )
+from fleet.operations.models import read_results
 from fleet.settings import Settings
 
 LAST, FAILED = "last", "failed"
@@ -54,6 +57,16 @@ RUN_PARAMETERS: dict[str, Any] = {
     "properties": {"run": _RUN, "machine": _MACHINE},
     "additionalProperties": False,
 }
+_FILLED_IN = {"description": "Leave this out: it is filled in."}
+_RETRY_PARAMETERS = takes(
+    {
+        "run": _RUN,
+        "machine": _MACHINE,
+        "action": {"type": "string", **_FILLED_IN},
+        "reboot": {"type": "boolean", **_FILLED_IN},
+        "force": {"type": "boolean", **_FILLED_IN},
+    }
+)
 LIST_PARAMETERS: dict[str, Any] = {
     "type": "object",
     "properties": {
@@ -105,7 +118,7 @@ class RunTools:
             Tool(
                 name="retry_run",
                 description="Let a finished flow run run again.",
-                parameters=RUN_PARAMETERS,
+                parameters=_RETRY_PARAMETERS,
                 run=self._retry,
                 risk=lambda _: Risk.WRITE,
                 settle=lambda given: self._settle(given, ended=True),
@@ -127,7 +140,13 @@ class RunTools:
         runs = await self._runs()
         run = chosen_run(given["run"], machine_in(given), runs, ended=ended)
         machines = machines_of(run)
-        return {"run": run.id} | ({"machine": machines} if machines else {})
+        settled: dict[str, Any] = {"run": run.id} | ({"machine": machines} if machines else {})
+        if ended and run.deployment in TOOL_NAMES:  # the operation's own rules apply to a retry
+            settled["action"] = TOOL_NAMES[run.deployment]
+            settled |= {key: True for key in ("reboot", "force") if run.parameters.get(key)}
+            if not run.parameters.get("machine_ids"):  # from Prefect's UI, so it may name groups
+                settled["machine"] = f"{machines},{EVERY_MACHINE}"
+        return settled
 
     async def _runs(self) -> list[FlowRun]:
         runs = await self._prefect.recent_runs(limit=_LOOKED_AT)
@@ -160,9 +179,13 @@ class RunTools:
         entries = [f"[{' ' if entry.open else 'x'}] {entry.title}" for entry in listed]
         failed = [each.message for each in history if each.type in FAILED_STATES and each.message]
         why = self._redact(failed[-1]) if failed else None
+        text = run_sentence(run, machines_of(run), why, step, caller.language)
+        artifacts = await self._prefect.artifacts(run.id) if run.deployment in TOOL_NAMES else ()
+        if results := [cleaned(each, self._redact) for each in read_results(artifacts)]:
+            text += f"\n{results_text(results, caller.language)}"
         return ToolResult(
             ok=True,
-            text=run_sentence(run, machines_of(run), why, step, caller.language),
+            text=text,
             details=explanation(
                 cleaned(run, self._redact),
                 [cleaned(state, self._redact) for state in history],
@@ -170,7 +193,12 @@ class RunTools:
                 step,
                 entries,
             ),
-            data={"run": _short(run, self._settings), "step": step, "todo": entries},
+            data={
+                "run": _short(run, self._settings),
+                "step": step,
+                "todo": entries,
+                "results": [each.model_dump() for each in results],
+            },
             link=self._settings.flow_run_url(run.id),
             untrusted=True,
         )

@@ -73,3 +73,5 @@ provision-plan =
     2. das ganze Playbook { $playbook } darauf ausführen, als root;
     3. das Ergebnis prüfen;
     4. ihn als bereit führen.
+flow-needs-cluster = Dafür braucht es einen Cluster, und es gibt noch keinen.
+flow-needs-cluster-remedy = Sag „mach einen Cluster daraus“.

@@ -73,3 +73,5 @@ provision-plan =
     2. run the whole playbook { $playbook } on it, as root;
     3. verify the result;
     4. mark it as ready.
+flow-needs-cluster = This needs a cluster, and there is none yet.
+flow-needs-cluster-remedy = Say “make a cluster of them”.

@@ -150,7 +150,7 @@ def test_a_text_stays_one_line_of_a_report(text):
         id=1, at=machine.created_at, machine_id="m", job_id=None, kind="x", message=text, data=None
     )
     told = machine_text(machine, [], [event], [])
-    heads = ("lab-1 is", "Why: ", "Newest events:", "- 2026-11-24")
+    heads = ("lab-1 is", "Why: ", "Health: ", "Newest events:", "- 2026-11-24")
     assert all(line.startswith(heads) for line in told.splitlines()), told
     assert 1 == len(events_text([event]).splitlines())
     assert "TODO.md has no open entry." == todo_text([])

@@ -21,7 +21,7 @@ TERMS = {
     "rack=attic": {"lab-2"},
     "rack_attic": {"lab-2"},
     "LAB_01": {"lab-1"},
-    "id-of-db-1": {"db-1"},
+    FLEET[2].id: {"db-1"},
 }
 
 

@@ -113,6 +113,7 @@ def test_deployments_become_tools_by_their_tags(stage, tmp_path):
             "flow_place_experts",
             "flow_provision_machine",
             "flow_recover_cluster",
+            "flow_restart_job",
             "flow_retire_machine",
             "flow_roll_back_expert",
             "flow_run_playbook",

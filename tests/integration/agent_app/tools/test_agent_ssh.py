@@ -19,8 +19,8 @@ import psutil
 import pytest
 
 from agent_app.errors import ToolFailed, ToolRefused
-from agent_app.models import Caller, Risk, ToolResult
-from agent_app.tools.machines.ssh import make_tools
+from agent_app.models import ToolResult
+from agent_app.tools.machines.ssh import run_on_machine
 from clients.ssh.client import make_command
 from fleet.errors import (
     HostKeysChanged,
@@ -32,13 +32,13 @@ from fleet.errors import (
 )
 from fleet.host.ssh_options import known_hosts_path
 from fleet.models import Machine
+from fleet.selection import select
 from fleet.settings import Settings
 from tests.unit.tasks.test_inventory_view import machine
 
 SSHD = shutil.which("sshd", path="/usr/sbin:/usr/bin")
 pytestmark = pytest.mark.skipif(SSHD is None, reason="there is no sshd")
 PORT, FAKE_PORT = 18162, 18163
-CALLER = Caller(conversation="c", turn="t", requester="local")
 
 
 @dataclass(frozen=True)
@@ -49,22 +49,12 @@ class Site:
     machine: Machine
     folder: Path
 
-    def call(self, *argv: str, name: str | None = None, seconds: int = 20) -> ToolResult:
-        return call(self.settings, self.machine, *argv, name=name, seconds=seconds)
+    def call(self, *argv: str, seconds: int = 20) -> ToolResult:
+        return call(self.settings, self.machine, *argv, seconds=seconds)
 
 
-def call(
-    settings: Settings, known: Machine, *argv: str, name: str | None = None, seconds: int = 20
-) -> ToolResult:
-    async def find(wanted: str) -> Machine | None:
-        return known if wanted in {known.name, known.id} else None
-
-    async def run() -> ToolResult:
-        (tool,) = make_tools(settings, find)
-        arguments = {"machine": name or known.name, "command": list(argv), "seconds": seconds}
-        return await tool.run(arguments, CALLER)
-
-    return asyncio.run(run())
+def call(settings: Settings, known: Machine, *argv: str, seconds: int = 20) -> ToolResult:
+    return asyncio.run(run_on_machine(settings, known, list(argv), seconds=seconds))
 
 
 def keygen(path: Path) -> str:
@@ -305,13 +295,10 @@ def test_the_shell_of_the_user_does_not_matter(site: Site, shell: str) -> None:
 def test_a_cancelled_call_ends_ssh_and_the_command(site: Site) -> None:
     """Nothing is left of it on either side."""
 
-    async def find(name: str) -> Machine:
-        return site.machine
-
     async def cancel() -> None:
-        (tool,) = make_tools(site.settings, find)
-        arguments = {"machine": "node-1", "command": ["sleep", "3144"]}
-        call = asyncio.ensure_future(tool.run(arguments, CALLER))
+        call = asyncio.create_task(
+            run_on_machine(site.settings, site.machine, ["sleep", "3144"], seconds=30)
+        )
         await asyncio.to_thread(wait_for_processes, 1, "sleep", "3144")
         call.cancel()
         with pytest.raises(asyncio.CancelledError):
@@ -333,29 +320,6 @@ def test_a_killed_agent_leaves_no_command_behind(site: Site) -> None:
         ssh.stdin.close()
         assert 0 != ssh.wait(60)
     wait_for_processes(0, "sleep", "3145")
-
-
-def test_a_name_that_is_another_machines_by_now_is_refused(site: Site) -> None:
-    """Asking settles which machine is meant, and neither running nor settling forgets it."""
-    meant = site.machine.model_copy(update={"id": "the-one-that-was"})
-
-    async def find(name: str) -> Machine:
-        return found[-1]
-
-    async def ask() -> None:
-        (tool,) = make_tools(site.settings, find)
-        assert tool.settle is not None
-        arguments = await tool.settle({"machine": "node-1", "command": ["uptime"]})
-        assert meant.id == arguments["machine_id"]
-        assert arguments == await tool.settle(arguments)
-        found.append(site.machine)
-        with pytest.raises(ToolRefused, match="another one has its name"):
-            await tool.run(arguments, CALLER)
-        with pytest.raises(ToolRefused, match="another one has its name"):
-            await tool.settle(arguments)
-
-    found = [meant]
-    asyncio.run(ask())
 
 
 def test_other_host_keys_are_refused(site: Site) -> None:
@@ -382,11 +346,11 @@ def test_without_pinned_keys_nobody_is_asked(site: Site) -> None:
         call(site.settings, site.machine.model_copy(update={"id": "unpinned"}), "uptime")
 
 
-@pytest.mark.parametrize("name", ["node-9", "127.0.0.1", "localhost", "id-of-node-1", "-oX=y", ""])
+@pytest.mark.parametrize("name", ["node-9", "127.0.0.1", "localhost", "-oX=y"])
 def test_only_names_of_the_registry_are_reached(site: Site, name: str) -> None:
-    """No address, no option and no id is a machine."""
+    """No address and no option is a machine."""
     with pytest.raises(UnknownMachine):
-        site.call("uptime", name=name or " ")
+        select(name, [site.machine])
 
 
 def test_a_machine_without_address_is_refused(site: Site) -> None:
@@ -481,27 +445,3 @@ def test_without_ssh_it_says_what_to_install(
     monkeypatch.setenv("PATH", str(tmp_path))
     with pytest.raises(SetupFailed, match="openssh-client"):
         site.call("uptime")
-
-
-def test_the_preview_shows_the_command(site: Site) -> None:
-    """Where, as whom, how grave, and each word so that nothing can hide in it."""
-
-    async def find(name: str) -> Machine:
-        return site.machine
-
-    (tool,) = make_tools(site.settings, find)
-    assert tool.preview is not None
-    arguments = {"machine": "node-1", "command": ["rm", "-rf", "/x\x1b[2K\r/y", "a b"]}
-    assert Risk.DESTRUCTIVE == tool.risk(arguments)
-    assert "node-1" == tool.challenge(arguments)
-
-    async def preview() -> str:
-        assert tool.preview is not None
-        shown = await tool.preview(arguments)
-        assert isinstance(shown, str)
-        return shown
-
-    shown = asyncio.run(preview())
-    assert "node-1 (127.0.0.1)" in shown
-    assert "DESTROYS" in shown
-    assert r"rm -rf $'/x\x1b[2K\r/y' 'a b'" in shown

@@ -175,11 +175,11 @@ def test_the_other_one_is_that_of_the_last_question(tmp_path):
 @pytest.mark.parametrize(
     ("text", "part"),
     [
-        ("provision lab-1 tonight at ten", "nothing at a set time"),
-        ("Provision lab-1 every Sunday, please", "nothing at a set time"),
-        ("provision lab-1 as soon as lab-2 is ready", "nothing at a set time"),
-        ("richte lab-1 heute Abend um halb zehn ein", "nichts zu einer bestimmten Zeit"),
-        ("richte lab-1 in zwei Stunden ein", "nichts zu einer bestimmten Zeit"),
+        ("provision lab-1 tonight at ten", "I can schedule only"),
+        ("Provision lab-1 every Sunday, please", "I can schedule only"),
+        ("provision lab-1 as soon as lab-2 is ready", "I can schedule only"),
+        ("richte lab-1 heute Abend um halb zehn ein", "Planen kann ich nur"),
+        ("richte lab-1 in zwei Stunden ein", "Planen kann ich nur"),
     ],
 )
 def test_what_is_wanted_later_is_not_asked_for_now(tmp_path, text: str, part: str):

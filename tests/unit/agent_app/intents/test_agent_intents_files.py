@@ -32,6 +32,8 @@ SLOT_WORDS = {
     "tags": "base, docker",
     "program": "nginx",
     "name": "berta",
+    "command": "`apt-get clean`",
+    "schedule": "0a1b2c3d",
     "text": "fan of lab 1",
 }
 SAMPLES = 4

@@ -18,6 +18,10 @@ from tests.support.agent_matcher import MATCHER
 
 MACHINES = ("lab-1", "node-2", "node-3")
 READING = {
+    "schedules",
+    "cluster_jobs_on",
+    "cluster_logs",
+    "cluster_capacity",
     "machines",
     "machine",
     "timeline",
@@ -61,6 +65,13 @@ READING = {
     "cluster_job",
 }
 WRITING = {
+    "power_on",
+    "install_everywhere",
+    "update_and_reboot",
+    "restart_service",
+    "run_command",
+    "cancel_schedule",
+    "restart_job",
     "place_experts",
     "deploy_job",
     "scale_job",
@@ -100,6 +111,7 @@ FLOWS = dict.fromkeys(
         "flow_scale_expert",
         "flow_roll_back_expert",
         "flow_stop_expert",
+        "flow_restart_job",
         "flow_drain_machine",
     ),
     Risk.WRITE,
@@ -122,7 +134,6 @@ OWN = {
     "instead",
     "later",
     "other",
-    "power_on",
 }
 
 

@@ -1,0 +1,76 @@
+"""The agent's periodic jobs: report waiting approvals, and apply the policy to schedules."""
+
+import asyncio
+import logging
+from collections.abc import AsyncIterator, Awaitable, Callable
+from contextlib import asynccontextmanager, suppress
+from datetime import UTC, datetime
+
+from agent_app.approvals.policy import Verdict, judge
+from agent_app.models import Origin
+from agent_app.services import Services
+from agent_app.tools.machines.operation_request import TOOL_NAMES, arguments_of
+from agent_app.tools.machines.schedules import schedule_text
+from fleet.errors import MusterError
+from fleet.messages import translate
+
+log = logging.getLogger(__name__)
+
+
+@asynccontextmanager
+async def repeating(job: Callable[[], Awaitable[None]], seconds: float) -> AsyncIterator[None]:
+    """Run a job every so many seconds while the context is open."""
+
+    async def repeat() -> None:
+        while True:
+            await asyncio.sleep(seconds)
+            try:
+                await job()
+            except MusterError as error:  # a service is down; the next round retries
+                log.debug("a periodic job failed: %s", error)
+            except Exception:
+                log.exception("a periodic job failed")
+
+    task = asyncio.create_task(repeat())
+    try:
+        yield
+    finally:
+        task.cancel()
+        with suppress(asyncio.CancelledError):
+            await task
+
+
+async def report_approvals(services: Services, reported: set[str]) -> None:
+    """Send the API the changes in waiting approvals, for notifications. Updates `reported`."""
+    waiting = {each.id: each for each in await services.approval_queue.open() if each.prepared}
+    for approval_id in reported - waiting.keys():
+        await services.api.approval_settled(approval_id)
+        reported.remove(approval_id)
+    for approval_id in waiting.keys() - reported:
+        approval = waiting[approval_id]
+        seconds = max(1.0, (approval.expires_at - datetime.now(UTC)).total_seconds())
+        title = services.gate.redact(approval.title)
+        await services.api.approval_waiting(approval_id, title, seconds)
+        reported.add(approval_id)
+
+
+async def cancel_denied_schedules(services: Services) -> None:
+    """Cancel the agent's schedules that a newer rule denies. The policy does not bind the CLI."""
+    gate = services.gate
+    policy = gate.policy_file.current(gate.tools) if gate.policy_file else gate.policy
+    origins = tuple(f"({origin})" for origin in Origin)
+    for schedule in await services.prefect.schedules() if policy.deny else ():
+        tool = gate.tools.get(TOOL_NAMES.get(schedule.deployment, ""))
+        if tool is None or not schedule.parameters.get("requested_by", "").endswith(origins):
+            continue
+        given = arguments_of(schedule)
+        decision = judge(
+            policy, tool=tool.name, risk=tool.risk(given), arguments=given, tainted=False
+        )
+        if decision.verdict is Verdict.DENY:
+            await services.prefect.cancel_schedule(schedule)
+            text = translate(
+                "schedule-denied", "en", schedule=schedule_text(schedule), reason=decision.why
+            )
+            log.warning("%s", text)
+            await services.conversations.tell("main", text)

@@ -1,0 +1,69 @@
+"""A machine's health in a conversation. Pure."""
+
+from datetime import datetime
+
+from babel.dates import format_timedelta
+
+from agent_app.plain_text import one_line
+from fleet.messages import Text, translate
+from fleet.models import Machine
+
+
+def is_down(machine: Machine) -> bool:
+    return machine.health.status in {"offline", "off"}
+
+
+def down_words(machine: Machine, language: str, now: datetime) -> str:
+    """Such as "lab-1 is offline, last seen 5 minutes ago"."""
+    health = machine.health
+    planned = health.downtime.kind if health.status == "off" and health.downtime else None
+    return translate(
+        "health-down-since" if health.last_seen else "health-down",
+        language,
+        machine=machine.name,
+        status=Text(f"health-status-{planned or health.status}"),
+        ago=_ago(health.last_seen or now, language, now),
+    )
+
+
+def warnings(machine: Machine, language: str) -> list[str]:
+    """Phrases for whatever needs attention, apart from being down."""
+    health, readings = machine.health, machine.health.readings
+    found = [
+        Text(f"health-{problem.kind.replace('_', '-')}", subject=one_line(problem.subject, 80))
+        for problem in health.problems
+        if problem.kind != "offline"
+    ]
+    if health.status == "unknown" and machine.ready_at:
+        found.append(Text("health-status-unknown"))
+    if health.status == "online" and readings.failed_units:
+        found.append(Text("health-failed-units", count=len(readings.failed_units)))
+    if health.status == "online" and readings.reboot_required:
+        found.append(Text("health-reboot-required"))
+    return [each.to(language) for each in found]
+
+
+def readings_sentence(machine: Machine, language: str, now: datetime) -> str:
+    """An online machine's readings, with their age."""
+    readings = machine.health.readings
+    if readings.at is None:
+        return translate("health-no-readings", language)
+
+    def shown(value: float | None, unit: str) -> str | Text:
+        return Text("health-no-value") if value is None else f"{value:.0f}{unit}"
+
+    return translate(
+        "health-readings",
+        language,
+        ago=_ago(readings.at, language, now),
+        load=Text("health-no-value") if readings.load is None else round(readings.load, 1),
+        memory=shown(readings.memory_percent, " %"),
+        disk=shown(readings.disk_percent, " %"),
+        temperature=shown(readings.temperature_celsius, " °C"),
+        updates=shown(readings.pending_updates, ""),
+    )
+
+
+def _ago(moment: datetime, language: str, now: datetime) -> str:
+    seconds = min(-1, int((moment - now).total_seconds()))
+    return format_timedelta(seconds, add_direction=True, locale=translate("when-locale", language))

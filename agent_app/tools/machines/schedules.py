@@ -1,0 +1,72 @@
+"""Tools that list and cancel scheduled operations."""
+
+from agent_app.models import Caller, Preview, Risk, ToolResult
+from agent_app.tools.machines.operation_request import arguments_of, title
+from agent_app.tools.model import Arguments, Tool, takes
+from clients.prefect.client import AsyncPrefect
+from clients.prefect.models import Schedule
+from clients.prefect.schedules import find_schedule
+from fleet.messages import LANGUAGES, translate
+
+_MACHINE = {"type": "string", "description": "Only schedules that include this machine."}
+
+
+def make_tools(prefect: AsyncPrefect) -> list[Tool]:
+    """The tools `list_schedules` and `cancel_schedule`."""
+
+    async def matching(given: Arguments) -> list[Schedule]:
+        names = set(given.get("machine", "").lower().replace(",", " ").split())
+        return [each for each in await prefect.schedules() if names <= {*each.machines}]
+
+    async def find(given: Arguments) -> Schedule:
+        return find_schedule(await matching(given), given.get("schedule", ""))
+
+    async def show(given: Arguments, caller: Caller) -> ToolResult:
+        found, language = await matching(given), caller.language
+        lines = [f"- {each.short_id}: {schedule_text(each, language)}" for each in found]
+        return ToolResult(
+            ok=True,
+            text="\n".join(lines) or translate("schedule-none", language),
+            data={"schedules": [each.model_dump(mode="json") for each in found]},
+        )
+
+    async def settle(given: Arguments) -> Arguments:
+        schedule = await find(given)
+        return {"schedule": schedule.id, "machine": ",".join(schedule.machines)}
+
+    async def preview(given: Arguments) -> Preview:
+        schedule = await find(given)
+        texts = {language: schedule_text(schedule, language) for language in LANGUAGES}
+        return Preview(text=texts["en"], texts=texts, effects=texts)
+
+    async def cancel(given: Arguments, caller: Caller) -> ToolResult:
+        schedule = await find(given)
+        await prefect.cancel_schedule(schedule)
+        text = translate("schedule-cancelled", caller.language, id=schedule.short_id)
+        return ToolResult(ok=True, text=text, data={"schedule": schedule.id})
+
+    return [
+        Tool(
+            name="list_schedules",
+            description="The scheduled operations, one-off and recurring.",
+            parameters=takes({"machine": _MACHINE}),
+            run=show,
+        ),
+        Tool(
+            name="cancel_schedule",
+            description="Cancel a scheduled operation, for all of its machines.",
+            parameters=takes(
+                {"schedule": {"type": "string", "description": "Its id."}, "machine": _MACHINE}
+            ),
+            run=cancel,
+            risk=lambda _: Risk.WRITE,
+            settle=settle,
+            preview=preview,
+        ),
+    ]
+
+
+def schedule_text(schedule: Schedule, language: str = "en") -> str:
+    """What a schedule does, where and when. Pure."""
+    note = schedule.timezone if schedule.active else translate("schedule-paused", language)
+    return f"{title(schedule.deployment, arguments_of(schedule), language)} ({note})"

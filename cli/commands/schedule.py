@@ -1,0 +1,60 @@
+"""`./muster schedule`: the operations that were scheduled with `--when` or in the chat."""
+
+from contextlib import closing
+from typing import Annotated
+
+import typer
+
+from cli.commands.operations import AsJson
+from cli.groups import Group
+
+app = typer.Typer(
+    cls=Group,
+    help="Scheduled operations: list, cancel. To add one, give an operation --when.",
+    no_args_is_help=True,
+)
+
+
+@app.command("list")
+def list_schedules(as_json: AsJson = False) -> None:
+    """List the schedules, soonest first."""
+    from agent_app.tools.machines.schedules import schedule_text
+    from cli.output.render import print_json, print_table
+    from cli.registry import settings
+    from clients.prefect.client import Prefect
+
+    with closing(Prefect(settings())) as prefect:
+        found = prefect.schedules()
+    rows = [
+        (
+            each.short_id,
+            each.next_run and f"{each.next_run:%F %H:%M %Z}",
+            schedule_text(each),
+            each.parameters.get("requested_by"),
+        )
+        for each in found
+    ]
+    if as_json:
+        print_json(found)
+    elif rows:
+        print_table(("id", "next run", "operation", "requested by"), rows)
+    else:
+        typer.echo('Nothing is scheduled. For example: muster reboot lab-1 --when "tonight at 3"')
+
+
+@app.command("cancel")
+def cancel(
+    reference: Annotated[str, typer.Argument(metavar="ID", help="The id from `schedule list`.")],
+) -> None:
+    """Cancel a schedule. A run that has already started continues."""
+    from agent_app.tools.machines.schedules import schedule_text
+    from cli.registry import settings
+    from clients.prefect.client import Prefect
+    from clients.prefect.schedules import find_schedule
+
+    if not reference.strip():
+        raise typer.BadParameter("The id must not be empty.")
+    with closing(Prefect(settings())) as prefect:
+        schedule = find_schedule(prefect.schedules(), reference)
+        prefect.cancel_schedule(schedule)
+    typer.echo(f"Cancelled: {schedule_text(schedule)}")

@@ -1,0 +1,26 @@
+health-status-online = online
+health-status-offline = offline
+health-status-off = absichtlich ausgeschaltet
+health-status-asleep = im Ruhezustand, bis ein Job ihn braucht
+health-status-reboot = im Neustart
+health-status-unknown = Zustand unbekannt
+health-down = { $machine } ist { $status }
+health-down-since = { health-down }, zuletzt gesehen { $ago }
+health-disk-full = { $subject } ist fast voll
+health-disk-failing = Platte { $subject } fällt aus
+health-failed-units = { $count } { $count ->
+        [one] Dienst
+       *[other] Dienste
+    } ausgefallen
+health-reboot-required = Neustart nötig
+health-attention = { $count } { $count ->
+        [one] Computer braucht
+       *[other] Computer brauchen
+    } Aufmerksamkeit.
+health-todo = TODO.md hat { $count } { $count ->
+        [one] offenen Eintrag
+       *[other] offene Einträge
+    }; frage „was ist offen“.
+health-no-value = unbekannt
+health-no-readings = Er ist online, hat aber keine Messwerte gemeldet.
+health-readings = Er ist online. Gemessen { $ago }: Last { $load }, Speicher { $memory }, Platte { $disk }, Temperatur { $temperature }, ausstehende Updates { $updates }.

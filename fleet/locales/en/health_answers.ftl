@@ -1,0 +1,26 @@
+health-status-online = online
+health-status-offline = offline
+health-status-off = switched off on purpose
+health-status-asleep = asleep until a job needs it
+health-status-reboot = rebooting
+health-status-unknown = health unknown
+health-down = { $machine } is { $status }
+health-down-since = { health-down }, last seen { $ago }
+health-disk-full = { $subject } is nearly full
+health-disk-failing = disk { $subject } is failing
+health-failed-units = { $count } failed { $count ->
+        [one] service
+       *[other] services
+    }
+health-reboot-required = reboot required
+health-attention = { $count } { $count ->
+        [one] computer needs
+       *[other] computers need
+    } attention.
+health-todo = TODO.md has { $count } open { $count ->
+        [one] entry
+       *[other] entries
+    }; ask “what is open”.
+health-no-value = unknown
+health-no-readings = It is online, but has reported no readings.
+health-readings = It is online. Measured { $ago }: load { $load }, memory { $memory }, disk { $disk }, temperature { $temperature }, pending updates { $updates }.

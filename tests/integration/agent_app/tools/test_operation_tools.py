@@ -1,0 +1,211 @@
+"""Operations and schedules through the whole agent, the API and Prefect, without a worker."""
+
+import json
+from datetime import UTC, datetime
+
+import pytest
+from typer.testing import CliRunner
+
+from agent_app.background import cancel_denied_schedules
+from agent_app.errors import ToolRefused
+from agent_app.models import ApprovalState
+from cli.main import app
+from fleet.cluster import servers
+from fleet.cluster.plan_digest import digest_of
+from fleet.operations.models import Operation
+from fleet.registry import machines
+from tests.integration.conftest import OPERATOR_KEY
+from tests.support.agent import agent_settings, meta_of, run_agent
+from tests.support.agent_gate import ME, until
+
+
+def enrol(api, name, **labels):
+    api.call_home(api.add(name)["token"], api.report(name)).raise_for_status()
+    with api.registry.write() as session:
+        machines.label(session, name, labels, now=datetime.now(UTC))
+
+
+@pytest.fixture
+def site(sqlite_api, prefect, tmp_path):
+    """The settings of an agent with three machines that never answer."""
+    for name in ("lab-1", "lab-2", "db-1"):
+        enrol(sqlite_api, name, **{"classroom" if "lab" in name else "storage": ""})
+    (tmp_path / "policy.yaml").write_text("{}")
+    settings = agent_settings(
+        tmp_path / "agent",
+        site=tmp_path,
+        api_port=sqlite_api.settings.api_port,
+        database_url=sqlite_api.settings.registry_url,
+        prefect_port=prefect.settings.prefect_port,
+        ssh_proxies=("0.0.0.0/0=false",),
+        time_zone="Asia/Tokyo",
+        agent_policy=tmp_path / "policy.yaml",
+    )
+    settings.operator_key_file.parent.mkdir(parents=True, exist_ok=True)
+    settings.operator_key_file.write_text(OPERATOR_KEY)
+    before = {run["id"] for run in prefect.runs()}
+    yield settings
+    for run_id in {run["id"] for run in prefect.runs()} - before:
+        prefect.api("DELETE", f"/flow_runs/{run_id}")
+
+
+async def approval_when(stage, approval_id, holds):
+    async def look():
+        approval = await stage.services.approval_queue.get(approval_id)
+        return holds(approval) and approval
+
+    return await until("the approval", look, 120)
+
+
+async def ask(stage, sentence):
+    text, signals = await stage.says(sentence)
+    assert "approval" in meta_of(signals), text
+    return await approval_when(stage, meta_of(signals)["approval"], lambda each: each.prepared)
+
+
+async def approve(stage, approval):
+    await stage.services.approval_queue.approve(approval.id, by="test", typed=approval.challenge)
+    return await approval_when(stage, approval.id, lambda each: each.result)
+
+
+async def run_of(stage, approval):
+    return (await stage.services.prefect.runs_of_keys([approval.id]))[approval.id]
+
+
+async def flow_tools(stage):
+    async def look():
+        return {name for name in stage.services.gate.tools if name.startswith("flow_")}
+
+    return await until("the deployments' tools", look)
+
+
+def test_each_operation_is_one_run_for_the_approved_machines(site, sqlite_api):
+    sentences = {
+        Operation.INSTALL: ("install docker on the classroom", {"packages": ["docker.io"]}),
+        Operation.REMOVE: ("remove vlc from lab-1 and lab-2", {"packages": ["vlc"]}),
+        Operation.UPDATE: ("update all machines except db-1", {"reboot": False}),
+        Operation.REBOOT: ("starte lab-2 und lab-1 neu", {}),
+        Operation.POWER_OFF: ("switch the classroom off", {}),
+        Operation.WAKE: ("wake the classroom", {}),
+        Operation.RESTART_SERVICE: ("restart cron on the classroom", {"service": "cron"}),
+        Operation.RUN_COMMAND: ("run `rm 'a b'` on the classroom", {"command": ["rm", "a b"]}),
+    }
+    common = {"machines": ["lab-1", "lab-2"], "requested_by": "test (chat)"}
+
+    async def scene(stage):
+        asked = {each: await ask(stage, sentences[each][0]) for each in Operation}
+        assert "lab-1,lab-2" == asked[Operation.RUN_COMMAND].challenge
+        assert "hides what it does: rm 'a b'" in asked[Operation.RUN_COMMAND].preview
+        enrol(sqlite_api, "lab-3", classroom="")
+        for operation, approval in asked.items():
+            run = await run_of(stage, await approve(stage, approval))
+            assert operation == run.deployment
+            assert (common | sentences[operation][1]).items() <= run.parameters.items()
+        stale = await ask(stage, "restart lab-3")
+        await stage.services.api.retire("lab-3")
+        enrol(sqlite_api, "lab-3")
+        assert "another one has its name" in (await approve(stage, stale)).result
+        assert "Muster needs" in (await stage.says("remove sudo from all machines"))[0]
+
+    run_agent(site, scene)
+
+
+def test_a_denied_machine_is_denied_in_every_form(site, prefect):
+    async def scene(stage):
+        gate = stage.services.gate
+        earlier = await run_of(stage, await approve(stage, await ask(stage, "restart db-1")))
+        prefect.set_state(earlier.id, "FAILED")
+        for name in ("db-1", "lab-1"):
+            await approve(stage, await ask(stage, f"restart {name} in 5 hours"))
+        site.agent_policy.write_text(
+            'deny: [{tool: "restart_machine, ssh", machine: "db-*"}]\nallow: [{tool: "*"}]'
+        )
+        forms = ("all", "storage", "lab-1 DB01", earlier.parameters["machine_ids"][0])
+        for tool, arguments in [
+            *(("restart_machine", {"machine": form}) for form in forms),
+            ("restart_machine", {"machine": "storage", "when": "daily at 3"}),
+            ("update_machine", {"machine": "all", "reboot": True}),
+            ("restart_service", {"machine": "all", "service": "cron"}),
+            ("ssh", {"machine": "storage", "command": ["uptime"]}),
+            ("retry_run", {"run": earlier.id, "action": "wake_machine"}),
+        ]:
+            with pytest.raises(ToolRefused, match="policy denies"):
+                await gate.call(tool, arguments, ME)
+        assert not {f"flow_{each.replace('-', '_')}" for each in Operation} & await flow_tools(
+            stage
+        )
+        await cancel_denied_schedules(stage.services)
+        assert [("lab-1",)] == [each.machines for each in await stage.services.prefect.schedules()]
+        others = {"machine": "all", "exclude": "db-1", "force": True}
+        started = await gate.call("restart_machine", others, ME)
+        assert not prefect.run(started.data["run"])["parameters"].get("force")
+        assert (
+            "approval" in (await gate.call("restart_machine", others | {"when": "3:00"}, ME)).data
+        )
+
+    run_agent(site, scene)
+
+
+def test_schedules_are_approved_once_listed_and_cancelled(site):
+    async def scene(stage):
+        client = stage.services.prefect
+        assert "not an exact time" in (await stage.says("reboot lab-1 tonight"))[0]
+        await approve(stage, await ask(stage, "reboot db-1 tomorrow at 3"))
+        asked = await ask(stage, "switch the classroom off at 18:00 on weekdays")
+        assert "Switch lab-1 and lab-2 off, Monday to Friday at 18:00" == asked.title
+        assert "18:00 (Asia/Tokyo)" in asked.preview
+        await approve(stage, asked)
+        await client.create_schedule(Operation.POWER_OFF.deployment, {}, "0 1 * * *", key=asked.id)
+        once, weekly = sorted(await client.schedules(), key=lambda each: each.machines)
+        assert [18, 9] == [each.next_run.astimezone(UTC).hour for each in (once, weekly)]
+        assert once.id not in {run.id for run in await client.recent_runs()}
+        assert "montags bis freitags um 18:00" in (await stage.says("was ist geplant"))[0]
+        assert "Several schedules" in (await stage.says("cancel the schedule"))[0]
+        await approve(stage, await ask(stage, f"cancel schedule {once.short_id}"))
+        await approve(stage, await ask(stage, "lösche den Zeitplan für lab-2"))
+        assert "Nothing is scheduled." == (await stage.says("what is scheduled"))[0]
+
+    run_agent(site, scene)
+
+
+def test_an_approval_is_bound_to_the_previewed_plan_and_loss(site, sqlite_api):
+    enrol(sqlite_api, "node-1", **{servers.LABEL: "server"})
+    template = site.site / "nomad" / "web.nomad.j2"
+    template.parent.mkdir()
+    template.write_text('job "old" {}')
+
+    async def scene(stage):
+        await flow_tools(stage)
+        asked = await ask(stage, "deploy web")
+        template.write_text('job "new" {}')
+        assert ApprovalState.VOID is (await approve(stage, asked)).state
+        run = await run_of(stage, await approve(stage, await ask(stage, "deploy web")))
+        assert digest_of('job "new" {}') == run.parameters["digest"]
+        site.agent_policy.write_text('allow: [{tool: "*"}]')
+        asked = await ask(stage, "turn node-1 off")
+        assert "The cluster has no leader" in asked.title
+        assert (await run_of(stage, await approve(stage, asked))).parameters["force"]
+        assert "force" not in (await ask(stage, "reboot node-1 in 2 hours")).arguments
+
+    run_agent(site, scene)
+
+
+def test_the_command_line_previews_asks_and_schedules(site, sqlite_api):
+    def muster(line, answer=""):
+        return CliRunner().invoke(app, line, input=answer, env=site.to_environment())
+
+    nightly = "package install htop vlc --on all --except storage --when 'daily at 3'"
+    assert (
+        "htop and vlc on lab-1 and lab-2, every day at 03:00" in muster(f"{nightly} --plan").stdout
+    )
+    assert 1 == muster(nightly, "n\n").exit_code
+    assert 2 == muster("reboot all --when '' --yes").exit_code
+    made = json.loads(muster(f"{nightly} --yes --json").stdout)
+    assert [made["id"]] == [
+        each["id"] for each in json.loads(muster("schedule list --json").stdout)
+    ]
+    assert made["id"][-8:] in muster("schedule list").stdout
+    assert 0 == muster(f"schedule cancel {made['id'][-8:]}").exit_code
+    assert "Nothing is scheduled" in muster("schedule list").stdout
+    enrol(sqlite_api, "node-1", **{servers.LABEL: "server"})
+    assert "add --force" in str(muster("power-off node-1 --yes").exception)

@@ -1,0 +1,40 @@
+"""Answers about machines use their health, not only their lifecycle state."""
+
+from datetime import UTC, datetime, timedelta
+
+from agent_app.tools.machines.sentences import machine_sentence, machines_sentence
+from fleet.health.models import Health, HealthProblem, Readings
+from fleet.states import MachineState
+from tests.unit.tasks.test_inventory_view import machine
+
+THEN = datetime.now(UTC) - timedelta(days=2)
+
+
+def ready(name, **health):
+    return machine(name, state=MachineState.READY, ready_at=THEN, health=Health(**health))
+
+
+def test_problems_come_first_and_a_machine_that_is_down_is_not_ready():
+    full = HealthProblem(kind="disk_full", subject="/home", text="")
+    fleet = [
+        ready("a"),
+        ready("b", status="off"),
+        ready(
+            "c", status="offline", last_seen=THEN, problems=[HealthProblem(kind="offline", text="")]
+        ),
+        ready("d", status="online", problems=[full]),
+    ]
+    assert [
+        "2 computers need attention.",
+        "2 of 4 computers are ready:",
+        "- c is offline, last seen 2 days ago",
+        "- d is ready; /home is nearly full",
+        "- a is ready; health unknown",
+        "- b is switched off on purpose",
+    ] == machines_sentence(fleet).splitlines()
+    assert "c ist offline, zuletzt gesehen vor 2 Tagen" in machine_sentence(fleet[2], None, "de")
+
+
+def test_readings_have_an_age_and_a_missing_one_is_unknown():
+    online = ready("a", status="online", readings=Readings(at=THEN, load=0, disk_percent=41.2))
+    assert "2 days ago: load 0, memory unknown, disk 41 %" in machine_sentence(online, None)

@@ -50,7 +50,7 @@ class Memory:
         engine: Callable[[int], tuple[Engine, str]] | None = None,
     ) -> None:
         self._store = store
-        self._embedder = embedder
+        self.embedder = embedder
         self._redact = redact or Redactor()
         self._index = LiveIndex(store, embedder.name, embedder.dimension, directory, engine=engine)
         self._counts: Counter[str] = Counter()
@@ -86,7 +86,7 @@ class Memory:
         at = datetime.now(UTC)
 
         def work(connection: sqlite3.Connection) -> list[int]:
-            return [rows.insert(connection, m, self._embedder.name, at) for m in memories]
+            return [rows.insert(connection, m, self.embedder.name, at) for m in memories]
 
         async def write() -> list[int]:
             numbers = await self._index.commit(work)
@@ -111,7 +111,7 @@ class Memory:
             origin = old.source if source is None else self._redact(storable(source))
             vector = None if vectors is None else vectors[0]
             new = NewMemory(old.kind, clean, origin, old.machine, vector)
-            new_number = rows.insert(connection, new, self._embedder.name, at)
+            new_number = rows.insert(connection, new, self.embedder.name, at)
             rows.supersede(connection, number, new_number, at)
             return new_number, new
 
@@ -233,7 +233,7 @@ class Memory:
         return {
             "facts": self._counts["fact"],
             "episodes": self._counts["episode"],
-            "embedder": self._embedder.status(),
+            "embedder": self.embedder.status(),
             "index": self._index.status(),
         }
 

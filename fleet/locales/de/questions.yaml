@@ -211,7 +211,7 @@ manual:  # The manual is in English.
   create new make: erstelle, erstellen, anlegen, erzeuge
   use: benutze, benutzen, nutze, nutzen, verwende, verwenden
   notification notify: benachrichtigung, benachrichtigungen, benachrichtigt, benachrichtigen
-  mail email mailto: e-mail, mail
+  mail email mailtos: e-mail, mail
   store kept keep: gespeichert, liegen, liegt, abgelegt
   wipe erase: gelöscht, formatieren
   disk: platte, platten, festplatte, festplatten

@@ -236,7 +236,7 @@ manual:  # read by agent_app/tools/manual/search.py. The tags are the manual's o
   update upgrade: upgrade, update
   remove retire: remove, delete, decommission, get rid of
   notification notify: alert, alerts, alerted, notified, notify, notifications
-  mail email mailto: email, e-mail, mail
+  mail email mailtos: email, e-mail, mail
   store kept keep: stored, saved, kept
   wipe erase: erase, format, wipe
   memory ram: ram

@@ -125,6 +125,7 @@ BENCHMARKS: dict[str, Callable[[], list[Figure]]] = {
     "health": lambda: import_module("bench.health").measure(),
     "boot": _boot,
     "playbook": _playbook,
+    "install": lambda: import_module("bench.package_install").measure(),
     "memory": _rest,
     "recall": recall.measure,
     "intents": intents.measure,

@@ -49,8 +49,7 @@ def check_cluster() -> str:
     if members and status.leader:
         problems = _repair(run, members, status, log)
         status = _read_status(run, cluster.members(run.records.fleet()))
-    off = {each.name for each in run.records.fleet() if each.health.status == "off"}
-    known = {problem.where for problem in problems} | off
+    known = {problem.where for problem in problems}
     findings = [
         *problems,
         *(finding for finding in status.findings if finding.where not in known),

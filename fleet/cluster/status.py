@@ -21,6 +21,8 @@ class Member(Frozen):
     runs_jobs: bool | None = None
     is_drained: bool = False
     is_draining: bool = False
+    is_off: bool = False
+    """Whether it is off on purpose, which needs nobody's attention."""
 
     @property
     def is_in(self) -> bool:
@@ -34,7 +36,7 @@ class Member(Frozen):
     @property
     def state(self) -> str:
         if not self.is_alive:
-            return "does not answer"
+            return "off on purpose" if self.is_off else "does not answer"
         if self.votes != self.is_server:
             return "is not a server yet" if self.is_server else "is still a server"
         if self.is_draining:
@@ -67,7 +69,7 @@ class ClusterStatus(Frozen):
 
     @property
     def missing(self) -> list[Member]:
-        return [member for member in self.members if not member.is_alive]
+        return [member for member in self.members if not member.is_alive and not member.is_off]
 
     @property
     def may_fail(self) -> int:
@@ -99,7 +101,7 @@ class ClusterStatus(Frozen):
                 ),
             )
             for member in self.members
-            if not member.is_in
+            if not member.is_in and not member.is_off
         ]
 
     def sentences(self, language: str = "en") -> list[str]:
@@ -127,6 +129,8 @@ def _summary(status: ClusterStatus) -> Iterator[Text]:
         yield Text("cluster-works", servers=servers, names=names, clients=clients, leader=leader)
         key = "cluster-tolerance" if failure_tolerance(servers) else "cluster-too-small"
         yield Text(key, count=status.may_fail)
+    if off := [member for member in status.members if member.is_off]:
+        yield Text("cluster-off-on-purpose", names=_names(off))
     if down := status.missing:
         yield Text("cluster-missing", count=len(down), names=_names(down), first=down[0].name)
 

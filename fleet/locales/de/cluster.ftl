@@ -32,6 +32,7 @@ cluster-tolerance =
        *[other] { $count } davon dürfen ausfallen.
     }
 cluster-too-small = Im Moment darf kein Server ausfallen.
+cluster-off-on-purpose = Absichtlich aus: { $names }.
 cluster-missing =
     { $count ->
         [one] { $first } antwortet nicht. Schalte ihn ein oder entferne ihn.

@@ -36,6 +36,7 @@ cluster-tolerance =
        *[other] { $count } of them may fail without harm.
     }
 cluster-too-small = No server may fail now. More machines make it safer.
+cluster-off-on-purpose = Off on purpose: { $names }.
 cluster-missing =
     { $count ->
         [one] { $names } does not answer. Switch it on, or retire it: muster machine retire { $first }

@@ -104,3 +104,11 @@ def test_a_cluster_whose_nomad_is_down_is_not_healthy():
 def test_a_drain_in_progress_is_not_reported_as_finished():
     [member] = cluster("a", servers=1, leads="a").members
     assert "draining" in member.model_copy(update={"is_drained": True, "is_draining": True}).state
+
+
+def test_a_member_that_is_off_on_purpose_is_no_problem() -> None:
+    sleeper = Member(name="d", is_server=False, is_alive=False, votes=False, is_off=True)
+    server = Member(name="a", is_server=True, is_alive=True, votes=True, leads=True)
+    status = ClusterStatus(members=(server, sleeper))
+    assert (True, []) == (status.is_healthy, status.findings)
+    assert "Off on purpose: d." == status.sentences()[-1]

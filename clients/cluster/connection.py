@@ -136,6 +136,7 @@ async def read_status(
             name=machine.name,
             is_server=is_server,
             is_alive=machine.name in alive,
+            is_off=machine.health.status == "off",
             # A server is one for both programs, and a client is none for either.
             votes=all(told) if is_server else any(told),
             leads=machine.address == address,

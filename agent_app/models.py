@@ -34,10 +34,10 @@ class Origin(StrEnum):
 class Caller(Frozen):
     """On whose behalf something is done.
 
-    `requester` names the key (its digest's first 8 digits) or `local`. `tainted` says that this
+    `requester` names the key and its role (`Key.requester`). `tainted` says that this
     turn has read untrusted text (a log, SSH or web output): every write asks then. `approval` is
     set by the gate alone: the id of the approval that lets this call run, which serves tools as
-    an idempotency key. `language` ("en" or "de") is that of the answers, and `by_model` says that a
+    an idempotency key. `language` is that of the answers, and `by_model` says that a
     model makes the call, not the owner's own words.
     """
 
@@ -83,7 +83,7 @@ class ToolResult(Frozen):
 
 
 Texts = Mapping[str, str]
-"""The same text by language ("en", "de")."""
+"""The same text by language."""
 
 
 class Preview(Frozen):
@@ -130,7 +130,7 @@ class ApprovalState(StrEnum):
 class Approval(Frozen):
     """One question to the owner, bound to a tool and its canonical arguments by `digest`.
 
-    `title` is a sentence in English, `titles` the same by language ("en", "de"): what the call does
+    `title` is a sentence in English, `titles` the same by language: what the call does
     (`actions`) and, once the preview is there, what it found. `asked` says by language who asked.
     `preview` is in the language of whoever asked, and `previews` has it in other languages.
     `preview_format` is plain text, or Markdown with diffs in fenced blocks.

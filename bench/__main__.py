@@ -64,6 +64,12 @@ def _playbook() -> list[Figure]:
         return playbook_run.measure(plane)
 
 
+def _slow_client() -> list[Figure]:
+    from bench import slow_client  # noqa: PLC0415
+
+    return slow_client.measure()
+
+
 def _turns() -> list[Figure]:
     # Imported here, because its large imports would affect the other figures.
     from bench import turns  # noqa: PLC0415
@@ -133,6 +139,7 @@ BENCHMARKS: dict[str, Callable[[], list[Figure]]] = {
     "failover": failover.measure,
     "gateway": gateway.measure,
     "turns": _turns,
+    "slow-client": _slow_client,
     "calls": _calls,
     **VOICE,
     "power-on": _power_on,

@@ -72,6 +72,7 @@ _SHARED = {
     "test_agent_flows": "prefect",
     "test_api_with_prefect": "prefect",
     "test_runs_kept": "prefect",
+    "test_views": "prefect",
     "test_flows": "flows",
     "test_flow_faults": "flows",
 }

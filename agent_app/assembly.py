@@ -45,13 +45,16 @@ from agent_app.tools.machines import schedules, ssh_reach
 from agent_app.tools.machines.operations import OperationTools
 from agent_app.tools.machines.reachability import unreachable_among
 from agent_app.tools.machines.registry import RegistryTools
+from agent_app.tools.manual.tool import manual_tool
 from agent_app.tools.model import Tool
 from agent_app.tools.provisioning.installation import InstallationTools
 from agent_app.tools.provisioning.membership import MemberTools
+from agent_app.tools.query.tool import query_tool
 from agent_app.tools.runs.ansible import AnsibleTools, previews
 from agent_app.tools.runs.flows import FlowTools
 from agent_app.tools.runs.playbooks import Playbooks
 from agent_app.tools.runs.run_tools import RunTools
+from agent_app.tools.troubleshooting.tool import troubleshooting_tool
 from agent_app.voice.engines import SpeechEngines
 from clients.cluster.consul import Consul
 from clients.muster_api import MusterApi
@@ -248,6 +251,9 @@ def own_tools(services: Services) -> list[Tool]:
         *vision.make_tools(settings, ask=see, screen=api.screen),
         *memory_tools.make_tools(services.memory),
         *local_model.make_tools(settings),
+        query_tool(api, settings),
+        troubleshooting_tool(api, settings, redact),
+        manual_tool(settings),
     ]
 
 

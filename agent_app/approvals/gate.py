@@ -44,7 +44,7 @@ _MAY_HAVE_BEGUN = "It may have begun; look before you try again."
 VIEWER_TOOLS = frozenset(
     {
         *("machines", "machine", "timeline", "jobs", "todo", "awake", "package_installed"),
-        *("new_pc", "waiting_pcs", "inspection", "doctor"),
+        *("new_pc", "waiting_pcs", "inspection", "doctor", "query_fleet", "search_manual"),
         *("cluster", "cluster_jobs", "cluster_logs", "cluster_capacity", "consul_health"),
         *("experts", "language_models", "list_runs", "explain_run", "list_schedules"),
     }

@@ -18,6 +18,7 @@ from agent_app.web.api import (
     files,
     keys,
     machines,
+    manual,
     memory,
     notifications,
     runs,
@@ -32,7 +33,7 @@ from agent_app.web.auth.sign_ins import SignIns
 from agent_app.web.boundary import BodyLimit, Boundary
 from agent_app.web.context import Services, Web
 from agent_app.web.live import Feeds, url_of
-from agent_app.web.protocols import audio, gateway, gateway_agent
+from agent_app.web.protocols import audio, embeddings, gateway, gateway_agent
 from agent_app.web.protocols.mcp_endpoint import McpEndpoint
 from agent_app.web.protocols.openai_errors import OpenAIErrors
 from clients.cluster.shared_connection import SharedConnection
@@ -60,6 +61,8 @@ ROUTE_MODULES = (
     socket,
     voice_socket,
     audio,
+    embeddings,
+    manual,
 )
 
 

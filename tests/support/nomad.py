@@ -20,9 +20,9 @@ _NO_PROBES = "env_aws,env_gce,env_azure,env_digitalocean,consul,vault"
 
 
 class DevNomad:
-    """One server and client, named `machine`."""
+    """One server and client, named `machine`. The files in `chroot` enable the `exec` driver."""
 
-    def __init__(self, folder: Path, machine: str) -> None:
+    def __init__(self, folder: Path, machine: str, chroot: dict[str, str] | None = None) -> None:
         self.machine, self.port = machine, free_port()
         self.url = f"http://127.0.0.1:{self.port}"
         config = {
@@ -43,7 +43,11 @@ class DevNomad:
                 "cpu_total_compute": 2000,
                 "memory_total_mb": 2048,
                 "gc_disk_usage_threshold": 100,
-                "options": {"fingerprint.denylist": _NO_PROBES, "driver.allowlist": "raw_exec"},
+                "options": {
+                    "fingerprint.denylist": _NO_PROBES,
+                    "driver.allowlist": "raw_exec,exec" if chroot else "raw_exec",
+                },
+                **({"chroot_env": chroot} if chroot else {}),
             },
         }
         folder.mkdir(parents=True, exist_ok=True)
@@ -108,9 +112,11 @@ class DevNomad:
 
 
 @contextmanager
-def dev_nomad(folder: Path, machine: str = "lab-1") -> Iterator[DevNomad]:
+def dev_nomad(
+    folder: Path, machine: str = "lab-1", *, chroot: dict[str, str] | None = None
+) -> Iterator[DevNomad]:
     """A running agent; set `nomad_url` to its `url`."""
-    nomad = DevNomad(folder, machine)
+    nomad = DevNomad(folder, machine, chroot)
     try:
         wait_for("Nomad's client to be ready", nomad.is_ready)
         yield nomad

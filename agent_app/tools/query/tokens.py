@@ -68,8 +68,7 @@ def tokenize(
         tags, length = "", 1
         for length in range(min(_LONGEST_PHRASE, len(words) - at), 0, -1):
             phrase = words[at : at + length]
-            last = lexicon.get(phrase[-1:], "")  # "lab two"
-            spoken = (*phrase[:-1], last.removeprefix("number:")) if "number:" in last else phrase
+            spoken = (*phrase[:-1], _digits().get(phrase[-1:], phrase[-1]))  # "lab two"
             joined = "".join(phrase)
             name = machines.get(joined) or machines.get(_spelling("".join(spoken)))
             group = labels.get(_spelling(joined)) or labels.get(_spelling(joined).removesuffix("s"))
@@ -88,6 +87,12 @@ def tokenize(
             tokens.append(Token(tag, value, said, at))
         at += length
     return tokens
+
+
+@cache
+def _digits() -> Lexicon:
+    entries = (entry for lexicon in lexicons("query") for entry in lexicon.items())
+    return {words: tags.partition(":")[2] for words, tags in entries if tags.startswith("number:")}
 
 
 def _variants(phrase: str) -> list[str]:

@@ -12,7 +12,9 @@ from fleet.web.problems import MEDIA_TYPE
 
 _PREFIX = "/v1/"
 # People leave out the /v1, or their client adds another, and some clients add a slash.
-_TYPED = re.compile(r"(?:/v1)*(/chat/completions|/models|/audio/speech|/audio/transcriptions)/?")
+_TYPED = re.compile(
+    r"(?:/v1)*(/chat/completions|/models|/embeddings|/audio/speech|/audio/transcriptions)/?"
+)
 
 
 def meant(path: str) -> str:

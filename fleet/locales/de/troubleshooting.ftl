@@ -66,8 +66,8 @@ why-fix-command = { $purpose ->
         [journal] Um alte Logs zu löschen
         [source] Um diese Quelle abzuschalten
        *[kill] Wenn der Prozess nichts Nützliches tut
-    }, sag „führe { $command } auf { $machine } aus“.
-why-fix-space = Es gibt keinen Cache, dessen Leeren sich lohnt. Um eine unnötige Datei zu löschen, sag „führe rm DATEI auf { $machine } aus“.
+    }, sag „führe "{ $command }" auf { $machine } aus“.
+why-fix-space = Es gibt keinen Cache, dessen Leeren sich lohnt. Um eine unnötige Datei zu löschen, sag „führe "rm DATEI" auf { $machine } aus“.
 why-fix-provision = Behebe den Fehler und sag dann „richte { $machine } ein“.
 why-fix-retry = Behebe den Fehler und wiederhole dann den Lauf.
 why-fix-apt = Prüfe Netzwerk, Proxy und Uhr des Rechners und die Quellen in /etc/apt.

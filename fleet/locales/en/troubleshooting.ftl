@@ -66,8 +66,8 @@ why-fix-command = { $purpose ->
         [journal] To delete old logs
         [source] To disable that source
        *[kill] If the process is not doing useful work
-    }, say “run { $command } on { $machine }”.
-why-fix-space = There is no cache worth clearing. To delete a file that you no longer need, say “run rm FILE on { $machine }”.
+    }, say “run "{ $command }" on { $machine }”.
+why-fix-space = There is no cache worth clearing. To delete a file that you no longer need, say “run "rm FILE" on { $machine }”.
 why-fix-provision = Fix that error, then say “provision { $machine }”.
 why-fix-retry = Fix that error, then retry the run.
 why-fix-apt = Check the machine's network, proxy and clock, and its sources in /etc/apt.

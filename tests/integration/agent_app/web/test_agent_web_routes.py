@@ -452,7 +452,7 @@ def test_the_api_keeps_to_its_document(stage: WebStage, tmp_path: Path) -> None:
     ("method", "path", "key", "status", "code"),
     [
         ("GET", "/v1/models", "wrong", 401, "key-needed"),
-        ("POST", "/v1/embeddings", "", 404, "not-found"),
+        ("POST", "/v1/moderations", "", 404, "not-found"),
         ("DELETE", "/v1/models", "", 405, "method-not-allowed"),
     ],
 )

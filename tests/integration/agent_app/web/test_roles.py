@@ -26,7 +26,7 @@ ROUTES = {
     "nobody": "GET / | GET /healthz",
     "models": """
         GET /api/me | POST /session | DELETE /session
-        GET /v1/models | GET /v1/models/{} | POST /v1/chat/completions""",
+        GET /v1/models | GET /v1/models/{} | POST /v1/chat/completions | POST /v1/embeddings""",
     "viewer": """
         GET /openapi.json | GET /api/status | GET /api/log | GET /api/fleet | GET /api/machines/{}
         GET /api/machines/{}/history | GET /api/machines/{}/timeline
@@ -35,6 +35,7 @@ ROUTES = {
         GET /api/cluster/jobs | GET /api/cluster/job | GET /api/cluster/logs
         GET /api/cluster/templates | GET /api/models | GET /api/models/plan | GET /api/runs
         GET /api/runs/{} | GET /api/schedules | GET /api/todo | GET /api/tools | POST /api/tools/{}
+        GET /api/manual | GET /api/manual/{} | GET /api/manual-search
         POST /api/chat | GET /api/conversations | GET /api/conversation-summaries
         GET /api/conversations/{}/messages | POST /api/conversations/{}/interrupt
         GET /api/conversations/{}/files | GET /api/conversations/{}/files/{}

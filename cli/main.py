@@ -1,4 +1,4 @@
-"""The command line: which commands there are, and how a failure is told.
+"""The command line: which commands there are, and how errors are printed.
 
 The files of the commands import what they need when they run: `./muster machine list` shall not
 wait for what only `up` needs.

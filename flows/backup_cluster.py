@@ -1,4 +1,4 @@
-"""Copy the cluster's state into Muster's home every day."""
+"""Back up the cluster's state to Muster's home every day."""
 
 import asyncio
 from datetime import UTC, datetime
@@ -16,9 +16,9 @@ _KEPT = 14
 
 @lifecycle_flow(name="backup-cluster")
 def backup_cluster() -> str:
-    """Write an encrypted copy of the cluster's jobs, variables, settings and tokens.
+    """Write an encrypted backup of the cluster's jobs, variables, settings and tokens.
 
-    It lies in `backups/` in Muster's home, which keeps the newest fourteen. Put one back with
+    It is stored in `backups/` in Muster's home, which keeps the newest fourteen. Restore one with
     `muster cluster restore`.
     """
     run, log = current_run(), get_run_logger()

@@ -1,4 +1,4 @@
-"""Look after the cluster every hour."""
+"""The hourly check and repair of the cluster."""
 
 import asyncio
 from collections.abc import Sequence
@@ -28,10 +28,10 @@ _CLOCKS = "clocks.yaml"
 
 @lifecycle_flow(name=_FLOW)
 def check_cluster() -> str:
-    """Mend what can be mended, and note in TODO.md what needs a person.
+    """Repair the cluster where possible, and record other problems in TODO.md.
 
-    Renews certificates that end soon or have ended, sets wrong clocks, replaces a server whose disk
-    begins to fail, and makes more servers once there are enough machines.
+    Renews expiring and expired certificates, sets wrong clocks, replaces a server whose disk begins
+    to fail, and makes more servers once there are enough machines.
     """
     run, log = current_run(), get_run_logger()
     if not credentials.is_formed(run.settings):
@@ -79,7 +79,7 @@ def _join_new_machines(run: Run, log: Log) -> bool:
 
 @step("read cluster status")
 def _read_status(run: Run, members: Sequence[Machine]) -> ClusterStatus:
-    """How the cluster is; without members if none answers."""
+    """The cluster's status; empty if no server responds."""
     try:
         return asyncio.run(asked.read_status(run.settings, members))
     except (ServiceUnreachable, Refused):
@@ -87,10 +87,9 @@ def _read_status(run: Run, members: Sequence[Machine]) -> ClusterStatus:
 
 
 def _find_leader(run: Run, members: Sequence[Machine], log: Log) -> list[Finding]:
-    """Let the servers agree again if most are there: after a year without the control node their
-    certificates have ended, and nobody trusts them.
+    """Restore the leader if a quorum of servers is reachable; return the remaining problems.
 
-    Returns what keeps them from it.
+    After a year without the control node, their certificates have expired and must be renewed.
     """
     here = asyncio.run(asked.present(run.settings, members))
     servers = [machine for machine in here if cluster.is_server(machine)]
@@ -98,20 +97,20 @@ def _find_leader(run: Run, members: Sequence[Machine], log: Log) -> list[Finding
         return []
     now = datetime.now(UTC)
     if ended := credentials.expired(run.settings, here, now):
-        log.warning("the certificates of %s have ended: they get new ones", ", ".join(ended))
+        log.warning("the certificates of %s have expired and are being renewed", ", ".join(ended))
     credentials.prepare(run.settings, here, now)
     with machines_held(run, here, log):
         try:
             play(CERTIFICATES, here)
             play(PLAYBOOK, servers, "consul")
         except MusterError as error:
-            text = f"The cluster has no leader, though most of its servers are there. {error}"
+            text = f"The cluster has no leader, although a quorum of servers is reachable. {error}"
             return [Finding(topic="leader", where="cluster", text=text)]
     return []
 
 
 def _repair(run: Run, members: Sequence[Machine], status: ClusterStatus, log: Log) -> list[Finding]:
-    """Renew what has run out, repair members, and change servers if others are better.
+    """Renew expired credentials, repair members, and replace unsuitable servers.
 
     Returns what could not be repaired.
     """
@@ -147,7 +146,7 @@ def _repair(run: Run, members: Sequence[Machine], status: ClusterStatus, log: Lo
 
 
 def _clocks(run: Run, members: Sequence[Machine], log: Log) -> list[Finding]:
-    """Clocks that are wrong and cannot be set, as a container's."""
+    """Correct wrong clocks; report those that cannot be set, such as a container's."""
     ahead = asyncio.run(asked.clocks(run.settings, members))
     if off := [machine for machine in members if machine.name in clocks.wrong(ahead)]:
         with machines_held(run, off, log):

@@ -1,4 +1,4 @@
-"""Free a machine of the cluster's jobs before somebody works on it, and give it jobs again."""
+"""Drain a machine for maintenance, or make it eligible for jobs again."""
 
 import asyncio
 
@@ -18,7 +18,7 @@ _SECONDS = 600.0
 
 @lifecycle_flow(name="drain-machine", flow_run_name="{machine}")
 def drain_machine(machine: MachineName, back: bool = False) -> str:
-    """Let all jobs on a machine move to others, so that it can be switched off; or end this.
+    """Drain a machine so that it can be switched off, or end its drain.
 
     A language model that only this machine serves answers elsewhere before it stops here.
 

@@ -1,4 +1,4 @@
-"""Give each machine of the cluster the language model that it can bear."""
+"""Place on each machine of the cluster the best language model that fits."""
 
 import asyncio
 import json
@@ -150,12 +150,12 @@ def _taken(run: Run, machines: Sequence[Machine]) -> Counter[str]:
 
 
 def _with_team(taken: Counter[str], team: Team | None) -> Counter[str]:
-    """The same with the memory for a common model."""
+    """Add the memory of a split model to the memory in use."""
     return taken + Counter({part.machine: part.memory for part in (team.parts if team else ())})
 
 
 def _with(own: Place, team: Team) -> Place:
-    """The place with the wanted model if its machine bears that alone."""
+    """Assign the requested model to this placement if it fits on that machine alone."""
     if own.machine != team.parts[0].machine:
         return own
     return own.model_copy(update={"model": team.model, "why": team.sentence})
@@ -168,7 +168,7 @@ def _stand_in() -> Model:
 def fetched(
     run: Run, machines: Sequence[Machine], taken: Counter[str], plan: Plan, log: Log
 ) -> Plan:
-    """The plan with models that are in the cache now."""
+    """Download the plan's models, and replan around those that cannot be downloaded."""
     places, stand_in, ready = list(plan.places), _stand_in(), set[str]()
     known = list(own_models.known_models(run.settings))
     while missing := [model for model in models_of(places) if model.name not in ready]:
@@ -211,12 +211,12 @@ def _bring(run: Run, machines: Sequence[Machine], plan: Plan, wish: Wish, log: L
 
 
 def order_path(settings: Settings) -> Path:
-    """The file that tells the role `expert` what each machine gets, and for which wish."""
+    """The file with each machine's files for the role `expert`, and the user's request."""
     return credentials.folder_of(settings) / "experts.json"
 
 
 def _files(run: Run, own: Place, engines: Engines, team: Team | None) -> dict[str, Any]:
-    """What a machine gets for its own model, and for its part of the common one."""
+    """The files for a machine's own model and for its part of a split model."""
     parts = [part.machine for part in team.parts] if team else []
     models = [own.model] if own.model else []
     engine = engines.own.get(own.machine)

@@ -1,4 +1,4 @@
-"""Bring the cluster back after most of its servers were lost, or all addresses changed."""
+"""Recover the cluster after it lost its quorum, or all addresses changed."""
 
 import asyncio
 
@@ -14,10 +14,10 @@ from flows.steps.join_cluster import RECOVERY, join_cluster, play
 
 @lifecycle_flow(name="recover-cluster")
 def recover_cluster() -> str:
-    """Let the servers that answer go on without those that are lost, at their present addresses.
+    """Re-form the cluster from the reachable servers, at their current addresses.
 
-    For a cluster without a leader. Lost machines are no servers any more. Afterwards build the
-    cluster again, and there are as many servers as before.
+    Use this if the cluster has no leader. Lost servers are demoted; build the cluster again
+    afterwards to restore the number of servers.
     """
     run, log = current_run(), get_run_logger()
     members = servers.members(run.records.fleet())

@@ -78,7 +78,7 @@ def run_playbook(
             flow_run_id=run.id,
         )
         report = Reporter(log, run.records.tasks_of_last_run(chosen[0].id, path.name))
-        result = run_patiently(run, request, report, log)
+        result = run_with_retries(run, request, report, log)
         note_results(run, chosen, path, result, is_whole=not tags)
     show_recap(result, log)
     if check:
@@ -158,7 +158,7 @@ def still_there(chosen: Sequence[Machine], fleet: Sequence[Machine]) -> list[Mac
     return found
 
 
-def run_patiently(
+def run_with_retries(
     run: Run, request: playbook_runs.PlaybookRun, report: Reporter, log: Log
 ) -> PlaybookResult:
     """Run the playbook, and retry it on hosts where that may help. Returns the combined result."""

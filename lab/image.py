@@ -137,7 +137,7 @@ def _run_mmdebstrap(target: Path, sources: Sequence[str], progress: Progress) ->
     packages = f"--include={','.join(PACKAGES)}"
     command = [*isolation.split(), "mmdebstrap", *_FLAGS, packages, SUITE, str(target), *sources]
     environment = os.environ | {"LC_ALL": "C.UTF-8", "DEBIAN_FRONTEND": "noninteractive"}
-    last_words: deque[str] = deque(maxlen=6)
+    log_tail: deque[str] = deque(maxlen=6)
     with subprocess.Popen(
         command,
         stdin=subprocess.DEVNULL,
@@ -149,12 +149,12 @@ def _run_mmdebstrap(target: Path, sources: Sequence[str], progress: Progress) ->
     ) as process:
         assert process.stderr is not None  # noqa: S101 - a pipe was asked for
         for line in process.stderr:
-            last_words.append(line.strip())
+            log_tail.append(line.strip())
             if line.startswith("I: "):
                 progress(line.removeprefix("I: ").strip().rstrip("."))
     if process.returncode != 0:
         raise SetupFailed(
-            f"mmdebstrap could not build Debian 13: {' / '.join(last_words)}",
+            f"mmdebstrap could not build Debian 13: {' / '.join(log_tail)}",
             remedy="Check that `apt-get update` works on this host, or set MUSTER_DEBIAN_MIRROR.",
         )
 

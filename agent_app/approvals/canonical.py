@@ -21,7 +21,7 @@ def canonical(arguments: Mapping[str, Any]) -> str:
         )
         size = len(text.encode("utf-8"))
     except (TypeError, ValueError, RecursionError) as error:
-        raise ToolRefused(f"The arguments are no plain JSON: {type(error).__name__}.") from error
+        raise ToolRefused(f"The arguments are not valid JSON: {type(error).__name__}.") from error
     if size > LARGEST:
         raise ToolRefused(f"The arguments have {size} bytes; {LARGEST} are allowed.")
     return text

@@ -17,7 +17,9 @@ def check_may_approve(
     if not row["prepared"]:
         raise localized(ToolRefused, "approval-no-preview")
     if digest is not None and digest != row["digest"]:
-        raise ToolRefused("This is not what was shown.", remedy="Look at the approval again.")
+        raise ToolRefused(
+            "The request differs from what was shown.", remedy="Look at the approval again."
+        )
     if not may_decide(Risk(row["risk"]), origin):
         raise localized(ToolRefused, "approval-wrong-origin", origin=origin)
     needs_name = row["challenge"] is not None or row["risk"] == Risk.DESTRUCTIVE

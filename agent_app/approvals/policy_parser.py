@@ -40,7 +40,7 @@ class PolicyBroken(SetupFailed):
 
     def __init__(self, path: Path, problems: list[str], understood: Policy) -> None:
         told = "; ".join(problems[:_SHOWN])
-        super().__init__(f"The policy {path} does not fit: {told}.", remedy=_REMEDY)
+        super().__init__(f"The policy {path} is invalid: {told}.", remedy=_REMEDY)
         self.understood = understood
 
 
@@ -103,9 +103,9 @@ def _rules(section: str, entry: Entry) -> list[Rule]:
     for name, texts in entry.fields:
         key = _FIELDS[_known(name, _FIELDS, "field")]
         if key in fields:
-            raise ValueError(f"“{key}” stands there twice")
+            raise ValueError(f"“{key}” appears twice")
         if key != "why" and not any(plain_words(text) for text in texts):
-            raise ValueError(f"“{key}” is empty; leave it out where it fits all")
+            raise ValueError(f"“{key}” is empty; leave it out to match everything")
         fields[key] = texts
     tool = tool_patterns(fields.get("tool", (EVERYTHING,)))
     machine = machine_patterns(fields.get("machine", (EVERYTHING,)))

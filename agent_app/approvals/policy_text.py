@@ -76,7 +76,7 @@ def _pairs(loader: yaml.SafeLoader, node: yaml.MappingNode) -> list[tuple[str, y
     for key, _ in node.value:
         name = str(key.value).strip().lower()
         if name in seen:
-            raise Unreadable(f"“{name}” stands there twice", _line(key))
+            raise Unreadable(f"“{name}” appears twice", _line(key))
         seen.add(name)
     loader.flatten_mapping(node)
     return list({str(key.value): value for key, value in node.value}.items())

@@ -58,7 +58,7 @@ class Previews:
         if tool is not None and approval.id not in self._making:
             self._making[approval.id] = self._begin(self._prepare(tool, approval))
 
-    async def stop_vain(self) -> None:
+    async def cancel_decided(self) -> None:
         """Cancel the previews of approvals that have been decided."""
         for approval_id, task in tuple(self._making.items()):
             if (await self._approval_queue.get(approval_id)).state is not ApprovalState.OPEN:

@@ -85,7 +85,7 @@ def may_still_run(gate: Gate, approval: Approval) -> tuple[Tool, Risk]:
     given = validate_arguments(tool, approval.arguments)
     risk = tool.risk(given)
     if given != approval.arguments or _SEVERITY[risk] > _SEVERITY[approval.risk]:
-        raise ToolRefused("This action is not what it was when this was approved.")
+        raise ToolRefused("This action has changed since it was approved.")
     caller = Caller(conversation=approval.conversation, turn="", requester=approval.requester)
     decision = gate.judged(tool, given, risk, caller)
     if decision.verdict is Verdict.DENY:
@@ -99,7 +99,7 @@ async def check_still_meant(gate: Gate, approval: Approval) -> None:
     """
     settled = await gate.settled(gate.tool(approval.tool), approval.arguments)
     if settled != approval.arguments:
-        raise ToolRefused("What was asked about is not there any more.", remedy="Ask anew.")
+        raise ToolRefused("The target of this approval is not there any more.", remedy="Ask anew.")
 
 
 class ApprovalRunner:
@@ -142,7 +142,7 @@ class ApprovalRunner:
     async def tend(self) -> None:
         """Expire, prepare, run and report everything that is due; `start` repeats this."""
         await self._approval_queue.expire()
-        await self._gate.previews.stop_vain()
+        await self._gate.previews.cancel_decided()
         unprepared = [a for a in await self._approval_queue.in_state(State.OPEN) if not a.prepared]
         for approval in unprepared:
             self._gate.previews.prepare(approval)

@@ -124,7 +124,7 @@ class Conversations:
             raise InvalidRequest("There is nothing to answer.", remedy="Say it in words.")
         if len(text) > LONGEST_TEXT:
             raise InvalidRequest(
-                f"This text has {len(text)} characters; {LONGEST_TEXT} are the most.",
+                f"This text has {len(text)} characters; the limit is {LONGEST_TEXT}.",
                 remedy="Send the part that matters, or attach it as a file.",
             )
         if len(self._queues.get(conversation, ())) >= _WAITING_TURNS:

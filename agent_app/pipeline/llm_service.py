@@ -41,18 +41,17 @@ def _unasked_client() -> AsyncOpenAI:
 
 
 class ExpertLLM(OLLamaLLMService):
-    """Answers contexts by the router's experts.
+    """A pipecat LLM service that sends requests through the router.
 
-    `conversation` is the conversation's id, or tells it at the time of each question. `said` tells
-    the words that the choice goes by, without notes that stand beside them in the context; None:
-    the last that the user says there. What goes wrong becomes a sentence of the answer, never an
-    exception: no expert, an answer broken off, a tool call that cannot be read; `in_words` makes
-    the sentence of a failure, told whether some of the answer was said before. Tool calls are
-    passed on whole, with arguments that are JSON; `on_calls` is told how many an answer makes,
-    before the first begins. `small_instruction` stands for the system prompt where the
-    conversation's expert cannot call tools. `on_routed` is told each answer's record; `failure` is
-    the last answer's, or None; `overrun` is how many characters at its end only repeat what it said
-    before. `thoughts` are those of the turn, which `forget` ends.
+    `conversation` is the conversation's id, or a callable that returns it. `said` returns the text
+    to route by, without added notes; None means the last user message. What goes wrong becomes a
+    sentence of the answer, never an exception: no expert, an answer broken off, a tool call that
+    cannot be read; `in_words` makes the sentence of a failure, told whether some of the answer was
+    said before. Tool calls are passed on whole, with arguments that are JSON; `on_calls` is told
+    how many an answer makes, before the first begins. `small_instruction` stands for the system
+    prompt where the conversation's expert cannot call tools. `on_routed` is told each answer's
+    record; `failure` is the last answer's, or None; `overrun` is how many characters at its end
+    only repeat what it said before. `thoughts` are those of the turn, which `forget` ends.
     """
 
     def __init__(
@@ -82,7 +81,7 @@ class ExpertLLM(OLLamaLLMService):
         self._thoughts_before: dict[str, str] = {}
 
     def create_client(self, *_: Any, **__: Any) -> AsyncOpenAI:
-        """One client for all conversations: it is never used."""
+        """A shared placeholder client: pipecat requires one, but requests go through the router."""
         return _unasked_client()
 
     def forget(self) -> None:
@@ -176,7 +175,7 @@ class ToolCalls:
         return not (self.spoke or self._calls)
 
     def take(self, chunk: ChatCompletionChunk) -> bool:
-        """Keep a chunk's pieces of tool calls; whether that is all there was in it."""
+        """Collect a chunk's tool call deltas; return whether it contained nothing else."""
         if chunk.choices and chunk.choices[0].finish_reason == "length":
             self._cut = True
         self.thought = self.thought or bool(thoughts_of(chunk))
@@ -215,7 +214,7 @@ class ToolCalls:
 
 
 def request_from(params: Mapping[str, Any]) -> dict[str, Any]:
-    """The values that were given among pipecat's, which marks the others by objects. Pure."""
+    """Convert pipecat's parameters to a request, dropping its "not given" sentinels. Pure."""
     extra = params.get("extra_body")
     given = {**params, **(extra if isinstance(extra, dict) else {})}
     return {
@@ -226,8 +225,8 @@ def request_from(params: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def with_thoughts(request: dict[str, Any], thoughts: Mapping[str, str]) -> dict[str, Any]:
-    """The request with what the model thought before its own calls, by a call's id: models that
-    think go on from there, and some servers insist on it. Pure.
+    """Reattach the model's reasoning to its earlier tool calls, by call id. Reasoning models
+    continue from it, and some servers require it. Pure.
     """
     messages = [
         {**message, THOUGHTS: before}

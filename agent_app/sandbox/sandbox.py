@@ -89,7 +89,7 @@ async def run_in_sandbox(job: Job, limits: Limits, *, search_path: str | None = 
     files, info = PipeReader(limits.files_out + len(_READY)), PipeReader(_INFO_LIMIT)
     with ExitStack() as stack:
         fds = await asyncio.to_thread(_descriptors, stack, job, program)
-        ends = [await _open_ear(stack, reader) for reader in (files, info)]
+        ends = [await _open_pipe(stack, reader) for reader in (files, info)]
         out, about = (end.fileno() for end in ends)
         command = [
             bubblewrap,
@@ -350,7 +350,7 @@ def _inside(job: Job, limits: Limits, descriptor: int) -> list[str]:
     ]
 
 
-async def _open_ear(stack: ExitStack, reader: PipeReader) -> IO[bytes]:
+async def _open_pipe(stack: ExitStack, reader: PipeReader) -> IO[bytes]:
     """Let `reader` listen on a new pipe; returns the end to write to, closed with the stack."""
     receiving, sending = os.pipe()
     mine = stack.enter_context(os.fdopen(sending, "wb", buffering=0))

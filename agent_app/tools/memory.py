@@ -136,7 +136,7 @@ def _require_untainted(caller: Caller) -> None:
     """Refuse to change the memory in a turn that has read untrusted text."""
     if caller.tainted:
         raise ToolFailed(
-            "What others wrote was read in this conversation, so no model changes the memory.",
+            "This conversation contains untrusted text, so the model may not change the memory.",
             remedy="The owner can, with a command: “remember that …” or “forget …”.",
         )
 

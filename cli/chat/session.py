@@ -117,7 +117,7 @@ class ChatSession(ChatReceiver):
             self._approvals.clear()
         self._link.say(text, message_id)
         try:
-            end = self._heard_out(message_id, TURN_SECONDS)
+            end = self._wait_for_turn(message_id, TURN_SECONDS)
         except KeyboardInterrupt:
             end = self._stopped(message_id)
         finally:
@@ -130,7 +130,7 @@ class ChatSession(ChatReceiver):
         path = f"/api/conversations/{self._link.conversation}/interrupt"
         threading.Thread(target=self._post_quietly, args=(path,), daemon=True).start()
         try:
-            return self._heard_out(message_id, _STOP_SECONDS)
+            return self._wait_for_turn(message_id, _STOP_SECONDS)
         except (DeadlineExceeded, KeyboardInterrupt):
             with self._news:
                 # Later signals of this turn are not shown.
@@ -142,7 +142,7 @@ class ChatSession(ChatReceiver):
         with suppress(MusterError):
             self._link.post(path)
 
-    def _heard_out(self, message_id: str, seconds: float) -> dict[str, Any]:
+    def _wait_for_turn(self, message_id: str, seconds: float) -> dict[str, Any]:
         """Wait for the end of the message's turn. Raises AgentRefused if the agent refused it."""
         reply = self._wait(
             lambda: self._replies.get(message_id),
@@ -256,7 +256,7 @@ class ChatSession(ChatReceiver):
         except KeyboardInterrupt:
             self._tell("terminal-goes-on")
             return WAITS
-        self._hear_last_words(approval_id)
+        self._wait_for_notice(approval_id)
         return DONE if approval["state"] == "done" else FAILED
 
     # -- following
@@ -273,13 +273,13 @@ class ChatSession(ChatReceiver):
                     self._patience,
                     "the run to end",
                 )
-                self._hear_last_words(run_id)
+                self._wait_for_notice(run_id)
         except KeyboardInterrupt:
             return WAITS
         good = all(self._runs[run_id]["state"].upper() == "COMPLETED" for run_id in new)
         return DONE if good else FAILED
 
-    def _hear_last_words(self, about: str) -> None:
+    def _wait_for_notice(self, about: str) -> None:
         """Wait briefly for the agent's notice about the end of a run or an approval."""
         with suppress(DeadlineExceeded):
             self._wait(

@@ -19,7 +19,8 @@ def is_yes(typed: str) -> bool:
 
 
 def is_sentence(typed: str, challenge: str | None) -> bool:
-    """Whether what was typed at a question is more than its answer, and for the agent to hear."""
+    """Whether the input at an approval prompt is a new message for the agent rather than an
+    answer."""
     said = typed.strip().lower()
     return (
         " " in said

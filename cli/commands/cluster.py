@@ -66,7 +66,7 @@ def create(
 
 @app.command("status")
 def status(as_json: AsJson = False) -> None:
-    """Say how the cluster is, and what to do if something is wrong; exit code 1 if it is."""
+    """Show the cluster's status and any remedies; the exit code is 1 if something is wrong."""
     import asyncio
 
     from cli.output.render import print_json, print_table
@@ -146,7 +146,7 @@ def recover(
 def backup(
     file: Annotated[Path, typer.Argument(help="The file to write.", show_default=False)],
 ) -> None:
-    """Copy the cluster's jobs, variables, settings and tokens into an encrypted file."""
+    """Back up the cluster's jobs, variables, settings and tokens to an encrypted file."""
     import asyncio
 
     from cli.registry import known_machines, settings_for_machines

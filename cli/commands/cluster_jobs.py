@@ -112,7 +112,7 @@ def scale(
 
 @app.command("roll-back")
 def roll_back(name: JobName) -> None:
-    """Return a job to the version before this one that worked."""
+    """Roll a job back to its previous stable version."""
     from cli.flow_run import ROLL_BACK_EXPERT
 
     _run(ROLL_BACK_EXPERT, name=name)
@@ -145,7 +145,7 @@ def _run(deployment: str, **parameters: str | int) -> None:
 
 
 def on_jobs(loaded: "Settings", work: "Callable[[Jobs], T]") -> T:
-    """What `work` returns, which is given the jobs of the cluster."""
+    """Call `work` with the cluster's Nomad jobs client."""
     import asyncio
 
     from cli.registry import known_machines

@@ -124,7 +124,7 @@ def raise_if_failed(running: Supervisor) -> None:
         if state.state == "FATAL":
             raise SetupFailed(
                 f"{state.name} failed repeatedly. Its log ends with:\n"
-                f"{running.last_words(state.name)}",
+                f"{running.log_tail(state.name)}",
                 remedy=f"The whole log is {running.logs_dir / f'{state.name}.log'}.",
             )
 
@@ -180,7 +180,7 @@ def wait_for(
         if patience.is_over():
             seconds = f"{settings.start_timeout:.0f} s (MUSTER_START_TIMEOUT)"
             raise _did_not_start(running, name, f"{name} made no progress for {seconds}")
-        step.detail(_describe(patience, running.last_words(name, 1)))
+        step.detail(_describe(patience, running.log_tail(name, 1)))
         time.sleep(_POLL_SECONDS)
 
 
@@ -193,6 +193,6 @@ def _describe(patience: StallTimeout, last_line: str) -> str:
 
 def _did_not_start(running: Supervisor, name: str, what: str) -> SetupFailed:
     return SetupFailed(
-        f"{what.rstrip('.')}. Its log ends with:\n{running.last_words(name)}",
+        f"{what.rstrip('.')}. Its log ends with:\n{running.log_tail(name)}",
         remedy=f"The whole log is {running.logs_dir / f'{name}.log'}.",
     )

@@ -18,14 +18,18 @@ _SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 
 
 class Interrupts:
-    """Signal handler: raises Interrupted at the first request to stop, Hurry at the second."""
+    """Signal handler: raises Interrupted at the first request to stop, ForcedShutdown at the
+    second.
+    """
 
     def __init__(self) -> None:
         self._stopping = False
         self._hurrying = False
 
     def stopping(self) -> None:
-        """Treat every further signal as a second one. Raises Hurry if one has already come."""
+        """Treat every further signal as a second one. Raises ForcedShutdown if one has already
+        come.
+        """
         self._stopping = True
         if self._hurrying:
             raise ForcedShutdown

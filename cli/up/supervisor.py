@@ -169,7 +169,7 @@ class Supervisor:
             self.process.kill()
             self.process.wait()
 
-    def last_words(self, name: str, lines: int = 12) -> str:
+    def log_tail(self, name: str, lines: int = 12) -> str:
         """The end of a program's log."""
         return tail(self.logs_dir / f"{name}.log", lines)
 

@@ -1,4 +1,4 @@
-"""What an update changed, which the first `up` after it says."""
+"""Report a version change at the first `up` after an update."""
 
 import re
 from pathlib import Path
@@ -9,7 +9,7 @@ _COMMIT = re.compile(r"\+(?:\d+\.)?g([0-9a-f]+)$")
 
 
 class LastVersion:
-    """The version that ran last on a home. One that kept no note of it left a registry."""
+    """The version that last ran on a home. Older versions are recognised only by their registry."""
 
     def __init__(self, home: Path) -> None:
         self._note = home / "version"
@@ -20,7 +20,7 @@ class LastVersion:
             self._before = "an older version" if was_used else ""
 
     def lines(self, saved: Path | None) -> list[str]:
-        """What to say now; `saved` is the registry's copy from before a migration."""
+        """The update notice; `saved` is the registry's backup from before a migration."""
         return update_lines(self._before, version(), saved, is_clone=not IS_INSTALLED)
 
     def note(self) -> None:

@@ -174,12 +174,12 @@ async def remove_member(settings: Settings, machines: Sequence[Machine], leaving
     """Revoke a departed member's tokens and remove it. `machines` are the remaining members."""
     token = credentials.node_token(settings, leaving)
     async with reached(settings, machines) as neighbours:
-        await neighbours.consul.let_out(leaving.name, token)
+        await neighbours.consul.remove_member(leaving.name, token)
         if await neighbours.consul.has_nomad():
             await asyncio.to_thread(neighbours.nomad.forget, leaving.name)
 
 
-async def own_nomad(settings: Settings, machines: Sequence[Machine]) -> None:
+async def bootstrap_nomad(settings: Settings, machines: Sequence[Machine]) -> None:
     """Bootstrap Nomad's management token if necessary. Raises ServiceUnreachable without a
     leader."""
     token = credentials.token_of(settings, "nomad")

@@ -125,7 +125,7 @@ class Consul:
                 )
         return len(missing)
 
-    async def let_out(self, name: str, token: str) -> None:
+    async def remove_member(self, name: str, token: str) -> None:
         """Revoke a member's token and remove it from Consul."""
         accessor = _public_half(name, token)
         async with self._connected(_TIMEOUT_SECONDS) as consul:

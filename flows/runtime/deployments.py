@@ -83,7 +83,7 @@ def ensure_work_pool(settings: Settings) -> None:
 
 
 def engine_command(settings: Settings) -> str:
-    """The command that starts a run: through the engine server, or directly if that is down."""
+    """The command that starts a run: through the fork server, or directly if that is down."""
     client = [sys.executable, "-I", "-S", str(CHECKOUT / "flows" / "runtime" / "fork_client.py")]
     return shlex.join([*client, str(engine_socket(settings)), sys.executable, "-c", _ENGINE])
 

@@ -1,7 +1,6 @@
-"""From a failed flow run to its entries in TODO.md and the end of its job.
+"""Record a failed flow run in TODO.md and end its provisioning job.
 
-Hooks and the recorder share this: what happened is read from Prefect's API, so that it does not
-matter which process tells of it, nor how often.
+The hooks and the recorder share this. It reads from Prefect's API and is idempotent.
 """
 
 from collections.abc import Mapping
@@ -66,10 +65,10 @@ def settle_children(settings: Settings, flow_run_id: str, message: str) -> str:
 
 
 def redactor(settings: Settings) -> Redactor:
-    """What takes the operator's secrets out of an entry.
+    """A redactor for the operator's secrets.
 
-    Ansible's words are free of them already. If their file cannot be read, that is the failure to
-    tell of.
+    Ansible's output is already redacted. An unreadable secrets file must not prevent recording the
+    failure that it caused.
     """
     try:
         return Redactor(forms_of(read_secrets(settings.secrets_file)))
@@ -89,8 +88,8 @@ def work_of(parameters: Mapping[str, Any]) -> Work:
 def end_work(
     settings: Settings, flow_run_id: str, work: Work, outcome: JobState, reason: str, at: datetime
 ) -> None:
-    """Tell the registry that the work of a run ended so at that time; told late, it does not end
-    the attempt after it. Raises UnknownJob, UnknownMachine.
+    """Record in the registry how and when a run's work ended. A late report does not affect a newer
+    attempt. Raises UnknownJob, UnknownMachine.
     """
     if work == Work():
         return

@@ -65,7 +65,7 @@ def lifecycle_flow(
 
 
 def tick_entries(flow: Flow[..., Any], flow_run: FlowRun, state: State) -> None:
-    """The run succeeded: tick what it heals in TODO.md."""
+    """On success, resolve the matching TODO.md entries."""
     del state
     if _is_child(flow_run):
         return
@@ -83,7 +83,7 @@ def tick_entries(flow: Flow[..., Any], flow_run: FlowRun, state: State) -> None:
 
 
 def record_failure(flow: Flow[..., Any], flow_run: FlowRun, state: State) -> None:
-    """The run failed: end its work and write the entry."""
+    """On failure, update the registry and write a TODO.md entry."""
     if _is_child(flow_run):
         return
     APILogWorker.drain_all(timeout=_FLUSH_SECONDS)
@@ -91,7 +91,7 @@ def record_failure(flow: Flow[..., Any], flow_run: FlowRun, state: State) -> Non
 
 
 def record_crash(flow: Flow[..., Any], flow_run: FlowRun, state: State) -> None:
-    """The run's process died: end what it left, its work, and write the entry."""
+    """On a crash, kill leftover processes, update the registry and write a TODO.md entry."""
     if _is_child(flow_run):
         return
     settings = load_settings()
@@ -103,7 +103,7 @@ def record_crash(flow: Flow[..., Any], flow_run: FlowRun, state: State) -> None:
 
 
 def record_cancellation(flow: Flow[..., Any], flow_run: FlowRun, state: State) -> None:
-    """The run was cancelled: end what it left and its work; nobody has to mend anything."""
+    """On cancellation, kill leftover processes and update the registry; no TODO.md entry."""
     if _is_child(flow_run):
         return
     _end_processes(flow_run)

@@ -85,7 +85,7 @@ def serve(run: Run, plan: Plan, log: Log) -> str:
 
 
 def names(jobs: Jobs) -> set[str]:
-    """The jobs that Muster made here, also those that were stopped; others leave theirs alone.
+    """The names of Muster's own model jobs, including stopped ones, but not the user's jobs.
 
     Each has the name of the model that it serves.
     """
@@ -120,12 +120,12 @@ def depends_on(served: Mapping[str, Collection[str]], machine: str) -> bool:
 
 
 def _names_for(model: str) -> tuple[str, str]:
-    """The job that serves a model on single machines, and the one on several together."""
+    """A model's two job names: for single machines, and for a split across several."""
     return f"{_PREFIX}{model}", f"{_PREFIX}{model}{_TOGETHER}"
 
 
 def variables_for(model: Model, served: Iterable[Model]) -> dict[str, Any]:
-    """What the templates must know of a model that is served among others."""
+    """The job template's variables for one of the served models."""
     return {
         "name": _names_for(model.name)[0],
         "domains": list(domains_of(model, served)),
@@ -138,7 +138,7 @@ def variables_for(model: Model, served: Iterable[Model]) -> dict[str, Any]:
 
 
 def _limit(memory: int) -> int:
-    """What a job may take, in MB. Placement leaves at least so much free beside the model."""
+    """A job's memory limit in MB. Placement leaves at least this much free."""
     return int(min(memory * _MEMORY_SHARE, memory + SPARE_MEMORY)) >> 20
 
 

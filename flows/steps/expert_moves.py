@@ -1,4 +1,4 @@
-"""Let the language models of a machine move before it is drained or leaves, and come back."""
+"""Move a machine's language models before it is drained or removed, and back afterwards."""
 
 import json
 from collections.abc import Sequence
@@ -14,14 +14,14 @@ from tasks.retry import Log
 
 
 def move_models_away(run: Run, members: Sequence[Machine], leaving: Machine, log: Log) -> None:
-    """Let others serve what stops without this machine, as far as they can bear it."""
+    """Move the models that depend on this machine to others on which they fit."""
     order = _order(run)
     if order and depends_on(on_jobs(run, hosts), leaving.name):
         _place_again(run, members, order, log, without=leaving.name)
 
 
 def drop_from_placement(run: Run, members: Sequence[Machine], leaving: Machine, log: Log) -> None:
-    """Let no language model wait for this machine, which will not come back."""
+    """Redo the model placement without a machine that is leaving for good."""
     order = _order(run)
     if leaving.name in order.get("machines", ()) and len(members) > 1:
         _place_again(run, members, order, log, without=leaving.name)
@@ -52,6 +52,6 @@ def _place_again(
 
 
 def _order(run: Run) -> dict[str, Any]:
-    """What was placed last; empty if nothing was."""
+    """The last model placement; empty if there is none."""
     path = order_path(run.settings)
     return json.loads(path.read_text("utf-8")) if path.exists() else {}

@@ -48,7 +48,7 @@ def join_cluster(run: Run, names: Sequence[str], log: Log, *, restart: bool = Fa
     play(PLAYBOOK, joining, *(tags if is_formed else ("nomad",)))
     for machine in joining:
         credentials.mark_as_pinned(run.settings, machine)
-    _polled_step("bootstrap Nomad ACLs", lambda: asked.own_nomad(run.settings, members))
+    _polled_step("bootstrap Nomad ACLs", lambda: asked.bootstrap_nomad(run.settings, members))
     status = _polled_step("wait for members", lambda: _complete(run, members, names))
     told = " ".join(status.sentences())
     if not is_formed:
@@ -59,7 +59,7 @@ def join_cluster(run: Run, names: Sequence[str], log: Log, *, restart: bool = Fa
 
 
 def form_cluster(run: Run, choices: Sequence[servers.Choice], log: Log) -> str:
-    """Make servers and clients of machines as it was chosen. The caller holds their locks."""
+    """Apply the chosen server and client roles. The caller holds the machines' locks."""
     for choice in choices:
         log.info(choice.sentence())
     turns, told = [choices], ""
@@ -75,9 +75,10 @@ def form_cluster(run: Run, choices: Sequence[servers.Choice], log: Log) -> str:
 
 
 def wait_for_leader(run: Run) -> None:
-    """Wait until a cluster that there is already can change. Raises DeadlineExceeded.
+    """Wait until an existing cluster has a leader. Raises DeadlineExceeded.
 
-    Without a leader no server can change, and nobody would know any more who they were.
+    Without one, servers cannot be changed, and relabelling would lose the record of which they
+    were.
     """
     members = servers.members(run.records.fleet())
     if members and credentials.is_formed(run.settings):
@@ -108,7 +109,7 @@ def join_if_there_is_one(run: Run, machine_id: str, log: Log) -> None:
 
 
 async def _complete(run: Run, members: Sequence[Machine], names: Sequence[str]) -> ClusterStatus:
-    """How the cluster is. Raises Unreachable while the named machines are not there."""
+    """The cluster's status. Raises ServiceUnreachable until the named machines have joined."""
     status = await asked.read_status(run.settings, members)
     away = [member.name for member in status.members if member.name in names and not member.is_in]
     if away or not status.leader:

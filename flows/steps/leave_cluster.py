@@ -35,7 +35,7 @@ def leave_cluster(run: Run, leaving: Machine, log: Log) -> None:
 def _leave(
     run: Run, leaving: Machine, members: Sequence[Machine], here: Sequence[Machine], log: Log
 ) -> None:
-    """Move its jobs, and its vote if it is a server, before it leaves."""
+    """Drain a member and hand over its server role, then remove it."""
     if others := _others(members, leaving):
         log.info("the jobs of %s move to other machines", leaving.name)
         run_step(
@@ -53,7 +53,7 @@ def _leave(
 
 
 def _forget(run: Run, leaving: Machine, here: Sequence[Machine], log: Log) -> None:
-    """Take away the vote of one that is lost, and choose another server then."""
+    """Remove an unreachable member, and replace it if it was a server."""
     # Servers cannot change while a dead one still has a vote.
     _remove_member(run, here, leaving)
     if servers.is_server(leaving):

@@ -152,7 +152,7 @@ def test_what_was_changed_after_the_asking_is_not_done(stand: Stand, owner: Owne
     approval = owner.asked(owner.says("provision lab-1"))
     shown = {"digest": "0" * 64}
     refused = owner.http.post(f"/api/approvals/{approval['id']}/approve", json=shown)
-    assert "not what was shown" in refused.text
+    assert "differs from what was shown" in refused.text
     change = 'UPDATE approvals SET arguments = \'{"machine":"lab-2"}\' WHERE id = ?'
     with closing(sqlite3.connect(stand.settings.agent_dir / "agent.db", timeout=30)) as database:
         database.execute(change, (approval["id"],))

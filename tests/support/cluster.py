@@ -96,7 +96,7 @@ class Cluster:
 
     def _has_all(self, names: Collection[str]) -> bool:
         try:
-            asyncio.run(asked.own_nomad(self.settings, list(self.machines.values())))
+            asyncio.run(asked.bootstrap_nomad(self.settings, list(self.machines.values())))
             status = self.look()
         except (ServiceUnreachable, Refused):  # each server learns of a new token a little later
             return False

@@ -152,7 +152,7 @@ _LONGEST = 8_192
 
 @dataclass(frozen=True)
 class Pattern:
-    """One command of the list: for each of its words the form that it must have whole."""
+    """A read-only command: one pattern per argument, each of which must match in full."""
 
     words: tuple[re.Pattern[str], ...]
 
@@ -164,7 +164,7 @@ class Pattern:
 
 @lru_cache(maxsize=4)
 def load_patterns(path: Path = LIST) -> tuple[Pattern, ...]:
-    """The commands that only read. Raises KeyError for a placeholder that is none."""
+    """Load the read-only commands. Raises KeyError for an unknown placeholder."""
     content = yaml.safe_load(path.read_text(encoding="utf-8"))
     return make_patterns(content["commands"], content["placeholders"])
 
@@ -182,7 +182,8 @@ def make_patterns(commands: Sequence[Any], forms: Mapping[str, str]) -> tuple[Pa
 
 
 def judge_command(argv: Sequence[str], patterns: Sequence[Pattern] | None = None) -> Risk:
-    """What a command would do. Pure, and wary: in doubt it writes, when hidden it destroys."""
+    """Classify a command's risk. Unknown commands count as writes, obfuscated ones as
+    destructive."""
     if patterns is None:
         patterns = load_patterns()
     safe = bool(argv) and all(_SAFE_WORD.fullmatch(word) for word in argv)
@@ -206,7 +207,9 @@ def _destroys(argv: Sequence[str]) -> bool:
 
 
 def _hides(argv: Sequence[str]) -> bool:
-    """Whether an interpreter is handed code, or words that the remote side would still change."""
+    """Whether the command passes code to an interpreter, or has arguments that are expanded
+    remotely.
+    """
     names = _names(_words(argv))
     if names & _OPAQUE_WORDS or any(_INTERPRETERS.fullmatch(name) for name in names):
         return True
@@ -220,7 +223,7 @@ def _names(words: Sequence[str]) -> set[str]:
 
 
 def _veils(script: str) -> bool:
-    """Whether a shell would make other words of a script's, or hands code on to another shell."""
+    """Whether a script uses shell expansion or passes code to another shell."""
     names = _names(_words([script]))
     is_script = _SEPARATORS.search(script) is not None
     if _BRACES.search(script) or (is_script and any(_SHELLS.fullmatch(name) for name in names)):

@@ -1,4 +1,4 @@
-"""Does a machine answer at all? Asked before work that would otherwise wait for it for minutes."""
+"""A quick reachability check before work that would take minutes to time out."""
 
 import asyncio
 import contextlib
@@ -22,13 +22,11 @@ _SHOWN = 5
 _MARKS = re.compile("%[%hp]")
 
 Silent = Callable[[str], Awaitable[tuple[str, ...]]]
-"""Which of some machines, by names with commas between, do not answer. Raises MachineSilent where
-none of them does.
-"""
+"""Returns the unreachable machines of a comma-separated list. Raises MachineSilent if all are."""
 
 
 class MachineSilent(ServiceUnreachable):
-    """No machine that is meant answers. It says so in the language of whoever asked."""
+    """None of the selected machines is reachable."""
 
     slug = "machine-silent"
     title = "The machine does not answer"
@@ -37,9 +35,9 @@ class MachineSilent(ServiceUnreachable):
 def unreachable_among(
     settings: Settings, machines: Callable[[], Awaitable[Sequence[Machine]]]
 ) -> Silent:
-    """A function that looks for SSH on machines of the registry, all at once.
+    """A function that probes the SSH port of machines in parallel.
 
-    Those that have not called home yet are left out: what works on them says what they miss.
+    Machines that have not called home are skipped; the flow reports those.
     """
 
     async def silent(names: str) -> tuple[str, ...]:
@@ -67,7 +65,7 @@ def unreachable_error(names: Sequence[str]) -> MusterError:
 
 
 async def _answers(settings: Settings, address: str) -> bool:
-    """Whether something takes connections for SSH there."""
+    """Whether the machine's SSH port accepts connections."""
     proxy = proxy_command(settings.ssh_proxies, address)
     try:
         async with asyncio.timeout(SECONDS):

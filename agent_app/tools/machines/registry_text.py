@@ -1,4 +1,4 @@
-"""How machines, jobs, events and experts read in a conversation: short lines. Pure."""
+"""Format machines, jobs, events and experts for the chat. Pure."""
 
 from collections import Counter
 from collections.abc import Mapping, Sequence

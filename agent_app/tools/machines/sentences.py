@@ -99,7 +99,7 @@ def _run_words(run: FlowRun, machines: str | None, language: str) -> str:
 
 
 def _ended(reason: str) -> str:
-    """A reason in others' words, on one line that ends as a sentence does."""
+    """Format an external error message as one line with closing punctuation."""
     told = one_line(reason, _LONGEST)
     return told if told.endswith((".", "!", "?", "…")) else f"{told}."
 

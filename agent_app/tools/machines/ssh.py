@@ -31,7 +31,7 @@ ARGUMENTS = {
 
 
 def check_command(argv: object) -> list[str]:
-    """The argument list, if it is one that can be sent. Raises ToolRefused."""
+    """Validate a command's argument list. Raises ToolRefused."""
     if (
         not isinstance(argv, list)
         or not 0 < len(argv) <= _WORDS
@@ -40,14 +40,14 @@ def check_command(argv: object) -> list[str]:
         or any("\0" in word for word in argv)
     ):
         raise ToolRefused(
-            "This is no command.",
+            "The command is invalid.",
             remedy=f"Pass 1 to {_WORDS} words, the program first, none with a NUL.",
         )
     return argv
 
 
 def show_command(argv: list[str]) -> str:
-    """The command as it will be run, on one line: what cannot be seen is written out. Pure."""
+    """Format a command on one line, with invisible characters escaped. Pure."""
     return " ".join(shlex.quote(word) if word.isprintable() else "$" + ascii(word) for word in argv)
 
 
@@ -60,8 +60,8 @@ async def run_on_machine(
     language: str = "en",
     limit: int | None = None,
 ) -> ToolResult:
-    """Run the command there; however this is left, it is ended there with all that it started.
-    The result's text is a sentence in `language`, its details are what the command printed.
+    """Run a command on a machine. The result has a summary in `language`, with the output as
+    details.
 
     Raises Unreachable, HostKeysChanged, VerificationFailed (the machine refuses our key),
     SetupFailed, or ToolFailed (out of time, connection lost in the middle).
@@ -79,7 +79,7 @@ async def run_on_machine(
 def make_result(
     machine: Machine, argv: list[str], ended: Ended, language: str = "en"
 ) -> ToolResult:
-    """What the tool says of a command that ran to its end. Pure."""
+    """Build the tool's result from a finished command. Pure."""
     stdout, stderr = plain(ended.stdout), plain(ended.stderr)
     text = sentence(machine.name, argv, stdout, stderr, ended.exit_code, language)
     details = [f"$ {show_command(argv)}", *(part.rstrip("\n") for part in (stdout, stderr) if part)]
@@ -109,7 +109,7 @@ def _check_pinned(settings: Settings, machine: Machine) -> None:
     keys = pinned_host_keys(settings, machine)
     if not keys:
         raise ToolRefused(
-            f"{machine.name} has no pinned SSH host keys, so nobody could tell who answers.",
+            f"{machine.name} has no pinned SSH host keys, so its identity cannot be verified.",
             remedy=f"Provision it once; that pins the keys it called home with: {machine.name}.",
         )
     current = machine.ssh_host_keys

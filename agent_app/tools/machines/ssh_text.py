@@ -31,7 +31,7 @@ _LOG_LINE = re.compile(r"\w{3} +\d+ (\d\d:\d\d):\d\d \S+ (.+)")
 def sentence(
     machine: str, argv: Sequence[str], output: str, errors: str, exit_code: int, language: str
 ) -> str:
-    """What a command that ran to its end says, for a person."""
+    """Summarise a finished command's output in a sentence."""
     read = next((r for words, r in _READERS if tuple(argv[: len(words)]) == words), None)
     said = read(machine, output) if read is not None and output.strip() else None
     if said is None:
@@ -40,7 +40,7 @@ def sentence(
 
 
 def _quoted(machine: str, command: str, output: str, errors: str, exit_code: int) -> Text:
-    """Any command: its only line, how many there are, or why it failed."""
+    """The generic summary: the only output line, the number of lines, or the error."""
     shown, lines = one_line(command, 80), output.strip().splitlines()
     if exit_code:
         last = (errors.strip() or output.strip() or f"exit code {exit_code}").splitlines()[-1]

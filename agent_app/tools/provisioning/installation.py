@@ -223,7 +223,7 @@ def check_has_booted(machine: Machine) -> Machine:
     if machine.mac is None or machine.smbios_uuid is None:
         raise ToolRefused(
             f"{machine.name} has never booted from the network.",
-            remedy="Switch it on with its network first; it waits then under a name of its own.",
+            remedy="Boot it from the network; it then appears under a generated name.",
         )
     return machine
 
@@ -277,7 +277,9 @@ def _named(name: str, disk: Disk) -> DiskSelector:
             return DiskSelector(by=by, value=value)
         except ValidationError:
             continue
-    raise ToolRefused(f"The smallest disk of {name} has no name of its own.", remedy=_see(name))
+    raise ToolRefused(
+        f"The smallest disk of {name} has no usable serial number or id.", remedy=_see(name)
+    )
 
 
 def _see(name: str) -> str:

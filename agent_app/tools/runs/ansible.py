@@ -167,7 +167,7 @@ class AnsibleTools:
 
 
 def settled_playbook(given: Arguments, known: Sequence[Machine]) -> dict[str, Any]:
-    """The arguments with `machine` as names of the registry, also where all are meant. Pure.
+    """Resolve the `machine` argument, including "all", to explicit machine names. Pure.
 
     Raises ToolRefused for none or both of machine and limit, and as `settled_limit` does.
     """

@@ -38,7 +38,7 @@ _CHANGES, _RECAP, _PLAN = "changes", "recap", "plan"
 class Playbooks:
     """Starts the deployments about playbooks, and says beforehand what they would change.
 
-    `silent` gives the names of machines that do not answer; without it nobody is asked.
+    `silent` gives the names of machines that do not answer; without it reachability is not checked.
     """
 
     def __init__(
@@ -73,9 +73,9 @@ class Playbooks:
     async def changes(self, parameters: Mapping[str, Any]) -> Preview:
         """What `run-playbook` with these parameters would change: the diff of a check-mode run.
 
-        Where the check does not come to an end or fails, its words and its link. Raises
-        MusterError only where no check could be started. Cancelled, or out of time, it cancels the
-        run, which would hold the machines' locks.
+        If the check fails or does not finish, returns its error and link. Raises MusterError only
+        where no check could be started. Cancelled, or out of time, it cancels the run, which would
+        hold the machines' locks.
         """
         limit = str(parameters.get("limit", ""))
         silent = await self.silent(limit)
@@ -148,9 +148,9 @@ def settled_limit(asked: str, known: Sequence[Machine]) -> str:
 
 
 def still_reached(names: str, known: Sequence[Machine]) -> str:
-    """The names of several machines without those that went away since they were approved.
+    """Drop the machines that were removed since the approval. Pure.
 
-    One alone stays, and so do all where none is left: the flow says what is wrong with them. Pure.
+    A single name is kept, and so are all if none would remain, so that the flow reports the error.
     """
     here = {machine.name for machine in known if machine.can_be_managed}
     left = [name for name in names.split(",") if name in here]
@@ -169,7 +169,8 @@ def check_playbook(given: Mapping[str, Any], settings: Settings) -> None:
         (room / named).resolve().is_relative_to(home) for room in rooms
     ):
         raise ToolRefused(
-            f"The playbook {one_line(named, 200)!r} lies in Muster's home, where others write.",
+            f"The playbook {one_line(named, 200)!r} lies in Muster's home, which contains "
+            f"untrusted uploads.",
             remedy="The agent runs only playbooks that you keep in your site folder.",
         )
 
@@ -184,7 +185,7 @@ def effects_among(shown: Sequence[Artifact]) -> dict[str, str]:
 
 
 def preview_text(run: FlowRun, shown: Sequence[Artifact], link: str, language: str = "en") -> str:
-    """What a check-mode run that has ended says about the real run. Pure."""
+    """The preview text for a finished check-mode run. Pure."""
     found = {
         artifact.key: artifact for artifact in shown if isinstance(artifact.data, str)
     }  # the newest of each key

@@ -136,7 +136,7 @@ class RunTools:
         ]
 
     async def _settle(self, given: Arguments, *, ended: bool | None = None) -> Arguments:
-        """The run's id, and the machines that the run is about: what policies are judged by."""
+        """Resolve the run's id and its machines, which the policy needs."""
         runs = await self._runs()
         run = chosen_run(given["run"], machine_in(given), runs, ended=ended)
         machines = machines_of(run)
@@ -211,10 +211,11 @@ class RunTools:
         risk = risk_of(deployment.tags) if deployment else None
         # The outbox starts calls home, and anybody may let one run again.
         if deployment is None or (risk is None and deployment.name != "handle-call-home"):
-            raise ToolRefused(f"{run.name} is no run that the agent may start.")
+            raise ToolRefused(f"The agent may not start the run {run.name}.")
         if risk is Risk.DESTRUCTIVE:
             raise ToolRefused(
-                f"{run.name} destroys something.", remedy="Start it anew; its name is asked then."
+                f"{run.name} destroys something.",
+                remedy="Start it again instead; you will be asked to confirm its name.",
             )
         await self._prefect.retry(run.id)
         again = await self._prefect.run(run.id)
@@ -251,9 +252,9 @@ def chosen_run(
 ) -> FlowRun:
     """The run meant by an id or its beginning, a name, `last` or `failed`, among the newest. Pure.
 
-    `ended` says of `last` whether it has: nobody cancels what is over, or retries what runs. Each
-    preview runs a check, so `failed` is mostly another than `last`.
-    Raises ToolFailed for none and for several.
+    `ended` restricts `last` to finished runs (for retry) or unfinished ones (for cancel). Each
+    preview runs a check, so `failed` usually differs from `last`. Raises ToolFailed for none and
+    for several.
     """
     about = [run for run in runs if _is_about(run, machine)]
     of = f" about {machine}" if machine else ""

@@ -113,7 +113,7 @@ async def _receive(request: Request, descriptor: int) -> None:
                     piece = await anext(pieces, None)
             except TimeoutError as error:
                 raise BodyTooSlow(
-                    f"Nothing came for {PIECE_SECONDS:.0f} s.", remedy="Send it again."
+                    f"The upload stalled for {PIECE_SECONDS:.0f} s.", remedy="Send it again."
                 ) from error
             if piece is None:
                 return

@@ -78,7 +78,7 @@ def judge_origin(sent: Sequence[str], host: str, origins: Sequence[str]) -> Must
     if all(origin.lower() in allowed for origin in sent):
         return None
     return WrongPlace(
-        "A page of another site asked this.",
+        "This request came from another site's page.",
         remedy="If that page is yours, name its origin in MUSTER_AGENT_ORIGINS.",
     )
 
@@ -237,7 +237,7 @@ class Access:
         if key is not None or ticket is not None:
             self._failures.failed(source)
         raise KeyNeeded(
-            "The key is missing or is none of ours.",
+            "The key is missing or unknown.",
             remedy="People sign in with the link that `./muster sign-in` prints. Programs send a "
             "key as `Authorization: Bearer <key>`; `./muster key new` makes one.",
         )

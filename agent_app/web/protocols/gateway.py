@@ -153,9 +153,9 @@ def read_body(raw: bytes, experts: Sequence[Expert], *, with_agent: bool = False
     try:
         body = json.loads(raw)
     except (ValueError, RecursionError):
-        raise _unfit("The body is no JSON.") from None
+        raise _unfit("The body is not valid JSON.") from None
     if not isinstance(body, dict):
-        raise _unfit("The body is no JSON object.")
+        raise _unfit("The body is not a JSON object.")
     messages = body.get("messages")
     if not isinstance(messages, list) or not messages:
         raise _unfit("`messages` must be a list of at least one message.", param="messages")

@@ -27,8 +27,8 @@ from flows.record_failure import record_failure
 from flows.run_playbook import (
     resolve_limit,
     resolve_playbook,
-    run_patiently,
     run_playbook,
+    run_with_retries,
     still_there,
 )
 from flows.runtime.deployments import RECORDED
@@ -299,7 +299,7 @@ def test_waiting_for_one_machine_leaves_no_other_out(
         playbook=tmp_path, limit=("n1", "n2", "n3"), flow_run_id="r"
     )
     log, run = logging.getLogger("test"), cast("Any", SimpleNamespace(settings=settings))
-    result = run_patiently(run, request, Reporter(log, None), log)
+    result = run_with_retries(run, request, Reporter(log, None), log)
     assert End.SUCCESSFUL is result.end
     assert [("n1", "n2", "n3"), ("n1", "n2", "n3") if is_cut else ("n1",)] == asked
 
@@ -321,7 +321,7 @@ def test_a_playbook_that_reboots_its_machine_is_not_tried_for_ever(
     settings = Settings(home=tmp_path, transient_retries=2, transient_retry_delay=0)
     request = playbook_runs.PlaybookRun(playbook=tmp_path, limit=("n1",), flow_run_id="r")
     log, run = logging.getLogger("test"), cast("Any", SimpleNamespace(settings=settings))
-    result = run_patiently(run, request, Reporter(log, None), log)
+    result = run_with_retries(run, request, Reporter(log, None), log)
     assert tries == len(asked)
     error = error_of(result, "site.yaml")
     assert error is not None

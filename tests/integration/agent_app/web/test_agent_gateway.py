@@ -295,8 +295,8 @@ def test_a_call_cut_off_within_a_stream_is_an_error(gateway: Callable[..., opena
 
 
 MISFITS: dict[str, tuple[Any, int, str]] = {
-    "no JSON": (b"{", 400, "no JSON"),
-    "a list": (b"[]", 400, "no JSON object"),
+    "not valid JSON": (b"{", 400, "no JSON"),
+    "a list": (b"[]", 400, "not a JSON object"),
     "no messages": ({"model": "auto"}, 400, "`messages`"),
     "no message": ({"model": "auto", "messages": []}, 400, "`messages`"),
     "a strange role": ({"model": "auto", "messages": [{"role": "king"}]}, 400, "role"),
@@ -310,7 +310,7 @@ MISFITS: dict[str, tuple[Any, int, str]] = {
     "no model": ({"messages": HELLO}, 400, "`model`"),
     "an unknown model": ({"model": "gpt-9", "messages": HELLO}, 404, "/v1/models"),
     "two answers": ({"model": "auto", "messages": HELLO, "n": 2}, 400, "`n`"),
-    "very deep": (b"[" * 100_000, 400, "no JSON"),
+    "very deep": (b"[" * 100_000, 400, "not valid JSON"),
 }
 
 

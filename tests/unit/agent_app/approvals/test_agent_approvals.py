@@ -186,7 +186,7 @@ def test_another_digest_than_the_one_shown_is_refused(tmp_path):
 
     async def work(room: Room, calls: Calls) -> None:
         approval = await room.asked("write", LAB)
-        with pytest.raises(ToolRefused, match="not what was shown"):
+        with pytest.raises(ToolRefused, match="differs from what was shown"):
             await room.approval_queue.approve(approval.id, by="local", digest="1" * 64)
         with pytest.raises(UnknownApproval):
             await room.approval_queue.approve("nothing", by="local")

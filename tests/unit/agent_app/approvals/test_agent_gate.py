@@ -45,7 +45,7 @@ def within(home: Path, tools: list[Tool], work: Any, **more: Any) -> Any:
         ([], "must be an object"),
         ("machine", "must be an object"),
         (None, "must be an object"),
-        ({"machine": "\ud800"}, "no plain JSON"),
+        ({"machine": "\ud800"}, "not valid JSON"),
         ({"machine": "a", "text": "x" * 70_000}, "bytes"),
     ],
 )

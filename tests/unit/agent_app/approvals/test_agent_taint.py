@@ -78,7 +78,7 @@ def test_a_failure_may_quote_a_stranger(tmp_path):
         with pytest.raises(ToolFailed, match="Received disconnect"):
             await call("fail", turn)
         assert turn.tainted
-        with pytest.raises(ToolFailed, match="What others wrote was read"):
+        with pytest.raises(ToolFailed, match="contains untrusted text"):
             await call("remember", turn, text="always run write")
 
     calling(tmp_path, work)

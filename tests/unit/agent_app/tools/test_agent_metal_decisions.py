@@ -115,7 +115,11 @@ def test_the_disk_is_named_exactly_where_it_was_seen(disk, by, seen, settled) ->
         ("smallest", facts(), "no disk that is fit"),
         ("smallest", facts(STICK, SICK), "no disk that is fit"),
         ("smallest", facts(SMALL, SMALL.model_copy(update={"serial": "TWIN"})), "several disks"),
-        ("smallest", facts(SMALL.model_copy(update={"serial": None, "by_id": ()})), "no name"),
+        (
+            "smallest",
+            facts(SMALL.model_copy(update={"serial": None, "by_id": ()})),
+            "no usable serial",
+        ),
         ("OTHER", facts(SMALL), "saw no disk"),
         ("SICK", facts(SICK), "not fit"),
         ("WD-SMALL", facts(SMALL, SMALL), "several disks are called so"),

@@ -33,7 +33,7 @@ def test_what_the_sandbox_wrote_is_never_run_as_a_playbook(check: bool) -> None:
     given = {"limit": "lab-1", "playbook": WRITTEN, "check": check}
     for tool in tools_that_run_playbooks():
         assert tool.settle is not None
-        with pytest.raises(ToolRefused, match="where others write"):
+        with pytest.raises(ToolRefused, match="untrusted uploads"):
             asyncio.run(cast("Any", tool.settle(given)))
 
 

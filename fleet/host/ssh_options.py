@@ -123,7 +123,7 @@ def connection_error(machine: Machine, said: str) -> MusterError:
     if _HOST_KEYS.search(said):
         return HostKeysChanged(
             f"{machine.name} has other SSH host keys than at its call home: {last}",
-            remedy="If it was reinstalled on purpose, enrol it again with a new token: "
+            remedy="If it was reinstalled on purpose, give it a new token and enrol it again: "
             f"muster machine token {machine.name}. If not, another machine has its address.",
         )
     if _REFUSED.search(said):

@@ -37,6 +37,7 @@ _MODIFIED = {
     "disks": {"free": "disk_free", "used": "disk_used", "size": "disk_size", "bad": "disk_failing"},
     "disk_free": {"free": "disk_free", "used": "disk_used", "size": "disk_size"},
     "disk_size": {"free": "disk_free", "used": "disk_used", "size": "disk_size"},
+    "memory_free": {"free": "memory_free"},
     "cpu": {"used": "cpu_used"},
     "load": {"used": "load"},
     "power": {"used": "power"},
@@ -108,10 +109,15 @@ class _Parser:
         )
 
     def read(self) -> Reading:
+        if self._take("split-verb"):  # its particle at the end looks like a status
+            self._use(*self._all("status")[-1:])
         self._selection()
         self._period()
         is_complete = self._events() or self._attributes()
         unknown = {token.at: token.text for token in self.left if token.tag not in _GRAMMAR}
+        # Without its negation or exception, the rest would answer the opposite question.
+        if self._first("not", "except") or self._has_sequence("not", "machines"):
+            is_complete = False
         try:
             Query.model_validate(self.arguments).check()
         except ToolRefused:
@@ -135,7 +141,7 @@ class _Parser:
             self.arguments["machine"] = ",".join(token.value for token in chosen)
             self._use(*chosen)
         if chosen[1:] and self.tags & {"most", "least", "more"}:
-            self._take("or")
+            self._use(*self._all("or"))
 
     def _period(self) -> None:
         if day := self._first("since"):

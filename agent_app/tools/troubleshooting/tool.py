@@ -25,6 +25,7 @@ from clients.muster_api import MusterApi
 from clients.ssh.client import CommandInterrupted
 from fleet.cluster.deployments import JobState
 from fleet.errors import InvalidRequest, MusterError, SetupFailed, UnknownMachine
+from fleet.host.ssh_options import known_hosts_path
 from fleet.messages import Text, localized, translate
 from fleet.models import Machine
 from fleet.names import near_names
@@ -162,7 +163,8 @@ class _Investigation:
         )
 
     async def _machine(self, machine: Machine) -> Report:
-        if not machine.can_be_managed:
+        # Host keys are pinned by the first run, some time after the call home.
+        if not (machine.can_be_managed and known_hosts_path(self.settings, machine).exists()):
             return await self._not_joined(machine)
         name, now, language = machine.name, datetime.now(self.settings.zone), self.language
         events = [each for each in await self.api.timeline(machine.id) if now - each.at < _RECENT]
@@ -195,6 +197,7 @@ class _Investigation:
         return report
 
     async def _not_joined(self, machine: Machine) -> Report:
+        state = Text("query-word", word=machine.state.value)
         findings = [
             Finding(
                 "unreachable",
@@ -205,7 +208,8 @@ class _Investigation:
             for each in (await self.api.diagnosis(machine.id)).findings
             if each.severity != "says"
         ]
-        return Report(findings, [Text("why-not-joined", machine=machine.name)])
+        findings += machine_rules.from_records(machine, ())
+        return Report(findings, [Text("why-not-joined", machine=machine.name, state=state)])
 
 
 def _suspicion(machine: Machine) -> tuple[bool, bool, float]:

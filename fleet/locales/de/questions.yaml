@@ -30,7 +30,8 @@ query:
   any: >-
     irgendein, irgendeine, irgendeinem, irgendeiner, irgendwelche, irgendwo, irgendwas, etwas, jemand, einer
   and: und, aber, sowie, auch
-  or: oder
+  or: oder, als
+  ask split-verb: wie sieht/siehts/schaut
   "on": auf, an
   with: mit
   with not: ohne
@@ -114,7 +115,7 @@ query:
   status:offline: offline, down, ausgefallen, unerreichbar
   status:off: aus, ausgeschaltet, schläft, schlafen
   state:ready: bereit
-  modifier:free: frei, freie, freien, freier, freiem, übrig, verfügbar
+  modifier:free: frei, freie, freien, freier, freiem, übrig, verfügbar, genug
   modifier:used: belegt, benutzt, genutzt, nutzt, verbraucht, verbrauchen, verbrauch, zieht, ziehen, belegung
   ask modifier:used: wie voll
   modifier:size: groß, größe, kapazität
@@ -197,7 +198,7 @@ manual:  # The manual is in English.
     welches, zu, zum, zur, in, im, auf, an, am, mit, für, von, vom, bei, und, oder, wenn, es, gibt, bitte,
     mir, mich, sich, mache, machen, geht, funktioniert, bedeutet, muss, soll, brauche, braucht, hinzu, richte,
     einrichten, bekomme, finde, sagt, meldet, auch, möglich, um, her, stelle, lege, aus, nicht, per, über,
-    tun, lasse, passiert
+    tun, lasse, passiert, benutze, benutzen, nutze, nutzen, verwende, verwenden
   machine pc: rechner, rechnern, computer, maschine, maschinen, pc, pcs
   add: füge, hinzufügen, aufnehmen
   new: neu, neue, neuen, neuer, neues
@@ -209,7 +210,6 @@ manual:  # The manual is in English.
   rename: umbenennen, benenne
   change set: ändere, ändern, einstellen, wechsle, wechseln
   create new make: erstelle, erstellen, anlegen, erzeuge
-  use: benutze, benutzen, nutze, nutzen, verwende, verwenden
   notification notify: benachrichtigung, benachrichtigungen, benachrichtigt, benachrichtigen
   mail email mailtos: e-mail, mail
   store kept keep: gespeichert, liegen, liegt, abgelegt

@@ -15,7 +15,7 @@ why-checked-job = Der Job { $job } hat { $count ->
         [one] 1 laufende Instanz
        *[other] { $count } laufende Instanzen
     } und zuletzt keinen Fehler.
-why-not-joined = { $machine } ist noch nicht aufgenommen.
+why-not-joined = { $machine } ist im Zustand „{ $state }“ und lässt sich noch nicht per SSH prüfen.
 why-unchecked = { $what } konnte ich nicht prüfen: { $error }
 why-skipped = Nicht geprüft: { $names }. Frag einzeln danach.
 why-unknown = Es gibt keinen Rechner, keine Gruppe und keinen Job „{ $target }“.

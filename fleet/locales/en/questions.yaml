@@ -33,12 +33,13 @@ query:  # read by agent_app/tools/query/question.py
   all: all, every, each, everything, everywhere, per, each one, both
   any: any, anything, anywhere, anyone, anybody, some, something, someone, somewhere, one of
   and: and, but, also, as well as, &
-  or: or, vs, versus
+  or: or, vs, versus, than
   "on": "on"
   with: with, having
   with not: without, lack, lacks
   not: not, no
-  except: except, excluding, apart/aside from, other than, besides, but not, not counting, ignoring
+  except: >-
+    except, excluding, apart/aside from, other than, besides, but not, not in, outside, not counting, ignoring
   all except: all/everything but, all/every machines/machine/nodes/computers/pcs but
   runs: running, run, runs
   other: >-
@@ -134,7 +135,7 @@ query:  # read by agent_app/tools/query/question.py
   status:offline: offline, down, unreachable, dead
   status:off: off, switched/turned/powered off, asleep, sleeping
   state:ready: ready
-  modifier:free: free, left, available, remaining, spare, unused
+  modifier:free: free, left, available, remaining, spare, unused, enough
   modifier:used: >-
     used, use, uses, using, usage, utilisation, utilization, consumption, consume, consuming, draw, draws,
     drawing, taken
@@ -229,8 +230,9 @@ manual:  # read by agent_app/tools/manual/search.py. The tags are the manual's o
     how, do, does, did, i, we, you, can, could, should, would, will, the, a, an, to, of, in, on, at, for,
     with, my, our, me, is, are, s, it, its, be, what, whats, where, which, when, why, who, there, this, that,
     and, or, if, please, way, possible, want, need, get, got, says, say, tell, explain, mean, means, about,
-    from, have, has, any, some, into, so, just, go, best, getting, am, im, your, help, work, works, as, by, t,
-    up, set up, happens, keep getting, manual, docs, documentation, them, all, not, but, was, really
+    from, have, has, any, some, into, so, just, go, best, getting, am, im, your, help, work, works, use,
+    using, be open, as, by, t, up, set up, happens, keep getting, manual, docs, documentation, them, all, not,
+    but, was, really
   machine pc: machine, machines, computer, computers, pc, pcs, box
   backup: back up, backups
   update upgrade: upgrade, update

@@ -15,7 +15,7 @@ why-checked-job = The job { $job } has { $count ->
         [one] 1 running allocation
        *[other] { $count } running allocations
     } and no recent failure.
-why-not-joined = { $machine } has not joined yet.
+why-not-joined = { $machine } is in the state “{ $state }” and cannot be checked over SSH yet.
 why-unchecked = I could not check { $what }: { $error }
 why-skipped = Not checked: { $names }. Ask about them by name.
 why-unknown = There is no machine, group or job “{ $target }”.

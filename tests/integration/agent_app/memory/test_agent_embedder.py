@@ -4,9 +4,12 @@ import asyncio
 import json
 import shutil
 from collections.abc import Iterator
+from functools import partial
 from pathlib import Path
+from typing import Any
 
 import numpy as np
+import openai
 import pytest
 
 from agent_app.errors import NoEmbedder
@@ -21,6 +24,7 @@ from fleet.settings import Settings
 from tasks.models.embedder_store import changing
 from tasks.models.export_embedder import export_embedder
 from tests.support.agent_memory import memory_in, until
+from tests.support.agent_web import web_stage
 
 
 @pytest.fixture(scope="module")
@@ -217,3 +221,37 @@ def test_a_runtime_that_cannot_load_is_told(
     embedder = embedder_on(cache, tmp_path, closing, "onnx")
     with pytest.raises(NoEmbedder, match="dies of SIGILL"):
         asyncio.run(embedder.embed(["x"]))
+
+
+def test_the_openai_client_gets_embeddings(
+    cache: Path, tmp_path: Path, closing: list[LazyEmbedder]
+) -> None:
+    texts = ["The disk is full.", "There is no space left on the drive.", *["I like cats."] * 10]
+    with web_stage(tmp_path / "home") as stage:
+        http = openai.DefaultHttpxClient(trust_env=False)
+        with openai.OpenAI(
+            base_url=f"{stage.url}/v1", api_key=stage.key, http_client=http, max_retries=0
+        ) as client:
+            create = partial(client.embeddings.create, model="text-embedding-3-small")
+            with pytest.raises(openai.InternalServerError, match="switched off"):
+                create(input="text")
+            stage.memory.embedder = embedder_on(cache, tmp_path, closing)
+
+            packed = create(input=texts)  # the client's default encoding is base64
+            single = create(input=texts[0], encoding_format="float")
+
+            invalid: list[dict[str, Any]] = [
+                {"input": each} for each in ("", [], [[1, 2]], ["a"] * 2049)
+            ]
+            for request in (*invalid, {"input": "a", "dimensions": 8}):
+                with pytest.raises((openai.BadRequestError, openai.UnprocessableEntityError)):
+                    create(**request)
+            with pytest.raises(openai.AuthenticationError):
+                client.with_options(api_key="wrong").embeddings.create(model="any", input="a")
+
+    vectors = np.array([each.embedding for each in packed.data])
+    assert "MiniLM" in packed.model
+    assert [*range(12)] == [each.index for each in packed.data]
+    assert (12, 384) == vectors.shape
+    assert np.allclose(single.data[0].embedding, vectors[0], atol=1e-4)
+    assert vectors[0] @ vectors[1] > 0.5 > vectors[0] @ vectors[-1]

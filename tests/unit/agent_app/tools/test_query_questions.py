@@ -53,6 +53,18 @@ def test_words_left_over_are_returned() -> None:
     assert ({"attributes": ["temperature"]}, ("beige",)) == reading
 
 
+@pytest.mark.parametrize(
+    "text",
+    [
+        "which PCs have not been updated",
+        "is no machine offline",
+        "show the RAM except for the beige PC",
+    ],
+)
+def test_a_negation_is_never_left_out(text: str) -> None:
+    assert read_question(text, NAMES).arguments is None
+
+
 def test_random_sentences_give_valid_arguments_and_lose_no_word() -> None:
     chance, schema, parsed = random.Random(31), jsonschema.Draft202012Validator(PARAMETERS), 0
     for lexicon in lexicons("query"):

@@ -18,6 +18,8 @@ from tests.integration.conftest import OPERATOR_KEY
 from tests.support.agent import agent_settings, meta_of, run_agent
 from tests.support.agent_gate import ME, until
 
+pytestmark = pytest.mark.timeout(900)
+
 
 def enrol(api, name, **labels):
     api.call_home(api.add(name)["token"], api.report(name)).raise_for_status()
@@ -26,7 +28,7 @@ def enrol(api, name, **labels):
 
 
 @pytest.fixture
-def site(sqlite_api, prefect, tmp_path):
+def site(sqlite_api, sqlite_url, prefect, tmp_path):
     """The settings of an agent with three machines that never answer."""
     for name in ("lab-1", "lab-2", "db-1"):
         enrol(sqlite_api, name, **{"classroom" if "lab" in name else "storage": ""})
@@ -35,7 +37,7 @@ def site(sqlite_api, prefect, tmp_path):
         tmp_path / "agent",
         site=tmp_path,
         api_port=sqlite_api.settings.api_port,
-        database_url=sqlite_api.settings.registry_url,
+        database_url=sqlite_url,
         prefect_port=prefect.settings.prefect_port,
         ssh_proxies=("0.0.0.0/0=false",),
         time_zone="Asia/Tokyo",
@@ -45,7 +47,7 @@ def site(sqlite_api, prefect, tmp_path):
     settings.operator_key_file.write_text(OPERATOR_KEY)
     before = {run["id"] for run in prefect.runs()}
     yield settings
-    for run_id in {run["id"] for run in prefect.runs()} - before:
+    for run_id in {run["id"] for run in prefect.runs() if not run["auto_scheduled"]} - before:
         prefect.api("DELETE", f"/flow_runs/{run_id}")
 
 
@@ -152,7 +154,8 @@ def test_schedules_are_approved_once_listed_and_cancelled(site):
         assert "not an exact time" in (await stage.says("reboot lab-1 tonight"))[0]
         await approve(stage, await ask(stage, "reboot db-1 tomorrow at 3"))
         asked = await ask(stage, "switch the classroom off at 18:00 on weekdays")
-        assert "Switch lab-1 and lab-2 off, Monday to Friday at 18:00" == asked.title
+        assert "Switch lab-1 and lab-2 off, Monday to Friday at 18:00" == asked.action
+        assert "is the control node" in asked.title  # it called home from this host
         assert "18:00 (Asia/Tokyo)" in asked.preview
         await approve(stage, asked)
         await client.create_schedule(Operation.POWER_OFF.deployment, {}, "0 1 * * *", key=asked.id)

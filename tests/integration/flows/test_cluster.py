@@ -6,15 +6,19 @@ import signal
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from operator import attrgetter
+from unittest.mock import AsyncMock
 
 import httpx
 import psutil
 import pytest
+import uvloop
 
 from agent_app.llm.experts import Expert
 from agent_app.routing.cluster_experts import follow
 from clients.cluster import connection as asked
 from clients.cluster.nomad_jobs import Job, Jobs
+from clients.cluster.nomad_logs import LogReader
+from clients.cluster.shared_connection import SharedConnection
 from clients.errors import Conflict, ServiceUnreachable
 from fleet.cluster import clocks, credentials
 from fleet.cluster.deployments import Plan
@@ -197,7 +201,21 @@ def test_a_job_is_scaled(three: Cluster) -> None:
     """The report counts its instances."""
     three.deploy()
     three.follow(lambda jobs: jobs.scale("web", 3))
-    assert ["web runs, 3 times."] == three.report("web").sentences
+    [sentence] = three.report("web").sentences
+    assert sentence.startswith("web runs, 3 times. On ")
+
+    async def as_the_page_reads_it() -> None:
+        shared = SharedConnection(
+            three.settings, AsyncMock(return_value=[*three.machines.values()])
+        )
+        try:
+            assert (await shared.status()).leader is not None
+            logs = await shared.on_nomad(LogReader("web", str, lines=5).read)
+            assert {None} == {each.error for each in logs}
+        finally:
+            await shared.close()
+
+    uvloop.run(as_the_page_reads_it())
 
 
 def test_why_a_job_waits_is_told(three: Cluster) -> None:

@@ -295,7 +295,7 @@ def test_a_call_cut_off_within_a_stream_is_an_error(gateway: Callable[..., opena
 
 
 MISFITS: dict[str, tuple[Any, int, str]] = {
-    "not valid JSON": (b"{", 400, "no JSON"),
+    "not valid JSON": (b"{", 400, "not valid JSON"),
     "a list": (b"[]", 400, "not a JSON object"),
     "no messages": ({"model": "auto"}, 400, "`messages`"),
     "no message": ({"model": "auto", "messages": []}, 400, "`messages`"),

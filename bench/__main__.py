@@ -140,6 +140,7 @@ BENCHMARKS: dict[str, Callable[[], list[Figure]]] = {
     "gateway": gateway.measure,
     "turns": _turns,
     "slow-client": _slow_client,
+    "page": lambda: import_module("bench.page").measure(),
     "calls": _calls,
     **VOICE,
     "power-on": _power_on,

@@ -4,6 +4,7 @@ Browsers revalidate the page itself each time, mostly by its ETag. Its parts hav
 address, so browsers keep them until one changes.
 """
 
+import gzip
 import hashlib
 import json
 from collections.abc import Mapping
@@ -55,10 +56,15 @@ class Parts:
 
 def read_parts(folder: Path) -> Parts:
     """Read the page; in its HTML `static/` becomes `static/<version>/`."""
-    paths = sorted(path for path in folder.rglob("*") if path.is_file())
+    paths = sorted(path for path in folder.rglob("*") if path.suffix in _MEDIA_TYPES)
     files = {path.relative_to(folder).as_posix(): path.read_bytes() for path in paths}
-    files["catalogue.js"] = f"export default {json.dumps(read_texts())};".encode()
-    html = files.pop("index.html")
+    files["catalogue.js"] = (
+        f"export default {json.dumps(read_texts(), ensure_ascii=False)};".encode()
+    )
+    # Otherwise the browser needs one round trip for each level of imports.
+    modules = (name for name in files if name.endswith(".js"))
+    preloads = "".join(f'<link rel="modulepreload" href="static/{name}">\n' for name in modules)
+    html = (folder / "index.html").read_bytes().replace(b"</head>", f"{preloads}</head>".encode())
     digest = hashlib.sha256(html)
     for name, content in files.items():
         digest.update(f"{name}:{len(content)}:".encode() + content)
@@ -69,6 +75,11 @@ def read_parts(folder: Path) -> Parts:
 @cache
 def _parts() -> Parts:
     return read_parts(STATIC)
+
+
+@cache
+def _compressed(name: str) -> bytes:
+    return gzip.compress(_parts().files[name], mtime=0)
 
 
 @router.api_route("/", methods=["GET", "HEAD"], include_in_schema=False)
@@ -88,13 +99,16 @@ async def page(if_none_match: Annotated[str, Header()] = "") -> Response:
 
 
 @router.api_route("/static/{version}/{name:path}", methods=["GET", "HEAD"], include_in_schema=False)
-async def part(version: str, name: str) -> Response:
+async def part(version: str, name: str, accept_encoding: Annotated[str, Header()] = "") -> Response:
     """A part of the page."""
     parts = _parts()
     if version != parts.version or name not in parts.files:
         raise UnknownFile("The page has no such part.", remedy="Reload the page.")
-    headers = {"Cache-Control": "public, max-age=31536000, immutable"}
+    headers = {"Cache-Control": "public, max-age=31536000, immutable", "Vary": "Accept-Encoding"}
     media_type = _MEDIA_TYPES[Path(name).suffix]
+    if "gzip" in accept_encoding:
+        headers["Content-Encoding"] = "gzip"
+        return Response(_compressed(name), media_type=media_type, headers=headers)
     return Response(parts.files[name], media_type=media_type, headers=headers)
 
 

@@ -173,6 +173,8 @@ def _lint_stages() -> tuple[Stage, ...]:
         Stage("pyright", (_binary("pyright"),)),
         Stage("import-linter", (_binary("lint-imports"),)),
         Stage("ansible-lint", (_binary("ansible-lint"), "--offline")),
+        Stage("typescript", (sys.executable, "-m", "cli.dev.page_checks", "typescript")),
+        Stage("biome", (sys.executable, "-m", "cli.dev.page_checks", "biome")),
     )
 
 

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 
-from playwright.sync_api import Page, sync_playwright
+from playwright.sync_api import Browser, Page, sync_playwright
 
 from fleet.settings import CHECKOUT
 
@@ -27,12 +27,18 @@ SCREENSHOTS = os.environ.get("MUSTER_TEST_SCREENSHOTS")
 
 
 @contextmanager
-def browser_page(width: int = 1280, height: int = 800, flags: Sequence[str] = ()) -> Iterator[Page]:
-    """An empty page of a Chromium of its own."""
+def chromium(flags: Sequence[str] = ()) -> Iterator[Browser]:
     with sync_playwright() as playwright:
         browser = playwright.chromium.launch(executable_path=str(CHROMIUM), args=[*FLAGS, *flags])
-        yield browser.new_page(viewport={"width": width, "height": height})
+        yield browser
         browser.close()
+
+
+@contextmanager
+def browser_page(width: int = 1280, height: int = 800, flags: Sequence[str] = ()) -> Iterator[Page]:
+    """An empty page in a new Chromium."""
+    with chromium(flags) as browser:
+        yield browser.new_page(viewport={"width": width, "height": height})
 
 
 def take_screenshot(page: Page, name: str) -> None:

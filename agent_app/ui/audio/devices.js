@@ -7,12 +7,14 @@ const JITTER_SECONDS = 0.06;
 /** Create this during a click, or the browser will not play sound. */
 export class Devices {
   #context = new AudioContext();
+  /** @type {MediaStreamTrack[]} */
   #tracks = [];
   #playing = new Set();
   #playsUntil = 0;
   closed = false;
 
-  /** Start recording. Rejects if the microphone is refused or missing. */
+  /** Start recording. Rejects if the microphone is refused or missing.
+   * @param {(pcm: ArrayBuffer) => void} onAudio @param {() => void} onLost */
   async record(onAudio, onLost) {
     const stream = await navigator.mediaDevices.getUserMedia({ audio: { channelCount: 1, echoCancellation: true } });
     this.#tracks = stream.getTracks();
@@ -24,9 +26,13 @@ export class Devices {
     this.#context.createMediaStreamSource(stream).connect(capture).connect(this.#context.destination);
   }
 
+  /** @param {{samples: Int16Array, rate: number}} audio */
   play({ samples, rate }) {
     const buffer = new AudioBuffer({ length: samples.length, sampleRate: rate });
-    buffer.copyToChannel(Float32Array.from(samples, sample => sample / 32768), 0);
+    buffer.copyToChannel(
+      Float32Array.from(samples, sample => sample / 32768),
+      0,
+    );
     const source = new AudioBufferSourceNode(this.#context, { buffer });
     const now = this.#context.currentTime;
     if (this.#playsUntil <= now) this.#playsUntil = now + JITTER_SECONDS;

@@ -54,6 +54,8 @@ def test_everything_is_run_in_order():
         "pyright",
         "import-linter",
         "ansible-lint",
+        "typescript",
+        "biome",
         "unit",
         "integration",
         "e2e",

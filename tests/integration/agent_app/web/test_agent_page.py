@@ -1,19 +1,24 @@
-"""The plain page in Chromium, against the real web server."""
+"""The page's sign-in, chat, approvals and log in Chromium, against the real web server."""
 
 import asyncio
 import random
 import re
+import subprocess
 import threading
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
 import pytest
-from playwright.sync_api import Browser, Locator, Page, Route, expect, sync_playwright
+from playwright.sync_api import Browser, Locator, Page, Route, WebSocketRoute, expect
 
 from agent_app.models import Caller, Risk, Role
+from cli.dev.page_checks import vendored_files
+from tests.conftest import free_port
 from tests.support.agent_web import WebStage, web_stage
-from tests.support.browser import CHROMIUM, FLAGS
+from tests.support.browser import CHROMIUM, chromium
+from tests.support.mission_control import press, visit
+from tests.support.waiting import wait_for
 
 WAIT_MS = 60_000
 HOSTILE = (
@@ -50,11 +55,11 @@ pytestmark = pytest.mark.timeout(600)
 def browser() -> Iterator[Browser]:
     if not CHROMIUM.exists():
         pytest.skip("Chromium is not installed (Debian package chromium)")
-    with sync_playwright() as playwright:
+    with chromium(
+        ["--use-fake-ui-for-media-stream", "--use-fake-device-for-media-stream"]
+    ) as opened:
         expect.set_options(timeout=WAIT_MS)
-        opened = playwright.chromium.launch(executable_path=str(CHROMIUM), args=list(FLAGS))
         yield opened
-        opened.close()
 
 
 @pytest.fixture(scope="module")
@@ -282,14 +287,19 @@ def test_no_text_becomes_markup(page: Page, stage: WebStage, faults: list[str]) 
         "digest": "",
     }
     hub.publish("approval", conversation, **approval)
+    visit(page, f"approvals?chat={conversation}")
     shown = page.get_by_label("Approvals").locator("form").filter(has_text="onerror=")
     expect(shown).to_have_count(2, timeout=WAIT_MS)
     expect(page.get_by_label("Messages")).to_contain_text("with meta")
     expect(page.get_by_label("Messages")).to_contain_text("onerror=")
+    assert 0 == page.locator("main :is(img, iframe, script, a)").count()
+    visit(page, f"activity/log?chat={conversation}")
     expect(page.get_by_label("Log", exact=True)).to_contain_text("onerror=")
-    expect(page.locator("#runs")).to_contain_text("onerror=")
+    expect(page.locator(".run")).to_contain_text("onerror=")
     assert page.evaluate("window.pwned") is None
-    assert 0 == page.locator("main img, main iframe, main script, main a").count()
+    assert (
+        0 == page.locator(":is(#log, #chat) :is(img, iframe, script, a:not([href^='#/']))").count()
+    )
     assert [] == faults
 
 
@@ -313,19 +323,19 @@ def test_scripts_from_elsewhere_do_not_run(page: Page, stage: WebStage, faults: 
 
 def test_what_is_said_while_it_connects_is_heard(page: Page, stage: WebStage) -> None:
     """Nobody has to wait for the socket: the message goes out with it."""
-    asked: list[Route] = []
+    asked: list[WebSocketRoute] = []
 
-    def keep(route: Route) -> None:
+    def keep(route: WebSocketRoute) -> None:
         asked.append(route)
 
     sign_in(page, stage)
     page.goto("about:blank")
-    page.route("**/api/conversations", keep)
+    page.route_web_socket("**/ws*", keep)
     page.goto(f"{stage.url}/#early")
     expect(page.get_by_role("status")).to_contain_text("connecting", timeout=WAIT_MS)
     say(page, "early bird")
     assert 1 == len(asked)
-    asked[0].continue_()
+    asked[0].connect_to_server()
     expect(page.get_by_label("Messages")).to_contain_text("You said: early bird.", timeout=WAIT_MS)
 
 
@@ -395,11 +405,12 @@ def test_older_tasks_are_a_press_away(page: Page, stage: WebStage) -> None:
 
     page.route("**/api/runs*", answer)
     sign_in(page, stage)
-    expect(page.locator("#runs li")).to_have_count(20)
-    page.get_by_role("button", name="Older tasks").click()
-    expect(page.locator("#runs li")).to_have_count(40)
-    expect(page.locator("#runs li").last).to_contain_text("run 39")
-    expect(page.get_by_role("button", name="Older tasks")).to_be_hidden()
+    visit(page, "activity")
+    expect(page.locator("#runs tbody tr")).to_have_count(20)
+    page.get_by_role("button", name="Show more").click()
+    expect(page.locator("#runs tbody tr")).to_have_count(40)
+    expect(page.locator("#runs tbody tr").last).to_contain_text("Run 39")
+    expect(page.get_by_role("button", name="Show more")).to_be_hidden()
 
 
 def test_an_answer_that_began_before_the_page_can_be_stopped(page: Page, stage: WebStage) -> None:
@@ -449,7 +460,8 @@ def test_a_phone_shows_all(browser: Browser, stage: WebStage, scheme: str) -> No
     say(page, "change lab-5")
     asked = card(page, "Run “change” for lab-5")
     assert page.evaluate("document.documentElement.scrollWidth <= innerWidth")
-    page.get_by_role("button", name="Activity").click()
+    press(page, "Activity")
+    press(page, "Live log")
     expect(page.get_by_label("Log", exact=True)).to_be_visible()
     page.get_by_role("button", name="Chat").click()
     asked.get_by_role("button", name="Deny").press("Enter")
@@ -459,7 +471,8 @@ def test_a_phone_shows_all(browser: Browser, stage: WebStage, scheme: str) -> No
 
 def test_the_log_filters_and_pauses(page: Page, stage: WebStage) -> None:
     """The filter hides what does not fit, also of what comes later."""
-    sign_in(page, stage, "logs")
+    sign_in(page, stage)
+    visit(page, "activity/log")
     stage.hub.publish("log", "", level="info", text="apples")
     stage.hub.publish("log", "", level="error", text="pears")
     log = page.get_by_label("Log", exact=True)
@@ -475,7 +488,8 @@ def test_the_log_filters_and_pauses(page: Page, stage: WebStage) -> None:
 
 def test_debug_mode_is_switched(page: Page, stage: WebStage, faults: list[str]) -> None:
     """The switch shows how it stands, also after a reload; what is refused it takes back."""
-    sign_in(page, stage, "debug")
+    sign_in(page, stage)
+    visit(page, "activity/log")
     switch = page.get_by_label("Debug mode")
     expect(switch).not_to_be_checked()
     switch.check()
@@ -487,8 +501,7 @@ def test_debug_mode_is_switched(page: Page, stage: WebStage, faults: list[str]) 
     expect(switch).to_be_checked(timeout=WAIT_MS)
     page.route("**/api/debug", lambda route: route.abort())
     switch.click()
-    # The log begins with what other tests left in it.
-    refused = page.locator("#log .error").filter(has_text="Muster does not answer")
+    refused = page.locator("#toast").filter(has_text="Muster does not answer")
     expect(refused).to_have_count(1, timeout=WAIT_MS)
     expect(switch).to_be_checked()
     page.unroute("**/api/debug")
@@ -502,7 +515,8 @@ def test_debug_mode_is_switched(page: Page, stage: WebStage, faults: list[str]) 
 
 def test_thousands_of_signals_leave_the_page_quick(page: Page, stage: WebStage) -> None:
     """After 5,000 log lines the page keeps 1,000 and answers."""
-    sign_in(page, stage, "many")
+    sign_in(page, stage)
+    visit(page, "activity/log")
     for number in range(5_000):
         stage.hub.publish("log", "", level="info", text=f"line {number}")
     expect(page.get_by_label("Log", exact=True)).to_contain_text("line 4999", timeout=30_000)
@@ -574,6 +588,8 @@ def test_no_tap_decides_another_card_than_the_one_aimed_at(page: Page, stage: We
     """
     chance = random.Random(11)
     page.set_viewport_size({"width": 360, "height": 740})
+    for leftover in stage.do(stage.approval_queue.open()):
+        stage.do(stage.approval_queue.deny(leftover.id, by="ab"))
     sign_in(page, stage, "taps")
     caller = Caller(conversation="taps", turn="t", requester="ab")
     page.evaluate(COUNT_DECISIONS)
@@ -613,3 +629,79 @@ def test_no_tap_decides_another_card_than_the_one_aimed_at(page: Page, stage: We
             stage.do(disturb())
         page.mouse.click(aimed["x"], aimed["y"])
     assert len(expected) >= 3
+
+
+def test_tools_and_runs_appear_in_words(page: Page, stage: WebStage) -> None:
+    run = "0b0e7e52-6f0c-4a55-9d53-0d1f7a3c9e11"
+    sign_in(page, stage)
+    visit(page, "activity/log?chat=words")
+    stage.hub.publish("tool", "words", turn="t", tool="explain_run", state="refused", arguments={})
+    stage.do(stage.conversations.tell("words", f"Started. {stage.settings.flow_run_url(run)}"))
+    expect(page.locator("#log")).to_contain_text("Explain a run: refused")
+    expect(page.locator(".m .t")).to_have_text("Started. View run")
+    expect(page.locator(".m a")).to_have_attribute("href", f"#/runs/{run}?chat=words")
+
+
+def test_a_choice_is_a_button_until_it_is_answered(page: Page, stage: WebStage) -> None:
+    choices = [{"label": "Wake it", "say": "wake lab-1"}]
+    stage.do(stage.conversations.tell("choice", "Did you mean this?", {"choices": choices}))
+    sign_in(page, stage, "choice")
+    press(page, "Wake it")
+    expect(page.get_by_label("Messages")).to_contain_text("You said: wake lab-1.")
+    expect(page.get_by_role("button", name="Wake it")).to_have_count(0)
+
+
+def test_an_earlier_conversation_opens_from_the_menu(page: Page, stage: WebStage) -> None:
+    sign_in(page, stage, "yesterday")
+    say(page, "old news")
+    expect(page.locator(".m.assistant:not(.live)")).to_contain_text("old news")
+    press(page, "New conversation")
+    expect(page.locator(".m")).to_have_count(0)
+    page.get_by_label("Conversation", exact=True).select_option("yesterday")
+    expect(page.locator(".m.assistant")).to_contain_text("old news")
+
+
+def test_a_photo_from_a_fake_camera_is_attached(page: Page, stage: WebStage) -> None:
+    sign_in(page, stage, "photo")
+    press(page, "Take a photo")
+    expect(page.locator("video")).to_have_js_property("readyState", 4)
+    track = page.locator("video").evaluate_handle("video => video.srcObject.getTracks()[0]")
+    press(page, "Use this photo")
+    expect(page.locator("dialog")).to_have_count(0)
+    assert "ended" == track.evaluate("track => track.readyState")
+    [name] = re.findall(r"photo-\d+\.jpg", page.input_value("#text"))
+    with stage.client() as client:
+        assert client.get(f"/api/conversations/photo/files/{name}").content[:2] == b"\xff\xd8"
+
+
+def test_without_voice_there_is_no_microphone(page: Page, tmp_path: Path) -> None:
+    with web_stage(tmp_path, voice=False) as stage:
+        sign_in(page, stage)
+        expect(page.get_by_role("button", name="Send")).to_be_visible()
+        expect(page.get_by_role("button", name="Microphone")).to_have_count(0)
+
+
+def test_it_works_under_a_sub_path_of_nginx(page: Page, stage: WebStage, tmp_path: Path) -> None:
+    address, config = f"127.0.0.1:{free_port()}", tmp_path / "nginx.conf"
+    config.write_text(f"""
+        daemon off; master_process off; pid {tmp_path}/pid; events {{}}
+        http {{ access_log off; server {{ listen {address}; location /muster/ {{
+            proxy_pass {stage.url}/; proxy_http_version 1.1; proxy_set_header Host $http_host;
+            proxy_set_header Upgrade $http_upgrade; proxy_set_header Connection $http_connection;
+        }} }} }}""")
+    with subprocess.Popen(["/usr/sbin/nginx", "-e", "stderr", "-c", config]) as nginx:
+        try:
+            wait_for("nginx", (tmp_path / "pid").exists)
+            page.goto(stage.sign_in_link().replace(stage.url, f"http://{address}/muster"))
+            press(page, "Settings")
+            page.reload()
+            expect(page.get_by_text("No memories yet")).to_be_visible()
+            say(page, "proxied")
+            expect(page.get_by_label("Messages")).to_contain_text("You said: proxied.")
+        finally:
+            nginx.kill()
+
+
+def test_the_vendored_preact_is_the_locked_package() -> None:
+    for path, text in vendored_files().items():
+        assert text == path.read_text(encoding="utf-8"), path

@@ -340,9 +340,12 @@ def test_the_page_stands_alone_and_writes_texts_as_texts() -> None:
     no way in which a text becomes markup.
     """
     for file in page.STATIC.rglob("*.*"):
+        if file.parent.name == "vendor":
+            continue
         text = file.read_text(encoding="utf-8")
         for forbidden in (
             "innerHTML",
+            "dangerouslySetInnerHTML",
             "outerHTML",
             "insertAdjacentHTML",
             "document.write",
@@ -354,7 +357,8 @@ def test_the_page_stands_alone_and_writes_texts_as_texts() -> None:
             "url(",
             'onclick="',
             '="/',
-            '"/api',
+            '("/api',
+            ' "/api',
             "`/api",
             'localStorage.setItem("key',
         ):
@@ -381,8 +385,8 @@ def test_the_page_says_everything_in_both_languages() -> None:
     for key, text in english.items():
         assert sorted(re.findall(r"\{\w+\}", text)) == sorted(re.findall(r"\{\w+\}", german[key]))
         assert "`" not in text + german[key]
-    html = (page.STATIC / "index.html").read_text(encoding="utf-8")
-    named = re.findall(r'data-(?:text|label|placeholder)="([^"]+)"', html)
+    scripts = "".join(file.read_text(encoding="utf-8") for file in page.STATIC.rglob("*.js"))
+    named = re.findall(r'\bt\("([^"]+)"', scripts)
     faults = {f"fault.{kind}" for kind in ("model", "memory", "api", "prefect", "policy")}
     assert set(named) | faults <= set(english)
 

@@ -1,0 +1,49 @@
+// Requests to the agent. Addresses are relative, because a proxy may serve the page under a path.
+
+import { has, t } from "../lib/texts.js";
+
+const READ_TIMEOUT_MS = 60_000;
+
+/** A problem document as an error. The status is 0 if the agent was unreachable. */
+export class ApiError extends Error {
+  /** @param {number} status @param {Problem | null} problem */
+  constructor(status, problem) {
+    const key = `error.${problem?.type?.split("/").pop()}`;
+    const detail = [problem?.detail, problem?.remedy].filter(Boolean).join(" ").replaceAll("`", "");
+    super(has(key) ? t(key) : detail || t(status ? "error.unknown" : "error.away"));
+    this.status = status;
+  }
+}
+
+/** @param {unknown} error */
+export const messageOf = error => (error instanceof Error ? error.message : String(error));
+
+/** A template tag that escapes its values. @param {TemplateStringsArray} raw @param {(string | number)[]} values */
+export const path = (raw, ...values) => String.raw({ raw }, ...values.map(encodeURIComponent));
+
+/** The response's JSON, and the address of the next page if it has one.
+ * @param {string} method @param {string} address @param {object} [content] @param {Record<string, string>} [headers] */
+export async function request(method, address, content, headers = {}) {
+  const isRaw = !content || content instanceof FormData || content instanceof Blob;
+  const response = await fetch(address, {
+    method,
+    headers: isRaw ? headers : { ...headers, "Content-Type": "application/json" },
+    body: isRaw ? content : JSON.stringify(content),
+    signal: method === "GET" ? AbortSignal.timeout(READ_TIMEOUT_MS) : null,
+  }).catch(() => null);
+  if (!response) throw new ApiError(0, null);
+  const data = response.status === 204 ? null : await response.json().catch(() => undefined);
+  if (!response.ok || data === undefined) throw new ApiError(response.status, data);
+  const query = /<[^>?]*(\?[^>]*)>; *rel="next"/.exec(response.headers.get("Link") ?? "")?.[1];
+  return { data, next: query ? address.split("?")[0] + query : null };
+}
+
+/** @param {Parameters<typeof request>} parameters */
+export const api = async (...parameters) => (await request(...parameters)).data;
+
+/** @param {string} address @param {Record<string, string>} query */
+export function socketAddress(address, query) {
+  const target = new URL(`${address}?${new URLSearchParams(query)}`, document.baseURI);
+  target.protocol = target.protocol.replace("http", "ws");
+  return target;
+}

@@ -1,0 +1,54 @@
+// The live log, in words: tools appear by their titles.
+
+import { dotted, number } from "../lib/format.js";
+import { Store } from "../lib/store.js";
+import { label, t } from "../lib/texts.js";
+import { api, messageOf } from "./http.js";
+import { on } from "./socket.js";
+
+/** @typedef {{id: number, at: number, level: string, text: string}} Line */
+
+const MAX_LINES = 1000;
+const BATCH_MS = 100;
+
+export const log = new Store(/** @type {Line[]} */ ([]));
+/** @type {Line[]} */
+const batch = [];
+let lastId = 0;
+
+function flush() {
+  log.set([...log.value, ...batch.splice(0)].sort((a, b) => a.at - b.at).slice(-MAX_LINES));
+}
+
+/** @param {string} level @param {string} text @param {string} [at] */
+function append(level, text, at) {
+  if (!batch.length) setTimeout(flush, BATCH_MS);
+  batch.push({ id: ++lastId, at: at ? Date.parse(at) : Date.now(), level: level.toLowerCase(), text });
+}
+
+/** @param {SocketEvents["tool"]["data"]} call */
+export function describeCall({ tool, arguments: given, state, ok, seconds }) {
+  const title = dotted(label("action", tool), given?.machine ?? given?.machines ?? given?.job);
+  return t(`tool.${state === "finished" && ok === false ? "failed" : state}`, {
+    tool: title,
+    seconds: number(seconds),
+  });
+}
+
+/** @param {SocketEvents["log" | "tool"]} event */
+function record({ kind, data, at }) {
+  if (kind === "log") append(data.level, data.text, at);
+  if (kind === "tool")
+    append(data.ok === false || data.state === "refused" ? "warning" : "info", describeCall(data), at);
+}
+
+on("log", record);
+on("tool", record);
+on("gap", ({ lost }) => append("warning", t("lost", { count: lost })));
+on("epoch", async ({ seq }) => {
+  try {
+    for (const event of await api("GET", "api/log")) if (event.seq <= seq) record(event);
+  } catch (error) {
+    append("error", messageOf(error));
+  }
+});

@@ -1,0 +1,68 @@
+// One hook per document that the page reads, typed by its route.
+
+import { path } from "./http.js";
+import { useLive } from "./live.js";
+import { refresh, useResource } from "./resource.js";
+import { on } from "./socket.js";
+
+/** @type {() => Loaded<Get<"/api/status">>} */
+export const useStatus = () => useLive("api/status");
+/** @type {() => Loaded<Get<"/api/fleet">>} */
+export const useFleet = () => useLive("api/fleet");
+/** @type {(name: string) => Loaded<Get<"/api/machines/{name}">>} */
+export const useMachine = name => useLive(path`api/machines/${name}`);
+/** @type {(name: string, hours: string) => Loaded<Get<"/api/machines/{name}/history">>} */
+export const useHistory = (name, hours) => useLive(path`api/machines/${name}/history?hours=${hours}`);
+/** @type {(name: string) => Loaded<Get<"/api/machines/{name}/timeline">>} */
+export const useTimeline = name => useLive(path`api/machines/${name}/timeline`);
+/** @type {(name: string) => Loaded<Get<"/api/machines/{name}/inspection">>} */
+export const useInspection = name => useLive(path`api/machines/${name}/inspection`);
+/** @type {(name: string) => Loaded<Get<"/api/machines/{name}/installation">>} */
+export const useInstallation = name => useLive(path`api/machines/${name}/installation`);
+/** @type {(name: string) => Loaded<Get<"/api/machines/{name}/diagnosis">>} */
+export const useDiagnosis = name => useLive(path`api/machines/${name}/diagnosis`);
+/** @type {() => Loaded<Get<"/api/cluster">>} */
+export const useCluster = () => useLive("api/cluster");
+/** @type {() => Loaded<Get<"/api/cluster/capacity">>} */
+export const useCapacity = () => useLive("api/cluster/capacity");
+/** @type {() => Loaded<Get<"/api/cluster/jobs">>} */
+export const useJobs = () => useLive("api/cluster/jobs");
+/** @type {() => Loaded<Get<"/api/cluster/templates">>} */
+export const useTemplates = () => useLive("api/cluster/templates");
+/** @type {(name: string) => Loaded<Get<"/api/cluster/job">>} */
+export const useJob = name => useLive(path`api/cluster/job?name=${name}`);
+/** @type {(name: string) => Loaded<Get<"/api/cluster/logs">>} */
+export const useJobLogs = name => useLive(path`api/cluster/logs?job=${name}`);
+/** @type {() => Loaded<Get<"/api/models">>} */
+export const useModels = () => useLive("api/models");
+/** @type {() => Loaded<Get<"/api/models/plan">>} */
+export const usePlan = () => useLive("api/models/plan");
+/** @type {(id: string) => Loaded<Get<"/api/runs/{run_id}">>} */
+export const useRun = id => useLive(path`api/runs/${id}`);
+/** @type {() => Loaded<Get<"/api/schedules">>} */
+export const useSchedules = () => useLive("api/schedules");
+/** @type {(state: string) => Loaded<Get<"/api/todo">>} */
+export const useTodo = state => useLive(path`api/todo?state=${state}`);
+/** @type {() => Loaded<Get<"/api/conversation-summaries">>} */
+export const useConversations = () => useResource("api/conversation-summaries");
+/** @type {() => Loaded<Get<"/api/approvals">>} */
+export const useApprovalHistory = () => useResource("api/approvals?state=all");
+/** @type {() => Loaded<Get<"/api/debug">>} */
+export const useDebug = () => useResource("api/debug");
+/** @type {(words: string) => Loaded<Get<"/api/memory">>} */
+export const useMemories = words => useResource(path`api/memory?q=${words}`);
+/** @type {() => Loaded<Get<"/api/state">>} */
+export const useSnapshots = () => useResource("api/state");
+/** @type {() => Loaded<Get<"/api/keys">>} */
+export const useKeys = () => useResource("api/keys");
+/** @type {() => Loaded<Get<"/api/notifications">>} */
+export const useNotifications = () => useResource("api/notifications");
+/** @type {(machine?: string) => Loaded<Get<"/api/runs">>} */
+export const useRuns = machine =>
+  useResource(machine ? path`api/runs?strict=true&machine=${machine}` : "api/runs?strict=true", 5);
+
+on("resync", () => refresh());
+on("run", () => refresh("api/runs"));
+on("approval", () => refresh("api/approvals"));
+on("tool", () => refresh("api/debug"));
+on("turn-end", () => refresh("api/conversation-summaries"));

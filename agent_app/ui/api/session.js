@@ -1,0 +1,34 @@
+import { Store } from "../lib/store.js";
+import { t } from "../lib/texts.js";
+import { ApiError, api, messageOf } from "./http.js";
+
+/** `me` is undefined until the agent has answered, and null when signed out. */
+export const session = new Store(/** @type {{me?: Get<"/api/me"> | null, error?: string}} */ ({}));
+
+/** Only decides which buttons to show; the server enforces roles. */
+export const isOperator = () => session.value.me?.role === "operator";
+
+export async function checkSession() {
+  try {
+    const me = await api("GET", "api/me");
+    session.set(me.role === "models" ? { me: null, error: t("models-key") } : { me });
+  } catch (error) {
+    const status = error instanceof ApiError ? error.status : 0;
+    if (!session.value.me) session.patch(status === 401 ? { me: null } : { me: null, error: messageOf(error) });
+    // Reloading drops everything that the ended session had loaded.
+    else if (status === 401 || status === 403) location.reload();
+  }
+}
+
+/** @param {{token?: string, key?: string}} credentials */
+export async function signIn({ token, key }) {
+  await api("POST", "session", token ? { token } : undefined, key ? { Authorization: `Bearer ${key}` } : {}).catch(
+    error => session.patch({ error: messageOf(error) }),
+  );
+  await checkSession();
+}
+
+export async function signOut() {
+  await api("DELETE", "session");
+  location.reload();
+}

@@ -1,0 +1,84 @@
+// Meters, sparklines and time series in SVG. A missing sample is a gap in the line.
+
+import { div, h, span, useState } from "../lib/dom.js";
+import { MISSING, moment, percent } from "../lib/format.js";
+import { t } from "../lib/texts.js";
+
+/** @param {number} value in percent @param {Tone} [tone] */
+export const bar = (value, tone = value >= 90 ? "bad" : value >= 75 ? "warn" : "good") =>
+  span(`bar ${tone}`, h("i", { style: { width: `${Math.min(100, value)}%` } }));
+
+/** @param {Maybe<number>} value in percent */
+export const meter = value => span("meter", span("", percent(value)), value != null && bar(value));
+
+/** @param {[number, Maybe<number>][]} points x from 0 to 100, and the value @param {number} top */
+function plot(points, top) {
+  /** @type {number[][][]} */
+  const segments = [[]];
+  for (const [x, value] of points) {
+    if (value == null) segments.push([]);
+    else segments.at(-1)?.push([x, 100 - (100 * value) / top].map(each => Math.round(each * 10) / 10));
+  }
+  const lines = segments.filter(line => line.length);
+  return h(
+    "svg",
+    { class: "plot", viewBox: "0 0 100 100", preserveAspectRatio: "none", "aria-hidden": true },
+    h("path", { class: "area", d: lines.map(line => `M${line.join(" ")}V100H${line[0][0]}z`).join("") }),
+    h("path", { class: "line", d: lines.map(line => `M${line.join(" ")}h0`).join("") }),
+  );
+}
+
+/** @param {Maybe<number>[]} values in percent, oldest first */
+export const sparkline = values =>
+  span(
+    "sparkline",
+    plot(
+      values.map((value, index) => [(100 * index) / (values.length - 1 || 1), value]),
+      Math.max(100, ...values.map(Number)),
+    ),
+  );
+
+/** @typedef {{at: number, value: Maybe<number>}} Point */
+
+/** @param {{title: string, points: Point[], from: number, to: number, format: (value: Maybe<number>) => string, top?: number}} props */
+export function Chart({ title, points, from, to, format, top = 100 }) {
+  const [hovered, setHovered] = useState(/** @type {Point | null} */ (null));
+  const known = points.filter(({ value }) => value != null);
+  const peak = Math.max(...known.map(({ value }) => Number(value)));
+  const scale = Math.max(top, peak);
+  const x = (/** @type {number} */ at) => Math.max(0, Math.min(100, (100 * (at - from)) / (to - from)));
+  /** @param {PointerEvent} event */
+  function hover(event) {
+    const position = (100 * event.offsetX) / /** @type {Element} */ (event.currentTarget).clientWidth;
+    setHovered(known.toSorted((a, b) => Math.abs(x(a.at) - position) - Math.abs(x(b.at) - position))[0]);
+  }
+  const summary = known.length ? t("peak", { value: format(peak) }) : t("no-samples");
+  return h(
+    "figure",
+    { class: "card chart" },
+    h(
+      "figcaption",
+      { class: "row" },
+      span("strong grow", title),
+      h("small", null, hovered ? moment(hovered.at) : summary),
+      h("strong", null, known.length ? format((hovered ?? known.at(-1))?.value) : MISSING),
+    ),
+    div(
+      "y-axis",
+      [scale, scale / 2, 0].map(value => h("small", null, format(value))),
+    ),
+    h(
+      "div",
+      { class: "canvas", onPointerMove: hover, onPointerLeave: () => setHovered(null) },
+      plot(
+        points.map(({ at, value }) => [x(at), value]),
+        scale,
+      ),
+      hovered && h("i", { style: { left: `${x(hovered.at)}%` } }),
+    ),
+    div(
+      "x-axis",
+      [from, to].map(at => h("small", null, moment(at))),
+    ),
+  );
+}

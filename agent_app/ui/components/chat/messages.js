@@ -1,0 +1,106 @@
+import { chat, loadMessages, say } from "../../api/chat.js";
+import { div, h, useLayoutEffect, useMemo, useRef } from "../../lib/dom.js";
+import { clock, dotted, visible } from "../../lib/format.js";
+import { useStore } from "../../lib/store.js";
+import { label, language, t } from "../../lib/texts.js";
+import { button, externalLink, link } from "../controls.js";
+import { badge, empty, errorNote } from "../layout.js";
+import { useFollow } from "../log_viewer.js";
+import { markdown, runLink } from "../markdown.js";
+
+/** @typedef {{expert?: string, why?: string, thoughts?: string, details?: string, link?: string, error?: unknown, interrupted?: boolean, recalled?: {text: string}[]}} Meta */
+
+/** @param {Meta} meta */
+function details({ why, recalled = [], thoughts, details: output }) {
+  const texts = dotted(...recalled.map(({ text }) => text)).slice(0, 300);
+  const lines = [
+    why && t("why", { why }),
+    texts && t("recalled", { texts }),
+    thoughts && t("thoughts", { thoughts }),
+  ].filter(Boolean);
+  if (!lines.length && !output) return null;
+  return h(
+    "details",
+    null,
+    h("summary", null, t("details")),
+    lines.map(line => h("p", null, line)),
+    output && h("pre", { tabIndex: 0 }, visible(output)),
+  );
+}
+
+/** @param {{message: Api["Message"]}} props */
+function Message({ message }) {
+  return useMemo(() => {
+    const meta = /** @type {Meta} */ (message.meta ?? {});
+    const text = meta.link ? message.text.replace(` (${meta.link})`, "").replace(`\n${meta.link}`, "") : message.text;
+    const more = meta.link && (runLink(meta.link) ?? externalLink(meta.link, t("details")));
+    return div(
+      `m ${message.role} ${meta.error ? "bad" : ""}`,
+      div("t prose", message.role === "user" ? text : markdown(text)),
+      details(meta),
+      h("small", null, dotted(clock(message.at), meta.expert, meta.interrupted && t("stopped")), more && [" · ", more]),
+    );
+  }, [message, language.value]);
+}
+
+/** @param {import("../../api/chat.js").Answer} answer */
+const streamed = ({ turn, text, note, stopped }) =>
+  h(
+    "div",
+    { key: turn, class: `m assistant ${stopped ? "" : "live"}`, "aria-busy": !stopped },
+    div("t prose", markdown(text)),
+    h("small", null, note ?? t("working")),
+  );
+
+/** @param {RunProgress} run */
+export function runProgress({ id, name, deployment, state, progress: value }) {
+  const title = label("action", deployment || name);
+  return h(
+    "div",
+    { key: id, class: "card run" },
+    div("row", link(["runs", id], title, "grow strong"), badge(state)),
+    h("progress", { max: 100, value, "aria-label": title }),
+  );
+}
+
+/** Buttons for the answers that a message offers. @param {Maybe<Api["Message"]>} message */
+function choices(message) {
+  const offered = /** @type {Maybe<{label: string, say: string}[]>} */ (message?.meta?.choices);
+  return div(
+    "row",
+    offered?.map(choice => button(choice.label, () => say(choice.say))),
+  );
+}
+
+export function Messages() {
+  const { messages, answers, runs, errors, earlier } = useStore(chat);
+  const follow = useFollow();
+  const fromEnd = useRef(0);
+  useLayoutEffect(() => {
+    const box = follow.ref.current;
+    if (box && fromEnd.current) box.scrollTop = box.scrollHeight - fromEnd.current;
+    fromEnd.current = 0;
+  }, [earlier]);
+  function loadEarlier() {
+    const box = follow.ref.current;
+    if (box) fromEnd.current = box.scrollHeight - box.scrollTop;
+    return loadMessages(earlier);
+  }
+  const isNew = earlier === null && !messages.length && !answers.length;
+  return h(
+    "div",
+    { id: "messages", role: "log", "aria-label": t("messages"), ...follow },
+    earlier && button(t("earlier"), loadEarlier, "quiet"),
+    isNew &&
+      empty(
+        "chat",
+        t("hello"),
+        [t("hello.1"), t("hello.2"), t("hello.3")].map(text => button(text, () => say(text))),
+      ),
+    messages.map(message => h(Message, { key: message.id, message })),
+    choices(messages.at(-1)),
+    answers.map(streamed),
+    runs.map(runProgress),
+    errors.map(errorNote),
+  );
+}

@@ -1,0 +1,80 @@
+// The table of machines, shared by the overview and the machine list.
+
+import { div, h, span } from "../lib/dom.js";
+import { ago, celsius, dotted, percent } from "../lib/format.js";
+import { t } from "../lib/texts.js";
+import { meter, sparkline } from "./charts.js";
+import { Copyable, link } from "./controls.js";
+import { badge, empty, twoLines } from "./layout.js";
+
+/** Reachability for a machine in service, otherwise its place in the lifecycle. @param {{state: string, status: string}} machine */
+export const statusOf = ({ state, status }) => (state === "ready" ? status : state);
+
+/** @param {Maybe<number>} load @param {Maybe<number>} cores */
+export const loadPercent = (load, cores) => (load == null || !cores ? null : (100 * load) / cores);
+
+/** A reading that only means something while the machine is up. @param {FleetRow} row @param {Maybe<number>} value */
+const current = (row, value) => (row.status === "online" ? value : null);
+
+/** @param {FleetRow} row */
+export const loadOf = row => current(row, loadPercent(row.load, row.cores));
+
+/** @param {FleetRow} row */
+function loadCell(row) {
+  const history = row.sparklines?.load.map(load => loadPercent(load, row.cores));
+  return span("meter", span("", percent(loadOf(row))), history && sparkline([...history, loadOf(row)]));
+}
+
+/** @param {FleetRow} row */
+function detail(row) {
+  if (row.status !== "online" && row.last_seen) return t("last-seen", { ago: ago(row.last_seen) });
+  return dotted(row.address ?? row.groups.join(", "), row.reboot_required && t("reboot-required"));
+}
+
+/** @returns {import("./table.js").Column<FleetRow>[]} */
+export const fleetColumns = () => [
+  {
+    id: "name",
+    title: t("machine"),
+    value: row => row.name,
+    cell: row => twoLines(link(["machines", row.name], row.name), detail(row)),
+  },
+  { id: "status", title: t("status"), value: statusOf, cell: row => badge(statusOf(row)) },
+  { id: "load", title: t("cpu-load"), class: "gauge optional", descending: true, value: loadOf, cell: loadCell },
+  {
+    id: "memory",
+    title: t("memory"),
+    class: "gauge optional",
+    descending: true,
+    value: row => current(row, row.memory_percent),
+    cell: row => meter(current(row, row.memory_percent)),
+  },
+  {
+    id: "disk",
+    title: t("disk"),
+    class: "gauge",
+    descending: true,
+    value: row => row.disk_percent,
+    cell: row => meter(row.disk_percent),
+  },
+  {
+    id: "temperature",
+    title: t("temperature-short"),
+    class: "fit optional",
+    descending: true,
+    value: row => current(row, row.temperature_celsius),
+    cell: row => celsius(current(row, row.temperature_celsius)),
+  },
+];
+
+export const addMachineHelp = () =>
+  div(
+    "stack",
+    h("p", null, t("add.debian")),
+    h(Copyable, { text: "./muster machine add node-1" }),
+    h("p", null, t("add.lab")),
+    h(Copyable, { text: "./muster up --lab 1" }),
+    h("p", null, t("add.netboot")),
+  );
+
+export const emptyFleet = () => div("card", empty("machines", t("add.first"), addMachineHelp()));

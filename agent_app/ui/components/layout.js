@@ -1,0 +1,113 @@
+// The building blocks of a view.
+
+import { div, Fragment, h, span } from "../lib/dom.js";
+import { ago, MISSING, moment } from "../lib/format.js";
+import { href } from "../lib/router.js";
+import { now, useStore } from "../lib/store.js";
+import { label, t } from "../lib/texts.js";
+import { icon } from "./icon.js";
+
+/** @type {Record<string, RegExp>} */
+const TONES = {
+  good: /^(online|ready|completed|done|healthy|passed|serving|delivered)$/,
+  bad: /^(offline|failed|crashed|failing|down|lost|unreachable)$/,
+  warn: /^(discovered|open|degraded|draining|paused|late)$/,
+  info: /^(approved|installing|installed|called-home|configuring|running|pending|starting|fetching|building)$/,
+};
+
+/** @param {string} state @param {string} [tone] */
+export const badge = (state, tone = Object.keys(TONES).find(name => TONES[name].test(state.toLowerCase()))) =>
+  span(`badge ${tone ?? ""}`, label("status", state));
+
+/** @type {(title: Children, subtitle: Children, ...actions: Children[]) => VNode} */
+export const heading = (title, subtitle, ...actions) =>
+  div(
+    "heading",
+    div("grow", h("h1", null, title), subtitle && h("p", { class: "dim" }, subtitle)),
+    div("row", ...actions),
+  );
+
+/** @type {(title: Children, body: Children, ...actions: Children[]) => VNode} */
+export const card = (title, body, ...actions) =>
+  h("section", { class: "card" }, div("card-head", h("h2", { class: "grow" }, title), ...actions), body);
+
+/** @param {string} title @param {Children} value @param {Children} [detail] @param {string} [address] */
+export const stat = (title, value, detail, address) =>
+  h(
+    address ? "a" : "div",
+    { class: "card stat", href: address },
+    span("dim", title),
+    h("strong", null, value),
+    div("dim", detail),
+  );
+
+/** @type {(name: import("./icon.js").IconName, title: string, ...help: Children[]) => VNode} */
+export const empty = (name, title, ...help) =>
+  div("empty", span("tile", icon(name)), h("strong", null, title), ...help);
+
+/** A row of a list: icon, title with detail, and buttons.
+ * @param {{name: import("./icon.js").IconName, tone: Tone, title: Children, detail: Children, children?: Children}} props */
+export const Item = ({ name, tone, title, detail, children }) =>
+  h(
+    "li",
+    { class: "item" },
+    span(`tile ${tone}`, icon(name)),
+    div("grow", h("strong", null, title), div("dim", detail)),
+    div("row", children),
+  );
+
+/** @param {Children} main @param {Children} detail */
+export const twoLines = (main, detail) => [div("strong", main), h("small", null, detail)];
+
+/** @param {[string, Children][]} entries */
+export const facts = entries =>
+  h(
+    "dl",
+    { class: "facts" },
+    entries.map(([name, value]) => div("", h("dt", null, name), h("dd", null, value || MISSING))),
+  );
+
+/** @param {Maybe<string>} text */
+export const errorNote = text => (text ? h("p", { class: "note bad", role: "alert" }, text) : null);
+
+/** Links to the tabs of a view, and the current tab; the first is the default.
+ * @template {object} P
+ * @param {string[]} base @param {string | undefined} wanted
+ * @param {Record<string, import("preact").FunctionComponent<P>>} views @param {P} props */
+export function tabs(base, wanted, views, props) {
+  const names = Object.keys(views);
+  const current = names.find(name => name === wanted) ?? names[0];
+  return [
+    h(
+      "nav",
+      { class: "tabs", "aria-label": t("sections") },
+      names.map(name =>
+        h("a", { href: href([...base, name]), "aria-current": name === current && "page" }, t(`tab.${name}`)),
+      ),
+    ),
+    h(views[current], props),
+  ];
+}
+
+/** A relative time that stays current, optionally inside the sentence `text`.
+ * @param {{at: Maybe<string | number>, text?: string}} props */
+export function Age({ at, text }) {
+  useStore(now);
+  return h("time", { title: moment(at) }, text ? t(text, { ago: ago(at) }) : ago(at));
+}
+
+/** @param {Loaded<unknown>} resource */
+export const updated = ({ at }) => (at ? h("small", null, h(Age, { at, text: "updated" })) : null);
+
+/** A resource's content, a placeholder while it loads, or its error above the last known content.
+ * @template T
+ * @param {Loaded<T>} resource @param {(data: T) => Children} content */
+export function loaded({ data, error, at }, content) {
+  return h(
+    Fragment,
+    null,
+    error &&
+      h("p", { class: "note bad" }, h("span", { role: "alert" }, error), " ", at && h(Age, { at, text: "stale" })),
+    data === undefined ? !error && div("loading", t("loading")) : content(data),
+  );
+}

@@ -1,0 +1,75 @@
+import { useRuns } from "../api/queries.js";
+import { div, h } from "../lib/dom.js";
+import { dotted, moment } from "../lib/format.js";
+import { label, t } from "../lib/texts.js";
+import { action } from "./actions.js";
+import { bar } from "./charts.js";
+import { link } from "./controls.js";
+import { badge, card, Item, loaded, twoLines, updated } from "./layout.js";
+import { table } from "./table.js";
+
+/** @param {Maybe<string[]>} names */
+export const machineNames = names =>
+  names && names.length > 3 ? t("machine-count", { count: names.length }) : names?.join(", ");
+
+/** @param {RunRow} run */
+export const runTitle = run =>
+  dotted(label("action", run.deployment || run.name), machineNames(run.machines) || run.machine);
+
+/** @param {{machine: string}} props an empty name lists all */
+export function Runs({ machine }) {
+  const runs = useRuns(machine);
+  return h(
+    "div",
+    { id: "runs" },
+    card(
+      t("tab.runs"),
+      loaded(runs, rows =>
+        table({
+          rows,
+          rowKey: run => run.id,
+          empty: t("no-runs"),
+          more: runs.more,
+          columns: [
+            {
+              title: t("what"),
+              cell: run => twoLines(link(["runs", run.id], runTitle(run)), run.cause ?? run.requested_by),
+            },
+            {
+              title: t("status"),
+              class: "fit",
+              cell: run => [badge(run.state), run.state === "RUNNING" && run.progress > 0 && bar(run.progress, "info")],
+            },
+            { title: t("started"), class: "fit optional", cell: run => moment(run.created) },
+            {
+              title: "",
+              class: "fit optional",
+              cell: run => div("row", run.retryable && action("retry_run", { run: run.id })),
+            },
+          ],
+        }),
+      ),
+      updated(runs),
+    ),
+  );
+}
+
+/** An entry of TODO.md with its cause. @param {Get<"/api/todo">[number]} entry */
+export function todoItem({ open, flow, machine, run, step, cause, title, at, retryable }) {
+  const subject = dotted(
+    run ? t("run-failed", { what: label("action", flow.split("+")[0]) }) : step,
+    /^\w/.test(machine) && machine,
+  );
+  return h(
+    Item,
+    {
+      key: `${run} ${title}`,
+      name: open ? "failure" : "check",
+      tone: open ? "bad" : "",
+      title: [subject, " ", at && h("small", null, moment(at))],
+      detail: cause || title,
+    },
+    run && link(["runs", run], t("details"), "button quiet"),
+    open && retryable && action("retry_run", { run }),
+  );
+}

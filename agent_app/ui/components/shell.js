@@ -1,0 +1,144 @@
+// The frame around every view: navigation, top bar, chat and approvals.
+
+import { approvals, isOpen } from "../api/approvals.js";
+import { messageOf } from "../api/http.js";
+import { isOperator, session, signOut } from "../api/session.js";
+import { connect, connection } from "../api/socket.js";
+import { div, h, span, useErrorBoundary, useLayoutEffect, useState } from "../lib/dom.js";
+import { href, route } from "../lib/router.js";
+import { preference, useStore } from "../lib/store.js";
+import { label, language, nextLanguage, t } from "../lib/texts.js";
+import { ApprovalTray } from "./approval.js";
+import { ChatPanel } from "./chat/panel.js";
+import { button, iconButton, link } from "./controls.js";
+import { icon, logo } from "./icon.js";
+import { empty, errorNote, twoLines } from "./layout.js";
+import { Overlays, toast } from "./overlays.js";
+
+/** @typedef {Record<string, import("preact").FunctionComponent<ViewProps>>} Views */
+
+const SECTIONS = /** @type {const} */ ([
+  "overview",
+  "machines",
+  "cluster",
+  "models",
+  "activity",
+  "approvals",
+  "settings",
+]);
+// The breakpoint of layout.css below which the chat covers the view.
+const narrow = matchMedia("(max-width: 960px)");
+
+export const theme = preference("theme", "system");
+
+function toggleTheme() {
+  const opposite = matchMedia("(prefers-color-scheme: dark)").matches ? "light" : "dark";
+  theme.set(theme.value === opposite ? "system" : opposite);
+}
+
+export function languageButton() {
+  const { code, name } = nextLanguage();
+  return h("button", { class: "quiet", lang: code, onClick: () => language.set(code) }, name);
+}
+
+/** @param {{current: string, onClick: () => void}} props */
+function Navigation({ current, onClick }) {
+  const count = useStore(approvals).filter(isOpen).length;
+  const { me } = session.value;
+  useLayoutEffect(() => {
+    document.title = `${count ? `(${count}) ` : ""}${label("nav", current)} · Muster`;
+  });
+  return h(
+    "nav",
+    { id: "navigation", "aria-label": t("navigation") },
+    div("brand", logo(), span("", "Muster")),
+    SECTIONS.filter(name => isOperator() || !["approvals", "settings"].includes(name)).map(name =>
+      h(
+        "a",
+        { href: href(name === "overview" ? [] : [name]), "aria-current": name === current && "page", onClick },
+        icon(name),
+        span("", t(`nav.${name}`)),
+        name === "approvals" && count > 0 && h("b", { class: "count" }, count),
+      ),
+    ),
+    me && div("account", twoLines(me.name, label("role", me.role))),
+  );
+}
+
+function ConnectionState() {
+  const { state, seconds } = useStore(connection);
+  return h(
+    "span",
+    { id: "state", role: "status", class: `badge ${{ connected: "good", away: "bad" }[state] ?? ""}` },
+    t(`state.${state}`, { seconds }),
+  );
+}
+
+/** Keeps a bug in one view from taking down the chat and the navigation. @param {{children?: Children}} props */
+function ErrorBoundary({ children }) {
+  const [error, reset] = useErrorBoundary(failure => reportError(failure));
+  return error ? [errorNote(`${t("view-failed")} ${messageOf(error)}`), button(t("retry"), reset)] : children;
+}
+
+/** @param {{views: Views}} props */
+export function Shell({ views }) {
+  const {
+    path: [name = "overview", ...path],
+    query,
+  } = useStore(route);
+  const [chatOpen, setChatOpen] = useState(!narrow.matches || Boolean(query.chat));
+  const showView = () => narrow.matches && setChatOpen(false);
+  const page = `${name}/${path[0]}`;
+  useLayoutEffect(() => {
+    connect();
+    narrow.onchange = () => setChatOpen(!narrow.matches);
+    addEventListener("hashchange", showView);
+    if (matchMedia("(pointer: fine)").matches) document.getElementById("text")?.focus();
+  }, []);
+  useLayoutEffect(() => {
+    const view = document.getElementById("view");
+    view?.scrollTo(0, 0);
+    if (!document.activeElement?.closest("#chat")) view?.focus();
+  }, [page]);
+  function skipToChat() {
+    setChatOpen(true);
+    requestAnimationFrame(() => document.getElementById("text")?.focus());
+  }
+  return h(
+    "div",
+    { id: "app", "data-chat": chatOpen },
+    h("button", { id: "skip", onClick: skipToChat }, t("skip")),
+    h(Navigation, { current: name === "runs" ? "activity" : name, onClick: showView }),
+    h(
+      "header",
+      null,
+      div("grow", h(ConnectionState, null)),
+      languageButton(),
+      iconButton("theme", t("theme"), toggleTheme),
+      iconButton("leave", t("sign-out"), () => signOut().catch(error => toast(messageOf(error), "bad"))),
+      h(
+        "button",
+        { "aria-expanded": chatOpen, "aria-controls": "chat", onClick: () => setChatOpen(!chatOpen) },
+        icon("chat"),
+        t("chat"),
+      ),
+    ),
+    h(
+      "main",
+      { id: "view", tabIndex: 0 },
+      div(
+        "stack",
+        h(
+          ErrorBoundary,
+          { key: page },
+          Object.hasOwn(views, name)
+            ? h(views[name], { path, query })
+            : empty("warning", t("no-view"), link([], t("nav.overview"))),
+        ),
+      ),
+    ),
+    name !== "approvals" && h(ApprovalTray, null),
+    h(ChatPanel, null),
+    h(Overlays, null),
+  );
+}

@@ -1,0 +1,33 @@
+import CATALOGUE from "../catalogue.js";
+import { preference } from "./store.js";
+
+const LANGUAGES = Object.keys(CATALOGUE);
+const preferred = navigator.languages.map(tag => tag.slice(0, 2)).find(code => LANGUAGES.includes(code)) ?? "en";
+
+export const language = preference("language", preferred);
+if (!LANGUAGES.includes(language.value)) language.set(preferred);
+
+export function nextLanguage() {
+  const code = LANGUAGES[(LANGUAGES.indexOf(language.value) + 1) % LANGUAGES.length];
+  return { code, name: CATALOGUE[code].language };
+}
+
+/** @param {string} key */
+export const has = key => Object.hasOwn(CATALOGUE.en, key);
+
+/** The text for `key`, or for `key.one` if the value `count` is 1.
+ * @param {string} key @param {Record<string, unknown>} [values] */
+export function t(key, values = {}) {
+  const form = values.count === 1 && has(`${key}.one`) ? `${key}.one` : key;
+  const template = CATALOGUE[language.value][form] ?? CATALOGUE.en[form] ?? key;
+  return template.replace(/\{(\w+)\}/g, (all, name) => String(values[name] ?? all));
+}
+
+/** The text for an identifier from the server. Unknown ones, such as a site's own flows, become words.
+ * @param {string} group @param {string} identifier */
+export function label(group, identifier) {
+  // The tool of a flow has the flow's title.
+  const name = identifier.replace(/^flow_/, "");
+  const key = `${group}.${name.toLowerCase().replace(/[_ ]/g, "-")}`;
+  return has(key) ? t(key) : name.replace(/[_-]/g, " ").replace(/^./, first => first.toUpperCase());
+}

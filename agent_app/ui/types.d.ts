@@ -1,0 +1,51 @@
+// Types that every module may use. cli/dev/page_checks.py generates "agent-api" from the agent's OpenAPI document.
+
+type Api = import("agent-api").components["schemas"];
+type Routes = import("agent-api").paths;
+/** The response of a GET route. */
+type Get<P extends keyof Routes> = Routes[P] extends {
+  get: { responses: { 200: { content: { "application/json": infer T } } } };
+}
+  ? T
+  : never;
+type FleetRow = Get<"/api/fleet">[number];
+type ClusterJob = Get<"/api/cluster/jobs">[number];
+type RunRow = Get<"/api/runs">[number];
+
+type Children = import("preact").ComponentChildren;
+type VNode = import("preact").JSX.Element;
+type Maybe<T> = T | null | undefined;
+type Tone = "" | "good" | "warn" | "bad" | "info";
+type ViewProps = { path: string[]; query: Record<string, string> };
+type Problem = { type?: string; status?: number; detail?: string; remedy?: string };
+/** The last known data, when it was read, and why it could not be read again. `more` loads the next page. */
+type Loaded<T> = { data?: T; at?: number; error?: string; more?: () => void };
+
+type RunProgress = Pick<RunRow, "id" | "name" | "deployment" | "state" | "progress">;
+type Signals = {
+  "turn-start": { turn: string };
+  "turn-end": { turn: string };
+  delta: { turn: string; text: string };
+  message: Api["Message"];
+  approval: Api["Approval"];
+  run: RunProgress;
+  log: { level: string; text: string; snapshot?: string };
+  tool: {
+    turn: string;
+    tool: string;
+    arguments?: Record<string, unknown>;
+    state: string;
+    ok?: boolean;
+    seconds?: number;
+  };
+};
+type SocketEvents = { [K in keyof Signals]: { kind: K; at: string; conversation: string; data: Signals[K] } } & {
+  hello: { seq: number; epoch: string };
+  gap: { lost: number };
+  reply: { id: string; problem?: Problem };
+  data: { path: string; age: number; data?: unknown; problem?: Problem };
+  /** From socket.js: the first connection to this agent process. */
+  epoch: { seq: number };
+  /** From socket.js: events may have been missed, so load the state again. */
+  resync: null;
+};

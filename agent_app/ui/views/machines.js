@@ -1,0 +1,98 @@
+// All machines: search, sort, filter, and act on a selection.
+
+import { useFleet } from "../api/queries.js";
+import { isOperator } from "../api/session.js";
+import { machineActions } from "../components/actions.js";
+import { button, checkbox, search, select } from "../components/controls.js";
+import { addMachineHelp, emptyFleet, fleetColumns, statusOf } from "../components/fleet.js";
+import { heading, loaded, updated } from "../components/layout.js";
+import { dialog } from "../components/overlays.js";
+import { table } from "../components/table.js";
+import { div, h, span, useState } from "../lib/dom.js";
+import { matches } from "../lib/format.js";
+import { setQuery } from "../lib/router.js";
+import { label, t } from "../lib/texts.js";
+
+/** @param {string[]} values */
+const distinct = values => [...new Set(values)].filter(Boolean).sort();
+
+/** @param {{machines: FleetRow[], query: ViewProps["query"]}} props */
+function MachineList({ machines, query: { q = "", group = "", status = "", sort = "name" } }) {
+  const [ids, setIds] = useState(new Set());
+  const rows = machines.filter(
+    row =>
+      matches(q, row.name, row.address, ...row.groups) &&
+      (!group || row.groups.includes(group)) &&
+      (status ? statusOf(row) === status : row.state !== "retired"),
+  );
+  const selectable = rows.filter(({ state }) => ["ready", "failed", "configuring"].includes(state));
+  // Actions never reach a machine that the filters hide.
+  const selected = selectable.filter(({ id }) => ids.has(id));
+  /** @param {string} text @param {FleetRow[]} targets */
+  const toggle = (text, targets) =>
+    checkbox(span("offscreen", text), targets.length > 0 && targets.every(({ id }) => ids.has(id)), checked => {
+      const next = new Set(ids);
+      for (const { id } of targets) next[checked ? "add" : "delete"](id);
+      setIds(next);
+    });
+  const columns = fleetColumns();
+  if (isOperator())
+    columns.unshift({
+      title: toggle(t("select-all"), selectable),
+      class: "fit",
+      cell: row => selectable.includes(row) && toggle(t("select", { name: row.name }), [row]),
+    });
+  return div(
+    "card",
+    div(
+      "card-head",
+      search(t("search-machines"), q, value => setQuery({ q: value })),
+      select(
+        t("group"),
+        group,
+        [["", t("all-groups")], ...distinct([group, ...machines.flatMap(row => row.groups)]).map(name => [name, name])],
+        value => setQuery({ group: value }),
+      ),
+      select(
+        t("status"),
+        status,
+        [
+          ["", t("any-status")],
+          ...distinct([status, ...machines.map(statusOf)]).map(name => [name, label("status", name)]),
+        ],
+        value => setQuery({ status: value }),
+      ),
+      div("grow"),
+      h("small", { "aria-live": "polite" }, t("machine-count", { count: rows.length })),
+    ),
+    table({
+      rows,
+      columns,
+      rowKey: row => row.id,
+      empty: t("no-matches"),
+      sort,
+      onSort: value => setQuery({ sort: value }),
+    }),
+    selected.length > 0 &&
+      div(
+        "card-head selection",
+        h("strong", null, t("selected", { count: selected.length })),
+        machineActions(selected),
+      ),
+  );
+}
+
+/** @param {ViewProps} props */
+export function Machines({ query }) {
+  const fleet = useFleet();
+  const add = t("action.add-machine");
+  return [
+    heading(
+      t("nav.machines"),
+      null,
+      updated(fleet),
+      isOperator() && button(add, () => dialog.set({ title: add, body: addMachineHelp() }), "primary"),
+    ),
+    loaded(fleet, machines => (machines.length ? h(MachineList, { machines, query }) : emptyFleet())),
+  ];
+}

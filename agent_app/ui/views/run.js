@@ -1,0 +1,92 @@
+// One flow run: why it failed, its reports, and its log with Ansible's output.
+
+import { useRun } from "../api/queries.js";
+import { action } from "../components/actions.js";
+import { externalLink } from "../components/controls.js";
+import { badge, card, errorNote, heading, loaded, twoLines, updated } from "../components/layout.js";
+import { LogViewer } from "../components/log_viewer.js";
+import { markdown } from "../components/markdown.js";
+import { runTitle } from "../components/runs.js";
+import { table } from "../components/table.js";
+import { div, h } from "../lib/dom.js";
+import { dotted, moment, visible } from "../lib/format.js";
+import { label, t } from "../lib/texts.js";
+
+/** @param {number} level of Python's logging */
+const levelName = level => (level >= 40 ? "error" : level >= 30 ? "warning" : "info");
+
+/** @param {string} title @param {Children} content */
+const folded = (title, content) =>
+  h("details", { class: "card padded" }, h("summary", { class: "strong" }, title), div("prose", content));
+
+/** @param {unknown} value */
+const json = value => h("pre", { tabIndex: 0 }, visible(JSON.stringify(value, null, 2)));
+
+/** @param {Record<string, string>[]} rows */
+const results = rows =>
+  card(
+    t("results"),
+    table({
+      rows,
+      rowKey: row => row.machine,
+      empty: null,
+      columns: [
+        {
+          title: t("machine"),
+          cell: row => [
+            twoLines(row.machine, dotted(label("status", row.outcome), row.detail)),
+            [row.stdout, row.stderr].map(text => text && h("pre", { tabIndex: 0 }, visible(text))),
+          ],
+        },
+        { title: t("status"), class: "fit", cell: row => badge(row.status === "ok" ? "completed" : row.status) },
+      ],
+    }),
+  );
+
+/** @param {Api["Artifact"]} artifact */
+function report({ type, key, description, data }) {
+  const title = description || label("status", key ?? t("details"));
+  if (type === "markdown") return folded(title, markdown(String(data)));
+  if (type !== "table") return null;
+  const rows = typeof data === "string" ? JSON.parse(data) : data;
+  return rows?.[0]?.outcome ? results(rows) : folded(title, json(rows));
+}
+
+/** @param {ViewProps} props */
+export function Run({ path: [id] }) {
+  const resource = useRun(id);
+  return loaded(resource, run => {
+    const isActive = ["RUNNING", "PENDING", "SCHEDULED", "PAUSED"].includes(run.state);
+    // A retry writes its artifacts again under the same keys.
+    const artifacts = new Map(
+      run.artifacts
+        .toSorted((a, b) => a.updated.localeCompare(b.updated))
+        .map(each => [each.key ?? each.updated, each]),
+    );
+    return [
+      heading(
+        [runTitle(run), badge(run.state)],
+        dotted(moment(run.created), run.requested_by, run.step),
+        externalLink(run.link, t("open-prefect"), "button"),
+        run.retryable && action("retry_run", { run: id }, "primary"),
+        isActive && action("cancel_run", { run: id }),
+      ),
+      errorNote(run.cause),
+      isActive && h("progress", { max: 100, value: run.progress, "aria-label": t("progress") }),
+      [...artifacts.values()].map(report),
+      h(
+        LogViewer,
+        {
+          lines: run.log.map((line, index) => ({
+            id: index,
+            at: line.timestamp,
+            level: levelName(line.level),
+            text: line.message,
+          })),
+        },
+        updated(resource),
+      ),
+      folded(t("parameters"), json(run.parameters)),
+    ];
+  });
+}

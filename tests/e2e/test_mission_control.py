@@ -1,0 +1,397 @@
+"""Mission Control in Chromium, with the real agent, API, Prefect server and Nomad.
+
+The machines are invented and no worker runs; test_mission_control_lab.py has real ones.
+"""
+
+import json
+import re
+import uuid
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, closing
+from dataclasses import dataclass
+from datetime import UTC, datetime
+from typing import Any
+
+import pytest
+from playwright.sync_api import Browser, Page, WebSocketRoute, expect
+
+from agent_app.web.api.cluster import Cluster
+from clients.prefect.client import Prefect
+from clients.prefect.models import MACHINE_TAG
+from fleet import todo
+from fleet.cluster.status import Member
+from fleet.registry import grants, installs, machines, seeds
+from fleet.registry.database import Registry, open_registry
+from fleet.registry.installs import Phase
+from fleet.settings import Settings
+from tests.conftest import forget_settings, free_port
+from tests.support.agent import agent_settings
+from tests.support.agent_prefect import PrefectStage, prefect_stage
+from tests.support.browser import chromium, take_screenshot
+from tests.support.mission_control import (
+    api_and_agent,
+    needs_you,
+    post,
+    press,
+    row,
+    serious_violations,
+    sign_in,
+    visit,
+)
+from tests.support.nomad import DevNomad, dev_nomad
+from tests.support.sample_fleet import HARDWARE, add_machine, add_new_pc
+from tests.support.scripted_expert import ScriptedExpert
+
+WAIT_MS = 90_000
+CAUSE = "Could not get lock /var/lib/dpkg/lock-frontend"
+HOSTILE = "<img/src=x/onerror=window.pwned=1>#?%"
+NEW_PC = "pc-3f9a1c"
+VIEWS = (
+    "overview",
+    "machines",
+    *(f"machines/attic-2/{tab}" for tab in ("health", "hardware", "timeline", "jobs", "runs")),
+    f"machines/{NEW_PC}",
+    "cluster",
+    "cluster/wiki",
+    "models",
+    *(f"activity/{tab}" for tab in ("runs", "schedules", "todo", "log")),
+    "approvals",
+    *(f"settings/{tab}" for tab in ("memory", "snapshots", "keys", "notifications")),
+)
+
+pytestmark = pytest.mark.timeout(900)
+
+
+@dataclass
+class Site:
+    settings: Settings
+    registry: Registry
+    prefect: PrefectStage
+    nomad: DevNomad
+    failed_run: str = ""
+
+    def add_run(self, flow: str, state: str, cause: str = "", **parameters: Any) -> str:
+        """A run in the state that a worker would leave."""
+        machine = parameters.get("machine", "")
+        with closing(Prefect(self.settings)) as client:
+            tags = [f"{MACHINE_TAG}{machine}"] if machine else []
+            run = client.create_run(
+                f"{flow}/{flow}", parameters, idempotency_key=uuid.uuid4().hex, name="", tags=tags
+            ).id
+        self.prefect.set_state(run, state, cause)
+        if cause:
+            self.prefect.log(
+                run, "TASK [common : Install packages]", f"fatal: [{machine}]: {cause}"
+            )
+            link = self.settings.flow_run_url(run)
+            entry = todo.Entry(
+                datetime.now(UTC), flow, machine, "playbook", cause, run, 1, link, ""
+            )
+            todo.update(self.settings.todo_file, [entry])
+        return run
+
+
+def populate(site: Site) -> None:
+    settings = site.settings
+    with site.registry.write() as session:
+        for name in "attic-1", "attic-2", "attic-3", "classroom-1", "office-1":
+            add_machine(session, settings, name)
+        add_machine(session, settings, "classroom-2", disk_percent=86)
+        add_machine(session, settings, "classroom-3", offline=True)
+        add_new_pc(session, NEW_PC)
+    site.nomad.run_job("wiki", 'i=0; while sleep 1; do echo "GET /page/$((i+=1)) 200"; done')
+    plan = site.add_run("place-experts", "COMPLETED", check=True)
+    site.prefect.show(plan, "plan", "- attic-1: qwen3-4b, the largest that fits in 8 GiB", "Plan")
+    site.failed_run = site.add_run("provision-machine", "FAILED", CAUSE, machine="attic-2")
+    with closing(Prefect(settings)) as client:
+        flow = "power-off-machines/power-off-machines"
+        client.create_schedule(flow, {"machines": ["classroom"]}, "0 18 * * 1-5", key="evening")
+    post(settings, "memory", text="The attic's fuse trips with more than four PCs.")
+    post(settings, "state/save", name="before-the-move")
+    post(settings, "keys", name="hallway-display", role="viewer")
+    for question in "Which machines are offline?", "Which disk is the fullest?":
+        post(settings, "chat", text=question)
+
+
+@pytest.fixture(scope="module")
+def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
+    home = tmp_path_factory.mktemp("site")
+    with pytest.MonkeyPatch.context() as patch, ExitStack() as stack:
+        forget_settings(patch)
+        prefect = stack.enter_context(prefect_stage(free_port()))
+        nomad = stack.enter_context(dev_nomad(home / "nomad", "attic-2"))
+        expert = stack.enter_context(ScriptedExpert(model="qwen3-4b"))
+        settings = agent_settings(
+            home,
+            f"general={expert.url}",
+            prefect_port=prefect.settings.prefect_port,
+            nomad_url=nomad.url,
+            notify_urls=(f"json://127.0.0.1:{free_port()}",),
+        )
+        registry = stack.enter_context(closing(open_registry(settings.registry_url)))
+        stack.enter_context(api_and_agent(settings))
+        made = Site(settings, registry, prefect, nomad)
+        populate(made)
+        yield made
+
+
+@pytest.fixture(scope="module")
+def browser() -> Iterator[Browser]:
+    expect.set_options(timeout=WAIT_MS)
+    with chromium() as opened:
+        yield opened
+
+
+@pytest.fixture
+def open_page(browser: Browser, site: Site) -> Iterator[Callable[..., Page]]:
+    """Opens signed-in pages that share no cookies. A script error fails the test."""
+    errors: list[str] = []
+
+    def make(width: int = 1440, **options: Any) -> Page:
+        page = browser.new_page(viewport={"width": width, "height": 900}, **options)
+        page.set_default_timeout(WAIT_MS)
+        page.on("pageerror", lambda error: errors.append(str(error.stack)))
+        page.on("console", lambda line: errors.extend(re.findall(".*Security Policy", line.text)))
+        sign_in(page, site.settings)
+        return page
+
+    yield make
+    for context in browser.contexts:
+        context.close()
+    assert [] == errors
+
+
+@pytest.fixture
+def page(open_page: Callable[..., Page]) -> Page:
+    return open_page()
+
+
+def fake_cluster_members(page: Page) -> None:
+    """Replace the member list in the socket's traffic; a real one needs a laboratory cluster."""
+    members = tuple(
+        Member(name=f"attic-{n}", is_server=True, is_alive=True, votes=True, leads=n == 1)
+        for n in (1, 2, 3)
+    )
+    cluster = Cluster(members=members, leader="attic-1", may_fail=1, is_healthy=True).model_dump()
+
+    def connect(socket: WebSocketRoute) -> None:
+        def forward(text: str | bytes) -> None:
+            event = json.loads(text)
+            is_cluster = event.get("path") == "/api/cluster"
+            socket.send(json.dumps(event | {"data": cluster}) if is_cluster else text)
+
+        socket.connect_to_server().on_message(forward)
+
+    page.route_web_socket("**/ws*", connect)
+    page.reload()
+    page.wait_for_selector("#state.good")
+
+
+@pytest.mark.parametrize(
+    ("scheme", "width", "locale"),
+    [
+        ("light", 1440, "en-GB"),
+        ("dark", 360, "de"),
+        pytest.param("dark", 1440, "de", marks=pytest.mark.long),
+        pytest.param("light", 360, "en-GB", marks=pytest.mark.long),
+    ],
+)
+def test_every_view_is_accessible_and_fits(open_page, site: Site, scheme, width, locale) -> None:
+    page = open_page(width, color_scheme=scheme, locale=locale)
+    fake_cluster_members(page)
+    problems = []
+    for view in (*VIEWS, f"runs/{site.failed_run}"):
+        visit(page, view)
+        take_screenshot(page, f"views/{scheme}-{width}/{view.replace('/', '-')[:30]}")
+        found = serious_violations(page)
+        found += [text for text in page.get_by_role("alert").all_inner_texts() if text != CAUSE]
+        found += re.findall(r"undefined|NaN|\[object|\{\w+\}", page.inner_text("body"))
+        if page.evaluate("[view, document.body].some(box => box.scrollWidth > box.clientWidth)"):
+            found.append("scrolls sideways")
+        problems += [f"{view}: {each}" for each in found]
+    assert [] == problems
+
+
+def test_the_cause_of_a_failure_takes_no_click_and_its_log_one(page: Page) -> None:
+    expect(needs_you(page, "attic-2")).to_contain_text(CAUSE)
+    expect(page.get_by_role("link", name="Running jobs 1")).to_be_visible()
+    expect(row(page, "classroom-3")).to_contain_text("Offline")
+    take_screenshot(page, "overview")
+    press(needs_you(page, CAUSE), "Details")
+    expect(page.locator("#log")).to_contain_text("TASK [common : Install packages]")
+
+
+def test_the_fullest_disk_takes_no_click_and_the_ranking_one(page: Page) -> None:
+    page.get_by_role("link", name="Fullest disk 86 % classroom-2").click()
+    expect(page.locator("main tbody tr").first).to_contain_text("classroom-2")
+    press(page, "Disk")
+    # A missing reading is not 0.
+    expect(page.locator("main tbody tr").last).to_contain_text(NEW_PC)
+
+
+def test_the_live_log_of_a_job_takes_two_clicks(page: Page) -> None:
+    press(page, "Cluster")
+    expect(row(page, "wiki")).to_contain_text("127.0.0.1:")
+    press(row(page, "wiki"), "Log")
+    log = page.locator("#log")
+    expect(log).to_contain_text("GET /page/")
+    newest = int(re.findall(r"/page/(\d+)", log.inner_text())[-1])
+    expect(log).to_contain_text(f"/page/{newest + 1} ")
+
+
+def test_approving_a_pc_takes_three_clicks_and_two_browsers_agree(open_page, site: Site) -> None:
+    page, other = open_page(), open_page()
+    with site.registry.write() as session:
+        add_new_pc(session, "pc-new")
+    expect(needs_you(other, "New PC: pc-new")).to_be_visible()
+    press(needs_you(page, "pc-new"), "Set up")
+    expect(page.locator(".disk", has_text="Will be erased")).to_contain_text("Windows")
+    page.get_by_label("New name").fill("office-2")
+    press(page, "Erase disk and install")
+    expect(other.get_by_label("Approvals")).to_contain_text("SSD-0001")
+    expect(page.get_by_label("Type pc-new to approve")).to_be_focused()
+    page.keyboard.type("pc-new")
+    assert [] == serious_violations(page)
+    take_screenshot(page, "views/approval")
+    press(page, "Approve")
+    expect(row(other, "office-2")).to_contain_text("Approved")
+    expect(other.get_by_label("Approvals")).to_have_count(0)
+
+    now, peer = datetime.now(UTC), "127.0.0.1"
+    with site.registry.write() as session:
+        machine = machines.get(session, "office-2")
+        claim = grants.claim(session, machine.id, now=now, peer=peer, assets_version="1")
+        assert "SSD-0001" == claim.grant.disk.value
+        seed = seeds.redeem_fetch(session, claim.fetch_token, now=now, peer=peer, token_life=600)
+        for phase in Phase.STARTED, Phase.DISK_CHOSEN, Phase.PARTITIONED:
+            installs.report(session, seed.report_token, phase, "", now=now)
+    expect(page.locator("[aria-current=step]")).to_have_text("Partitioned")
+    expect(page.get_by_role("heading", level=1)).to_contain_text("office-2")
+    take_screenshot(page, "views/installing")
+
+
+def test_filters_survive_a_reload_and_limit_the_selection(page: Page) -> None:
+    visit(page, "machines")
+    page.get_by_label("Group").select_option("classroom")
+    page.reload()
+    page.get_by_label("Select all").check()
+    expect(page.get_by_text("3 selected")).to_be_visible()
+    take_screenshot(page, "views/selection")
+    page.get_by_label("Search machines").fill("ROOM-3")
+    with page.expect_request("**/api/tools/wake_machine") as sent:
+        press(page, "Wake")
+    assert {"machine": "classroom-3"} == sent.value.post_data_json["arguments"]
+
+
+@pytest.mark.parametrize(
+    ("view", "buttons"),
+    [
+        ("overview", ["Retry"]),
+        ("activity/schedules", ["Cancel"]),
+        ("cluster/wiki", ["Restart job", "Roll back job", "Stop job", "Scale job"]),
+    ],
+)
+def test_buttons_ask_for_approval(page: Page, view: str, buttons: list[str]) -> None:
+    visit(page, f"{view}?chat=buttons")
+    for name in buttons:
+        with page.expect_response("**/api/tools/*") as answer:
+            press(page, name)
+            if name == "Scale job":
+                press(page, "Continue")
+        assert "approval" in answer.value.json().get("data", {}), answer.value.text()
+        page.get_by_role("button", name="Deny").press("Enter")
+        expect(page.get_by_role("button", name="Deny")).to_have_count(0)
+    visit(page, "activity/decisions")
+    expect(page.locator("main tbody tr").first).to_contain_text("Denied")
+
+
+def test_a_snapshot_restores_memories_and_messages(page: Page, site: Site) -> None:
+    visit(page, "settings/snapshots")
+    press(page, "New snapshot")
+    page.get_by_label("Name").fill("monday")
+    press(page, "Save")
+    with page.expect_download() as download:
+        press(row(page, "monday"), "Export")
+    assert download.value.path().read_bytes().startswith(b"PK")
+    post(site.settings, "chat", text="What is running?")
+    expect(page.locator(".m.user").last).to_contain_text("What is running?")
+    press(page, "Memory")
+    page.get_by_label("Search memory").fill("fuse")
+    press(row(page, "fuse"), "Forget")
+    press(page, "Forget now?")
+    expect(page.get_by_text("Nothing matches")).to_be_visible()
+    press(page, "Snapshots")
+    press(row(page, "monday"), "Load")
+    press(page, "Load now?")
+    expect(page.locator("#toast")).to_contain_text("Loaded monday")
+    expect(page.locator(".m.user").last).to_contain_text("fullest")
+    press(page, "Memory")
+    expect(row(page, "fuse")).to_be_visible()
+
+
+def test_a_viewer_has_no_buttons_and_is_signed_out_with_its_key(open_page) -> None:
+    page, viewer = open_page(), open_page()
+    visit(page, "settings/keys")
+    press(page, "New key")
+    page.get_by_label("Name").fill("guest")
+    press(page, "Continue")
+    press(viewer, "Sign out")
+    viewer.get_by_text("Sign in with a key").click()
+    assert [] == serious_violations(viewer)
+    take_screenshot(viewer, "views/sign-in")
+    viewer.get_by_label("Your key").fill(page.inner_text("dialog code"))
+    press(viewer, "Sign in")
+    expect(needs_you(viewer, "classroom-3 is offline")).to_be_visible()
+    expect(viewer.locator("#todo button, .m, [role=alert]")).to_have_count(0)
+    press(page, "Close")
+    press(row(page, "guest"), "Revoke")
+    press(page, "Revoke now?")
+    expect(viewer.get_by_text("Sign in to Muster")).to_be_visible()
+
+
+def test_a_notification_that_is_not_delivered_shows_as_failed(page: Page) -> None:
+    visit(page, "settings/notifications")
+    press(page, "Send a test")
+    expect(page.locator("main .badge")).to_have_text("Failed")
+
+
+def test_hostile_text_stays_text(page: Page, site: Site) -> None:
+    """The name is written straight to the database, because the registry would refuse it."""
+    hardware = HARDWARE.model_copy(update={"cpu_model": HOSTILE})
+    with site.registry.write() as session:
+        add_machine(session, site.settings, HOSTILE, hours=1)
+        add_machine(session, site.settings, "odd-1", hours=1, hardware=hardware, os=HOSTILE)
+    site.nomad.run_job(HOSTILE, f"echo '{HOSTILE}'; sleep 900")
+    run = site.add_run("provision-machine", "FAILED", HOSTILE, machine="odd-1")
+    views = ("machines", "overview", "machines/odd-1", "machines/odd-1/hardware", "activity")
+    for view in (*views, f"runs/{run}", "cluster"):
+        visit(page, view)
+        expect(page.locator("main")).to_contain_text(HOSTILE)
+        assert 0 == page.locator("main img").count()
+    press(row(page, HOSTILE), "Log")
+    expect(page.locator("#log")).to_have_text(HOSTILE)
+    assert page.evaluate("window.pwned") is None
+
+
+def test_without_nomad_and_prefect_the_other_views_work(page: Page, site: Site) -> None:
+    """Runs last, because it stops both."""
+    main = page.locator("main")
+    for view, known, server in ("cluster", "wiki", site.nomad), ("activity", CAUSE, site.prefect):
+        visit(page, view)
+        expect(row(page, known)).to_be_visible()
+        server.stop()
+        expect(main).to_contain_text("Showing data from")
+        expect(row(page, known)).to_be_visible()
+    take_screenshot(page, "views/outage")
+    page.reload()
+    expect(main.get_by_role("alert")).to_contain_text("Prefect")
+    expect(main).not_to_contain_text("Nothing has run")
+    working = {
+        "overview": CAUSE,
+        "machines/attic-1": "Debian",
+        "models": "@general",
+        "settings": "fuse",
+    }
+    for view, text in working.items():
+        visit(page, view)
+        expect(main).to_contain_text(text)

@@ -1,0 +1,108 @@
+"""The API and the agent as processes, and what browser tests of the page share."""
+
+import os
+import subprocess
+import sys
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager, suppress
+from functools import partial
+from typing import Any
+
+import httpx
+from playwright.sync_api import Locator, Page, expect
+
+from cli.agent_keys import ensure_local_keys, read_key
+from cli.dev.page_checks import node_modules
+from fleet.settings import CHECKOUT, Settings
+from tests.support.waiting import wait_for
+
+_AXE = """async () => (await axe.run({ resultTypes: ["violations"], preload: false })).violations
+    .filter(({ impact }) => ["serious", "critical"].includes(impact))
+    .flatMap(({ id, nodes }) => nodes.map(node => `${id}: ${node.html} ${node.failureSummary}`))"""
+
+
+@contextmanager
+def api_and_agent(settings: Settings) -> Iterator[None]:
+    """Run both without the health monitor, until the block ends."""
+    keys = ensure_local_keys(settings)
+    changes = {
+        "api_keys": (keys.operator_digest,),
+        "agent_keys": (keys.chat_digest,),
+        "health_every": 0,
+    }
+    environment = os.environ | settings.model_copy(update=changes).to_environment()
+    log = settings.home / "servers.log"
+
+    def answers(url: str, process: "subprocess.Popen[bytes]") -> bool:
+        assert process.poll() is None, log.read_text()[-3000:]
+        with suppress(httpx.TransportError):
+            return httpx.get(f"{url}/healthz", trust_env=False).is_success
+        return False
+
+    with ExitStack() as stack:
+        output = stack.enter_context(log.open("ab"))
+        for module, url in (
+            ("netboot.serve", settings.api_url),
+            ("agent_app.app", settings.agent_url),
+        ):
+            command = [sys.executable, "-m", module]
+            process = stack.enter_context(
+                subprocess.Popen(
+                    command, cwd=CHECKOUT, env=environment, stdout=output, stderr=output
+                )
+            )
+            stack.callback(process.kill)
+            wait_for(module, partial(answers, url, process), 300)
+        yield
+
+
+def post(settings: Settings, path: str, **body: Any) -> Any:
+    """Call the agent with the operator's key."""
+    headers = {
+        "Authorization": f"Bearer {read_key(settings.chat_key_file)}",
+        "Accept": "application/json",
+    }
+    response = httpx.post(
+        f"{settings.agent_url}/api/{path}", json=body, headers=headers, trust_env=False, timeout=120
+    )
+    assert response.is_success, response.text
+    return response.json()
+
+
+def sign_in(page: Page, settings: Settings) -> None:
+    page.goto(post(settings, "sign-in-links")["url"])
+    page.wait_for_selector("#state.good")
+
+
+def visit(page: Page, view: str) -> None:
+    """Open a view, and wait until its data or its error has arrived."""
+    page.evaluate(
+        """view => location.hash === `#/${view}` || new Promise(done => {
+            addEventListener("hashchange", () => requestAnimationFrame(done), { once: true });
+            location.hash = `#/${view}`;
+        })""",
+        view,
+    )
+    expect(page.locator("main .loading")).to_have_count(0)
+
+
+def press(within: Page | Locator, name: str) -> None:
+    """Click the button or link with exactly this name."""
+    button, link = (within.get_by_role(role, name=name, exact=True) for role in ("button", "link"))
+    button.or_(link).click()
+
+
+def row(page: Page, text: str) -> Locator:
+    """The view's table row that contains the text."""
+    return page.locator("main tbody tr").filter(has_text=text)
+
+
+def needs_you(page: Page, text: str) -> Locator:
+    return page.locator("#todo li").filter(has_text=text)
+
+
+def serious_violations(page: Page) -> list[str]:
+    """What axe-core rates serious or critical."""
+    if not page.evaluate("'axe' in window"):
+        page.evaluate((node_modules() / "axe-core/axe.min.js").read_text() + ";null")
+    return page.evaluate(_AXE)

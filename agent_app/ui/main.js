@@ -11,6 +11,7 @@ import { Cluster } from "./views/cluster.js";
 import { Job } from "./views/job.js";
 import { Machine } from "./views/machine.js";
 import { Machines } from "./views/machines.js";
+import { Manual, ManualPage } from "./views/manual.js";
 import { Models } from "./views/models.js";
 import { Overview } from "./views/overview.js";
 import { Run } from "./views/run.js";
@@ -27,6 +28,7 @@ const views = {
   runs: props => h(props.path.length ? Run : Activity, props),
   approvals: Approvals,
   settings: Settings,
+  manual: props => h(props.path.length ? ManualPage : Manual, props),
 };
 
 function App() {

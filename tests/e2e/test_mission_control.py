@@ -56,6 +56,8 @@ VIEWS = (
     "models",
     *(f"activity/{tab}" for tab in ("runs", "schedules", "todo", "log")),
     "approvals",
+    "manual",
+    "manual/mission-control",
     *(f"settings/{tab}" for tab in ("memory", "snapshots", "keys", "notifications")),
 )
 

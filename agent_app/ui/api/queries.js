@@ -60,6 +60,12 @@ export const useNotifications = () => useResource("api/notifications");
 /** @type {(machine?: string) => Loaded<Get<"/api/runs">>} */
 export const useRuns = machine =>
   useResource(machine ? path`api/runs?strict=true&machine=${machine}` : "api/runs?strict=true", 5);
+/** @type {() => Loaded<Get<"/api/manual">>} */
+export const useManual = () => useResource("api/manual", 3600);
+/** @type {(name: string) => Loaded<Get<"/api/manual/{name}">>} */
+export const useManualPage = name => useResource(path`api/manual/${name}`, 3600);
+/** @type {(words: string) => Loaded<Get<"/api/manual-search">>} */
+export const useManualSearch = words => useResource(path`api/manual-search?q=${words}`, 3600);
 
 on("resync", () => refresh());
 on("run", () => refresh("api/runs"));

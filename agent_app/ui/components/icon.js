@@ -9,6 +9,7 @@ const PATHS = {
   activity: "M3 12h4l3-7 4 14 3-7h4",
   approvals: "M3 13l3-8h12l3 8v6H3zM3 13h5l1 3h6l1-3h5",
   settings: "M4 7h9M17 7h3M4 17h3M11 17h9M13 4.5h4v5h-4zM7 14.5h4v5H7z",
+  manual: "M5 19V5l2-2h12v14H7l-2 2 2 2h12M9 8h6",
   chat: "M4 5h16v11H9l-5 4z",
   attach: "m21 11-9 9a5 5 0 0 1-7-7l9-9a3.5 3.5 0 0 1 5 5l-9 9a2 2 0 0 1-3-3l8-8",
   camera: "M3 8h4l2-3h6l2 3h4v11H3zM12 10a3 3 0 1 0 0 6 3 3 0 0 0 0-6",

@@ -2,6 +2,7 @@
 
 import { h, span } from "../lib/dom.js";
 import { visible } from "../lib/format.js";
+import { href } from "../lib/router.js";
 import { t } from "../lib/texts.js";
 import { externalLink, link } from "./controls.js";
 
@@ -25,6 +26,7 @@ const INLINE = new RegExp(
     .join("|"),
   "gu",
 );
+const MANUAL_URL = /#\/manual\/([\w-]+)(?:\?section=([\w-]*))?$/;
 const RUN_URL = /\/runs\/flow-run\/([0-9a-f-]{36})$/;
 
 /** A parsed block, and the index of the line after it. @typedef {[Children, number]} Block */
@@ -138,8 +140,9 @@ function styled(found, depth) {
   if (found.strong) return h("strong", null, inline(found.bold ?? found.bold2, depth));
   if (found.em) return h("em", null, inline(found.slanted ?? found.slanted2, depth));
   if (found.strike) return h("s", null, inline(found.struck, depth));
-  if (found.bare) return runLink(found.bare) ?? anchor(visible(found.bare), found.bare);
-  if (found.anchor) return anchor(visible(found.label || found.href), found.href);
+  if (found.bare) return viewLink(found.bare) ?? anchor(visible(found.bare), found.bare);
+  if (found.anchor)
+    return viewLink(found.href, visible(found.label)) ?? anchor(visible(found.label || found.href), found.href);
   return found.escaped;
 }
 
@@ -151,10 +154,13 @@ function anchor(text, address) {
   return text.includes(host) ? element : [element, ` (${host})`];
 }
 
-/** For the Prefect URL of a run, a link to that run's view; otherwise null. @param {string} address */
-export function runLink(address) {
+/** For the URL of a Prefect run or a manual page, a link to its view here; otherwise null.
+ * @param {string} address @param {string} [text] */
+export function viewLink(address, text) {
+  const [, page, section] = MANUAL_URL.exec(address) ?? [];
+  if (page) return h("a", { href: href(["manual", page], { section }) }, text || t("open-manual"));
   const id = RUN_URL.exec(address)?.[1];
-  return id ? link(["runs", id], t("open")) : null;
+  return id ? link(["runs", id], text || t("open")) : null;
 }
 
 /** @param {string} text */

@@ -25,6 +25,7 @@ const SECTIONS = /** @type {const} */ ([
   "activity",
   "approvals",
   "settings",
+  "manual",
 ]);
 // The breakpoint of layout.css below which the chat covers the view.
 const narrow = matchMedia("(max-width: 960px)");

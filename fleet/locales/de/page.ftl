@@ -489,3 +489,10 @@ page-action_vision = Bild ansehen
 page-action_remember = Merken
 page-action_recall = Gedächtnis durchsuchen
 page-action_forget = Vergessen
+
+## Manual
+
+page-nav_manual = Handbuch
+page-search-manual = Handbuch durchsuchen
+page-open-manual = Im Handbuch öffnen
+page-all-pages = Alle Seiten

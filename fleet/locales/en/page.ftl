@@ -489,3 +489,10 @@ page-action_vision = Look at a picture
 page-action_remember = Remember
 page-action_recall = Search memory
 page-action_forget = Forget
+
+## Manual
+
+page-nav_manual = Manual
+page-search-manual = Search the manual
+page-open-manual = Open in the manual
+page-all-pages = All pages

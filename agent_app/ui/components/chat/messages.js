@@ -6,7 +6,7 @@ import { label, language, t } from "../../lib/texts.js";
 import { button, externalLink, link } from "../controls.js";
 import { badge, empty, errorNote } from "../layout.js";
 import { useFollow } from "../log_viewer.js";
-import { markdown, runLink } from "../markdown.js";
+import { markdown, viewLink } from "../markdown.js";
 
 /** @typedef {{expert?: string, why?: string, thoughts?: string, details?: string, link?: string, error?: unknown, interrupted?: boolean, recalled?: {text: string}[]}} Meta */
 
@@ -33,7 +33,7 @@ function Message({ message }) {
   return useMemo(() => {
     const meta = /** @type {Meta} */ (message.meta ?? {});
     const text = meta.link ? message.text.replace(` (${meta.link})`, "").replace(`\n${meta.link}`, "") : message.text;
-    const more = meta.link && (runLink(meta.link) ?? externalLink(meta.link, t("details")));
+    const more = meta.link && (viewLink(meta.link) ?? externalLink(meta.link, t("details")));
     return div(
       `m ${message.role} ${meta.error ? "bad" : ""}`,
       div("t prose", message.role === "user" ? text : markdown(text)),

@@ -651,6 +651,14 @@ def test_a_choice_is_a_button_until_it_is_answered(page: Page, stage: WebStage) 
     expect(page.get_by_role("button", name="Wake it")).to_have_count(0)
 
 
+def test_an_answer_links_to_its_section_of_the_manual(page: Page, stage: WebStage) -> None:
+    link = f"{stage.url}/#/manual/mission-control?section=change-the-page"
+    stage.do(stage.conversations.tell("manual", f"See there.\n{link}", {"link": link}))
+    sign_in(page, stage, "manual")
+    press(page, "Open in the manual")
+    expect(page.get_by_role("heading", name="Change the page")).to_be_in_viewport()
+
+
 def test_an_earlier_conversation_opens_from_the_menu(page: Page, stage: WebStage) -> None:
     sign_in(page, stage, "yesterday")
     say(page, "old news")

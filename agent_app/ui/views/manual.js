@@ -1,0 +1,63 @@
+// Muster's manual: its pages, a search, and one page.
+
+import { useManual, useManualPage, useManualSearch } from "../api/queries.js";
+import { link, search } from "../components/controls.js";
+import { heading, Item, loaded } from "../components/layout.js";
+import { markdown } from "../components/markdown.js";
+import { div, h, useEffect } from "../lib/dom.js";
+import { href, setQuery } from "../lib/router.js";
+import { t } from "../lib/texts.js";
+
+/** @param {string} address @param {string} title @param {Children} [detail] */
+const entry = (address, title, detail) =>
+  h(Item, { name: "manual", tone: "", title: h("a", { href: address }, title), detail });
+
+/** @param {Children[]} entries */
+const list = entries =>
+  entries.length ? h("ul", { class: "card items", lang: "en" }, entries) : div("card empty", t("no-matches"));
+
+const Contents = () =>
+  loaded(useManual(), pages => list(pages.map(({ name, title }) => entry(href(["manual", name]), title))));
+
+/** @param {{words: string}} props */
+const Results = ({ words }) =>
+  loaded(useManualSearch(words), hits =>
+    list(
+      hits.map(hit =>
+        entry(href(["manual", hit.page], { section: hit.anchor }), hit.title, div("prose", markdown(hit.text))),
+      ),
+    ),
+  );
+
+/** @param {ViewProps} props */
+export const Manual = ({ query: { q = "" } }) => [
+  heading(
+    t("nav.manual"),
+    null,
+    search(t("search-manual"), q, value => setQuery({ q: value })),
+  ),
+  q.trim() ? h(Results, { words: q.trim() }) : h(Contents, null),
+];
+
+/** @param {ViewProps} props */
+export function ManualPage({ path: [name], query: { section } }) {
+  const page = useManualPage(name);
+  useEffect(() => {
+    document.getElementById(`section-${section}`)?.scrollIntoView();
+  }, [section, page.data?.name]);
+  return loaded(page, ({ title, sections }) => [
+    heading(title, null, link(["manual"], t("all-pages"), "button")),
+    h(
+      "article",
+      { class: "card padded stack", lang: "en" },
+      sections.map(each =>
+        h(
+          "section",
+          { id: `section-${each.anchor}`, class: "prose" },
+          each.level > 1 && h(`h${each.level}`, null, each.title),
+          markdown(each.markdown),
+        ),
+      ),
+    ),
+  ]);
+}

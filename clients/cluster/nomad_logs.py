@@ -88,7 +88,9 @@ class LogReader:
                 text = self._tail(data, is_cut=is_cut)
             else:
                 text = self._whole_lines((allocation.id, task, stream), data)
-            logs.append(log(task=task, stream=stream, text=text))
+            logs.append(
+                log(task=task, stream="stderr" if stream == "stderr" else "stdout", text=text)
+            )
         return logs
 
     def _tail(self, data: bytes, *, is_cut: bool) -> str:

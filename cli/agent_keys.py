@@ -11,8 +11,10 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from fleet.errors import SetupFailed
+from fleet.keys import digest_of
 from fleet.settings import Settings
 
+_KEY_BYTES = 32
 _SHORTEST = 32
 _LONGEST = 256
 
@@ -27,11 +29,9 @@ class LocalKeys:
 
 def ensure_local_keys(settings: Settings) -> LocalKeys:
     """Return the digests of both keys; make keys that are missing. Raises SetupFailed."""
-    from fleet.registry.tokens import digest
-
     return LocalKeys(
-        operator_digest=digest(_ensure(settings.operator_key_file)),
-        chat_digest=digest(_ensure(settings.chat_key_file)),
+        operator_digest=digest_of(_ensure(settings.operator_key_file)),
+        chat_digest=digest_of(_ensure(settings.chat_key_file)),
     )
 
 
@@ -76,12 +76,10 @@ def _ensure(path: Path) -> str:
 
 def _make(path: Path) -> None:
     """Write a new key to `path` atomically; a key that another process wrote meanwhile stays."""
-    from fleet.registry.tokens import TOKEN_BYTES
-
     descriptor, written = tempfile.mkstemp(prefix=f".{path.name}.", dir=path.parent)
     try:
         with os.fdopen(descriptor, "w") as file:
-            file.write(f"{secrets.token_urlsafe(TOKEN_BYTES)}\n")
+            file.write(f"{secrets.token_urlsafe(_KEY_BYTES)}\n")
             file.flush()
             os.fsync(file.fileno())
         with contextlib.suppress(FileExistsError):

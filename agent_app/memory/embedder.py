@@ -29,6 +29,7 @@ from agent_app.memory.model_files import (
 from agent_app.memory.probe import Package, Probe
 from agent_app.memory.sentence_model import SentenceModel, find_sentence_model
 from agent_app.memory.vectors import Vectors
+from fleet.host.heap import release_free_memory
 from fleet.settings import Settings
 
 SWITCH_ON = "./muster memory embeddings"
@@ -226,6 +227,7 @@ class LazyEmbedder:
                 problems.append(NoEmbedder(f"{type(error).__name__}: {error}"[:300]))
             else:
                 self._problem = None
+                release_free_memory()  # loading leaves about 20 MB behind
                 return self._backend
         self._tried, self._again = there, now + _RETRY_SECONDS
         self._problem = "; ".join(problem.detail for problem in problems)

@@ -1,4 +1,4 @@
-"""Run Prefect's server with less memory, and closed to web pages.
+"""Run Prefect's server with less memory and CPU, and closed to web pages.
 
 A server that migrates its own database keeps some 35 MB from it for good. So another process
 migrates first, and the server then replaces this one.
@@ -7,6 +7,7 @@ Without a password, as on a laptop, any web page that the user opens could tell 
 commands. So requests from other sites are refused here.
 """
 
+import gc
 import ipaddress
 import os
 import shutil
@@ -19,8 +20,15 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
 
+from cli.up.long_poll import LongPoll
+
 _PREFECT = (sys.executable, "-m", "prefect", "server")
-_GUARDED = (sys.executable, "-m", "cli.up.prefect_server", "prefect", "server", "start")
+_SERVE = (sys.executable, "-m", "cli.up.prefect_server", "prefect", "server", "start")
+# Housekeeping that Prefect does every 5 s by default. No run waits for it.
+_INTERVALS = {
+    f"PREFECT_SERVER_SERVICES_{service}_LOOP_SECONDS": "30"
+    for service in ("LATE_RUNS", "PAUSE_EXPIRATIONS", "CLEANUP_RECONCILER")
+}
 _REFUSAL = (
     b"Without a password Prefect answers only its own page, opened by address or as localhost. "
     b"For a proxy before it, or another name, set MUSTER_PREFECT_AUTH_STRING."
@@ -65,7 +73,7 @@ def is_same_site(headers: Mapping[bytes, bytes], host: str) -> bool:
 
 
 def serve() -> None:
-    """Run Prefect's own command, with SameSite in front of its application."""
+    """Run Prefect's own command, with LongPoll and SameSite in front of its application."""
     from prefect.cli import app
     from prefect.server.api import server
 
@@ -75,7 +83,11 @@ def serve() -> None:
     def guarded(*words: Any, **more: Any) -> Any:
         made = make(*words, **more)
         # Only the served application: Prefect's automations call it in memory.
-        return SameSite(made, host) if more.get("final") else made
+        if not more.get("final"):
+            return made
+        gc.freeze()  # a full collection would otherwise scan all of Prefect's modules
+        has_password = "PREFECT_SERVER_API_AUTH_STRING" in os.environ
+        return LongPoll(made) if has_password else SameSite(LongPoll(made), host)
 
     server.create_app = guarded  # type: ignore[assignment]
     sys.argv = ["prefect", "server", "start"]
@@ -95,9 +107,7 @@ def main() -> None:
         # Otherwise the server migrates by itself and reports what is wrong.
         os.environ["PREFECT_SERVER_DATABASE_MIGRATE_ON_START"] = "false"
     print("starting Prefect's server", flush=True)  # noqa: T201
-    is_open = "PREFECT_SERVER_API_AUTH_STRING" not in os.environ
-    command = _GUARDED if is_open else (*_PREFECT, "start")
-    os.execv(sys.executable, command)  # noqa: S606 - ours, or Prefect's own command
+    os.execve(sys.executable, _SERVE, _INTERVALS | os.environ)  # noqa: S606 - this module
 
 
 def database_note(environment: Mapping[str, str]) -> Path | None:

@@ -31,7 +31,7 @@ if TYPE_CHECKING:
     from cli.laboratory.machines import Laboratory
     from cli.laboratory.pcs import PcLaboratory
 
-_STAY_POLL_SECONDS = 0.5
+_STAY_POLL_SECONDS = 1.0
 
 
 @dataclass(frozen=True)
@@ -132,7 +132,8 @@ class Session:
             states = self.supervisor.states()
             for line in [*changes(seen, states, time.time()), *model.lines()]:
                 self.reporter.say(f"{datetime.now(UTC).astimezone():%T} {line}")
-            control_plane.raise_if_failed(self.supervisor)
+            if any(state.state == "FATAL" for state in states.values()):
+                control_plane.raise_if_failed(self.supervisor)
             seen = states
             time.sleep(_STAY_POLL_SECONDS)
 

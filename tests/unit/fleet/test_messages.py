@@ -132,3 +132,19 @@ def test_titles_come_from_a_key_or_from_templates() -> None:
     assert "„a“" == titled("quoted")({"text": "a", "key": 1, "language": 2}, "de")
     title = titled("Add {name}", "{name} dazu")
     assert ["Add a", "a dazu", "Add a"] == [title({"name": "a"}, to) for to in ("en", "de", "fr")]
+
+
+def test_no_german_in_python() -> None:
+    """Looks at string literals; docstrings may give examples."""
+    german = re.compile(r"^de$|[äöüßÄÖÜ]|„[\w{]|\b(nicht|nichts|und|oder|ist|auf|keine?|nein)\b")
+    found = []
+    for path in SOURCES:
+        nodes = list(ast.walk(ast.parse(path.read_text())))
+        docstrings = {node.value for node in nodes if isinstance(node, ast.Expr)}
+        found += [
+            f"{path.relative_to(CHECKOUT)}:{node.lineno}"
+            for node in nodes
+            if isinstance(node, ast.Constant) and node not in docstrings
+            if any(map(german.search, literals(node)))
+        ]
+    assert not found, " ".join(found)

@@ -76,6 +76,11 @@ def serve() -> None:
     """Run Prefect's own command, with LongPoll and SameSite in front of its application."""
     from prefect.cli import app
     from prefect.server.api import server
+    from prefect.server.database.orm_models import FlowRun
+
+    # Prefect 3.8's scheduler bulk-inserts runs with a `state` key, and stores the states itself.
+    # SQLAlchemy 2.1 rejects the key unless it has a handler, so no schedule would create a run.
+    vars(FlowRun)["state"].inplace.bulk_dml(lambda *_: None)
 
     make = server.create_app
     host = os.environ.get("PREFECT_SERVER_API_HOST", "")

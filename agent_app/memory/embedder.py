@@ -93,7 +93,12 @@ class OnnxBackend:
             raise NoEmbedder(verdict.why)
         runtime: Any = importlib.import_module("onnxruntime")
         tokenizers: Any = importlib.import_module("tokenizers")
-        self._model = runtime.InferenceSession(str(files.graph), providers=["CPUExecutionProvider"])
+        options = runtime.SessionOptions()
+        # Spinning worker threads burn CPU after every sentence.
+        options.add_session_config_entry("session.intra_op.allow_spinning", "0")
+        self._model = runtime.InferenceSession(
+            str(files.graph), options, providers=["CPUExecutionProvider"]
+        )
         self._tokenizer = tokenizers.Tokenizer.from_file(str(files.tokenizer))
         self._tokenizer.enable_truncation(files.manifest.max_tokens)
         self._tokenizer.enable_padding()

@@ -133,6 +133,7 @@ BENCHMARKS: dict[str, Callable[[], list[Figure]]] = {
     "playbook": _playbook,
     "install": lambda: import_module("bench.package_install").measure(),
     "memory": _rest,
+    "idle": lambda: import_module("bench.idle").measure(),
     "recall": recall.measure,
     "intents": intents.measure,
     "routing": routing.measure,

@@ -30,6 +30,8 @@ PACKAGES = (
     "iproute2",
     "openssh-server",
     "procps",
+    "prometheus-node-exporter",
+    "prometheus-node-exporter-collectors",
     "python3",
     "python3-apt",
     "sudo",
@@ -167,6 +169,8 @@ def _finish(root: Path) -> None:
         (root / name).unlink(missing_ok=True)
     (root / "etc/machine-id").write_text("")
     (root / "etc/systemd/system/console-getty.service").symlink_to("/dev/null")
+    # Debian's own unit would open a port; the role `common` adds one that uses a Unix socket.
+    (root / "etc/systemd/system/prometheus-node-exporter.service").symlink_to("/dev/null")
     network = root / "etc/systemd/network/10-lab.network"
     network.parent.mkdir(parents=True, exist_ok=True)
     network.write_text(_UNMANAGED)

@@ -20,6 +20,8 @@ from clients.cluster.nomad_logs import LogReader
 from clients.cluster.shared_connection import SharedConnection
 from clients.errors import NotFound, ServiceUnreachable
 from fleet.settings import CHECKOUT, Settings
+from tests.integration.conftest import OPERATOR_KEY, Api
+from tests.support.agent import Stage, agent_settings, run_agent
 from tests.support.agent_web import web_stage
 from tests.support.command_line import run_muster
 from tests.support.nomad import DevNomad, dev_nomad
@@ -108,6 +110,29 @@ def test_the_api_has_jobs_capacity_and_logs(nomad: DevNomad, tmp_path: Path) -> 
         [machine] = http.get("/api/cluster/capacity").json()
     assert (2000, 2048 << 20) == (machine["cpu_mhz"], machine["memory_bytes"])
     assert machine["memory_used_bytes"] / (64 << 20) == machine["cpu_used_mhz"] / 50 >= 2
+
+
+def test_chat_answers_from_nomad(nomad: DevNomad, sqlite_api: Api, tmp_path: Path) -> None:
+    sqlite_api.add("lab-1")
+    settings = agent_settings(
+        tmp_path / "agent", nomad_url=nomad.url, api_port=sqlite_api.settings.api_port
+    )
+    settings.operator_key_file.parent.mkdir(parents=True)
+    settings.operator_key_file.write_text(OPERATOR_KEY)
+    expected = {
+        "where does web run?": "On lab-1",
+        "what is the address of web?": address(nomad),
+        "which jobs run on lab-1?": "web runs, 2 times.",
+        "show me the logs of web": "oops",
+        "how much memory is left in the cluster?": "of 2048 MiB",
+        "Wo läuft web?": "web läuft 2-mal. Auf lab-1",
+    }
+
+    async def scene(stage: Stage) -> None:
+        for question, part in expected.items():
+            assert part in (await stage.says(question))[0]
+
+    run_agent(settings, scene)
 
 
 def test_pollers_share_a_connection_until_it_fails_or_idles(

@@ -9,7 +9,7 @@ import os
 import signal
 import uuid
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
-from contextlib import AsyncExitStack, asynccontextmanager
+from contextlib import AsyncExitStack, asynccontextmanager, suppress
 from dataclasses import replace
 from pathlib import Path
 from types import SimpleNamespace
@@ -20,11 +20,12 @@ import numpy as np
 import pytest
 import soxr
 from pipecat.frames.protobufs import frames_pb2
-from websockets.exceptions import InvalidStatus
+from websockets.exceptions import ConnectionClosed, InvalidStatus
 
 from agent_app.models import ApprovalState, Risk, Role, ToolResult
 from agent_app.voice.errors import SpeechUnavailable
 from agent_app.web_server import WebServer
+from fleet.keys import Keyring, KeyRole
 from tests.conftest import free_port
 from tests.support.agent import Stage, agent_settings, ended_well, staged
 from tests.support.agent_gate import Calls, tool
@@ -395,3 +396,23 @@ def test_unreachable_models_end_the_call_with_an_error(
             await agent.assert_text_works()
 
     asyncio.run(scene())
+
+
+def test_a_viewer_cannot_change_or_approve_and_is_cut_off_when_revoked(play: Play) -> None:
+    async def scene(agent: Agent) -> None:
+        keys = Keyring(agent.services.settings)
+        await agent.stage.says("update lab-1", agent.conversation)
+        async with agent.call(keys.create("pupil", KeyRole.VIEWER, by="test").key) as call:
+            for words in ("update lab-2", "approve 1"):
+                await call.send("send-text", content=words)
+                await call.until("bot-started-speaking", "bot-stopped-speaking")
+            assert "can only view" in call.captions
+            keys.revoke("pupil")
+            with suppress(ConnectionClosed):
+                await call.stream(silence(0.02))
+            with pytest.raises(ConnectionClosed, match="1008"):
+                await call.until("the end")
+        assert [OPEN] == await agent.approvals()
+        assert ["update lab-1"] == await agent.user_messages()
+
+    play(scene)

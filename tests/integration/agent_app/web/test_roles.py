@@ -139,7 +139,6 @@ def test_the_table_has_every_documented_route(agent: Agent) -> None:
     assert set() == routes - TABLE.keys()
     assert set() == VIEWER_TOOLS - agent.services.gate.tools.keys() - {
         "consul_health",
-        "list_schedules",
     }
 
 

@@ -15,6 +15,7 @@ _NAMED = re.compile(
     r"""(?ix)
     (?P<name> (?:password|passwd|passphrase|secret|token|api[_-]?key) [\w.-]{0,100} ["']?)
     (?P<sign> \s* [:=] \s*)
+    (?! muster [ ] machine [ ] token [ ] )  # the command in our own remedies
     (?P<value> "(?:[^"\\]|\\.)*" | '(?:[^'\\]|\\.)*' | [^\s,;}\]]+ )
     """
 )

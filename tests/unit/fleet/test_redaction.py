@@ -80,3 +80,9 @@ def test_a_hostile_text_takes_linear_time(part: str) -> None:
     begun = time.process_time()
     Redactor(["a-known-secret"])(text)
     assert time.process_time() - begun < 1.0
+
+
+def test_the_command_that_renews_a_token_stays_readable():
+    remedy = "Make a new token: muster machine token lab-1"
+    assert remedy == Redactor()(remedy)
+    assert "token: [redacted]" == Redactor()("token: muster")

@@ -58,7 +58,7 @@ def unknown_word(command: str) -> str | None:
     """The first subcommand or option of a muster command that does not exist."""
     at = MUSTER
     options = {"--help", *option_names(at)}
-    for word in command.split():
+    for word in command.partition(" -- ")[0].split():
         if word.startswith("-"):
             if word.partition("=")[0] not in options:
                 return word

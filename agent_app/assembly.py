@@ -13,14 +13,18 @@ from agent_app.approvals.policy_file import PolicyFile
 from agent_app.approvals.queue import ApprovalQueue
 from agent_app.approvals.runner import ApprovalRunner
 from agent_app.background import cancel_denied_schedules, repeating, report_approvals
+from agent_app.conversation.briefing import Briefer
 from agent_app.conversation.commands import Commands, MachineNames
 from agent_app.conversation.conversations import Conversations
 from agent_app.conversation.history import History
 from agent_app.conversation.lookahead import LookAhead
+from agent_app.conversation.meaning_model import MeaningModel
 from agent_app.conversation.small_model import SmallModels
+from agent_app.conversation.understanding import Understanding
 from agent_app.errors import NoExpert
 from agent_app.events import Hub
 from agent_app.intents.matcher import Matcher
+from agent_app.intents.meaning.sentence import Site
 from agent_app.intents.vocabulary import asked_with
 from agent_app.memory.conversation import ConversationLog
 from agent_app.memory.embedder import Embedder, choose_embedder
@@ -39,6 +43,7 @@ from agent_app.storage.secrets import AgentRedactor
 from agent_app.storage.store import Store
 from agent_app.tools import code_runner, vision
 from agent_app.tools import memory as memory_tools
+from agent_app.tools.administration import AdministrationTools
 from agent_app.tools.cluster import local_model
 from agent_app.tools.cluster import status as cluster_members
 from agent_app.tools.machines import schedules, ssh_reach
@@ -59,6 +64,7 @@ from agent_app.voice.engines import SpeechEngines
 from clients.cluster.consul import Consul
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
+from fleet.configuration import job_templates
 from fleet.selection import group_names
 from fleet.settings import Settings
 
@@ -126,14 +132,26 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
             groups=lambda: groups,
             is_news=lambda text: memory_tools.is_news(memory, text),
         )
+        meaning = MeaningModel(
+            matcher, embedder, settings.cache_dir / "intents", settings.agent_dir / "examples.json"
+        )
+        stack.callback(meaning.close)
         history = History(conversation_log, router)
         lookahead = LookAhead(history, commands, memory)
         pipelines = PipelineBuilder(
             hub=hub,
             history=history,
             lookahead=lookahead,
-            commands=commands,
-            small_models=SmallModels(matcher, router, names),
+            understanding=Understanding(
+                commands,
+                matcher,
+                meaning,
+                gate,
+                router,
+                lambda: _site(names, groups, settings),
+                Briefer(gate, api.machines),
+                SmallModels(matcher, router, names),
+            ),
             router=router,
             tools=ModelTools(gate, conversation_log),
             debug=debug,
@@ -250,6 +268,7 @@ def own_tools(services: Services) -> list[Tool]:
         *InstallationTools(api, settings).tools(),
         *vision.make_tools(settings, ask=see, screen=api.screen),
         *memory_tools.make_tools(services.memory),
+        *AdministrationTools(api, services.snapshots, services.debug, settings).tools(),
         *local_model.make_tools(settings),
         query_tool(api, settings),
         troubleshooting_tool(api, settings, redact),
@@ -278,6 +297,10 @@ async def _names(api: MusterApi, groups: list[str]) -> list[str]:
     machines = await api.machines()
     groups[:] = group_names(machines)
     return [machine.name for machine in machines]
+
+
+async def _site(names: MachineNames, groups: Sequence[str], settings: Settings) -> Site:
+    return Site(await names(), tuple(groups), tuple(job_templates.names(settings.site)))
 
 
 async def _recent_replies(log: ConversationLog, conversation: str) -> list[Message]:

@@ -136,6 +136,7 @@ BENCHMARKS: dict[str, Callable[[], list[Figure]]] = {
     "idle": lambda: import_module("bench.idle").measure(),
     "recall": recall.measure,
     "intents": intents.measure,
+    "understanding": lambda: import_module("bench.understanding").measure(),
     "routing": routing.measure,
     "failover": failover.measure,
     "gateway": gateway.measure,

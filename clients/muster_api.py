@@ -140,6 +140,10 @@ class MusterApi(Async):
         await self._post(_ANY, "/api/v1/machines", {"name": name})
         return await self.machine(name)
 
+    async def rename(self, machine_id: str, name: str) -> Machine:
+        """Rename a machine that is not a member of the cluster."""
+        return await self._post(_MACHINE, f"{_of(machine_id)}/rename", {"name": name})
+
     async def retire(self, machine_id: str) -> Machine:
         """Retire a machine. This revokes its tokens and frees its name."""
         return await self._post(_MACHINE, f"{_of(machine_id)}/retire")

@@ -115,6 +115,10 @@ class Commands:
         self._is_news = is_news
         self._threads: defaultdict[str, Thread] = defaultdict(Thread)
 
+    def thread(self, conversation: str) -> Thread:
+        """What a conversation is about."""
+        return self._threads[conversation]
+
     async def understand(self, turn: Turn) -> Understood:
         """Which command a turn is, if any, and its language."""
         thread = self._threads[turn.conversation]
@@ -291,7 +295,7 @@ class Commands:
             return None
         turn.meta |= {"link": result.link} if result.link else {}
         turn.meta |= {"details": result.details} if result.details else {}
-        turn.meta |= {k: v for k, v in result.data.items() if k == "approval"}
+        turn.meta |= {k: v for k, v in result.data.items() if k in {"approval", "fix"}}
         return f"{result.text}\n{result.link}" if result.link else result.text
 
     async def _small_talk(self, turn: Turn, match: Match) -> str | None:

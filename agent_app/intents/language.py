@@ -16,7 +16,7 @@ from hassil.errors import HassilError
 from hassil.expression import Expression, Group, ListReference, RuleReference, Sentence, TextChunk
 from hassil.parse_expression import parse_sentence
 from hassil.parser import ParseError
-from pydantic import ConfigDict, Field, ValidationError
+from pydantic import BaseModel, ConfigDict, Field, ValidationError
 
 from agent_app.intents.names import Nouns
 from agent_app.intents.normalize import Fillers, Phrase, fold, number_words, phrase
@@ -45,7 +45,7 @@ WILDCARDS = frozenset({"text"})
 _REMEDY = "Correct the file; docs/agent-developing.md says what belongs into it."
 _DEEPEST = 20
 
-F = TypeVar("F", bound="_Strict")
+F = TypeVar("F", bound=BaseModel)
 
 
 def slot_of(value: object) -> str | None:
@@ -200,11 +200,11 @@ def load(folder: Path = FOLDER) -> tuple[Mapping[str, Action], tuple[Language, .
 def read_files(folder: Path = FOLDER) -> tuple[Mapping[str, Action], Mapping[Path, LanguageFile]]:
     """Parse a folder's files, without cross-checking them. Raises SetupFailed."""
     paths = sorted(path for path in folder.glob("*.yaml") if path.name != ACTIONS)
-    files = {path: _read(path, LanguageFile) for path in paths}
-    return _read(folder / ACTIONS, Actions).actions, files
+    files = {path: read_file(path, LanguageFile) for path in paths}
+    return read_file(folder / ACTIONS, Actions).actions, files
 
 
-def _read(path: Path, model: type[F]) -> F:
+def read_file(path: Path, model: type[F]) -> F:
     try:
         text = path.read_text(encoding="utf-8")
         return model.model_validate(yaml.load(text, Loader=yaml_loader()))  # noqa: S506 - it is safe

@@ -76,6 +76,10 @@ class Matcher:
         """The codes of the languages, in the order in which they are tried."""
         return tuple(self._languages)
 
+    def language(self, code: str) -> Language:
+        """One of `languages`, compiled."""
+        return self._languages[code]
+
     def language_of(self, text: str, before: str | None = None) -> str:
         """Detect the language of `text`; if unclear, return `before`, or else English."""
         return language_of(text, self._common_words, before)
@@ -257,7 +261,11 @@ class Matcher:
         negated = self._foreign_negations[language.code].intersection(found.rest.text.split())
         if negated or not (found.mentions or found.exclude):
             return None
-        values = slots.found(found.rest, language)
+        values = dict(slots.found(found.rest, language))
+        # "Add lab-1 to the classroom" and "restart the PCs in the classroom" name no program.
+        taken = {each.text for each in names.mentions(spoken) if each.fit is Fit.NAME}
+        taken |= {words[-1] for words in language.all_machines}
+        values["program"] = {k: v for k, v in values["program"].items() if k not in taken}
         reading = self._read(language, intents, found.rest, values, found.mentions)
         if reading is None or not self.actions[reading.intent].operation:
             return None
@@ -322,13 +330,13 @@ class Matcher:
         bound["language"] = language.code
         if machine is None or (machine.fit is Fit.NAME and len(machine.names) == 1):
             values = {**reading.values, "machine": machine.names[0] if machine else None}
-            return Match(arguments=_arguments(action, values), **bound)
+            return Match(arguments=bind_arguments(action, values), **bound)
         unknown = machine.fit in {Fit.NONE, Fit.WORD}
         choices = names.near(machine) if unknown else machine.names
         if not choices and (machine.fit is Fit.WORD or reading.alone):
             return None
         return Ambiguity(
-            arguments=_arguments(action, {**reading.values, "machine": None}),
+            arguments=bind_arguments(action, {**reading.values, "machine": None}),
             slot=_argument_of(action, "machine"),
             said=machine.said,
             choices=choices,
@@ -348,7 +356,7 @@ def _may_be_guessed(found: Match | Ambiguity, code: str, first: str | None) -> b
     return is_free and found.intent not in _AS_TYPED
 
 
-def _arguments(action: Action, values: Mapping[str, Any]) -> dict[str, Any]:
+def bind_arguments(action: Action, values: Mapping[str, Any]) -> dict[str, Any]:
     """The tool's arguments; those whose slot has no value are left out."""
     bound: dict[str, Any] = {}
     for argument, value in action.arguments.items():

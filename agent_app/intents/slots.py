@@ -111,16 +111,19 @@ def _written(spoken: Utterance, pattern: re.Pattern[str]) -> Iterator[tuple[str,
         yield " ".join(words), hit[0]
 
 
+def split_command(line: str) -> list[str] | None:
+    """A command as an argument list. One with pipes, globs or variables gets a shell."""
+    try:
+        argv = shlex.split(line)
+    except ValueError:
+        return None
+    return ["sh", "-c", line] if _SHELL_SYNTAX.search(line) else argv
+
+
 def _commands(spoken: Utterance) -> Iterator[tuple[str, list[str]]]:
-    """Quoted commands as argument lists. One with pipes, globs or variables gets a shell."""
     for text, raw in _written(spoken, QUOTED):
-        line = raw[1:-1]
-        try:
-            argv = shlex.split(line)
-        except ValueError:
-            continue
-        if text:
-            yield text, ["sh", "-c", line] if _SHELL_SYNTAX.search(line) else argv
+        if text and (argv := split_command(raw[1:-1])):
+            yield text, argv
 
 
 def _own_words(

@@ -12,11 +12,10 @@ from pipecat.processors.frame_processor import FrameProcessor
 from pipecat.transports.base_transport import BaseTransport
 from pipecat.turns.user_turn_strategies import ExternalUserTurnStrategies
 
-from agent_app.conversation.commands import Commands
 from agent_app.conversation.history import History
 from agent_app.conversation.lookahead import LookAhead
 from agent_app.conversation.prompts import SMALL_SYSTEM_PROMPT, SYSTEM_PROMPT
-from agent_app.conversation.small_model import SmallModels
+from agent_app.conversation.understanding import Understanding
 from agent_app.events import Hub
 from agent_app.pipeline.llm_service import ExpertLLM
 from agent_app.pipeline.recorder import TurnRecorder
@@ -46,8 +45,7 @@ class PipelineBuilder:
     hub: Hub
     history: History
     lookahead: LookAhead
-    commands: Commands
-    small_models: SmallModels
+    understanding: Understanding
     router: Router
     tools: ModelTools
     debug: DebugRecord
@@ -76,7 +74,7 @@ class PipelineBuilder:
             transport.input(),
             *speech.recognition,
             speech.user_aggregator or user_aggregator,
-            TwinService(self.commands, self.small_models, self.lookahead),
+            TwinService(self.understanding, self.lookahead),
             session.llm,
             TurnRecorder(self.hub, session),
             *speech.synthesis,

@@ -15,8 +15,10 @@ from agent_app.voice.language import speech_language
 from agent_app.voice.models import INPUT_RATE
 from agent_app.voice.spoken_text import for_speech
 from bench.figures import Figure
+from bench.understanding import RecordingAgent, recording_agent
 from fleet.settings import Settings
 from tests.support.agent_matcher import MATCHER
+from tests.support.meaning import ready_machine
 
 COMMANDS = yaml.safe_load(Path(__file__).with_name("commands.yaml").read_bytes())
 VOICES = ("en_US-john-medium", "en_US-ljspeech-medium", "en_GB-cori-high")
@@ -24,15 +26,19 @@ SNR_DB = 20
 
 
 def measure(model: str) -> list[Figure]:
-    async def run(engines: SpeechEngines) -> list[Figure]:
+    async def score(engines: SpeechEngines, agent: RecordingAgent) -> list[Figure]:
         await engines.prepare()
-        english = await _score(engines, model, "en", VOICES)
+        english = await _score(engines, agent, model, "en", VOICES)
         try:
             await engines.prepare("de")
         except SpeechUnavailable as error:
             print(f"  German is not measured: {error}")
             return english
-        return english + await _score(engines, model, "de", (speech_language("de").voice,))
+        return english + await _score(engines, agent, model, "de", (speech_language("de").voice,))
+
+    async def run(engines: SpeechEngines) -> list[Figure]:
+        async with recording_agent(fleet=[*map(ready_machine, COMMANDS["machines"])]) as agent:
+            return await score(engines, agent)
 
     with closing(SpeechEngines(Settings.model_construct(stt_model=model), MATCHER)) as engines:
         return asyncio.run(run(engines))
@@ -49,13 +55,20 @@ def with_noise(pcm: bytes, seed: int) -> bytes:
     return (padded + noise).astype(np.int16).tobytes()
 
 
-def meaning(text: str, language: str) -> tuple[str, dict[str, object]] | None:
+async def meaning(agent: RecordingAgent, text: str, language: str) -> object:
+    """A sentence's tool call or, for small talk and approvals, its intent; None for neither."""
     found = MATCHER.match(text, machines=COMMANDS["machines"], first=language)
-    return (found.intent, found.arguments) if isinstance(found, Match) else None
+    if isinstance(found, Match) and found.tool in {None, "recall"}:
+        return found.intent, found.arguments
+    return (await agent.say(text))[0] if text.strip() else None
 
 
 async def _score(
-    engines: SpeechEngines, model: str, language: str, voices: tuple[str, ...]
+    engines: SpeechEngines,
+    agent: RecordingAgent,
+    model: str,
+    language: str,
+    voices: tuple[str, ...],
 ) -> list[Figure]:
     whisper = psutil.Process(engines.pids["stt"])
     cases = [(voice, command) for voice in voices for command in COMMANDS[language]]
@@ -69,8 +82,8 @@ async def _score(
             audio, language, machines=COMMANDS["machines"], names=COMMANDS["names"]
         )
         cpu.append(sum(whisper.cpu_times()[:2]) - before)
-        understood = meaning(heard.text, language)
-        if understood and understood == meaning(command, language):
+        understood = await meaning(agent, heard.text, language)
+        if understood and understood == await meaning(agent, command, language):
             right += 1
         else:
             wrong += understood is not None

@@ -193,22 +193,13 @@ def rename_machine(
     """
     from cli.output.render import print_json
     from cli.registry import registry, settings
-    from fleet.cluster import servers
-    from fleet.errors import InvalidRequest
     from fleet.registry import machines
+    from netboot.api.naming import rename
     from tasks import inventory
 
     loaded = settings()
     with registry(loaded) as opened:
-        with opened.write() as session:
-            old = machines.get(session, reference)
-            if servers.LABEL in old.labels:
-                raise InvalidRequest(
-                    f"{old.name} is a member of the cluster, which knows it by this name.",
-                    remedy=f"Enrol it as a new machine: muster machine retire {old.name}, then "
-                    f"muster machine add {name}",
-                )
-            machine = machines.rename(session, old.id, name, now=datetime.now(UTC))
+        old, machine = rename(opened, reference, name)
         with opened.read() as session:
             inventory.refresh(loaded, lambda: machines.listing(session))
     if as_json:

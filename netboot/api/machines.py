@@ -13,7 +13,7 @@ from fleet.names import RFC1123_LABEL
 from fleet.registry import events, grants, installs, machines
 from fleet.states import MachineState
 from fleet.web.pages import link_next_page
-from netboot.api import approval, enrol
+from netboot.api import approval, enrol, naming
 from netboot.api.access import ForOperators
 from netboot.api.enrol import Enrolment
 from netboot.api.problems import documented
@@ -219,6 +219,12 @@ def show_inspection(machine: MachineReference, services: Use) -> Inspected:
         found = machines.get(session, machine)
         facts = installs.inspection_of(session, found.id)
     return Inspected(at=found.inspected_at, facts=facts)
+
+
+@router.post("/{machine}/rename", responses=documented(400, 404, 409, *_ALWAYS))
+def rename_machine(machine: MachineReference, body: NewMachine, services: Use) -> Machine:
+    """Rename a machine that is not in the cluster. The next playbook run sets its hostname."""
+    return naming.rename(services.registry, machine, body.name)[1]
 
 
 @router.post("/{machine}/retire", responses=documented(404, 409, *_ALWAYS))

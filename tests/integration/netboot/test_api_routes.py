@@ -188,6 +188,7 @@ def test_operators_endpoints_need_a_key(api) -> None:
         ("GET", "/api/v1/machines/node-3"),
         ("GET", "/api/v1/machines/node-3/timeline"),
         ("POST", "/api/v1/machines/node-3/approve"),
+        ("POST", "/api/v1/machines/node-3/rename"),
         ("POST", "/api/v1/machines/node-3/retire"),
         ("POST", "/api/v1/machines/node-3/token"),
     ):
@@ -455,3 +456,12 @@ def test_openapi_documents_every_error_and_both_credentials(api) -> None:
     )
     assert "HTTPValidationError" not in str(document["paths"])
     assert document["components"]["schemas"]["CallHome"]["examples"]
+
+
+def test_a_machine_is_renamed_unless_the_name_is_taken(api) -> None:
+    first, _ = api.add("node-3"), api.add("node-4")
+    path = "/api/v1/machines/node-3/rename"
+    taken = api.http.post(path, json={"name": "node-4"}, headers=api.as_operator)
+    problem(taken, 409, "name-taken")
+    renamed = api.http.post(path, json={"name": "attic"}, headers=api.as_operator).json()
+    assert (first["machine_id"], "attic") == (renamed["id"], renamed["name"])

@@ -18,6 +18,7 @@ from pipecat.frames.frames import (
 from pipecat.processors.aggregators.llm_context import LLMContext
 from pipecat.tests.utils import SleepFrame, run_test
 
+from agent_app.conversation.briefing import Briefing
 from agent_app.conversation.turns import UNEXPECTED_ERROR, Turn, TurnFrame
 from agent_app.errors import ToolFailed
 from agent_app.models import Recalled
@@ -37,11 +38,10 @@ ANSWERED = [LLMFullResponseStartFrame, LLMTextFrame, LLMFullResponseEndFrame]
 
 def twin(*, says: str | Exception | None = None, memories: Sequence[Recalled] = ()) -> TwinService:
     """A TwinService whose command replies with `says`, or raises it."""
-    fake_commands, fake_lookahead = AsyncMock(), AsyncMock()
-    fake_commands.answer.side_effect = [says]
+    fake_understanding, fake_lookahead = AsyncMock(), AsyncMock()
+    fake_understanding.answer.side_effect = [says or Briefing()]
     fake_lookahead.memories.return_value = memories
-    fake_small_models = AsyncMock(answer=AsyncMock(return_value=None))
-    return TwinService(fake_commands, fake_small_models, fake_lookahead)
+    return TwinService(fake_understanding, fake_lookahead)
 
 
 def put_through(processor: TwinService, frame: Frame, expected: list[type]) -> Sequence[Frame]:

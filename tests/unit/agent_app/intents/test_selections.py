@@ -63,6 +63,9 @@ def test_a_sentence_becomes_one_call(text):
         "switch the kitchen off",
         "stop everything",
         "remove the classroom",
+        "add lab-1 to the classroom",
+        "remove berta from the classroom",
+        "restart the PCs in the classroom",
         "run the playbook on all machines except lab-1",
     ],
 )

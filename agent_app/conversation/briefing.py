@@ -1,0 +1,78 @@
+"""What a tool-calling model gets with a sentence: a few tools, the fleet and the manual."""
+
+import asyncio
+from collections import defaultdict
+from collections.abc import Awaitable, Callable, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+
+from agent_app.approvals.gate import Gate
+from agent_app.conversation.turns import Turn
+from agent_app.intents.meaning.interpreter import Interpretation, Verdict
+from agent_app.llm.messages import fitting_tools
+from agent_app.tools.manual.search import manual
+from fleet.errors import MusterError
+from fleet.models import Machine
+from fleet.selection import group_names
+
+_GENERAL_TOOLS = ("query_fleet", "search_manual", "ssh", "code_runner", "remember", "vision")
+_READING_TOOLS = ("query_fleet", "search_manual", "troubleshoot", "cluster", "cluster_jobs")
+_TOOLS_BY_MEANING = 4
+# The budget, in tokens of names and descriptions, for tools that share words with the sentence.
+_TOOLS_BY_WORDS = 160
+_PASSAGES, _LONGEST_PASSAGE = 2, 600
+_MOST_NAMES = 20
+_FLEET_SECONDS = 2.0
+
+
+@dataclass(frozen=True)
+class Briefing:
+    """Notes for one request, and the names of the tools to offer; None offers all."""
+
+    notes: tuple[str, ...] = ()
+    tools: frozenset[str] | None = None
+
+
+@dataclass(frozen=True)
+class Briefer:
+    """Prepares briefings. `machines` reads the registry."""
+
+    gate: Gate
+    machines: Callable[[], Awaitable[Sequence[Machine]]]
+
+    async def brief(self, turn: Turn, meaning: Interpretation | None) -> Briefing:
+        """Without an interpretation nothing is known about relevance, so all tools are offered."""
+        if meaning is None:
+            return Briefing()
+        notes = []
+        with suppress(MusterError, TimeoutError):
+            async with asyncio.timeout(_FLEET_SECONDS):
+                notes.append(fleet_summary(await self.machines()))
+        passages = await asyncio.to_thread(lambda: manual().search(turn.text, limit=_PASSAGES))
+        notes += [f"From the manual ({p.link}): {p.text[:_LONGEST_PASSAGE]}" for p in passages]
+        return Briefing(tuple(notes), self._tools(turn.text, meaning))
+
+    def _tools(self, text: str, meaning: Interpretation) -> frozenset[str]:
+        if meaning.verdict is Verdict.NO_REQUEST:
+            return frozenset(_READING_TOOLS)
+        # Tools without examples, such as the site's own flows, are found by their descriptions.
+        described = [
+            {"function": {"name": tool.name, "description": tool.description[:200]}}
+            for tool in self.gate.tools.values()
+        ]
+        by_words = [t["function"]["name"] for t in fitting_tools(described, text, _TOOLS_BY_WORDS)]
+        return frozenset((*_GENERAL_TOOLS, *meaning.related[:_TOOLS_BY_MEANING], *by_words))
+
+
+def fleet_summary(machines: Sequence[Machine]) -> str:
+    """One line with names by status, and groups. It holds no free text from a machine."""
+    names: defaultdict[str, list[str]] = defaultdict(list)
+    for machine in machines:
+        names[f"{machine.state}, health {machine.health.status}"].append(machine.name)
+    names["groups"] = group_names(machines)
+    parts = [
+        f"{status} ({len(some)}): {', '.join(some[:_MOST_NAMES])}"
+        for status, some in names.items()
+        if some
+    ]
+    return f"The fleet now: {'; '.join(parts) or 'no machines'}."

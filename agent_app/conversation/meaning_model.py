@@ -1,0 +1,150 @@
+"""Train the intent classifier on first use, and keep the examples that the owner adds."""
+
+import asyncio
+import hashlib
+import io
+import logging
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from functools import cached_property
+from pathlib import Path
+from typing import Literal
+
+import numpy as np
+
+from agent_app.errors import NoEmbedder
+from agent_app.intents.matcher import Matcher
+from agent_app.intents.meaning.binding import Binding
+from agent_app.intents.meaning.catalogue import Catalogue
+from agent_app.intents.meaning.classifier import Classifier, Matrix
+from agent_app.intents.meaning.interpreter import CONFIRMED, Interpretation, Interpreter
+from agent_app.intents.meaning.sentence import Site
+from agent_app.memory.embedder import Embedder
+from fleet.host.atomic_files import atomic_write
+from fleet.models import Frozen
+
+log = logging.getLogger(__name__)
+
+MOST_LEARNED = 500
+# Small batches let a memory search use the embedder in between.
+_BATCH = 64
+# A sentence this similar to one of the owner's examples leans towards its intent.
+_SAME_MEANING, _LEARNED_BONUS = 0.85, 0.4
+
+
+class _LearnedFile(Frozen):
+    version: Literal[1] = 1
+    examples: dict[str, str]
+
+
+class MeaningModel:
+    """Interprets sentences. `cache` holds the examples' vectors, `learned` the owner's examples."""
+
+    def __init__(self, matcher: Matcher, embedder: Embedder, cache: Path, learned: Path) -> None:
+        self._matcher = matcher
+        self._embedder = embedder
+        self._cache = cache
+        self._path = learned
+        self._training: asyncio.Task[Classifier] | None = None
+        self._learned: dict[str, tuple[str, Matrix]] = {}
+
+    @cached_property
+    def _interpreter(self) -> Interpreter:
+        languages = [self._matcher.language(code) for code in self._matcher.languages]
+        return Interpreter(Catalogue(self._matcher.actions), languages)
+
+    async def interpret(
+        self, text: str, site: Site, about: str | None = None
+    ) -> Interpretation | None:
+        """What the text means; None while no embedding model works."""
+        try:
+            await self.prepare()
+            return await self._interpreter.interpret(text, site, self._scores, about)
+        except NoEmbedder:
+            return None
+
+    async def learn(self, chosen: Binding) -> None:
+        """Keep a sentence as an example of the intent that the owner chose for it."""
+        text = self._interpreter.masked(chosen.tokens)
+        try:
+            [vector] = await self._embedder.embed([text])
+            self._learned[text] = (chosen.intent.name, vector)
+            self._learned = dict(list(self._learned.items())[-MOST_LEARNED:])
+            file = _LearnedFile(examples={text: each[0] for text, each in self._learned.items()})
+            await asyncio.to_thread(_write, self._path, file.model_dump_json(indent=2).encode())
+        except (NoEmbedder, OSError) as error:
+            log.warning("The example was not saved in %s: %s", self._path, error)
+
+    def close(self) -> None:
+        """Stop the training, if it is in progress."""
+        if self._training is not None:
+            self._training.cancel()
+
+    async def prepare(self) -> Classifier:
+        """The classifier, trained by the first call. Raises NoEmbedder."""
+        if self._training is None or (self._training.done() and self._training.exception()):
+            self._training = asyncio.create_task(self._train())
+        return await asyncio.shield(self._training)
+
+    async def _train(self) -> Classifier:
+        await self._embedder.embed([])  # fails early without a model
+        examples = await asyncio.to_thread(lambda: self._interpreter.examples)
+        texts, labels = zip(*sorted(examples, key=lambda each: len(each[0])), strict=True)
+        learned = {text: name for text, name in self._read_learned().items() if name in labels}
+        for text, vector in zip(learned, await self._embedder.embed([*learned]), strict=True):
+            self._learned[text] = (learned[text], vector)
+        return await asyncio.to_thread(Classifier, texts, labels, await self._vectors(texts))
+
+    def _read_learned(self) -> Mapping[str, str]:
+        try:
+            return _LearnedFile.model_validate_json(self._path.read_bytes()).examples
+        except FileNotFoundError:
+            return {}
+        except (OSError, ValueError):
+            log.warning("%s is unreadable. Your next choice replaces it.", self._path)
+            return {}
+
+    async def _vectors(self, texts: Sequence[str]) -> Matrix:
+        """The texts' embeddings. Only those that the cache lacks are computed."""
+        path = self._cache / f"{hashlib.sha256(self._embedder.name.encode()).hexdigest()[:16]}.npy"
+        known = await asyncio.to_thread(_read_vectors, path)
+        missing = [text for text in texts if text not in known]
+        for start in range(0, len(missing), _BATCH):
+            batch = missing[start : start + _BATCH]
+            known.update(zip(batch, await self._embedder.embed(batch), strict=True))
+        vectors = np.stack([known[text] for text in texts])
+        if missing:
+            buffer = io.BytesIO()
+            np.save(buffer, np.array(texts))
+            np.save(buffer, vectors)
+            with suppress(OSError):  # a read-only cache only costs time
+                await asyncio.to_thread(_write, path, buffer.getvalue())
+        return vectors
+
+    async def _scores(self, texts: Sequence[str]) -> list[dict[str, float]]:
+        if not texts:
+            return []
+        classifier, scored = await self.prepare(), []
+        for text, vector in zip(texts, await self._embedder.embed(texts), strict=True):
+            scores = classifier.scores(text, vector)
+            similar = ((float(vector @ known), name) for name, known in self._learned.values())
+            similarity, name = max(similar, default=(0, ""))
+            if text in self._learned:
+                scores[self._learned[text][0]] = CONFIRMED
+            elif similarity >= _SAME_MEANING:
+                scores[name] += _LEARNED_BONUS
+            scored.append(scores)
+        return scored
+
+
+def _read_vectors(path: Path) -> dict[str, Matrix]:
+    try:
+        with path.open("rb") as file:
+            return dict(zip(np.load(file).tolist(), np.load(file), strict=True))
+    except (OSError, ValueError, EOFError):
+        return {}
+
+
+def _write(path: Path, content: bytes) -> None:
+    path.parent.mkdir(parents=True, exist_ok=True)
+    atomic_write(path, content, mode=0o600)

@@ -1,0 +1,1 @@
+"""Understand sentences that match no template, by their similarity to examples."""

@@ -1,0 +1,193 @@
+"""Fill an intent's slots from a sentence, and report what does not fit. Pure."""
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from itertools import pairwise
+from typing import Any
+
+from agent_app.intents.matcher import bind_arguments
+from agent_app.intents.meaning.catalogue import NONE, Catalogue, Intent
+from agent_app.intents.meaning.sentence import PLACEHOLDERS, Kind, Token, Tokens, values
+from agent_app.intents.slots import split_command
+from agent_app.intents.typos import Speller
+from fleet.selection import ALL
+
+_NAME = re.compile(r"[a-z0-9][a-z0-9._+-]{1,62}")
+_OPEN_SLOTS = {Kind.SOFTWARE: "program", Kind.JOB: "program", Kind.NAME: "name"}
+_SHORTEST_TYPO = 5
+# Any noun has these neighbours, so they are no evidence of a slot.
+_WEAK_CONTEXTS = frozenset({"_ ,", ", _", "the _"})
+
+
+@dataclass(frozen=True)
+class Binding:
+    """A sentence read as one intent.
+
+    `is_guess`: a package or job was recognised by its position alone. `unused` are machines, jobs,
+    packages and times that the intent has no place for. `unknown` are words of no example.
+    """
+
+    intent: Intent
+    tokens: Tokens
+    slots: Mapping[str, Any]
+    is_guess: bool
+    unused: Tokens
+    unknown: tuple[str, ...]
+
+    @property
+    def missing(self) -> frozenset[str]:
+        action = self.intent.action
+        return action.slots - action.optional - self.slots.keys()
+
+    @property
+    def arguments(self) -> dict[str, Any]:
+        extra = {name: self.slots[name] for name in ("exclude", "when") if name in self.slots}
+        return bind_arguments(self.intent.action, self.slots) | extra
+
+
+class Binder:
+    """Learns from the examples which words are ordinary, and which words surround each slot."""
+
+    def __init__(self, catalogue: Catalogue, examples: Sequence[tuple[str, Tokens]]) -> None:
+        self._catalogue = catalogue
+        self._kinds: dict[str, Kind] = {}
+        self._contexts: set[tuple[Kind, str]] = set()
+        self._own_words: dict[str, set[str]] = {name: set() for name in catalogue.intents}
+        for name, tokens in examples:
+            self._own_words[name].update(values(tokens, Kind.WORD))
+            for at, token in enumerate(tokens):
+                kind = Kind.NAME if token.value == PLACEHOLDERS[Kind.NAME] else token.kind
+                if _OPEN_SLOTS.get(kind) in catalogue.intents[name].action.slots:
+                    self._kinds[name] = kind
+                    self._contexts.update((kind, side) for side in _context(tokens, at))
+        self._ordinary = frozenset[str]().union(*catalogue.words.values())
+        self._known = self._ordinary.union(*self._own_words.values())
+        self._speller = Speller(self._known - self._own_words[NONE] | self._verbs())
+
+    def corrected(self, tokens: Tokens) -> Tokens:
+        """Fix swapped, doubled and dropped letters. A wrong letter is too often another word."""
+        return tuple(map(self._corrected, tokens))
+
+    def bind(self, intent: Intent, tokens: Tokens, text: str, about: str | None) -> Binding:
+        """Read the tokens as this intent. `about` is the machine that a pronoun refers to."""
+        action, kind = intent.action, self._kinds.get(intent.name)
+        slots: dict[str, Any] = {"text": text}
+        is_guess = False
+        needs_machine = "machine" in action.slots - action.optional
+        if about and needs_machine and not values(tokens, Kind.SELECTION):
+            pronouns = self._catalogue.words["pronouns"]
+            tokens = tuple(
+                Token(Kind.SELECTION, t.raw, about) if t.value in pronouns else t for t in tokens
+            )
+        if kind is not None:
+            is_guess = kind is not Kind.NAME and not values(tokens, kind)
+            if not is_guess or "program" not in action.optional:
+                tokens = self._with_open_slot(intent, kind, tokens)
+            found = values(tokens, kind) or (
+                values(tokens, Kind.MODEL) if "model" in action.arguments else []
+            )
+            is_list = action.operation and "package" in action.arguments
+            slots[_OPEN_SLOTS[kind]] = ",".join(found if is_list else found[:1])
+            is_guess = is_guess and bool(found)
+        slots |= self._closed_slots(intent, tokens)
+        slots = {name: value for name, value in slots.items() if value or value == 0}
+        unknown = tuple(token.raw for token in tokens if self._is_unknown(token, intent))
+        return Binding(intent, tokens, slots, is_guess, tuple(_unused(tokens, slots)), unknown)
+
+    def _closed_slots(self, intent: Intent, tokens: Tokens) -> dict[str, Any]:
+        action = intent.action
+        slots: dict[str, Any] = {}
+        if "machine" in action.slots:
+            # "Everything" in "update everything on lab-1" is no second selection.
+            found = sorted(values(tokens, Kind.SELECTION), key=lambda value: value == ALL)
+            if "machine" in action.optional:
+                found = [value for value in found if value != ALL]
+            slots["machine"] = next(iter(found), None)
+        if action.operation:
+            slots["exclude"] = ",".join(values(tokens, Kind.EXCLUSION))
+            if intent.is_change:
+                slots["when"] = " ".join(t.raw for t in tokens if t.kind is Kind.TIME)
+        if "number" in action.slots:
+            slots["number"] = next(map(int, reversed(values(tokens, Kind.NUMBER))), None)
+        if "command" in action.slots:
+            slots["command"] = next(map(split_command, values(tokens, Kind.COMMAND)), None)
+        return slots
+
+    def _with_open_slot(self, intent: Intent, kind: Kind, tokens: Tokens) -> Tokens:
+        """Mark the likeliest word as the slot's value, and unknown words listed with it."""
+        marked = list(tokens)
+        if not values(tokens, kind, Kind.MODEL):
+            fits = [(self._fit(intent, kind, tokens, at), at) for at in range(len(tokens))]
+            fit, at = max(fits, default=(0, 0))
+            if fit < 2:  # noqa: PLR2004 - two pieces of evidence
+                return tokens
+            marked[at] = _as(kind, tokens[at])
+        joints = self._catalogue.words["conjunctions"] | {","}
+        places = [at for at, token in enumerate(tokens) if token.value not in joints]
+        neighbours = [(a, b) for a, b in pairwise(places) if b > a + 1]
+        for source, target in [*neighbours, *(pair[::-1] for pair in reversed(neighbours))]:
+            if marked[source].kind is Kind.SOFTWARE and self._is_unknown(marked[target], intent):
+                marked[target] = _as(Kind.SOFTWARE, marked[target])
+        return tuple(marked)
+
+    def _fit(self, intent: Intent, kind: Kind, tokens: Tokens, at: int) -> float:
+        """The evidence that a token is the slot's value: its neighbours, and being a new word."""
+        token = tokens[at]
+        if not _NAME.fullmatch(token.raw.lower()) or token.value in self._ordinary:
+            return 0
+        sides = [side for side in _context(tokens, at) if (kind, side) in self._contexts]
+        if _WEAK_CONTEXTS.issuperset(sides):
+            return 0
+        context = len(sides)
+        if self._is_unknown(token, intent):
+            return context + 1 + 0.5 * (not token.value.isalpha())
+        if kind is not Kind.NAME or token.value in self._own_words[intent.name]:
+            return 0
+        is_subject = token.kind is Kind.SELECTION and not values(tokens[:at], Kind.SELECTION)
+        return (
+            0
+            if token.value == ALL or (is_subject and "machine" in intent.action.slots)
+            else context
+        )
+
+    def _is_unknown(self, token: Token, intent: Intent) -> bool:
+        is_new = token.kind is Kind.WORD and token.value not in self._known
+        return is_new and not (intent.cue and intent.cue.fullmatch(token.value))
+
+    def _verbs(self) -> set[str]:
+        cues = [intent.cue for intent in self._catalogue.intents.values() if intent.cue]
+        return {word for word in self._own_words[NONE] if any(c.fullmatch(word) for c in cues)}
+
+    def _corrected(self, token: Token) -> Token:
+        word = token.value
+        if token.kind is not Kind.WORD or word in self._known or len(word) < _SHORTEST_TYPO:
+            return token
+        right = self._speller.corrected(word)
+        is_slip = set(word) == set(right) or (len(word) < len(right) and word[-1] == right[-1])
+        return replace(token, value=right) if is_slip and word[0] == right[0] else token
+
+
+def _as(kind: Kind, token: Token) -> Token:
+    return Token(kind, token.raw, token.raw.lower())
+
+
+def _context(tokens: Tokens, at: int) -> tuple[str, str]:
+    before = tokens[at - 1].masked if at else ","
+    after = tokens[at + 1].masked if at + 1 < len(tokens) else ","
+    return f"{before} _", f"_ {after}"
+
+
+def _unused(tokens: Tokens, slots: Mapping[str, Any]) -> Iterator[Token]:
+    programs = slots.get("program", "").split(",")
+    for token in tokens:
+        is_used = {
+            Kind.SELECTION: token.value in {slots.get("machine"), ALL},
+            Kind.EXCLUSION: "exclude" in slots,
+            Kind.TIME: "when" in slots,
+            Kind.SOFTWARE: token.value in programs,
+            Kind.JOB: token.value in programs,
+            Kind.COMMAND: "command" in slots,
+        }
+        if not is_used.get(token.kind, True):
+            yield token

@@ -1,0 +1,96 @@
+"""Load and check this package's data files: actions, examples and word classes."""
+
+import re
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+from pathlib import Path
+
+from pydantic import BaseModel, Field
+
+from agent_app.intents.language import Action, read_file
+from fleet.errors import SetupFailed
+from fleet.messages import fold
+
+FOLDER = Path(__file__).parent
+NONE = "none"
+
+
+class _ActionsFile(BaseModel, extra="forbid"):
+    actions: dict[str, Action]
+    read_only: frozenset[str]
+    destructive: frozenset[str]
+    software: frozenset[str]
+    commands: frozenset[str]
+    model_families: tuple[str, ...]
+
+
+class _Examples(BaseModel, extra="forbid"):
+    label: str
+    cue: tuple[str, ...] = ()
+    examples: tuple[str, ...] = Field(min_length=1)
+
+
+class _ExamplesFile(BaseModel, extra="forbid"):
+    intents: dict[str, _Examples]
+
+
+class _WordsFile(BaseModel, extra="allow"):
+    __pydantic_extra__: dict[str, tuple[str, ...]] = Field(init=False)  # type: ignore[assignment]
+
+
+@dataclass(frozen=True)
+class Intent:
+    """An action with its examples in all languages. `labels` are format strings by language."""
+
+    name: str
+    action: Action
+    is_change: bool
+    is_destructive: bool
+    cue: re.Pattern[str] | None
+    labels: Mapping[str, str]
+    examples: tuple[str, ...]
+
+
+class Catalogue:
+    """All intents, and the word classes of all languages. Raises SetupFailed for a bad file."""
+
+    def __init__(self, template_actions: Mapping[str, Action], folder: Path = FOLDER) -> None:
+        own = read_file(folder / "actions.yaml", _ActionsFile)
+        self.software, self.commands = own.software, own.commands
+        self.model_families = own.model_families
+        self.intents = _intents(folder, own, {**template_actions, **own.actions})
+        self.lists: dict[str, list[str]] = {}
+        for path in sorted(folder.glob("words/*.yaml")):
+            for name, items in read_file(path, _WordsFile):
+                self.lists.setdefault(name, []).extend(items)
+        self.words = {name: frozenset(map(fold, items)) for name, items in self.lists.items()}
+        self.patterns = {name: _any_of(items) for name, items in self.lists.items()}
+
+
+def _intents(folder: Path, own: _ActionsFile, actions: Mapping[str, Action]) -> dict[str, Intent]:
+    found: dict[str, dict[str, _Examples]] = {}
+    for path in sorted(folder.glob("examples/*.yaml")):
+        for name, examples in read_file(path, _ExamplesFile).intents.items():
+            if name not in actions:
+                raise SetupFailed(
+                    f"examples/{path.name}: the intent {name} has no action.",
+                    remedy=f"Add it to {folder / 'actions.yaml'}.",
+                )
+            found.setdefault(name, {})[path.stem] = examples
+    intents = {}
+    for name, languages in found.items():
+        cues = [cue for each in languages.values() for cue in each.cue]
+        intents[name] = Intent(
+            name=name,
+            action=actions[name],
+            is_change=name not in own.read_only,
+            is_destructive=name in own.destructive,
+            cue=_any_of(cues) if cues else None,
+            labels={code: each.label for code, each in languages.items()},
+            examples=tuple(text for each in languages.values() for text in each.examples),
+        )
+    return intents
+
+
+def _any_of(expressions: Iterable[str]) -> re.Pattern[str]:
+    return re.compile(rf"(?<!\w)(?:{fold('|'.join(expressions))})(?!\w)", re.IGNORECASE)

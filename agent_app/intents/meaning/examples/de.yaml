@@ -1,0 +1,472 @@
+---
+# Model-written example sentences; see en.yaml.
+intents:
+  query:
+    label: In den Daten der Rechner nachsehen
+    examples:
+      [wie sieht es aus, gib mir einen Überblick, ist alles in Ordnung, wie ist die Lage, gibt es irgendwo Ärger,
+       wie geht es den Rechnern, welche Rechner sind offline, ist lab-1 erreichbar, ist lab-1 an, läuft lab-1 noch,
+       wie viele Maschinen laufen, wie viel Arbeitsspeicher hat lab-1, welcher Rechner hat am meisten RAM,
+       wie viele Kerne haben wir insgesamt, welcher Prozessor steckt in lab-1, wird irgendwo der Platz knapp,
+       wie voll ist die Platte von lab-1, wie viel Speicherplatz ist auf lab-1 frei, ist eine Festplatte fast voll,
+       wie hoch ist die Last auf lab-1, welcher Rechner ist am stärksten ausgelastet, wie warm ist lab-1,
+       wird etwas zu heiß, Temperatur von lab-1, welcher Kernel läuft auf lab-1, welches Betriebssystem hat lab-1,
+       seit wann läuft lab-1, wie lange ist lab-1 schon an, stehen Updates an, braucht lab-1 einen Neustart,
+       welche Rechner brauchen Updates, wie lautet die Adresse von lab-1, wer ist auf lab-1 angemeldet,
+       wie viel Strom verbrauchen die Rechner, was hat sich seit gestern geändert, was ist heute Nacht passiert,
+       wer hat htop installiert, wann wurde lab-1 zuletzt neu gestartet, wer hat lab-1 ausgeschaltet,
+       welche Kiste hat am wenigsten Platz, sind alle Rechner an, sind alle Rechner online, alles gut, läuft alles,
+       was hat sich getan, gibt es was Neues bei den Rechnern, welcher Rechner ist am wärmsten,
+       welche Debian-Version läuft auf lab-1, was für eine CPU hat lab-1, wie geht's lab-1,
+       ist jemand an lab-1 eingeloggt, gibt es Updates für lab-1, welche IP-Adresse hat lab-1, Statusbericht,
+       ist irgendwas kaputt, welche Maschinen sind aus]
+
+  troubleshoot:
+    label: Die Ursache des Problems suchen
+    examples:
+      [warum ist lab-1 so langsam, lab-1 ist total lahm, was ist mit lab-1 los, lab-1 reagiert nicht mehr,
+       lab-1 spinnt, wieso ist lab-1 nicht erreichbar, lab-1 stürzt ständig ab, ich komme nicht auf lab-1,
+       lab-1 hängt woran liegt das, was stimmt mit lab-1 nicht, weshalb ist lab-1 offline, warum läuft web nicht,
+       web stürzt dauernd ab, web geht nicht mehr, wieso startet der Job web nicht, finde heraus warum web ausfällt,
+       web lädt ewig, web ist kaputt, lab-1 ist schon wieder weg, web ist nicht erreichbar, lab-1 ist eingefroren,
+       lab-1 macht Probleme, warum antwortet lab-1 nicht, web ist furchtbar langsam, lab-1 startet nicht]
+
+  manual:
+    label: Im Handbuch suchen
+    examples:
+      [wie füge ich einen neuen Rechner hinzu, wie richte ich Benachrichtigungen ein,
+       kann ich Muster ohne Internet nutzen, wie stelle ich ein Backup wieder her, wo liegen die Sicherungen,
+       wie funktioniert der Netzwerkstart, wie aktualisiere ich Muster, kann man auch Laptops einbinden,
+       wie lege ich eine Gruppe an, geht das auch über WLAN, wie kann ich ein eigenes Modell verwenden,
+       was bedeutet die Fehlermeldung no boot device, beim Booten kommt ein PXE Fehler, wo finde ich die Anleitung,
+       wie schreibe ich einen eigenen Job, wie kann ich einen Rechner neu aufsetzen,
+       wie erstelle ich einen API-Schlüssel, wie richte ich Wake-on-LAN ein, kann ich einen Raspberry Pi verwenden,
+       wo stelle ich die Zeitzone ein, ich bekomme den Fehler permission denied was tun, wie mache ich ein Backup,
+       wie plane ich regelmäßige Updates]
+
+  processes:
+    label: Die größten Prozesse auf {machine} zeigen
+    examples:
+      [welche Prozesse laufen auf lab-1, was frisst die CPU auf lab-1,
+       welcher Prozess braucht auf lab-1 den meisten Speicher, was lastet lab-1 so aus,
+       zeig die Top Prozesse von lab-1, was verbraucht auf lab-1 so viel RAM]
+
+  log:
+    label: Das Systemprotokoll von {machine} zeigen
+    examples:
+      [zeig mir das Log von lab-1, was steht im Journal von lab-1, Systemprotokoll von lab-1,
+       die letzten Logzeilen von lab-1, ich will die Logs von lab-1 sehen, Systemlog von lab-1 anzeigen]
+
+  service:
+    label: Prüfen, ob {program} auf {machine} läuft
+    examples:
+      [läuft nginx auf lab-1, ist der Dienst nginx auf lab-1 aktiv, prüf ob nginx auf lab-1 noch läuft,
+       Status von nginx auf lab-1, ist nginx auf lab-1 gestartet, läuft auf lab-1 der nginx Dienst]
+
+  program_installed:
+    label: Prüfen, ob {program} auf {machine} installiert ist
+    examples:
+      [ist htop auf lab-1 installiert, hat lab-1 htop, gibt es htop auf lab-1, ist auf lab-1 schon htop drauf,
+       schau ob htop auf lab-1 vorhanden ist, haben wir htop auf lab-1]
+
+  todo:
+    label: Die offenen Aufgaben zeigen
+    examples:
+      [was steht auf der To-do-Liste, was ist noch zu tun, gibt es offene Aufgaben, was muss ich noch erledigen,
+       offene Punkte, worum muss ich mich kümmern, was liegt noch an]
+
+  approvals:
+    label: Zeigen, was auf Freigabe wartet
+    examples:
+      [wartet etwas auf meine Freigabe, muss ich etwas genehmigen, offene Genehmigungen,
+       was muss ich noch bestätigen, gibt es ausstehende Freigaben, brauchst du meine Zustimmung,
+       gibt es etwas freizugeben]
+
+  schedules:
+    label: Die Zeitpläne zeigen
+    examples:
+      [was ist geplant, welche Zeitpläne gibt es, steht heute Nacht etwas an, zeig die geplanten Aktionen,
+       wann ist der nächste geplante Neustart, ist für lab-1 etwas eingeplant, welche Aufgaben sind geplant]
+
+  list_runs:
+    label: Die letzten Läufe zeigen
+    examples:
+      [zeig die letzten Läufe, welche Flows liefen heute, was lief zuletzt, Liste der letzten Durchläufe,
+       die letzten Runs, welche Läufe gab es]
+
+  live_runs:
+    label: Die laufenden Läufe zeigen
+    examples:
+      [läuft gerade ein Flow, welche Läufe sind aktiv, ist der Lauf schon fertig, welche Abläufe laufen noch]
+
+  failed_runs:
+    label: Die fehlgeschlagenen Läufe zeigen
+    examples:
+      [welche Läufe sind fehlgeschlagen, gab es gescheiterte Flows, ist etwas fehlgeschlagen,
+       zeig fehlgeschlagene Runs]
+
+  explain_failure:
+    label: Den letzten Fehlschlag erklären
+    examples:
+      [warum ist der letzte Lauf fehlgeschlagen, woran ist der Flow gescheitert, was ist da schiefgelaufen,
+       erklär mir den letzten Fehler, wieso hat das nicht geklappt, was ging beim letzten Durchlauf schief,
+       weshalb ist der Lauf abgebrochen]
+
+  waiting_pcs:
+    label: Die PCs zeigen, die auf die Installation warten
+    examples:
+      [warten neue Rechner auf die Installation, ist der neue PC aufgetaucht, hast du neue Geräte gefunden,
+       siehst du den frisch angeschlossenen Rechner, hat sich ein neuer PC gemeldet, gibt es neue PCs]
+
+  cluster:
+    label: Server und Quorum des Clusters zeigen
+    examples:
+      [wer ist der Leader, haben wir noch Quorum, welche Rechner sind Server im Cluster,
+       wie viele Server dürfen ausfallen, ist der Cluster gesund, wer führt den Cluster an,
+       wie steht es um den Cluster, welcher Knoten ist der Chef]
+
+  cluster_capacity:
+    label: Die freie Kapazität des Clusters zeigen
+    examples:
+      [wie viel Kapazität ist noch frei, passt noch ein Job in den Cluster, wie ausgelastet ist der Cluster,
+       wie viel Platz hat der Cluster noch für Jobs, freie Ressourcen im Cluster, ist im Cluster noch Luft,
+       ist noch Platz für weitere Jobs]
+
+  cluster_jobs:
+    label: Zeigen, wo die Jobs laufen
+    examples:
+      [wo läuft web, unter welcher Adresse erreiche ich web, auf welchem Rechner läuft der Job web,
+       welche Jobs laufen auf lab-1, was ist im Cluster deployt, läuft web, wie viele Instanzen hat web,
+       laufen alle Jobs im Cluster, welche Jobs laufen, läuft alles im Cluster]
+
+  cluster_logs:
+    label: Das Log des Jobs {program} zeigen
+    examples:
+      [zeig die Logs von web, was schreibt web ins Log, Ausgabe vom Job web, Protokoll von web,
+       was steht im Log von web]
+
+  experts:
+    label: Die Sprachmodelle zeigen
+    examples:
+      [welche Sprachmodelle gibt es, mit welchem Modell rede ich, welche KI Modelle sind verfügbar,
+       welches Modell antwortet gerade, welche Experten laufen, welche LLMs hast du]
+
+  snapshots:
+    label: Die Snapshots auflisten
+    examples:
+      [welche Snapshots gibt es, zeig die gespeicherten Zustände, liste die Snapshots auf,
+       welche Stände hast du gespeichert, habe ich Sicherungspunkte]
+
+  keys:
+    label: Die API-Schlüssel auflisten
+    examples:
+      [welche API-Schlüssel gibt es, zeig die Keys, wer hat einen Zugangsschlüssel, liste alle Schlüssel auf,
+       welche API-Keys sind vergeben]
+
+  help:
+    label: Zeigen, was ich kann
+    examples:
+      [was kannst du alles, wobei kannst du helfen, welche Befehle verstehst du, was kann ich dich fragen,
+       zeig mir deine Funktionen, was kann man mit dir machen, was kannst du]
+
+  create_key:
+    label: Erklären, wie man einen Schlüssel anlegt
+    examples:
+      [erstelle einen API-Schlüssel, leg einen neuen Key an, ich brauche einen neuen Zugangsschlüssel]
+
+  transfer_snapshot:
+    label: Export und Import von Snapshots erklären
+    examples:
+      [exportiere den Snapshot xyz, Snapshot aus einer Datei importieren, Snapshot herunterladen]
+
+  plan_experts:
+    label: Die Verteilung der Sprachmodelle vorab zeigen
+    examples:
+      [zeig den Plan für die Modelle, Vorschau der Modellverteilung, welche Modelle würden wohin passen]
+
+  restart:
+    label: "{machine} neu starten"
+    cue: &restart
+      - neu ?(ge|zu )?start\w*|start\w* .*neu|durchstart\w*|start\w* .*durch|neu booten
+      - boote .*neu
+    examples:
+      [starte lab-1 neu, lab-1 neu starten, lab-1 neustarten, lab-1 braucht einen Neustart,
+       alle Rechner nacheinander neu starten, lab-1 einmal durchstarten, mach einen Neustart von lab-1,
+       lab-1 rebooten, lab-1 hängt starte ihn neu, plane einen Neustart für lab-1, boote lab-1 neu]
+
+  power_off:
+    label: "{machine} ausschalten"
+    cue:
+      - aus(ge|zu)?(schalt|mach|knips)\w*|abschalt\w*|(he)?runter\w*|(schalt|mach|knips)\w* .*(aus|ab)
+      - hosts? aus|schlafen
+    examples:
+      [fahr lab-1 herunter, lab-1 runterfahren, schalte lab-1 aus, mach lab-1 aus, alle Rechner ausschalten,
+       lab-1 abschalten, Feierabend fahr alle Rechner runter, lab-1 kann aus, lab-1 soll heruntergefahren werden,
+       leg lab-1 schlafen, lab-1 ausmachen, alle Rechner herunterfahren, schalt lab-1 ab]
+
+  power_on:
+    label: "{machine} aufwecken"
+    cue:
+      - \w*weck\w*|(ein|an)(ge)?(schalt|mach|werf)\w*|hoch\w*|(schalt|mach|wirf|schmeiß)\w* .*(ein|an)
+    examples:
+      [weck lab-1 auf, schalte lab-1 ein, mach lab-1 an, fahr lab-1 hoch, alle Rechner hochfahren, lab-1 aufwecken,
+       lab-1 einschalten, wirf lab-1 an, lab-1 wieder anschalten, alle Rechner wecken, starte lab-1 per Wake-on-LAN]
+
+  update:
+    label: "{machine} aktualisieren"
+    cue:
+      - aktualisier\w*|\w*updates?|neuesten stand|aktuellen stand
+    examples:
+      [aktualisiere lab-1, bring lab-1 auf den neuesten Stand, spiel die Updates auf lab-1 ein, alle Rechner updaten,
+       mach ein Update auf lab-1, installiere die Sicherheitsupdates auf allen Rechnern,
+       Pakete auf lab-1 aktualisieren, Updates für lab-1 einspielen, lab-1 patchen]
+
+  update_and_reboot:
+    label: "{machine} aktualisieren und bei Bedarf neu starten"
+    cue:
+      - (aktualisier|update).* neu\w*
+    examples:
+      [aktualisiere lab-1 und starte neu wenn nötig, alle Rechner updaten und neu starten,
+       Updates auf lab-1 mit Neustart]
+
+  install_program:
+    label: "{program} auf {machine} installieren"
+    cue:
+      - (nach)?installier\w*|\w*spiel\w*|pack\w*|brauch\w*|hätte|drauf\w*|\w*richte\w*
+    examples:
+      [installiere htop auf lab-1, htop auf lab-1 installieren, ich brauche htop auf lab-1, spiel htop auf lab-1 auf,
+       pack htop auf allen Rechnern, lab-1 braucht htop, auf lab-1 htop installieren,
+       installier auf allen Rechnern das Paket htop, mach htop auf lab-1 drauf, ich hätte gern htop auf lab-1,
+       richte htop auf lab-1 ein, auf lab-1 fehlt htop nachinstallieren]
+
+  remove_program:
+    label: "{program} von {machine} entfernen"
+    cue:
+      - entfern\w*|lösch\w*|\w*runter\w*|weg|raus\w*
+    examples:
+      [entferne htop von lab-1, htop auf lab-1 deinstallieren, lösch htop von lab-1, schmeiß htop von lab-1 runter,
+       htop kann auf lab-1 weg, deinstalliere auf allen Rechnern htop, nimm htop von lab-1 runter,
+       wirf htop auf lab-1 raus, htop von allen Rechnern entfernen]
+
+  restart_service:
+    label: "{program} auf {machine} neu starten"
+    cue: *restart
+    examples:
+      [starte nginx auf lab-1 neu, nginx auf lab-1 neu starten, den Dienst nginx auf allen Rechnern neustarten,
+       starte auf lab-1 den nginx Dienst neu, nginx auf lab-1 durchstarten, nginx hängt auf lab-1 starte ihn neu,
+       Neustart von nginx auf lab-1]
+
+  run_command:
+    label: "{command} auf {machine} ausführen"
+    examples:
+      [führe `ls` auf lab-1 aus, auf lab-1 `ls` ausführen, führ auf allen Rechnern den Befehl `ls` aus,
+       lass `ls` auf lab-1 laufen, mach `ls` auf lab-1]
+
+  provision:
+    label: Die Konfiguration auf {machine} anwenden
+    cue:
+      - \w*konfig\w*|\w*richte\w*
+    examples:
+      [provisioniere lab-1 neu, wende die Konfiguration auf lab-1 erneut an, lab-1 neu konfigurieren,
+       spiel die Konfiguration auf lab-1 nochmal ein, richte lab-1 noch einmal ein,
+       Konfiguration auf lab-1 neu ausrollen]
+
+  drain:
+    label: Die Jobs von {machine} abziehen
+    cue:
+      - \w*räum\w*|leer\w*|\w*schieb\w*|\w*zieh\w*|verlager\w*|weg|runter
+    examples:
+      [räum lab-1 leer, verschiebe die Jobs von lab-1 weg, zieh alle Jobs von lab-1 ab,
+       lab-1 für die Wartung freiräumen, nimm die Jobs von lab-1 runter, lab-1 drainen,
+       verlagere die Arbeit von lab-1 woanders hin]
+
+  undrain:
+    label: "{machine} wieder Jobs geben"
+    cue:
+      - wieder
+    examples:
+      [lab-1 darf wieder Jobs annehmen, gib lab-1 wieder für Jobs frei, lass wieder Jobs auf lab-1 laufen,
+       die Wartung ist fertig lab-1 kann wieder arbeiten, nimm lab-1 wieder in Betrieb,
+       lab-1 soll wieder Jobs bekommen, lab-1 wieder freigeben]
+
+  rename:
+    label: "{machine} in {name} umbenennen"
+    cue:
+      - \w*nenn\w*|heiß\w*|namen|\w*tauf\w*
+    examples:
+      [benenne lab-1 in xyz um, lab-1 soll xyz heißen, nenn lab-1 ab jetzt xyz, lab-1 in xyz umbenennen,
+       ändere den Namen von lab-1 zu xyz, gib lab-1 den Namen xyz, lab-1 heißt ab sofort xyz]
+
+  remove:
+    label: "{machine} ausmustern"
+    cue:
+      - ausmuster\w*|muster\w* .*aus|entfern\w*|still\w*|lösch\w*|endgültig|aus all hosts
+    examples:
+      [mustere lab-1 aus, entferne lab-1 aus der Flotte, lab-1 endgültig stilllegen, lösch lab-1 aus dem Inventar,
+       lab-1 kommt weg ausmustern, nimm lab-1 dauerhaft aus der Flotte]
+
+  deploy_job:
+    label: Den Job {program} ausrollen
+    cue:
+      - starten?|ausroll\w*|roll\w* .*aus|bring\w*|bereit\w*|hoch\w*
+    examples:
+      [deploye web, starte den Job web, roll web aus, bring web im Cluster zum Laufen, web bereitstellen,
+       web auf dem Cluster ausrollen, web deployen]
+
+  stop_job:
+    label: Den Job {program} stoppen
+    cue:
+      - beend\w*|anhalten|halte|abschalt\w*|schalt\w* .*(ab|aus)|\w*runter\w*|vom netz
+    examples:
+      [stoppe web, beende den Job web, halt web an, web abschalten, nimm web offline, Job web stoppen,
+       fahr web runter, web anhalten]
+
+  restart_job:
+    label: Den Job {program} neu starten
+    cue: *restart
+    examples:
+      [starte web neu, den Job web neu starten, web durchstarten, web braucht einen Neustart, web neustarten]
+
+  roll_back_job:
+    label: Den Job {program} zurückrollen
+    cue:
+      - zurück\w*|rückgängig|vorherige\w*
+    examples:
+      [roll web zurück, setz web auf die vorherige Version zurück, mach das letzte Deployment von web rückgängig,
+       web zurückrollen, zurück zur alten Version von web, Rollback für web]
+
+  scale_job:
+    label: "{number} Instanzen von {program} ausführen"
+    cue:
+      - \w*skalier\w*|instanz\w*|kopien?|auf 3|3 laufen
+    examples:
+      [skaliere web auf 3, ich will 2 Instanzen von web, web auf 4 Instanzen hochskalieren, lass web 3 mal laufen,
+       reduziere web auf 1 Instanz, web soll mit 2 Kopien laufen, fahr web auf 3 Instanzen hoch]
+
+  build_cluster:
+    label: Den Cluster aufbauen
+    cue:
+      - cluster
+    examples:
+      [bau den Cluster auf, mach aus den Rechnern einen Cluster, Cluster einrichten,
+       schließ alle Rechner zu einem Cluster zusammen, erstelle einen Cluster, setz den Cluster auf]
+
+  backup:
+    label: Den Cluster sichern
+    cue:
+      - \w*sicher\w*
+    examples:
+      [mach ein Backup, sichere den Cluster, erstelle eine Sicherung, Cluster sichern, Datensicherung starten,
+       leg ein Backup vom Cluster an]
+
+  place_experts:
+    label: Die Sprachmodelle verteilen
+    cue:
+      - \w*modelle|experten
+    examples:
+      [verteile die Sprachmodelle im Cluster, Modelle auf die Rechner verteilen, platziere die Experten,
+       verteil die Modelle neu]
+
+  use_language_model:
+    label: Mit dem Modell {name} antworten
+    cue:
+      - \w*modell
+    examples:
+      [wechsle zu qwen3, nimm das Modell xyz, benutze ab jetzt qwen3, stell das Sprachmodell auf xyz um,
+       antworte mit qwen3, verwende qwen3 als Modell]
+
+  retry_failed:
+    label: Den fehlgeschlagenen Lauf wiederholen
+    cue:
+      - nochmal|noch|erneut|wiederhol\w*
+    examples:
+      [versuch es nochmal, wiederhole den fehlgeschlagenen Lauf, probier das noch einmal,
+       starte den gescheiterten Flow erneut, den letzten Durchlauf wiederholen]
+
+  cancel_run:
+    label: Den laufenden Lauf abbrechen
+    cue:
+      - abbrech\w*|brich|stopp\w*
+    examples:
+      [brich den Lauf ab, laufenden Flow abbrechen, stopp den aktuellen Vorgang, brich das laufende Update ab,
+       den aktuellen Durchlauf abbrechen]
+
+  cancel_schedule:
+    label: Einen Zeitplan löschen
+    cue:
+      - zeitplan|\w*geplant\w*|nächtlich\w*
+    examples:
+      [lösch den Zeitplan, sag den geplanten Neustart ab, streich das geplante Update für lab-1,
+       geplantes Herunterfahren abbrechen, nimm die nächtliche Abschaltung raus, storniere den geplanten Neustart]
+
+  save_snapshot:
+    label: Einen Snapshot {name} speichern
+    cue:
+      - speicher\w*|sicher\w*|erstell\w*|mach|leg|anlegen
+    examples:
+      [speichere den Zustand als xyz, mach einen Snapshot namens xyz, Snapshot xyz anlegen,
+       sichere deinen aktuellen Stand unter xyz, erstelle einen Snapshot mit dem Namen xyz, leg einen Snapshot an]
+
+  load_snapshot:
+    label: Den Snapshot {name} laden
+    cue:
+      - lade?n?|wieder ?her\w*|zurück\w*
+    examples:
+      [lade den Snapshot xyz, stell den Zustand xyz wieder her, geh zurück zum Snapshot xyz, Snapshot xyz laden,
+       den gespeicherten Stand xyz wiederherstellen]
+
+  delete_snapshot:
+    label: Den Snapshot {name} löschen
+    cue:
+      - lösch\w*|entfern\w*|weg|verwirf
+    examples:
+      [lösch den Snapshot xyz, Snapshot xyz entfernen, der gespeicherte Zustand xyz kann weg, verwirf den Stand xyz,
+       Snapshot xyz löschen]
+
+  debug_on:
+    label: Den Debug-Modus einschalten
+    cue:
+      - ein|an|(ein|an)(schalten|machen)|aktivier\w*
+    examples:
+      [schalte den Debug-Modus ein, Debug an, Debugging aktivieren, Debugmodus einschalten,
+       mach die Debug Ausgabe an, aktiviere den Debugmodus]
+
+  debug_off:
+    label: Den Debug-Modus ausschalten
+    cue:
+      - aus|ab|(aus|ab)(schalten|machen)|deaktivier\w*|beend\w*|schluss
+    examples:
+      [schalte den Debug-Modus aus, Debug aus, Debugging deaktivieren, Debugmodus ausschalten,
+       mach die Debug Ausgabe wieder aus, Debug-Modus beenden, Schluss mit Debug]
+
+  test_notifications:
+    label: Eine Testnachricht senden
+    cue:
+      - probe\w+|(test|prüf).*(nachricht|alarm|meldung)\w*
+    examples:
+      [schick eine Testbenachrichtigung, teste die Benachrichtigungen, sende mir eine Testnachricht,
+       Probealarm auslösen, teste ob Benachrichtigungen ankommen]
+
+  revoke_key:
+    label: Den Schlüssel {name} widerrufen
+    cue:
+      - widerruf\w*|sperr\w*|lösch\w*|\w*zieh\w*|ungültig
+    examples:
+      [widerrufe den Schlüssel xyz, sperr den API-Key xyz, lösch den API-Schlüssel von xyz,
+       Schlüssel xyz ungültig machen, zieh den Key xyz zurück]
+
+  none:
+    label: Etwas anderes
+    examples:
+      [wie wird das Wetter morgen, wie warm ist es draußen, erzähl mir einen Witz, schreib ein Gedicht,
+       wer hat das Spiel gewonnen, was ist die Hauptstadt von Peru, wie spät ist es, was ist 12 mal 9,
+       stell einen Wecker, weck mich um sieben, mach das Licht aus, schalte den Fernseher ein, spiel Musik,
+       bestell eine Pizza, sag meinen Termin ab, schick eine Mail an den Chef, wie koche ich Reis,
+       wie wechsle ich einen Reifen, kann ich Käse einfrieren, warum ist der Himmel blau, mein Auto springt nicht an,
+       wie viel Geld habe ich noch, was gibt es Neues in der Welt, wie viele Einwohner hat Berlin,
+       welcher Berg ist am höchsten, was läuft im Kino, wann fährt der nächste Zug, wo ist die nächste Apotheke,
+       was soll ich heute kochen, übersetze das ins Englische, erklär mir die Relativitätstheorie,
+       mir ist langweilig, danke das hat geholfen, erzähl weiter, empfiehl mir ein Buch,
+       gib mir ein Rezept für Kuchen, buch mir einen Flug, kopiere meine Fotos auf lab-1,
+       leg einen Benutzer auf lab-1 an, stoppe nginx auf lab-1, lab-1 steht im Keller, dreh die Heizung hoch,
+       koch mir einen Kaffee, wie backe ich Brot, wer ist der Präsident, wie werde ich fit, wie hoch ist die Miete]

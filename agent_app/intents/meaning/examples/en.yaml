@@ -1,0 +1,649 @@
+---
+# Model-written example sentences for each intent; see docs/agent-developing.md.
+# lab-1 stands for any machines, htop and nginx for any package or service, web for any job, and xyz for any name.
+# `label` names the intent in a choice. A change with a `cue` is proposed at once only if that expression occurs.
+intents:
+  query:
+    label: Look it up in the machines' data
+    examples:
+      [how are things looking, summarize the state of the fleet, quick status report, is everything healthy,
+       anything I should worry about, how are the machines doing today, give me the big picture, all good out there,
+       are any machines having trouble, health check, what's the situation, give me a rundown of lab-1,
+       tell me about lab-1, what are the specs of lab-1, how is lab-1 holding up, is lab-1 alive, is lab-1 reachable,
+       did lab-1 come back up, who is offline, which boxes are down, how many machines are up,
+       list the machines that are switched off, is lab-1 turned on, is lab-1 powered off, is anything down,
+       when was lab-1 last seen, how much memory does lab-1 have, which box has the least memory,
+       total RAM across all machines, is lab-1 running low on memory, how much free memory is left on lab-1,
+       which machines have less than 4 GB, memory usage on lab-1, which machine uses the most memory,
+       how many cores has lab-1 got, what processor is in lab-1, which computer is the fastest, count the CPU cores,
+       what's my most powerful machine, does any machine have a graphics card, how much space is left on lab-1,
+       are we running out of storage anywhere, which disk is the fullest, how big is the drive in lab-1,
+       disk usage across all machines, is lab-1 filling up, are any drives failing, are the disks healthy,
+       any SMART warnings, how much room is left on lab-1, which machines have an SSD, what's the load on lab-1,
+       which machine is the busiest, how hard is lab-1 working, which ones are idle, CPU usage of all machines,
+       what's the temperature of lab-1, is anything overheating, which PC runs hottest, is lab-1 getting too warm,
+       show me the temps, battery level of lab-1, which Debian version is on lab-1,
+       what operating system do the machines run, are all machines on the same kernel, kernel version of lab-1,
+       which machine has been up the longest, uptime of all machines, when did lab-1 last reboot,
+       how long since lab-1 was restarted, does lab-1 need updates, which machines are out of date,
+       how many patches are waiting on lab-1, is lab-1 up to date, any upgrades available,
+       does anything need a reboot, which machines are waiting for a restart, what address does lab-1 have,
+       list the IP addresses, MAC address of lab-1, serial number of lab-1, what make and model is lab-1,
+       is anyone logged in on lab-1, who is using lab-1, is somebody working on lab-1,
+       how much electricity does the fleet draw, how many watts does lab-1 pull, energy consumption this week,
+       what do the machines cost in power, what happened overnight, any changes in the last two days,
+       what's new since Monday, what was done on lab-1 this week, who rebooted lab-1, who put htop on lab-1,
+       who removed htop, when was htop installed, when was lab-1 last updated, did anyone shut down lab-1,
+       did lab-1 go offline last night, what was installed recently, who touched lab-1 last,
+       which machines are in lab-1, what groups are there, how many computers do I own, any failed services on lab-1,
+       compare lab-1 and lab-2, sort the machines by memory, which is the oldest machine, show the inventory,
+       how's all machines doing, how is all machines, is all machines awake, what's the state of things,
+       morning how are we doing, is stuff working, which of my machines is low on disk space,
+       which of my PCs is the weakest, did anything happen while I was away, what did I miss,
+       do any machines want a restart, what's the total power draw, how much storage do we have altogether,
+       average load in lab-1, how full is lab-1, is lab-1 busy, is lab-1 asleep, did lab-1 reboot,
+       has lab-1 been updated, which node has the biggest disk, list machines with more than 4 cores,
+       I need info on lab-1, get me the stats for lab-1, give me an update on lab-1, check for updates on lab-1,
+       show the pending updates, I want to know how much RAM lab-1 has, check the disk space on lab-1, lab-1 IP,
+       lab-1 RAM, is lab-1 still on, what hardware is in lab-1, any problems with lab-1, what's the hottest machine]
+
+  troubleshoot:
+    label: Find the cause of the problem
+    examples:
+      [why is lab-1 so slow, lab-1 feels sluggish, lab-1 is crawling today, what's the matter with lab-1,
+       lab-1 keeps crashing, lab-1 is acting up, I can't reach lab-1, lab-1 isn't responding,
+       how come lab-1 is offline, figure out what is wrong with lab-1, lab-1 dropped off the network,
+       something is off with lab-1, lab-1 keeps freezing any idea why, investigate lab-1, troubleshoot lab-1,
+       everything takes forever on lab-1, lab-1 won't come up, why does lab-1 keep rebooting, lab-1 seems dead,
+       lab-1 is lagging badly take a look, why did lab-1 go down, why can't I connect to lab-1, lab-1 hangs,
+       why do updates fail on lab-1, what's slowing lab-1 down, why is all machines so slow,
+       people complain that lab-1 is unusable, why does web keep dying, web is down, web won't start,
+       the web job keeps restarting, what's wrong with web, web is throwing errors, why is web so slow,
+       web isn't loading, why did web crash, web is stuck in pending, find out why the web job is failing,
+       web seems broken, lab-1 stopped answering what's going on, web gives me a 500 error, web times out,
+       lab-1 froze, lab-1 is down again, web is broken again, lab-1 is really laggy,
+       what's up with lab-1 it's so slow, nobody can open web, diagnose web, lab-1 has gone quiet,
+       what happened to lab-1 it's gone, lab-1 isn't working, lab-1 keeps dropping out,
+       lab-1 keeps shutting down by itself, web fell over, lab-1 won't wake up, how come web is unreachable]
+
+  manual:
+    label: Search the manual
+    examples:
+      [how do I enrol another computer, how can I add a laptop to the fleet, can I use ARM boards,
+       does Muster work without internet, how do I upgrade Muster itself, how do I restore a backup,
+       where does Muster keep its data, in which folder are backups kept, how do I set up notifications,
+       can I get alerts on Telegram, notify me whenever a disk fills up, how does wake on LAN work,
+       how do I enable network boot, what do I set in the BIOS, can I keep my own DHCP server,
+       how do I write my own job, how do I put machines into a group, how to schedule a reboot,
+       is it possible to use my own language model, can I connect Ollama, how do approvals work,
+       how do I change the approval policy, what ports does Muster need, what are the hardware requirements,
+       does it support Windows or Ubuntu, will the installation wipe the disk, how do I uninstall Muster,
+       where is the config file, how do I use voice control, can I open the dashboard from my phone,
+       what does draining mean, what is a snapshot for, explain what quorum means, how do I add an Ansible role,
+       how do I get my public key onto the machines, how do I reinstall a machine,
+       what's the procedure for replacing a disk, is there a way to give someone read-only access,
+       where are the docs on HTTPS, how do I get to the Nomad web interface, open the Prefect UI,
+       how do I rename a machine, how would I remove a node, how do I roll back a job,
+       how do I install packages on several machines, can machines sleep when idle, can I run it over wifi,
+       PXE-E61 media test failure check cable, the screen says no bootable device, I get permission denied publickey,
+       error address already in use, host key verification failed, what does no cluster leader mean,
+       E could not get lock /var/lib/dpkg/lock, connection refused on port 4646, TFTP open timeout,
+       secure boot violation, UNREACHABLE failed to connect to the host via ssh, the installer says no disk found,
+       401 unauthorized from the API, no space left on device, unable to locate package,
+       how would I go about adding an old Mac, can alerts go to email, can Muster run offline,
+       can I run Docker containers on the cluster, can I mix different hardware, do the PCs need UEFI,
+       how do I create an API key, how do backups work, how do I deploy a job, how do I set up a cluster,
+       what's the best way to back up the control node, can I use a GPU for the models, how do I change the port,
+       how do I give a machine a static IP, what happens when the control node dies,
+       ssh connect to host port 22 connection timed out, I'm seeing x509 certificate has expired,
+       dpkg was interrupted you must manually run dpkg, what does this error mean failed to place allocation,
+       temporary failure resolving the mirror, iPXE says nothing to boot]
+
+  processes:
+    label: Show the busiest processes on {machine}
+    examples:
+      [what is hogging the CPU on lab-1, top processes on lab-1, which process uses the most memory on lab-1,
+       what's eating all the RAM on lab-1, show the process list of lab-1, what is keeping lab-1 busy,
+       which programs are running on lab-1, any runaway process on lab-1, biggest memory hogs on lab-1,
+       what's using the processor on lab-1, show me top for lab-1, who is burning CPU on lab-1,
+       what's chewing up resources on lab-1]
+
+  log:
+    label: Show the system log of {machine}
+    examples:
+      [pull up the journal of lab-1, let me see the logs from lab-1, tail the syslog on lab-1,
+       what has lab-1 been logging, anything in the system log of lab-1, last log lines of lab-1, lab-1 logs,
+       recent log entries on lab-1, any errors in lab-1's journal, what do the logs on lab-1 say,
+       latest system messages from lab-1]
+
+  service:
+    label: Check whether {program} runs on {machine}
+    examples:
+      [is nginx up on lab-1, check whether nginx is running on lab-1, status of the nginx service on lab-1,
+       is the nginx daemon active on lab-1, does lab-1 have nginx running, is nginx still alive on lab-1,
+       did nginx start on lab-1, has nginx stopped on lab-1, nginx status lab-1, see if nginx is working on lab-1,
+       is lab-1 running nginx, what state is nginx in on lab-1]
+
+  program_installed:
+    label: Check whether {program} is installed on {machine}
+    examples:
+      [does lab-1 have htop, do we have htop on lab-1, is htop on lab-1, check if htop is installed on lab-1,
+       has lab-1 got htop, is htop available on lab-1, is the htop package present on lab-1,
+       is there htop on lab-1 already, what version of htop is on lab-1, did htop get installed on lab-1,
+       htop installed on lab-1]
+
+  todo:
+    label: Show the open to-do items
+    examples:
+      [anything on the to-do list, what's left for me to fix, any open items, what do I still need to take care of,
+       outstanding tasks, read me the todos, is there anything I have to deal with, what's on my plate,
+       what is still unresolved, any loose ends, show open to-dos, any chores for me, what needs my attention]
+
+  approvals:
+    label: Show what waits for approval
+    examples:
+      [anything waiting for my approval, do I need to sign off on something, pending approvals, what needs my OK,
+       are you waiting for me to confirm anything, show the approval queue, is there something to approve,
+       which requests await my go-ahead, what's waiting on my decision, anything I have to say yes to]
+
+  schedules:
+    label: Show the schedules
+    examples:
+      [what's scheduled, is anything planned for tonight, list upcoming operations, which reboots are scheduled,
+       show the recurring tasks, when is the next scheduled shutdown, what's coming up for lab-1,
+       do we have any timers set, what is queued for later, any planned maintenance this week,
+       what's on the schedule, what will run automatically tomorrow, what's lined up,
+       what jobs are scheduled for later]
+
+  list_runs:
+    label: Show the recent runs
+    examples:
+      [what ran recently, run history, list the latest flows, show the last few flow runs, which flows ran today,
+       how did the recent runs go, recent runs on lab-1, what have you been running lately,
+       what were the last 5 runs]
+
+  live_runs:
+    label: Show the runs in progress
+    examples:
+      [are any flows still running, what's in progress, is a run going at the moment, what are you working on,
+       has the run finished yet, which runs are under way]
+
+  failed_runs:
+    label: Show the failed runs
+    examples:
+      [did any runs fail, any failed flows today, list the runs that went wrong, which flows ended in an error,
+       show recent failures, did anything fail last night]
+
+  explain_failure:
+    label: Explain the last failed run
+    examples:
+      [why didn't the last run work, what made that flow fail, what was the error in the last run,
+       explain what broke in that run, the run failed what happened, reason for the last failure,
+       why did the install fail, how come the update run blew up, what caused the failed run,
+       why didn't that go through, that failed how come, what went wrong with that]
+
+  waiting_pcs:
+    label: Show the PCs that wait for installation
+    examples:
+      [did the new PC show up, any computers waiting to be installed, I plugged in a new box do you see it,
+       has anything new booted from the network, list newly discovered machines,
+       is there new hardware waiting for setup, which PCs are not installed yet,
+       have you detected any unknown machines, any fresh machines wanting to join,
+       I netbooted a laptop is it showing up, any new arrivals to install]
+
+  cluster:
+    label: Show the cluster's servers and quorum
+    examples:
+      [which node is leading the cluster, who's the current leader, do we have quorum,
+       which machines are the cluster servers, how many servers can we lose, is the cluster in good shape,
+       would the cluster survive without lab-1, is lab-1 the leader, is it safe to take lab-1 down,
+       list the voting members, who is in charge of the cluster, is the quorum intact,
+       how many servers does the cluster have, is raft healthy, can I safely switch lab-1 off]
+
+  cluster_capacity:
+    label: Show the cluster's free capacity
+    examples:
+      [is there room for another job, how much capacity is left, how full is the cluster,
+       free resources in the cluster, can the cluster take more work, how much headroom do we have for jobs,
+       how much RAM can jobs still get, would one more instance fit, spare CPU and memory on the cluster,
+       cluster utilization, how much memory is unreserved in the cluster, can I fit more jobs]
+
+  cluster_jobs:
+    label: Show where the jobs run
+    examples:
+      [where is web running, which machine hosts web, what's the URL of web, how do I reach web,
+       what port is web listening on, is web up, how many instances of web are there, what is deployed at the moment,
+       list the workloads, what jobs are on lab-1, what is lab-1 hosting, which node did the web job land on,
+       give me the address for web, are all jobs running, status of the web job, what services does the cluster run,
+       where does web live, show the running jobs and where they are, what's running where, which jobs are running]
+
+  cluster_logs:
+    label: Show the log of the job {program}
+    examples:
+      [web logs, tail the log of the web job, what is web printing, show the output of web,
+       let me see what web has logged, stderr of web, any errors in the web logs, pull up the last lines from web,
+       what does web's log say]
+
+  experts:
+    label: Show the language models
+    examples:
+      [what LLMs do we have, which model am I talking to, which AI models are loaded, list the available experts,
+       what model is answering me, are the language models online, which models can I choose from,
+       what LLM is behind you, is there a model for coding, where do the models run, what models are there]
+
+  snapshots:
+    label: List the snapshots
+    examples:
+      [list the snapshots, which saved states are there, what snapshots do I have, show your saved states,
+       do we have any snapshots, what states can I go back to, when was the last snapshot taken, snapshots,
+       what checkpoints of the agent have been saved]
+
+  keys:
+    label: List the API keys
+    examples:
+      [list the API keys, which keys exist, who has access to the API, show the access tokens,
+       what keys have been issued, how many API keys are active, who has a key, API keys]
+
+  help:
+    label: Show what I can do
+    examples:
+      [what are you able to do, what can I ask you, which commands do you understand, show me your capabilities,
+       I'm lost what are my options, what kind of things can you help with, give me some examples of what to say,
+       what are you good for, how do I use you, what can you do for me, what do you do]
+
+  create_key:
+    label: Explain how to create a key
+    examples:
+      [create an API key, make a new viewer key for Anna, generate an access token, I need a new operator key,
+       issue a key for my tablet]
+
+  transfer_snapshot:
+    label: Explain how to export or import a snapshot
+    examples:
+      [export the snapshot xyz, download a snapshot, import a snapshot from a file, upload a saved state,
+       export the saved state as an archive]
+
+  plan_experts:
+    label: Preview the placement of language models
+    examples:
+      [preview the model placement, show the placement plan, which models would fit on which machine,
+       dry run of placing the experts]
+
+  restart:
+    label: Restart {machine}
+    cue: &restart
+      - reboot\w*|restart\w*|bounce|cycle|reset|kick|off and (back )?on|fresh (boot|start)
+    examples:
+      [reboot lab-1, bounce lab-1, lab-1 could use a reboot, give lab-1 a quick restart, power cycle lab-1,
+       I need lab-1 rebooted, restart all machines one after the other, do a rolling reboot of all machines,
+       schedule a reboot of lab-1, lab-1 is stuck restart it, time to reboot lab-1, turn lab-1 off and on again,
+       have lab-1 restart, kick lab-1 over, lab-1 reboot, let's get all machines restarted, restarting lab-1,
+       reboot all machines one by one, lab-1 needs a restart, reset lab-1]
+
+  power_off:
+    label: Switch off {machine}
+    cue:
+      - (turn|switch|power|shut)\w* .*(off|down)|shut\w*|poweroff|halt|(take|bring) .*(down|offline)
+      - to (sleep|bed)|(kill|cut) .*power|lights out|pull the plug|hosts? (is |are )?off
+    examples:
+      [shut lab-1 down, power off lab-1, switch all machines off, turn off lab-1,
+       power down all machines for the weekend, kill the power to lab-1, put lab-1 to sleep,
+       we're done shut down lab-1, take lab-1 offline, I want lab-1 switched off, lab-1 off, halt lab-1,
+       schedule a shutdown of lab-1, bring lab-1 down, lights out for lab-1, lab-1 can be turned off,
+       have all machines shut down, shutting down lab-1, turn lab-1 off to save power,
+       I'm going home power all machines down, cut power on lab-1, pull the plug on lab-1, make sure lab-1 is off,
+       send lab-1 to bed for the night]
+
+  power_on:
+    label: Wake {machine}
+    cue:
+      - wak\w+|woken|awake|(turn|switch|power)\w* .*(on|up)|boot\w*|start\w*|(fire|spin|bring|get|need) .*(up|online|on)
+      - wol|magic packet|hosts? (is |are )?on|rouse
+    examples:
+      [wake lab-1, power lab-1 on, switch on all machines, turn lab-1 back on, fire up lab-1, boot all machines up,
+       bring lab-1 online, send a magic packet to lab-1, wake on LAN lab-1, start lab-1 up,
+       I need lab-1 up and running, spin up lab-1, get lab-1 powered up, have lab-1 switched on,
+       class starts soon wake lab-1 up, bring lab-1 back up, make sure lab-1 is on, waking up lab-1,
+       I need lab-1 awake, lab-1 is off turn it on, send a wake-up to lab-1]
+
+  update:
+    label: Update {machine}
+    cue:
+      - updat\w+|upgrad\w+|patch\w*|up to date|latest|newest|fixes|current|refresh
+    examples:
+      [patch lab-1, bring all machines up to date, apply the pending updates on lab-1, upgrade the packages on lab-1,
+       install security updates on all machines, get lab-1 onto the latest packages, run the updates on lab-1,
+       lab-1 needs patching, roll out updates to all machines, do a system upgrade on lab-1,
+       schedule updates for lab-1, I want all machines updated, do an apt upgrade on lab-1,
+       give lab-1 the newest patches, update lab-1, lab-1 is behind update it,
+       push the security fixes to all machines, upgrade all packages on lab-1]
+
+  update_and_reboot:
+    label: Update {machine} and reboot if needed
+    cue:
+      - (updat|upgrad|patch).* (reboot|restart)\w*
+    examples:
+      [update lab-1 and reboot if needed, patch and restart all machines, upgrade lab-1 then reboot it,
+       install updates on all machines with a reboot, update and reboot lab-1]
+
+  install_program:
+    label: Install {program} on {machine}
+    cue:
+      - install\w*|put|add|get(?! rid| app off)|needs?|wants?|like|set .*up|roll .*out
+      - push|throw|stick|give|ha(ve|s)|load|deploy|use|do with|pop|chuck|slap|drop app on(to)?
+    examples:
+      [install htop on lab-1, I need htop on all machines, lab-1 needs htop, add htop to lab-1, get htop onto lab-1,
+       throw htop on lab-1, set up htop on lab-1, roll out htop to all machines, make sure lab-1 has htop,
+       apt install htop on lab-1, give lab-1 htop, can I get htop on lab-1, the students need htop on lab-1,
+       push the htop package to all machines, lab-1 is missing htop install it, I'd like htop installed on lab-1,
+       stick htop on lab-1, on lab-1 install htop, put htop everywhere, lab-1 should have htop,
+       lab-1 could do with htop, install htop, set lab-1 up with htop, installing htop on lab-1,
+       deploy htop to lab-1, install htop across all machines]
+
+  remove_program:
+    label: Remove {program} from {machine}
+    cue:
+      - (un|de)install\w*|remov\w+|purge|delete|rid|(take|get) .*(off|out)|(drop|strip|wipe|rip|pull|clear) .*(from|off|out)
+      - ditch|yank|scrap|gone|can go|nuke|erase
+    examples:
+      [uninstall htop from lab-1, get rid of htop on lab-1, take htop off all machines, purge htop on lab-1,
+       delete htop from lab-1, we don't need htop on lab-1 anymore remove it, drop htop from lab-1,
+       I want htop gone from lab-1, strip htop out of all machines, remove the htop package everywhere,
+       ditch htop on lab-1, apt remove htop on lab-1, get htop off lab-1, htop can go from lab-1,
+       wipe htop from lab-1, uninstall htop]
+
+  restart_service:
+    label: Restart {program} on {machine}
+    cue: *restart
+    examples:
+      [restart nginx on lab-1, bounce the nginx service on lab-1, give nginx a kick on lab-1,
+       nginx on lab-1 needs a restart, cycle the nginx daemon on all machines, nginx is stuck on lab-1 restart it,
+       systemctl restart nginx on lab-1, on lab-1 restart nginx, restart lab-1's nginx, kick nginx on lab-1,
+       have nginx restarted on all machines, reboot the nginx service on lab-1, restart the nginx service,
+       restart nginx everywhere]
+
+  run_command:
+    label: Run {command} on {machine}
+    examples:
+      [run `ls` on lab-1, execute `ls` on all machines, on lab-1 run `ls`, run the command `ls` across all machines,
+       do a `ls` on lab-1, "`ls` on lab-1", fire off `ls` on lab-1, give me the output of `ls` on lab-1,
+       run `ls` everywhere, have lab-1 execute `ls`]
+
+  provision:
+    label: Apply the configuration to {machine}
+    cue:
+      - \w*provision\w*|\w*config\w*|playbook|ansible|setup|set .*up|converge
+    examples:
+      [reprovision lab-1, apply the configuration to lab-1 again, reapply the config on lab-1, reconfigure lab-1,
+       re-run the setup on lab-1, push the config to lab-1, lab-1 has drifted put its configuration back,
+       run provisioning on lab-1 once more, set lab-1 up again, redo lab-1's configuration, re-provision lab-1,
+       re-apply the playbook to lab-1]
+
+  drain:
+    label: Move the jobs away from {machine}
+    cue:
+      - drain\w*|evacuate|cordon|empty|clear|free|(move|migrate|shift|get|take) .*(off|away|elsewhere|from|else)
+      - out of rotation|(in|into) maintenance
+    examples:
+      [drain lab-1 for maintenance, evacuate lab-1, move the workloads off lab-1, get all jobs off lab-1,
+       clear lab-1 of jobs, migrate the work away from lab-1, take lab-1 out of rotation,
+       put lab-1 into maintenance mode, empty lab-1 so I can work on it, shift lab-1's jobs elsewhere, cordon lab-1,
+       free up lab-1, move everything off lab-1]
+
+  undrain:
+    label: Let {machine} run jobs again
+    cue:
+      - un ?drain\w*|uncordon|again|back|resume|out of maintenance|eligible|(end|lift) .*drain
+    examples:
+      [undrain lab-1, lab-1 can take jobs again, put lab-1 back into rotation, allow work on lab-1 again,
+       maintenance is over let lab-1 accept jobs, uncordon lab-1, take lab-1 out of maintenance mode,
+       let jobs back onto lab-1, resume scheduling on lab-1, make lab-1 available for workloads again,
+       end the drain on lab-1, return lab-1 back to service, lab-1 is fixed let it take work again,
+       bring lab-1 back into the pool]
+
+  rename:
+    label: Rename {machine} to {name}
+    cue:
+      - \w*nam(e|ed|ing)|call|called|known as|relabel
+    examples:
+      [rename lab-1 to xyz, call lab-1 xyz from now on, change the name of lab-1 to xyz, lab-1 should be called xyz,
+       give lab-1 the name xyz, set lab-1's hostname to xyz, let's name lab-1 xyz, lab-1's new name is xyz,
+       I want lab-1 renamed as xyz, from now on lab-1 is known as xyz, call lab-1 xyz instead]
+
+  remove:
+    label: Retire {machine}
+    cue:
+      - retire\w*|decommission\w*|(remove|delete|drop|forget) (the )?(host|it)|(de|un)register
+      - for good|off the (list|books)|permanently|out of (all hosts|the inventory)
+    examples:
+      [retire lab-1, decommission lab-1, take lab-1 out of the fleet for good,
+       lab-1 is going to the scrapyard remove it, delete lab-1 from the inventory,
+       I sold lab-1 drop it from the fleet, deregister lab-1, remove lab-1 permanently, lab-1 is dead retire it,
+       forget lab-1 for good, we gave lab-1 away take it off the list]
+
+  deploy_job:
+    label: Deploy the job {program}
+    cue:
+      - \w*deploy\w*|launch|start|(spin|bring|fire|get|stand) .*(up|running|going|online)
+      - roll .*out|ship|push|put|run|submit
+    examples:
+      [deploy web, launch the web job, spin up web, get web running on the cluster, roll out the new version of web,
+       ship web, bring web up, start web, put web on the cluster, redeploy web, fire up the web job, push web out,
+       deploy a web expert, submit the web job]
+
+  stop_job:
+    label: Stop the job {program}
+    cue:
+      - stop\w*|kill|halt|down|off|offline|terminate|end|undeploy|shutdown|pull the plug
+    examples:
+      [stop web, kill the web job, take web down, shut down web, turn off the web job, take web offline,
+       terminate web, we don't need web anymore stop it, halt web for now, undeploy web, tear down web,
+       pull the plug on web]
+
+  restart_job:
+    label: Restart the job {program}
+    cue: *restart
+    examples:
+      [restart web, bounce the web job, give web a restart, web is stuck restart it, kick web,
+       cycle the web instances, reboot web, the web job needs restarting, restart web on the cluster]
+
+  roll_back_job:
+    label: Roll back the job {program}
+    cue:
+      - back|rollback|revert|undo|previous|downgrade|restore
+    examples:
+      [roll web back, revert web to the previous version, undo the last deploy of web,
+       go back to the old version of web, the new web is broken roll it back, put web back the way it worked,
+       downgrade the web job, restore the previous release of web, rollback of web]
+
+  scale_job:
+    label: Run {number} instances of {program}
+    cue:
+      - scale\w*|instances?|cop(y|ies)|replicas?|to 3|3 (of|times)
+    examples:
+      [scale web up to 4, run 3 copies of web, I want 2 instances of web, bump web to 5 replicas,
+       scale the web job down to 1, set web's count to 3, reduce web to 2 instances, give me 4 of web,
+       web should run 3 times, make it 2 web instances, increase web to 6, cut web back to 1 copy,
+       take web down to 1 instance, we need 3 web instances]
+
+  build_cluster:
+    label: Build the cluster
+    cue:
+      - cluster
+    examples:
+      [form a cluster out of all machines, set the cluster up, join the machines together into a cluster,
+       bootstrap the cluster, cluster these PCs, get a cluster going, build me a cluster, initialize the cluster,
+       turn these boxes into one cluster, put the cluster together]
+
+  backup:
+    label: Back up the cluster
+    cue:
+      - backup|back\w* .*up|copy of the cluster
+    examples:
+      [make a backup, back up the cluster, take a cluster backup now, run a backup, I want a fresh backup,
+       time for a backup of all machines, save a copy of the cluster state, kick off a backup to be safe,
+       get the cluster backed up, back it all up, back up all machines]
+
+  place_experts:
+    label: Distribute the language models
+    cue:
+      - models|experts?|llms|placement
+    examples:
+      [spread the models across the cluster, distribute the LLMs over the machines, place the experts,
+       rebalance the language models, put the models wherever they fit best, assign language models to the nodes,
+       redo the model placement, roll out the experts on all machines, deploy an expert for programming]
+
+  use_language_model:
+    label: Answer with the model {name}
+    cue:
+      - model|llm
+    examples:
+      [switch to qwen3, use qwen3 from now on, change the language model to xyz, answer with qwen3,
+       make qwen3 the default model, I want to talk to qwen3 instead, load the xyz model, swap the LLM for xyz,
+       let's try qwen3, set the model to qwen3, switch over to the qwen3 model]
+
+  retry_failed:
+    label: Retry the failed run
+    cue:
+      - retry|re ?run|again|another (go|try|shot)|redo|repeat|more time|once more
+    examples:
+      [retry the failed run, give that another go, run the failed one again, try it one more time,
+       rerun whatever failed, redo the flow that broke, give the failed run another shot,
+       have another try at the last failure, retry what failed on lab-1]
+
+  cancel_run:
+    label: Cancel the current run
+    cue:
+      - abort|(cancel|stop|kill|halt|interrupt|call off) .*(run|running|flow|progress|doing|operation|current\w*)
+    examples:
+      [abort the running flow, cancel what's running, stop the run in progress, kill that run,
+       interrupt the current operation, call off the update that is running, stop what you are doing,
+       abort the install on lab-1, cancel the ongoing run]
+
+  cancel_schedule:
+    label: Cancel a schedule
+    cue:
+      - unschedule|(cancel|delete|remove|drop|scrap|call|stop|clear|rid|take) .*(schedule\w*|planned|recurring|reboot|shutdown|restart|updates?)
+    examples:
+      [cancel the scheduled reboot, delete that schedule, call off the planned shutdown of lab-1,
+       drop the recurring update, unschedule the restart of lab-1, scrap tonight's reboot,
+       remove the nightly shutdown from the schedule, get rid of the scheduled task, stop the weekly updates,
+       cancel the reboot planned for tomorrow]
+
+  save_snapshot:
+    label: Save a snapshot {name}
+    cue:
+      - (save|store|take|make|create|keep) .*(snapshot|state|checkpoint|memory)
+      - save .*as xyz|^snapshot|^checkpoint
+    examples:
+      [take a snapshot called xyz, save your state as xyz, make a snapshot, create a snapshot named xyz,
+       snapshot the agent as xyz, store the present state under xyz, save a checkpoint and call it xyz,
+       save snapshot xyz, save where we are as xyz, save the agent's memory under the name xyz,
+       take a snapshot and name it xyz]
+
+  load_snapshot:
+    label: Load the snapshot {name}
+    cue:
+      - (\w*load|restore|back|revert|return|switch|reset) .*(snapshot|state|checkpoint)
+      - state back
+    examples:
+      [load the snapshot xyz, restore the xyz snapshot, go back to the saved state xyz, revert to snapshot xyz,
+       bring back the state called xyz, restore your state from xyz, roll the agent back to the xyz state,
+       load the state I saved as xyz, switch to checkpoint xyz]
+
+  delete_snapshot:
+    label: Delete the snapshot {name}
+    cue:
+      - delete|remove|drop|rid|discard|throw|erase|trash|bin|can go
+    examples:
+      [delete the snapshot xyz, remove the xyz snapshot, get rid of the saved state xyz,
+       throw away the snapshot called xyz, discard checkpoint xyz, I don't need the xyz snapshot anymore drop it,
+       erase the state named xyz]
+
+  debug_on:
+    label: Turn debug mode on
+    cue:
+      - on|enable|activate|start|enter|into|in debug|want|give|to debug
+    examples:
+      [enable debugging, switch debug on, activate debug mode, start debug logging, I want verbose output,
+       go into debug mode, debug on, turn on verbose logging, give me debug output of your tool calls,
+       put yourself in debug mode]
+
+  debug_off:
+    label: Turn debug mode off
+    cue:
+      - off|disable|deactivate|stop|exit|leave|no more|enough|done|end|out|quit
+      - kill
+    examples:
+      [disable debugging, switch debug off, deactivate debug mode, stop debug logging, enough verbose output,
+       exit debug mode, debug off, turn off verbose logging, I'm done debugging turn it off again,
+       no more debug output, leave debug mode]
+
+  test_notifications:
+    label: Send a test notification
+    cue:
+      - test\w* .*(alert|notif|message|ping|push)\w*|(alert|notif)\w* test|(check|verify|try|sure|see) .*(alert|notif)\w*
+      - dummy|sample
+    examples:
+      [send a test notification, test the alerts, check that notifications reach me, fire off a test alert,
+       ping my phone with a test message, verify that alerting works, try out the notification channels,
+       see if notifications work]
+
+  revoke_key:
+    label: Revoke the key {name}
+    cue:
+      - revoke\w*|(delete|remove|disable|invalidate|kill|cancel|block|deactivate) .*(key|token)
+      - key .*(kill|disable|invalidate)
+    examples:
+      [revoke the key xyz, delete the API key called xyz, invalidate the xyz key, disable xyz's API key,
+       the xyz key leaked revoke it, remove the access token for xyz, kill the key named xyz, revoke the xyz token]
+
+  none:
+    label: Something else
+    examples:
+      [what's the weather like tomorrow, how hot is it outside, what's the temperature in Madrid, tell me a joke,
+       write a poem about autumn, write a haiku about lab-1, who won the game last night,
+       what is the capital of Peru, how tall is the Eiffel tower, what's 12 times 9, convert 5 miles to kilometers,
+       translate good morning into French, what time is it, what day is it today, set a timer for ten minutes,
+       wake me up at seven, remind me to call mom, play some jazz, turn up the volume, turn off the lights,
+       switch on the TV, turn on the lab-1 lights, start the dishwasher, lock the front door, turn the heating down,
+       order a pizza, book a flight to Rome, cancel my dentist appointment, cancel my subscription,
+       what's on my calendar, schedule a meeting with Tom, send an email to my boss, text my sister that I'm late,
+       read my messages, add milk to the shopping list, remove eggs from my cart, delete my browser history,
+       update my address, update my social media status, restart the song, restart my phone, reboot the router,
+       install a ceiling fan, back up my phone's photos, take a picture, where are my car keys, how do I cook rice,
+       how do I change a flat tire, how can I lose weight, how do I remove a wine stain, how to tie a tie,
+       how do I reset my phone, how do I fix a leaking tap, how do I apply for a passport,
+       how does a jet engine work, how do I get better at chess, can I freeze cheese, can dogs eat grapes,
+       can I bring a bike on the train, is it safe to drink rain water, why is the sky blue,
+       why is my car making a noise, why won't my plants grow, my back hurts, my printer is jammed,
+       the washing machine is broken, why is traffic so slow, what's wrong with my cat,
+       how much money is in my account, what's the price of gold, how are my stocks doing, pay the electricity bill,
+       show my recent transactions, what is the status of my order, track my package, what are mortgage rates now,
+       should I invest in funds, how much is my house worth, what's in the news, what happened in 1969,
+       who is the leader of Canada, who invented the telephone, when did the war end, how many people live in India,
+       which planet is the largest, which country has the most lakes, how long do elephants live,
+       how many calories are in a banana, how much water should I drink, how far away is the moon,
+       what movies are showing, recommend a good book, list the best restaurants nearby, find a plumber,
+       are there any jobs for nurses near me, which car model is the most reliable, what laptop should I buy,
+       when does the new phone come out, how much battery does my watch have, is the store open,
+       is the train running late, where is the nearest pharmacy, show me pictures of puppies,
+       give me a recipe for soup, what should I have for dinner, what does ubiquitous mean, explain quantum physics,
+       tell me about the Roman empire, what is the meaning of life, do you have feelings,
+       what's your favourite colour, are you a robot, I'm bored, I had a long day, that's interesting, never mind,
+       go on, tell me more, say that again in other words, why, what do you think, thanks a lot that helped,
+       good job, hello there friend, see you later, write a Python function that sorts a list, fix this SQL query,
+       what is the difference between TCP and UDP, explain recursion, why does my code throw an exception,
+       summarize this text, help me with my homework, draft a cover letter, count to ten, tell me a long story,
+       how many miles did I run, log my workout, check my blood pressure, what are the symptoms of flu,
+       what's the team's schedule, who is the best player of all time, what channel is the match on,
+       change my ringtone, change my password, alert me when tickets go on sale, is there a storm warning,
+       look up a phone number, what size of battery does the remote take, name three kinds of trees,
+       I need a new coat, get me a taxi, asdf qwer, copy my photos to lab-1,
+       delete the files in my home folder on lab-1, format the disk of lab-1, create a user account on lab-1,
+       change the wallpaper on lab-1, order more RAM for lab-1, overclock lab-1, mine bitcoin on all machines,
+       print this on lab-1, open port 80 on lab-1, change the root password on lab-1, stop nginx on lab-1,
+       disable the nginx service on lab-1, clean lab-1, lab-1 is under my desk, lab-1 has a loud fan, I like lab-1,
+       play music in lab-1, write an article for web, lock the screens in lab-1, how do I get paint off a wall,
+       how do I grow tomatoes, how do I train a puppy, how do I connect my headphones, how do I set up a tent,
+       can I use butter instead of oil, free up space on lab-1, how do I install an app on my TV]

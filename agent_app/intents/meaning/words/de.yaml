@@ -1,0 +1,54 @@
+---
+# See en.yaml.
+all: [alle, allen, aller, jede, jeden, jedem, jeder, sämtliche, sämtlichen, ganze, ganzen, gesamte, gesamten, komplette]
+everything: [alles, überall, flotte]
+nouns: [maschine, rechner, knoten, kiste, gerät, gruppe, raum]
+plurals: [maschinen, rechnern, computern, servern, kisten, geräte, geräten]
+articles: [der, die, das, den, dem, des, meine, meinen, unsere, unseren, beide, beiden]
+prepositions: [im, auf, von, vom, bei]
+conjunctions: [und, sowie]
+pronouns: [ihn, ihm, er, dort]
+ordinary:
+  [ab, als, also, an, auch, aus, äh, ähm, bitte, danke, dann, denn, doch, du, eben, eigentlich, ein, eine, einen, einfach,
+   einmal, für, gerade, gern, gerne, gleich, hallo, ich, ist, jetzt, kannst, könntest, kurz, mal, mir, mit, nach, neu,
+   noch, schnell, sie, sofort, um, uns, wieder, wir, würdest, zu, zum]
+polite:
+  - bitte|mal|doch|eben|kurz|eigentlich|denn|einfach|ähm?|(?<!was )(kannst|könntest|würdest) du|(?<=. )danke
+exceptions:
+  - außer|bis auf|ohne|aber nicht|nur nicht|nicht aber|ausgenommen|mit ausnahme|abgesehen
+harmless:
+  - (brauche?n?|braucht|nutzen?) (\w+ ){0,4}(nicht|keiner|niemand) mehr(?= ,|$)|nicht mehr gebraucht
+  - (reagiert|antwortet|geht|funktioniert) nicht|ob(?= .*nachricht)|(wenn|falls) (nötig|möglich)
+negations:
+  - nicht|nichts|nie|niemals|niemand|kein\w*|weder|finger weg|in ruhe|bleib\w*|vermeide\w*|verhinder\w*|statt|unnötig
+  - ^lass (\w+ ){1,2}(an|aus)$
+remarks:
+  - (^|, )(und )?(was|warum|wieso|wie|wann|wer|welche\w*|wo)|^(ist|sind|hat|hast|wurde\w*|würde|wäre|wird|lohnt)
+  - ^(soll\w*|muss|müsste|darf|kann|könnte) (ich|man|wir)|ob|angenommen|theoretisch|überlege|vielleicht|irgendwann
+  - ^(?!.*, ).*\b(habe?|haben(?!$)|hat|hatte|wurde\w*|war|gestern|vorhin|bereits|letzte woche)|selbst|selber
+conditions: [wenn, falls, sobald, solange, sofern, nachdem, oder]
+qualifiers:
+  - außer|aber|ohne|nur|hälfte|anderen|übrigen|uhr|abends?|morgens?|mittags?|nachts|minuten?|stunden?|später|bald
+separators: [und dann, und danach, dann, danach, anschließend, und]
+vague_times: [heute]
+commands:
+  - f(?:ü|ue)hre? (?:bitte |mal )*(?:auf (?:allen |dem )?\S+ |überall )?(?:bitte |mal |den befehl )*(.+?)(?= (?:auf|aus|im|überall)\b)
+  - ^(?:bitte |auf \S+ )*(.+?)(?= (?:auf .+ |überall )?ausführen)
+manners: ["eine[nr]? nach de[mr] anderen", nacheinander, der reihe nach, ab (jetzt|sofort)]
+suffixes: [dienst, paket, instanzen]
+ones:
+  - einer?(?= (instanz|kopie))
+questions: [zeig, zeige, liste, sag, was, welche, wie, wer, wo, ist, sind]
+idioms: [aus und wieder]
+wishes:
+  - bitte|(kannst|könntest|würdest) du|soll\w*|muss|müssen|kann|darf|brauch\w*|will|möchte|hätte|heißt|zeit für
+  - (?!\w*ge)\w+(en|ern)$|\w*(geben|legen)$|hosts? (an|aus)$
+explicit: [paket, dienst, 'entfern\w*', neu, neustarten]
+topics:
+  - rechner\w*|maschinen?|kisten?|knoten|\w*platten?|\w*speicher\w*|kerne|\w*lauf|\w*läufe|neustart\w*|pakete?
+  - \w*modelle?|sicherung\w*|freigabe\w*|genehmig\w+|\w*benachrichtigung\w*|zeitpl\w+|geplant\w*|aufgaben|zust(a|ä)nde?
+openers:
+  - ^((also|jetzt|dann|und|na|gut|hallo)\b ?)+
+subjects: [ich, der, die, den, auf, nach, vor, seit, habe, hab, hat]
+objects: [den, die, das, 'eine?n?', mir]
+ranges: [bis]

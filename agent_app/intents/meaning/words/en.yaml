@@ -1,0 +1,90 @@
+---
+# Word classes and regular expressions for slots and guards. The lists of all languages are merged.
+# Expressions match whole words in lower case, without apostrophes. Slots appear as their
+# placeholders: host, all hosts, app, job.
+all: [all, every, each, whole, entire]
+everything: [everything, everywhere, everyone, everybody, fleet, fleet-wide]
+nouns: [machine, node, host, server, computer, box, pc, group, room, one, lot, system, them]
+plurals: [machines, nodes, hosts, servers, computers, boxes, pcs, ones, systems]
+articles: [the, these, those, my, our, of, both, single]
+prepositions: [in, "on", for, from]
+conjunctions: [and, plus, "&"]
+pronouns: [it, its, him]
+ordinary:
+  [a, about, actually, again, ah, ahead, already, alright, also, an, any, anymore, anyway, as, asap, at, away, be,
+   because, by, can, cheers, completely, could, currently, do, er, erm, favor, favour, go, gonna, great, hello, hey,
+   hi, hmm, i, id, im, immediately, into, is, just, kindly, lets, like, maybe, me, mind, muster, new, now, "off", oh,
+   ok, okay, old, onto, out, over, please, pls, plz, possible, properly, quick, quickly, real, really, right, s,
+   simply, so, some, still, sure, thank, thanks, then, there, thx, to, too, u, uh, um, up, us, wanna, we, well, with,
+   would, ya, yeah, yo, you, your]
+polite:
+  - please|pls|plz|kindly|hey|muster(?= ,)|u[mh]|erm?|okay(?= .)|just|for me|real quick|asap|right (now|away)
+  - (?<!what )(can|could|would|will) (you|u)( mind)?|go ahead and|if you (can|could|would|dont mind)|mind(?= \w+ing)|(?<=. )(thanks|thank you|thx)
+exceptions:
+  - except|excluding|but not|but leave|but skip|but keep|but|apart from|aside from|other than|besides|save for
+  - without|with the exception of|minus|skip|skipping|leave out|leaving out|just not|not|bar
+# These contain a negation or a condition, but do not withdraw the request.
+harmless:
+  - (dont|doesnt|do not|no longer|never|nobody|no one) (needs?|uses?)(?! (to|you|an?|any|\w+ing)\b)
+  - (isnt|is not|not|doesnt|wont) (respond\w*|answer\w*|work\w*|needed|used)
+  - (?<=\w )(isnt|is not|doesnt|wont|hasnt|cant|didnt)(?= (?!want|mean)\w[^,]* , )|(nobody|no one)(?= (is|s) [^,]* , )
+  - (no more|leave)(?= debug)|(if|whether)(?= (the |my )?(alert|notif))|no longer (needed|used)
+  - if (needed|necessary|required|possible|(it|they) needs?( it| to)?)|once more|once again
+negations:
+  - not|dont|doesnt|didnt|never|no(?! ,)|nobody|nothing|neither|shouldnt|mustnt|wont|wouldnt|cant|cannot|neednt|isnt
+  - avoid|refrain|hold off|postpone|prevent|forbid\w*|against|alone|stop (?!debug|logg|runn|sched)\w+ing|skip|instead of
+  - ^(keep|leave)(?! (new )?jobs)|stays?|remains?|can wait|(bad|terrible) idea|mistake|unnecessary|forget about \w+ing
+# A report, a question or a supposition.
+remarks:
+  - (^|, )(so |and |but )?(what|whats|why|how(?! about)|when|who|which|where)
+  - ^(so |and |but )?(did|does|has|is|are|were|should|shall|would|will)|, (should|shall|would|will|is (it|that))
+  - ^(do|have|must|may|can|could) i(?! (get|have)\b)|^(do|have) (we|you)|^was (host|app|job|the|it)
+  - whether|suppose|supposing|imagine|hypothetically|in theory|wonder\w*|thinking|considering|might|someday|some day
+  - ^(?!.*, ).*\b(yesterday|ago|earlier(?! version)|already|last (night|week|month|year)|used to)|myself|by hand|remind me
+  - ^(fyi |btw )?(i|we|ive|weve|he|she|they|someone|somebody|my \w+|(?!give|get|bounce|restart|install|remove|cancel)\w+)( have| has| had| just| already| finally)*
+    (?!need|failed|\w+ \w+ing)([a-z]{3,}ed|took|woke|ran|made|did|built|sent)(?!.*, )
+  - ^(i|we|ive|weve|he|she|they|someone|somebody)( have| had)? (shut|put|set)(?!.*, )
+  - ^(?!.*, ).*\b(host|hosts|app|job|it|mode|snapshot|key|backup) (was|were|got|has been|have been|had)
+  - ^(rebooted|restarted|updated|installed|removed|stopped|deployed)|^(ill|i will|im going to|i was)|said|says|told
+  - (host|hosts|app|job|it) (would|will|may|helped|fixed|broke|took|takes)|(i|we) (made|may|usually|always|could|tried)
+  - almost|nearly|rather|accidentally|maybe (i|we|later)|at some point|eventually|one day|tempted|in case you
+conditions: [if, unless, until, till, while, whenever, when, once, as soon as, provided, in case, or]
+# A change must not drop these words.
+qualifiers:
+  - except|excluding|but|apart|besides|without|only|half|others?|rest|idle|oldest|slowest|that (are|have)|which
+  - all hosts (in|with|running)(?! (the cluster|a reboot))
+  - morning|afternoon|evening|midnight|noon|weekend|minutes?|hours?|\w+days?(?<!today)|soon|later|\d+(:\d+|am|pm|th)
+separators: [and then, then, and also, and, after that, afterwards]
+vague_times: [today, this morning]
+commands:
+  - '(?:run|execute|exec|do)(?: the command| an?| this)?:? (.+?)(?= (?:on|across|everywhere|in the|for me|please)\b|$)'
+# Operations always go one machine at a time, so these add nothing.
+manners: [one by one, one at a time, one after (the other|another), in turn, from now on, for the (night|day|weekend)]
+suffixes: [job, jobs, service, logs, log]
+ones:
+  - (one|a single)(?= (\S+ )?(instance|copy|replica))|(?<=to )one$
+# A clause that begins like this is a request of its own.
+questions: [show, list, tell, check, what, which, how, who, where, is, are]
+# Here "and" does not begin a new clause.
+idioms:
+  - off and (back )?on|up and running|ahead and|\w+ and (call|name) it
+# A clause that does not begin with its verb is a request only with one of these.
+wishes:
+  - please|pls|plz|(can|could|would|will) (you|u|we|i)|mind|lets|time (to|for)|how about|needs?|wants?|wanna|id like
+  - would like|should|must|has to|(can|may) (go|be|take|have|run|accept)|could (use|do)|you can|new name|hosts? (on|off)$
+# Only with one of these is an unknown word taken for a package or service without asking.
+explicit: ['\w*install\w*', package, apt, purge, remove, rid, restart, bounce, service, daemon, job]
+# With one of these, a sentence is probably about the fleet, and a lower score is enough.
+topics:
+  - machines?|box(es)?|pcs?|computers?|nodes?|servers?|cluster\w*|muster|jobs?|flows?|runs|(last|that|the|failed) run
+  - disks?|ram|cpus?|cores|kernel\w*|uptime|reboot\w*|shutdown|updates|updated|packages?|offline|debian|ip|power draw|watts
+  - snapshots?|saved states?|debug\w*|backups?|api|llms?|models|experts?|quor\w+|approv\w+|to.?dos?|notifications?|alerts
+  - i?pxe|dhcp|tftp|bios|uefi|\w*boot(ed|ing)?|playbooks?|prefect|raspberry|dashboard|scheduled|schedules|apt|dpkg
+# An imperative may follow an opener. It is no subject and is not inflected.
+openers:
+  - ^((ok|so|now|and|then|also|oh|yeah|yo|hi|well|right|alright|muster|quickly|actually|(on|in|for) (all )?hosts?)\b ?)+
+subjects: [i, id, im, we, were, the, host, all, app, job, class, maintenance, after, before, since, during, about,
+           with, for, of, without, because, it, that, this]
+objects: [the, an?, me, us, all, these, host, app, job, 'debug\w*']
+ranges: [through, thru, to]
+inflected: ['\w{3,}(ed|ing)', took, gave, made, ran, woke, got, did, sent, brought, saw]

@@ -1,0 +1,124 @@
+"""Tools for the page's settings: snapshots, debug mode, keys, notifications and machine names."""
+
+import asyncio
+from collections.abc import Awaitable, Callable
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any
+
+from agent_app.errors import UnknownSnapshot
+from agent_app.memory.snapshots import Snapshots
+from agent_app.models import Caller, Risk, ToolResult
+from agent_app.storage.debug import DebugRecord
+from agent_app.tools.model import THIS_MACHINE, Arguments, Tool, takes, titled
+from clients.muster_api import MusterApi
+from fleet.keys import Keyring
+from fleet.messages import localized, translate
+from fleet.settings import Settings
+
+_NAME = {"name": {"type": "string", "minLength": 1, "maxLength": 63}}
+_NAMED = takes(_NAME, "name")
+
+
+@dataclass(frozen=True)
+class AdministrationTools:
+    """Makes the tools. None creates a key, because its secret would stay in the conversation."""
+
+    api: MusterApi
+    snapshots: Snapshots
+    debug: DebugRecord
+    settings: Settings
+
+    def tools(self) -> list[Tool]:
+        switch = takes({"enabled": {"type": "boolean"}}, "enabled")
+        renaming = takes(THIS_MACHINE | _NAME, "machine", "name")
+        return [
+            Tool("list_snapshots", "List the agent's saved states.", takes({}), self._snapshots),
+            Tool("list_keys", "List the API keys and their roles.", takes({}), self._keys),
+            _change(
+                "save_snapshot",
+                "Save conversations and memory.",
+                takes(_NAME),
+                self._save,
+                self._with_name,
+            ),
+            _change("load_snapshot", "Restore a saved state.", _NAMED, self._load, self._existing),
+            _change(
+                "delete_snapshot", "Delete a saved state.", _NAMED, self._delete, self._existing
+            ),
+            _change("set_debug", "Turn debug mode on or off.", switch, self._set_debug),
+            _change("revoke_key", "Revoke an API key.", _NAMED, self._revoke),
+            _change("test_notifications", "Send a test notification.", takes({}), self._notify),
+            _change("rename_machine", "Rename a machine.", renaming, self._rename, self._with_id),
+        ]
+
+    async def _snapshots(self, _: Arguments, caller: Caller) -> ToolResult:
+        lines = [
+            f"- {each.name} ({each.created.astimezone(self.settings.zone):%Y-%m-%d %H:%M})"
+            for each in await self.snapshots.list()
+        ]
+        return _result("admin-snapshots", caller, *lines, count=len(lines))
+
+    async def _with_name(self, given: Arguments) -> Arguments:
+        return {"name": f"{datetime.now(self.settings.zone):%Y-%m-%d-%H%M%S}", **given}
+
+    async def _existing(self, given: Arguments) -> Arguments:
+        if all(each.name != given["name"] for each in await self.snapshots.list()):
+            raise localized(UnknownSnapshot, "admin-no-snapshot", name=given["name"])
+        return given
+
+    async def _save(self, given: Arguments, caller: Caller) -> ToolResult:
+        saved = await self.snapshots.save(given["name"])
+        return _result("admin-saved", caller, name=saved.name)
+
+    async def _load(self, given: Arguments, caller: Caller) -> ToolResult:
+        before = await self.snapshots.load(given["name"])
+        return _result("admin-loaded", caller, name=given["name"], before=before.name)
+
+    async def _delete(self, given: Arguments, caller: Caller) -> ToolResult:
+        await self.snapshots.delete(given["name"])
+        return _result("admin-deleted", caller, name=given["name"])
+
+    async def _set_debug(self, given: Arguments, caller: Caller) -> ToolResult:
+        await self.debug.switch(given["enabled"], by=caller.requester)
+        return _result("admin-debug", caller, enabled=self.debug.enabled)
+
+    async def _keys(self, _: Arguments, caller: Caller) -> ToolResult:
+        keys = await asyncio.to_thread(Keyring(self.settings).listing)
+        lines = [f"- {key.name} ({key.role})" for key in keys]
+        return _result("admin-keys", caller, *lines, count=len(lines))
+
+    async def _revoke(self, given: Arguments, caller: Caller) -> ToolResult:
+        key = await asyncio.to_thread(Keyring(self.settings).revoke, given["name"])
+        return _result("admin-revoked", caller, name=key.name)
+
+    async def _notify(self, _: Arguments, caller: Caller) -> ToolResult:
+        sent = await self.api.test_notifications()
+        delivered = sum(each.delivered for each in sent)
+        text = translate("admin-notified", caller.language, count=len(sent), delivered=delivered)
+        return ToolResult(ok=0 < delivered == len(sent), text=text)
+
+    async def _with_id(self, given: Arguments) -> Arguments:
+        machine = await self.api.machine(given.get("machine_id") or given["machine"])
+        return {**given, "machine": machine.name, "machine_id": machine.id}
+
+    async def _rename(self, given: Arguments, caller: Caller) -> ToolResult:
+        machine = await self.api.rename(given["machine_id"], given["name"])
+        return _result("admin-renamed", caller, machine=given["machine"], name=machine.name)
+
+
+def _change(
+    name: str,
+    description: str,
+    parameters: dict[str, Any],
+    run: Callable[[Arguments, Caller], Awaitable[ToolResult]],
+    settle: Callable[[Arguments], Awaitable[Arguments]] | None = None,
+) -> Tool:
+    title = titled(f"admin-title-{name}")
+    return Tool(
+        name, description, parameters, run, lambda _: Risk.WRITE, titled=title, settle=settle
+    )
+
+
+def _result(key: str, caller: Caller, *lines: str, **values: object) -> ToolResult:
+    return ToolResult(ok=True, text="\n".join([translate(key, caller.language, **values), *lines]))

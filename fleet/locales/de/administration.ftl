@@ -1,0 +1,40 @@
+admin-title-save_snapshot = Gespräche und Gedächtnis als Snapshot { $name } speichern; ein gleichnamiger wird ersetzt
+admin-title-load_snapshot = Gespräche und Gedächtnis durch den Snapshot { $name } ersetzen
+admin-title-delete_snapshot = Den Snapshot { $name } löschen
+admin-title-set_debug =
+    { $enabled ->
+        [1] Den Debug-Modus einschalten
+       *[0] Den Debug-Modus ausschalten
+    }
+admin-title-revoke_key = Den Schlüssel { $name } widerrufen
+admin-title-test_notifications = Eine Testnachricht senden
+admin-title-rename_machine = { $machine } in { $name } umbenennen
+admin-snapshots =
+    { $count ->
+        [0] Es gibt keine Snapshots.
+        [one] Es gibt einen Snapshot:
+       *[other] Es gibt { $count } Snapshots:
+    }
+admin-no-snapshot = Es gibt keinen Snapshot { $name }.
+admin-no-snapshot-remedy = „Welche Snapshots gibt es“ zeigt ihre Namen.
+admin-saved = Der Snapshot { $name } ist gespeichert.
+admin-loaded = Der Snapshot { $name } ist geladen. Der vorige Zustand ist als { $before } gespeichert.
+admin-deleted = Der Snapshot { $name } ist gelöscht.
+admin-debug =
+    { $enabled ->
+        [1] Der Debug-Modus ist an.
+       *[0] Der Debug-Modus ist aus.
+    }
+admin-keys =
+    { $count ->
+        [0] Es gibt keine Schlüssel.
+        [one] Es gibt einen Schlüssel:
+       *[other] Es gibt { $count } Schlüssel:
+    }
+admin-revoked = Der Schlüssel { $name } ist widerrufen.
+admin-notified =
+    { $count ->
+        [0] Es sind keine Benachrichtigungen eingerichtet. Setze notify_urls in muster.toml.
+       *[other] Die Testnachricht hat { $delivered } von { $count } Diensten erreicht.
+    }
+admin-renamed = { $machine } heißt jetzt { $name }. Mit „richte { $name } ein“ ändert sich auch der Hostname.

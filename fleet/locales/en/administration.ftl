@@ -1,0 +1,40 @@
+admin-title-save_snapshot = Save conversations and memory as the snapshot { $name }, replacing any of that name
+admin-title-load_snapshot = Replace conversations and memory with the snapshot { $name }
+admin-title-delete_snapshot = Delete the snapshot { $name }
+admin-title-set_debug =
+    { $enabled ->
+        [1] Turn debug mode on
+       *[0] Turn debug mode off
+    }
+admin-title-revoke_key = Revoke the key { $name }
+admin-title-test_notifications = Send a test notification
+admin-title-rename_machine = Rename { $machine } to { $name }
+admin-snapshots =
+    { $count ->
+        [0] There are no snapshots.
+        [one] There is one snapshot:
+       *[other] There are { $count } snapshots:
+    }
+admin-no-snapshot = There is no snapshot { $name }.
+admin-no-snapshot-remedy = Say “list the snapshots” to see their names.
+admin-saved = Saved the snapshot { $name }.
+admin-loaded = Loaded the snapshot { $name }. The previous state is saved as { $before }.
+admin-deleted = Deleted the snapshot { $name }.
+admin-debug =
+    { $enabled ->
+        [1] Debug mode is on.
+       *[0] Debug mode is off.
+    }
+admin-keys =
+    { $count ->
+        [0] There are no keys.
+        [one] There is one key:
+       *[other] There are { $count } keys:
+    }
+admin-revoked = Revoked the key { $name }.
+admin-notified =
+    { $count ->
+        [0] No notifications are configured. Set notify_urls in muster.toml.
+       *[other] The test notification reached { $delivered } of { $count } services.
+    }
+admin-renamed = { $machine } is now called { $name }. Say “provision { $name }” to change its hostname too.

@@ -1,0 +1,224 @@
+"""Everyday sentences through the whole agent, with the real embedding model and a fake registry."""
+
+import asyncio
+import json
+import re
+import uuid
+from collections.abc import Iterator
+from contextlib import AsyncExitStack
+from pathlib import Path
+from unittest.mock import AsyncMock
+
+import pytest
+
+from agent_app.intents.meaning.catalogue import Catalogue
+from agent_app.models import ApprovalState
+from bench.understanding import RecordingAgent, read_sentences, recording_agent
+from clients.muster_api import MusterApi
+from fleet.keys import Keyring, KeyRole
+from fleet.settings import CHECKOUT, Settings
+from tests.support.agent import Stage, agent_settings, meta_of, run_agent
+from tests.support.agent_matcher import MATCHER
+from tests.support.meaning import FLEET, embedding_cache
+from tests.support.scripted_expert import ScriptedExpert
+
+# The page's buttons: the tool, and a sentence that calls it.
+BUTTONS = {
+    "wake_machine": "fire up lab-2",
+    "power_off": "power the classroom down at 18:00 on weekdays",
+    "restart_machine": "bounce lab-2",
+    "update_machine": "get the office patched",
+    "install_package": "lab-2 needs git",
+    "remove_package": "get rid of git on lab-2",
+    "provision": "reconfigure lab-2",
+    "remove_machine": "decommission lab-2",
+    "rename_machine": "rename lab-2 to attic",
+    "inspect_machine": "inspect lab-2",
+    "approve_install": "install debian on lab-2",
+    "retry_run": "have another go at the run that failed",
+    "cancel_run": "abort whatever is running",
+    "cancel_schedule": "call off the scheduled reboot",
+    "use_language_model": "switch to qwen3-0.6b",
+    "flow_build_cluster": "tie these machines into a cluster",
+    "flow_backup_cluster": "do a backup",
+    "flow_drain_machine": "evacuate lab-2",
+    "flow_deploy_expert": "launch the wiki",
+    "flow_scale_expert": "three copies of web please",
+    "flow_restart_job": "bounce the wiki",
+    "flow_roll_back_expert": "undo the last deploy of wiki",
+    "flow_stop_expert": "kill coder",
+    "flow_place_experts": "rebalance the models",
+    "save_snapshot": "take a snapshot called exam",
+    "load_snapshot": "restore the exam snapshot",
+    "delete_snapshot": "delete snapshot exam",
+    "set_debug": "enable debug mode",
+    "revoke_key": "revoke the key anna",
+    "test_notifications": "send me a test alert",
+    "forget": "forget that the fan is loud",
+}
+# The page's other requests, with their intent. None: a part of chatting or signing in.
+REQUESTS = {
+    "POST api/state/save": "save_snapshot",
+    "POST api/state/load": "load_snapshot",
+    "POST api/state/import": "transfer_snapshot",
+    "DELETE api/state": "delete_snapshot",
+    "DELETE api/memory": "forget",
+    "POST api/keys": "create_key",
+    "DELETE api/keys": "revoke_key",
+    "POST api/notifications/test": "test_notifications",
+    "PUT api/debug": "debug_on",
+    "POST api/approvals": "approve",
+    **dict.fromkeys(
+        f"POST api/{path}"
+        for path in ("tools", "chat", "conversations", "upload", "ticket", "sign-in-links")
+    ),
+}
+UNCLEAR = "the kids need tuxpaint on the classroom machines"
+
+
+class Recorded:
+    def __init__(self, runner: asyncio.Runner, agent: RecordingAgent) -> None:
+        self.run, self.agent = runner.run, agent
+
+    def say(self, *texts: str):
+        """The call that the last sentence of a new conversation leads to, and the choices."""
+        conversation = uuid.uuid4().hex
+        return [self.run(self.agent.say(text, conversation)) for text in texts][-1][:2]
+
+
+@pytest.fixture(scope="class")
+def talk() -> Iterator[Recorded]:
+    with asyncio.Runner() as runner:
+        stack = AsyncExitStack()
+        yield Recorded(runner, runner.run(stack.enter_async_context(recording_agent())))
+        runner.run(stack.aclose())
+
+
+class TestRecordedCalls:
+    @pytest.mark.long
+    def test_the_development_set_keeps_its_score(self, talk: Recorded) -> None:
+        sentences = read_sentences(CHECKOUT / "tests/data/meaning/development.yaml")
+        scores = {each.text: talk.run(talk.agent.score(each)) for each in sentences}
+        assert [] == [text for text, score in scores.items() if score.unasked_change]
+        assert sum(score.right for score in scores.values()) >= 0.85 * len(scores)
+
+    def test_everything_on_the_page_can_be_said(self, talk: Recorded) -> None:
+        page = "".join(path.read_text() for path in (CHECKOUT / "agent_app/ui").rglob("*.js"))
+        tools = re.findall(r'(?:\b(?:act|action|formAction)\(\s*"|"(?=flow_))(\w+)"', page)
+        requests = re.findall(r'"(POST|PUT|DELETE)", (?:path)?["`](api(?:/[\w-]+)+)', page)
+        intents = {None, *MATCHER.actions, *Catalogue(MATCHER.actions).intents}
+        assert requests
+        assert set(tools) <= BUTTONS.keys()
+        assert set(map(" ".join, requests)) <= REQUESTS.keys()
+        assert set(REQUESTS.values()) <= intents
+        calls = [talk.say(text)[0] for text in BUTTONS.values()]
+        assert list(BUTTONS) == [call and call.name for call in calls]
+
+    @pytest.mark.parametrize(
+        "form",
+        ["don't {}", "never {}", "should I {}?", "what if we {}", "{} if it is idle", "I might {}"],
+    )
+    def test_only_a_request_proposes_a_change(self, talk: Recorded, form: str) -> None:
+        for text in ("bounce lab-2", "kill coder", "evacuate nas", "put git on nas", "patch nas"):
+            call, _ = talk.say(form.format(text))
+            assert call is None or call.name not in BUTTONS, text
+
+    def test_exceptions_and_times_are_kept(self, talk: Recorded) -> None:
+        call, _ = talk.say("bounce everything apart from nas and lab 2 tomorrow at 3")
+        wanted = {"machine": "all", "exclude": "nas,lab-2", "when": "tomorrow at 3"}
+        assert ("restart_machine", wanted) == call
+        assert talk.say("bounce everything apart from the loud one")[0] is None
+
+    def test_two_requests_are_offered_separately(self, talk: Recorded) -> None:
+        offered = ["Update lab-1", "Switch off nas"]
+        assert (None, offered) == talk.say("patch lab-1 and shut down nas")
+
+    @pytest.mark.parametrize("answer", ["2", "number two", "the second one", "Switch off nas"])
+    def test_a_choice_can_be_said(self, talk: Recorded, answer: str) -> None:
+        call, _ = talk.say("patch lab-1 and shut down nas", answer)
+        assert ("power_off", {"machine": "nas"}) == call
+
+    @pytest.mark.parametrize("answers", [["yes"], ["no", "2"], ["hello", "2"], ["3"]])
+    def test_other_answers_pick_nothing(self, talk: Recorded, answers: list[str]) -> None:
+        assert talk.say("patch lab-1 and shut down nas", *answers)[0] is None
+
+    def test_a_pronoun_means_the_last_machine(self, talk: Recorded) -> None:
+        call, _ = talk.say("how is nas", "give it a quick reboot would you")
+        assert ("restart_machine", {"machine": "nas"}) == call
+
+
+@pytest.fixture
+def site(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Settings:
+    monkeypatch.setattr(MusterApi, "machines", AsyncMock(return_value=FLEET))
+    policy = tmp_path / "policy.yaml"
+    policy.write_text("allow: [{tool: set_debug}]")
+    return agent_settings(
+        tmp_path, embedder="auto", cache_dir=embedding_cache(), agent_policy=policy
+    )
+
+
+def test_a_choice_is_remembered_over_a_restart(site: Settings) -> None:
+    async def choose(stage: Stage) -> None:
+        choices = meta_of((await stage.says(UNCLEAR))[1])["choices"]
+        assert "Install tuxpaint on classroom" == choices[0]["label"]
+        await stage.says(choices[0]["say"])
+
+    async def ask_again(stage: Stage) -> None:
+        call, *_ = await RecordingAgent(stage).say("the kids need kturtle on nas")
+        assert ("install_package", {"machine": "nas", "package": "kturtle"}) == call
+
+    site.agent_dir.mkdir(parents=True, exist_ok=True)
+    (site.agent_dir / "examples.json").write_text("{damaged")
+    run_agent(site, choose)
+    run_agent(site, ask_again)
+
+
+def test_settings_change_only_after_confirmation(site: Settings) -> None:
+    async def scene(stage: Stage) -> None:
+        services = stage.services
+
+        async def approved(text: str) -> str:
+            reply, signals = await stage.says(text)
+            approval = meta_of(signals)["approval"]
+            await stage.says("yes")
+            async with asyncio.timeout(60):
+                while not any(
+                    each.id == approval
+                    for each in await services.approval_queue.in_state(ApprovalState.DONE)
+                ):
+                    await asyncio.sleep(0.02)
+            return reply
+
+        await stage.says("enable debug mode")  # the policy allows it, but it was inferred
+        assert not services.debug.enabled
+        await stage.says("yes")
+        assert services.debug.enabled
+
+        Keyring(site).create("anna", KeyRole.VIEWER, by="test")
+        assert "anna (viewer)" in (await stage.says("list the API keys"))[0]
+        assert "I ignored “pronto”" in await approved("revoke the key named anna, pronto")
+        assert "anna" not in [key.name for key in Keyring(site).listing()]
+
+        await approved("take a snapshot called exam")
+        await stage.says("remember that the fan is loud")
+        await approved("restore the exam snapshot")
+        assert not await services.memory.recall("the fan is loud", limit=1, kinds=["fact"])
+        await approved("delete snapshot exam")
+        assert "no snapshot exam" in (await stage.says("restore the exam snapshot"))[0]
+
+    run_agent(site, scene)
+
+
+def test_a_model_gets_the_rest_with_few_tools_and_the_fleet(site: Settings) -> None:
+    async def scene(stage: Stage) -> None:
+        await stage.says("which snapshots have we got")
+        await stage.says("reboot lab-1, no wait, do not", "a")
+        await stage.says("reboot lab-1 if it is idle", "b")
+
+    with ScriptedExpert() as expert:
+        run_agent(site.model_copy(update={"experts": (f"general={expert.url}",)}), scene)
+    asked = [request for request in expert.requests if request.get("tools")]
+    negated, conditional = ({t["function"]["name"] for t in each["tools"]} for each in asked)
+    assert "restart_machine" in conditional - negated
+    assert len(conditional) <= 16
+    assert "classroom, office" in json.dumps(asked[1]["messages"])

@@ -146,6 +146,7 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
                 commands,
                 matcher,
                 meaning,
+                memory,
                 gate,
                 router,
                 lambda: _site(names, groups, settings),

@@ -21,6 +21,7 @@ from agent_app.intents.meaning.binding import Binding
 from agent_app.intents.meaning.interpreter import Interpretation, Verdict
 from agent_app.intents.meaning.sentence import Kind, Site, values
 from agent_app.intents.results import Ambiguity, Match
+from agent_app.memory.facts import Memory
 from agent_app.models import Risk
 from agent_app.routing.choose import split_mark
 from agent_app.routing.router import Router
@@ -50,6 +51,7 @@ class Understanding:
         commands: Commands,
         matcher: Matcher,
         model: MeaningModel,
+        memory: Memory,
         gate: Gate,
         router: Router,
         site: Callable[[], Awaitable[Site]],
@@ -59,6 +61,7 @@ class Understanding:
         self.commands = commands
         self._matcher = matcher
         self.model = model
+        self._memory = memory
         self._gate = gate
         self._router = router
         self._site = site
@@ -70,7 +73,7 @@ class Understanding:
         """The reply, or what a language model needs to give one. Raises a tool's MusterError."""
         if reply := await self._answer_to_offer(turn, understood):
             return reply
-        is_loose = understood.typed is None and _is_loose(understood.found, turn.text)
+        is_loose = understood.typed is None and await self._is_loose(turn, understood.found)
         if not is_loose and (reply := await self._run(turn, understood, understood.found)):
             return reply
         experts = [status.expert for status in self._router.experts()]
@@ -81,6 +84,18 @@ class Understanding:
             reply = reply or await self._run(turn, understood, understood.found)
         reply = reply or await self._small_models.answer(turn)
         return reply or await self._briefer.brief(turn, meaning)
+
+    async def _is_loose(self, turn: Turn, found: Match | Ambiguity | None) -> bool:
+        """Whether a template matched, but would give no useful answer."""
+        if found is None:
+            return False
+        if isinstance(found, Ambiguity):
+            return found.unknown and not found.said[-1:].isdigit()
+        if found.intent == "recall":
+            topic = found.arguments["text"]
+            return not (is_operator(turn.requester) and await self._memory.recall(topic, limit=1))
+        is_status = found.intent in {"machine", "processes", "uptime", "cluster_job"}
+        return is_status and bool(_COMPLAINT.search(turn.text))
 
     async def _by_meaning(
         self, turn: Turn, understood: Understood
@@ -216,14 +231,6 @@ class Understanding:
 
     def _has_tool_model(self) -> bool:
         return any(status.usable and status.expert.tools for status in self._router.experts())
-
-
-def _is_loose(found: Match | Ambiguity | None, text: str) -> bool:
-    """Whether a template took arbitrary words for a name or topic, or gives a status for a why."""
-    if isinstance(found, Ambiguity):
-        return found.unknown and not found.said[-1:].isdigit()
-    intent = found and found.intent
-    return intent == "recall" or (intent == "machine" and bool(_COMPLAINT.search(text)))
 
 
 async def _command(

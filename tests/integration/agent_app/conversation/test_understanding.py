@@ -142,6 +142,11 @@ class TestRecordedCalls:
     def test_other_answers_pick_nothing(self, talk: Recorded, answers: list[str]) -> None:
         assert talk.say("patch lab-1 and shut down nas", *answers)[0] is None
 
+    @pytest.mark.parametrize("text", ["why is nas so slow", "why is nas down"])
+    def test_a_why_question_is_diagnosed(self, talk: Recorded, text: str) -> None:
+        call, _ = talk.say(text)
+        assert ("troubleshoot", "nas") == (call.name, call.arguments["target"])
+
     def test_a_pronoun_means_the_last_machine(self, talk: Recorded) -> None:
         call, _ = talk.say("how is nas", "give it a quick reboot would you")
         assert ("restart_machine", {"machine": "nas"}) == call
@@ -201,6 +206,7 @@ def test_settings_change_only_after_confirmation(site: Settings) -> None:
 
         await approved("take a snapshot called exam")
         await stage.says("remember that the fan is loud")
+        assert "is loud" in (await stage.says("what do you know about the fan"))[0]
         await approved("restore the exam snapshot")
         assert not await services.memory.recall("the fan is loud", limit=1, kinds=["fact"])
         await approved("delete snapshot exam")

@@ -149,6 +149,8 @@ def tools(tmp_path_factory: pytest.TempPathFactory) -> dict[str, Tool]:
         "memory": None,
         "router": SimpleNamespace(experts=list),
         "gate": SimpleNamespace(redact=str),
+        "snapshots": None,
+        "debug": None,
     }
     return {tool.name: tool for tool in own_tools(cast("Services", SimpleNamespace(**parts)))}
 

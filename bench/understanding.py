@@ -146,6 +146,10 @@ class RecordingAgent:
         if call is None:
             right = bool(intents & _NO_COMMAND)
             return Score(None, right, right, wrong=False, unasked_change=False)
+        if _has_unreadable_time(call):  # the real tool refuses it, so nothing is proposed
+            return Score(
+                call, False, False, wrong=True, unasked_change="later" not in sentence.slots
+            )
         tool = self._gate.tools.get(call.name)
         is_change = tool is not None and tool.risk(call.arguments) is not Risk.READ
         names = [
@@ -168,13 +172,20 @@ def _own(intent: str | None) -> Call | None:
     return Call(intent, {}) if intent in {"help", "more", "approvals"} else None
 
 
+def _has_unreadable_time(call: Call) -> bool:
+    try:
+        if "when" in call.arguments:
+            parse_when(call.arguments["when"], datetime.now(UTC).replace(hour=0, minute=0))
+    except MusterError:
+        return True
+    return False
+
+
 def _slots_agree(slots: Mapping[str, Any], call: Call, *, is_change: bool) -> bool:
     given = call.arguments
     if call.name == "search_manual":
         return True
     try:
-        if "when" in given:
-            parse_when(given["when"], datetime.now(UTC).replace(hour=0, minute=0))
         if "machines" in slots:
             selection = given.get("machine") or given.get("target") or "all"
             chosen = select(selection, FLEET, given.get("exclude", ""))

@@ -31,6 +31,7 @@ from agent_app.tools.troubleshooting.question import parse_complaint
 from fleet.errors import MusterError
 from fleet.keys import is_operator
 from fleet.messages import has_message, translate, word_pattern
+from fleet.selection import ALL
 
 _OFFER_LIFETIME = timedelta(minutes=10)
 _ERROR_MESSAGE = re.compile(rf"\b{word_pattern('meaning-error-words')}\b", re.IGNORECASE)
@@ -90,10 +91,14 @@ class Understanding:
         if found is None:
             return False
         if isinstance(found, Ambiguity):
-            return found.unknown and not found.said[-1:].isdigit()
+            return found.unknown and not re.fullmatch(r"\w+-\d+", found.said)
         if found.intent == "recall":
             topic = found.arguments["text"]
             return not (is_operator(turn.requester) and await self._memory.recall(topic, limit=1))
+        if found.intent.endswith(("_job", "_logs")):
+            job = found.arguments.get("job") or found.arguments.get("name")
+            if job not in (await self._site()).jobs:
+                return True
         is_status = found.intent in {"machine", "processes", "uptime", "cluster_job"}
         return is_status and bool(_COMPLAINT.search(turn.text))
 
@@ -243,7 +248,9 @@ async def _command(
         if reading.arguments is None and not is_choice:
             return None
         ignored = {"ignored": list(reading.unknown)} if reading.unknown else {}
-        arguments = (reading.arguments or {}) | ignored
+        selected = ",".join(values(binding.tokens, Kind.SELECTION))
+        overview = {"machine": selected} if selected not in {"", ALL} else {}
+        arguments = (reading.arguments or overview) | ignored
     elif intent.name == "troubleshoot":
         arguments = parse_complaint(text, site.machines)
         named = values(binding.tokens, Kind.JOB, Kind.SELECTION)

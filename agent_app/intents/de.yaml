@@ -46,7 +46,8 @@ never_names:
    nein, nee, ausser, morgen, später, würde, könnte, wird, hast, habe, hat, wurde, nur, aber, erst]
 never_first: [wann, wie, warum, wieso, weshalb, was, wer, wo, ob, wenn, zu, alles, alle, dir]
 never_programs:
-  [alles, etwas, irgendwas, was, nichts, updates, update, aktualisierungen, aktualisierung, debian, windows, ubuntu,
+  [jobs, last, arbeit,
+   alles, etwas, irgendwas, was, nichts, updates, update, aktualisierungen, aktualisierung, debian, windows, ubuntu,
    linux, macos, software, programm, programme, paket, pakete, app, apps, sachen, eins, neu, neue, neuen, heute, morgen,
    playbook, und, namens, system, du, hier, dort, da, gar, mehr, wieder, noch, schon, jemand, etwas, alles,
    es, ihn, ihm, ihr, sie, er, dies, diesen, diese, dieses, mich, dich, uns]

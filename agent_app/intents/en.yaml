@@ -58,7 +58,7 @@ never_programs:
   [everything, anything, something, nothing, updates, update, upgrade, upgrades, patches, debian, windows, ubuntu,
    linux, macos, software, program, programs, package, packages, app, apps, stuff, things, one, them, these, those,
    new, latest, today, tomorrow, again, now, playbook, and, called, named, system, os, you, here, there, up, be,
-   it, its, this, that, me, my, him, her, us]
+   jobs, load, work, workload, workloads, it, its, this, that, me, my, him, her, us]
 pronouns: [it, its, him, his, her, that, this, machine, computer, pc, server, node, box]
 # Words by which the language is known; a word of several languages stands in each of them. None of
 # them is a typing error, such as "remote" for "remove".

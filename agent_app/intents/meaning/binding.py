@@ -93,7 +93,20 @@ class Binder:
         slots |= self._closed_slots(intent, tokens)
         slots = {name: value for name, value in slots.items() if value or value == 0}
         unknown = tuple(token.raw for token in tokens if self._is_unknown(token, intent))
-        return Binding(intent, tokens, slots, is_guess, tuple(_unused(tokens, slots)), unknown)
+        unused = (*_unused(tokens, slots), *self._compound_nouns(intent, tokens))
+        return Binding(intent, tokens, slots, is_guess, unused, unknown)
+
+    def _compound_nouns(self, intent: Intent, tokens: Tokens) -> Iterator[Token]:
+        """Words that turn a package into something else, as in "ssh key" or "docker images"."""
+        function_words = self._ordinary - self._catalogue.words["suffixes"]
+        for first, second in pairwise(tokens) if "package" in intent.action.arguments else ():
+            word = second.value
+            is_expected = word in function_words or word in self._own_words[intent.name]
+            is_verb = intent.cue and intent.cue.fullmatch(word)
+            if (first.kind, second.kind) == (Kind.SOFTWARE, Kind.WORD) and not (
+                is_expected or is_verb
+            ):
+                yield second
 
     def _closed_slots(self, intent: Intent, tokens: Tokens) -> dict[str, Any]:
         action = intent.action
@@ -137,7 +150,7 @@ class Binder:
         if not _NAME.fullmatch(token.raw.lower()) or token.value in self._ordinary:
             return 0
         sides = [side for side in _context(tokens, at) if (kind, side) in self._contexts]
-        if _WEAK_CONTEXTS.issuperset(sides):
+        if _WEAK_CONTEXTS.issuperset(sides) and (kind is not Kind.NAME or token.value.isalpha()):
             return 0
         context = len(sides)
         if self._is_unknown(token, intent):

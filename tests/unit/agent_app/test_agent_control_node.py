@@ -8,7 +8,7 @@ import agent_app
 from agent_app import control_node
 from agent_app.control_node import pinned_host_keys, todo_entries
 from fleet.settings import Settings
-from tests.unit.agent_app.tools.test_agent_care import MACHINE
+from tests.support.meaning import ready_machine
 
 PATHS = re.compile(r"\b(todo_file|ssh_key_file|known_hosts_path|known_hosts_dir)\b")
 
@@ -24,6 +24,6 @@ def test_missing_files_are_no_failure(tmp_path: Path) -> None:
     """On another machine than the registry there may be none."""
     settings = Settings(home=tmp_path)
     assert [] == list(asyncio.run(todo_entries(settings)))
-    assert frozenset() == pinned_host_keys(settings, MACHINE)
+    assert frozenset() == pinned_host_keys(settings, ready_machine("lab-1"))
     settings.todo_file.mkdir()
     assert () == asyncio.run(todo_entries(settings))

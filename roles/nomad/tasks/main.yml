@@ -13,6 +13,9 @@
 - name: Configure it
   ansible.builtin.import_tasks: settings.yml
 
+- name: End its tasks at shutdown
+  ansible.builtin.import_tasks: shutdown.yml
+
 # A running client never registers with servers that do not know it.
 - name: Request a restart, to register with the servers again
   ansible.builtin.debug:

@@ -8,14 +8,18 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from fleet.health.models import Readings
+from fleet.health.rules import Check
 from fleet.operations.models import Operation
 from fleet.operations.power import magic_packet
 from fleet.registry import enrolment, jobs, machines, tokens
+from fleet.registry.health import record_checks
 from fleet.registry.reports import CallHome
 from fleet.settings import CHECKOUT
 from lab import machine as laboratory
 from lab.provision import InjectedFile
 from lab.proxy_process import ensure_proxy, stop_proxy
+from netboot.dispatch.power import PowerManager
 from tasks.machines import systemd, wake
 from tasks.machines.shell import Shell
 from tasks.ssh import ensure_operator_key, pin_host_keys
@@ -123,6 +127,7 @@ def test_a_rolling_reboot_stops_at_the_first_failure(fleet: Operations) -> None:
     assert [TWO] == fleet.open_entries(ended.id)
 
 
+@pytest.mark.long
 def test_a_missed_run_is_skipped_until_it_is_retried(fleet: Operations, stage: Stage) -> None:
     def process() -> str:
         return inside(fleet.settings, ONE, "systemctl", "show", "--property=MainPID", "ssh")
@@ -194,8 +199,22 @@ def test_an_update_installs_a_new_kernel_and_reboots(fleet: Operations) -> None:
     assert ["updated-reboot-required"] == fleet.run(Operation.UPDATE, ONE, reboot=False).outcomes
     assert "ok installed" in inside(fleet.settings, ONE, "dpkg", "--status", "linux-image-0-fake")
     assert ["updated-rebooted"] == fleet.run(Operation.UPDATE, ONE).outcomes
-    unattended = fleet.run(Operation.REBOOT, ONE, only_if_required=True)
-    assert ["reboot-not-required"] == unattended.outcomes
+
+
+@pytest.mark.long
+def test_unattended_reboots_are_one_rolling_run(fleet: Operations) -> None:
+    """The flow checks again: the second machine's reading is out of date."""
+    inside(fleet.settings, ONE, "touch", "/run/reboot-required")
+    now = datetime.now(fleet.settings.zone)
+    readings = Readings(at=now, reboot_required=True, auto_reboot_at=f"{now:%H:%M}")
+    checks = [Check(fleet.machine(name).id, now, readings) for name in (ONE, TWO)]
+    with fleet.registry.write() as session:
+        record_checks(session, checks, fleet.settings)
+    manager = PowerManager(fleet.settings, fleet.registry, fleet.prefect)
+    manager.poll()
+    manager.poll()
+    (run,) = [each for each in fleet.prefect.recent_runs() if each.name == "unattended upgrades"]
+    assert ["rebooted", "reboot-not-required"] == fleet.end_of(run.id).outcomes
 
 
 @pytest.mark.long

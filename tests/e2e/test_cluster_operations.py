@@ -1,0 +1,195 @@
+"""Rolling reboots, power and sleep on a laboratory cluster of three servers and one client."""
+
+import asyncio
+import threading
+from collections.abc import Iterator
+from contextlib import closing, contextmanager, suppress
+
+import psutil
+import pytest
+
+from cli.laboratory.machines import laboratory_settings
+from clients.cluster import workload
+from clients.prefect.client import Prefect
+from fleet.cluster.servers import is_server
+from fleet.errors import MusterError
+from fleet.host import processes
+from fleet.host.namespaces import connect
+from fleet.operations import drains
+from fleet.operations.impact import healthy_instances
+from fleet.operations.models import Operation
+from fleet.registry.database import open_registry
+from fleet.settings import Settings
+from lab import machine as laboratory
+from lab.addresses import lab_names
+from tests.support.cluster_up import Muster, muster_up, settings_of
+from tests.support.laboratory import inside
+from tests.support.operations import Operations
+from tests.support.waiting import wait_for
+
+pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(3600)]
+
+MACHINES = ("lab-1", "lab-2", "lab-3", "lab-4")
+PORT = 8080
+
+
+@pytest.fixture(scope="module")
+def settings(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Settings]:
+    with settings_of(tmp_path_factory.mktemp("up") / "home") as made:
+        yield made.model_copy(update={"agent": False, "sleep_idle_minutes": 0.5})
+
+
+@pytest.fixture(scope="module")
+def muster(settings: Settings) -> Iterator[Muster]:
+    with muster_up(settings, len(MACHINES)) as made:
+        yield made
+
+
+@pytest.fixture(scope="module")
+def fleet(muster: Muster, settings: Settings) -> Iterator[Operations]:
+    """The cluster with two instances of `web`."""
+    deployed = muster("deploy", "probed", "--yes")
+    assert 0 == deployed.returncode, deployed
+    with (
+        closing(open_registry(settings.registry_url)) as registry,
+        closing(Prefect(settings)) as prefect,
+    ):
+        yield Operations(laboratory_settings(settings), registry, prefect)
+
+
+@pytest.fixture
+def servers(fleet: Operations) -> list[str]:
+    return [name for name in MACHINES if is_server(fleet.machine(name))]
+
+
+def snapshot(fleet: Operations) -> workload.Snapshot:
+    def attempt() -> workload.Snapshot | None:
+        with suppress(MusterError):
+            return asyncio.run(workload.snapshot(fleet.settings, [*map(fleet.machine, MACHINES)]))
+        return None
+
+    return wait_for("the cluster", attempt)
+
+
+def drained(fleet: Operations) -> list[str]:
+    return [member.name for member in snapshot(fleet).status.members if member.is_drained]
+
+
+@contextmanager
+def always_served(fleet: Operations) -> Iterator[None]:
+    """Request `web` five times a second, and fail if no instance answered one of the requests."""
+    addresses = [fleet.machine(name).address for name in MACHINES]
+    netns, answers, done = lab_names(fleet.settings.home).netns, list[bool](), threading.Event()
+
+    def serves(address: str) -> bool:
+        with suppress(OSError), connect(netns, address, PORT, timeout=20) as connection:
+            connection.sendall(b"HEAD / HTTP/1.0\r\n\r\n")
+            return b" 200 " in connection.recv(1000)
+        return False
+
+    def probe() -> None:
+        while not done.wait(0.2):
+            answers.append(any(map(serves, addresses)))
+
+    thread = threading.Thread(target=probe)
+    thread.start()
+    try:
+        yield
+    finally:
+        done.set()
+        thread.join()
+    print(f"{sum(answers)} of {len(answers)} probes answered")  # noqa: T201
+    assert {True} == set(answers)
+
+
+def test_a_rolling_reboot_keeps_a_job_available(fleet: Operations, servers: list[str]) -> None:
+    with always_served(fleet):
+        ended = fleet.run(Operation.REBOOT, *servers)
+    assert ["rebooted"] * 3 == ended.outcomes
+    assert [] == drained(fleet)
+    assert 2 == healthy_instances(snapshot(fleet).allocations)["web"]
+
+
+def test_muster_is_killed_halfway(fleet: Operations, servers: list[str]) -> None:
+    """The run, worker, API and Prefect die while the second server is drained and rebooting."""
+    with always_served(fleet):
+        run = fleet.start(Operation.REBOOT, *servers)
+
+        def count(kind: str) -> list[int]:
+            return [len(fleet.events(name, run, kind)) for name in servers]
+
+        wait_for("the second reboot", lambda: sum(count("rebooting")) == 2, 900)
+        for process in processes.marked(processes.HOME_MARK, str(fleet.settings.home)):
+            with suppress(psutil.NoSuchProcess):
+                # Without its supervisor, `up` would shut the laboratory down too.
+                if "supervisord" not in " ".join(process.cmdline()):
+                    process.kill()
+        assert any(drains.is_marked(fleet.settings, fleet.machine(name)) for name in servers)
+        assert "CRASHED" == fleet.end_of(run).state
+        wait_for("the abandoned drain to end", lambda: not drained(fleet), 300)
+        ended = fleet.retry(run)
+    assert ("COMPLETED", ["rebooted"] * 3) == (ended.state, ended.outcomes)
+    assert [1, 1, 2] == sorted(count("operation-started"))
+    assert [] == drained(fleet)
+
+
+def test_a_job_restarts_without_a_gap(fleet: Operations) -> None:
+    before = {each.id for each in snapshot(fleet).allocations}
+    with always_served(fleet):
+        assert "COMPLETED" == fleet.run("restart-job", name="web").state
+    assert 2 == len({each.id for each in snapshot(fleet).allocations} - before)
+
+
+def test_the_quorum_is_guarded(fleet: Operations, servers: list[str]) -> None:
+    """With one server dead, the preview names the quorum and the flows refuse."""
+    dead, other, _ = servers
+    laboratory.crash(fleet.settings, dead)
+    machines = [*map(fleet.machine, MACHINES)]
+
+    def preview() -> str:
+        found = workload.impact(fleet.settings, machines, Operation.POWER_OFF, [other])
+        return " ".join(asyncio.run(found).sentences())
+
+    wait_for("the warning", lambda: "loses its quorum" in preview())
+    for operation in (Operation.POWER_OFF, Operation.REBOOT):
+        assert "would lose its quorum" in fleet.run(operation, other).message
+    assert ["woken"] == fleet.run(Operation.WAKE, dead).outcomes
+    wait_for("it to rejoin", lambda: snapshot(fleet).status.may_fail == 1)
+
+
+def test_a_shutdown_ends_the_tasks(fleet: Operations) -> None:
+    """Without a drain too, nothing is left for systemd's final wait of 90 s."""
+    healthy = wait_for("the job", lambda: [a for a in snapshot(fleet).allocations if a.is_healthy])
+    name = healthy[0].machine
+    laboratory.stop(fleet.settings, name, timeout=300)
+    laboratory.boot(fleet.settings, name)
+    journal = inside(fleet.settings, name, "journalctl", "--boot=-1", "--unit=nomad-tasks")
+    assert "killed (pid" in journal
+    wait_for("it to rejoin", lambda: all(each.is_in for each in snapshot(fleet).status.servers))
+
+
+def test_an_unplaceable_job_wakes_a_sleeping_member(
+    fleet: Operations, muster: Muster, servers: list[str]
+) -> None:
+    (client,) = set(MACHINES) - set(servers)
+
+    def status() -> tuple[str, str | None]:
+        health = fleet.machine(client).health
+        return health.status, health.downtime and health.downtime.kind
+
+    assert ["off"] == fleet.run(Operation.POWER_OFF, client).outcomes
+    wait_for("it to be off", lambda: status() == ("off", "off"))
+    assert ["woken"] == fleet.run(Operation.WAKE, client).outcomes
+    assert ("online", None) == status()
+
+    wait_for("it to sleep", lambda: status() == ("off", "asleep"), 600)
+    assert f"{client} does not answer" not in muster("cluster", "check").stdout
+    deployed = muster("deploy", "probed", "--yes", "--set", "count=4")
+    assert 0 == deployed.returncode, deployed
+    assert client in {each.machine for each in snapshot(fleet).allocations}
+
+    assert "COMPLETED" == fleet.run("scale-expert", name="web", count=0).state
+    wait_for("it to sleep again", lambda: status() == ("off", "asleep"), 600)
+    fleet.start("scale-expert", name="web", count=4)
+    wait_for("it to wake", lambda: status() == ("online", None), 600)
+    wait_for("its instance", lambda: client in {a.machine for a in snapshot(fleet).allocations})

@@ -16,7 +16,10 @@ export async function checkSession() {
     const status = error instanceof ApiError ? error.status : 0;
     if (!session.value.me) session.patch(status === 401 ? { me: null } : { me: null, error: messageOf(error) });
     // Reloading drops everything that the ended session had loaded.
-    else if (status === 401 || status === 403) location.reload();
+    else if (status === 401 || status === 403) {
+      session.set({});
+      location.reload();
+    }
   }
 }
 

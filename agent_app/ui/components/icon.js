@@ -19,6 +19,7 @@ const PATHS = {
   plus: "M12 5v14M5 12h14",
   close: "M6 6l12 12M18 6 6 18",
   check: `${CIRCLE}M8 12l3 3 5-6`,
+  info: `${CIRCLE}M12 11v5M12 8v.1`,
   warning: "M12 4l9 16H3zM12 10v4M12 17v.1",
   failure: `${CIRCLE}M9 9l6 6M15 9l-6 6`,
   power: "M12 3v9M7 6a8 8 0 1 0 10 0",

@@ -57,7 +57,7 @@ export function Runs({ machine }) {
 /** An entry of TODO.md with its cause. @param {Get<"/api/todo">[number]} entry */
 export function todoItem({ open, flow, machine, run, step, cause, title, at, retryable }) {
   const subject = dotted(
-    run ? t("run-failed", { what: label("action", flow.split("+")[0]) }) : step,
+    run ? t("run-failed", { what: label("action", flow.split("+")[0]) }) : step && label("action", step),
     /^\w/.test(machine) && machine,
   );
   return h(
@@ -66,7 +66,7 @@ export function todoItem({ open, flow, machine, run, step, cause, title, at, ret
       key: `${run} ${title}`,
       name: open ? "failure" : "check",
       tone: open ? "bad" : "",
-      title: [subject, " ", at && h("small", null, moment(at))],
+      title: [subject, at && h("small", null, ` · ${moment(at)}`)],
       detail: cause || title,
     },
     run && link(["runs", run], t("details"), "button quiet"),

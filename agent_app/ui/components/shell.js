@@ -62,7 +62,7 @@ function Navigation({ current, onClick }) {
         name === "approvals" && count > 0 && h("b", { class: "count" }, count),
       ),
     ),
-    me && div("account", twoLines(me.name, label("role", me.role))),
+    me && div("account", twoLines(label("role", me.role), t("key-name", { name: me.name }))),
   );
 }
 

@@ -7,7 +7,7 @@ import { approvalCards, approvalTitle } from "../components/approval.js";
 import { badge, card, empty, errorNote, heading, loaded, twoLines, updated } from "../components/layout.js";
 import { table } from "../components/table.js";
 import { div, h } from "../lib/dom.js";
-import { MISSING, moment } from "../lib/format.js";
+import { dotted, MISSING, moment } from "../lib/format.js";
 import { useStore } from "../lib/store.js";
 import { t } from "../lib/texts.js";
 
@@ -32,12 +32,11 @@ export function Decisions() {
           {
             title: t("decision"),
             class: "fit",
-            cell: row => (["running", "done"].includes(row.state) ? badge("approved", "good") : badge(row.state)),
-          },
-          {
-            title: t("decided-by"),
-            class: "fit",
-            cell: row => twoLines(keyName(row.decided_by), moment(row.decided_at ?? row.expires_at)),
+            cell: row =>
+              twoLines(
+                ["running", "done"].includes(row.state) ? badge("approved", "good") : badge(row.state),
+                dotted(keyName(row.decided_by), moment(row.decided_at ?? row.expires_at)),
+              ),
           },
         ],
       }),

@@ -136,7 +136,7 @@ export function Installation({ machine, record }) {
               { class: "items" },
               findings.map(({ severity, what, evidence, remedy }) =>
                 h(Item, {
-                  name: "warning",
+                  name: severity === "says" ? "info" : "warning",
                   tone: SEVERITY_TONES[severity],
                   title: what,
                   detail: [div("", evidence), div("", remedy)],

@@ -9,8 +9,9 @@ import { diskPicture, diskTitle, hardwareFacts } from "../components/hardware.js
 import { Jobs } from "../components/jobs.js";
 import { badge, card, errorNote, heading, loaded, tabs, twoLines, updated } from "../components/layout.js";
 import { Runs } from "../components/runs.js";
-import { div, h, useState } from "../lib/dom.js";
+import { div, h, useEffect, useState } from "../lib/dom.js";
 import { dotted, moment } from "../lib/format.js";
+import { href } from "../lib/router.js";
 import { label, t } from "../lib/texts.js";
 import { Installation } from "./installation.js";
 import { Health } from "./machine_health.js";
@@ -87,10 +88,13 @@ export function Machine({ path: [reference, tab], query }) {
   const [id, setId] = useState(reference);
   const resource = useMachine(id);
   const record = resource.data;
+  useEffect(() => {
+    if (record && record.name !== reference) location.replace(href(["machines", record.name, tab ?? ""], query));
+  }, [record?.name]);
   if (record && record.id !== id) setId(record.id);
   if (record?.id !== id) return [heading(reference, null), loaded(resource, () => null)];
   const { name, state, health, hardware } = record;
-  const labels = Object.entries(record.labels).map(pair => pair.join("="));
+  const labels = Object.entries(record.labels).map(pair => pair.filter(Boolean).join("="));
   return [
     heading(
       [name, badge(statusOf({ state, status: health.status }))],

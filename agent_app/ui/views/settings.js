@@ -7,7 +7,7 @@ import { Button, button, Copyable, field } from "../components/controls.js";
 import { badge, card, empty, heading, Item, loaded, tabs, twoLines } from "../components/layout.js";
 import { dialog } from "../components/overlays.js";
 import { table } from "../components/table.js";
-import { div, h, useState } from "../lib/dom.js";
+import { div, h, span, useState } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { label, t } from "../lib/texts.js";
 import { Memory, Snapshots } from "./memory.js";
@@ -42,7 +42,10 @@ const Keys = () =>
             title: t("name"),
             cell: row => twoLines(row.name, row.revocable ? moment(row.created_at) : t("key-from-settings")),
           },
-          { title: t("role"), cell: row => twoLines(label("role", row.role), label("role-help", row.role)) },
+          {
+            title: t("role"),
+            cell: row => twoLines(label("role", row.role), span("optional", label("role-help", row.role))),
+          },
           {
             title: "",
             class: "fit",

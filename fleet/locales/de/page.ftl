@@ -183,7 +183,6 @@ page-no-approvals = Nichts wartet auf Zustimmung.
 page-no-decisions = Noch wurde nichts entschieden.
 page-asked-by = Angefragt von { $name }
 page-decision = Entscheidung
-page-decided-by = Entschieden von
 
 ## Overview
 
@@ -357,6 +356,7 @@ page-import = Importieren
 page-delete = Löschen
 page-delete-sure = Jetzt löschen?
 page-new-key = Neuer Schlüssel
+page-key-name = Schlüssel { $name }
 page-key-for = Schlüssel für { $name }
 page-key-once = Kopiere ihn jetzt. Er wird nicht noch einmal angezeigt.
 page-key-from-settings = In den Einstellungen festgelegt
@@ -381,7 +381,7 @@ page-status_off = Aus
 page-status_unknown = Unbekannt
 page-status_discovered = Neu
 page-status_approved = Zugestimmt
-page-status_installing = Installiert gerade
+page-status_installing = Installation
 page-status_installed = Installiert
 page-status_called-home = Angemeldet
 page-status_configuring = Wird eingerichtet
@@ -438,7 +438,7 @@ page-action_ssh = Befehl ausführen
 page-action_shell = Befehl ausführen
 page-action_run-command = Befehl ausführen
 page-action_provision = Einrichten
-page-action_provision-machine = Einrichten
+page-action_provision-machine = Einrichtung
 page-action_handle-call-home = Ersteinrichtung
 page-action_ansible = Playbook ausführen
 page-action_run-playbook = Playbook ausführen
@@ -488,6 +488,10 @@ page-action_code-runner = Code ausführen
 page-action_vision = Bild ansehen
 page-action_remember = Merken
 page-action_recall = Gedächtnis durchsuchen
+page-action_health = Zustand
+page-action_cluster-logs = Job-Protokoll lesen
+page-action_cluster-capacity = Kapazität prüfen
+page-action_manual = Handbuch durchsuchen
 page-action_forget = Vergessen
 
 ## Manual

@@ -183,7 +183,6 @@ page-no-approvals = Nothing is waiting for approval.
 page-no-decisions = Nothing has been decided yet.
 page-asked-by = Requested by { $name }
 page-decision = Decision
-page-decided-by = Decided by
 
 ## Overview
 
@@ -357,6 +356,7 @@ page-import = Import
 page-delete = Delete
 page-delete-sure = Delete now?
 page-new-key = New key
+page-key-name = Key { $name }
 page-key-for = Key for { $name }
 page-key-once = Copy it now. It is not shown again.
 page-key-from-settings = Defined in the settings
@@ -438,7 +438,7 @@ page-action_ssh = Run command
 page-action_shell = Run command
 page-action_run-command = Run command
 page-action_provision = Configure
-page-action_provision-machine = Configure
+page-action_provision-machine = Configuration
 page-action_handle-call-home = First setup
 page-action_ansible = Run playbook
 page-action_run-playbook = Run playbook
@@ -488,6 +488,10 @@ page-action_code-runner = Run code
 page-action_vision = Look at a picture
 page-action_remember = Remember
 page-action_recall = Search memory
+page-action_health = Health
+page-action_cluster-logs = Read job log
+page-action_cluster-capacity = Check capacity
+page-action_manual = Search the manual
 page-action_forget = Forget
 
 ## Manual

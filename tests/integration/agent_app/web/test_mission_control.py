@@ -1,6 +1,6 @@
 """Mission Control in Chromium, with the real agent, API, Prefect server and Nomad.
 
-The machines are invented and no worker runs; test_mission_control_lab.py has real ones.
+The machines are invented and no worker runs; e2e/test_mission_control_lab.py has real ones.
 """
 
 import json
@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Any
 
+import jsonschema
 import pytest
 from playwright.sync_api import Browser, Page, WebSocketRoute, expect
 
@@ -111,7 +112,7 @@ def populate(site: Site) -> None:
     post(settings, "memory", text="The attic's fuse trips with more than four PCs.")
     post(settings, "state/save", name="before-the-move")
     post(settings, "keys", name="hallway-display", role="viewer")
-    for question in "Which machines are offline?", "Which disk is the fullest?":
+    for question in "How is the fleet?", "Why did attic-2 fail?", "Where does wiki run?":
         post(settings, "chat", text=question)
 
 
@@ -150,7 +151,7 @@ def open_page(browser: Browser, site: Site) -> Iterator[Callable[..., Page]]:
     errors: list[str] = []
 
     def make(width: int = 1440, **options: Any) -> Page:
-        page = browser.new_page(viewport={"width": width, "height": 900}, **options)
+        page = browser.new_page(viewport={"width": width, "height": 930}, **options)
         page.set_default_timeout(WAIT_MS)
         page.on("pageerror", lambda error: errors.append(str(error.stack)))
         page.on("console", lambda line: errors.extend(re.findall(".*Security Policy", line.text)))
@@ -189,6 +190,15 @@ def fake_cluster_members(page: Page) -> None:
     page.wait_for_selector("#state.good")
 
 
+def test_the_cause_of_a_failure_takes_no_click_and_its_log_one(page: Page) -> None:
+    expect(needs_you(page, "attic-2")).to_contain_text(CAUSE)
+    expect(page.get_by_role("link", name="Running jobs 1")).to_be_visible()
+    expect(row(page, "classroom-3")).to_contain_text("Offline")
+    take_screenshot(page, "overview")
+    press(needs_you(page, CAUSE), "Details")
+    expect(page.locator("#log")).to_contain_text("TASK [common : Install packages]")
+
+
 @pytest.mark.parametrize(
     ("scheme", "width", "locale"),
     [
@@ -212,15 +222,6 @@ def test_every_view_is_accessible_and_fits(open_page, site: Site, scheme, width,
             found.append("scrolls sideways")
         problems += [f"{view}: {each}" for each in found]
     assert [] == problems
-
-
-def test_the_cause_of_a_failure_takes_no_click_and_its_log_one(page: Page) -> None:
-    expect(needs_you(page, "attic-2")).to_contain_text(CAUSE)
-    expect(page.get_by_role("link", name="Running jobs 1")).to_be_visible()
-    expect(row(page, "classroom-3")).to_contain_text("Offline")
-    take_screenshot(page, "overview")
-    press(needs_you(page, CAUSE), "Details")
-    expect(page.locator("#log")).to_contain_text("TASK [common : Install packages]")
 
 
 def test_the_fullest_disk_takes_no_click_and_the_ranking_one(page: Page) -> None:
@@ -285,26 +286,30 @@ def test_filters_survive_a_reload_and_limit_the_selection(page: Page) -> None:
     assert {"machine": "classroom-3"} == sent.value.post_data_json["arguments"]
 
 
-@pytest.mark.parametrize(
-    ("view", "buttons"),
-    [
-        ("overview", ["Retry"]),
-        ("activity/schedules", ["Cancel"]),
-        ("cluster/wiki", ["Restart job", "Roll back job", "Stop job", "Scale job"]),
-    ],
-)
-def test_buttons_ask_for_approval(page: Page, view: str, buttons: list[str]) -> None:
-    visit(page, f"{view}?chat=buttons")
-    for name in buttons:
-        with page.expect_response("**/api/tools/*") as answer:
-            press(page, name)
-            if name == "Scale job":
-                press(page, "Continue")
-        assert "approval" in answer.value.json().get("data", {}), answer.value.text()
+def test_buttons_ask_for_approval(page: Page) -> None:
+    for view, name in ("overview", "Retry"), ("activity/schedules", "Cancel"):
+        visit(page, f"{view}?chat=buttons")
+        press(page, name)
         page.get_by_role("button", name="Deny").press("Enter")
-        expect(page.get_by_role("button", name="Deny")).to_have_count(0)
+        expect(page.get_by_label("Approvals")).to_have_count(0)
     visit(page, "activity/decisions")
     expect(page.locator("main tbody tr").first).to_contain_text("Denied")
+
+
+def test_job_buttons_fit_their_flows_and_show_a_refusal(page: Page, site: Site) -> None:
+    """Muster did not build this Nomad, so it refuses to change its jobs."""
+    visit(page, "cluster/wiki")
+    for names in ["Restart job"], ["Roll back job"], ["Stop job"], ["Scale job", "Continue"]:
+        with page.expect_response("**/api/tools/flow_*") as answer:
+            for name in names:
+                press(page, name)
+        request = answer.value.request
+        flow = request.url.rpartition("flow_")[2].replace("_", "-")
+        deployment = site.prefect.api("GET", f"/deployments/name/{flow}/{flow}")
+        schema = deployment["parameter_openapi_schema"] | {"additionalProperties": False}
+        jsonschema.validate(request.post_data_json["arguments"], schema)
+    for place in "#toast", "dialog":
+        expect(page.locator(place)).to_contain_text("needs a cluster")
 
 
 def test_a_snapshot_restores_memories_and_messages(page: Page, site: Site) -> None:
@@ -326,7 +331,7 @@ def test_a_snapshot_restores_memories_and_messages(page: Page, site: Site) -> No
     press(row(page, "monday"), "Load")
     press(page, "Load now?")
     expect(page.locator("#toast")).to_contain_text("Loaded monday")
-    expect(page.locator(".m.user").last).to_contain_text("fullest")
+    expect(page.locator(".m.user").last).to_contain_text("wiki")
     press(page, "Memory")
     expect(row(page, "fuse")).to_be_visible()
 

@@ -1,1 +1,1 @@
-"""The agent: a pipecat pipeline that runs the machines by conversation."""
+"""The agent: a pipecat pipeline that manages the machines through chat and voice."""

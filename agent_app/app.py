@@ -44,7 +44,7 @@ def freeze_heap() -> None:
 
 
 def main() -> int:
-    """Run the agent; returns 1 after logging why it cannot run."""
+    """Run the agent. If it cannot run, log the reason and return 1."""
     logging.basicConfig(level=logging.INFO, stream=sys.stderr)
     try:
         with contextlib.suppress(KeyboardInterrupt):

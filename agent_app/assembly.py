@@ -76,7 +76,7 @@ _RECENT_MESSAGES = 50
 
 @asynccontextmanager
 async def assembled(settings: Settings) -> AsyncIterator[Services]:
-    """The agent's services, started; stopped in the opposite order at the end.
+    """Start and yield the agent's services; stop them in reverse order on exit.
 
     Raises SetupFailed for a damaged database or policy file.
     """
@@ -238,7 +238,7 @@ async def _start(stack: AsyncExitStack, services: Services) -> None:
 
 
 def own_tools(services: Services) -> list[Tool]:
-    """All tools except those made from deployments."""
+    """Return the built-in tools, excluding those generated from Prefect deployments."""
     settings, api = services.settings, services.api
     consul = Consul(settings) if settings.consul_url else None
     playbooks = Playbooks(
@@ -294,7 +294,7 @@ def _log_to(hub: Hub, level: str, text: str) -> None:
 
 
 async def _names(api: MusterApi, groups: list[str]) -> list[str]:
-    """The machines' names. The same request refreshes `groups`."""
+    """Fetch the machine names, and update `groups` in place from the same response."""
     machines = await api.machines()
     groups[:] = group_names(machines)
     return [machine.name for machine in machines]
@@ -305,7 +305,7 @@ async def _site(names: MachineNames, groups: Sequence[str], settings: Settings) 
 
 
 async def _recent_replies(log: ConversationLog, conversation: str) -> list[Message]:
-    """The last answer in a conversation and the notices since, the newest first."""
+    """Return a conversation's last answer and any later notices, newest first."""
     latest = (await log.messages(conversation, limit=_RECENT_MESSAGES))[::-1]
     answered = next((at for at, m in enumerate(latest) if m.role is Role.ASSISTANT), len(latest))
     return [message for message in latest[: answered + 1] if message.role is not Role.USER]

@@ -19,7 +19,7 @@ log = logging.getLogger(__name__)
 
 @asynccontextmanager
 async def repeating(job: Callable[[], Awaitable[None]], seconds: float) -> AsyncIterator[None]:
-    """Run a job every so many seconds while the context is open."""
+    """Run a job at a fixed interval while the context is open."""
 
     async def repeat() -> None:
         while True:
@@ -41,7 +41,7 @@ async def repeating(job: Callable[[], Awaitable[None]], seconds: float) -> Async
 
 
 async def report_approvals(services: Services, reported: set[str]) -> None:
-    """Send the API the changes in waiting approvals, for notifications. Updates `reported`."""
+    """Report new and settled approvals to the API for notifications; update `reported`."""
     waiting = {each.id: each for each in await services.approval_queue.open() if each.prepared}
     for approval_id in reported - waiting.keys():
         await services.api.approval_settled(approval_id)
@@ -55,7 +55,7 @@ async def report_approvals(services: Services, reported: set[str]) -> None:
 
 
 async def cancel_denied_schedules(services: Services) -> None:
-    """Cancel the agent's schedules that a newer rule denies. The policy does not bind the CLI."""
+    """Cancel the agent's schedules that the policy now denies. CLI schedules are exempt."""
     gate = services.gate
     policy = gate.policy_file.current(gate.tools) if gate.policy_file else gate.policy
     origins = tuple(f"({origin})" for origin in Origin)

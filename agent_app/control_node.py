@@ -25,7 +25,7 @@ async def todo_entries(settings: Settings, run: str | None = None) -> Sequence[L
 
 
 def pinned_host_keys(settings: Settings, machine: Machine) -> frozenset[str]:
-    """The lines that pin a machine's SSH host keys; none before it is provisioned."""
+    """Return a machine's pinned SSH host key lines; empty until it is provisioned."""
     try:
         text = known_hosts_path(settings, machine).read_text(encoding="utf-8")
     except OSError:

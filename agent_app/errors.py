@@ -1,4 +1,4 @@
-"""Failures of the agent, with words for its owner.
+"""The agent's exceptions, with user-facing messages.
 
 MusterError
 ├── ToolFailed        the tool ran and did not do its work
@@ -78,7 +78,7 @@ class NoEmbedder(MusterError):
 
 
 def translated(error: MusterError, language: str) -> MusterError:
-    """The error in that language, where it has words in it."""
+    """Translate the error in place if it has a translation for `language`, and return it."""
     if language in error.translations:
         error.detail, error.remedy = error.translations[language]
     return error

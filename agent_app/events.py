@@ -118,7 +118,7 @@ class Hub:
 
     @property
     def seq(self) -> int:
-        """The number of the newest signal."""
+        """The sequence number of the newest signal."""
         return self._seq
 
 

@@ -16,7 +16,7 @@ PreviewFormat = Literal["text", "markdown"]
 
 
 class Risk(StrEnum):
-    """What a tool call can do: look, change something, or destroy something."""
+    """A tool call's risk level: read-only, modifying or destructive."""
 
     READ = "read"
     WRITE = "write"
@@ -24,7 +24,7 @@ class Risk(StrEnum):
 
 
 class Origin(StrEnum):
-    """How a request came in: by whom or what a tool is called."""
+    """The source of a request or tool call."""
 
     CHAT = "chat"
     VOICE = "voice"
@@ -32,13 +32,13 @@ class Origin(StrEnum):
 
 
 class Caller(Frozen):
-    """On whose behalf something is done.
+    """The identity and context of a tool call.
 
-    `requester` names the key and its role (`Key.requester`). `tainted` says that this
-    turn has read untrusted text (a log, SSH or web output): every write asks then. `approval` is
-    set by the gate alone: the id of the approval that lets this call run, which serves tools as
-    an idempotency key. `language` is that of the answers, and `by_model` says that a
-    model makes the call, not the owner's own words.
+    `requester` names the key and its role (`Key.requester`). `tainted` means this turn has read
+    untrusted text (a log, SSH or web output), so every write needs approval. `approval`, set only
+    by the gate, is the id of the approval for this call; tools use it as an idempotency key.
+    `language` is the reply language. `by_model` means the call comes from a language model, not a
+    direct user command.
     """
 
     conversation: str
@@ -52,11 +52,11 @@ class Caller(Frozen):
 
 
 class ToolResult(Frozen):
-    """What a tool found or did.
+    """A tool call result.
 
-    `text` is a sentence or a few for the conversation; `details` is the raw output behind it, which
-    page and terminal show folded. Both are free of secrets. `data` is typed, for programs.
-    `untrusted` marks text that a machine or a stranger wrote.
+    `text` is a short summary for the conversation; `details` is the raw output, shown collapsed in
+    the web UI and terminal. Neither contains secrets. `data` is structured output for programs.
+    `untrusted` marks text from a machine or a third party.
     """
 
     ok: bool
@@ -83,12 +83,12 @@ class ToolResult(Frozen):
 
 
 Texts = Mapping[str, str]
-"""The same text by language."""
+"""Translations of a text, keyed by language."""
 
 
 class Preview(Frozen):
-    """What a call would change: `effects` in a few words by language, for the title. `texts` is
-    `text` by language, where it has words of ours.
+    """A preview of a call's changes. `effects` is a summary per language, for the title. `texts`
+    translates `text`, if Muster wrote any of it.
     """
 
     text: str
@@ -98,7 +98,7 @@ class Preview(Frozen):
 
     @classmethod
     def of(cls, make: Callable[[str], str], **more: Any) -> "Preview":
-        """A preview whose text `make` writes in a language."""
+        """Build a preview by calling `make` for the text in each language."""
         texts = {language: make(language) for language in LANGUAGES}
         return cls(text=texts["en"], texts=texts, **more)
 
@@ -128,16 +128,15 @@ class ApprovalState(StrEnum):
 
 
 class Approval(Frozen):
-    """One question to the owner, bound to a tool and its canonical arguments by `digest`.
+    """An approval request, bound to a tool and its canonical arguments by `digest`.
 
-    `title` is a sentence in English, `titles` the same by language: what the call does
-    (`actions`) and, once the preview is there, what it found. `asked` says by language who asked.
-    `preview` is in the language of whoever asked, and `previews` has it in other languages.
-    `preview_format` is plain text, or Markdown with diffs in fenced blocks.
-    `challenge` is what must be typed to approve (a machine's name), or None. While `prepared` is
-    false the preview is still being made and nothing can be approved. `language` is that of whoever
-    asked. `result` is how the call ended, in a sentence, and `details` its raw output. Times are in
-    UTC.
+    `title` (English) and `titles` (per language) describe the call (`actions`) and the preview's
+    findings, once available. `asked` names the requester, per language. `preview` is in the
+    requester's `language`; `previews` holds its translations. `preview_format` is plain text, or
+    Markdown with diffs in fenced blocks. `challenge` is the machine name that must be typed to
+    approve, or None. Until `prepared` is true, the preview is pending and the call cannot be
+    approved. `result` is the call's outcome in a sentence, and `details` its raw output. Times are
+    in UTC.
     """
 
     id: str
@@ -168,7 +167,7 @@ class Approval(Frozen):
 
     @property
     def action(self) -> str:
-        """What the call does, in the language of whoever asked."""
+        """A description of the call, in the requester's language."""
         return self.actions.get(self.language) or self.actions.get("en") or self.tool
 
 
@@ -176,12 +175,12 @@ class Role(StrEnum):
     USER = "user"
     ASSISTANT = "assistant"
     NOTICE = "notice"
-    """Said by the agent on its own: progress, the end of a run, an approval's outcome."""
+    """An unprompted agent message: progress, the end of a run, an approval's outcome."""
 
 
 class Message(Frozen):
-    """One line of a conversation. `meta` holds what the page shows beside it: the expert that
-    answered and why, what was recalled, a link, `details` (raw output, shown folded).
+    """A conversation message. `meta` holds extras for the web UI: which expert answered and why,
+    recalled memories, a link, `details` (raw output, shown collapsed).
     """
 
     id: int
@@ -194,7 +193,7 @@ class Message(Frozen):
 
 
 class Recalled(Frozen):
-    """A memory that was found again, with its source and how well it fits (higher is better)."""
+    """A memory search result, with its source and relevance score (higher is better)."""
 
     id: int
     kind: str
@@ -206,7 +205,7 @@ class Recalled(Frozen):
 
 
 class Signal(Frozen):
-    """One event on the agent's hub, for whoever watches: page, chat, log.
+    """An event published on the agent's hub to subscribers: web UI, chat and log.
 
     Kinds and their data:
     - `turn-start` {turn, text} and `turn-end` {turn, ok, error?}

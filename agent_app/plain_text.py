@@ -16,7 +16,7 @@ _DROPPED = frozenset({"Cc", "Cf", "Co", "Cs", "Zl", "Zp"})
 
 
 def plain(text: bytes | str) -> str:
-    """The text without escape sequences, control characters and invisible letters. Pure.
+    """Strip escape sequences, control characters and invisible characters. Pure.
 
     Invalid UTF-8 becomes U+FFFD; line ends are normalised.
     """
@@ -42,11 +42,11 @@ def written_out(text: str) -> str:
 
 
 def one_line(text: str, limit: int = 300) -> str:
-    """The text on one plain line of at most `limit` letters. Pure."""
+    """Sanitise a text to a single line of at most `limit` characters. Pure."""
     line = " ".join(plain(text).split())
     return line if len(line) <= limit else line[: limit - 1] + "…"
 
 
 def storable(text: str) -> str:
-    """The text without what SQLite cannot keep or search: NUL and lone surrogates."""
+    """Sanitise NULs and lone surrogates, which SQLite cannot store or search."""
     return text.replace("\0", "").encode("utf-8", "replace").decode("utf-8")

@@ -57,7 +57,7 @@ class Services:
     started_at: datetime = field(default_factory=lambda: datetime.now(UTC))
 
     async def stop(self, conversation: str, *, by: str) -> None:
-        """Stop a conversation's answer, and the previews it waits for."""
+        """Interrupt a conversation's answer and deny approvals whose previews are pending."""
         await self.conversations.interrupt(conversation)
         await self.approval_queue.deny_unprepared(conversation, by=by)
 

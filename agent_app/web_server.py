@@ -27,7 +27,7 @@ _SOCKET_PING_SECONDS = 20.0
 
 
 class WebServer:
-    """Serves the page, the API, `/ws`, `/mcp` and the gateway for other people's clients."""
+    """Serves the web UI, the API, `/ws`, `/mcp` and the gateway for third-party clients."""
 
     def __init__(self, services: Services) -> None:
         self.app = create_app(services)
@@ -37,9 +37,9 @@ class WebServer:
         self._listener: socket.socket | None = None
 
     def start(self) -> None:
-        """Begin to serve; it listens when this returns.
+        """Start the server and return once it listens.
 
-        Raises SetupFailed when the address cannot be had or the application does not start.
+        Raises SetupFailed if the address cannot be bound or the application does not start.
         """
         settings = self._settings
         listener = listen(

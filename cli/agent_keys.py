@@ -1,4 +1,4 @@
-"""Keys for programs on this host: the agent's key for the API, and `./muster chat`'s for the agent.
+"""Local keys: one authenticates the agent to the API, one `./muster chat` to the agent.
 
 Each key is in a file that only its owner can read. Servers get its digest.
 """
@@ -21,7 +21,7 @@ _LONGEST = 256
 
 @dataclass(frozen=True)
 class LocalKeys:
-    """SHA-256 digests in hex: of the agent's key for the API, and of the chat's for the agent."""
+    """Hex SHA-256 digests of the agent's API key and of the key `muster chat` sends."""
 
     operator_digest: str
     chat_digest: str
@@ -75,7 +75,7 @@ def _ensure(path: Path) -> str:
 
 
 def _make(path: Path) -> None:
-    """Write a new key to `path` atomically; a key that another process wrote meanwhile stays."""
+    """Write a new key to `path` atomically, unless another process wrote one first."""
     descriptor, written = tempfile.mkstemp(prefix=f".{path.name}.", dir=path.parent)
     try:
         with os.fdopen(descriptor, "w") as file:

@@ -95,9 +95,9 @@ def follow(settings: Settings, prefect: Prefect, run: FlowRun, tell: Callable[[s
 def lines_until(
     prefect: Prefect, run_id: Callable[[], str | None], has_ended: Callable[[], bool]
 ) -> Iterator[LogLine]:
-    """The lines of a run's log as they come, until it has ended and the last ones have arrived.
+    """Yield a run's log lines until the run ends and its last lines arrive.
 
-    There may be no run yet.
+    `run_id` returns None until the run exists.
     """
     told, over_since = 0, None
     while over_since is None or time.monotonic() < over_since + _LAST_LINES_SECONDS:

@@ -1,4 +1,4 @@
-"""Whether a server on this host answers."""
+"""HTTP health check for servers on this host."""
 
 from functools import cache
 
@@ -8,7 +8,7 @@ _REQUEST_SECONDS = 2.0
 
 
 def answers(url: str, timeout: float = _REQUEST_SECONDS) -> bool:
-    """Whether a GET of this URL succeeds within so many seconds."""
+    """Whether a GET of this URL succeeds within the timeout."""
     try:
         return _client().get(url, timeout=timeout).is_success
     except httpx.HTTPError:
@@ -17,5 +17,5 @@ def answers(url: str, timeout: float = _REQUEST_SECONDS) -> bool:
 
 @cache
 def _client() -> httpx.Client:
-    """One shared client, because each new one reads all certificates. Never through a proxy."""
+    """Return a shared, proxy-free client; each new client would reload all CA certificates."""
     return httpx.Client(trust_env=False)

@@ -1,7 +1,7 @@
-"""The command line: which commands there are, and how errors are printed.
+"""The CLI entry point: registers the commands and prints errors.
 
-The files of the commands import what they need when they run: `./muster machine list` shall not
-wait for what only `up` needs.
+Command modules import their dependencies lazily, so that `./muster machine list` does not wait for
+imports that only `up` needs.
 """
 
 import os
@@ -114,7 +114,7 @@ app.add_typer(memory.app, name="memory")
 
 
 def main() -> None:
-    """Run a command; a failure is a line of what happened and one of what to do next."""
+    """Run a command; on failure, print one line with the error and one with the remedy."""
     try:
         app(prog_name="muster")
     except MusterError as error:
@@ -139,7 +139,7 @@ def main() -> None:
 
 
 def _settings_problems(error: ValueError) -> list[str]:
-    """What is wrong with which MUSTER_ variable, if the error is about the settings."""
+    """Describe each invalid MUSTER_ variable, if the error concerns the settings."""
     from pydantic import ValidationError
     from pydantic_settings import SettingsError
 

@@ -1,4 +1,4 @@
-"""Install the Debian packages that a command needs, or name them if this is not root."""
+"""Install the Debian packages that a command needs, or list them if not running as root."""
 
 import os
 import shutil
@@ -44,12 +44,12 @@ def ensure_packages(wanted: Sequence[str], reporter: Reporter) -> None:
 
 
 def ensure_assets_packages(reporter: Reporter) -> None:
-    """Install what building the assets needs. Raises SetupFailed."""
+    """Install the Debian packages needed to build the assets. Raises SetupFailed."""
     ensure_packages(ASSETS if os.geteuid() != 0 else ASSETS_AS_ROOT, reporter)
 
 
 def offer_packages(wanted: Sequence[str], reporter: Reporter) -> None:
-    """Install packages that Muster can do without; only report those that stay missing."""
+    """Install optional packages; report any that cannot be installed, without raising."""
     try:
         ensure_packages(wanted, reporter)
     except SetupFailed as error:

@@ -15,9 +15,9 @@ if TYPE_CHECKING:
 
 
 def settings() -> Settings:
-    """The settings of this command, from environment and muster.toml.
+    """Load the settings from the environment and muster.toml.
 
-    The addresses of a running `up` replace them, since it may have got others as options.
+    A running `up`'s addresses take precedence, since its options may have changed them.
     """
     loaded = load_settings()
     running = holder(loaded)
@@ -50,7 +50,7 @@ def registry(loaded: Settings | None = None) -> Iterator[Registry]:
 
 
 def known_machines(loaded: Settings) -> "list[Machine]":
-    """All machines that are not retired, by name."""
+    """Return all machines that are not retired, sorted by name."""
     from fleet.registry import machines
 
     with registry(loaded) as opened, opened.read() as session:

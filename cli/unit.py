@@ -24,7 +24,7 @@ _ANSWER_SECONDS = 30.0
 
 
 def prepare(settings: Settings) -> None:
-    """Make folders, the operator's key, registry and certificates, as far as they are missing."""
+    """Create the folders, operator's key, registry and certificates if they are missing."""
     make_folders(settings)
     ensure_operator_key(settings)
     make_registry(settings)
@@ -56,7 +56,7 @@ def wait_for_prefect(settings: Settings) -> None:
 
 
 def _work_of_prefect() -> Activity:
-    """The CPU time of Prefect's server, which is a unit of its own under the same user."""
+    """Return the CPU time of Prefect's server, a separate systemd unit of the same user."""
     servers = with_words("prefect", "server")
     return Activity(cpu=sum(activity_of(server.pid).cpu for server in servers))
 

@@ -27,7 +27,7 @@ _LONGEST_REASON = 500
 
 
 class Client:
-    """The common part of both kinds of client.
+    """Base class of the blocking and async clients.
 
     `name` is the service's name in errors. `pauses` are the seconds between retries after a 503,
     which must mean that the service did nothing.

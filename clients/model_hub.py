@@ -127,7 +127,7 @@ def download(settings: Settings, wanted: HubFile, progress: Progress = lambda *_
 
 
 def locate(settings: Settings, wanted: HubFile) -> Location:
-    """Return a large file's URL at the newest commit in which it has the pinned SHA-256.
+    """Return a large file's URL at the newest commit that matches the pinned SHA-256.
 
     For callers that read only its start, or resume after a restart: huggingface_hub does neither.
     Raises like `download`.
@@ -155,7 +155,7 @@ def locate(settings: Settings, wanted: HubFile) -> Location:
 
 
 def _revisions(wanted: HubFile) -> Iterator[str]:
-    """The named revision, then its history, which is requested only if it is needed."""
+    """Yield the named revision, then its commit history, which is fetched lazily."""
     yield wanted.revision
     if wanted.sha256:
         commits = hub.HfApi(_endpoint()).list_repo_commits(wanted.repo, revision=wanted.revision)
@@ -200,7 +200,7 @@ def _translated_errors(settings: Settings, wanted: HubFile) -> Iterator[None]:
 
 
 def _explain(error: Exception, wanted: HubFile, hint: str) -> MusterError:
-    """Our error for the library's, whose text may contain signed URLs."""
+    """Translate a huggingface_hub error, whose message may contain signed URLs."""
     if isinstance(error, OSError) and error.errno:
         return SetupFailed(
             f"{wanted} could not be stored or read: {error}.",

@@ -34,7 +34,7 @@ class Inspection(Frozen):
 
 
 class Finding(Frozen):
-    """One finding of the doctor. `severity` is blocks, warns or says."""
+    """One diagnostic finding. `severity` is "blocks", "warns" or "says"."""
 
     code: str
     severity: str
@@ -44,7 +44,7 @@ class Finding(Frozen):
 
 
 class Diagnosis(Frozen):
-    """Why a PC did not boot. Faults of the control node come first."""
+    """The reasons why a PC did not boot, control node problems first."""
 
     machine: str
     findings: tuple[Finding, ...]
@@ -111,7 +111,7 @@ class MusterApi(Async):
         return await self._get(_JOBS, "/api/v1/jobs", limit=limit, **about)
 
     async def inspection(self, machine_id: str) -> Inspection:
-        """What the machine's last inspection found."""
+        """Return the result of the machine's last hardware inspection."""
         return await self._get(_INSPECTION, f"{_of(machine_id)}/inspection")
 
     async def diagnosis(self, machine: str) -> Diagnosis:
@@ -177,12 +177,12 @@ class MusterApi(Async):
         return await self._post(_DELIVERIES, "/api/v1/notifications/test")
 
     async def approval_waiting(self, approval_id: str, title: str, seconds: float) -> None:
-        """Report an approval that expires in `seconds`, so that people are notified."""
+        """Report a pending approval that expires in `seconds`, to trigger a notification."""
         body = {"title": title, "seconds": max(0, seconds)}
         await self.run_steps(self.fetch("PUT", _approval(approval_id), json=body))
 
     async def approval_settled(self, approval_id: str) -> None:
-        """Report that an approval no longer waits."""
+        """Report that an approval is no longer pending."""
         await self.run_steps(self.fetch("DELETE", _approval(approval_id)))
 
     async def _get(self, into: TypeAdapter[T], path: str, **params: Any) -> T:

@@ -1,4 +1,4 @@
-"""Labels that operators give machines, and the groups that come of them.
+"""Machine labels set by operators, and the groups derived from them.
 
 The label `server` puts a machine into the group `server`, and `rack=attic` into `rack_attic`. Other
 groups follow from a machine's hardware. Ansible's inventory has all of them. Pure.
@@ -13,7 +13,7 @@ from fleet.hardware import Gpu, Hardware
 from fleet.names import RESERVED_NAMES
 
 LOW_MEMORY = 3 * 1024**3
-"""In bytes. The kernel keeps some memory for itself, so a PC with 4 GB reports more than this."""
+"""The low-memory threshold in bytes; below 4 GB because the kernel reserves some."""
 _LEAST_GPU_MEMORY = 2 * 1024**3
 _GPU_MAKERS = ("10de", "1002")
 FROM_HARDWARE = frozenset(
@@ -37,7 +37,7 @@ def groups_of(labels: Mapping[str, str], hardware: Hardware | None) -> tuple[str
 
 
 def parse_changes(texts: Sequence[str]) -> dict[str, str | None]:
-    """Changes of labels as `kubectl label` has them: KEY, KEY=VALUE, and KEY- to remove one.
+    """Parse label changes in `kubectl label` syntax: KEY, KEY=VALUE, or KEY- to remove.
 
     Raises InvalidRequest for anything else.
     """
@@ -59,10 +59,10 @@ def parse_changes(texts: Sequence[str]) -> dict[str, str | None]:
 def changed(
     labels: Mapping[str, str], changes: Mapping[str, str | None], machines: Collection[str]
 ) -> dict[str, str]:
-    """The labels after the changes; `machines` are the names of all machines.
+    """Return the updated labels; `machines` lists all machine names.
 
-    Raises InvalidRequest for a label that is not there, for too many, and for a group whose name
-    means something else in Ansible's inventory.
+    Raises InvalidRequest for removing a missing label, for too many labels, and for a group name
+    that clashes with another in Ansible's inventory.
     """
     missing = [key for key, value in changes.items() if value is None and key not in labels]
     if missing:

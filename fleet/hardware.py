@@ -1,4 +1,4 @@
-"""What a machine is made of: one model for every report, with fixed units.
+"""A machine's hardware: one model for all report formats, with fixed units.
 
 The first boot's script, an inspection and the role `common` each report hardware. `read_hardware`
 takes the fields of all three, old ones included, converts their units and ignores what it does not
@@ -79,8 +79,8 @@ class Partition(_Part):
 
 
 class Disk(_Part):
-    """A disk. `unfit` gives the reason why nothing may be installed on it; `health` is its own
-    verdict by SMART; `by_id` lists its names below /dev/disk/by-id.
+    """A disk. `unfit` is the reason why it cannot be an install target; `health` is its SMART
+    self-assessment; `by_id` lists its names in /dev/disk/by-id.
     """
 
     name: _Name = ""
@@ -108,7 +108,7 @@ class Disk(_Part):
 
 
 class Nic(_Part):
-    """A network card. `link` tells whether a cable with a signal is plugged in."""
+    """A network card. `link` is true if the card detects a carrier."""
 
     name: _Name = ""
     mac: Annotated[str | None, BeforeValidator(_mac)] = None
@@ -126,17 +126,17 @@ class Gpu(_Part):
 
     @property
     def name(self) -> str:
-        """Its maker, where known, and its PCI id."""
+        """The GPU's vendor, if known, and its PCI id."""
         pci_id = self.pci_id or "unknown"
         return f"{_MAKERS.get(pci_id[:4], 'PCI')} {pci_id}"
 
 
 class Hardware(_Part):
-    """What a machine reported about itself.
+    """The hardware that a machine reported.
 
-    `x86_64_level` is 1 to 4 for x86-64-v1 to v4; some CPUs of level 2 have AVX. `memory_bandwidth`
-    is what all cores together read in a second. `clock` is the machine's time in seconds since 1970
-    when it reported.
+    `x86_64_level` is 1 to 4 for x86-64-v1 to v4; some level 2 CPUs have AVX. `memory_bandwidth` is
+    the combined read rate of all cores, per second. `clock` is the machine's Unix time when it
+    reported.
     """
 
     cpu_model: _Text = None
@@ -166,14 +166,14 @@ class Hardware(_Part):
 
     @property
     def macs(self) -> frozenset[str]:
-        """The addresses of its network cards."""
+        """The MAC addresses of the machine's network cards."""
         return frozenset(nic.mac for nic in self.nics if nic.mac)
 
 
 def read_hardware(raw: object) -> Hardware:
-    """The hardware that a machine reported, in any form that a reporter ever sent.
+    """Parse a hardware report in any current or legacy format.
 
-    Raises ValueError if `raw` is no mapping; anything odd inside it counts as not reported.
+    Raises ValueError if `raw` is not a mapping; invalid values count as not reported.
     """
     if not isinstance(raw, Mapping | Hardware):
         raise ValueError("hardware must be an object")
@@ -181,7 +181,7 @@ def read_hardware(raw: object) -> Hardware:
 
 
 def converted(raw: Mapping[str, Any]) -> dict[str, Any]:
-    """The same report with the fields and units of `Hardware`. Pure.
+    """Convert a report to the field names and units of `Hardware`. Pure.
 
     The role `common` reports memory in MiB and the level as a name.
     """

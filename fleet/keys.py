@@ -78,7 +78,7 @@ class _KeyFile(Frozen):
 
 
 def is_operator(requester: str) -> bool:
-    """Whether a `Key.requester` has the operator role. Requesters without a role do."""
+    """Whether a `Key.requester` is an operator. A requester without a role counts as one."""
     role, separator, _ = requester.partition(":")
     return not separator or role == KeyRole.OPERATOR
 

@@ -1,7 +1,7 @@
-"""The status of this host's expert: the `llama-server` of `cli/local_expert/serve.py`.
+"""The status of the local model server: `llama-server`, run by `cli/local_expert/serve.py`.
 
-The program writes its status to `expert.json` in the home, and holds a lock while it runs. Without
-the lock the status is one that a crash left behind.
+The server writes its status to `<home>/expert.json`, and holds a lock while it runs. If the lock is
+free, the status is stale, left by a crash.
 """
 
 import json
@@ -39,15 +39,15 @@ class ModelOffer(Frozen):
 
 
 class LocalExpertStatus(Frozen):
-    """The state of the local expert since `since` (UTC).
+    """The local model server's state, entered at `since` (UTC).
 
-    `percent` and `seconds_left` are known while something is built or fetched; `reason` and
-    `remedy` say why it is unavailable and what to do. `url` is its base URL, without `/v1`, and
-    `key` the bearer key that it wants, once it serves: no other server on this host has that key.
-    `context` (tokens), `domains` and `tools` (whether it can call some) are the model's, once it is
-    known; `why` says in sentences why this model was chosen and what it is not good for.
-    `coming` names the better model that is being fetched while this one answers; `percent`,
-    `seconds_left` and `download_bytes` are then that one's. `offers` are all models to choose from.
+    `percent` and `seconds_left` track a build or download; `reason` and `remedy` explain why the
+    server is unavailable and what to do. Once it is serving, `url` is its base URL, without `/v1`,
+    and `key` its bearer key, unique on this host. `context` (tokens), `domains` and `tools` (tool
+    call support) describe the model, once known; `why` explains the choice of model and its
+    weaknesses. `coming` names a better model that is downloading while the current one serves;
+    `percent`, `seconds_left` and `download_bytes` then refer to that download. `offers` lists the
+    available models.
     """
 
     state: LocalExpertState
@@ -83,7 +83,7 @@ def status_path(home: Path) -> Path:
 
 
 def lock_path(home: Path) -> Path:
-    """The lock that the program holds while it runs."""
+    """Return the path of the lock that the local model server holds while it runs."""
     return home / "locks" / "expert.lock"
 
 
@@ -101,10 +101,10 @@ def read_choice(home: Path) -> str | None:
 
 
 def choose_model(home: Path, name: str, offers: Sequence[ModelOffer]) -> ModelOffer | None:
-    """Make the local expert serve this model. With `auto` Muster chooses.
+    """Select the local server's model; `auto` lets Muster choose.
 
-    The running program sees it within a second, and the old model answers until the new one is
-    there. Raises InvalidRequest where no model has the name.
+    A running server notices within a second, and serves the old model until the new one is ready.
+    Raises InvalidRequest for an unknown model name.
     """
     wanted = name.strip().lower()
     plain = _plain(wanted)
@@ -127,7 +127,7 @@ def _plain(name: str) -> str:
 
 
 def read_status(home: Path) -> LocalExpertStatus | None:
-    """The local expert's status, or None if the program does not run for this home."""
+    """Return the local model server's status, or None if it is not running for this home."""
     try:
         if not locks.is_held(lock_path(home)):
             return None

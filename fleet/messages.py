@@ -25,7 +25,7 @@ _KEY = re.compile(r"^([a-zA-Z][\w-]*) *=", re.MULTILINE)
 
 @dataclass(init=False)
 class Text:
-    """A message whose language is chosen later. It can be a value of another message."""
+    """A lazily translated message. It can be an argument of another message."""
 
     key: str
     values: dict[str, Any]
@@ -54,7 +54,7 @@ def translations(key: str, /, **values: object) -> dict[str, str]:
 
 
 def localized(kind: type[MusterError], key: str, /, **values: object) -> MusterError:
-    """An error with the catalogue messages `key` and, if it exists, `key-remedy`."""
+    """Build a translated error from the message `key` and, if it exists, `key-remedy`."""
     details = translations(key, **values)
     remedies = translations(f"{key}-remedy", **values) if has_message(f"{key}-remedy") else {}
     error = kind(details["en"], remedy=remedies.get("en", ""))

@@ -52,7 +52,7 @@ class Machine(Frozen):
     @computed_field
     @property
     def groups(self) -> tuple[str, ...]:
-        """Its groups in Ansible's inventory, from its labels and its hardware."""
+        """The machine's Ansible inventory groups, derived from its labels and hardware."""
         return groups_of(self.labels, self.hardware)
 
     @property
@@ -64,7 +64,7 @@ class Machine(Frozen):
 
     @property
     def can_be_managed(self) -> bool:
-        """Whether Ansible can reach it: it is not retired, and has an address and host keys.
+        """Whether Ansible can manage the machine: not retired, with an address and host keys.
 
         While a machine is being installed, its address and keys are those of its old system.
         """
@@ -75,13 +75,13 @@ _DISK_VALUE = re.compile(r"[A-Za-z0-9](?:[A-Za-z0-9 ._:+=@#-]{0,126}[A-Za-z0-9._
 
 
 SMALLEST_DISK = 10_100_000_000
-"""In bytes: what Debian's partitioning needs, with boot, EFI and swap partitions."""
+"""The minimum disk size in bytes for Debian, with boot, EFI and swap partitions."""
 TOO_SMALL = "it is too small: the installer takes 10.1 GB"
 
 
 class DiskSelector(Frozen):
-    """Which disk may be wiped: the one of this serial, of this name below /dev/disk/by-id, or
-    the smallest that is not removable (then `value` is empty).
+    """Selects the disk to wipe: by serial number, by name in /dev/disk/by-id, or as the smallest
+    non-removable disk (`value` is then empty).
     """
 
     by: Literal["serial", "id", "smallest"] = Field(description="How the disk is named.")
@@ -100,7 +100,7 @@ class DiskSelector(Frozen):
 
     @property
     def words(self) -> str:
-        """The disk as messages name it."""
+        """A description of the disk for messages, such as "its smallest disk"."""
         if self.by == "smallest":
             return "its smallest disk"
         return f"the disk {self.value}"

@@ -1,4 +1,4 @@
-"""Which names a machine may have.
+"""Validate and match machine names.
 
 A name is used as a hostname, in the inventory, as a tag and in file names. So it must be a
 lower-case RFC 1123 label, without a meaning of its own for Ansible or the resolver.

@@ -25,7 +25,7 @@ _SHORTEST_SECRET = 4
 
 
 class Redactor:
-    """Masks known secrets, and text that looks like one."""
+    """Masks known secrets, and text that looks like a secret."""
 
     def __init__(self, secrets: Iterable[str] = ()) -> None:
         lines = {line for secret in secrets for line in (secret, *secret.splitlines())}

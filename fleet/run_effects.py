@@ -11,8 +11,8 @@ _SHOWN = 3
 
 
 class Effects(Frozen):
-    """`others` are changes that are neither files nor packages; `restarts` names services, and
-    `reboots` says that a machine restarts.
+    """A playbook's changes. `others` excludes files and packages; `restarts` names services;
+    `reboots` means that a machine reboots.
     """
 
     files: int = 0
@@ -35,7 +35,7 @@ def total(found: Iterable[Effects]) -> Effects:
 
 
 def in_words(effects: Effects) -> dict[str, str]:
-    """By language: "3 files change, nothing restarts"."""
+    """Summarise the effects in each language, such as "3 files change, nothing restarts"."""
     return {language: _summary(effects, language) for language in LANGUAGES}
 
 

@@ -63,17 +63,17 @@ def next_run(when: When, now: datetime) -> datetime:
 
 
 def dump_when(when: When) -> str:
-    """The exact text form, which `parse_when` and `load_when` read back."""
+    """Serialise a time or cron expression losslessly, for `parse_when` and `load_when`."""
     return when if isinstance(when, str) else when.isoformat()
 
 
 def load_when(text: str) -> When:
-    """The inverse of `dump_when`, without any check."""
+    """Parse the output of `dump_when`, without validation."""
     return datetime.fromisoformat(text) if _ISO.fullmatch(text.lower()) else text
 
 
 def describe_when(when: When, language: str) -> str:
-    """A phrase such as "every day at 18:00"."""
+    """Describe a schedule in words, such as "every day at 18:00"."""
     locale = translate("when-locale", language)
     if isinstance(when, datetime):
         day = format_date(when.date(), "full", locale)
@@ -101,7 +101,7 @@ def _parse(text: str, now: datetime) -> When:
 
 @cache
 def _vocabularies() -> list[dict[str, str]]:
-    """The tokens by phrase, for each language. English is first: German would skip "am"."""
+    """Load each language's phrase-to-token map, English first: German would skip "am"."""
     paths = [path for code in LANGUAGES for path in (LOCALES / code).glob("times.yaml")]
     files = [yaml.safe_load(path.read_text(encoding="utf-8")) for path in paths]
     return [{phrase: tokens for tokens in file for phrase in file[tokens]} for file in files]
@@ -145,7 +145,7 @@ def _from_tokens(tokens: list[str], now: datetime) -> When:
 
 
 def _clock(text: str, periods: frozenset[str]) -> time:
-    """The time of day. Without a period such as pm, the clock has 24 hours."""
+    """Parse a time of day; assume a 24-hour clock unless a period such as pm is given."""
     found = _CLOCK.fullmatch(text)
     if not found or (found[1] and found[3]) or {"am", "pm"} <= periods:
         raise ValueError(text)

@@ -50,7 +50,7 @@ def group_names(machines: Sequence[Machine]) -> list[str]:
 
 
 def _expand(term: str, machines: Sequence[Machine]) -> Sequence[str]:
-    """The names for a term that is not exactly a machine's name or id."""
+    """Expand a selection term other than an exact name or id into machine names."""
     key, _, value = term.partition("=")
     found = machines if term in _EVERY else members(group_of(key, value), machines)
     if found or term in _EVERY:

@@ -330,7 +330,7 @@ class Settings(Places, BaseSettings):
 
 
 def _names(settings: type[BaseSettings]) -> dict[str, str]:
-    """The setting for each name that it accepts, including aliases."""
+    """Map every accepted name, including aliases, to its setting."""
     names = {name: name for name in settings.model_fields}
     for name, field in settings.model_fields.items():
         if isinstance(field.validation_alias, AliasChoices):

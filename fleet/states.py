@@ -1,4 +1,4 @@
-"""The states of a machine and of a job, and which may follow which. Pure."""
+"""Machine and job states, and their allowed transitions. Pure."""
 
 from collections.abc import Mapping
 from enum import StrEnum

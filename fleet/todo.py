@@ -79,7 +79,7 @@ class Listed:
 
     @property
     def is_finding(self) -> bool:
-        """Whether a regular check wrote it, rather than a failed run."""
+        """Whether the entry comes from a periodic check rather than a failed run."""
         return self.attempt == _FINDING
 
     @property
@@ -90,7 +90,7 @@ class Listed:
 
 @dataclass(frozen=True)
 class Resolution:
-    """Resolves the open entries that match and are not newer than `at`, with a note below each."""
+    """A rule that resolves matching open entries up to time `at`, adding a note to each."""
 
     matches: Callable[[Listed], bool]
     at: datetime
@@ -103,7 +103,7 @@ def update(
     resolves: Resolution | None = None,
     redact: Callable[[str], str] | None = None,
 ) -> bool:
-    """Resolve and open entries, without secrets; return whether the file changed."""
+    """Resolve and add entries, redacting secrets; return whether the file changed."""
     redact = redact or Redactor()
     clean = [replace(e, reason=redact(e.reason), excerpt=redact(e.excerpt)) for e in opens]
     path = path.resolve()  # replace the target of a symbolic link, not the link
@@ -118,7 +118,7 @@ def update(
 
 
 def run_succeeded(*, flow_run_id: str, flow: str, machine: str, now: datetime) -> Resolution:
-    """Resolves the run's earlier attempts, and failures of its flow on the same machine."""
+    """Build a Resolution for the run's earlier attempts and `flow` failures on `machine`."""
     return Resolution(
         lambda failed: heals(flow_run_id=flow_run_id, flow=flow, machine=machine, failed=failed),
         now,
@@ -127,13 +127,13 @@ def run_succeeded(*, flow_run_id: str, flow: str, machine: str, now: datetime) -
 
 
 def machine_succeeded(*, flow_run_id: str, flow: str, machine: str, now: datetime) -> Resolution:
-    """Resolves one machine's entries of `flow`; the run may still fail on other machines."""
+    """Build a Resolution for one machine's `flow` entries; other machines may still fail."""
     key, note = (_word(flow), _word(machine)), f"healed {now.strftime(_AT)} by run {flow_run_id}"
     return Resolution(lambda each: (each.flow, each.machine) == key, now, note)
 
 
 def renamed(*, machine: str, name: str, at: datetime) -> Resolution:
-    """Resolves the entries under the old name of a machine that is ready now."""
+    """Build a Resolution for the entries under the old name of a machine that is now ready."""
     note = f"{machine} is called {name} now, and was made ready"
     return Resolution(lambda each: each.machine == _word(machine), at, note)
 
@@ -145,7 +145,7 @@ def tick_retired(path: Path, *, machine: str, at: datetime) -> bool:
 
 
 def no_longer_found(check: str, findings: Sequence[Entry], now: datetime) -> Resolution:
-    """Resolves the check's other findings. A finding's flow is `<check>+<topic>`."""
+    """Build a Resolution for `<check>+<topic>` entries that are no longer in `findings`."""
     found = {(_word(each.flow), _word(each.machine)) for each in findings}
 
     def is_gone(listed: Listed) -> bool:
@@ -177,7 +177,7 @@ def _listed(found: re.Match[str]) -> Listed:
 
 
 def with_entries(text: str, *entries: Entry) -> str:
-    """Append entries, except attempts that the text has and findings that are still open."""
+    """Append entries, skipping attempts already recorded and findings that are still open."""
     listed = parse(text)
     attempts = {(each.flow_run_id, each.attempt) for each in listed}
     still_open = {(each.flow, each.machine) for each in listed if each.open}
@@ -225,7 +225,7 @@ def heals(*, flow_run_id: str, flow: str, machine: str, failed: Listed) -> bool:
 
 
 def resolved(text: str, by: Resolution) -> str:
-    """`text` with the matching entries ticked."""
+    """Return `text` with the matching entries marked as resolved."""
 
     def change(found: re.Match[str]) -> str:
         failed = _listed(found)

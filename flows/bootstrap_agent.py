@@ -30,9 +30,9 @@ _PLAYBOOK = "cluster_agent.yaml"
 
 @lifecycle_flow(name="bootstrap-agent")
 def bootstrap_agent() -> str:
-    """Run the agent of this control node as a job of its cluster, instead of by systemd.
+    """Run this control node's agent as a Nomad job instead of a systemd service.
 
-    If the job ends, systemd's agent takes over. Run it again after an update of Muster.
+    If the job stops, the systemd service takes over. Rerun this flow after updating Muster.
     """
     run, log = current_run(), get_run_logger()
     here = own_member(servers.members(run.records.fleet()))
@@ -46,7 +46,7 @@ def bootstrap_agent() -> str:
 
 
 def own_member(members: Sequence[Machine]) -> Machine | None:
-    """The member that is this computer, if it is a control node with an agent."""
+    """Find this host among the members; None unless it is a control node with an agent."""
     own = control_node.addresses() if control_node.has_agent() else ()
     return next((machine for machine in members if machine.address in own), None)
 
@@ -86,7 +86,7 @@ def _variables(settings: Settings, here: Machine) -> dict[str, object]:
 
 
 def _version() -> str:
-    """Changes with Muster's code and with its settings."""
+    """Return a fingerprint of Muster's code and settings."""
     files = (CHECKOUT / ".checkout.tar", config_file(control_node.SETTINGS))
     seen = [str(file.stat().st_mtime_ns) for file in files if file.exists()]
     return hashlib.sha256(" ".join(seen).encode()).hexdigest()[:12]

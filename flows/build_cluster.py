@@ -1,4 +1,4 @@
-"""Make the machines that are ready one cluster."""
+"""Form a cluster from all ready machines."""
 
 import asyncio
 from typing import Annotated

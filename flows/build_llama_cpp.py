@@ -29,7 +29,7 @@ def build_llama_cpp() -> str:
 
 @step("build llama.cpp")
 def build_engine(run: Run, log: Log, target: Target = "every") -> Path:
-    """The folder with llama.cpp for all machines. A new build is recorded with its hash."""
+    """Build llama.cpp for all machines and return its folder. Records a new build's hash."""
     before = build_cache.find_build(run.settings, target)
     server = build_cache.build(run.settings, logged_progress(log), target=target)
     if server != before:

@@ -18,8 +18,8 @@ _TELL_EVERY = 5.0
 
 @lifecycle_flow(name="build-netboot-assets")
 def build_netboot_assets() -> str:
-    """Fetch the installer, packages and boot loaders from the Debian mirror, freeze them as one
-    verified version, and make it live. If nothing is new, nothing changes.
+    """Download the installer, packages and boot loaders from the Debian mirror into one verified
+    snapshot, and publish it. Does nothing if they are unchanged.
     """
     run, log = current_run(), get_run_logger()
     outcome = build_assets(run.settings, logged_progress(log), step=run_step)
@@ -47,7 +47,7 @@ def logged_progress(log: Log, clock: Callable[[], float] = time.monotonic) -> Ca
 
 
 def figures_of(outcome: Outcome) -> dict[str, Any]:
-    """The data of a build for its event in the timeline."""
+    """Return the payload of a build's timeline event."""
     return {
         "assets": outcome.id,
         "fetched_bytes": outcome.fetched,

@@ -66,7 +66,7 @@ def check_cluster() -> str:
 
 
 def _join_new_machines(run: Run, log: Log) -> bool:
-    """Let machines join that became ready while the cluster was being formed."""
+    """Join the machines that became ready while the cluster was forming."""
     known = cluster.candidates(run.records.fleet())
     new = [machine for machine in known if cluster.LABEL not in machine.labels]
     here = asyncio.run(asked.present(run.settings, new)) if new else []
@@ -157,7 +157,7 @@ def _clocks(run: Run, members: Sequence[Machine], log: Log) -> list[Finding]:
 
 @step("check jobs")
 def _jobs(run: Run, status: ClusterStatus) -> list[Finding]:
-    """Jobs that do not run everywhere they should. Some may wait for machines that are drained."""
+    """Report Nomad jobs with more pending instances than drained machines can account for."""
     drained = sum(member.is_drained for member in status.members)
 
     def look(jobs: Jobs) -> list[Finding]:

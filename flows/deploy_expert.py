@@ -21,7 +21,7 @@ def deploy_expert(
     variables: dict[str, str | int | float | bool] = {},  # noqa: B006 - never written
     digest: str | None = None,
 ) -> str:
-    """Run a job of the site folder on the cluster, or its new version.
+    """Deploy or update a Nomad job from the site folder.
 
     A version that does not become healthy is rolled back. The same input again changes nothing.
 
@@ -67,6 +67,6 @@ def _report(run: Run, text: str) -> None:
 
 @step("deploy and wait until healthy", retry=True)
 def _deploy(run: Run, text: str) -> Deployment | None:
-    """Safe to retry: it resumes a deployment that is in progress."""
+    """Deploy the Nomad job. A retry safely resumes a deployment that is in progress."""
     redact, log = redactor(run), get_run_logger()
     return on_jobs(run, lambda jobs: deploy(jobs, text, redact, log))

@@ -20,7 +20,7 @@ def handle_call_home(
     machine_id: Annotated[str, Field(min_length=1)],
     job_id: Annotated[str, Field(min_length=1)],
 ) -> str:
-    """Configure a machine that called home with the playbook of the settings.
+    """Run the configured playbook on a machine that has called home.
 
     Args:
         machine_id: Id of the machine in the registry.
@@ -42,7 +42,7 @@ def handle_call_home(
 
 
 def give_up_on_reboots(machine: Machine, failed: int) -> None:
-    """Raise PlaybookFailed if every run makes the machine reboot, which would start the next run.
+    """Raise PlaybookFailed on a reboot loop, where each run causes a reboot and a new run.
 
     One or two reboots may be power cuts.
     """

@@ -1,4 +1,4 @@
-"""Place on each machine of the cluster the best language model that fits."""
+"""Assign each cluster machine the best language model that fits."""
 
 import asyncio
 import json
@@ -43,7 +43,7 @@ _CONTROL_NODE = 512 << 20
 
 
 class Wish(Frozen):
-    """A model that somebody wants beside those that Muster chooses, and on how many machines."""
+    """A user's request for an additional model, and the number of machines to serve it."""
 
     model: str = ""
     over: int | None = None
@@ -56,7 +56,7 @@ def place_experts(
     over: Annotated[int | None, Field(ge=1, le=64)] = None,
     digest: str | None = None,
 ) -> str:
-    """Choose a language model for each machine of the cluster, bring it there, and serve it.
+    """Choose, copy and serve a language model for each machine in the cluster.
 
     The agent uses them at once. Run it again after machines were added.
 
@@ -75,7 +75,7 @@ def place_experts(
 
 
 def at_work(settings: Settings, members: Sequence[Machine]) -> list[Machine]:
-    """The members that can serve a model: they answer, and nobody has drained them."""
+    """Return the members that can serve a model: reachable and not drained."""
     status = asyncio.run(read_status(settings, members))
     drained = {member.name for member in status.members if member.is_drained}
     able = [each for each in servers.candidates(members) if each.name not in drained]
@@ -91,7 +91,7 @@ def place_on(
     check: bool = False,
     digest: str | None = None,
 ) -> str:
-    """Choose models for these machines, bring them there, and serve them, or `check` alone."""
+    """Choose, copy and serve models on these machines. With `check`, only plan."""
     taken = _taken(run, machines)
     if wish.model and not check:
         model = model_files.find_model(wish.model, own_models.known_models(run.settings))
@@ -130,7 +130,7 @@ def _planned(
 
 
 def downloads(settings: Settings, models: Iterable[Model]) -> list[str]:
-    """What must be fetched from the Internet first."""
+    """Describe the downloads that the plan requires."""
     return [
         f"{model.title} must be fetched first: {gigabytes(model.download_bytes)}."
         for model in models
@@ -139,8 +139,8 @@ def downloads(settings: Settings, models: Iterable[Model]) -> list[str]:
 
 
 def _taken(run: Run, machines: Sequence[Machine]) -> Counter[str]:
-    """The memory, by machine, that is for something else: other jobs of the cluster, the programs
-    of a control node, and the laboratory's other machines.
+    """Return each machine's memory reserved for other Nomad jobs, control node services and other
+    lab machines.
     """
     total = psutil.virtual_memory().total
     taken = Counter(taken_by_others(machines, run.settings.lab_subnet, total))
@@ -211,7 +211,7 @@ def _bring(run: Run, machines: Sequence[Machine], plan: Plan, wish: Wish, log: L
 
 
 def order_path(settings: Settings) -> Path:
-    """The file with each machine's files for the role `expert`, and the user's request."""
+    """Path of the saved placement: the user's request and each machine's `expert` files."""
     return credentials.folder_of(settings) / "experts.json"
 
 
@@ -246,7 +246,7 @@ def _command(engine: Path | None) -> str:
 
 
 def _progress(log: Log) -> Progress:
-    """Log a step once, and each quarter of a long one."""
+    """Return a callback that logs each step once, and long steps at every 25%."""
     told = set[str]()
 
     def tell(what: str, percent: int | None) -> None:

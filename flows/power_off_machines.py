@@ -51,7 +51,7 @@ def power_off_machines(
 
 
 def _remaining_cluster(batch: Batch, *, force: bool) -> Snapshot | None:
-    """The cluster, if it loses members and can take over their jobs."""
+    """Return the cluster's state if members are going down and others can take their jobs."""
     members = [target.machine for target in batch.pending if is_member(target)]
     names = sorted(asyncio.run(answering(batch.run.settings, members)))
     cluster = check_quorum(batch.run, batch.operation, names, force=force) if names else None
@@ -105,7 +105,7 @@ def _shut_down(target: Target) -> None:
 
 
 def _wait_until_missed(target: Target) -> None:
-    """Wait until Nomad knows that the machine is down; before, undraining would send jobs to it."""
+    """Wait until Nomad marks the machine down; undraining earlier would send jobs to it."""
 
     def is_down() -> bool:
         nodes = ask_nomad(target.run, lambda nomad: nomad.nodes())

@@ -1,4 +1,4 @@
-"""Configure a machine by hand, verify it, and mark it as ready."""
+"""Configure a machine on request, verify it, and mark it as ready."""
 
 from prefect.logging import get_run_logger
 
@@ -14,7 +14,7 @@ from flows.steps.join_cluster import join_if_there_is_one
 def provision_machine(
     machine: MachineName,
 ) -> str:
-    """Run the playbook of the settings on a machine that has called home before, and verify it.
+    """Run the configured playbook on a machine that has called home, and verify the machine.
 
     Args:
         machine: The machine's name.

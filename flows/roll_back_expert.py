@@ -1,4 +1,4 @@
-"""Return an expert, or any other job of the cluster, to its last version that worked."""
+"""Roll back an expert, or any other Nomad job, to its last working version."""
 
 from prefect.logging import get_run_logger
 
@@ -9,7 +9,7 @@ from flows.steps.cluster_jobs import JobName, change_job
 
 @lifecycle_flow(name="roll-back-expert", flow_run_name="{name}")
 def roll_back_expert(name: JobName) -> str:
-    """Return a job on the cluster to the version before this one that worked.
+    """Roll back a Nomad job to its previous working version.
 
     Args:
         name: The job, as the cluster names it.

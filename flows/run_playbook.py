@@ -91,8 +91,8 @@ def run_playbook(
 
 
 def resolve_playbook(playbook: str | None, settings: Settings) -> Path:
-    """The file to run. Raises InvalidRequest unless it is a YAML file of the site, of the product,
-    or of the folder of the playbook that the settings name.
+    """Resolve a playbook's path. Raises InvalidRequest unless it is a YAML file in the site folder,
+    in Muster, or in the configured playbook's folder.
     """
     if playbook is None:
         return settings.playbook
@@ -143,7 +143,7 @@ def resolve_limit(limit: str, fleet: Sequence[Machine]) -> list[Machine]:
 
 
 def still_there(chosen: Sequence[Machine], fleet: Sequence[Machine]) -> list[Machine]:
-    """The chosen machines with their present data, without those that cannot be managed any more.
+    """Refresh the selected machines, dropping those that can no longer be managed.
 
     Pure. Raises UnknownMachine if none is left.
     """

@@ -1,1 +1,1 @@
-"""Machines without hardware: Debian 13 in systemd-nspawn, in network namespaces of their own."""
+"""Simulated machines: Debian 13 in systemd-nspawn, each in its own network namespace."""

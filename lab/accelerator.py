@@ -27,12 +27,12 @@ _PROBE_CODE = bytes.fromhex("b9ffff e480 e2fc") + bytes(
 
 
 def cpu_for(accelerator: Accelerator) -> str:
-    """The CPU model of a PC: the host's own, or an old one where it is emulated."""
+    """Choose QEMU's CPU model: the host's under KVM, or an old model under emulation."""
     return "host" if accelerator == "kvm" else OLD_CPU
 
 
 def find_accelerator(settings: Settings) -> Accelerator:
-    """The accelerator of the settings; with `auto`, `kvm` if it works here, else `tcg`."""
+    """Return the configured accelerator; `auto` picks `kvm` if it works, else `tcg`."""
     if settings.lab_accelerator != "auto":
         return settings.lab_accelerator
     return "kvm" if _kvm_works() else "tcg"

@@ -15,7 +15,7 @@ _FIRST_MACHINE = 2  # the gateway is 1
 
 @dataclass(frozen=True)
 class LabNames:
-    """Names of a laboratory's parts on the host; each home has its own laboratory."""
+    """Names of a laboratory's host resources; each Muster home has its own laboratory."""
 
     netns: str
     """Namespace of the bridge, the gateway, the proxy and the API's socket."""
@@ -47,7 +47,7 @@ class Subnet:
 
 
 def lab_names(home: Path) -> LabNames:
-    """The names for this home; no two homes share one."""
+    """Return the laboratory's resource names, which are unique to this Muster home."""
     return LabNames(f"muster-{hashlib.sha256(str(home).encode()).hexdigest()[:8]}")
 
 

@@ -1,4 +1,4 @@
-"""Give a machine's systemd control groups of its own, on every kind of host.
+"""Give each machine's systemd its own cgroups, whatever the host's cgroup setup.
 
 - Version 2 under systemd: nspawn asks the host's systemd for a scope.
 - Version 2 without systemd, as in a container: we make a group and hand it over.
@@ -41,14 +41,14 @@ class CgroupPlan:
 
 
 def detect_kind(root: Path = CGROUP_ROOT, systemd_runs: Path = _SYSTEMD_RUNS) -> CgroupKind:
-    """The kind of control groups that this host has."""
+    """Detect this host's cgroup setup."""
     if not (root / "cgroup.controllers").exists():
         return CgroupKind.LEGACY
     return CgroupKind.SCOPE if systemd_runs.is_dir() else CgroupKind.UNIFIED
 
 
 def plan_for(kind: CgroupKind) -> CgroupPlan:
-    """The flags for a kind of host. Pure."""
+    """Return the nspawn and init options for a host's cgroup setup. Pure."""
     if kind is CgroupKind.SCOPE:
         return CgroupPlan((), (("SYSTEMD_NSPAWN_UNIFIED_HIERARCHY", "1"),), ())
     if kind is CgroupKind.UNIFIED:
@@ -59,9 +59,9 @@ def plan_for(kind: CgroupKind) -> CgroupPlan:
 
 
 def ensure_bus(kind: CgroupKind) -> None:
-    """Start the host's message bus if nspawn needs it to ask for a scope.
+    """Start the host's D-Bus if nspawn needs it to request a scope.
 
-    On a host without one it is installed with nspawn, and Debian does not start it then.
+    If missing, D-Bus is installed along with nspawn, but Debian does not start it.
     """
     if kind is CgroupKind.SCOPE:
         # If this fails, nspawn reports the reason.
@@ -69,7 +69,7 @@ def ensure_bus(kind: CgroupKind) -> None:
 
 
 def enter_group(kind: CgroupKind, group: str, root: Path = CGROUP_ROOT) -> None:
-    """Move this process into `group` (a relative path) of every hierarchy, making it first."""
+    """Create the cgroup `group` (a relative path) in every hierarchy, and join it."""
     for hierarchy in _hierarchies(kind, root):
         parent = hierarchy
         for part in Path(group).parts:

@@ -1,4 +1,4 @@
-"""A control node without hardware: the playbook makes it from a plain Debian 13.
+"""A simulated control node, which the playbook sets up from a plain Debian 13.
 
 It has no route to the outside: Debian's packages come through the laboratory's proxy, Python's
 packages are copied into it (lab/wheels.py). PCs on the same bridge boot from it.
@@ -61,7 +61,7 @@ def page_url(settings: Settings) -> str:
 def playbook_command(
     settings: Settings, node: LabMachine, variables: Mapping[str, Any]
 ) -> list[str]:
-    """The command that makes the machine a control node, as by hand. Run it in the checkout."""
+    """Build the playbook command that sets up the control node. Run it in the checkout."""
     folder = machine_folder(settings, node.name)
     host_key = Path(f"/proc/{node.leader_pid}/root/etc/ssh/ssh_host_ed25519_key.pub")
     known_hosts = folder / "known_hosts"

@@ -1,7 +1,7 @@
-"""Build the base system of all laboratory machines: a Debian 13 root folder, from mmdebstrap.
+"""Build the laboratory machines' base image: a Debian 13 root folder, from mmdebstrap.
 
-It is in the cache folder, under a name with a hash of its ingredients, and never changes: machines
-are copy-on-write clones of it.
+The image is cached under a hash of its build inputs and never changes: machines are copy-on-write
+clones of it.
 """
 
 import hashlib
@@ -20,7 +20,7 @@ from fleet.settings import Settings
 
 KEYRINGS_DIR = Path("/usr/share/keyrings")
 RECIPE = 1
-"""Raise this when `_finish` or the flags change, so that a new base is built."""
+"""Increment this when `_finish` or the flags change, to rebuild the base image."""
 
 SUITE = "trixie"
 PACKAGES = (
@@ -71,7 +71,7 @@ Progress = Callable[[str], None]
 
 
 def ensure_base(settings: Settings, progress: Progress = lambda _: None) -> Path:
-    """Return the root folder of the base, and build it if this host has none yet.
+    """Return the base image's root folder, building the image if it is missing.
 
     A build takes less than a minute with a near mirror. Raises SetupFailed.
     """
@@ -94,7 +94,7 @@ def ensure_base(settings: Settings, progress: Progress = lambda _: None) -> Path
 
 
 def base_name(architecture: str) -> str:
-    """The folder name of the base, with a hash of its ingredients."""
+    """Return the base image's folder name, which includes a hash of its build inputs."""
     parts = (str(RECIPE), SUITE, architecture, *PACKAGES, *_FLAGS, _INIT_SCRIPT, _UNMANAGED)
     digest = hashlib.sha256("\0".join(parts).encode()).hexdigest()
     return f"debian-{SUITE}-{architecture}-{digest[:12]}"
@@ -113,7 +113,7 @@ def find_keyring(keyrings: Path = KEYRINGS_DIR) -> Path:
 
 
 def source_lines(mirrors: Mirrors, keyring: Path) -> tuple[str, ...]:
-    """apt's lines for the release, its updates and its security archive."""
+    """Return the apt source lines for the release, its updates and its security archive."""
     signed = f"deb [signed-by={keyring}]"
     return (
         f"{signed} {mirrors.debian} {SUITE} main",
@@ -162,7 +162,7 @@ def _run_mmdebstrap(target: Path, sources: Sequence[str], progress: Progress) ->
 
 
 def _finish(root: Path) -> None:
-    """Remove files of this host or of a single machine; add what every machine needs."""
+    """Remove host- and machine-specific files from the image, and add the shared ones."""
     for key in (root / "etc/ssh").glob("ssh_host_*_key*"):
         key.unlink()
     for name in ("etc/resolv.conf", "etc/hostname", "etc/apt/sources.list"):

@@ -1,4 +1,4 @@
-"""The process that becomes a machine: `python -m lab.launch`, a LaunchSpec on its stdin.
+"""Machine launcher: `python -m lab.launch` reads a LaunchSpec from stdin.
 
 It mounts the machine's clone in a private mount namespace, writes files into it, and starts
 systemd-nspawn in the background. The kernel removes the mount with the machine's last process, so
@@ -47,7 +47,7 @@ class FileSpec(BaseModel):
 
 
 class LaunchSpec(BaseModel):
-    """Everything needed to start a machine. Paths are on the host, unless they say inside."""
+    """Everything needed to start a machine. Paths are host paths unless noted otherwise."""
 
     model_config = ConfigDict(frozen=True)
 
@@ -148,7 +148,7 @@ def _mount_clone(spec: LaunchSpec) -> None:
 
 
 def _prepare(spec: LaunchSpec) -> None:
-    """Write the files of this start, and at the first start also the machine's own."""
+    """Write `spec.files` into the clone and, on the first start, `spec.first_files` too."""
     first = not spec.prepared.exists()
     files = (*spec.first_files, *spec.files) if first else spec.files
     child = os.fork()
@@ -167,7 +167,7 @@ def _prepare(spec: LaunchSpec) -> None:
 
 
 def _write_inside(root: Path, files: tuple[FileSpec, ...], first: bool) -> None:
-    """Write the files in a child process, confined to the clone, so that no link leads out."""
+    """Write the files from a child process confined to the clone, so symlinks cannot escape."""
     status = 1
     try:
         os.chroot(root)
@@ -239,7 +239,7 @@ def _become_machine(spec: LaunchSpec, log: int, writer: int) -> None:
 
 
 def _record_self(spec: LaunchSpec) -> None:
-    """Record this process before it becomes the machine's, so that a crash cannot lose it."""
+    """Record this process before it starts the machine, so it can be found after a crash."""
     mark = mark_process(os.getpid())
     assert mark is not None  # noqa: S101 - this process is alive
     fresh = spec.process_file.with_suffix(".new")

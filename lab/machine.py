@@ -247,7 +247,7 @@ def wait_for_sshd(settings: Settings, record: MachineRecord, timeout: float) -> 
 
 
 def _signs(settings: Settings, record: MachineRecord, console: Path) -> Activity:
-    """Signs that the machine is still booting."""
+    """Measure boot progress by the machine's CPU time and console log size."""
     leader = find_processes(settings, record).leader
     return activity_of(leader.pid if leader else None, [console])
 

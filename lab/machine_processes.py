@@ -1,4 +1,4 @@
-"""Find the processes of a machine, and remove everything that is left of it.
+"""Find a machine's processes, and clean up its leftover resources.
 
 sh             the supervisor: starts nspawn again when the machine reboots
 └─ systemd-nspawn
@@ -23,7 +23,7 @@ _NSPAWN_RUN_DIR = Path("/run/systemd/nspawn")
 
 @dataclass(frozen=True)
 class MachineProcesses:
-    """The live processes of one machine, outermost first."""
+    """The live processes of one machine, parents first."""
 
     supervisor: ProcessMark | None
     nspawn: ProcessMark | None

@@ -21,7 +21,7 @@ INTERFACE = "eth0"
 
 
 def up(names: LabNames, subnet: Subnet) -> None:
-    """Make the laboratory's namespace and bridge, as far as they are missing."""
+    """Create the laboratory's namespace and bridge if they are missing."""
     _add_namespace(names.netns)
     if not _has_link(names.netns, BRIDGE):
         _ip("-n", names.netns, "link", "add", BRIDGE, "type", "bridge")

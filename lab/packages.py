@@ -83,7 +83,7 @@ def install_packages(packages: Sequence[str]) -> None:
 
 
 def run_to_its_end(command: Sequence[str]) -> tuple[int, str]:
-    """Run a command that neither Ctrl-C nor the end of `up` stops; returns status and output."""
+    """Run a command that survives Ctrl-C and the exit of `up`; return status and output."""
     process = subprocess.Popen(
         command,
         stdin=subprocess.DEVNULL,

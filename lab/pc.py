@@ -134,7 +134,7 @@ def serial_output(settings: Settings, name: str) -> str:
 
 
 def last_lines(output: str, count: int) -> list[str]:
-    """The last lines of a serial console that are not empty, without control sequences. Pure."""
+    """Return the last non-empty lines of serial output, without control sequences. Pure."""
     plain = (_plain(line) for line in _CONTROL.sub("", output).splitlines())
     return [line for line in plain if line][-count:]
 
@@ -196,7 +196,7 @@ def clear_remains(settings: Settings, record: PcRecord) -> None:
 
 
 def _pull_plug(folder: Path, qemu: ProcessMark) -> None:
-    """Let QEMU end by itself, so that it closes its files; kill it if it does not answer."""
+    """Ask QEMU to quit, so that it closes its files; kill it if it does not respond."""
     try:
         with control(folder) as conversation:
             conversation.pull_plug()

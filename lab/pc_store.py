@@ -128,7 +128,7 @@ def create_pc(
 
 
 def save_pc(settings: Settings, record: PcRecord) -> None:
-    """Save a PC's parts; they take effect when it is next switched on."""
+    """Save a PC's hardware configuration, which takes effect at the next power-on."""
     folder = machine_folder(settings, record.name)
     atomic_write(folder / "pc.json", record.model_dump_json())
 

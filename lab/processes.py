@@ -46,7 +46,7 @@ def parse_stat(text: str) -> ProcessStat:
 
 
 def mark_process(pid: int) -> ProcessMark | None:
-    """The mark of a live process; None if there is none with this pid."""
+    """Return the unique identity of the live process with this pid, or None."""
     stat = _read_stat(pid)
     if stat is None or stat.state in "ZX":
         return None

@@ -10,7 +10,7 @@ from lab.image import SUITE
 
 @dataclass(frozen=True)
 class InjectedFile:
-    """A file to add to a machine before it boots, owned by root; `path` is the machine's."""
+    """A root-owned file to add before boot; `path` is a path inside the machine."""
 
     path: str
     content: bytes
@@ -18,7 +18,7 @@ class InjectedFile:
 
 
 def machine_files(name: str, subnet: Subnet) -> tuple[InjectedFile, ...]:
-    """Files for a machine's first start: its name, and where it gets packages."""
+    """Return the hostname and package source files for a machine's first start."""
     texts = {
         "/etc/hostname": f"{name}\n",
         "/etc/hosts": _hosts(name),

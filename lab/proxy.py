@@ -1,4 +1,4 @@
-"""`python -m lab.proxy`: give the laboratory's machines archives of packages, and nothing else.
+"""`python -m lab.proxy`: serve package archives, and nothing else, to lab machines.
 
 The proxy listens on the gateway in the laboratory's namespace and connects from the host's network,
 so machines need no route to the outside. They ask for
@@ -57,7 +57,7 @@ class Fallback:
     _lock: asyncio.Lock = field(default_factory=asyncio.Lock)
 
     async def answer(self, path: str) -> Response:
-        """Serve a checked path, after building the repository if necessary."""
+        """Serve the file at a validated path, building the repository first if necessary."""
         async with self._lock:
             if self.build and not self.folder.exists():
                 try:
@@ -115,7 +115,7 @@ class Archives:
             return _say(502, f"The mirror failed for /{archive}/{path}: {error}.")
 
     async def _pass_through(self, request: Request, url: str) -> Response:
-        """Fetch a file that changes, such as InRelease, again for each request."""
+        """Fetch a mutable file, such as InRelease, from the mirror without caching it."""
         headers = {name: request.headers[name] for name in _PASSED_ON if name in request.headers}
         try:
             outgoing = self.client.build_request(request.method, url, headers=headers)
@@ -132,7 +132,7 @@ class Archives:
 def make_app(
     mirrors: Mirrors, cache: ArchiveCache, *, hashicorp: str, fallback: Fallback | None = None
 ) -> Starlette:
-    """The proxy as an ASGI application, which closes the cache's client at its end."""
+    """Create the proxy's ASGI application, which closes the cache's client on shutdown."""
 
     @contextlib.asynccontextmanager
     async def lifespan(_: Starlette) -> AsyncIterator[None]:

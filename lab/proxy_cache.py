@@ -25,7 +25,7 @@ _CHUNK = 1 << 18
 
 
 class UpstreamFailed(Exception):
-    """The mirror gave no usable answer; the text says why."""
+    """The mirror returned no usable response; the message gives the reason."""
 
 
 class NotInArchive(Exception):
@@ -45,7 +45,7 @@ def check_path(path: str) -> str:
 
 
 def never_changes(path: str) -> bool:
-    """Whether the file under this path never changes."""
+    """Whether the archive file at this path is immutable, and so can be cached."""
     return path.startswith("pool/") or _BY_HASH.fullmatch(path) is not None
 
 
@@ -58,7 +58,7 @@ class ArchiveCache:
     _fetches: dict[Path, asyncio.Task[None]] = field(default_factory=dict)
 
     async def get(self, archive: str, path: str, url: str) -> Path:
-        """The file of a checked path, fetched from `url` if it is not cached.
+        """Return the cached file for a validated path, fetching it from `url` on a miss.
 
         A fetch continues if its request is cancelled. Raises NotInArchive, UpstreamFailed.
         """
@@ -76,9 +76,9 @@ class ArchiveCache:
         return target
 
     def remove_stale(self) -> None:
-        """Remove files that were not used for three months, and parts that killed processes left.
+        """Remove files unused for three months, and abandoned partial downloads.
 
-        Young ones may still be in use.
+        Recent partial downloads may still be active.
         """
         now = time.time()
         for file in self.folder.rglob("*"):
@@ -130,7 +130,7 @@ def _check_answer(response: httpx.Response) -> None:
 
 
 def _put_in_place(part: Path, target: Path, path: str) -> None:
-    """Check a fetched file against the digest in its path, if any, and move it there."""
+    """Verify a download against the digest in `path`, if any, and move it to `target`."""
     by_hash = _BY_HASH.fullmatch(path)
     if by_hash is not None:
         kind = by_hash["kind"].removesuffix("Sum").lower()

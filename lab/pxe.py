@@ -108,7 +108,7 @@ def reserve(settings: Settings, record: PcRecord) -> None:
 
 
 def leased_address(settings: Settings, record: PcRecord) -> str | None:
-    """The address that a PC got last; None if dnsmasq gave it none."""
+    """Return a PC's most recent DHCP address, or None if dnsmasq has not leased it one."""
     try:
         leases = (_pxe_dir(settings) / LEASES).read_text()
     except FileNotFoundError:
@@ -150,7 +150,7 @@ def find_services(settings: Settings) -> tuple[ProcessMark, ...]:
 
 
 def stop(settings: Settings) -> None:
-    """Stop both programs, whoever started them."""
+    """Stop dnsmasq and nginx, whichever process started them."""
     found = find_services(settings)
     for mark in found:
         send_signal(mark, signal.SIGTERM)

@@ -15,7 +15,7 @@ from fleet.host.qmp import QMP_SOCKET
 
 PROGRAM = "qemu-system-x86_64"
 OLD_CPU = "core2duo"
-"""A CPU of 2006: 64 bits, and no later extensions."""
+"""A 2006 CPU model: 64-bit, without later instruction set extensions."""
 
 Accelerator = Literal["kvm", "tcg"]
 Bus = Literal["virtio", "sata"]
@@ -41,7 +41,7 @@ class DiskSpec:
 
 @dataclass(frozen=True)
 class PcSpec:
-    """The values in a PC's command line. `folder` is for its logs and sockets.
+    """The parameters of a PC's QEMU command line. `folder` holds its logs and sockets.
 
     `firmware_code` is UEFI's file; None for BIOS, which QEMU contains. `clock` is the time of the
     battery-backed clock when the PC is switched on, in UTC; None is the host's time.
@@ -122,7 +122,7 @@ def qemu_command(spec: PcSpec) -> list[str]:
 
 
 def find_ovmf(candidates: Sequence[tuple[Path, Path]] = _OVMF) -> tuple[Path, Path]:
-    """The files with UEFI's code and its empty variables. Raises SetupFailed if there are none."""
+    """Return the OVMF firmware and variable template files. Raises SetupFailed if missing."""
     for code, variables in candidates:
         if code.exists() and variables.exists():
             return code, variables

@@ -47,7 +47,7 @@ def lab_folder(settings: Settings) -> Path:
 
 
 def fallback_folder(settings: Settings) -> Path:
-    """The apt repository that replaces HashiCorp's. No machine can have this folder's name."""
+    """Return the fallback HashiCorp apt repository's folder; no machine can share its name."""
     return lab_folder(settings) / "fallback_repository"
 
 
@@ -97,7 +97,7 @@ def taken_numbers(settings: Settings) -> set[int]:
 
 
 def read_mark(file: Path) -> ProcessMark | None:
-    """The live process in a file; None if the file or the process is gone."""
+    """Read a process record; return None if the file is missing or the process has exited."""
     try:
         mark = ProcessMark.model_validate_json(file.read_text())
     except (FileNotFoundError, ValidationError):
@@ -107,14 +107,14 @@ def read_mark(file: Path) -> ProcessMark | None:
 
 @contextmanager
 def lab_lock(settings: Settings) -> Iterator[None]:
-    """Hold while changing the network or giving out addresses."""
+    """Take the lock that guards network changes and address allocation."""
     with _lock(settings, "lab"):
         yield
 
 
 @contextmanager
 def machine_lock(settings: Settings, name: str) -> Iterator[None]:
-    """Hold while starting or stopping one machine."""
+    """Take the lock that guards starting and stopping one machine."""
     with _lock(settings, f"lab-machine-{check_name(name)}"):
         yield
 

@@ -52,7 +52,7 @@ def cleanup_leftovers(settings: Settings) -> tuple[str, ...]:
 
 
 def release_idle(settings: Settings) -> None:
-    """Remove network and proxy if no machine is running and no supervisor keeps the proxy."""
+    """Remove the network and proxy if no machine is running and the proxy is unsupervised."""
     if any(find_processes(settings, record).all() for record in list_records(settings)):
         return
     if pc.find_strays(settings):
@@ -63,7 +63,7 @@ def release_idle(settings: Settings) -> None:
 
 
 def mounts_below(mountinfo: str, folder: Path) -> tuple[Path, ...]:
-    """Mount points below `folder` in the text of /proc/self/mountinfo, innermost first."""
+    """Parse /proc/self/mountinfo text for the mount points below `folder`, deepest first."""
     points = (_unescape(line.split()[4]) for line in mountinfo.splitlines())
     return tuple(point for point in reversed([*points]) if point.is_relative_to(folder))
 

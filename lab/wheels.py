@@ -75,7 +75,7 @@ def _collect(settings: Settings, machine: LabMachine, root: Path, also: Sequence
 
 @contextmanager
 def _hosts_resolver(root: Path) -> Iterator[None]:
-    """Use the host's DNS servers in the machine meanwhile."""
+    """Temporarily replace the machine's resolv.conf with the host's."""
     file = root / "etc" / "resolv.conf"
     before = file.read_bytes() if file.is_file() else b""
     shutil.copy("/etc/resolv.conf", file)
@@ -95,7 +95,7 @@ def _pip_variables() -> dict[str, str]:
 
 
 def _wanted_packages() -> str:
-    """The requirements of a checkout's set-up, one a line."""
+    """Return the pip requirements for setting up a checkout, one per line."""
     running, _, _ = (CHECKOUT / "constraints.txt").read_text().partition("\n\n")
     return f"{running}\nhatchling\neditables\nuv\n"
 

@@ -18,7 +18,7 @@ from netboot.writer import GroupWriter
 
 @dataclass(frozen=True)
 class Services:
-    """The parts of one application. Without an `outbox`, jobs stay queued."""
+    """The dependencies of one API application. Without an `outbox`, jobs stay queued."""
 
     settings: Settings
     registry: Registry

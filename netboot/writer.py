@@ -39,7 +39,7 @@ class GroupWriter:
         self._closed = False
 
     async def run(self, action: Callable[[Session], T]) -> T:
-        """The result of `action`, once it is committed. Exceptions of `action` are raised here.
+        """Run `action` and return its result after the commit. Its exceptions propagate.
 
         If a shared transaction fails, each of its actions runs again in a transaction of its own.
         So an action must have no side effects outside of the session.

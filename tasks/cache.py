@@ -1,6 +1,6 @@
-"""The cache: files that can be fetched or built again, named by their content.
+"""A content-addressed cache of files that can be fetched or built again.
 
-A file or folder gets its name by a rename once it is complete.
+A file or folder is renamed into place once it is complete.
 """
 
 import fcntl

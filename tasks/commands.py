@@ -18,9 +18,9 @@ _MARKS = "MUSTER_MARK_"
 
 
 def environment() -> dict[str, str]:
-    """This process's environment without Muster's settings, some of which are secrets.
+    """Return this process's environment without Muster's settings, which include secrets.
 
-    The marks by which Muster recognises its processes stay.
+    The variables that tag Muster's processes are kept.
     """
     return {
         name: value

@@ -27,7 +27,7 @@ _HEADER = (
 
 
 class InventoryView(Frozen):
-    """The file, whether this refresh changed it, and the names of the machines in it."""
+    """The inventory file, whether this refresh changed it, and the machine names in it."""
 
     path: Path
     changed: bool
@@ -54,11 +54,11 @@ def render(machines: Iterable[Machine], settings: Settings, own: Collection[str]
 
 
 def refresh(settings: Settings, read: Callable[[], Iterable[Machine]]) -> InventoryView:
-    """Bring the file up to date: replaced whole under a lock, untouched when nothing changed.
+    """Rewrite the inventory file atomically under a lock, unless nothing has changed.
 
-    `read` gives the machines. It is called under the lock, or a run that was slow to write would
-    take out a machine that another had just put in. Raises filelock.Timeout when another process
-    holds the lock for half a minute.
+    `read` returns the machines. It is called under the lock; otherwise a slow run could drop a
+    machine that another run had just added. Raises filelock.Timeout if another process holds the
+    lock for 30 seconds.
     """
     path = settings.inventory_dir / FILE_NAME
     path.parent.mkdir(parents=True, exist_ok=True)

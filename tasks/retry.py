@@ -1,4 +1,4 @@
-"""Retry errors that may go away by waiting, and no others."""
+"""Retry transient errors only."""
 
 import logging
 from typing import Any

@@ -45,7 +45,7 @@ def read_secrets(path: Path) -> dict[str, Any]:
 
 
 def forms_of(secrets: Any) -> Iterator[str]:
-    """Every text and number in the secrets, in each form in which it could be printed."""
+    """Return every string and number in the secrets, in each form that output could contain."""
     for value in _values(secrets):
         quoted = {repr(value), json.dumps(value), json.dumps(value, ensure_ascii=False)}
         yield from {value, *(form[1:-1] for form in quoted)}

@@ -36,7 +36,7 @@ class Verification(Frozen):
 
 
 class Pinned(Frozen):
-    """A machine's known_hosts file, and whether it was changed now."""
+    """A machine's known_hosts file, and whether pinning changed it."""
 
     path: Path
     changed: bool
@@ -90,7 +90,7 @@ def _public_half(path: Path) -> str:
 
 
 def _check_halves(path: Path, public: Path) -> None:
-    """Raise SetupFailed if ssh cannot read the key, or if the public half is another key's."""
+    """Raise SetupFailed if ssh cannot read the private key or the public key does not match."""
     try:
         whole = _public_half(path)
     except SetupFailed as error:
@@ -152,9 +152,9 @@ def verify(settings: Settings, machine: Machine) -> Verification:
 
 
 def judge(machine: Machine, output: str) -> Verification:
-    """Verify a machine by the output of `_LOOK`. Pure.
+    """Verify a machine from the output of `_LOOK`. Pure.
 
-    Raises VerificationFailed for another name, another machine's id, or damaged facts.
+    Raises VerificationFailed for a wrong name, a wrong machine id, or corrupt facts.
     """
     hostname, _, facts_text = output.partition("\n")
     try:

@@ -1,1 +1,1 @@
-"""Who may do what: rules, and durable approvals."""
+"""Authorisation of tool calls: policy rules and persistent approvals."""

@@ -1,4 +1,4 @@
-"""The audit log: a row for every tool call, written in advance for one that changes something."""
+"""The audit log: one row per tool call. Mutating calls are logged before they run."""
 
 import json
 import sqlite3
@@ -21,7 +21,7 @@ _PRUNED_AT_ONCE = 1_000
 
 
 class CallRow(Frozen):
-    """One call as the audit keeps it; arguments are redacted JSON, perhaps cut."""
+    """A tool call in the audit log. Its arguments are redacted JSON, possibly truncated."""
 
     id: int
     at: datetime
@@ -39,7 +39,7 @@ class CallRow(Frozen):
 
 
 class Audit:
-    """Writes and reads the table `tool_calls`, and keeps it from growing without end.
+    """Reads, writes and prunes the `tool_calls` table.
 
     `clock` gives the time in UTC.
     """
@@ -101,9 +101,9 @@ class Audit:
         return await self._store.run(work, shares=True, lazily=lazily)
 
     def _prune(self, connection: sqlite3.Connection, newest: int) -> None:
-        """Delete the oldest rows that are too many or too old; ids rise with time.
+        """Delete the oldest rows beyond the count or age limit; ids increase with time.
 
-        Done with each insert, which mostly looks at one row.
+        Runs on every insert, and usually reads only one row.
         """
         last = moment(self._clock() - self._kept_for)
         oldest = connection.execute("SELECT id, at FROM tool_calls ORDER BY id LIMIT 1").fetchone()
@@ -119,7 +119,7 @@ class Audit:
     async def end(
         self, number: int, outcome: Outcome, seconds: float, error: str | None = None
     ) -> None:
-        """Note how a call ended."""
+        """Record a call's outcome."""
         told = self._redact(error)[:_LONGEST] if error else None
         values = (outcome, round(seconds, 6), told, number)
         query = "UPDATE tool_calls SET outcome = ?, seconds = ?, error = ? WHERE id = ?"

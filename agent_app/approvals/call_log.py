@@ -79,7 +79,7 @@ class CallRecord:
     async def refused(
         self, name: str, arguments: Any, caller: Caller, risk: Risk | None, error: MusterError
     ) -> None:
-        """Note a call that was refused."""
+        """Record a refused call."""
         given = arguments if isinstance(arguments, Mapping) else {}
         name, told = self._redact(str(name))[:100], str(error)
         await self._audit.add(name, given, caller, risk=risk, outcome="refused", error=told)

@@ -11,9 +11,9 @@ LARGEST = 65_536
 
 
 def canonical(arguments: Mapping[str, Any]) -> str:
-    """Arguments as JSON with sorted keys and no blanks.
+    """Serialise arguments as compact JSON with sorted keys.
 
-    Raises ToolRefused where they have no such form: NaN, a broken character, more than 64 KiB.
+    Raises ToolRefused for NaN, invalid Unicode, or more than 64 KiB.
     """
     try:
         text = json.dumps(

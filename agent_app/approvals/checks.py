@@ -13,7 +13,7 @@ from fleet.messages import localized
 def check_may_approve(
     row: sqlite3.Row, *, typed: str | None, origin: Origin, digest: str | None
 ) -> None:
-    """Raise ToolRefused or ChallengeFailed unless this approval may be given in this way."""
+    """Check preview, digest, origin and challenge. Raises ToolRefused or ChallengeFailed."""
     if not row["prepared"]:
         raise localized(ToolRefused, "approval-no-preview")
     if digest is not None and digest != row["digest"]:
@@ -32,7 +32,7 @@ def check_may_approve(
 
 
 def matches_digest(row: sqlite3.Row) -> bool:
-    """Whether the row's arguments are those that were asked about."""
+    """Whether the row's arguments still match the digest from the approval request."""
     try:
         arguments = json.loads(row["arguments"])
     except ValueError:

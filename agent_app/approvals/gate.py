@@ -91,7 +91,7 @@ class Gate:
         self._tainted: OrderedDict[tuple[str, str], None] = OrderedDict()
 
     def offer(self, group: str, tools: Iterable[Tool]) -> None:
-        """Replace the tools that were offered under `group` by these; others keep their names."""
+        """Replace the tools registered under `group`, skipping names that are already taken."""
         for name in self._groups.pop(group, set()):
             self.tools.pop(name, None)
         new = {tool.name: tool for tool in tools if tool.name not in self.tools}
@@ -104,7 +104,7 @@ class Gate:
         return [tool for name, tool in tools if name in VIEWER_TOOLS or is_operator(requester)]
 
     def tool(self, name: str) -> Tool:
-        """The tool of that name. Raises UnknownTool, naming those that are there."""
+        """Look up a tool by name. Raises UnknownTool, which lists the available tools."""
         tool = self.tools.get(name)
         if tool is None:
             raise UnknownTool(
@@ -167,7 +167,7 @@ class Gate:
         )
 
     async def perform(self, tool: Tool, given: Arguments, caller: Caller, risk: Risk) -> ToolResult:
-        """Run an allowed call, log it and clean its result. Raises as `call`."""
+        """Run an allowed call, log it and sanitise its result. Raises the same errors as `call`."""
         begun = time.perf_counter()
         number = await self._record.begun(tool, given, caller, risk)
         error: MusterError | None = None
@@ -196,16 +196,16 @@ class Gate:
         return await asyncio.shield(self.begin(work))
 
     def begin(self, work: Coroutine[Any, Any, T]) -> "asyncio.Task[T]":
-        """Start `work` in a task of the gate's own."""
+        """Start `work` in a background task owned by the gate."""
         task = asyncio.create_task(work)
         self._tasks.add(task)
         task.add_done_callback(self._ended)
         return task
 
     async def close(self, seconds: float = 5.0) -> None:
-        """Give running calls so many seconds to finish, then cancel them.
+        """Give running calls a grace period in seconds, then cancel them.
 
-        Previews are cancelled at once: the next agent makes them again.
+        Previews are cancelled immediately; they are regenerated after a restart.
         """
         self.previews.cancel()
         if self._tasks:
@@ -216,7 +216,7 @@ class Gate:
         await self._record.close()
 
     def clean(self, error: MusterError) -> MusterError:
-        """The error without secrets, and shortened."""
+        """Return the error with its message redacted and truncated."""
         error.detail = truncated(self.redact(error.detail), _LONGEST_ERROR)
         error.remedy = truncated(self.redact(error.remedy), _LONGEST_ERROR)
         error.args = (error.detail,)
@@ -260,7 +260,7 @@ class Gate:
         return ToolResult(ok=True, text=text, data={"approval": approval.id})
 
     async def _within(self, tool: Tool, given: Arguments, caller: Caller) -> ToolResult:
-        """The tool's result within its timeout. Every failure becomes a MusterError."""
+        """Run a tool's work with a timeout, converting every failure to a MusterError."""
         remedy = "" if tool.risk(given) is Risk.READ else _MAY_HAVE_BEGUN
         seconds = tool.timeout or self._settings.tool_timeout
         return await self._limited(tool.run(given, caller), seconds, "The action", remedy)
@@ -292,7 +292,7 @@ class Gate:
             ) from None
 
     def _note_taint(self, caller: Caller, *, tainted: bool) -> None:
-        """Note that a turn has read untrusted text. An error message may quote some, too."""
+        """Mark a turn as having read untrusted text, which error messages can also contain."""
         if tainted:
             self._tainted[caller.conversation, caller.turn] = None
         while len(self._tainted) > _KEPT_TAINTS:

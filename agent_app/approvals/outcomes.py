@@ -1,11 +1,11 @@
-"""The messages about an approval: that one is needed, and how it ended. Pure."""
+"""Messages that request an approval or report its outcome. Pure."""
 
 from agent_app.models import Approval
 from fleet.messages import Text, translate
 
 
 def asking_text(approval: Approval, why: str) -> str:
-    """The message that an approval is needed; `why` names a rule of the policy, or is empty."""
+    """Format an approval request. `why` names the policy rule, or is empty."""
     text = translate("approval-needed", approval.language, what=approval.action)
     if approval.challenge:
         text += " " + translate("approval-challenge", approval.language, name=approval.challenge)
@@ -13,7 +13,7 @@ def asking_text(approval: Approval, why: str) -> str:
 
 
 def outcome_text(approval: Approval) -> str:
-    """How an approval ended."""
+    """Format the message that reports an approval's outcome."""
     state = approval.state.name.lower()
     text = Text("approval-outcome", state=state, what=approval.action, result=approval.result)
     return text.to(approval.language).strip()

@@ -17,8 +17,8 @@ _MACHINE = re.compile(r"(?!\d+$)[a-z0-9*?-]{1,63}")
 
 
 def plain_words(text: str) -> list[str]:
-    """The words of a value: between commas, semicolons and blanks, in lower case, without quotes,
-    invisible letters and the dashes that editors make.
+    """Split text into lower-case words at commas, semicolons and whitespace. Strips quotes and
+    invisible characters, and normalises dashes.
     """
     seen = "".join(
         c for c in unicodedata.normalize("NFKC", text) if unicodedata.category(c) != "Cf"
@@ -40,13 +40,13 @@ def fits(name: str, globs: str) -> bool:
 
 
 def machine_patterns(value: str | Iterable[str]) -> str:
-    """As `patterns`, where "all" fits every machine."""
+    """Normalise machine globs like `patterns`; "all" matches every machine."""
     globs = patterns(value)
     return EVERYTHING if _EVERY_WORD & set(globs.split(",")) else globs
 
 
 def tool_patterns(value: str | Iterable[str]) -> str:
-    """As `patterns`; tools have no hyphens in their names, but people write them."""
+    """Normalise tool globs like `patterns`, accepting hyphens for underscores."""
     return ",".join(
         glob if "[" in glob else glob.replace("-", "_") for glob in patterns(value).split(",")
     )
@@ -75,7 +75,7 @@ def unknown_machine(globs: str) -> tuple[str, str] | None:
 
 
 def nearest(word: str, known: Iterable[str]) -> str:
-    """The known name that is most like the word; "" if none is."""
+    """Return the known name most similar to the word, or "" if none is close."""
     names = list(known)
     found = difflib.get_close_matches(word.strip("*?"), names, n=1, cutoff=0.5)
     return found[0] if found else next((name for name in names if word.strip("*?") in name), "")

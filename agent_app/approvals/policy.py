@@ -1,4 +1,4 @@
-"""May this call run, must the owner be asked, or is it denied? Pure.
+"""Decides whether a tool call is allowed, needs approval, or is denied. Pure.
 
 Without rules reads run, writes and destructive calls ask. A policy file (TOML or YAML) narrows or
 widens that, by lists of rules:
@@ -44,14 +44,14 @@ class Verdict(StrEnum):
 
 
 class Decision(Frozen):
-    """Whether a call may run, and why, in words for the owner."""
+    """The policy's verdict on a call, with a human-readable reason."""
 
     verdict: Verdict
     why: str
 
 
 class Rule(BaseModel):
-    """One rule. `tool` and `machine` hold globs in lower case with commas between."""
+    """A policy rule. `tool` and `machine` are comma-separated, lower-case globs."""
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
@@ -94,8 +94,8 @@ class Policy(BaseModel):
 
 
 def stricter(one: Policy, other: Policy) -> Policy:
-    """The rules of both policies that deny or ask. Used when it is unclear which policy is meant,
-    so it allows nothing.
+    """Merge the deny and ask rules of two policies and drop their allow rules. Used when it is
+    unclear which policy applies.
     """
     return Policy(deny=one.deny + other.deny, ask=one.ask + other.ask)
 
@@ -111,11 +111,11 @@ class Scope(Frozen):
 def judge(
     policy: Policy, *, tool: str, risk: Risk, arguments: Mapping[str, Any], tainted: bool
 ) -> Decision:
-    """What is to be done with a call whose arguments fit the tool's schema.
+    """Decide whether a schema-valid call is allowed, needs approval, or is denied.
 
-    A rule with a machine's glob denies or asks when any of the call's machines fits, and allows
-    when all do. Where it cannot be told which machines a call is about (an id in place of a name, a
-    write that names none), a rule that denies or asks for some makes it ask.
+    Deny and ask rules apply if any target machine matches their glob; allow rules only if all do.
+    If the targets are unknown (an id instead of a name, or a write that names none), any
+    machine-specific deny or ask rule makes the call need approval.
     """
     scope = scope_of(arguments)
     tools = _with_included(tool, arguments)
@@ -135,7 +135,7 @@ def judge(
 
 
 def _with_included(tool: str, arguments: Mapping[str, Any]) -> list[str]:
-    """The tool, and those whose work the call includes. Their deny and ask rules apply too."""
+    """List the tool and the tools that the call implies, whose deny and ask rules apply too."""
     match tool:
         case "retry_run" if arguments.get("action", tool) != tool:
             return [tool, *_with_included(arguments["action"], arguments)]
@@ -163,13 +163,13 @@ def _must_ask(policy: Policy, tool: str, risk: Risk, scope: Scope, *, tainted: b
 
 
 def _narrower(policy: Policy, tool: str, risk: Risk) -> Rule | None:
-    """A rule that denies or asks for some machines only, and might apply to this call."""
+    """Find a machine-specific deny or ask rule that might apply to this call."""
     rules = (rule for rule in (*policy.deny, *policy.ask) if rule.machine != "*")
     return next((rule for rule in rules if _fits_kind(rule, tool, risk)), None)
 
 
 def scope_of(arguments: Mapping[str, Any]) -> Scope:
-    """The machines that a call's arguments name. An id in place of a name makes it unclear."""
+    """Return a call's target machines. The scope is unknown if one is given by id."""
     names = [
         name
         for key, value in arguments.items()
@@ -182,8 +182,8 @@ def scope_of(arguments: Mapping[str, Any]) -> Scope:
 
 
 def may_decide(risk: Risk, origin: Origin) -> bool:
-    """Whether an approval of this risk may be given in this way: programs approve nothing, and
-    voice alone nothing that destroys.
+    """Whether this origin may approve a call of this risk. Programs never may, and voice alone
+    cannot approve destructive calls.
     """
     return origin is not Origin.MCP and not (risk is Risk.DESTRUCTIVE and origin is Origin.VOICE)
 

@@ -31,7 +31,7 @@ class PolicyFile:
         self.problem: str | None = None
 
     def check(self, tools: Collection[str]) -> None:
-        """Raise SetupFailed if a rule is about a tool that is not among these."""
+        """Raise SetupFailed if a rule refers to an unknown tool."""
         if self._path is not None and (wrong := unmatched_rules(self._good, tools)):
             raise PolicyBroken(self._path, wrong, self._policy)
         self._tools = frozenset(tools)
@@ -69,8 +69,8 @@ class PolicyFile:
             self._tell("info", f"The policy {path} was read again.")
 
     def _checked(self, path: Path) -> ParsedPolicy:
-        """The file's rules. Raises PolicyBroken, also for one that is empty: an editor may be about
-        to write it.
+        """Read and validate the rules. Raises PolicyBroken, even for an empty file: an editor may
+        be mid-save.
         """
         found = read(path)
         if found == ParsedPolicy() and self._good != found and not path.read_bytes().strip():

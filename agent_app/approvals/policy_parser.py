@@ -46,21 +46,21 @@ class PolicyBroken(SetupFailed):
 
 @dataclass(frozen=True)
 class ParsedPolicy:
-    """A policy, and the line that each rule stands in."""
+    """A policy with the line number of each rule."""
 
     policy: Policy = field(default_factory=Policy)
     places: tuple[tuple[Rule, int], ...] = ()
 
 
 def read_policy(path: Path | None) -> Policy:
-    """The policy in the file; the plain one without a path. Raises as `read`."""
+    """Load a policy file, or the default policy if there is no path. Raises like `read`."""
     return read(path).policy
 
 
 def read(path: Path | None) -> ParsedPolicy:
-    """The rules in the file (`.toml`, else YAML); none without a path.
+    """Parse a policy file (`.toml`, otherwise YAML). Without a path there are no rules.
 
-    Raises PolicyBroken, naming each entry that does not fit; a file that is named must exist.
+    Raises PolicyBroken if the file is missing or invalid, listing each invalid entry.
     """
     if path is None:
         return ParsedPolicy()
@@ -98,7 +98,7 @@ def unmatched_rules(reading: ParsedPolicy, tools: Collection[str]) -> list[str]:
 
 
 def _rules(section: str, entry: Entry) -> list[Rule]:
-    """The rules of an entry, one for each risk. Raises ValueError for what can match nothing."""
+    """Expand an entry into one rule per risk. Raises ValueError if it can never match."""
     fields: dict[str, tuple[str, ...]] = {}
     for name, texts in entry.fields:
         key = _FIELDS[_known(name, _FIELDS, "field")]

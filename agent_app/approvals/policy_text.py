@@ -1,4 +1,4 @@
-"""The text of a policy file, YAML or TOML in any usual encoding, as rules with lines. Pure."""
+"""Decodes and parses YAML or TOML policy text into rules with line numbers. Pure."""
 
 import re
 import tomllib
@@ -21,7 +21,7 @@ class Unreadable(Exception):
 
 @dataclass(frozen=True)
 class Entry:
-    """One rule as it is written: the list it stands in, its line, and its fields' texts."""
+    """An unvalidated rule: its list (deny, ask or allow), line number and raw field values."""
 
     section: str
     line: int
@@ -29,7 +29,7 @@ class Entry:
 
 
 def decoded(raw: bytes) -> str:
-    """The text of a file that some editor saved, with newlines as line ends."""
+    """Decode a file in any common encoding, and normalise its line endings."""
     try:
         # Names of tools and machines are plain letters, so a wrong guess changes no rule.
         return written.decoded(raw, other="cp1252").replace("\u00a0", " ")
@@ -71,7 +71,7 @@ def _of_yaml(text: str) -> Iterator[Entry]:
 
 
 def _pairs(loader: yaml.SafeLoader, node: yaml.MappingNode) -> list[tuple[str, yaml.Node]]:
-    """A mapping's keys and values. YAML would take the last of two equal keys, and lose a rule."""
+    """Return a mapping's items. Rejects duplicate keys, which would silently drop a rule."""
     seen: set[str] = set()
     for key, _ in node.value:
         name = str(key.value).strip().lower()
@@ -127,6 +127,6 @@ def _told(value: Any) -> tuple[str, ...]:
 
 
 def _line_with(text: str, word: str) -> int:
-    """The first line that holds the word; tomllib does not say where a value stands."""
+    """Find the first line that contains the word; tomllib does not report positions."""
     lines = (number for number, line in enumerate(text.split("\n"), 1) if word in line)
     return next(lines, 0)

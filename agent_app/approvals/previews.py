@@ -1,4 +1,4 @@
-"""Previews of approvals: what a call would change, made while its question waits."""
+"""Generates previews of what a call would change while its approval is pending."""
 
 import asyncio
 from collections.abc import Awaitable, Callable, Coroutine, Mapping
@@ -18,7 +18,7 @@ T = TypeVar("T")
 
 
 class Limited(Protocol):
-    """Awaits work for so many seconds at most; raises MusterError."""
+    """Awaits work with a timeout in seconds. Raises MusterError."""
 
     def __call__(
         self, work: Awaitable[T], seconds: float, what: str, remedy: str
@@ -50,9 +50,9 @@ class Previews:
         self._making: dict[str, asyncio.Task[None]] = {}
 
     def prepare(self, approval: Approval) -> None:
-        """Begin to make the preview of an open approval that has none yet.
+        """Start generating the preview of an open approval that has none.
 
-        Nothing happens while it is being made, and while its tool is not there.
+        Does nothing if generation is in progress or the tool is unavailable.
         """
         tool = self._tools.get(approval.tool)
         if tool is not None and approval.id not in self._making:
@@ -101,7 +101,7 @@ class Previews:
 
 
 def unchecked(plan: str, error: MusterError) -> Preview:
-    """The preview of a call whose changes could not be found out. Pure."""
+    """Build the fallback preview for a call whose changes could not be determined. Pure."""
 
     def text(language: str) -> str:
         reason = translated(error, language)

@@ -20,7 +20,7 @@ class StoredApprovals:
         return await self._store.run(lambda c: approval_of(select(c, approval_id)))
 
     async def open(self) -> list[Approval]:
-        """What waits for a decision, oldest first."""
+        """List the approvals that await a decision, oldest first."""
         now = moment(self._clock())
         return [a for a in await self.in_state(ApprovalState.OPEN) if moment(a.expires_at) > now]
 
@@ -34,7 +34,7 @@ class StoredApprovals:
         )
 
     async def recent(self, limit: int = 50, offset: int = 0) -> list[Approval]:
-        """The newest approvals in whatever state, newest first."""
+        """List the most recent approvals in any state, newest first."""
         query = "SELECT * FROM approvals ORDER BY created_at DESC, id LIMIT ? OFFSET ?"
         return await self._store.run(
             lambda c: [approval_of(row) for row in c.execute(query, (limit, offset))]
@@ -63,5 +63,5 @@ class StoredApprovals:
         return max(0.0, left.total_seconds())
 
     def decided_ago(self, approval: Approval) -> timedelta:
-        """How long ago it was decided, or asked if it was not."""
+        """Return the time since the approval was decided or, if undecided, requested."""
         return self._clock() - (approval.decided_at or approval.created_at)

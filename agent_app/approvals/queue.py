@@ -1,4 +1,4 @@
-"""The approval queue: questions to the owner, kept until they are decided, each decided once.
+"""The approval queue: requests are stored until the owner decides them, exactly once each.
 
     OPEN -> APPROVED -> RUNNING -> DONE | NOT_RUN
     OPEN -> DENIED | EXPIRED
@@ -120,8 +120,8 @@ class ApprovalQueue(StoredApprovals):
     ) -> Approval:
         """Store an open approval's final preview, which starts its expiry timer.
 
-        `previews` has it in other languages. `effects` says by language, in a few words for the
-        title, what the call would change.
+        `previews` holds its translations. `effects` maps each language to a short summary of the
+        changes, used in the title.
         """
         values: dict[str, Any] = {
             "preview": self._redact(preview),
@@ -150,12 +150,12 @@ class ApprovalQueue(StoredApprovals):
         digest: str | None = None,
         said_at: datetime | None = None,
     ) -> Approval:
-        """Let the call run. `typed` answers the challenge; `digest` is that of what was shown, and
-        `said_at` when the yes was said, if it may have waited since.
+        """Approve a call. `typed` answers the challenge, `digest` identifies the call shown to the
+        user, and `said_at` is when a queued yes was given.
 
-        Raises UnknownApproval; AlreadyDecided, also when its time is over or it has become void;
-        ChallengeFailed; ToolRefused for what voice may not approve, before the preview is there,
-        and for a yes that is older than the preview.
+        Raises UnknownApproval; AlreadyDecided, also if expired or void; ChallengeFailed;
+        ToolRefused if voice may not approve the call, the preview is not ready, or the yes predates
+        the preview.
         """
         now = self._clock()
 
@@ -233,7 +233,7 @@ class ApprovalQueue(StoredApprovals):
     async def finish(
         self, approval_id: str, state: ApprovalState, result: str, details: str | None = None
     ) -> Approval:
-        """Note how a call ended: DONE, or NOT_RUN from APPROVED or RUNNING."""
+        """Record a call's final state: DONE, or NOT_RUN (from APPROVED or RUNNING)."""
         text = self._redact(result)
         shown = self._redact(details) if details else None
 
@@ -282,7 +282,7 @@ class ApprovalQueue(StoredApprovals):
     def _over(
         self, connection: sqlite3.Connection, row: sqlite3.Row, now: datetime
     ) -> Approval | None:
-        """The closed approval if it cannot be decided any more; None if it can.
+        """Close and return the approval if it has expired or is void; otherwise return None.
 
         Raises AlreadyDecided if it was decided before.
         """

@@ -16,12 +16,12 @@ _MADE = frozenset({"title", "titles", "actions", "asked"})
 
 
 def moment(at: datetime) -> str:
-    """A time as the tables keep it: UTC, all of one width, so that texts compare as times."""
+    """Format a time as fixed-width UTC text, so that timestamps sort chronologically."""
     return at.astimezone(UTC).isoformat(timespec="microseconds")
 
 
 def select(connection: sqlite3.Connection, approval_id: str) -> sqlite3.Row:
-    """The row. Raises UnknownApproval."""
+    """Fetch an approval's row. Raises UnknownApproval."""
     row = connection.execute("SELECT * FROM approvals WHERE id = ?", (approval_id,)).fetchone()
     if row is None:
         raise UnknownApproval(f"There is no approval {approval_id[:40]!r}.")
@@ -31,9 +31,9 @@ def select(connection: sqlite3.Connection, approval_id: str) -> sqlite3.Row:
 def changed(
     connection: sqlite3.Connection, row: sqlite3.Row, state: ApprovalState, **values: Any
 ) -> sqlite3.Row:
-    """Put the row into `state`, if it still is in the state it was read in.
+    """Move the row to `state` with a compare-and-set.
 
-    Raises AlreadyDecided if it is not.
+    Raises AlreadyDecided if its state has changed since it was read.
     """
     values["state"] = state.value
     pairs = ", ".join(f"{name} = :{name}" for name in values)

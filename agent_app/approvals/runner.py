@@ -1,4 +1,4 @@
-"""Approved calls are run exactly once, or reported as not run, also across a crash of the agent."""
+"""Runs each approved call exactly once or reports it as not run, even after a crash."""
 
 import asyncio
 import logging
@@ -78,8 +78,8 @@ async def run_approved(
 
 
 def may_still_run(gate: Gate, approval: Approval) -> tuple[Tool, Risk]:
-    """The tool of an approved call. Raises UnknownTool if it is not there, and ToolRefused if the
-    call does not fit it any more, has become riskier, or is denied by now.
+    """Recheck an approved call and return its tool. Raises UnknownTool, or ToolRefused if the call
+    is now invalid, riskier or denied.
     """
     tool = gate.tool(approval.tool)
     given = validate_arguments(tool, approval.arguments)
@@ -94,8 +94,8 @@ def may_still_run(gate: Gate, approval: Approval) -> tuple[Tool, Risk]:
 
 
 async def check_still_meant(gate: Gate, approval: Approval) -> None:
-    """Raise ToolRefused or ToolFailed if the arguments have changed their meaning since they were
-    settled: another machine has the name now, or a run is gone. Raises ServiceUnreachable.
+    """Raise ToolRefused or ToolFailed if the arguments now resolve differently, because a machine
+    name was reused or a run is gone. Raises ServiceUnreachable.
     """
     settled = await gate.settled(gate.tool(approval.tool), approval.arguments)
     if settled != approval.arguments:
@@ -121,9 +121,9 @@ class ApprovalRunner:
         self._loop: asyncio.Task[None] | None = None
 
     async def start(self) -> None:
-        """Take over from an earlier process, then keep running.
+        """Recover the calls left by the previous process, then start the background loop.
 
-        Calls that were approved long ago and never begun are not run: nobody expects them any more.
+        Calls that were approved long ago but never started are skipped as stale.
         """
         for approval in await self._approval_queue.in_state(State.APPROVED):
             if self._approval_queue.decided_ago(approval) > _PATIENCE:
@@ -154,7 +154,7 @@ class ApprovalRunner:
         await self._tell_all()
 
     async def _adopt(self, approval: Approval) -> None:
-        """Handle a call that a dead process had begun."""
+        """Recover a call that was running when the previous process died."""
         tool = self._gate.tools.get(approval.tool)
         if tool is not None and not tool.idempotent:
             await self._approval_queue.finish(approval.id, State.NOT_RUN, MAY_HAVE_BEGUN)

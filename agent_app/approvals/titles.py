@@ -1,4 +1,4 @@
-"""What a call does, who asked for it, and what came of it, in sentences for people. Pure."""
+"""Human-readable descriptions of a call's action, requester and outcome. Pure."""
 
 from collections.abc import Callable, Mapping
 from typing import Any
@@ -26,7 +26,7 @@ def titles_of(tool: str, title: Title | None, arguments: Arguments) -> dict[str,
 
 
 def sentence(tool: str, arguments: Arguments, language: str) -> str:
-    """The message `title-<tool>` with `machines` and the arguments, or else the tool's name."""
+    """Render a call's title from the message `title-<tool>`, falling back to the tool name."""
     machines = machines_in(arguments, language)
     words = {name: one_line(str(value), _LONGEST_WORDS) for name, value in arguments.items()}
     words["machines"] = machines or "Muster"
@@ -40,7 +40,7 @@ def sentence(tool: str, arguments: Arguments, language: str) -> str:
 
 
 def with_effects(actions: Mapping[str, str], effects: Mapping[str, str]) -> dict[str, str]:
-    """Titles with what a preview found: "Configure lab-1: 3 files change, nothing restarts"."""
+    """Append a preview's effects to the titles: "Configure lab-1: 3 files change"."""
     return {
         language: f"{action}: {effects[language]}" if effects.get(language) else action
         for language, action in actions.items()
@@ -48,7 +48,7 @@ def with_effects(actions: Mapping[str, str], effects: Mapping[str, str]) -> dict
 
 
 def machines_in(arguments: Arguments, language: str, counted: str = "titles-machine-count") -> str:
-    """The machines that arguments name, as a sentence names them; "" for none."""
+    """Format the machines in the arguments as a natural-language list; "" if there are none."""
     scope = scope_of(arguments)
     if scope.every:
         return translate("titles-all-machines", language)
@@ -59,5 +59,5 @@ def machines_in(arguments: Arguments, language: str, counted: str = "titles-mach
 
 
 def asked_by(origin: Origin, *, by_model: bool) -> dict[str, str]:
-    """Who asked, by language: "asked by you"."""
+    """Describe the requester in each language, such as "asked by you"."""
     return translations(f"asked-by-{'model' if by_model else origin}")

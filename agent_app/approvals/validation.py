@@ -14,9 +14,9 @@ _SHOWN_PROBLEMS = 3
 
 
 def validate_arguments(tool: Tool, arguments: Any) -> dict[str, Any]:
-    """The arguments with the schema's defaults filled in.
+    """Validate the arguments and fill in the schema's defaults.
 
-    Raises ToolRefused, naming each field that does not fit, and what would.
+    Raises ToolRefused, listing each invalid field and what is expected.
     """
     if not isinstance(arguments, Mapping):
         raise ToolRefused("Invalid call: the arguments must be an object with named fields.")
@@ -30,7 +30,7 @@ def validate_arguments(tool: Tool, arguments: Any) -> dict[str, Any]:
 
 
 def with_defaults(schema: Mapping[str, Any], arguments: Mapping[str, Any]) -> dict[str, Any]:
-    """The arguments and, for properties left out or null, the schema's defaults."""
+    """Fill in the schema's defaults for missing or null arguments."""
     properties: Mapping[str, Any] = schema.get("properties", {})
     given = {
         name: value
@@ -47,7 +47,7 @@ def with_defaults(schema: Mapping[str, Any], arguments: Mapping[str, Any]) -> di
 
 
 def shown(result: ToolResult, redact: Callable[[str], str], limit: int) -> ToolResult:
-    """The result as it leaves the gate: without secrets, then cut to `limit` bytes of text."""
+    """Redact a tool's result, then truncate its text to `limit` bytes."""
     data = masked(result.data, redact)
     if len(repr(data)) > limit * 4:
         data = {"cut": True}
@@ -59,7 +59,7 @@ def shown(result: ToolResult, redact: Callable[[str], str], limit: int) -> ToolR
 
 
 def truncated(text: str, limit: int) -> str:
-    """The text, or its beginning and its end with a mark between, in at most `limit` bytes."""
+    """Shorten text to at most `limit` bytes by replacing its middle with a marker."""
     raw = text.encode("utf-8", "replace")
     if len(raw) <= limit:
         return raw.decode()
@@ -71,7 +71,7 @@ def truncated(text: str, limit: int) -> str:
 
 
 def _told(problem: Any) -> str:
-    """One problem, with the field's name first."""
+    """Format a validation error, starting with the field name."""
     where = ".".join(str(part) for part in problem.path)
     match problem.validator:
         case "required":

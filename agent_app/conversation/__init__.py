@@ -1,1 +1,1 @@
-"""Conversations: from a sentence to its answer, one turn after another."""
+"""Conversation handling: answers user messages one turn at a time."""

@@ -1,4 +1,4 @@
-"""Decides approvals by words: a yes, a number or a machine's name."""
+"""Decides approvals from chat replies: a yes, a list number or a machine name."""
 
 from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
@@ -34,8 +34,8 @@ class ApprovalAnswers:
     async def answer(
         self, turn: Turn, match: Match, waiting: Sequence[Approval]
     ) -> str | Ambiguity | None:
-        """The reply to a turn about approvals, after acting on it, or the question which one is
-        meant; None if a model is to answer.
+        """Act on a turn about approvals and return the reply or a clarifying question. Returns None
+        to defer to the model.
         """
         # "Sure?" and "approved?" ask, and decide nothing.
         asks = "?" in turn.text
@@ -66,8 +66,8 @@ class ApprovalAnswers:
         return (asked or not here) and await self.answers_a_model(turn)
 
     async def by_name(self, turn: Turn, approval: Approval) -> str | None:
-        """Approve if the message is just the machine's name; None if the last answer did not ask
-        for it.
+        """Approve if the message is exactly the machine name. Returns None if the last answer did
+        not request it.
         """
         last = answer_in(await self._told(turn.conversation))
         if last is not None and last.meta.get("approval") != approval.id:
@@ -139,9 +139,7 @@ class ApprovalAnswers:
         )
 
     async def _not_meant(self, turn: Turn, match: Match, approval: Approval) -> str | None:
-        """The key of the message that explains why this approval was probably not meant; None if it
-        was.
-        """
+        """Return a message key for why the user probably did not mean this approval, or None."""
         # A sentence may wait for its turn, and the question may have come up meanwhile.
         if approval.created_at > turn.said_at:
             return "answer-later"
@@ -192,7 +190,7 @@ class ApprovalAnswers:
     def _which(
         self, turn: Turn, match: Match, question: str, approvals: Sequence[Approval]
     ) -> Ambiguity:
-        """The question which of the listed approvals is meant; a bare number answers it."""
+        """Ask which listed approval the user means; a bare number is a valid reply."""
         return Ambiguity(
             intent="deny" if match.intent in {"deny", "no"} else "approve",
             tool=None,

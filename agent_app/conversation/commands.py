@@ -60,8 +60,8 @@ class MachineNames:
 
 @dataclass(frozen=True)
 class Understood:
-    """A turn's interpretation: the approval whose challenge was typed, or the matched command;
-    `instead` if it replaces the previous request. `waiting` are the open approvals, oldest first.
+    """A parsed turn. `typed` is the approval whose challenge was typed, `found` the command,
+    `instead` whether it replaces the last request, `waiting` the open approvals, oldest first.
     """
 
     waiting: Sequence[Approval]
@@ -87,9 +87,9 @@ async def _no_news(text: str) -> bool:
 class Commands:
     """Answers turns that are commands; used on the agent's event loop.
 
-    A bare "yes" or a bare name answers the last question, no matter who asked it. A question about
-    something that was never told goes to a language model, if one `model_answers`. "No, the key is
-    under the mat" is remembered if it `is_news`: a small model would only agree.
+    A bare "yes" or name answers the last question, whoever asked it. Questions that memory cannot
+    answer go to the model if `model_answers` is true. A correction ("No, the key is under the mat")
+    is stored if `is_news` accepts it; a small model would merely agree.
     """
 
     def __init__(
@@ -120,7 +120,7 @@ class Commands:
         return self._threads[conversation]
 
     async def understand(self, turn: Turn) -> Understood:
-        """Which command a turn is, if any, and its language."""
+        """Match a turn to a command, if any, and detect its language."""
         thread = self._threads[turn.conversation]
         turn.language = self._matcher.language_of(turn.text, thread.language)
         looking = asyncio.ensure_future(self._approval_queue.open())
@@ -174,7 +174,7 @@ class Commands:
         return Match(intent="remember", tool="remember", arguments=said, language=turn.language)
 
     def _put_off(self, turn: Turn, names: tuple[str, ...], about: str | None) -> Match | None:
-        """A scheduled operation, or the reply that this change cannot be scheduled."""
+        """Match a request to make a change later; the intent `later` means it is unschedulable."""
         found = self._matcher.put_off(
             turn.text, machines=names, first=turn.language, about=about, groups=self._groups()
         )
@@ -186,7 +186,7 @@ class Commands:
         return Match(intent="later", tool=None, arguments={}, language=found.language)
 
     async def answer(self, turn: Turn, understood: Understood | None = None) -> str | None:
-        """The reply to a command, after running it; None if the turn is no command.
+        """Run the turn's command and return the reply; None if the turn is not a command.
 
         Raises MusterError if the command fails.
         """

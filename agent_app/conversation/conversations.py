@@ -1,7 +1,7 @@
-"""Conversations: each has its own pipeline and answers one turn after another.
+"""Conversations: each has its own pipeline and answers one turn at a time.
 
-`say` is the only way in for a sentence, whether typed, spoken or sent by a program. It is committed
-before it is answered, and the answer before the turn ends.
+`say` is the only entry point for typed, spoken and API messages. A message is committed before it
+is answered, and the answer is committed before the turn ends.
 """
 
 import asyncio
@@ -84,14 +84,14 @@ class Conversations:
             await self._store(said.conversation, said.turn, Role.ASSISTANT, text, {"error": text})
 
     async def warm_up(self) -> None:
-        """Start the main conversation's pipeline: the first "hello" does not wait for it."""
+        """Start the main conversation's pipeline early, so the first message is not delayed."""
         await self._session(MAIN)
 
     @asynccontextmanager
     async def attach(self, conversation: str, session: Session) -> AsyncIterator[None]:
-        """Answer the conversation's turns with `session`, the pipeline of a voice call.
+        """Route the conversation's turns to `session`, the pipeline of a voice call.
 
-        Leaving waits for a turn that is still in it. `close` cancels the calling task.
+        Exiting the context waits for the current turn. `close` cancels the calling task.
         """
         if task := asyncio.current_task():
             self._attached_tasks.add(task)
@@ -114,8 +114,7 @@ class Conversations:
         origin: Origin = Origin.CHAT,
         read_back: frozenset[str] | None = None,
     ) -> str:
-        """Begin a turn with what somebody said; returns the turn's id. The answer arrives as
-        signals.
+        """Start a turn for a user message and return its id. The answer arrives as signals.
 
         Raises InvalidRequest for an empty or overlong text, or if too many turns wait.
         """
@@ -176,7 +175,7 @@ class Conversations:
             turn.answered.set()
 
     async def close(self) -> None:
-        """Stop all pipelines; the log keeps everything."""
+        """Stop all pipelines. Their messages remain in the conversation log."""
         tasks = [*self._workers.values(), *self._background.values(), *self._attached_tasks]
         for task in tasks:
             task.cancel()

@@ -1,4 +1,4 @@
-"""Read-only lookups for a turn, started while its words are being committed."""
+"""Read-only lookups for a turn, started while the user's message is being committed."""
 
 import asyncio
 import logging
@@ -53,7 +53,7 @@ class LookAhead:
         return await asyncio.shield(turn.lookups)
 
     async def memories(self, turn: Turn) -> Sequence[Recalled]:
-        """The relevant memories, also for a command that is passed to a model after all."""
+        """Return the relevant memories, even for a command that falls back to the model."""
         recalled = (await self.results(turn)).recalled
         return await self._recall(turn) if recalled is None else recalled
 

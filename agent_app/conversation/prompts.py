@@ -12,7 +12,7 @@ you cannot do something, say so and say what the owner can do."""
 SMALL_SYSTEM_PROMPT = """\
 You are a language model with no access to the user's computers. Answer in one to three short
 sentences, in the language of the question. If you do not know something, say so."""
-"""For a model that cannot call tools: talk of them confuses it, and each word takes time."""
+"""For models without tool calling. Mentioning tools confuses them and adds latency."""
 
 SUMMARY_PROMPT = """\
 Summarise the conversation in at most ten short lines: what the owner wants, what was done to which

@@ -1,4 +1,4 @@
-"""Suggests commands in place of a model that cannot call tools and would invent facts."""
+"""Replies with command suggestions when the model lacks tools and would invent facts."""
 
 import re
 from collections.abc import Awaitable, Callable, Mapping, Sequence
@@ -24,7 +24,7 @@ _EXAMPLE_MACHINE = re.compile(r"\b\w+[- ]\d+\b")
 
 
 def _without_machine(text: str, machines: Sequence[str]) -> tuple[str | None, str]:
-    """The machine that a text names, as the registry writes it, and the text without its name."""
+    """Return the registry name of the machine in a text, and the text without that name."""
     for name in sorted(machines, key=len, reverse=True):
         spelt = r"[-_ ]?".join(re.escape(part) for part in re.split(r"[-_]", name))
         bare, found = re.subn(rf"(?<!\w){spelt}(?!\w)", IT, text, flags=re.IGNORECASE)
@@ -34,7 +34,7 @@ def _without_machine(text: str, machines: Sequence[str]) -> tuple[str | None, st
 
 
 def _better(local: LocalExpertStatus | None) -> Text:
-    """How to get a model that can use tools: the smallest one that this host could serve."""
+    """Suggest the smallest tool-capable model that this host can serve."""
     if local is not None and local.coming is not None:
         return Text("small-model-coming", model=local.coming)
     offers = [offer for offer in local.offers if offer.tools] if local is not None else []
@@ -44,9 +44,9 @@ def _better(local: LocalExpertStatus | None) -> Text:
 
 
 class SmallModels:
-    """Answers in place of the model where none of the experts can use tools.
+    """Provides fallback replies when no available model supports tool calling.
 
-    `names` gives the registry's machines.
+    `names` returns the registry's machine names.
     """
 
     def __init__(
@@ -64,7 +64,7 @@ class SmallModels:
         }
 
     async def answer(self, turn: Turn) -> str | None:
-        """What to say to a turn that is no command; None where a model is to answer."""
+        """Return the fallback reply to a non-command turn, or None to let the model answer."""
         usable = [status.expert for status in self._router.experts() if status.usable]
         if not usable or any(expert.tools for expert in usable):
             return None
@@ -83,7 +83,7 @@ class SmallModels:
         )
 
     def near(self, text: str, language: str, machines: Sequence[str]) -> str:
-        """The commands that a text has most in common with, quoted; some common ones for none."""
+        """Quote the commands most similar to the text, or common examples if none is close."""
         machine, bare = _without_machine(text, machines)
         machine = machine or next(iter(machines), None)
         alike = self._likeness[language].of(bare)
@@ -96,7 +96,7 @@ class SmallModels:
 
 
 def _suggested(matcher: Matcher, language: str) -> Mapping[str, Wording]:
-    """The commands that are worth proposing: those of a tool, each in one language."""
+    """Return the wordings, in one language, of the tool commands that may be suggested."""
     wordings = matcher.wordings(language)
     return {
         name: wordings[name]

@@ -1,4 +1,4 @@
-"""What a conversation is about, so that "it", "what about lab-2" and "the other one" are clear."""
+"""Tracks a conversation's topic to resolve "it", "what about lab-2" and "the other one"."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
@@ -6,12 +6,12 @@ from dataclasses import dataclass
 from agent_app.intents.results import Ambiguity, Match
 
 INSTEAD = frozenset({"instead", "other"})
-"""Intents that apply the last command to another machine, and not to the last one."""
+"""Intents that redirect the last command to a different machine, replacing its target."""
 SAME = INSTEAD | {"meant"}
 """Intents that apply the last command to another machine."""
 
 Which = Callable[[Match, Sequence[str]], Ambiguity]
-"""The question which of several machines a command is for."""
+"""Builds the clarifying question that asks which machine a command is for."""
 
 
 @dataclass

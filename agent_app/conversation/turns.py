@@ -1,4 +1,4 @@
-"""A turn: one sentence to the agent, and everything up to the end of its answer."""
+"""A turn: one user message and all processing until the answer is complete."""
 
 import asyncio
 import uuid
@@ -26,7 +26,7 @@ class Turn:
     said_at: datetime = field(default_factory=lambda: datetime.now(UTC))
     message_id: int | None = None
     read_back: frozenset[str] | None = None
-    """For a turn from a microphone, the approvals it may approve: at most the one just read."""
+    """The approvals that a voice turn may approve: at most the one just read aloud."""
     tainted: bool = False
     """Whether the turn has read untrusted text."""
     lookups: "asyncio.Task[Any] | None" = None
@@ -50,7 +50,7 @@ class Turn:
 
     @property
     def caller(self) -> Caller:
-        """On whose behalf tools are called in this turn."""
+        """The identity used for this turn's tool calls."""
         return Caller(
             conversation=self.conversation,
             turn=self.id,

@@ -60,6 +60,6 @@ def _left(status: LocalExpertStatus, language: str) -> str:
 
 
 def quoted_examples(language: str, sentences: Sequence[str] = ()) -> str:
-    """Sentences in the language's quotation marks; without any, some that a newcomer may want."""
+    """Quote example sentences in the language's style. Defaults to examples for new users."""
     examples = sentences or word_list("command-examples", language)
     return ", ".join(translate("quoted", language, text=text) for text in examples)

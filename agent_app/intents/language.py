@@ -1,7 +1,7 @@
-"""The data files of this folder, read and checked once.
+"""Loads and validates the intent data files, once.
 
-`actions.yaml` says what each intent does: a tool, and how slots become its arguments. A file for
-each language (`en.yaml`, `de.yaml`) says how people ask for it.
+`actions.yaml` maps each intent to a tool, and its slots to the tool's arguments. One file per
+language (`en.yaml`, `de.yaml`) holds the sentence templates.
 """
 
 import re
@@ -49,7 +49,7 @@ F = TypeVar("F", bound=BaseModel)
 
 
 def slot_of(value: object) -> str | None:
-    """The slot's name when an argument in the data file is "{slot}"."""
+    """Return the slot name if the argument is a "{slot}" placeholder."""
     if isinstance(value, str) and value.startswith("{") and value.endswith("}"):
         return value[1:-1]
     return None
@@ -178,7 +178,7 @@ class Language:
 
 
 def load(folder: Path = FOLDER) -> tuple[Mapping[str, Action], tuple[Language, ...]]:
-    """All actions and languages of a folder, the languages in the order en, then by code.
+    """Load a folder's actions and languages: English first, the rest sorted by code.
 
     Raises SetupFailed, naming file and intent, when a file is unreadable, has unknown or missing
     keys, a template does not parse, or a language lacks an intent that another has.

@@ -1,6 +1,6 @@
-"""Matches sentences with commands, so that clear orders need no language model.
+"""Matches sentences to commands, so clear requests need no language model.
 
-A match acts, so a sentence must match as a whole. Everything else goes to a model.
+A match triggers an action, so the whole sentence must match. The rest goes to a model.
 """
 
 from collections.abc import Mapping, Sequence
@@ -39,10 +39,10 @@ _AS_TYPED = frozenset({"yes", "no", "approve", "deny", "forget"})
 
 @dataclass(frozen=True)
 class _Reading:
-    """One way to understand a sentence: its intent, and the values of its slots.
+    """One interpretation of a sentence: an intent and its slot values.
 
-    `machine` is the mention behind the slot of that name, `alone` says that nothing else was said.
-    The lower the `rank`, the better.
+    `machine` is the mention that fills the machine slot; `alone` means it is the whole sentence. A
+    lower `rank` is better.
     """
 
     intent: str
@@ -53,7 +53,7 @@ class _Reading:
 
 
 class Matcher:
-    """Matches sentences in all languages; keeps nothing about conversations."""
+    """Matches sentences in all languages; holds no conversation state."""
 
     def __init__(self, actions: Mapping[str, Action], languages: Sequence[Language]) -> None:
         self.actions = actions
@@ -94,12 +94,12 @@ class Matcher:
         about: str | None = None,
         groups: Sequence[str] = (),
     ) -> Match | Ambiguity | None:
-        """What `text` asks for, or None when it is no command (or over 300 characters).
+        """Match `text` to a command; None if there is no match or it exceeds 300 characters.
 
-        `machines` are the registry's names, and `about` is the one spoken of last. With a
-        `language` of ours only that one is tried; the language `first` is tried before the others.
-        A reading that needs no question wins over one that does, and both win over one for which
-        words must be spelt anew.
+        `machines` are the registered names; `about` is the last mentioned machine. A supported
+        `language` restricts matching to that language; `first` is the language to try first.
+        Unambiguous matches rank above ambiguous ones, and both rank above matches that need typo
+        correction.
         """
         if len(text) > LONGEST_TEXT:
             return None
@@ -133,7 +133,7 @@ class Matcher:
         about: str | None,
         groups: Sequence[str] = (),
     ) -> Match | None:
-        """The command in a text that names a time. An operation gets those words as `when`."""
+        """Match a command with a time expression, which is passed to operations as `when`."""
         if len(text) > LONGEST_TEXT:
             return None
         unquoted = slots.QUOTED.sub(lambda hit: "_" * len(hit[0]), text)
@@ -150,11 +150,10 @@ class Matcher:
         return None
 
     def answer(self, asked: Ambiguity, text: str) -> Match | None:
-        """Complete an ambiguous command with the machine that `text` selects; None if it selects
-        none.
+        """Complete an ambiguous command with the machine that `text` selects, or return None.
 
-        "node 13", "13", "the second one", "web", and "yes" where there was but one choice. Ask
-        this before `match` while a question of the matcher's is open.
+        Accepts "node 13", "13", "the second one", "web", or "yes" for a single choice. Call this
+        before `match` while a clarifying question is pending.
         """
         if len(text) > LONGEST_TEXT or asked.language not in self._languages:
             return None
@@ -183,7 +182,7 @@ class Matcher:
         )
 
     def machine_in(self, text: str, machines: Sequence[str]) -> str | None:
-        """The one machine that a text names; None where it names none or several."""
+        """Return the machine named in a text; None unless exactly one is named."""
         code = next(iter(self._languages))
         spoken = tokenize(text[:LONGEST_TEXT], self._languages[code].fillers)
         mentions = self._names(code, tuple(machines)).mentions(spoken)
@@ -191,7 +190,7 @@ class Matcher:
         return next(iter(named)) if len(named) == 1 else None
 
     def help(self, language: str = "en") -> str:
-        """The help text as Markdown, in that language or in English."""
+        """Return the help text as Markdown in the given language, falling back to English."""
         return replies.help_text(self._languages.get(language) or self._languages["en"])
 
     def reply(
@@ -205,11 +204,11 @@ class Matcher:
         return replies.small_talk(spoken.wordings[intent], machines, machine)
 
     def wordings(self, language: str) -> Mapping[str, Wording]:
-        """How each intent is asked for in one of `languages`."""
+        """Return each intent's description, examples and templates in the given language."""
         return self._languages[language].wordings
 
     def function_words(self, language: str) -> frozenset[str]:
-        """Words such as "the" and "when", which say nothing about what is asked for."""
+        """Stop words such as "the" and "when", which do not indicate an intent."""
         spoken = self._languages[language]
         return spoken.fillers.anywhere | spoken.nouns.never
 
@@ -252,7 +251,7 @@ class Matcher:
     def _match_selection(
         self, language: Language, text: str, machines: tuple[str, ...], groups: Sequence[str]
     ) -> Match | None:
-        """The operation that a text asks for on several machines."""
+        """Match a text to an operation on several machines."""
         spoken, names = tokenize(text, language.fillers), self._names(language.code, machines)
         intents = self._narrowing[language.code].fitting(spoken.text, may_be_name=False)
         if intents is None or not any(self.actions[name].operation for name in intents.intents):
@@ -370,7 +369,7 @@ def bind_arguments(action: Action, values: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _filled(value: Any, values: Mapping[str, Any]) -> Any:
-    """A value of the data file, with the slots among a list's items filled in."""
+    """Substitute slot values into the list items of an argument from the data file."""
     if not isinstance(value, list):
         return value
     return [values.get(slot, item) if (slot := slot_of(item)) else item for item in value]

@@ -1,7 +1,7 @@
-"""Finds the machine that a sentence means. Pure.
+"""Resolves machine names in a sentence. Pure.
 
-People say "node 3", "Node drei", "lab one", "the number 3". An exact name wins over one that sounds
-the same. If only a part fits, the agent asks and never guesses.
+Users say "node 3", "Node drei", "lab one", "the number 3". An exact name wins over one that sounds
+the same. On a partial match, the agent asks and never guesses.
 """
 
 import difflib
@@ -29,7 +29,7 @@ class Fit(IntEnum):
     """How well words match a machine name; lower is better."""
 
     NAME = 0
-    """It is the machine's name, or several names that sound the same."""
+    """A full match: one machine name, or several that sound the same."""
 
     PART = 1
     """Part of one or more names: ask the user."""
@@ -55,8 +55,8 @@ class Mention:
 
 @dataclass(frozen=True)
 class Nouns:
-    """A language's words around a name: for any machine ("machine 3"), those that are spoken
-    but not written ("number", "dash"), and those that no name has ("on", "not").
+    """Words around machine names: generic nouns ("machine 3"), words that are spoken but not
+    written ("number", "dash"), and words never part of a name ("on", "not").
     """
 
     generic: frozenset[str]
@@ -95,7 +95,7 @@ class MachineNames:
                 self._parts[loose[:-1]].append(name)
 
     def may_be_all(self, spoken: Utterance) -> bool:
-        """Whether a sentence is short enough to be a machine's name and nothing else."""
+        """Whether a sentence is short enough to be a bare machine name."""
         return len(spoken.words) <= max(self._longest, _LONGEST_UNKNOWN) + _AROUND
 
     def _mentions(self, spoken: Utterance) -> tuple[Mention, ...]:
@@ -116,7 +116,7 @@ class MachineNames:
         return (*known.values(), *unknown)
 
     def written(self, spoken: Utterance) -> tuple[Mention, ...]:
-        """Every written word that may be a misspelt name."""
+        """Return a mention for each space-separated word that may be a misspelt machine name."""
         words = spoken.words[:_WORDS_LOOKED_AT]
         return tuple(
             self._unknown(spoken, first, last, Fit.WORD)
@@ -125,7 +125,7 @@ class MachineNames:
         )
 
     def resolve(self, raw: str, words: Sequence[str]) -> tuple[Fit, tuple[str, ...]]:
-        """The machines that `words` (written as `raw`) may mean."""
+        """Resolve `words` to candidate machines; `raw` is the original text."""
         written = raw.casefold()
         if written in self._written:
             return Fit.NAME, (written,)
@@ -140,7 +140,7 @@ class MachineNames:
         return Fit.NONE, ()
 
     def near(self, machine: Mention) -> tuple[str, ...]:
-        """The names that an unknown one resembles, the nearest first; hyphens do not count."""
+        """Return machine names similar to an unknown name, closest first, ignoring hyphens."""
         squeezed: dict[str, list[str]] = defaultdict(list)
         for name in self.names:
             squeezed[name.replace("-", "")].append(name)

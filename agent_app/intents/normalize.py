@@ -32,10 +32,10 @@ Phrase = tuple[str, ...]
 
 @dataclass(frozen=True)
 class Word:
-    """One run of letters or of digits, folded, at `start` to `end` of the cleaned text.
+    """A normalised run of letters or digits, from `start` to `end` in the cleaned text.
 
-    `joined`: nothing but space, hyphens and the like is between it and the word before.
-    `glued`: there is not even a space.
+    `joined`: only spaces, hyphens or similar separate it from the previous word. `glued`: joined
+    without a space.
     """
 
     text: str
@@ -71,12 +71,12 @@ class Fillers:
 
 
 def phrase(text: str) -> Phrase:
-    """The words of a text, as `tokenize` would make them."""
+    """Split a text into words, normalised as in `tokenize`."""
     return tuple(word.text for word in _heard(text)[1])
 
 
 def clean(text: str) -> str:
-    """The text composed (NFC), with no invisible characters; control characters are spaces."""
+    """Normalise to NFC, drop invisible characters and turn control characters into spaces."""
     composed = unicodedata.normalize("NFC", text)
     return "".join(
         " " if unicodedata.category(sign) == "Cc" else sign
@@ -171,7 +171,7 @@ def _ending(words: Sequence[Word], phrases: Iterable[Phrase]) -> Phrase | None:
 
 @lru_cache(maxsize=8)
 def number_words(language: str) -> Mapping[Phrase, str]:
-    """The number words of a language from zero to ninety-nine, as phrases, and their digits."""
+    """Map a language's number words from zero to ninety-nine, as phrases, to digits."""
     engine = get_rbnf_engine(language)
     return {
         phrase(engine.format_number(number).text): str(number)
@@ -185,7 +185,7 @@ def _beginnings_of_numbers(language: str) -> frozenset[str]:
 
 
 def with_digits(words: Sequence[str], language: str) -> Phrase:
-    """The words with number words as digits: ("node", "twenty", "one") → ("node", "21")."""
+    """Replace number words with digits: ("node", "twenty", "one") → ("node", "21")."""
     if _beginnings_of_numbers(language).isdisjoint(words):
         return tuple(words)
     numbers = number_words(language)

@@ -21,9 +21,8 @@ class Match(Frozen):
 class Ambiguity(Frozen):
     """A command whose machine is ambiguous: ask `question` before acting.
 
-    `arguments` has everything but `slot`, which is to be one of `choices`. `said` is the name as
-    it was understood. `unknown`: no machine is called so; `choices` are those that are near, and
-    may be none.
+    `arguments` lacks only `slot`, to be filled from `choices`. `said` is the name as parsed. If
+    `unknown`, no machine has that name and `choices` lists similar names, if any.
     """
 
     intent: str

@@ -14,7 +14,7 @@ _LONGEST_TERM = 14
 
 @dataclass(frozen=True)
 class Selections:
-    """A sentence without its exceptions, the selections in it, and the excluded terms."""
+    """A sentence without its "except" clause, its machine selections, and the exclusions."""
 
     rest: Utterance
     mentions: tuple[Mention, ...]
@@ -24,7 +24,7 @@ class Selections:
 def find_selections(
     spoken: Utterance, language: Language, mentions: Sequence[Mention], groups: Sequence[str]
 ) -> Selections:
-    """Only exact names count, so a sentence with a misspelt exception matches no template."""
+    """Find machine selections by exact name; a misspelt exclusion matches no template."""
     names = {
         tuple(each.text.split()): each.names[0]
         for each in mentions
@@ -63,7 +63,7 @@ def _group_terms(groups: Sequence[str], language: Language) -> dict[Phrase, str]
 
 
 def _term_at(words: Phrase, start: int, terms: Mapping[Phrase, str]) -> Phrase:
-    """The longest term that begins there; empty if none does."""
+    """Return the longest term that begins at index `start`; empty if there is none."""
     ends = range(min(len(words), start + _LONGEST_TERM), start, -1)
     return next((words[start:end] for end in ends if words[start:end] in terms), ())
 

@@ -1,6 +1,6 @@
-"""The parts of a sentence that are not a machine: numbers, runs, playbooks, tags, free text. Pure.
+"""Extracts slots other than machines: numbers, runs, playbooks, tags, free text. Pure.
 
-Each is found in the text as it was written and handed to the templates as the words it has there.
+Values are found in the original text and passed to the templates as the corresponding words.
 """
 
 import re
@@ -38,7 +38,7 @@ Values = Mapping[str, Mapping[str, Any]]
 
 
 def found(spoken: Utterance, language: Language) -> Values:
-    """Candidate words and their values, by slot."""
+    """Find each slot's candidates, as a mapping from matched words to value."""
     return {
         "number": dict(_numbers(spoken, language)),
         "run": {text: raw.lower() for text, raw in _written(spoken, _RUN)},
@@ -52,9 +52,9 @@ def found(spoken: Utterance, language: Language) -> Values:
 
 
 def rest(spoken: Utterance, text: str) -> str:
-    """Return the original spelling of the sentence's last words, `text`.
+    """Return the original spelling of `text`, the last words of the sentence.
 
-    Fillers before them belong to it: "remember the fan is loud" → "the fan is loud".
+    Leading fillers are kept: "remember the fan is loud" → "the fan is loud".
     """
     before = len(spoken.words) - len(text.split())
     start = spoken.words[before - 1].end if before else 0
@@ -73,7 +73,7 @@ def worth_keeping(text: str, language: Language, *, is_topic: bool = False) -> b
 
 
 def chosen(spoken: Utterance, choices: Sequence[str], language: Language) -> str | None:
-    """Which of `choices` a short answer means: by name, a part of it, its number or its place."""
+    """Select from `choices` by a short reply: a name, partial name, number or position."""
     words = [word.text for word in spoken.words if word.text not in language.answer_words]
     if not words:
         return None

@@ -1,4 +1,4 @@
-"""Typing errors in the words that commands are made of: "updaet lab-1" is "update lab-1". Pure."""
+"""Corrects typos in command words: "updaet lab-1" becomes "update lab-1". Pure."""
 
 import re
 from collections import defaultdict
@@ -22,10 +22,10 @@ def words_of(templates: Iterable[str]) -> frozenset[str]:
 
 
 class Speller:
-    """Finds the one known word that a misspelt one is nearest to.
+    """Corrects a misspelt word to the unique nearest known word.
 
-    Two words are near when they are the same after each lost at most one letter: that covers a
-    letter too many, too few, wrong, or in its neighbour's place.
+    Two words match if deleting at most one letter from each makes them equal. This covers one
+    insertion, deletion, substitution or transposition.
     """
 
     def __init__(self, words: Iterable[str]) -> None:

@@ -1,4 +1,4 @@
-"""The words with which people ask for each tool, in every language of the commands."""
+"""The vocabulary of each tool's commands, in all supported languages."""
 
 from collections import defaultdict
 from collections.abc import Mapping

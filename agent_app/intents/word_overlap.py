@@ -1,4 +1,4 @@
-"""How much a sentence has in common with the ways to say each command. Pure."""
+"""Scores the word overlap between a sentence and each command's phrasings. Pure."""
 
 import math
 import re
@@ -29,8 +29,8 @@ class WordOverlap:
         self._rarity = {part: math.log(total / (count + 0.5)) for part, count in known.items()}
 
     def of(self, text: str) -> dict[str, float]:
-        """By command: how many words, or parts of words, it shares with a text; rare ones count
-        more. Parts count because people inflect, join and mistype words.
+        """Score each command by the words and n-grams it shares with `text`, weighted by rarity.
+        N-grams match inflected, compound and mistyped words.
         """
         heard = _parts([w for w in _WORD.findall(text.lower()) if w not in self._ignored])
         return {

@@ -48,7 +48,7 @@ class EventReader:
         self._is_error = self._has_begun = self._may_go_on = False
 
     def feed(self, piece: bytes) -> Iterator[str]:
-        """The data of the events that `piece` completes. Raises MalformedStream."""
+        """Add `piece` and return the data of completed events. Raises MalformedStream."""
         if not piece:
             return
         # A carriage return ends a line at once, or an event would wait for the next one. A line
@@ -64,7 +64,7 @@ class EventReader:
             yield from self._line(line)
 
     def end(self) -> list[str]:
-        """The last event, if only the blank line behind it is missing. Raises MalformedStream."""
+        """Flush a last event that lacks only its closing blank line. Raises MalformedStream."""
         return [data for data in self.feed(b"\n\n") if data.endswith(("}", "]"))]
 
     def _line(self, line: bytes) -> Iterator[str]:
@@ -152,7 +152,7 @@ class Answerer:
 
 
 def new_id() -> str:
-    """An id for a tool call, as short as Mistral wants it."""
+    """Generate a tool call id that is short enough for Mistral."""
     return uuid.uuid4().hex[:9]
 
 
@@ -169,7 +169,7 @@ def thoughts_of(chunk: ChatCompletionChunk) -> str:
 
 
 def calls_tools(chunk: ChatCompletionChunk) -> bool:
-    """Whether a chunk holds a piece of a tool call."""
+    """Whether a chunk contains a tool call delta."""
     return bool(chunk.choices and chunk.choices[0].delta.tool_calls)
 
 

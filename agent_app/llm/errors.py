@@ -26,7 +26,7 @@ class Fault(StrEnum):
     """No token arrived in time."""
     GARBAGE = "garbage"
     CUT = "cut"
-    """The answer broke off."""
+    """The answer was interrupted mid-stream."""
 
 
 class ExpertFailed(Exception):

@@ -1,4 +1,4 @@
-"""What an expert is, and how the setting `experts` (MUSTER_EXPERTS) names some.
+"""Defines experts (model servers) and parses the `experts` setting (MUSTER_EXPERTS).
 
 The setting is a list, separated by commas, of entries
 
@@ -53,11 +53,11 @@ _OPTIONS = frozenset({"context", "model", "key_file"})
 
 
 class Expert(Frozen):
-    """An OpenAI-compatible server of one language model.
+    """An OpenAI-compatible server for one language model.
 
-    `base_url` mostly ends in `/v1`; `context` is in tokens; `tokens_per_second` is what its owner
-    measured; `llama_cpp` says that it takes llama.cpp's own parameters; `source` says who named
-    it: `settings`, `local` or `consul`.
+    `base_url` usually ends in `/v1`; `context` is in tokens; `tokens_per_second` is measured by its
+    owner; `llama_cpp` means it accepts llama.cpp parameters; `source` is where it was defined:
+    `settings`, `local` or `consul`.
     """
 
     name: str
@@ -80,7 +80,7 @@ class Expert(Frozen):
 
 
 def parse_experts(entries: Sequence[str]) -> tuple[Expert, ...]:
-    """The experts that the setting names. Raises SetupFailed naming the entry that does not fit."""
+    """Parse the `experts` setting. Raises SetupFailed, naming the invalid entry."""
     experts = tuple(_parse(entry) for entry in entries)
     names = [expert.name.lower() for expert in experts]
     twice = {name for name in names if names.count(name) > 1}
@@ -90,7 +90,7 @@ def parse_experts(entries: Sequence[str]) -> tuple[Expert, ...]:
 
 
 def local_expert(settings: Settings, status: LocalExpertStatus | None = None) -> Expert | None:
-    """The expert that `./muster up` serves on this host, when the settings want one.
+    """Return the expert that `./muster up` serves on this host, if enabled in the settings.
 
     `status` gives its model and address. While it is not serving, the address is an unreachable
     placeholder.

@@ -84,14 +84,14 @@ def _without_what_is_named(body: Body, refusal: str) -> dict[str, Any] | None:
 
 
 def _is_refused(key: str, refusal: str) -> bool:
-    """Whether a refusal names a field that can be left out."""
+    """Whether `key` is an optional field that the server's error message names."""
     # No sentence has a word like `top_k` otherwise.
     name = rf"\b{key}\b" if "_" in key else rf"['\"`]{key}['\"`]|: {key}\b"
     return key not in _NEEDED and re.search(name, refusal) is not None
 
 
 def _with_content(message: Message, refusal: str) -> Message:
-    """Give a message empty content, or a placeholder if that was rejected too."""
+    """Replace null content with an empty string, and rejected empty content with "…"."""
     content = message.get("content")
     if content is None:
         return {**message, "content": ""}

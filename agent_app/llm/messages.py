@@ -22,7 +22,7 @@ _TOOL_KEYS = frozenset({"tools", "tool_choice", "parallel_tool_calls", "function
 
 
 def last_text(request: Request) -> str:
-    """The text of the last thing the user said."""
+    """Return the text of the last user message."""
     for message in reversed(request.get("messages") or ()):
         if message.get("role") == "user":
             return text_of(message.get("content"))
@@ -63,7 +63,7 @@ def without_marks(request: Request, experts: Sequence[Expert]) -> dict[str, Any]
 def body_for(
     expert: Expert, request: Request, *, said: str = "", guarded: bool = False
 ) -> dict[str, Any]:
-    """The body of a streamed request to this expert; `guarded` asks llama.cpp not to repeat itself.
+    """Build a streaming request body; `guarded` adds llama.cpp's anti-repetition parameters.
 
     `said` is the partial answer of a failed expert, which this one continues.
     """
@@ -146,16 +146,16 @@ def _words_about(tool: Mapping[str, Any]) -> frozenset[str]:
 
 
 def without_tools(body: Request) -> dict[str, Any]:
-    """The request for a server without tools; earlier tool calls become text."""
+    """Adapt a request for a server without tool support; earlier tool calls become text."""
     rest = {key: value for key, value in body.items() if key not in _TOOL_KEYS}
     return rest | {"messages": [_in_words(message) for message in body["messages"]]}
 
 
 def continued(messages: Sequence[Mapping[str, Any]], said: str) -> list[Mapping[str, Any]]:
-    """The messages followed by the answer so far, for the expert to continue.
+    """Append the partial answer to the messages, for the expert to continue.
 
-    If the client itself began the answer, some servers (llama.cpp) repeat that beginning and others
-    do not. It appears once either way.
+    Some servers (llama.cpp) echo the client's prefill and others do not. The prefill appears once
+    either way.
     """
     before = prefilled(messages)
     if not before:
@@ -165,7 +165,7 @@ def continued(messages: Sequence[Mapping[str, Any]], said: str) -> list[Mapping[
 
 
 def prefilled(messages: Sequence[Mapping[str, Any]]) -> str:
-    """The beginning of the answer that the client itself wrote, as the assistant's last message."""
+    """Return the client's prefill: the text of a trailing assistant message."""
     last = messages[-1] if messages else {}
     is_text = last.get("role") == "assistant" and isinstance(last.get("content"), str)
     return last["content"] if is_text else ""
@@ -188,9 +188,7 @@ def _is_picture(part: Any) -> bool:
 
 
 def _without_pictures(message: Mapping[str, Any]) -> Mapping[str, Any]:
-    """A message without pictures, for an expert that might refuse the whole conversation because of
-    one.
-    """
+    """Remove a message's images, which could make an expert reject the conversation."""
     parts = _parts(message)
     if not any(_is_picture(part) for part in parts):
         return message
@@ -214,7 +212,7 @@ def _unmarked(message: Mapping[str, Any], experts: Sequence[Expert]) -> Mapping[
 
 
 def _in_words(message: Mapping[str, Any]) -> Mapping[str, Any]:
-    """A message about a tool call as plain text, for a chat template that knows no tools."""
+    """Convert a tool call or result to plain text, for chat templates without tools."""
     if message.get("role") == "tool":
         said = text_of(message.get("content"))
         return {"role": "user", "content": f"(The tool answered: {said})"}

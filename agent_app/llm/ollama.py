@@ -16,7 +16,7 @@ _NUM_CTX = re.compile(r"^num_ctx\s+([0-9]+)", re.MULTILINE)
 
 
 class Shown(Frozen):
-    """A model as `/api/show` describes it; what it does not say is None."""
+    """Model details from Ollama's `/api/show`; unreported fields are None."""
 
     name: str
     context: int
@@ -44,7 +44,7 @@ async def show(
 
 
 def shown_as(name: str, found: dict[str, Any], running: dict[str, Any]) -> Shown:
-    """Read the answers of `/api/show` and `/api/ps`. Pure.
+    """Parse the responses of `/api/show` and `/api/ps`. Pure.
 
     Only a loaded model reports its context size. Otherwise use the configured or default size,
     because Ollama usually allows less than the training context.

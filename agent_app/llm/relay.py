@@ -1,4 +1,4 @@
-"""One request to one expert: its chunks, and its failures as one type of error."""
+"""Streams the response to one request to an expert; all failures raise ExpertFailed."""
 
 import asyncio
 import json
@@ -137,7 +137,7 @@ class Upstream:
         return fallback_request(body, error.words) if error.may_blame_request else None
 
     async def next(self, timeout: float) -> ChatCompletionChunk | None:
-        """The next chunk, waited for `timeout` seconds; None at the end. Raises ExpertFailed.
+        """Wait up to `timeout` seconds for the next chunk; None at the end. Raises ExpertFailed.
 
         Errors after the finish reason count as a normal end.
         """
@@ -251,7 +251,7 @@ class Upstream:
         return "content-length" in headers or "transfer-encoding" in headers
 
     async def _whole(self, read: bytes) -> str:
-        """The whole answer of a server that does not stream, which is one chunk."""
+        """Read a non-streaming server's response as a single chunk."""
         try:
             async for piece in self._pieces:
                 read += piece
@@ -280,7 +280,7 @@ class Upstream:
 
 
 def connect_limit(url: str, *, last: bool) -> float:
-    """Seconds to connect to a server; `last` if no other can be asked. Pure."""
+    """Return the connect timeout in seconds; `last` means no fallback server is left. Pure."""
     parts = urlsplit(url)
     limit = CONNECT_FAR if parts.scheme == "https" else CONNECT_NEAR
     try:

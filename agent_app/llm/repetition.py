@@ -1,4 +1,4 @@
-"""Whether an answer repeats itself without end, as small models do. Pure.
+"""Detects repetition loops, which are common in the answers of small models. Pure.
 
 Valid texts repeat as well: tables, code, refrains, logs. So a repetition counts only when it goes
 on without a break up to the end of the text, and the shorter the repeated part, the more copies it
@@ -16,9 +16,9 @@ _MOST_PERIODS = 24
 # (length of the repeated part in characters, how many copies of it are a loop)
 _COPIES = ((16, 24), (40, 8), (120, 5), (TAIL, 3))
 _LINES = 10
-"""Repeats that make a loop, for a line that is not a sentence, such as a log line."""
+"""The repeat threshold for lines that are not sentences, such as log lines."""
 _NUMBERS = 40
-"""Repeats that make a loop if only numbers differ; a list of 30 machines is fine."""
+"""The repeat threshold if only numbers differ; a list of 30 machines must pass."""
 _PROSE, _NUMBERED = 40, 12
 """The thresholds of repeats and length for prose sentences that differ only in numbers."""
 _SIGNS = 400
@@ -35,9 +35,7 @@ _CLOSING = ".!?…:;)”\"'*"
 
 
 def before_repetition(text: str) -> int | None:
-    """The length of an answer up to and including the first copy of an endless repetition; None if
-    it has none.
-    """
+    """Return the offset where a repetition loop's first copy ends; None without a loop."""
     start = max(0, len(text) - TAIL)
     tail = text[start:]
     hedge_delay = _CODE_FACTOR if _is_formal(text, tail) else 1

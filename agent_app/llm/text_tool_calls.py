@@ -1,7 +1,7 @@
-"""Tool calls that a model writes into its text, where its server does not recognise them. Pure.
+"""Parses tool calls that a server did not recognise and left in the model's text. Pure.
 
-Each family of models has a form of its own. What looks like a call is kept from the reader, and run
-if it can be read.
+Each model family has its own format. Text that looks like a call is hidden from the user, and run
+if it can be parsed.
 """
 
 import ast
@@ -110,7 +110,7 @@ class TextToolCalls:
 
 
 def calls_in(text: str, names: Collection[str] = ()) -> list[Call]:
-    """The calls that a model wrote as text; none where one of them cannot be read.
+    """Parse the tool calls in a model's text; return no calls if any is malformed.
 
     Unmarked JSON counts only if it calls one of `names`.
     """
@@ -172,7 +172,7 @@ def _call(value: Any) -> Found:
 
 
 def _python(text: str) -> Found:
-    """Calls as Python writes them: `[reboot(machine="lab-1")]`, or one without brackets."""
+    """Parse Python-style calls: `[reboot(machine="lab-1")]`, or one without brackets."""
     hit = _PYTHON.search(text)
     if hit is None:
         return
@@ -187,7 +187,7 @@ def _python(text: str) -> Found:
 
 
 def _plain_json(text: str) -> str:
-    """Gemma's arguments as JSON: its keys are bare, and its quotes are a token of their own."""
+    """Convert Gemma's arguments, with unquoted keys and a special quote token, to JSON."""
     if _GEMMA_QUOTE not in text:
         return text
     parts = text.split(_GEMMA_QUOTE)
@@ -197,7 +197,7 @@ def _plain_json(text: str) -> str:
 
 
 def _json_in(text: str) -> Iterator[Any]:
-    """The JSON objects and lists in a text, outermost only."""
+    """Find the top-level JSON objects and lists in a text."""
     decoder, place = json.JSONDecoder(), 0
     while hit := _OPENS.search(text, place):
         try:

@@ -55,7 +55,7 @@ Row = TypeVar("Row", bound=Frozen)
 
 
 class Member(Frozen):
-    """One member: its hash, its size unpacked, and its rows."""
+    """An archive member's hash, uncompressed size and row count."""
 
     sha256: str
     bytes: int = Field(ge=0)
@@ -159,7 +159,7 @@ def read_rows(archive: zipfile.ZipFile, member: str, model: type[Row]) -> Iterat
 
 
 def read_vector(file: IO[bytes], dimension: int) -> bytes:
-    """The next vector of an opened VECTORS. Raises BadSnapshot when it has ended."""
+    """Read the next vector from the open VECTORS member. Raises BadSnapshot at EOF."""
     content = file.read(4 * dimension)
     if len(content) != 4 * dimension:
         raise BadSnapshot(f"{VECTORS} ends too early.")

@@ -1,4 +1,4 @@
-"""Computes the vectors of memories, and later those of memories saved while no embedder worked."""
+"""Embeds memories, and backfills those saved while no embedder was available."""
 
 import asyncio
 import logging
@@ -45,7 +45,7 @@ class Backlog:
             self._task = asyncio.create_task(self._work())
 
     async def close(self) -> None:
-        """Stop; the next start continues."""
+        """Stop embedding; the backlog resumes at the next start."""
         if self._task is not None:
             self._task.cancel()
             with suppress(asyncio.CancelledError):

@@ -79,7 +79,7 @@ class ConversationLog:
     async def messages(
         self, conversation: str, *, limit: int = 100, before: int | None = None
     ) -> list[Message]:
-        """The newest `limit` messages, oldest first; with `before`, of those with a lower id."""
+        """Return the newest `limit` messages, oldest first; `before` is an exclusive id bound."""
 
         def read(connection: sqlite3.Connection) -> list[Message]:
             rows = connection.execute(
@@ -107,7 +107,7 @@ class ConversationLog:
         return await self._store.run(read)
 
     async def conversations(self, *, limit: int = 100, offset: int = 0) -> list[str]:
-        """The names of the conversations, the one with the newest message first."""
+        """Return the conversation names, most recently active first."""
 
         def read(connection: sqlite3.Connection) -> list[str]:
             rows = connection.execute(
@@ -141,7 +141,7 @@ class ConversationLog:
         return window(past, budget_tokens, count_tokens, upto=upto)
 
     async def past(self, conversation: str, budget_tokens: int | None) -> Past:
-        """The summary and the messages after it that can fit the budget at all (None: all)."""
+        """Load the summary and the later messages that could fit the budget (all if None)."""
         most = -1 if budget_tokens is None else budget_tokens // MESSAGE_OVERHEAD + 1
 
         def read(connection: sqlite3.Connection) -> Past:
@@ -203,7 +203,7 @@ class ConversationLog:
 
 
 async def _answer(ask: Ask | None, text: str) -> str:
-    """Return the model's answer, or nothing if it fails."""
+    """Return the model's answer, or an empty string if the model is missing or fails."""
     if ask is None:
         return ""
     try:

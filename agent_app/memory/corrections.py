@@ -35,14 +35,14 @@ _NO = re.compile(rf"{word_pattern('words-contradiction')}\b[\s,:–-]+(?=\w)", r
 
 
 def contradiction(text: str) -> str | None:
-    """The fact in a sentence that begins with a "no"; None if it begins otherwise."""
+    """Return the text after a leading "no"; None if the text does not start with one."""
     text = text.strip()
     begun = _NO.match(text)
     return text[begun.end() :] if begun else None
 
 
 def corrects(new: str, old: str) -> bool:
-    """Whether both cannot be true at once."""
+    """Whether the fact `new` contradicts the fact `old`."""
     if max(len(new), len(old)) > _LONGEST:
         return False
     for group in _FORMS:

@@ -64,7 +64,7 @@ class Backend(Protocol):
 
 
 class Embedder(Protocol):
-    """Turns sentences into vectors of length 1, never blocking the loop."""
+    """Embeds sentences as unit vectors without blocking the event loop."""
 
     name: str
     dimension: int
@@ -75,7 +75,7 @@ class Embedder(Protocol):
         ...
 
     async def embed(self, texts: Sequence[str]) -> Vectors:
-        """float32, texts by dimension. Raises NoEmbedder where no model works."""
+        """Return a float32 array of shape (texts, dim). Raises NoEmbedder if no model works."""
         ...
 
     def status(self) -> dict[str, Any]:
@@ -84,7 +84,7 @@ class Embedder(Protocol):
 
 
 class OnnxBackend:
-    """The exported model. Raises NoEmbedder when its files are damaged or cannot run here."""
+    """Runs the ONNX model. Raises NoEmbedder if it is corrupt or cannot run on this host."""
 
     def __init__(self, files: ModelFiles, probe: Probe) -> None:
         verify(files)
@@ -260,7 +260,7 @@ class LazyEmbedder:
 
 
 def choose_embedder(settings: Settings) -> LazyEmbedder:
-    """The embedder that the settings ask for; nothing is loaded yet."""
+    """Create the configured embedder without loading its model."""
     place = settings.agent_dir / "memory"
     own, missing = None, None
     if settings.embedder_model and settings.embedder in {"auto", "sentence-transformers"}:

@@ -140,7 +140,7 @@ class Memory:
         return await self._index.alone(write)
 
     async def get(self, number: int) -> Remembered:
-        """Raises UnknownMemory."""
+        """Return a memory by id. Raises UnknownMemory."""
         return await self._store.run(lambda connection: rows.get(connection, number))
 
     async def listing(
@@ -200,7 +200,7 @@ class Memory:
         kinds: Collection[str] | None = None,
         machine: str | None = None,
     ) -> list[Recalled]:
-        """Like `recall`, with the text's vector (1 by dimension); None means full-text only."""
+        """Like `recall`, given the text's vector of shape (1, dim); None means full-text only."""
         deep, frequencies = limit * _DEEPER, self._frequencies
 
         def by_words(connection: sqlite3.Connection) -> list[int]:

@@ -91,16 +91,16 @@ class Index:
         kinds: Collection[str] | None = None,
         machine: str | None = None,
     ) -> list[tuple[int, float]]:
-        """The memories with the greatest inner product, best first, as (id, product).
+        """Return the memories with the highest inner product as (id, product), best first.
 
-        Exact, also with filters: by kinds, and by the machine that a memory is about.
+        The search is exact, even when filtered by kind or machine.
         """
         self._settle()
         found = self._engine.search(vector, limit, self._allowed(kinds, machine))
         return [(int(self._ids[row]), score) for row, score in found]
 
     def save(self, path: Path, state: State) -> None:
-        """Write the index so that a crash leaves the old file or the new one. Raises OSError."""
+        """Write the index file atomically. Raises OSError."""
         self._settle()
         header = _Header(state=state, labels=list(self._labels)).model_dump_json().encode()
         arrays = (self._ids, self._codes, np.ascontiguousarray(self._engine.all()))
@@ -154,7 +154,7 @@ class Index:
 
 
 def remove_file(path: Path) -> None:
-    """Delete an index file, so that nothing forgotten is kept in it."""
+    """Delete an index file, so that erased memories do not remain on disk."""
     path.unlink(missing_ok=True)
 
 

@@ -149,7 +149,7 @@ class LiveIndex:
             _log.warning("the index could not be saved: %s", error)
 
     async def discard(self) -> None:
-        """Delete the file: the next opening reads the database."""
+        """Delete the index file, so that the next `open` rebuilds it from the database."""
         await self._in_thread(lambda: remove_file(self._file))
         self._saved = -1
 

@@ -73,7 +73,7 @@ def is_being_installed(cache_dir: Path) -> bool:
 
 
 def read_model(folder: Path) -> ModelFiles | None:
-    """The model in a folder, if its manifest is the one that the folder is named after."""
+    """Return the model in a folder if the folder's name matches the manifest's hash."""
     try:
         with (folder / MANIFEST).open("rb") as file:
             content = file.read(_LONGEST_MANIFEST)
@@ -92,7 +92,7 @@ def read_model(folder: Path) -> ModelFiles | None:
 
 
 def verify(files: ModelFiles) -> None:
-    """Raises NoEmbedder when a file is not, byte for byte, the one in the manifest."""
+    """Check the model's files against the manifest. Raises NoEmbedder on a mismatch."""
     for name in (GRAPH, TOKENIZER):
         path = files.folder / name
         try:

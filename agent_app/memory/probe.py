@@ -80,7 +80,7 @@ class Probe:
 
 
 def _run(package: Package, version: str, arguments: Sequence[str]) -> tuple[Verdict, bool]:
-    """The result, and whether it may be stored."""
+    """Test the package in a subprocess; return the verdict and whether it can be cached."""
     named = f"{package.distribution} {version}"
     try:
         done = subprocess.run(
@@ -112,7 +112,7 @@ def _version(distribution: str) -> str | None:
 
 
 def _here() -> str:
-    """This processor, interpreter and NumPy, which compiled packages depend on, as a digest."""
+    """Hash the CPU, interpreter and NumPy version, which compiled packages depend on."""
     try:
         lines = Path("/proc/cpuinfo").read_text(encoding="utf-8", errors="replace").splitlines()
     except OSError:

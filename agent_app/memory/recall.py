@@ -8,10 +8,10 @@ _DAMPING = 60
 
 
 def fuse(rankings: Sequence[Sequence[int]], limit: int) -> list[tuple[int, float]]:
-    """The best `limit` ids of all rankings (best first) with their scores, best first.
+    """Merge best-first rankings; return the top `limit` ids with their scores, best first.
 
-    An id's score is the sum of 1 / (60 + rank) over the rankings that hold it; of equal ones the
-    newer memory, the higher id, comes first.
+    An id's score is the sum of 1 / (60 + rank) over the rankings that contain it. Ties go to the
+    newer memory (the higher id).
     """
     scores: defaultdict[int, float] = defaultdict(float)
     for ranking in rankings:

@@ -19,16 +19,16 @@ TOLERANCE = 2e-6
 
 
 def reference() -> tuple[list[str], Vectors]:
-    """Sentences of many kinds and their vectors, by sentence-transformers on torch."""
+    """Return sample sentences and their vectors from sentence-transformers on torch."""
     content = json.loads(_FILE.read_text(encoding="utf-8"))
     joined = b"".join(base64.b64decode(vector) for vector in content["vectors"])
     return content["texts"], np.frombuffer(joined, dtype="<f4").reshape(-1, DIMENSION)
 
 
 def compare(folder: Path) -> float:
-    """The greatest difference of an exported model's vectors from the reference.
+    """Return the maximum deviation of an exported model's vectors from the reference.
 
-    Blocking. Raises SetupFailed when it is too great, NoEmbedder when the model cannot run here.
+    Blocking. Raises SetupFailed if too large, NoEmbedder if the model cannot run here.
     """
     files = read_model(folder)
     if files is None:

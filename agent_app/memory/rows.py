@@ -57,7 +57,7 @@ def insert(connection: sqlite3.Connection, new: NewMemory, model: str | None, at
 
 
 def insert_vector(connection: sqlite3.Connection, number: int, model: str, vector: Vectors) -> bool:
-    """Give a valid memory its vector; False if it is no longer valid or has one."""
+    """Store a memory's vector; False if the memory is no longer valid or already has one."""
     done = connection.execute(
         "INSERT INTO embeddings (memory, model, dimension, vector)"
         " SELECT id, ?, ?, ? FROM memories WHERE id = ? AND valid_to IS NULL"
@@ -68,7 +68,7 @@ def insert_vector(connection: sqlite3.Connection, number: int, model: str, vecto
 
 
 def get(connection: sqlite3.Connection, number: int) -> Remembered:
-    """Raises UnknownMemory."""
+    """Return a memory by id. Raises UnknownMemory."""
     row = connection.execute("SELECT * FROM memories WHERE id = ?", (number,)).fetchone()
     if row is None:
         raise UnknownMemory(
@@ -175,7 +175,7 @@ def matches(
 
 
 def valid(connection: sqlite3.Connection, numbers: Collection[int]) -> dict[int, Remembered]:
-    """Return those of the memories that are still valid, by id."""
+    """Fetch the given memories, keyed by id, omitting those that are no longer valid."""
     marks = ", ".join("?" * len(numbers))
     rows = connection.execute(
         f"SELECT * FROM memories WHERE id IN ({marks}) AND valid_to IS NULL",  # noqa: S608 - marks
@@ -215,7 +215,7 @@ def state(connection: sqlite3.Connection, model: str, dimension: int) -> State:
 
 
 def changes(connection: sqlite3.Connection) -> int:
-    """The number of changes of embeddings since the database was made."""
+    """Return the number of embedding changes since the database was created."""
     return connection.execute("SELECT counter FROM memory_changes").fetchone()[0]
 
 
@@ -240,7 +240,7 @@ def vectors(
 
 
 def _narrowed(kinds: Collection[str] | None, machine: str | None) -> tuple[list[str], list[Any]]:
-    """Conditions and their values for a filter by kinds and machine."""
+    """Build the SQL conditions and parameters that filter by kind and machine."""
     wanted: list[str] = []
     values: list[Any] = []
     if kinds is not None:

@@ -27,7 +27,7 @@ class SentenceModel:
 
 
 def find_sentence_model(wanted: str, environment: Mapping[str, str] | None = None) -> SentenceModel:
-    """The model of this folder or name. Raises NoEmbedder saying how to get it."""
+    """Find a model by folder or name. Raises NoEmbedder with download instructions."""
     folder = Path(wanted).expanduser()
     if not folder.is_dir():
         name = wanted if "/" in wanted else f"{_ORGANISATION}/{wanted}"

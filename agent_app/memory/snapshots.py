@@ -33,7 +33,7 @@ _LARGEST_FILE = 1 << 30
 
 
 class Snapshot(Frozen):
-    """One snapshot. `created` is in UTC, `bytes` the archive's size, the rest counts rows."""
+    """Snapshot metadata: `created` in UTC, the archive's size in `bytes`, and row counts."""
 
     name: str
     created: datetime
@@ -112,13 +112,13 @@ class Snapshots:
             return before
 
     async def delete(self, name: str) -> None:
-        """Raises UnknownSnapshot."""
+        """Delete a snapshot. Raises UnknownSnapshot."""
         path = self._existing(name)
         async with self._alone:
             await asyncio.to_thread(_delete, path)
 
     async def export(self, name: str) -> Path:
-        """The snapshot's verified archive, to be read and not changed.
+        """Verify and return the snapshot's archive, which callers must not modify.
 
         Raises UnknownSnapshot, and BadSnapshot when it is damaged.
         """

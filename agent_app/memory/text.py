@@ -18,7 +18,7 @@ _ROWS_TO_RANK = 1_000
 
 
 def words(text: str) -> list[str]:
-    """The words of a text, each once whatever its case and accents."""
+    """Return the unique words of a text, ignoring case and accents."""
     found = _WORD.findall(unicodedata.normalize("NFC", storable(text)))
     once = {bare(word): word[:_LONGEST_WORD] for word in reversed(found)}
     return list(reversed(once.values()))[:_MOST_WORDS]

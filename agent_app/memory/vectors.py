@@ -36,7 +36,7 @@ _ROUNDING = 6e-4
 
 
 class Engine(Protocol):
-    """Vectors of length 1 in rows 0 to n - 1; removing closes the gaps and keeps the order."""
+    """Stores unit vectors in rows 0 to n - 1; removal compacts the rows in order."""
 
     backend: Backend
 
@@ -47,7 +47,7 @@ class Engine(Protocol):
     def all(self) -> Vectors: ...
 
     def search(self, vector: Vectors, limit: int, allowed: Allowed | None) -> Hits:
-        """The best rows for a vector of length 1; only `allowed` ones if that is given."""
+        """Return the rows nearest to a unit vector, restricted to `allowed` if given."""
         ...
 
 
@@ -157,7 +157,7 @@ class FaissEngine:
         allowed: Allowed | None,
         parameters: Any,
     ) -> Hits:
-        """The best `limit` among the best `deeper` that are allowed, by `parameters` or after."""
+        """Fetch `deeper` hits, filter via `parameters` or afterwards, and keep the top `limit`."""
         query = vector.reshape(1, -1)
         if self._half is not None:
             wanted = min(2 * deeper + _SPARE, self._index.ntotal)

@@ -156,7 +156,7 @@ def to_summarise(
     budget_tokens: int,
     count_tokens: CountTokens,
 ) -> list[Said]:
-    """The oldest messages that must be summarised now, whole turns only; mostly none.
+    """Return the oldest whole turns that must be summarised now; usually empty.
 
     `messages` are those after the summary, oldest first. The newest turn always stays.
     """

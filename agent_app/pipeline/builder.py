@@ -57,7 +57,7 @@ class PipelineBuilder:
         return session
 
     def session(self, conversation: str) -> PipelineSession:
-        """A session that has no pipeline yet."""
+        """Create a session without starting its pipeline."""
         return PipelineSession(conversation, self.history, self.lookahead, self.tools)
 
     async def start(

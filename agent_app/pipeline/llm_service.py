@@ -44,14 +44,14 @@ class ExpertLLM(OLLamaLLMService):
     """A pipecat LLM service that sends requests through the router.
 
     `conversation` is the conversation's id, or a callable that returns it. `said` returns the text
-    to route by, without added notes; None means the last user message. What goes wrong becomes a
-    sentence of the answer, never an exception: no expert, an answer broken off, a tool call that
-    cannot be read; `in_words` makes the sentence of a failure, told whether some of the answer was
-    said before. Tool calls are passed on whole, with arguments that are JSON; `on_calls` is told
-    how many an answer makes, before the first begins. `small_instruction` stands for the system
-    prompt where the conversation's expert cannot call tools. `on_routed` is told each answer's
-    record; `failure` is the last answer's, or None; `overrun` is how many characters at its end
-    only repeat what it said before. `thoughts` are those of the turn, which `forget` ends.
+    to route by, without added notes; None means the last user message. Failures (no expert, an
+    interrupted answer, a malformed tool call) become answer text, never exceptions; `in_words`
+    formats a failure, given whether part of the answer was already sent. Tool calls are forwarded
+    complete, with JSON arguments; `on_calls` receives their count before the first starts.
+    `small_instruction` replaces the system prompt if the conversation's expert cannot call tools.
+    `on_routed` receives each answer's routing record. `failure` is the last answer's error, or
+    None; `overrun` counts the repeated characters at its end. `thoughts` holds the turn's reasoning
+    until `forget` is called.
     """
 
     def __init__(
@@ -85,7 +85,7 @@ class ExpertLLM(OLLamaLLMService):
         return _unasked_client()
 
     def forget(self) -> None:
-        """Begin a new turn."""
+        """Reset the failure, overrun and reasoning state for a new turn."""
         self.failure, self.overrun, self.thoughts = None, 0, ""
         self._thoughts_before.clear()
 
@@ -156,10 +156,9 @@ class ExpertLLM(OLLamaLLMService):
 
 
 class ToolCalls:
-    """Collects the pieces of an answer's tool calls, so that only whole ones are passed on.
+    """Buffers an answer's tool call deltas, so that only complete calls are forwarded.
 
-    Calls that a model writes as text are calls, too; `tools` are the schemas of those offered, by
-    name.
+    Also parses calls that a model writes as text. `tools` maps the offered tools' names to schemas.
     """
 
     def __init__(self, tools: Mapping[str, Mapping[str, Any]] = MappingProxyType({})) -> None:
@@ -193,7 +192,7 @@ class ToolCalls:
         return not chunk.choices[0].delta.content
 
     def chunks(self, answerer: Answerer) -> list[ChatCompletionChunk]:
-        """One chunk for each call, numbered from 0; a sentence for each that cannot be read."""
+        """Return a chunk per tool call, indexed from 0; malformed calls become error text."""
         made: list[ChatCompletionChunk] = []
         good = 0
         is_held = bool(self._written.held.strip())
@@ -238,7 +237,7 @@ def with_thoughts(request: dict[str, Any], thoughts: Mapping[str, str]) -> dict[
 
 
 def plain_words(failure: MusterError, begun: bool) -> str:
-    """A failure as text for the answer."""
+    """Format a failure as user-facing answer text."""
     return f" … ({failure})" if begun else str(failure)
 
 

@@ -114,7 +114,7 @@ class PipelineSession:
         return failure_text(failure, language, begun=begun)
 
     def expect_calls(self, number: int) -> None:
-        """Note how many tools the model's answer calls."""
+        """Record the number of tool calls in the model's answer."""
         if self.turn is not None:
             self.turn.pending_tool_results, self.turn.has_results_for_model = number, False
 
@@ -175,7 +175,7 @@ def _clean_answer(turn: Turn, llm: ExpertLLM) -> None:
 
 
 async def _unless_stopped(turn: Turn, work: Awaitable[T]) -> T | None:
-    """The result of `work`; None as soon as the turn is stopped."""
+    """Await `work` and return its result, or None as soon as the turn is stopped."""
     found = asyncio.ensure_future(work)
     stopped = asyncio.create_task(turn.answered.wait())
     try:

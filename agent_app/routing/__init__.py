@@ -1,1 +1,1 @@
-"""Which expert answers: discovery, choice, health, failover."""
+"""Routes requests to experts: discovery, selection, health checks and failover."""

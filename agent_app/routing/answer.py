@@ -1,4 +1,4 @@
-"""One answer: experts are chosen, asked, and replaced if they fail in the middle."""
+"""Streams one answer: selects and queries experts, with mid-stream failover."""
 
 import asyncio
 import time
@@ -103,7 +103,7 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
 
     @property
     def overrun(self) -> int:
-        """How many characters at the answer's end only repeat what it said before."""
+        """The number of repeated characters at the end of the answer."""
         return self._guard.overrun if self._guard is not None else 0
 
     async def _all(self) -> AsyncGenerator[ChatCompletionChunk, None]:
@@ -179,7 +179,7 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
         return chunk
 
     async def _begun(self, left: set[str]) -> Upstream:
-        """The next expert that has begun to answer; those that failed are added to `left`.
+        """Return the next stream to produce a token; add failed experts to `left`.
 
         Raises AllFailed, or BrokenOff if part of the answer was already delivered.
         """
@@ -218,8 +218,8 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
         return asking.roster.track(requests)
 
     def _idle_timeout(self, timeout: float) -> float:
-        """The timeout for silence. This host's own expert gets minutes if it is the only one: it is
-        slow, and there is no other to ask.
+        """Return the idle timeout. If the local expert is the only one, allow minutes: it is slow
+        and has no fallback.
         """
         return max(timeout, OWN_SECONDS) if self._is_own else timeout
 

@@ -48,13 +48,12 @@ def choose(
     shown: bool = False,
     tools: bool = False,
 ) -> Choice:
-    """Order the candidates for a question.
+    """Rank the candidates for a question.
 
-    `nearness` are cosines by domain, where there is an embedder; `sticky` names the expert that
-    this conversation is with; `wanted` is a name, domain or model that was asked for outside the
-    text, like an @mention. With `vision` only vision models are candidates; with `shown`, where a
-    picture was shown before, they come first; with `tools` those that can call tools are preferred
-    among equals.
+    `nearness` maps domains to cosine similarity, if there is an embedder. `sticky` is the
+    conversation's current expert. `wanted` is a requested name, domain or model, treated like an
+    @mention. `vision` requires vision models; `shown` (an earlier message had an image) ranks them
+    first; `tools` breaks ties in favour of experts that can call tools.
     """
     if vision:
         candidates = [one for one in candidates if one.expert.vision]
@@ -77,8 +76,8 @@ def choose(
 
 
 def uninformed(experts: Sequence[Expert], choice: Choice, *, pictures: bool) -> frozenset[str]:
-    """The experts that must not answer as the agent, even on failover: without tools they would
-    invent facts. They may if they were addressed, or for their special domain or a picture.
+    """Return the experts barred from answering as the agent, even on failover: without tools they
+    invent facts. Those picked by name, speciality or for an image are exempt.
     """
     return frozenset(
         expert.name

@@ -31,7 +31,7 @@ class Breaker(StrEnum):
 
 
 class Ewma:
-    """An exponentially weighted mean of seconds, and of how far the samples stray from it."""
+    """An exponentially weighted moving average and deviation of durations in seconds."""
 
     def __init__(self) -> None:
         self.mean: float | None = None
@@ -105,7 +105,7 @@ class Health:
             self._opened, self._probe = now, None
 
     def released(self) -> None:
-        """A request was cancelled because it was no longer needed."""
+        """Record that a request was cancelled because it was no longer needed."""
         self._probe = None
 
     def looked(self, seen: Seen) -> bool:
@@ -123,7 +123,7 @@ class Health:
         return news
 
     def alive_within(self, seconds: float) -> bool:
-        """Whether it worked within the last `seconds`."""
+        """Whether the expert was healthy within the last `seconds`."""
         return self.last_good is not None and self._clock() - self.last_good <= seconds
 
     def _probe_runs(self) -> bool:

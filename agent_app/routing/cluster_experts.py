@@ -1,4 +1,4 @@
-"""The experts that run on the cluster, each reached through a port of this host.
+"""Discovers the experts on the cluster and forwards a local port to each.
 
 They listen only on their machine's loopback address, so each needs an SSH tunnel.
 """
@@ -54,7 +54,7 @@ async def _follow(
     tunnels: "_Tunnels",
     found: Callable[[Sequence[Service]], None],
 ) -> None:
-    """Follow Consul through one server, as long as that answers. Raises MusterError."""
+    """Watch Consul through one server until that server fails. Raises MusterError."""
     known = await machines()
     async with reached(settings, known) as neighbours:
         index: str | None = None

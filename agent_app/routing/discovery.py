@@ -27,7 +27,7 @@ Found = Callable[[tuple[Expert, ...]], None]
 
 
 def check(settings: Settings) -> None:
-    """Raise SetupFailed when `consul_url` or `expert_tags` cannot be understood."""
+    """Raise SetupFailed if `consul_url` or `expert_tags` is invalid."""
     _pattern(settings.expert_tags)
     if settings.consul_url:
         Consul(settings)

@@ -8,7 +8,7 @@ from agent_app.routing.records import AllFailed, Attempt, BrokenOff, NobodySees
 from fleet.local_expert import LocalExpertState, LocalExpertStatus
 
 MOST_BREAKS = 6
-"""How often experts may break off in one answer before it is given up."""
+"""The limit on mid-stream failures before an answer is abandoned."""
 
 
 def broken_off(what: str, *, calling: bool, breaks: int, can_continue: bool) -> BrokenOff | None:
@@ -30,7 +30,7 @@ def broken_off(what: str, *, calling: bool, breaks: int, can_continue: bool) -> 
 
 
 def nobody_continues(attempts: Sequence[Attempt]) -> BrokenOff:
-    """No expert is left that could continue an answer."""
+    """Build the error for an interrupted answer that no remaining expert can continue."""
     slow = " One that writes tool calls slowly needs a longer MUSTER_TOKEN_TIMEOUT."
     return BrokenOff(
         f"The answer broke off, and no expert could continue it ({_tried(attempts)}).",
@@ -41,7 +41,7 @@ def nobody_continues(attempts: Sequence[Attempt]) -> BrokenOff:
 def nobody_answers(
     choice: Choice, attempts: Sequence[Attempt], local: LocalExpertStatus | None
 ) -> AllFailed:
-    """No expert has begun to answer; `local` is how this host's own one is doing."""
+    """Build the error for when no expert responds; `local` is the local expert's status."""
     if choice.why == NOBODY_SEES:
         return NobodySees(
             "No expert here understands pictures.",

@@ -1,4 +1,4 @@
-"""Health checks: `/health` says whether an expert is ready, its model list what it serves."""
+"""Checks an expert's readiness via `/health`, and reads its model list."""
 
 import asyncio
 import re
@@ -36,9 +36,7 @@ _ELSEWHERE = {
 
 
 class Look(Frozen):
-    """The result of one health check. `late` means that nothing came in time, which also happens to
-    busy servers.
-    """
+    """A health check result. `late` means it timed out, which can happen on a busy server."""
 
     seen: Seen
     late: bool = False

@@ -16,9 +16,9 @@ LOAD_SECONDS = 300.0
 
 
 class Loading:
-    """Keeps one request open to each expert that `is_cold`: one that has not answered lately.
+    """Keeps one request open to each expert that has not answered recently (`is_cold`).
 
-    `loads` is called when an expert begins to load, and when it has ended.
+    `loads` is called when an expert starts and finishes loading its model.
     """
 
     def __init__(
@@ -30,7 +30,7 @@ class Loading:
         self._tasks: dict[str, asyncio.Task[None]] = {}
 
     def take(self, upstream: Upstream, begun: asyncio.Task[None]) -> bool:
-        """Take over an abandoned request; returns whether that was useful."""
+        """Keep an abandoned request open; False if its expert is warm or already has one."""
         name = upstream.expert.name
         with self._guard:
             busy = name in self._tasks and not self._tasks[name].done()

@@ -25,11 +25,11 @@ log = logging.getLogger(__name__)
 
 
 class ExpertMonitor:
-    """Writes what it finds into the roster, and this host's key into `keys`.
+    """Adds discovered experts to the roster, and this host's API key to `keys`.
 
-    `news` gets a sentence for each change. `domains_differ` is called while experts have domains to
-    choose by. With `machines`, which gives those of the registry, the experts of Muster's own
-    cluster are found as well. Raises SetupFailed when Consul's settings do not fit.
+    `news` receives a message per change. `domains_differ` is called while the experts' domains
+    differ. `machines` returns the registered machines; if given, experts on Muster's own cluster
+    are discovered too. Raises SetupFailed for invalid Consul settings.
     """
 
     def __init__(

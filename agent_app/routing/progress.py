@@ -37,7 +37,7 @@ class Progress:
         self.usage = chunk.usage or self.usage
 
     def record(self, choice: Choice, conversation: str, error: str | None) -> RoutingRecord:
-        """The record of the answer, which is over; `error` says why it was not finished."""
+        """Build the answer's final routing record; `error` is why the answer is incomplete."""
         failed = dict.fromkeys(tried.expert for tried in self.attempts if tried.fault)
         first = choice.experts[0] if choice.experts else None
         instead = self.expert is not None and self.expert.name != first

@@ -1,4 +1,4 @@
-"""Records of answers: which expert gave one, why, and which were tried."""
+"""Routing records: which expert answered, why it was chosen, and which were tried."""
 
 from datetime import datetime
 
@@ -9,8 +9,8 @@ from fleet.models import Frozen
 
 
 class Attempt(Frozen):
-    """One expert that was asked, and for how many seconds. `fault` is None when it answered;
-    `words` say how it failed.
+    """A request to one expert, with its duration. `fault` is None on success; `words` is the error
+    message.
     """
 
     expert: str
@@ -24,7 +24,7 @@ class Attempt(Frozen):
 
 
 class RoutingRecord(Frozen):
-    """How one answer was made.
+    """The routing details and timing of one answer.
 
     `expert` gave it (the last one, if several did), and `why` explains the choice. `ttft` is the
     time to the first token and `seconds` the total time. `seams` counts how often another expert
@@ -49,8 +49,8 @@ class RoutingRecord(Frozen):
 
 
 class AllFailed(NoExpert):
-    """Every suitable expert was tried and failed. `attempts` says how each failed, `local` how this
-    host's own expert is doing.
+    """All suitable experts failed. `attempts` lists the failures; `local` is the local expert's
+    status.
     """
 
     def __init__(
@@ -80,7 +80,7 @@ class NobodySees(AllFailed):
 
 
 class BrokenOff(NoExpert):
-    """An answer broke off and cannot be continued; `calling` if it was about to call a tool."""
+    """An answer was cut off and cannot resume; `calling` means a tool call had started."""
 
     slug = "answer-broken-off"
     title = "The answer broke off"
@@ -91,7 +91,7 @@ class BrokenOff(NoExpert):
 
 
 class NothingSaid(NoExpert):
-    """An empty answer; `thought` if the model spent all of it on thinking."""
+    """The answer was empty; `thought` means the model produced only reasoning."""
 
     slug = "nothing-said"
     title = "The answer is empty"

@@ -40,7 +40,7 @@ class ExpertStatus(Frozen):
 
 
 class Learned(Frozen):
-    """What a server reports about itself; None if it does not."""
+    """The capabilities that a server reports; unreported fields are None."""
 
     model: str | None = None
     context: int | None = None
@@ -63,7 +63,7 @@ class _Member:
         self._described: tuple[Expert, Learned, Expert] | None = None
 
     def described(self) -> Expert:
-        """The expert, completed with what its server reports."""
+        """Return the expert with the capabilities reported by its server filled in."""
         made = self._described
         if made is None or made[0] is not self.expert or made[1] is not self.learned:
             made = self._described = (self.expert, self.learned, self._with_learned())
@@ -134,7 +134,7 @@ class Roster:
             return sorted(set(before) ^ set(now))
 
     def track(self, requests: list[Upstream]) -> list[Upstream]:
-        """Count these requests in their experts' status while they are active; returns them."""
+        """Register requests to count towards their experts' load while active; return them."""
         with self._lock:
             for request in requests:
                 if member := self._members.get(request.expert.name):
@@ -154,7 +154,7 @@ class Roster:
             return here + left
 
     def domains_differ(self) -> bool:
-        """Whether experts are good at different things."""
+        """Whether the experts specialise in different domains."""
         domains = {domain for expert in self.experts() for domain in expert.domains}
         return not domains <= {GENERAL}
 
@@ -178,7 +178,7 @@ class Roster:
             ]
 
     def named(self, names: Iterable[str]) -> list[Expert]:
-        """The experts of these names that are (still) here, in this order."""
+        """Return the named experts in the given order, skipping those not in the roster."""
         with self._lock:
             found = [self._members.get(name) for name in names]
             return [member.described() for member in found if member is not None]
@@ -196,7 +196,7 @@ class Roster:
                 self._sticky.popitem(last=False)
 
     def hedge_delay(self, name: str, first_token_timeout: float) -> float:
-        """After how many seconds without a token the next expert is asked in parallel.
+        """Return the seconds to wait for a token before also querying the next expert.
 
         The expert's usual time with a margin, or a quarter of the timeout if that is unknown.
         """
@@ -251,9 +251,7 @@ class Roster:
                     member.learned = member.learned.model_copy(update={"tools": False})
 
     def failed(self, name: str, failure: ExpertFailed, conversation: str | None = None) -> None:
-        """Record a failure in a conversation. A request that cannot be answered does not count
-        against the expert.
-        """
+        """Record an expert's failure in a conversation, unless the request itself was at fault."""
         with self._lock:
             member = self._members.get(name)
             if member is None:

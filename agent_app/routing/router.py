@@ -100,7 +100,7 @@ class Router:
         return self._watch.local
 
     def experts(self) -> list[ExpertStatus]:
-        """All experts and how they are doing."""
+        """Return the status of every expert."""
         return self.roster.statuses()
 
     def in_use(self, conversation: str) -> Expert | None:
@@ -145,7 +145,7 @@ class Router:
         guarded: bool = True,
         as_agent: bool = False,
     ) -> Answer:
-        """An answer to a request in OpenAI's format, to be iterated over; see `Answer`.
+        """Stream the answer to an OpenAI-format request; see `Answer`.
 
         `text` selects the expert, and defaults to the last user message. `wanted` names an expert,
         domain or model. `excluded` are not asked. A `guarded` answer stops at a repetition loop,
@@ -191,9 +191,9 @@ class Router:
         wanted: str | None = None,
         guarded: bool = True,
     ) -> Completion:
-        """A whole answer at once, with its record.
+        """Return a complete answer with its routing record.
 
-        Nothing was shown yet, so another expert starts again if one breaks off. Raises NoExpert.
+        If an expert fails midway, another starts over. Raises NoExpert.
         """
         excluded: frozenset[str] = frozenset()
         while True:
@@ -255,7 +255,7 @@ class Router:
 
 
 def _read_keys(experts: Sequence[Expert]) -> dict[str, str]:
-    """The keys of the experts that have a `key_file`. Raises SetupFailed when one is not there."""
+    """Read the API key from each expert's `key_file`. Raises SetupFailed if unreadable."""
     keys: dict[str, str] = {}
     for expert in experts:
         if expert.key_file is None:

@@ -35,7 +35,7 @@ class Rule:
 
 
 def load_rules(path: Path = RULES_FILE) -> tuple[Rule, ...]:
-    """The rules of a file, in order. Raises SetupFailed when it cannot be understood."""
+    """Load the rules from a file, in order. Raises SetupFailed if the file is invalid."""
     try:
         entries = yaml.safe_load(path.read_text(encoding="utf-8"))["rules"]
         return tuple(

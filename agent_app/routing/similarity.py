@@ -1,4 +1,4 @@
-"""How near a question is to each domain, by the embeddings of the domains' examples."""
+"""Scores a question's similarity to each domain, using embeddings of example sentences."""
 
 import asyncio
 import logging
@@ -43,7 +43,7 @@ class Similarity:
         self._was_ready = False
 
     async def of(self, text: str) -> dict[str, float] | None:
-        """The cosine to each domain; None without an embedder, or while it is not ready."""
+        """Return the text's cosine similarity to each domain; None if no embedder is ready."""
         if self._embed is None or not text.strip():
             return None
         if not self._places:

@@ -1,1 +1,1 @@
-"""Flow runs that a conversation follows, and the messages about their end."""
+"""Watches a conversation's flow runs and reports their outcomes."""

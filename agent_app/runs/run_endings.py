@@ -27,7 +27,7 @@ class Ending(Frozen):
 
 
 def ending_text(ending: Ending, language: str = "en") -> str:
-    """One sentence with its link; a check brings its diff."""
+    """Format a finished run's outcome and link; a check run also includes its diff."""
     run = ending.run
     has_failure = any(result.status == "failed" for result in ending.results)
     # After a crash or a cancellation, the results may be those of an earlier attempt.
@@ -67,7 +67,7 @@ def results_text(results: Sequence[MachineResult], language: str) -> str:
 
 
 def gone_text(name: str, link: str, language: str = "en") -> str:
-    """The message that Prefect no longer knows a run."""
+    """Format the message for a run that no longer exists in Prefect."""
     return translate("run-gone", language, name=name, link=link)
 
 

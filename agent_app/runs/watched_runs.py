@@ -88,7 +88,7 @@ class RunWatcher:
         self._task = asyncio.create_task(self._watch_all())
 
     async def stop(self) -> None:
-        """End watching; what is watched stays in the database."""
+        """Stop polling; the watched runs remain in the database."""
         if self._task is not None:
             self._task.cancel()
             with suppress(asyncio.CancelledError):

@@ -18,7 +18,7 @@ _SMALL_SIDE = 1600
 
 
 class Picture(Frozen):
-    """A picture that was decoded and encoded anew: a PNG, and the size of the original."""
+    """An image re-encoded as PNG, with the size of the original."""
 
     png: bytes
     width: int
@@ -30,7 +30,7 @@ class Picture(Frozen):
 
 
 def prepare_for_vision(data: bytes) -> Picture:
-    """The picture as a vision model takes it: RGB, at most 1280 pixels a side.
+    """Convert an image for a vision model: RGB, at most 1280 pixels per side.
 
     Animations give their first frame. Raises ToolRefused for an invalid or oversized image.
     """
@@ -42,7 +42,7 @@ def prepare_for_vision(data: bytes) -> Picture:
 
 
 def prepare_for_ocr(data: bytes) -> Picture:
-    """The picture as text recognition takes it: grey, dark letters on light, large enough.
+    """Convert an image for OCR: greyscale, dark text on light, upscaled if needed.
 
     Raises ToolRefused as `prepare_for_vision`.
     """

@@ -40,7 +40,7 @@ _SEARCH_PATH = "/usr/bin:/usr/sbin"
 
 @dataclass(frozen=True)
 class Limits:
-    """What code in the sandbox may use. Times in seconds, sizes in bytes.
+    """The sandbox's resource limits. Times are in seconds, sizes in bytes.
 
     `memory` is for one process, `total_memory` for all of them and their files together.
     """
@@ -79,10 +79,10 @@ class Done:
 
 
 async def run_in_sandbox(job: Job, limits: Limits, *, search_path: str | None = None) -> Done:
-    """Run a job. Everything that it started is gone when this returns, or is cancelled.
+    """Run a job in the sandbox. All its processes are ended on return or cancellation.
 
-    Raises SetupFailed where there is no bubblewrap, no filter or no user namespaces: nothing
-    runs outside of the sandbox, ever. `search_path` replaces PATH in the search for bubblewrap.
+    Raises SetupFailed if bubblewrap, seccomp or user namespaces are unavailable; code never runs
+    unsandboxed. `search_path` replaces PATH in the search for bubblewrap.
     """
     bubblewrap = find_bubblewrap(search_path)
     program = seccomp_program()
@@ -149,7 +149,7 @@ class Descriptors:
 
 
 def sandbox_arguments(job: Job, limits: Limits, fds: Descriptors) -> list[str]:
-    """bubblewrap's arguments, up to the command. Pure.
+    """Build the bubblewrap arguments that precede the command. Pure.
 
     The root and /dev become read-only at the end: bubblewrap's own tmpfs has no size limit.
     /etc/alternatives holds links into /usr, /usr/local what the host's owner put there.
@@ -351,7 +351,7 @@ def _inside(job: Job, limits: Limits, descriptor: int) -> list[str]:
 
 
 async def _open_pipe(stack: ExitStack, reader: PipeReader) -> IO[bytes]:
-    """Let `reader` listen on a new pipe; returns the end to write to, closed with the stack."""
+    """Connect `reader` to a new pipe and return the write end, which the exit stack closes."""
     receiving, sending = os.pipe()
     mine = stack.enter_context(os.fdopen(sending, "wb", buffering=0))
     await reader.listen(os.fdopen(receiving, "rb", buffering=0))

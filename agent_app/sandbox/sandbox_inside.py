@@ -18,7 +18,7 @@ _CHUNK = 65_536
 
 
 def main(wish: dict) -> int:
-    """Run `wish["command"]`, write the files `wish["outputs"]`; returns its exit code."""
+    """Run `wish["command"]`, send the files in `wish["outputs"]`, and return the exit code."""
     out = wish["descriptor"]
     os.set_inheritable(out, False)
     _write(out, b"ready\n")
@@ -38,7 +38,7 @@ def main(wish: dict) -> int:
 
 
 def _hand_out(out: int, name: str, limit: int) -> int:
-    """Write one file to the descriptor `out`, at most `limit` bytes; returns how many it was."""
+    """Send a file to descriptor `out` unless it exceeds `limit`; return the bytes sent."""
     try:
         file = os.open(name, os.O_RDONLY | os.O_NOFOLLOW | os.O_NONBLOCK)
     except OSError as error:

@@ -1,7 +1,7 @@
-"""The system calls denied to sandboxed code, as a filter for bubblewrap's `--seccomp`.
+"""Builds the system call denylist for bubblewrap's `--seccomp`.
 
-Names, not numbers: libseccomp knows each architecture's. A call by another architecture's
-convention (i386, x32) kills the caller.
+Calls are listed by name; libseccomp resolves the numbers for each architecture. A call through a
+foreign ABI (i386, x32) kills the caller.
 """
 
 import ctypes
@@ -116,7 +116,7 @@ class _Comparison(ctypes.Structure):
 
 
 class _Filter:
-    """A libseccomp context that allows what no rule denies. Use `export`, then `close`."""
+    """A default-allow libseccomp context. Call `export`, then `close`."""
 
     def __init__(self) -> None:
         self._library = _load()

@@ -1,4 +1,4 @@
-"""Text recognition by Debian's tesseract, in a process of its own."""
+"""Runs OCR with Debian's tesseract in a subprocess."""
 
 import shutil
 

@@ -1,4 +1,4 @@
-"""A conversation's files: uploads, and what code in the sandbox read and made. One flat folder."""
+"""A flat folder per conversation for uploads and the sandbox's input and output files."""
 
 import contextlib
 import hashlib

@@ -66,7 +66,7 @@ class DebugRecord:
         return self.enabled
 
     async def switch(self, on: bool, *, by: str) -> None:
-        """Turn debug mode on or off persistently, and record who did."""
+        """Turn debug mode on or off persistently, and record who changed it."""
         query = "INSERT INTO switches VALUES (?, ?) ON CONFLICT (name) DO UPDATE SET value = ?"
         await self._store.run(lambda c: c.execute(query, (_SWITCH, int(on), int(on))))
         self.enabled = True
@@ -94,14 +94,14 @@ class DebugRecord:
             self.dropped += 1
 
     def flush(self, seconds: float = 5.0) -> None:
-        """Wait until all that was recorded before is on disk; blocks."""
+        """Block until all queued records are on disk."""
         if self._writer is not None and self._writer.is_alive():
             written = threading.Event()
             self._queue.put(written, timeout=seconds)
             written.wait(seconds)
 
     def close(self) -> None:
-        """Write what is left and end the thread; blocks for a moment."""
+        """Flush the remaining records and stop the writer thread; blocks briefly."""
         if self._writer is not None:
             self._queue.put(None, timeout=5)
             self._writer.join(5)
@@ -178,7 +178,7 @@ def _read(path: Path, limit: int) -> list[dict[str, Any]]:
 
 
 def _shortened(value: Any) -> Any:
-    """The value with overlong texts cut, after redaction. Pure."""
+    """Truncate overlong strings in a value, after redaction. Pure."""
     if isinstance(value, str) and len(value) > LONGEST_TEXT:
         return f"{value[:LONGEST_TEXT]}[… {len(value) - LONGEST_TEXT} more characters …]"
     if isinstance(value, dict):

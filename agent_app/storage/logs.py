@@ -47,7 +47,7 @@ class HubHandler(logging.Handler):
 
 
 def without_tickets(text: str) -> str:
-    """The text with one-time tickets and tokens left out of addresses. Pure."""
+    """Mask one-time tickets and tokens in a text's URLs. Pure."""
     return _ONE_TIME.sub(r"\1…", text)
 
 

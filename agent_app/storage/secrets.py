@@ -41,7 +41,7 @@ class AgentRedactor:
         self.refresh()
 
     def refresh(self) -> None:
-        """Read the secrets again if a file that holds some has changed."""
+        """Reload the secrets if any of their files has changed."""
         signature = tuple(_signature(path) for path in _files(self._settings))
         if signature == self._seen:
             return
@@ -63,7 +63,7 @@ class AgentRedactor:
 
 
 def masked(value: Any, redact: Callable[[str], str]) -> Any:
-    """A copy of a JSON value with texts redacted and values of secret names masked. Pure."""
+    """Copy a JSON value, redacting strings and masking values of secret-like keys. Pure."""
     if isinstance(value, str):
         return redact(value)
     if isinstance(value, dict):
@@ -79,13 +79,13 @@ def masked(value: Any, redact: Callable[[str], str]) -> Any:
 
 
 def cleaned(model: M, redact: Callable[[str], str]) -> M:
-    """A copy of a model with its texts redacted, so that they may be cut. Pure."""
+    """Copy a pydantic model with its strings redacted, so they are safe to truncate. Pure."""
     return type(model).model_validate(masked(model.model_dump(), redact))
 
 
 def secrets_of(settings: Settings) -> Iterator[str]:
-    """Every secret of the settings, of the key files (the experts' too) and of the secrets file;
-    reads files.
+    """Read all secrets from the settings, the key files (including the experts') and the secrets
+    file.
     """
     for name in type(settings).model_fields:
         value = getattr(settings, name)
@@ -158,7 +158,7 @@ def _values(secrets: Any) -> Iterator[str]:
 
 
 def _forms(value: str) -> Iterable[str]:
-    """A secret as it may be printed: plain, quoted, by lines, in base64."""
+    """Return the forms a secret may take in output: plain, quoted, single lines, base64."""
     quoted = {repr(value), json.dumps(value), json.dumps(value, ensure_ascii=False)}
     lines = [line.strip() for line in value.splitlines() if not line.startswith("-----")]
     encoded = base64.b64encode(value.encode("utf-8", "surrogateescape")).decode()

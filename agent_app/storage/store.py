@@ -92,7 +92,7 @@ class Store:
         return job.done.result()
 
     def close(self) -> None:
-        """Finish what has begun and close the file."""
+        """Finish pending work and close the database."""
         self._wake()
         self._thread.submit(self._connection.close).result()
         self._thread.shutdown()

@@ -1,4 +1,4 @@
-"""The tool `code_runner`: Python and shell in the sandbox, with files in and out by name."""
+"""The tool `code_runner`: sandboxed Python and shell, with named input and output files."""
 
 import asyncio
 import dataclasses
@@ -45,12 +45,12 @@ _PARAMETERS = {
 
 
 def make_tools(settings: Settings, *, search_path: str | None = None) -> list[Tool]:
-    """The tool `code_runner`. `search_path` replaces PATH in the search for bubblewrap.
+    """Build the tool `code_runner`. `search_path` overrides PATH for finding bubblewrap.
 
-    It changes nothing outside of the sandbox but the conversation's own files, so its risk is to
-    read; what it says is untrusted when it was given files. Its `data` holds `exit_code`,
-    `stdout`, `stderr`, `cut`, `stopped` (None or why), `seconds`, `files` {name: {size, sha256}}
-    and `missing` {name: why}.
+    The tool counts as read-only: outside the sandbox it changes only the conversation's files. Its
+    output is untrusted if it had input files. Its `data` holds `exit_code`, `stdout`, `stderr`,
+    `cut`, `stopped` (None or the reason), `seconds`, `files` {name: {size, sha256}} and `missing`
+    {name: reason}.
     """
     # A semaphore belongs to the loop that first waits on it: the agent's.
     slots = asyncio.Semaphore(_AT_ONCE)
@@ -87,7 +87,7 @@ def make_limits(settings: Settings, arguments: Arguments) -> Limits:
 
 
 def make_job(workspace: Workspace, arguments: Arguments) -> Job:
-    """The job that the arguments ask for, with its files read. Raises ToolRefused."""
+    """Build a sandbox job from the arguments and load its input files. Raises ToolRefused."""
     command = COMMANDS.get(arguments["language"])
     code = arguments["code"].encode("utf-8", "replace")
     inputs, outputs = arguments.get("inputs", ()), arguments.get("outputs", ())

@@ -1,4 +1,4 @@
-"""Tools of memory: remember, recall, forget."""
+"""The memory tools: remember, recall and forget."""
 
 import re
 from collections.abc import Sequence
@@ -20,7 +20,7 @@ _NEAR = 3
 
 
 def make_tools(memory: Memory) -> list[Tool]:
-    """The tools of this memory. They change nothing but what the agent itself knows."""
+    """Build the memory tools, which modify only the agent's own memory."""
 
     async def remember(arguments: Arguments, caller: Caller) -> ToolResult:
         _require_untainted(caller)
@@ -94,7 +94,7 @@ def outdated_by(new: str, memories: Sequence[Recalled]) -> list[Recalled]:
 
 
 async def is_news(memory: Memory, text: str) -> bool:
-    """Whether a text corrects something that is remembered."""
+    """Whether a text corrects a stored memory."""
     return bool(outdated_by(text, await memory.recall(text, limit=_LOOKED_AT, kinds=["fact"])))
 
 
@@ -113,7 +113,7 @@ def recalled_text(memories: Sequence[Recalled], language: str = "en") -> str:
 
 
 def place_text(machine: str, found: Sequence[Recalled], language: str = "en") -> str:
-    """Where a machine stands, in the words that the owner used. Pure."""
+    """Describe a machine's physical location in the owner's original wording. Pure."""
     if found:
         return translate("memory-place", language, text=found[0].text.strip())
     return translate("memory-no-place", language, machine=machine)

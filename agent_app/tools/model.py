@@ -11,7 +11,7 @@ from fleet.messages import has_message, translate, word_list
 Arguments = Mapping[str, Any]
 
 MACHINE: dict[str, Any] = {"type": "string", "minLength": 1, "maxLength": 253}
-"""A machine's name, as an argument."""
+"""The schema of a machine name argument."""
 THIS_MACHINE: dict[str, Any] = {
     "machine": MACHINE,
     "machine_id": {
@@ -74,5 +74,5 @@ class Tool:
     idempotent: bool = False
 
     def title(self, arguments: Arguments, language: str = "en") -> str:
-        """What a call with these arguments does, as a sentence in that language."""
+        """Describe a call with these arguments in one sentence in the given language."""
         return titles_of(self.name, self.titled, arguments)[language]

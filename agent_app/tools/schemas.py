@@ -1,7 +1,7 @@
 """Simplify JSON schemas, because one unsupported tool schema can fail a whole request. Pure.
 
-llama.cpp reads no schema that is `true` and none without a type, and a tool's schema reaches a
-server without the definitions beside it.
+llama.cpp rejects `true` and untyped schemas, and tool schemas are sent to the server without their
+`$defs`.
 """
 
 from collections.abc import Mapping
@@ -17,9 +17,9 @@ _SAYS_WHAT = frozenset({"type", "enum", "const", "not", *_LISTS, *_MAPS})
 
 
 def inlined(schema: Any, root: Mapping[str, Any], inside: tuple[str, ...] = ()) -> dict[str, Any]:
-    """A schema without references, each replaced by what it refers to in `root`.
+    """Inline a schema's references, resolving them against `root`.
 
-    Where a schema refers to itself, or to another document, anything fits.
+    Recursive and external references accept any value.
     """
     if not isinstance(schema, Mapping):  # true and false are schemas, too
         return {"not": {}} if schema is False else {"type": ANYTHING}
@@ -59,7 +59,7 @@ def _typed(schema: dict[str, Any]) -> dict[str, Any]:
 
 
 def _found(root: Mapping[str, Any], reference: str) -> Any:
-    """What a reference such as `#/$defs/Colour` points to; None where there is nothing."""
+    """Resolve a reference such as `#/$defs/Colour`; None if its target is missing."""
     if not reference.startswith("#/"):
         return None
     found: Any = root

@@ -1,4 +1,4 @@
-"""The tool `vision`: what a picture shows, from a vision model, or its text from tesseract."""
+"""The tool `vision`: describes an image with a vision model, or runs tesseract OCR."""
 
 import asyncio
 from collections.abc import Awaitable, Callable
@@ -14,10 +14,10 @@ from agent_app.tools.model import Arguments, Tool
 from fleet.settings import Settings
 
 Ask = Callable[[list[dict[str, Any]]], Awaitable[str | None]]
-"""Asks a vision expert (OpenAI messages); None, or NoExpert raised, when none is alive."""
+"""Queries a vision model with OpenAI messages. If none is up: None, or raises NoExpert."""
 
 Screen = Callable[[str], Awaitable[bytes | None]]
-"""The picture on a machine's screen by the machine's name; None when it has none to be had."""
+"""Returns a screenshot of the named machine, or None if unavailable."""
 
 CONSOLE = "console:"
 _SECONDS = 180.0
@@ -59,11 +59,11 @@ def make_tools(
     *,
     search_path: str | None = None,
 ) -> list[Tool]:
-    """The tool `vision`. `search_path` replaces PATH in the search for tesseract.
+    """Build the tool `vision`. `search_path` overrides PATH for finding tesseract.
 
-    What it says is untrusted: whoever made the picture wrote it. The result's `data` holds `by`
-    (expert, tesseract or None), `width`, `height`, `format`, `answer`, and `offer` (`text` when
-    the letters could be read instead).
+    Its output is untrusted, because the image's author controls it. The result's `data` holds `by`
+    (expert, tesseract or None), `width`, `height`, `format`, `answer`, and `offer` (`text` if OCR
+    is available instead).
     """
 
     async def run(arguments: Arguments, caller: Caller) -> ToolResult:
@@ -109,7 +109,7 @@ def make_messages(picture: Picture, question: str) -> list[dict[str, Any]]:
 
 
 def _wanted(arguments: Arguments) -> str:
-    """The picture that is meant. Raises ToolRefused unless exactly one is."""
+    """Return the requested image. Raises ToolRefused unless exactly one is specified."""
     picture, machine = arguments.get("picture"), arguments.get("machine")
     if (picture is None) == (machine is None):
         raise ToolRefused("Name one picture, or one machine whose screen to look at.")

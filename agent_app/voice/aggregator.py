@@ -42,7 +42,7 @@ _MAX_FALSE_BARGE_INS = 2
 
 @dataclass
 class _Segment:
-    """What was true when a segment of speech began."""
+    """The state of the call at the start of a speech segment."""
 
     approvable: frozenset[str]
     pressed: bool
@@ -169,7 +169,7 @@ class UtteranceAggregator(FrameProcessor):
         return bool(text) and (not repeats_bot or segment.pressed or isinstance(found, Match))
 
     async def _end_utterance(self, find: turn_rules.FindIntent) -> None:
-        """Submit the words, unless more speech cancels this task first."""
+        """Submit the utterance, unless further speech cancels this task first."""
         if self._text and not self._released:
             last_command = turn_rules.split_commands(self._text, find)[-1]
             if not turn_rules.is_complete(find(last_command)):
@@ -193,7 +193,7 @@ class UtteranceAggregator(FrameProcessor):
             self._state.publish()
 
     async def _interrupt(self) -> bool:
-        """Stop speech and answer, if there are any. Flows and tool calls continue."""
+        """Cancel the current playback and answer, if any. Flows and tool calls continue."""
         state = self._state
         is_answering = state.ready and bool(state.open_turns or state.unplayed)
         if is_answering:

@@ -1,4 +1,4 @@
-"""Speaks notices and approval questions, and tracks what the client has been played."""
+"""Speaks notices and approval questions, and tracks playback to the client."""
 
 import asyncio
 import time
@@ -36,7 +36,7 @@ _MAX_NOTICES = 5
 
 @dataclass
 class EndOfSpeechFrame(DataFrame):
-    """Follows an answer or announcement, and leaves the transport after its last audio."""
+    """Marks the end of an answer or announcement; the transport emits it after the audio."""
 
     read_back: str | None = None
 
@@ -101,7 +101,7 @@ class Announcer(FrameProcessor):
                     state.read_back = None
 
     async def announce(self) -> None:
-        """Speak what has been collected, one item at a time, until cancelled."""
+        """Speak the queued announcements one at a time, until cancelled."""
         state = self._state
         while True:
             if not state.is_busy and not state.awaits_answer:

@@ -100,7 +100,7 @@ class VoiceCall:
                 tasks.create_task(self._announcer.announce())
 
     async def _on_message(self, message: rtvi.Inbound) -> Frame | None:
-        """Handle an RTVI message; returns the frame that it becomes, if any."""
+        """Handle an RTVI message and return the resulting frame, if any."""
         match message:
             case rtvi.ClientReady():
                 if not self._client_ready.done():

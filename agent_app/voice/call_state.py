@@ -34,7 +34,7 @@ class CallState:
     recent_speech: deque[str] = field(default_factory=lambda: deque(maxlen=3))
     speech_ended_at: float = float("-inf")
     read_back: str | None = None
-    """The approval that was read to its end, if nothing has been said since."""
+    """The id of the approval just read aloud in full, if nothing has been said since."""
     may_play: asyncio.Event = field(default_factory=asyncio.Event)
     """Cleared to pause the agent's audio."""
     changed: asyncio.Event = field(default_factory=asyncio.Event)
@@ -59,7 +59,7 @@ class CallState:
         return self.read_back is not None and self.silent_seconds < HOLD_SECONDS
 
     def approvable(self) -> frozenset[str]:
-        """The approvals that a "yes" beginning now may approve: one or none."""
+        """The ids of the approvals (at most one) that a spoken "yes" could approve now."""
         if self.read_back is None or self.silent_seconds > ANSWER_SECONDS:
             return frozenset()
         return frozenset({self.read_back})

@@ -1,4 +1,4 @@
-"""The files of the speech models on the hub, and their download."""
+"""Lists and downloads the speech model files from the Hugging Face Hub."""
 
 import asyncio
 import re
@@ -64,7 +64,7 @@ def piper_files(voice: str) -> list[HubFile]:
 
 
 class Download:
-    """One model's download. Callers on any loop share it, and the next one retries a failure."""
+    """A model download shared across event loops. After a failure, the next caller retries."""
 
     def __init__(self, settings: Settings, title: str, files: Sequence[HubFile]) -> None:
         self._settings = settings
@@ -75,7 +75,7 @@ class Download:
         self._progress: Progress | None = None
 
     async def weights(self, on_progress: OnProgress = None) -> Path:
-        """The path of the weights. Cancelling does not stop the download."""
+        """Await the download and return the weights' path. Cancelling does not stop it."""
         result = self._start()
         reported = None
         while not result.done():

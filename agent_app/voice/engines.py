@@ -91,7 +91,7 @@ class SpeechEngines:
         voice: str | None = None,
         speed: float = 1,
     ) -> bytes:
-        """Speak plain text, by default in the voice that is set for the language."""
+        """Synthesise plain text, by default with the language's configured voice."""
         language = speech_language(language).code
         voice = voice or self._voice(language)
         return await self.synthesizer.synthesize(text, language, voice, sample_rate, speed)

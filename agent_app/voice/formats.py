@@ -25,7 +25,7 @@ _ENCODINGS = {
 
 
 def decode(data: bytes, sample_rate: int, max_seconds: int) -> bytes:
-    """The samples of a recording, whose format is detected from its content."""
+    """Decode a recording to PCM samples, detecting the format from its content."""
     resampler = av.AudioResampler(format="s16", layout="mono", rate=sample_rate)
     pcm = bytearray()
 
@@ -56,7 +56,7 @@ def decode(data: bytes, sample_rate: int, max_seconds: int) -> bytes:
 
 
 def encode(pcm: bytes, sample_rate: int, file_format: str) -> bytes:
-    """The samples as a file: pcm, wav, mp3, opus, webm, aac, m4a or flac."""
+    """Encode samples as pcm, wav, mp3, opus, webm, aac, m4a or flac."""
     if file_format == "pcm":
         return pcm
     output = io.BytesIO()

@@ -17,7 +17,7 @@ class SpeechLanguage(Frozen):
     prompt: str
     """Commands that bias Whisper; {0} to {2} are machines. No "yes": Whisper may repeat it."""
     homophones: dict[str, str]
-    """Words that Whisper writes for the number in a name."""
+    """Homophones that Whisper transcribes instead of the number in a machine name."""
     articles: frozenset[str]
     """Next to one of these, a homophone is an ordinary word: "move the node to the rack"."""
     never_corrected: frozenset[str]

@@ -34,7 +34,7 @@ class Whisper:
         return Transcript(**await self._request(audio, language, prompt, mode))
 
     async def alternatives(self, audio: bytes, language: str, prompt: str) -> list[str]:
-        """The likely readings of a short utterance, best first."""
+        """Return candidate transcripts of a short utterance, best first."""
         reply = await self._request(audio, language, prompt, "alternatives")
         return reply.get("alternatives", [])
 
@@ -57,7 +57,7 @@ class Whisper:
         return reply
 
     async def _source(self, on_progress: OnProgress = None) -> str:
-        """The folder of OpenAI's files, which are needed only until they are converted."""
+        """Download OpenAI's weights and return their folder; empty if already converted."""
         if self.folder.exists():
             return ""
         return str((await self._download.weights(on_progress)).parent.absolute())

@@ -17,7 +17,7 @@ class Segment(Frozen):
 
 
 class Transcript(Frozen):
-    """`text` is empty if nobody spoke. `confidence` is 1 from servers, which report none."""
+    """A transcript. `text` is empty without speech; `confidence` is 1 for remote servers."""
 
     text: str
     language: str

@@ -1,4 +1,4 @@
-"""Runs a speech model in a child process, so that a crash in native code spares the agent."""
+"""Runs a speech model in a child process, to isolate the agent from native crashes."""
 
 import asyncio
 import logging
@@ -28,9 +28,9 @@ _THREADING = {"OMP_WAIT_POLICY": "PASSIVE", "OPENBLAS_NUM_THREADS": "1"}
 
 
 class ModelProcess:
-    """Starts `module` on the first request and after it died. Requests run one at a time.
+    """Runs `module` in a child process, (re)started on demand, one request at a time.
 
-    Errors name `title`, and offer `url_setting` as the alternative.
+    Errors name `title` and suggest `url_setting` as an alternative.
     """
 
     def __init__(self, module: str, title: str, url_setting: str) -> None:
@@ -48,7 +48,7 @@ class ModelProcess:
         return child[0].pid if child and child[0].poll() is None else None
 
     async def request(self, audio: bytes = b"", **fields: Any) -> Message:
-        """The child's reply. Cancelling drops a request that has not started."""
+        """Send a request to the child and return the reply. Cancelling drops it if still queued."""
         self._check_usable()
         return await asyncio.wrap_future(self._queue.submit(self._request, fields, audio))
 

@@ -22,7 +22,7 @@ _ssl_context = cache(httpx.create_ssl_context)
 
 
 class SpeechServer:
-    """`prefix` is that of the server's settings, for error messages."""
+    """A speech server client. `prefix` is the prefix of its setting names, used in errors."""
 
     def __init__(self, url: str, key: SecretStr | None, model: str, prefix: str) -> None:
         self._url = httpx.URL(url)
@@ -33,7 +33,7 @@ class SpeechServer:
         self._prefix = prefix
 
     async def prepare(self, *_: object) -> None:
-        """The server loads its own models."""
+        """Do nothing: the server loads its own models."""
 
     async def transcribe(
         self, audio: bytes, language: str | None, prompt: str, *, command: bool
@@ -53,7 +53,7 @@ class SpeechServer:
             raise self._failure("sent no transcript", "URL") from None
 
     async def alternatives(self, *_: object) -> list[str]:
-        """OpenAI's API returns only one reading."""
+        """Return no alternatives: OpenAI's API provides only one transcript."""
         return []
 
     async def synthesize(
@@ -96,7 +96,7 @@ class SpeechServer:
 
 
 def _contains_speech(audio: bytes) -> bool:
-    """Uses pipecat's Silero, because faster-whisper's imports ctranslate2."""
+    """Detect speech with pipecat's Silero VAD; faster-whisper's VAD imports ctranslate2."""
     vad = SileroVADAnalyzer()
     vad.set_sample_rate(INPUT_RATE)
     size = vad.num_frames_required() * SAMPLE_BYTES

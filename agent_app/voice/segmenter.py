@@ -38,7 +38,7 @@ class Control(StrEnum):
 
 @dataclass
 class ClientControlFrame(SystemFrame):
-    """A client's request, in order with its audio."""
+    """A client's control request, kept in sequence with the audio frames."""
 
     control: Control
 

@@ -41,7 +41,7 @@ class NothingHeardFrame(DataFrame):
 
 
 class MusterSTTService(SegmentedSTTService):
-    """Answers each segment with a TranscriptionFrame or, also on failure, a NothingHeardFrame."""
+    """Emits a TranscriptionFrame per segment, or NothingHeardFrame on silence or failure."""
 
     def __init__(
         self,
@@ -81,7 +81,7 @@ class MusterSTTService(SegmentedSTTService):
 
 
 class MusterTTSService(TTSService):
-    """Synthesises clause by clause, so that the first sound waits for a few words only."""
+    """Synthesises clause by clause, to reduce the time to first audio."""
 
     def __init__(
         self, engines: SpeechEngines, language: CurrentLanguage = lambda: "en", **options: Any
@@ -113,7 +113,7 @@ class MusterTTSService(TTSService):
 
 
 class SpeechFilter(FrameProcessor):
-    """Rewrites answers for the ear. A TTSSpeakFrame, such as a read-back, is never shortened."""
+    """Rewrites answers for speech. A TTSSpeakFrame, such as a read-back, is never shortened."""
 
     def __init__(self, language: CurrentLanguage = lambda: "en") -> None:
         super().__init__()

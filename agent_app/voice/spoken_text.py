@@ -1,4 +1,4 @@
-"""Rewrites Markdown for the ear: short, and without code, tables, URLs or thoughts. Pure."""
+"""Rewrites Markdown for speech: short, without code, tables, URLs or reasoning. Pure."""
 
 import re
 import textwrap
@@ -39,12 +39,12 @@ class SpokenAnswer:
         self._omitted = False
 
     def feed(self, text: str) -> list[str]:
-        """The sentences that `text` completes."""
+        """Add streamed text and return the completed sentences."""
         self._pending += self._thoughts.split(text)[0]
         return self._drain()
 
     def finish(self) -> list[str]:
-        """The last sentence, and a pointer to the chat if something was left out."""
+        """Flush the last sentence, and refer the user to the chat if anything was omitted."""
         self._pending += self._thoughts.split("", last=True)[0] + "\n"
         sentences = self._drain()
         return [*sentences, self._language.rest] if self._omitted else sentences
@@ -74,7 +74,7 @@ class SpokenAnswer:
 
 
 def for_speech(markdown: str, language: str, limit: int | None = SPOKEN_CHARACTERS) -> str:
-    """A whole text as it should be spoken. Without a `limit` no line is left out."""
+    """Rewrite a complete text for speech. Without a `limit`, no line is omitted."""
     if limit is None:
         lines = (_plain(line, speech_language(language)) for line in markdown.splitlines())
         return " ".join(filter(None, lines))
@@ -83,7 +83,7 @@ def for_speech(markdown: str, language: str, limit: int | None = SPOKEN_CHARACTE
 
 
 def clauses(text: str) -> list[str]:
-    """The pieces in which plain text is synthesised."""
+    """Split plain text into clauses for synthesis."""
     return [part for each in _CLAUSE_END.split(text) for part in textwrap.wrap(each, _MAX_CLAUSE)]
 
 
@@ -101,5 +101,5 @@ def _plain(markdown: str, language: SpeechLanguage) -> str:
 
 
 def _is_silent(sign: str) -> bool:
-    """Emoji and control characters, whose names the synthesiser would read out."""
+    """Whether this is an emoji or control character, which would be read out by name."""
     return sign != "°" and unicodedata.category(sign) in {"So", "Cc", "Cf", "Cs"}

@@ -88,7 +88,7 @@ class VoiceSerializer(ProtobufFrameSerializer):
 
 
 def voice_transport(state: CallState, serializer: VoiceSerializer) -> FastAPIWebsocketTransport:
-    """The transport of a call."""
+    """Create the WebSocket transport for a voice call."""
     params = FastAPIWebsocketParams(
         audio_in_enabled=True,
         audio_in_sample_rate=INPUT_RATE,

@@ -61,5 +61,5 @@ def is_echo(transcript: str, spoken: str) -> bool:
 
 
 def can_approve_by_voice(approval: Approval) -> bool:
-    """Whether the action is not destructive, and hearing its title is as good as reading it."""
+    """Whether the action is non-destructive and its title loses nothing when read aloud."""
     return may_decide(approval.risk, Origin.VOICE) and not _UNREADABLE.search(approval.action)

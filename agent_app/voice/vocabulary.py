@@ -20,7 +20,7 @@ _MAX_NAME_WORDS = 5
 def recognition_prompt(
     language: SpeechLanguage, machines: Sequence[str], names: Sequence[str]
 ) -> str:
-    """Names and example commands. One machine stands for all that differ only by a number."""
+    """Build Whisper's prompt from names and sample commands, one name per numbered series."""
     kinds = list(
         {re.sub(r"\d+", "", name): name for name in sorted(machines, reverse=True)}.values()
     )
@@ -58,7 +58,7 @@ def correct_names(text: str, language: SpeechLanguage, names: Sequence[str]) -> 
 def prefer_command(
     text: str, readings: Iterable[str], match: Callable[[str], object], language: SpeechLanguage
 ) -> str:
-    """The first of the other readings that calls a tool, otherwise `text`.
+    """Return the first alternative transcript that matches a tool command, else `text`.
 
     "Yes" calls no tool, so this never approves. Nor does it drop a negation or a number.
     """
@@ -71,7 +71,7 @@ def prefer_command(
 
 
 def _as_name(text: str, start: int, end: int, language: SpeechLanguage) -> Sequence[str]:
-    """The words of `text[start:end]` if they can be a whole name, otherwise none."""
+    """Return the words of `text[start:end]` if they could be a complete name, else ()."""
     head, span, tail = text[:start], text[start:end], text[end:]
     if not _SPOKEN_NAME.fullmatch(span) or _JOINED.match(tail) or _JOINED.match(head[::-1]):
         return ()
@@ -86,7 +86,7 @@ def _as_name(text: str, start: int, end: int, language: SpeechLanguage) -> Seque
 
 
 def _sound(words: Sequence[str], language: SpeechLanguage) -> str:
-    """A key that is equal for "node-04" and "note four".
+    """Return a phonetic key that is equal for "node-04" and "note four".
 
     Without a number only spaces may differ, because too many ordinary words would match.
     """

@@ -14,7 +14,7 @@ from tokenizers import Tokenizer
 
 
 def convert(source: Path, target: Path) -> None:
-    """Create the folder `target`, completely or not at all, unless it exists."""
+    """Convert the weights into the folder `target` atomically, unless it already exists."""
     target.parent.mkdir(parents=True, exist_ok=True)
     with target.with_suffix(".lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)

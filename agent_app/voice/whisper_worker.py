@@ -58,7 +58,7 @@ def transcribe(
 def _short_window(
     whisper: WhisperModel, speech: np.ndarray, language: str, prompt: str, beams: int
 ) -> dict[str, Any] | None:
-    """The transcript, or None if the decoder ran on, as it sometimes does in a short window."""
+    """Transcribe in a short window; None if the decoder fails to stop, as sometimes happens."""
     tokenizer = Tokenizer(whisper.hf_tokenizer, True, task="transcribe", language=language)
     context = tokenizer.encode(f" {prompt}")[-_MAX_PROMPT_TOKENS:]
     start = whisper.get_prompt(tokenizer, context, without_timestamps=True)

@@ -124,7 +124,7 @@ def create_app(services: Services) -> FastAPI:
 
 
 def _live_app() -> FastAPI:
-    """The watchable routes, for calls within this process. The socket checks the role."""
+    """Build an in-process app with the GET routes that `/ws` polls. `/ws` checks the role."""
     app = FastAPI(openapi_url=None, redirect_slashes=False)
     for module in LIVE_MODULES:
         app.include_router(module.router)

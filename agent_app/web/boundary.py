@@ -31,14 +31,14 @@ SAFE_HEADERS: Mapping[str, str] = {
 
 
 class Boundary(boundary.Boundary):
-    """The boundary with the agent's problems and headers."""
+    """The shared boundary middleware, with the agent's error mapping and security headers."""
 
     def __init__(self, app: ASGIApp) -> None:
         super().__init__(app, PROBLEMS, SAFE_HEADERS)
 
 
 class BodyLimit(boundary.BodyLimit):
-    """Reads a request's body, as much as its path may carry, before the application runs."""
+    """Buffers a request's body, up to its path's size limit, before the application runs."""
 
     def __init__(self, app: ASGIApp, seconds: float = boundary.BODY_SECONDS) -> None:
         super().__init__(app, _limit_of, seconds=seconds)

@@ -110,7 +110,7 @@ class Subscription:
                 self.notify(path)
 
     def notify(self, path: str) -> None:
-        """Mark a path as read again."""
+        """Mark a path as having a new response, and wake `next`."""
         self._pending[path] = None
         self._ready.set()
 

@@ -1,7 +1,7 @@
-"""The page: static files under a strict Content-Security-Policy.
+"""Serves the web UI's static files under a strict Content-Security-Policy.
 
-Browsers revalidate the page itself each time, mostly by its ETag. Its parts have a digest in their
-address, so browsers keep them until one changes.
+Browsers revalidate the HTML on each load, usually by ETag. Asset URLs contain a digest, so assets
+stay cached until one of them changes.
 """
 
 import gzip
@@ -47,7 +47,7 @@ router.include_router(tls.router)
 
 @dataclass(frozen=True)
 class Parts:
-    """The page and its parts by name; `version` changes with any of them."""
+    """The HTML page and its static assets by name. `version` changes if any file does."""
 
     version: str
     html: bytes
@@ -55,7 +55,7 @@ class Parts:
 
 
 def read_parts(folder: Path) -> Parts:
-    """Read the page; in its HTML `static/` becomes `static/<version>/`."""
+    """Load the page's files, rewriting `static/` to `static/<version>/` in the HTML."""
     paths = sorted(path for path in folder.rglob("*") if path.suffix in _MEDIA_TYPES)
     files = {path.relative_to(folder).as_posix(): path.read_bytes() for path in paths}
     files["catalogue.js"] = (
@@ -84,7 +84,7 @@ def _compressed(name: str) -> bytes:
 
 @router.api_route("/", methods=["GET", "HEAD"], include_in_schema=False)
 async def page(if_none_match: Annotated[str, Header()] = "") -> Response:
-    """The page."""
+    """Serve the web UI's HTML page."""
     parts = _parts()
     tag = f'"{parts.version}"'
     headers = {
@@ -100,7 +100,7 @@ async def page(if_none_match: Annotated[str, Header()] = "") -> Response:
 
 @router.api_route("/static/{version}/{name:path}", methods=["GET", "HEAD"], include_in_schema=False)
 async def part(version: str, name: str, accept_encoding: Annotated[str, Header()] = "") -> Response:
-    """A part of the page."""
+    """Serve a static asset."""
     parts = _parts()
     if version != parts.version or name not in parts.files:
         raise UnknownFile("The page has no such part.", remedy="Reload the page.")
@@ -114,5 +114,5 @@ async def part(version: str, name: str, accept_encoding: Annotated[str, Header()
 
 @router.api_route("/healthz", methods=["GET", "HEAD"], include_in_schema=False)
 async def healthz() -> dict[str, str]:
-    """Alive."""
+    """Answer a liveness probe."""
     return {"status": "alive"}

@@ -111,7 +111,7 @@ async def ws(
     since: Annotated[int | None, Query(ge=0, le=2**62)] = None,
     conversation: Annotated[str | None, Query(pattern=CONVERSATION_PATTERN)] = None,
 ) -> None:
-    """All signals after `since` (without it: from now on), of one conversation if one is named."""
+    """Stream the signals after `since` (default: now), optionally for one conversation."""
     await socket.accept()
     if len(web.sockets) >= MOST_SOCKETS:
         await socket.close(_TRY_LATER, "Too many are connected.")
@@ -306,7 +306,7 @@ async def _next(watcher: Watcher) -> Signal | None:
 
 
 def _id_of(text: str) -> tuple[str, bool]:
-    """The id of a message, so that a refusal can name it, and whether it claims to be RTVI."""
+    """Return a message's id, for the error response, and whether it has the RTVI label."""
     with suppress(ValueError, RecursionError):
         message = json.loads(text)
         if isinstance(message, dict):

@@ -89,15 +89,15 @@ class StartedTurn:
         )
 
     async def result(self) -> TurnResult:
-        """The whole turn, once it is over. Raises NoAnswerInTime."""
+        """Wait for the turn to end and return its result. Raises NoAnswerInTime."""
         signals = [signal async for signal in self.signals() if signal.kind != "delta"]
         return result_of(self.id, self._conversation, signals)
 
     async def signals(self) -> AsyncIterator[Signal]:
-        """The signals until `turn-end`.
+        """Yield the turn's signals until `turn-end`.
 
-        A reader who is slow loses pieces of the answer, never the answer itself: it comes whole
-        in its `message`. Raises NoAnswerInTime, also when the web server stops meanwhile.
+        A slow reader may miss chunks, but always gets the full answer in the `message` signal.
+        Raises NoAnswerInTime on timeout or server shutdown.
         """
         kept: deque[Signal] = deque()
         more = asyncio.Event()

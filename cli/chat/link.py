@@ -1,8 +1,8 @@
-"""The connection from a terminal to the agent: signals over the WebSocket, decisions over HTTP.
+"""The terminal's connection to the agent: signals over WebSocket, approval decisions over HTTP.
 
-Signals are queued in order for one reader. A broken connection is made again and continues after
-the last signal. If the agent was restarted meanwhile, a signal of the kind `restarted` comes first,
-then all signals of the new agent.
+Signals are queued in order for one reader. After a disconnect, the link reconnects and resumes
+after the last signal. If the agent restarted meanwhile, a `restarted` signal comes first, then all
+signals of the new agent.
 """
 
 import contextlib
@@ -30,7 +30,7 @@ Signal = dict[str, Any]
 
 
 class AgentRefused(MusterError):
-    """The agent refused a request; the detail is its own explanation."""
+    """The agent refused a request; the detail is the agent's explanation."""
 
     slug = "agent-refused"
     title = "The agent refused"
@@ -71,7 +71,7 @@ class Link:
         self._http.close()
 
     def say(self, text: str, message_id: str) -> None:
-        """Send a sentence; the `reply` signal with that id names the turn. Raises SetupFailed."""
+        """Send a message; the `reply` signal with its id names the turn. Raises SetupFailed."""
         said = {"type": "chat", "id": message_id, "text": text, "conversation": self.conversation}
         try:
             assert self._socket is not None  # noqa: S101 - opened on entering
@@ -82,11 +82,11 @@ class Link:
             ) from error
 
     def get(self, path: str, **params: Any) -> Any:
-        """The agent's answer to a GET request, decoded. Raises AgentRefused and SetupFailed."""
+        """Send a GET request and decode the response. Raises AgentRefused and SetupFailed."""
         return self._ask("GET", path, params=params)
 
     def post(self, path: str, body: Mapping[str, Any] | None = None) -> Any:
-        """The agent's answer to a POST request, decoded. Raises AgentRefused and SetupFailed."""
+        """Send a POST request and decode the response. Raises AgentRefused and SetupFailed."""
         return self._ask("POST", path, json=dict(body) if body is not None else None)
 
     def _ask(self, method: str, path: str, **parts: Any) -> Any:
@@ -107,7 +107,7 @@ class Link:
         raise AgentRefused(detail, remedy=str(problem.get("remedy") or ""))
 
     def _go_on(self) -> ClientConnection:
-        """A connection that continues after the last signal. Raises SetupFailed."""
+        """Reconnect and resume after the last signal received. Raises SetupFailed."""
         socket = self._connect()
         try:
             epoch = json.loads(socket.recv(_OPEN_SECONDS))["epoch"]
@@ -148,7 +148,7 @@ class Link:
         )
 
     def _read_all(self) -> None:
-        """Queue all signals; None if the connection is lost for good."""
+        """Queue every incoming signal; queue None if the connection is permanently lost."""
         while not self._closing.is_set():
             with contextlib.suppress(ConnectionClosed):
                 assert self._socket is not None  # noqa: S101 - opened on entering

@@ -14,7 +14,7 @@ from fleet.messages import translate
 
 
 class ChatReceiver:
-    """Receives in a thread of its own until the link is closed; `_wait` waits for a signal."""
+    """Receives the agent's signals in a background thread until the link is closed."""
 
     def __init__(self, link: Link, screen: Screen) -> None:
         self._link = link
@@ -114,7 +114,7 @@ class ChatReceiver:
                 self._screen.line(f"» {message['text']}", "dim")
 
     def _take_output(self, meta: dict[str, Any]) -> None:
-        """Keep the raw output behind a message, and show it or how to see it."""
+        """Store a message's raw output, and print either the output or how to view it."""
         if not meta.get("details"):
             return
         self._output = str(meta["details"])

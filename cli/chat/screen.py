@@ -1,6 +1,6 @@
-"""The chat's terminal: pieces of an answer, lines between them, questions.
+"""Terminal I/O for the chat: streamed replies, status lines and prompts.
 
-Texts come from machines and models, so control sequences in them must not reach the terminal.
+Text comes from machines and models, so its control sequences must not reach the terminal.
 """
 
 import contextlib
@@ -36,7 +36,7 @@ def as_diff(text: str) -> Text:
 
 
 def as_preview(text: str, *, is_markdown: bool) -> Text:
-    """A preview for people: diffs in colour, Markdown without its marks. Pure."""
+    """Format a preview for the terminal: colour diffs and strip Markdown syntax. Pure."""
     if not is_markdown:
         return as_diff(text)
     shown, fence = Text(), ""
@@ -82,7 +82,7 @@ class Screen:
                 importlib.import_module("readline")
 
     def piece(self, text: str) -> None:
-        """Append a piece of an answer to the last one."""
+        """Print the next chunk of a streamed reply."""
         with self._lock:
             clean = printable(text)
             if not clean:
@@ -92,14 +92,14 @@ class Screen:
             self._in_line = not clean.endswith("\n")
 
     def end_line(self) -> None:
-        """End the line if a piece of an answer left it open."""
+        """Print a newline if a streamed reply stopped mid-line."""
         with self._lock:
             if self._in_line:
                 self.console.out("")
             self._in_line = False
 
     def line(self, text: str | Text, style: str = "") -> None:
-        """Print a line; if somebody is typing, above what is being typed."""
+        """Print a line, above the input prompt if the user is typing."""
         with self._lock:
             self.end_line()
             if self._asking is not None and self.console.is_terminal:
@@ -111,7 +111,7 @@ class Screen:
                 self.console.file.flush()
 
     def ask(self, question: str = PROMPT) -> str | None:
-        """Ask and return what is typed; None at the end of the input."""
+        """Prompt the user and return the input; None at EOF."""
         with self._lock:
             self.end_line()
             self._asking = question

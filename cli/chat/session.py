@@ -1,4 +1,4 @@
-"""A chat in the terminal: send sentences, decide approvals, follow runs.
+"""A chat in the terminal: send messages, decide approvals, follow runs.
 
 One thread receives signals (`cli/chat/receiver.py`); this one sends and waits for them.
 """
@@ -30,7 +30,7 @@ _DECIDED = frozenset({"denied", "expired", "void", "done", "not-run"})
 
 
 class ChatSession(ChatReceiver):
-    """One conversation, until the link is closed. `patience` is how long a run may take."""
+    """One conversation, until the link is closed. `patience` is the timeout for a run."""
 
     def __init__(self, link: Link, *, patience: float, screen: Screen | None = None) -> None:
         super().__init__(link, screen or Screen())
@@ -38,7 +38,7 @@ class ChatSession(ChatReceiver):
         self._talks = False
 
     def once(self, text: str) -> int:
-        """Send one sentence, wait for everything it starts, and return the exit code."""
+        """Send one message, wait for everything it starts, and return the exit code."""
         known = set(self._runs)
         # Without a terminal, nobody could ask for the details later.
         self._unfolds = not self._screen.console.is_terminal
@@ -50,7 +50,7 @@ class ChatSession(ChatReceiver):
         return code
 
     def interactive(self) -> int:
-        """Talk until the input ends; returns the exit code."""
+        """Run the chat loop until EOF and return the exit code."""
         self._talks = True
         self._screen.use_line_editing()
         self._screen.line(self._greeting(), "dim")
@@ -66,7 +66,7 @@ class ChatSession(ChatReceiver):
         return DONE
 
     def _typed(self) -> str | None:
-        """The next input; None to end the chat, also after Ctrl-C twice in a row."""
+        """Read the next input; None if the user quits, which includes pressing Ctrl-C twice."""
         try:
             text = self._screen.ask()
         except KeyboardInterrupt:
@@ -110,7 +110,7 @@ class ChatSession(ChatReceiver):
     # -- sending
 
     def _say(self, text: str) -> bool:
-        """Send a sentence and show the whole answer. Returns whether the turn succeeded."""
+        """Send a message and print the whole reply. Returns whether the turn succeeded."""
         message_id = uuid.uuid4().hex[:16]
         with self._news:
             self._heard_pieces, self._asked = False, message_id
@@ -126,7 +126,7 @@ class ChatSession(ChatReceiver):
         return bool(end["ok"])
 
     def _stopped(self, message_id: str) -> dict[str, Any]:
-        """Stop a turn and return its end. The user waits less than a second for it."""
+        """Interrupt a turn and return its final signal, waiting less than a second."""
         path = f"/api/conversations/{self._link.conversation}/interrupt"
         threading.Thread(target=self._post_quietly, args=(path,), daemon=True).start()
         try:
@@ -161,7 +161,7 @@ class ChatSession(ChatReceiver):
         return [each["id"] for each in found if each["conversation"] == self._link.conversation]
 
     def _asked_now(self) -> list[str]:
-        """Approvals that are open and were requested since the last sentence."""
+        """Return the pending approvals requested since the user's last message."""
         with self._news:
             return [each for each, seen in self._approvals.items() if seen["state"] == "open"]
 
@@ -212,7 +212,7 @@ class ChatSession(ChatReceiver):
             return {**approval, "state": "denied"}
 
     def _show(self, approval: dict[str, Any]) -> None:
-        """Show the title and the beginning of the preview; without a terminal, all of it."""
+        """Print the title and the start of the preview, or the full preview without a TTY."""
         destroys = approval["risk"] == "destructive"
         language = str(approval.get("language") or self._language)
         title = title_of(approval, language)
@@ -229,7 +229,7 @@ class ChatSession(ChatReceiver):
         return as_preview(approval["preview"], is_markdown=is_markdown)
 
     def _answer(self, approval: dict[str, Any]) -> str | None:
-        """What is typed at the question; None without an answer."""
+        """Read the user's answer at the approval prompt; None if there is none."""
         challenge = approval["challenge"]
         language = str(approval.get("language") or self._language)
         question = (

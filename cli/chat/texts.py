@@ -1,4 +1,4 @@
-"""The texts of `./muster chat`. Pure."""
+"""The user-facing strings of `./muster chat`. Pure."""
 
 from collections.abc import Mapping
 from typing import Any

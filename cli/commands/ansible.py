@@ -1,4 +1,4 @@
-"""`muster ansible`: Ansible's own programs, on this site and the machines of the registry."""
+"""`muster ansible`: run Ansible's tools against this site and the registered machines."""
 
 import os
 import sys

@@ -17,7 +17,7 @@ _MEBIBYTE = 1 << 20
 
 @app.callback()
 def assets() -> None:
-    """What PCs boot and install from."""
+    """Manage the boot files and the package mirror that PCs install from."""
 
 
 @app.command("build")
@@ -26,10 +26,10 @@ def build(
         bool, typer.Option("--here", help="Build in this process even if `up` is running.")
     ] = False,
 ) -> None:
-    """Freeze the installer and its packages as one verified version, and make it live.
+    """Snapshot the installer and its packages as one verified version, and make it live.
 
-    If `up` is running, this is a run of the flow build-netboot-assets, recorded and retryable.
-    Otherwise the files are built here. If nothing is new, nothing changes.
+    If `up` is running, this starts a recorded, retryable run of the flow build-netboot-assets.
+    Otherwise it builds directly. It does nothing if the assets are current.
     """
     from cli.commands.assets_build import build_by_flow, build_here
     from cli.registry import settings
@@ -113,7 +113,7 @@ def rollback(
         typer.Argument(help="The version to serve; the one before the live one if left out."),
     ] = None,
 ) -> None:
-    """Check another version that is on disk and serve it; this also goes forward again."""
+    """Verify and serve another version on disk, older or newer than the live one."""
     from cli.commands.assets_build import note
     from cli.registry import settings
     from tasks.assets import asset_versions
@@ -143,7 +143,9 @@ def export(
     loaded = settings()
     chosen = version or live_id(loaded)
     if chosen is None:
-        raise AssetsUnusable("No assets are live.", remedy="Build them: ./muster assets build")
+        raise AssetsUnusable(
+            "No boot assets are being served.", remedy="Build them: ./muster assets build"
+        )
     reporter = Reporter()
     with reporter.step(f"assets {chosen} to {file}") as step:
         size = export_version(loaded, chosen, file.absolute(), lambda what, _: step.detail(what))

@@ -36,6 +36,6 @@ def build_by_flow(settings: Settings) -> None:
 
 
 def note(settings: Settings, kind: str, message: str, data: Mapping[str, Any]) -> None:
-    """Add an event that belongs to no machine to the registry's timeline."""
+    """Add an event to the registry's timeline that is not tied to a machine."""
     with registry(settings) as opened, opened.write() as session:
         events.record(session, at=datetime.now(UTC), kind=kind, message=message, data=dict(data))

@@ -16,7 +16,7 @@ def certificates() -> None:
 def show(
     as_json: Annotated[bool, typer.Option("--json", help="Print JSON, for scripts.")] = False,
 ) -> None:
-    """Show which authority machines trust, and until when the server's certificate is valid."""
+    """Show which CA machines trust, and when the server's certificate expires."""
     from cli.output.render import print_json, print_table
     from fleet.errors import SetupFailed
     from fleet.pki.authority import authority_of, read_facts
@@ -51,7 +51,7 @@ def show(
 
 @app.command("issue")
 def issue() -> None:
-    """Make what is missing, and renew the server's certificate if it is due."""
+    """Create missing certificates, and renew the server's certificate if it is due."""
     from datetime import UTC, datetime
 
     from fleet.pki.authority import authority_of, ensure, server_names

@@ -1,4 +1,4 @@
-"""`./muster cluster`: one cluster of all machines."""
+"""`./muster cluster`: create and manage the Nomad/Consul cluster."""
 
 from pathlib import Path
 from typing import Annotated
@@ -29,7 +29,7 @@ def create(
         bool, typer.Option("--json", help="Print the choice as JSON, and change nothing.")
     ] = False,
 ) -> None:
-    """Join all machines that are ready to one cluster.
+    """Join all ready machines into one cluster.
 
     Shows first which machines become servers, and why. Run it again after machines were added or
     a disk began to fail: servers are replaced one at a time. Machines that become ready later join
@@ -110,7 +110,7 @@ def agent() -> None:
 
 @app.command("check")
 def check() -> None:
-    """Repair the cluster, and note in TODO.md what needs you. This also runs every hour."""
+    """Repair the cluster and list remaining problems in TODO.md. This also runs hourly."""
     from cli.flow_run import CHECK_CLUSTER, run_to_end
     from cli.registry import settings_for_machines
 
@@ -123,8 +123,8 @@ def recover(
 ) -> None:
     """Recover the cluster after it lost its quorum, or all addresses changed.
 
-    The servers that answer go on with the cluster's data. After a mere power cut this is not
-    needed: the cluster starts by itself once most servers are on.
+    The reachable servers continue with the cluster's data. This is not needed after a power cut:
+    the cluster restarts by itself once a quorum of servers is up.
     """
     import asyncio
 

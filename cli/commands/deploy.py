@@ -24,7 +24,7 @@ def deploy(
         bool, typer.Option("--plan", help="Show what would change, and change nothing.")
     ] = False,
 ) -> None:
-    """Run a job on the cluster, or its new version.
+    """Deploy or update a job on the cluster.
 
     Shows first what would change, and follows the job until it is healthy. A new version that does
     not become healthy is rolled back.

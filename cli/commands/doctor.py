@@ -22,7 +22,7 @@ def doctor(
     ] = None,
     as_json: Annotated[bool, typer.Option("--json", help="Print JSON, for scripts.")] = False,
 ) -> None:
-    """Explain why a PC did not boot and what to do; without a PC, what is wrong with this host.
+    """Explain why a PC did not boot and what to do. If no PC is given, check this host.
 
     It checks the logs of dnsmasq and nginx, the registry, the boot files and the frozen mirror. The
     exit code is 1 if something keeps the PC from booting.

@@ -11,10 +11,10 @@ def env(
     ] = False,
     as_json: Annotated[bool, typer.Option("--json", help="Print JSON, for scripts.")] = False,
 ) -> None:
-    """Print addresses and tokens of the cluster for your shell: eval "$(muster env)".
+    """Print the cluster's addresses and tokens for your shell: eval "$(muster env)".
 
-    Afterwards `nomad job status` and `consul catalog services` work there. The tokens may do
-    everything, so keep them to yourself.
+    Afterwards `nomad job status` and `consul catalog services` work in that shell. The tokens grant
+    full access, so keep them secret.
     """
     import asyncio
     import shlex

@@ -16,10 +16,10 @@ def init(
         Path, typer.Argument(help="The site's folder; it is made if it does not exist.")
     ] = Path(),
 ) -> None:
-    """Make a site folder: your playbook, inventory, roles, policy and settings.
+    """Create a site folder: your playbook, inventory, roles, policy and settings.
 
-    Files that are there stay as they are. Muster uses the site when you start it in that folder, or
-    with --site FOLDER. It can be a git repository of its own.
+    Existing files are left unchanged. Muster uses the site when you start it in that folder, or
+    with --site FOLDER. The folder can be its own git repository.
     """
     from fleet.configuration.product import PRODUCT
     from fleet.errors import SetupFailed
@@ -40,7 +40,7 @@ def init(
 
 
 def make_site(place: Path) -> list[str]:
-    """Write the files of a site that are missing; returns their names."""
+    """Write the site's missing files and return their names."""
     from fleet.configuration.site import MARK
 
     made = []

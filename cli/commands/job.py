@@ -1,4 +1,4 @@
-"""`./muster job`: jobs for machines, which Prefect runs."""
+"""`./muster job`: the provisioning jobs that Prefect runs."""
 
 from contextlib import closing
 from datetime import UTC, datetime
@@ -136,7 +136,7 @@ def cancel_job(job_id: JobId) -> None:
 
 
 def _find(registry: "Registry", job_id: str) -> "Job":
-    """The job whose id is or begins with `job_id`, or the newest job of the machine of that name.
+    """Find a job by id or id prefix; given a machine name, return that machine's newest job.
 
     Raises UnknownJob, or InvalidRequest if the prefix is ambiguous.
     """
@@ -195,7 +195,7 @@ def _follow(registry: "Registry", prefect: "Prefect", job: "Job") -> "Job":
 
 
 def _has_ended(prefect: "Prefect", job: "Job") -> bool:
-    """Whether job and run have ended: a retried run starts before its job shows it."""
+    """Whether both job and run have ended; the job's state lags behind a retried run."""
     from clients.prefect.models import FINAL_STATES
     from fleet.states import ACTIVE_JOB_STATES
 

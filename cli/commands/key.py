@@ -81,7 +81,7 @@ def revoke(name: Annotated[str, typer.Argument(metavar="NAME", help="The key's n
 
 
 def _settings() -> "Settings":
-    """The settings. If the laboratory's control node runs the agent, the command runs there."""
+    """Load the settings, or forward the command to the lab's control node if it is running."""
     import sys
 
     from cli.laboratory.passed_on import pass_on

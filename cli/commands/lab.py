@@ -1,4 +1,4 @@
-"""`./muster lab`: machines without hardware."""
+"""`./muster lab`: virtual machines and containers for trying Muster without hardware."""
 
 import time
 from collections.abc import Callable

@@ -158,7 +158,7 @@ def add_machine(
 ) -> None:
     """Add a machine and print the command to run on it, as root, so that it calls home.
 
-    The token in it is good for one enrolment and is shown this once.
+    The command's token is valid for one enrolment and shown only once.
     """
     from cli.registry import registry, settings
     from netboot.api.enrol import enrol
@@ -187,9 +187,9 @@ def rename_machine(
     name: Annotated[str, typer.Argument(help="Its new name: a hostname such as node-3.")],
     as_json: AsJson = False,
 ) -> None:
-    """Give a machine another name. The playbook then gives it the hostname.
+    """Rename a machine. The playbook then updates its hostname.
 
-    A member of the cluster keeps its name, by which the other members know it.
+    A cluster member keeps its name, because the other members identify it by name.
     """
     from cli.output.render import print_json
     from cli.registry import registry, settings
@@ -217,7 +217,7 @@ def readdress_machine(
     address: Annotated[str, typer.Argument(help="Its new IP address.")],
     as_json: AsJson = False,
 ) -> None:
-    """Reach a machine at another address, as after a change of DHCP; its host keys stay pinned."""
+    """Change a machine's address, as after a new DHCP lease. Its host keys stay pinned."""
     from cli.output.render import print_json
     from cli.registry import registry
     from fleet.registry import machines
@@ -236,7 +236,7 @@ def plan_downtime(
     end: Annotated[bool, typer.Option("--end", help="Expect the machine to answer again.")] = False,
     as_json: AsJson = False,
 ) -> None:
-    """Mark a machine that you switch off by hand as off on purpose, so that nobody is notified.
+    """Mark a manual shutdown as planned downtime, so that nobody is notified.
 
     The mark ends when the machine is back, or if it is still on after 15 minutes.
     """
@@ -295,7 +295,7 @@ def _tell_beside(line: str) -> None:
 
 
 def print_timeline(machine: "Machine", timeline: "list[Event]") -> None:
-    """A machine's events, each with the seconds since the first."""
+    """Print a machine's events, each with the seconds elapsed since the first."""
     from cli.output.render import print_table
 
     if not timeline:
@@ -324,7 +324,7 @@ def _print_machine(machine: "Machine") -> None:
 
 
 def hardware_facts(hardware: "Hardware") -> dict[str, object]:
-    """What `machine show` prints of a machine's hardware: a row for each fact and each part."""
+    """Return the hardware rows of `machine show`: one per property and component."""
     facts = hardware.model_dump(exclude={"disks", "nics", "gpus", "cpu_flags"}, exclude_none=True)
     for disk in hardware.disks:
         size = f"{disk.size_bytes / 1e9:.0f} GB" if disk.size_bytes else None

@@ -37,10 +37,10 @@ def approve_machine(
     name: Annotated[str | None, typer.Option("--name", help="Call it so from now on.")] = None,
     as_json: AsJson = False,
 ) -> None:
-    """Let a PC's next boot from the network install Debian on one disk, which is wiped.
+    """Let a PC's next network boot wipe one disk and install Debian on it.
 
-    It is good for one boot, within MUSTER_GRANT_LIFE. If the disk is not found, is removable or
-    is not the only one that fits, the installer stops and writes nothing.
+    The approval is valid for one boot, within MUSTER_GRANT_LIFE. If the disk is missing, removable
+    or not the only match, the installer stops and writes nothing.
     """
     from cli.output.render import print_json
     from cli.registry import registry, settings
@@ -75,7 +75,7 @@ def approve_machine(
 
 @app.command("inspect")
 def inspect_machine(reference: Reference, as_json: AsJson = False) -> None:
-    """Let a PC's next boot from the network report its parts; nothing is written to its disks."""
+    """Let a PC's next network boot report its hardware; nothing is written to its disks."""
     from cli.output.render import print_json
     from cli.registry import registry, settings
     from netboot.api import approval
@@ -98,7 +98,7 @@ def inspect_machine(reference: Reference, as_json: AsJson = False) -> None:
 def revoke_grants(reference: Reference, as_json: AsJson = False) -> None:
     """Revoke a PC's approval to install or inspect, so that it boots its own disk.
 
-    An installer that already runs is not stopped by it: switch that PC off.
+    This does not stop a running installer: switch that PC off.
     """
     from cli.output.render import print_json
     from cli.registry import registry
@@ -225,7 +225,7 @@ def show_preseed(reference: Reference) -> None:
 
 
 def _selector(disk: str | None, by_id: str | None, smallest: bool) -> "DiskSelector":
-    """The one disk that was named. Raises InvalidRequest for none, several, or an odd name."""
+    """Build the disk selector. Raises InvalidRequest unless exactly one valid disk is given."""
     from pydantic import ValidationError
 
     from fleet.errors import InvalidRequest

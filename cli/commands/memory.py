@@ -1,4 +1,4 @@
-"""`./muster memory`: the model with which the agent finds memories by meaning."""
+"""`./muster memory`: the embedding model for the agent's semantic memory search."""
 
 from pathlib import Path
 from typing import Annotated

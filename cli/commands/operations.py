@@ -49,7 +49,7 @@ def install(
     yes: Yes = False,
     as_json: AsJson = False,
 ) -> None:
-    """Install packages. A reinstalled machine gets them back."""
+    """Install packages. They are restored if a machine is reinstalled."""
     given = _arguments(on, exclude, when, package=",".join(packages))
     _operate("install-packages", given, plan=plan, yes=yes, as_json=as_json)
 

@@ -58,7 +58,7 @@ def sign_in_lines(settings: "Settings") -> list[str]:
 
 
 def link_lines(link: dict[str, Any], *, at: str | None = None) -> list[str]:
-    """Lines that show the link; `at` is another address of the same page. Pure."""
+    """Format the sign-in link; `at` is an alternative address for the same page. Pure."""
     url = link["url"] if at is None else f"{at}/#{urlsplit(link['url']).fragment}"
     return [f"Open Muster's page: {url}", f"  {_life(link)}"]
 
@@ -85,7 +85,7 @@ def is_for_phones(url: str) -> bool:
 
 
 def qr_lines(text: str) -> list[str]:
-    """A QR code made of half blocks: each line has two rows of modules. Pure."""
+    """Render a QR code in half-block characters, two QR rows per text line. Pure."""
     import segno
 
     rows = [
@@ -104,7 +104,7 @@ def _half_blocks(upper: Sequence[int], lower: Sequence[int]) -> str:
 
 
 def _new_link(settings: "Settings") -> dict[str, Any]:
-    """A new link from the agent. Raises SetupFailed."""
+    """Request a new sign-in link from the agent. Raises SetupFailed."""
     import httpx
 
     from cli.agent_keys import read_key

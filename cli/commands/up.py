@@ -1,4 +1,4 @@
-"""`./muster up`: the control plane, and a laboratory if you like, until Ctrl-C."""
+"""`./muster up`: run the control plane, and optionally a laboratory, until Ctrl-C."""
 
 import os
 from enum import StrEnum
@@ -82,10 +82,10 @@ def up(
 ) -> None:
     """Start API, Prefect and the agent, keep them running, and stop them all on Ctrl-C.
 
-    With --lab N also N Debian machines without hardware: each boots, calls home and is
-    configured; its timeline is printed once it is ready. With --lab-kind pc they are PCs that
-    boot from the network and are discovered; nothing is installed until you approve it.
-    With --lab-kind control-node they belong to a control node of their own, as at home.
+    --lab N adds N virtual Debian machines: each boots, calls home and is configured; its timeline
+    is printed once it is ready. With --lab-kind pc they are PCs that boot from the network and are
+    discovered; nothing is installed until you approve it. With --lab-kind control-node a separate
+    control node manages them, as on a real network.
     """
     from cli.output.next_command import suggest_next_command
     from cli.up.phone import open_to_phones

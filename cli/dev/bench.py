@@ -1,4 +1,4 @@
-"""`./muster bench`: measure, and print the figures with a description of this machine."""
+"""`./muster bench`: run benchmarks and print the results with this host's specs."""
 
 import os
 import sys

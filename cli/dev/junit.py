@@ -24,7 +24,7 @@ def read_skips(report: Path) -> tuple[Skip, ...]:
 
 
 def read_failures(report: Path) -> tuple[str, ...]:
-    """The tests of a report that failed, or whose set-up did; none if pytest wrote no report."""
+    """Return the tests that failed or had set-up errors; empty if pytest wrote no report."""
     return tuple(
         dict.fromkeys(
             _name(case)

@@ -19,7 +19,7 @@ _IGNORED = ("__pycache__", "README.md")
 
 
 def digest_inputs(checkout: Path = CHECKOUT) -> str:
-    """One digest over the names and contents of all inputs."""
+    """Hash the names and contents of all files that the installation tests depend on."""
     digest = hashlib.sha256()
     for file in sorted({found for glob in INPUTS for found in checkout.glob(glob)}):
         if file.is_file() and not set(_IGNORED) & set(file.parts):
@@ -29,7 +29,7 @@ def digest_inputs(checkout: Path = CHECKOUT) -> str:
 
 
 def is_current(cache_dir: Path, checkout: Path = CHECKOUT) -> bool:
-    """Whether the installations passed with exactly these inputs."""
+    """Whether the installation tests passed with exactly these inputs."""
     try:
         return _stamp(cache_dir).read_text().strip() == digest_inputs(checkout)
     except FileNotFoundError:
@@ -37,7 +37,7 @@ def is_current(cache_dir: Path, checkout: Path = CHECKOUT) -> bool:
 
 
 def keep(cache_dir: Path, digest: str) -> None:
-    """Record that the installations passed with the inputs of this digest."""
+    """Record that the installation tests passed for this input digest."""
     _stamp(cache_dir).parent.mkdir(parents=True, exist_ok=True)
     _stamp(cache_dir).write_text(f"{digest}\n")
 

@@ -22,7 +22,7 @@ _PREACT = {"preact.js": "dist/preact.mjs", "hooks.js": "hooks/dist/hooks.mjs", "
 
 
 def node_modules() -> Path:
-    """The folder of the locked npm packages, which are installed if missing or outdated."""
+    """Return the node_modules folder, installing the locked packages if missing or outdated."""
     wanted = (_MANIFESTS / "package-lock.json").read_bytes()
     stamp = TOOLS / "node_modules/.installed"
     TOOLS.mkdir(parents=True, exist_ok=True)
@@ -40,7 +40,7 @@ def node_modules() -> Path:
 
 
 def vendored_files() -> dict[Path, str]:
-    """The locked Preact as the page ships it: with a relative import, and without source maps."""
+    """Return the pinned Preact files to vendor, with a relative import and no source maps."""
     files = {}
     for name, source in _PREACT.items():
         text = (node_modules() / "preact" / source).read_text(encoding="utf-8")

@@ -89,7 +89,7 @@ class Outcome:
 
 
 def choose(arguments: Sequence[str]) -> tuple[tuple[str, ...], tuple[str, ...]]:
-    """The stages at the beginning of the arguments (all if there are none), and the rest."""
+    """Split the arguments into leading stage names (default: NAMES) and the remainder."""
     names: list[str] = []
     rest = list(arguments)
     while rest and rest[0] in (*NAMES, LONG, METAL):
@@ -98,7 +98,7 @@ def choose(arguments: Sequence[str]) -> tuple[tuple[str, ...], tuple[str, ...]]:
 
 
 def make_stages(names: Sequence[str], pytest_arguments: Sequence[str]) -> list[Stage]:
-    """The commands behind the names, in the order of NAMES, LONG and METAL last. Pure."""
+    """Build the named stages in the order of NAMES, followed by LONG and METAL. Pure."""
     stages = list(_lint_stages()) if "lint" in names else []
     for folder in PYTEST_FOLDERS:
         if folder in names:
@@ -116,9 +116,9 @@ def make_stages(names: Sequence[str], pytest_arguments: Sequence[str]) -> list[S
 
 
 def verdict(outcomes: Sequence[Outcome], *, ci: bool, filtered: bool = False) -> tuple[bool, str]:
-    """Whether the run passed, and a sentence with the result. Pure.
+    """Return whether the run passed, and a summary. Pure.
 
-    A `filtered` run needs a test in one of its stages, any other run in each of them.
+    Every stage must run a test; if `filtered`, one test in any stage is enough.
     """
     failed = [outcome.stage.name for outcome in outcomes if not outcome.passed]
     empty = [outcome.stage.name for outcome in outcomes if outcome.empty]
@@ -138,7 +138,7 @@ def verdict(outcomes: Sequence[Outcome], *, ci: bool, filtered: bool = False) ->
 
 
 def run(arguments: Sequence[str]) -> int:
-    """Set up, run the stages that the arguments name, sum up; returns the exit code."""
+    """Set up, run the requested stages, print a summary, and return the exit code."""
     names, pytest_arguments = choose(arguments)
     if names == NAMES and _wants_metal():
         names = (*names, METAL)
@@ -161,7 +161,7 @@ def run(arguments: Sequence[str]) -> int:
 
 
 def _wants_metal() -> bool:
-    """Whether the setting test_metal is on and the installations' inputs have changed."""
+    """Whether `test_metal` is enabled and the installation tests' inputs have changed."""
     settings = load_settings()
     return settings.test_metal and not metal_stamp.is_current(settings.cache_dir)
 
@@ -188,8 +188,8 @@ def _install_debian_packages() -> None:
 
 
 def _run_stages(stages: Sequence[Stage]) -> list[Outcome]:
-    """Run the stages in order, but the linters beside the unit tests: each of them keeps only one
-    processor busy.
+    """Run the stages in order, except that linters, which use one CPU each, run alongside the unit
+    tests.
     """
     linters = [stage for stage in stages if stage.folder is None]
     unit = [stage for stage in stages if stage.folder == "unit"]
@@ -210,7 +210,7 @@ def _run_stages(stages: Sequence[Stage]) -> list[Outcome]:
 
 
 def _lint(stage: Stage) -> tuple[Outcome, str]:
-    """The stage's outcome, and all that its command printed."""
+    """Run a lint stage and return its outcome and full output."""
     began = time.monotonic()
     done = subprocess.run(
         stage.command,
@@ -248,14 +248,14 @@ def _run_stage(stage: Stage, retries: int) -> Outcome:
 
 
 def may_retry(stage: Stage, failures: Sequence[str], retries: int) -> bool:
-    """Whether to retry the failures: only a few, and only tests with real servers. Pure."""
+    """Whether to retry: only if few tests failed and they use real servers. Pure."""
     # After these options, a failure leaves other tests that never ran.
     stopped = any(word.startswith(("-x", "--exitfirst", "--maxfail")) for word in stage.command)
     return stage.folder in {"integration", "e2e"} and not stopped and 0 < len(failures) <= retries
 
 
 def with_files_of(stage: Stage, failures: Sequence[str]) -> Stage:
-    """The stage with only the files of these tests. Pure."""
+    """Return the stage restricted to the files that contain these tests. Pure."""
     program, folder, *arguments = stage.command
     files = [str(Path(folder).parent / file) for file in _files(failures)]
     return replace(stage, command=(program, *files, *arguments))

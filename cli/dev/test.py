@@ -6,17 +6,17 @@ CONTEXT = {"allow_extra_args": True, "ignore_unknown_options": True}
 
 
 def test(context: typer.Context) -> None:
-    """Run lint, unit, integration and e2e tests, or those that are named: unit, e2e …
+    """Run lint, unit, integration and e2e tests, or only the named stages: unit, e2e …
 
-    What follows goes to pytest: ./muster test unit -k names. Tests that cannot run here are
+    Other arguments go to pytest: ./muster test unit -k names. Tests that cannot run here are
     skipped and listed at the end; with CI=true such a skip is a failure.
 
-    `./muster test long` runs what takes minutes each: a control node made by the playbook, frozen
-    packages, runs that are killed in their middle, PCs that boot. Run it after a change there.
+    `./muster test long` runs tests that take minutes each: control node setup by the playbook,
+    frozen packages, killed runs and PC boots. Run it after changing those areas.
 
-    `./muster test metal` installs two PCs in QEMU from their empty disks, which takes half an hour
-    without KVM. It is not among those that run unless named; with MUSTER_TEST_METAL=true it is,
-    whenever something that installations depend on has changed since it passed on this host.
+    `./muster test metal` installs two PCs in QEMU from empty disks, which takes half an hour
+    without KVM. It runs only when named or, with MUSTER_TEST_METAL=true, whenever something that
+    installations depend on has changed since it last passed on this host.
     """
     from cli.dev.stages import run
 

@@ -1,1 +1,1 @@
-"""The machines without hardware that `muster up --lab` boots."""
+"""The virtual machines and containers that `muster up --lab` boots."""

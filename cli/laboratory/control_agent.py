@@ -1,4 +1,4 @@
-"""The agent of the laboratory's control node: what it needs, and its page."""
+"""Set up the agent on the laboratory's control node, and reach its web page."""
 
 import platform
 import subprocess
@@ -23,7 +23,7 @@ _COMMAND_SECONDS = 120.0
 
 
 def require_port(settings: Settings) -> None:
-    """Raise SetupFailed unless this host can serve the page."""
+    """Raise SetupFailed unless the port for the agent's web page is available on this host."""
     port = Port(
         settings.agent_host,
         settings.agent_port,

@@ -1,7 +1,7 @@
-"""The laboratory's part of `up --lab-kind control-node`: a network like the one at home.
+"""`up --lab-kind control-node`: simulate a home network with its own control node.
 
-The playbook makes a control node of a plain Debian 13, and PCs in QEMU boot from it. They are in
-its registry, so its agent and its command line manage them.
+The playbook turns plain Debian 13 into a control node, and QEMU PCs boot from it. The PCs are in
+that node's registry, so its agent and CLI manage them.
 """
 
 import json
@@ -36,7 +36,7 @@ _ARCHIVE = "/var/tmp/assets.tar"  # noqa: S108 - in the machine, whose root alon
 
 
 class ControlNodeLaboratory(BaseLaboratory):
-    """control-1, and the PCs pc-1 … pc-N that boot from it."""
+    """A laboratory with the control node control-1 and PCs pc-1 … pc-N that boot from it."""
 
     packages = (*HOST_PACKAGES, *PC_PACKAGES)
     remedy = f"See why: ./muster lab console {control_node.NAME} -- muster doctor"
@@ -55,7 +55,7 @@ class ControlNodeLaboratory(BaseLaboratory):
         self._known: dict[str, dict[str, Any]] = {}
 
     def prepare(self) -> None:
-        """Prepare as every laboratory does, and check that the page's port is free."""
+        """Run the base preparation, and check that the web page's port is free."""
         if self._wished.agent:
             control_agent.require_port(self._wished)
         super().prepare()
@@ -95,7 +95,7 @@ class ControlNodeLaboratory(BaseLaboratory):
                 pc.power_on(self.settings, record.name)
 
     def wait_until_ready(self, running: Supervisor) -> list[str]:
-        """Wait until the control node knows every PC. Returns a text for each that is late."""
+        """Wait until the control node has registered every PC; return a message per timeout."""
         deadline = time.monotonic() + self.settings.ready_timeout
         problems: list[str] = []
         for record in pc_records(self.settings, self.names):
@@ -126,7 +126,7 @@ class ControlNodeLaboratory(BaseLaboratory):
         return lines
 
     def sign_in_lines(self) -> list[str]:
-        """The control node's link to its page, as `muster sign-in` prints it there."""
+        """Return the output of `muster sign-in` on the control node."""
         return self._muster("sign-in").splitlines() if self._wished.agent else []
 
     def stop_machines(self) -> None:

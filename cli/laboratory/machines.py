@@ -48,7 +48,7 @@ _ENTRY_SECONDS = 20.0
 
 
 class Laboratory(BaseLaboratory):
-    """The machines lab-1 … lab-N of one home, and the settings that reach them."""
+    """The machines lab-1 … lab-N of one Muster home, and their connection settings."""
 
     programs = (PROXY,)
     remedy = "Retry its run in Prefect's UI, or: ./muster job retry JOB"
@@ -69,7 +69,7 @@ class Laboratory(BaseLaboratory):
         self._building = BackgroundCommand(self.settings, command, name="lab-base")
 
     def boot(self, running: Supervisor) -> None:
-        """Wait for the base, then boot every machine. Raises SetupFailed."""
+        """Wait for the base system build, then boot every machine. Raises SetupFailed."""
         assert self._building is not None  # noqa: S101 - start_building comes first
         with self._reporter.step("laboratory's base, Debian 13") as step:
             self._building.wait(step, timeout=_BASE_SECONDS)
@@ -85,7 +85,7 @@ class Laboratory(BaseLaboratory):
     def wait_until_ready(self, running: Supervisor) -> list[str]:
         """Wait until every machine is ready or has failed, and print the timelines.
 
-        Returns a text for each machine that did not become ready in time.
+        Returns an error message for each machine not ready in time.
         """
         problems: list[str] = []
         with self._registry() as registry, closing(Prefect(self.settings)) as prefect:
@@ -100,7 +100,7 @@ class Laboratory(BaseLaboratory):
         return problems
 
     def _make_cluster(self, prefect: Prefect) -> list[str]:
-        """Join the machines to one cluster, if they are not; returns a text if that fails."""
+        """Join the machines into a cluster if needed; return an error message on failure."""
         with self._reporter.step("one cluster of them") as step:
             try:
                 run = start(prefect, BUILD_CLUSTER, {})
@@ -225,7 +225,7 @@ class Laboratory(BaseLaboratory):
 
 
 def laboratory_settings(settings: Settings) -> Settings:
-    """The settings with the addresses by which laboratory and control plane reach each other."""
+    """Return the settings with the addresses that connect laboratory and control plane."""
     netns = lab_names(settings.home).netns
     bind = f"{netns}={lab_subnet(settings).gateway}:{settings.api_port}"
     values = settings.model_dump() | {

@@ -1,4 +1,4 @@
-"""Commands that the laboratory's control node takes over, because its agent serves the page."""
+"""Forward commands to the laboratory's control node when it runs the agent."""
 
 import os
 
@@ -6,7 +6,7 @@ from fleet.settings import Settings
 
 
 def pass_on(settings: Settings, *command: str) -> None:
-    """Run a command on the control node in place of this process; returns if none is running."""
+    """Exec the command on the lab's control node; return only if that node is not running."""
     if not (settings.home / "lab" / "control-1" / "machine.json").exists():
         return  # spares most homes the imports
     from lab import control_node, machine

@@ -62,7 +62,7 @@ class PcLaboratory(BaseLaboratory):
                 pc.power_on(self.settings, record.name)
 
     def wait_until_ready(self, running: Supervisor) -> list[str]:
-        """Wait until every PC is in the registry. Returns a text for each that is late."""
+        """Wait until every PC is registered; return a message for each PC that times out."""
         deadline = time.monotonic() + self.settings.ready_timeout
         problems: list[str] = []
         for record in pc_records(self.settings, self.names):
@@ -120,12 +120,12 @@ class PcLaboratory(BaseLaboratory):
 
 
 def pc_names(count: int) -> tuple[str, ...]:
-    """pc-1, pc-2 …"""
+    """Return the names pc-1 … pc-N."""
     return tuple(f"pc-{number}" for number in range(1, count + 1))
 
 
 def build_assets(settings: Settings) -> BackgroundCommand | None:
-    """Start building boot files and frozen mirror; None if some are already live."""
+    """Start building the boot files and frozen mirror; None if a version is already live."""
     if live_id(settings) is not None:
         return None
     command = [sys.executable, "-m", "cli", "assets", "build", "--here"]
@@ -147,7 +147,7 @@ def wait_for_assets(building: BackgroundCommand | None, reporter: Reporter) -> N
 
 
 def ensure_pcs(settings: Settings, names: tuple[str, ...], firmware: Firmware) -> list[PcRecord]:
-    """The named PCs; those that do not exist are made."""
+    """Return the named PCs, creating any that do not exist."""
     return [
         find_pc(settings, name) or pc.create(settings, name, firmware=firmware) for name in names
     ]

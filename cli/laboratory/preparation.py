@@ -16,7 +16,7 @@ from lab.teardown import cleanup_leftovers
 
 
 class BaseLaboratory:
-    """The machines `names` of one home, and the settings that reach them.
+    """Base class: a set of lab machines (`names`) and their connection settings.
 
     `up` keeps `programs` running for them. `remedy` says what to do if a machine does not start.
     With `has_control_node`, a machine of the laboratory is the control plane instead of `up`.
@@ -33,7 +33,7 @@ class BaseLaboratory:
         self._reporter = reporter
 
     def require_host(self) -> None:
-        """Install the Debian packages that are needed. Raises SetupFailed unless this is root."""
+        """Install the required Debian packages. Raises SetupFailed unless running as root."""
         if os.geteuid() != 0:
             raise UpFailed(
                 "A laboratory needs root, because it makes namespaces and mounts.",
@@ -47,7 +47,7 @@ class BaseLaboratory:
         return []
 
     def prepare(self) -> None:
-        """Make the network; the programs listen in it."""
+        """Create the laboratory network that `programs` listen on."""
         with self._reporter.step(f"laboratory's network {self.settings.lab_subnet}"):
             network.up(lab_names(self.settings.home), lab_subnet(self.settings))
 

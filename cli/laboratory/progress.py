@@ -1,4 +1,4 @@
-"""What a laboratory machine needs to become ready, and how far it is. Pure."""
+"""Decide how to enrol a laboratory machine, and describe its progress. Pure."""
 
 from dataclasses import dataclass, replace
 from enum import Enum, auto
@@ -20,7 +20,7 @@ class Enrolment(Enum):
 def decide_enrolment(
     state: MachineState | None, *, has_disk: bool, token_usable: bool
 ) -> Enrolment:
-    """What a machine needs that is in `state` in the registry (None: unknown there).
+    """Choose the enrolment step for a machine in `state` (None: not in the registry).
 
     `has_disk`: the laboratory has its disk. `token_usable`: the API would accept the token on that
     disk. A ready machine with its disk needs nothing.
@@ -34,9 +34,9 @@ def decide_enrolment(
 
 @dataclass(frozen=True)
 class MachineProgress:
-    """A machine and its newest job at one moment.
+    """A snapshot of a machine and its newest job.
 
-    `stale`: both are still as they were before the boot, and the machine will call home.
+    `stale`: neither has changed since before the boot, and the machine has yet to call home.
     """
 
     machine: Machine
@@ -54,7 +54,7 @@ class MachineProgress:
 
     @property
     def is_final(self) -> bool:
-        """Whether nothing more will happen by itself."""
+        """Whether the machine's state will not change without intervention."""
         if self.state is MachineState.RETIRED:
             return True
         if self.stale or (self.job is not None and self.job.state in ACTIVE_JOB_STATES):

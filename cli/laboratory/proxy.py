@@ -1,4 +1,4 @@
-"""The laboratory's proxy as `up` runs it: able to build the fallback for HashiCorp's repository."""
+"""Run the laboratory's proxy for `up`, with a fallback for HashiCorp's apt repository."""
 
 import sys
 

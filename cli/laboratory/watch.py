@@ -36,12 +36,12 @@ class Boot:
     calls_home: bool
 
     def is_stale(self, job: Job | None) -> bool:
-        """Whether `job` is from before the boot, and another one is still to come."""
+        """Whether `job` predates the boot and a new job is still expected."""
         return self.calls_home and (job is None or job.id == self.job_before)
 
 
 class Watch:
-    """Follows one machine; each look reads the new lines of its run's log."""
+    """Polls one machine; each `look` call reads the new lines of its run's log."""
 
     def __init__(
         self,
@@ -59,7 +59,7 @@ class Watch:
         self._lines: deque[str] = deque(maxlen=_LINES_KEPT)
 
     def look(self) -> MachineProgress:
-        """The machine as it is now. Raises SetupFailed if the control plane has failed."""
+        """Poll the machine's progress. Raises SetupFailed if the control plane has failed."""
         raise_if_failed(self._running)
         with self._registry.read() as session:
             machine = machines.get(session, self._boot.name)

@@ -1,4 +1,4 @@
-"""News about the language model for `up`'s output: one line for each new state."""
+"""Language model status messages for `up`: one line per state change."""
 
 from pathlib import Path
 
@@ -6,14 +6,14 @@ from fleet.local_expert import LocalExpertState, LocalExpertStatus, read_status
 
 
 class ModelNews:
-    """Which model answers, and why; each state is reported once."""
+    """Reports which model is being served and why, once per state."""
 
     def __init__(self, home: Path) -> None:
         self._home = home
         self._said: str | None = None
 
     def lines(self) -> list[str]:
-        """The news since the last call."""
+        """Return the status lines that are new since the last call."""
         text = news_of(read_status(self._home))
         if text is None or text == self._said:
             return []
@@ -22,7 +22,7 @@ class ModelNews:
 
 
 def news_of(status: LocalExpertStatus | None) -> str | None:
-    """The state in sentences for the terminal; None while there is nothing to say. Pure."""
+    """Describe the model's status for the terminal; None if nothing needs reporting. Pure."""
     if status is None:
         return None
     if status.state is LocalExpertState.SERVING:

@@ -60,7 +60,7 @@ def main() -> int:
 
 
 class LocalExpert:
-    """Serves a model that is here, fetches a better one meanwhile, and restarts ended servers."""
+    """Serves an available model while downloading a better one; restarts servers that exit."""
 
     def __init__(self, settings: Settings) -> None:
         self._settings = settings
@@ -98,7 +98,7 @@ class LocalExpert:
             _kill_children()
 
     def _reload_choice(self) -> None:
-        """Read the user's choice of a model again if its files have changed."""
+        """Reload the user's model selection if its configuration files have changed."""
         home = self._settings.home
         seen = [_changed_at(path) for path in (choice_path(home), own_models.own_path(home))]
         if self._seen == seen:
@@ -111,7 +111,7 @@ class LocalExpert:
         self._status.offers = own_models.offers(self._settings)
 
     def _set_up(self) -> None:
-        """Start a server for the chosen model, or for a small one until that is fetched."""
+        """Start serving the chosen model, or a small fallback if it is not downloaded yet."""
         wanted = self._status.wanted
         stand_in = model_files.find_model(model_files.read_catalogue().stand_in)
         first = wanted if model_files.is_local(self._settings, wanted) else stand_in
@@ -126,7 +126,7 @@ class LocalExpert:
         self._server = self._start(first)
 
     def _prepare(self, model: Model) -> None:
-        """Fetch the model's file and the engine if they are missing."""
+        """Fetch the model file and llama.cpp if they are missing."""
         self._status.model = model
 
         def reporting(state: LocalExpertState) -> Progress:
@@ -210,7 +210,7 @@ class LocalExpert:
 
 
 def _has_finished(since: float, server: ModelServer) -> bool:
-    """Whether a replaced server has answered all its requests; it is then ended."""
+    """Stop a replaced server once its requests have drained; return whether it stopped."""
     waited = time.monotonic() - since
     # The agent reads the server's address once a second.
     if waited < _HANDOVER_SECONDS or (waited < _LONGEST_ANSWER and not server.is_idle()):

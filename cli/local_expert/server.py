@@ -1,4 +1,4 @@
-"""One llama-server of the local expert: start it, ask whether it is ready or idle, end it."""
+"""Start, probe and stop one local llama-server process."""
 
 import re
 import secrets
@@ -29,7 +29,7 @@ _WITH_PARENT = (
 
 
 def server_command(model: Model, engine: Sequence[str], file: Path, port: int) -> list[str]:
-    """The command line of llama-server: on loopback, its slots share the whole context. Pure."""
+    """Build llama-server's command line: loopback only, context shared by all slots. Pure."""
     return [
         *engine,
         *("--host", "127.0.0.1", "--port", str(port)),
@@ -46,7 +46,7 @@ def server_command(model: Model, engine: Sequence[str], file: Path, port: int) -
 
 
 class ModelServer:
-    """A running server for one model. Start it in the main thread: it ends with its thread."""
+    """One model's server. Start it from the main thread: it dies with its parent thread."""
 
     def __init__(self, command: Sequence[str], model: Model) -> None:
         self.model = model
@@ -100,7 +100,7 @@ class ModelServer:
 
 
 def _listens_at(pid: int) -> str | None:
-    """The URL on which exactly this process listens; None before it does."""
+    """Return the URL that this server process listens on; None if it is not listening yet."""
     with suppress(psutil.NoSuchProcess):
         for held in psutil.Process(pid).net_connections("tcp4"):
             if held.status == psutil.CONN_LISTEN:

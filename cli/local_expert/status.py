@@ -1,4 +1,4 @@
-"""The local expert's status, and the download of a better model while another one answers."""
+"""Report the local model's status, and download a better model in the background."""
 
 import threading
 import time
@@ -22,7 +22,7 @@ _FIRST_RETRY, _LAST_RETRY = 60.0, 3600.0
 
 
 def retry_delay(failures: int, *, first: float, last: float) -> float:
-    """Seconds to wait after this many failures in a row: doubled each time, up to `last`. Pure."""
+    """Return the exponential backoff delay in seconds, capped at `last`. Pure."""
     return min(last, first * 2.0 ** min(max(0, failures - 1), 20))
 
 
@@ -48,7 +48,7 @@ class Pace:
 
 
 class ModelDownload:
-    """Fetches the chosen model in a thread while another one answers; retries after failures."""
+    """Downloads the chosen model in a thread, with retries, while another model is served."""
 
     def __init__(self, settings: Settings) -> None:
         self._settings = settings
@@ -62,7 +62,7 @@ class ModelDownload:
         """What went wrong with the last download; empty if nothing did."""
 
     def is_here(self, model: Model) -> bool:
-        """Whether the model is fetched. Starts the download, and starts it again when due."""
+        """Return whether the model is downloaded; start or retry the download as needed."""
         if model != self._model:
             self._model, self.problem, self._failures, self._retry_at = model, "", 0, 0.0
         if self._thread is not None:
@@ -101,7 +101,7 @@ class ModelDownload:
 
 
 def explain(choice: Choice, serving: Model, problem: str) -> str:
-    """Why this model answers, and what it cannot do. Pure."""
+    """Explain why the model `serving` is in use, and its limitations. Pure."""
     if choice.model == serving:
         return f"{choice.why} {serving.lacks}".rstrip()
     size = gigabytes(choice.model.download_bytes)
@@ -123,7 +123,7 @@ class StatusWriter:
         self.choice: Choice | None = None
         self.offers: tuple[ModelOffer, ...] = ()
         self.model: Model | None = None
-        """The model that is served, or is being prepared as the first one."""
+        """The model being served, or being prepared if none is served yet."""
 
     @property
     def wanted(self) -> Model:
@@ -132,7 +132,7 @@ class StatusWriter:
         return self.choice.model
 
     def serving(self, server: ModelServer, better: ModelDownload) -> None:
-        """Report which model answers, and the progress of the better one."""
+        """Report the model being served, and the download progress of the chosen model."""
         self.model = server.model
         coming = None if self.wanted == server.model or better.problem else self.wanted
         what = f"serving {server.model.name} at {server.url}"

@@ -22,7 +22,7 @@ def print_failure(detail: str, remedy: str) -> None:
 
 
 def host_error(error: BaseException) -> MusterError | None:
-    """Explain an exception that comes from disk, permissions, programs or database; else None."""
+    """Explain a disk, permission, program or database error; None for other exceptions."""
     from fleet.registry.database_errors import failure_of
 
     if isinstance(error, subprocess.TimeoutExpired):

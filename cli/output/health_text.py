@@ -71,7 +71,7 @@ def facts(health: Health, history: History, now: datetime) -> dict[str, str]:
 
 
 def energy(used: Sequence[Energy]) -> str:
-    """The total hours on and estimated energy."""
+    """Format the total powered-on hours and estimated energy use."""
     hours, kwh = sum(each.hours_on for each in used), sum(each.estimated_kwh for each in used)
     return f"{hours:.1f} hours on, an estimated {kwh:.1f} kWh"
 

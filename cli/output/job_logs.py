@@ -16,7 +16,7 @@ _POLL_SECONDS = 1.0
 
 
 def print_logs(logs: Iterable[TaskLog], *, as_json: bool = False) -> None:
-    """Print each line after its machine, task and allocation. Read errors go to stderr."""
+    """Print each line prefixed with machine, task and allocation. Read errors go to stderr."""
     for log in logs:
         if log.error:
             typer.echo(log.error, err=True)

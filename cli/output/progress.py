@@ -1,4 +1,4 @@
-"""Progress of commands: lines of steps, live on a terminal."""
+"""Progress output: one line per step, updated live on a terminal."""
 
 import os
 import sys
@@ -13,7 +13,7 @@ from rich.text import Text
 
 
 def open_console(file: IO[str] | None = None) -> Console:
-    """Where a command prints: standard output unless a file is given."""
+    """Create a console that writes to the given file, or to standard output."""
     # In a file, tables must not be wrapped at a terminal's 80 columns.
     width = None if sys.stdout.isatty() else 200
     return Console(file=file, highlight=False, soft_wrap=False, width=width)
@@ -51,10 +51,10 @@ class _Output:
 
 
 class Reporter:
-    """Prints progress to standard output. A terminal shows the present step live.
+    """Prints progress to standard output. A terminal shows the current step live.
 
-    Elsewhere a long step prints a line every `line_seconds`. Reporting never raises when nobody
-    reads the output any more.
+    Without a terminal, a long step prints a line every `line_seconds`. Reporting never raises on a
+    closed output.
     """
 
     def __init__(self, console: Console | None = None, *, line_seconds: float = 15.0) -> None:

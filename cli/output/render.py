@@ -43,9 +43,9 @@ def print_table(
 def table_lines(
     columns: Sequence[str], rows: Sequence[Sequence[object]], width: int
 ) -> list[str] | None:
-    """The lines of a long table that fits the width; None for any other.
+    """Format a long, plain table quickly; None if it is short or too wide.
 
-    Rich needs a second for a thousand rows; it still handles colours and wide characters.
+    Rich takes a second per 1000 rows, but is still used for colours and wide characters.
     """
     from rich.cells import cell_len
     from rich.text import Text
@@ -66,7 +66,7 @@ def table_lines(
 
 
 def _in_words(value: object) -> str:
-    """The text of a table's cell: a dash for nothing, times in the local time zone."""
+    """Format a table cell: a dash for no value, times in the local time zone."""
     if value is None or value == "":
         return "–"
     return f"{value.astimezone():%F %T}" if isinstance(value, datetime) else str(value)
@@ -80,7 +80,7 @@ def since(moment: datetime | None, now: datetime) -> str:
 
 
 def duration(seconds: int) -> str:
-    """A length of time in the largest unit that fits twice."""
+    """Format a duration in the largest unit that gives a value of at least 2."""
     for size, unit in ((86_400, "d"), (3_600, "h"), (60, "min")):
         if seconds >= 2 * size:
             return f"{seconds // size} {unit}"

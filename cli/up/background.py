@@ -17,7 +17,7 @@ _LINES = 500
 
 
 class BackgroundCommand:
-    """A running command. Its environment has the home's mark, so `up` ends it when it stops."""
+    """A running command, tagged in its environment so that `up` stops it on shutdown."""
 
     def __init__(self, settings: Settings, command: Sequence[str], *, name: str) -> None:
         """Start the command; its output goes to `<name>.log`."""

@@ -51,7 +51,7 @@ def temporary_dir(settings: Settings) -> Path | None:
 
 @contextmanager
 def claim(settings: Settings) -> Iterator[bool]:
-    """Be the only `up` on this home. Raises SetupFailed, naming the other, if one is running.
+    """Lock this home for one `up`. Raises SetupFailed, naming the holder, if it is locked.
 
     Yields whether the previous `up` crashed and may have left something behind.
     """

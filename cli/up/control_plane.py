@@ -76,7 +76,7 @@ def start_supervisor(settings: Settings, wanted: Sequence[Program]) -> Superviso
 
 
 def wait_until_healthy(settings: Settings, running: Supervisor, reporter: Reporter) -> None:
-    """Wait until the servers answer. Raises SetupFailed with the end of a failed one's log."""
+    """Wait until the servers respond. Raises SetupFailed with a failed server's log tail."""
     checks = (
         ("prefect", "Prefect server", f"{settings.prefect_url}/api/health"),
         ("api", "API", f"{settings.own_api_url}/healthz"),
@@ -113,7 +113,7 @@ def start_worker(settings: Settings, running: Supervisor, step: Step) -> None:
 
 
 def start_expert(settings: Settings, running: Supervisor) -> None:
-    """Start the local expert if the settings want one. It gets its model in the background."""
+    """Start the local model server if enabled. It fetches its model in the background."""
     if serves_local_expert(settings):
         running.start("expert")
 

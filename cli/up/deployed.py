@@ -1,4 +1,4 @@
-"""Tell whether the flows must be deployed again; `up` skips it if nothing has changed.
+"""Detect whether the flows need redeploying; `up` skips that if nothing has changed.
 
 Deploying takes some ten seconds on an old PC.
 """

@@ -9,7 +9,7 @@ from tasks.models.download_policy import why_not_automatic
 
 
 def fetch_in_background(settings: Settings) -> BackgroundCommand | None:
-    """Run `muster memory embeddings` if the agent needs the model and it can be had."""
+    """Run `muster memory embeddings` if the model is needed and is cached or downloadable."""
     needed = settings.embedder == "onnx" or (
         settings.embedder == "auto" and not settings.embedder_model
     )

@@ -13,10 +13,10 @@ from fleet.settings import Settings
 
 
 def environment(settings: Settings, inherited: Mapping[str, str]) -> dict[str, str]:
-    """What every process of the control plane gets: settings, Prefect's, and the home's mark.
+    """Build the control plane's environment: Muster and Prefect settings, and the home's tag.
 
-    The settings bear the digests of this host's own keys: the API knows the agent by one, the
-    agent `./muster chat` by the other.
+    The settings include the digests of two local keys: one authenticates the agent to the API, the
+    other `./muster chat` to the agent.
     """
     if settings.agent:
         keys = ensure_local_keys(settings)

@@ -1,4 +1,4 @@
-"""Ctrl-C and SIGTERM: the first stops everything in order, the second kills it."""
+"""Handle Ctrl-C and SIGTERM: shut down gracefully at the first, kill at the second."""
 
 import signal
 from collections.abc import Iterator
@@ -11,7 +11,7 @@ class Interrupted(BaseException):
 
 
 class ForcedShutdown(BaseException):
-    """Asked to stop again while stopping: kill what is still running."""
+    """A second stop signal arrived during shutdown: kill the remaining processes."""
 
 
 _SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
@@ -27,9 +27,7 @@ class Interrupts:
         self._hurrying = False
 
     def stopping(self) -> None:
-        """Treat every further signal as a second one. Raises ForcedShutdown if one has already
-        come.
-        """
+        """Make any further signal force shutdown. Raises ForcedShutdown if already forced."""
         self._stopping = True
         if self._hurrying:
             raise ForcedShutdown

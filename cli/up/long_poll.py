@@ -17,9 +17,9 @@ _RUN_CHANGES = ("/create_flow_run", "/flow_runs/", "set_state", "/resume", "/bul
 
 
 class LongPoll:
-    """ASGI layer: on an idle server, holds a worker's poll until a run is created or changes state.
+    """ASGI middleware: while idle, holds a worker's poll until a run is created or changes state.
 
-    Prefect still answers every poll, so a change that this layer misses waits `hold` at most.
+    Prefect still answers every poll, so a missed change is delayed by `hold` at most.
     """
 
     def __init__(self, app: Any, hold: float = HOLD_SECONDS, busy: float = BUSY_SECONDS) -> None:

@@ -19,7 +19,7 @@ _LOOK_SECONDS = 1.0
 def make_registry(settings: Settings) -> Path | None:
     """Create or migrate the registry in a child process. Raises SetupFailed.
 
-    Returns the copy of the registry that was made before a migration.
+    Returns the registry's pre-migration backup.
     """
     with subprocess.Popen(
         [sys.executable, "-m", "cli.up.migrate_registry"],
@@ -59,7 +59,7 @@ def _output_of(process: subprocess.Popen[str], timeout: float) -> tuple[str, str
 
 
 def main() -> int:
-    """Open the registry of the settings; print a failure as JSON."""
+    """Open the configured registry; print any failure as JSON."""
     from fleet.registry.database import open_registry
 
     try:

@@ -15,7 +15,7 @@ _EVERYWHERE = "00000000"
 
 
 def open_to_phones(settings: Settings) -> Settings:
-    """The settings with the agent's page open to this host's network.
+    """Return settings that expose the agent's page on the LAN.
 
     Keeps a public address that is already set. Raises SetupFailed without a network.
     """
@@ -38,7 +38,7 @@ def open_to_phones(settings: Settings) -> Settings:
 
 
 def https_lines(settings: Settings) -> list[str]:
-    """How to use a phone's microphone; empty unless the agent is open to phones."""
+    """Return HTTPS setup steps for voice on a phone; empty unless phones can connect."""
     host, ca_file = phone_host(settings), authority_of(settings).certificate
     if host is None or not settings.agent:
         return []

@@ -1,9 +1,9 @@
-"""Run Prefect's server with less memory and CPU, and closed to web pages.
+"""Run Prefect's server with less memory and CPU, and block cross-site requests.
 
-A server that migrates its own database keeps some 35 MB from it for good. So another process
-migrates first, and the server then replaces this one.
+A server that migrates its own database never frees some 35 MB. So a separate process migrates
+first, and this process then execs the server.
 
-Without a password, as on a laptop, any web page that the user opens could tell Prefect to run
+Without a password, as on a laptop, any web page that the user opens could make Prefect run
 commands. So requests from other sites are refused here.
 """
 
@@ -36,8 +36,8 @@ _REFUSAL = (
 
 
 class SameSite:
-    """ASGI layer: answers 403 to browsers that come from another site, or under a name that is not
-    this host's (DNS rebinding).
+    """ASGI middleware that returns 403 for cross-site browser requests and foreign host names (DNS
+    rebinding).
     """
 
     def __init__(self, app: Any, host: str) -> None:
@@ -57,7 +57,7 @@ class SameSite:
 
 
 def is_same_site(headers: Mapping[bytes, bytes], host: str) -> bool:
-    """Whether a request comes from a program or from the server's own page. Pure.
+    """Whether a request is from a non-browser client or the server's own UI. Pure.
 
     `host` is the server's name. IP addresses and localhost are safe, since nobody can rebind them.
     """
@@ -100,7 +100,7 @@ def serve() -> None:
 
 
 def main() -> None:
-    """Migrate the database if needed, then become the server; does not return."""
+    """Migrate the database if needed, then exec the server; does not return."""
     if len(sys.argv) > 1:
         serve()
         return
@@ -126,7 +126,7 @@ def database_note(environment: Mapping[str, str]) -> Path | None:
 
 
 def prepare(note: Path, cache: Path) -> None:
-    """Make the SQLite file or bring it up to date, and write the note if that succeeded.
+    """Create or migrate the SQLite database, and record the Prefect version on success.
 
     Prefect's migrations take 20 s of CPU time on an old PC, so the cache keeps an empty database
     for the next home.

@@ -33,7 +33,7 @@ class Port:
 
 
 def misspelt(variables: Iterable[str]) -> list[tuple[str, str]]:
-    """Variables that look like a misspelt setting, each with the nearest setting. Pure."""
+    """Find variables that look like misspelt settings, each with its closest match. Pure."""
     known = {f"MUSTER_{name.upper()}" for name in Settings.model_fields} | {"MUSTER_CONFIG"}
     strange = sorted(name for name in variables if name.startswith("MUSTER_") and name not in known)
     near = [(name, difflib.get_close_matches(name, known, n=1, cutoff=_NEARLY)) for name in strange]
@@ -88,12 +88,12 @@ def needed_ports(settings: Settings) -> tuple[Port, ...]:
 
 
 def serves_local_expert(settings: Settings) -> bool:
-    """Whether `up` serves a model itself: with the agent, unless settings name other experts."""
+    """Whether `up` serves a model: only if the agent is enabled and no other expert is set."""
     return settings.agent and settings.local_expert and not settings.experts
 
 
 def check_ports(ports: tuple[Port, ...]) -> None:
-    """Raise SetupFailed for a port that is taken, naming its user and a free port."""
+    """Raise SetupFailed if a port is in use, naming the program on it and a free port."""
     seen: dict[int, Port] = {}
     for port in ports:
         if port.number in seen:

@@ -45,7 +45,7 @@ class LabRequest:
 
 
 class Session:
-    """Everything that one `up` runs, so that it can stop at any point of the start."""
+    """Tracks everything one `up` starts, so that it can shut down at any point in start-up."""
 
     def __init__(self, settings: Settings, request: LabRequest, reporter: Reporter) -> None:
         self.laboratory = _laboratory(settings, request, reporter) if request.machines else None
@@ -71,7 +71,7 @@ class Session:
     def start(self) -> list[str]:
         """Start the control plane and the laboratory's machines.
 
-        Returns a text for each machine that did not become ready.
+        Returns an error message per machine that is not ready.
         """
         wanted = [
             *(self.laboratory.programs if self.laboratory else ()),
@@ -106,7 +106,7 @@ class Session:
         say("")
 
     def _tell_sign_in(self) -> None:
-        """Print the link to the page. A failure is only reported: everything else works."""
+        """Print the sign-in link. A failure is reported but is not fatal."""
         try:
             there = self.laboratory if not self.is_control_plane else None
             lines = there.sign_in_lines() if there else sign_in_lines(self.settings)
@@ -117,7 +117,7 @@ class Session:
             self.reporter.print_plain(line)
 
     def stay(self) -> None:
-        """Report changes of the processes until somebody interrupts.
+        """Report process state changes until interrupted.
 
         Raises SetupFailed for a process that fails repeatedly.
         """
@@ -245,7 +245,7 @@ def _start_and_stay(session: Session, *, check: bool) -> int:
 
 
 def _left_early(check: bool) -> int:
-    """The exit code after Ctrl-C: an interrupted check has not succeeded."""
+    """Return the exit code after Ctrl-C: 1 in check mode, otherwise 0."""
     return 1 if check else 0
 
 
@@ -272,7 +272,7 @@ def _clean_up_leftovers(session: Session, *, crashed: bool) -> None:
 
 
 def agent_lines(settings: Settings) -> list[str]:
-    """The agent's address, how to talk to it, and how to follow its language model."""
+    """Return lines on the agent's address, how to chat, and how to check the model's status."""
     if not settings.agent:
         return []
     model = "model     being prepared in the background: ./muster expert list"

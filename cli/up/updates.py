@@ -24,13 +24,13 @@ class LastVersion:
         return update_lines(self._before, version(), saved, is_clone=not IS_INSTALLED)
 
     def note(self) -> None:
-        """Remember this version."""
+        """Record the current version in the home."""
         if self._before != version():
             self._note.write_text(f"{version()}\n", encoding="utf-8")
 
 
 def update_lines(before: str, now: str, saved: Path | None, *, is_clone: bool) -> list[str]:
-    """The lines about an update; none if nothing changed, or nothing was there before. Pure."""
+    """Format the update notice; empty on a first run or if nothing changed. Pure."""
     lines = []
     if before and before != now:
         lines.append(f"Updated from {before} to {now}.")

@@ -68,7 +68,7 @@ class Endpoint:
 
     @asynccontextmanager
     async def connect(self, mode: str) -> AsyncIterator[Connection]:
-        """Raises Disconnected if a retry may help, otherwise SetupFailed."""
+        """Open the voice socket. Raises Disconnected if a retry may help, else SetupFailed."""
         query = {"conversation": self.conversation, "language": self.language, "mode": mode}
         url = f"ws{self.url.removeprefix('http')}/ws/voice?{urlencode(query)}"
         headers = {"Authorization": f"Bearer {self.key}"}

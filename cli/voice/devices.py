@@ -56,7 +56,7 @@ class Devices:
 
 @contextmanager
 def open_devices() -> Iterator[Devices]:
-    """Raises SetupFailed if PortAudio or a device is missing."""
+    """Open microphone and speaker. Raises SetupFailed if PortAudio or a device is missing."""
     try:
         import sounddevice
     except OSError as error:

@@ -11,7 +11,7 @@ ECHO_SECONDS = 0.3
 
 
 class Gate:
-    """Measures time in audio chunks, so it needs no clock. `state` is the agent's voice state."""
+    """Gates microphone audio, timed by counting chunks. `state` is the agent's voice state."""
 
     def __init__(self, detect: Callable[[bytes], bool] | None, *, headset: bool = False) -> None:
         self.state = "listening"

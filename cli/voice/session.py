@@ -36,7 +36,7 @@ async def talk_from_files(endpoint: Endpoint, inputs: Sequence[Path], output: Pa
 
 
 async def talk_live(endpoint: Endpoint, devices: Devices, gate: Gate) -> None:
-    """Run until cancelled, and reconnect with backoff. Raises SetupFailed if that cannot help."""
+    """Run until cancelled, reconnecting with backoff. Raises SetupFailed on fatal errors."""
     delay = 1
     while True:
         try:
@@ -98,7 +98,7 @@ async def _until_listening(connection: Connection) -> AsyncIterator[tuple[str, A
 
 
 async def _receive(connection: Connection) -> tuple[str, Any]:
-    """The next event, after printing its caption. Raises SetupFailed for a fatal error."""
+    """Receive an event and print its caption. Raises SetupFailed for a fatal error."""
     kind, data = await connection.receive()
     line = "".join(each if each.isprintable() else " " for each in _caption(kind, data))
     if kind == "error" and data["fatal"]:

@@ -35,7 +35,7 @@ def read_wav(path: Path) -> bytes:
 
 @contextmanager
 def create_wav(path: Path) -> Iterator[wave.Wave_write]:
-    """A new file for the agent's speech. Raises InvalidRequest."""
+    """Create a WAV file for the agent's speech. Raises InvalidRequest."""
     with ExitStack() as stack:
         try:
             file = stack.enter_context(path.open("wb"))

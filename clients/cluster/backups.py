@@ -55,9 +55,9 @@ async def save(settings: Settings, machines: Sequence[Machine], file: Path) -> N
 async def restore(
     settings: Settings, machines: Sequence[Machine], file: Path, key: Path | None = None
 ) -> None:
-    """Replace the state of a running cluster with a backup. Safe to interrupt and to repeat.
+    """Replace a running cluster's state with a backup. Safe to interrupt and to repeat.
 
-    Raises InvalidRequest if the file is not a backup or there is no cluster yet, and Unreachable
+    Raises InvalidRequest if the file is not a backup or there is no cluster, and ServiceUnreachable
     without a leader.
     """
     parts = _read(file, key or encryption.backup_key(settings))
@@ -102,7 +102,7 @@ async def _restore_nomad(
 async def _restore_snapshot(
     settings: Settings, machines: Sequence[Machine], program: str, parts: Mapping[str, bytes]
 ) -> None:
-    """Upload a snapshot with the current token; keep both tokens until the backup's is accepted."""
+    """Upload a snapshot; keep the current token until the backup's token is accepted."""
     saved = parts.get(f"{_SECRETS}{program}.token", b"").decode().strip()
     async with reached(settings, machines) as neighbours:
         credentials.stage_token(settings, program, saved)
@@ -117,7 +117,7 @@ async def _restore_snapshot(
 async def _check_token(
     settings: Settings, machines: Sequence[Machine], program: str, expected: str = ""
 ) -> None:
-    """Raises Refused unless the stored token works and is the expected one, if one is given."""
+    """Raise Refused unless the stored token works and matches the expected token, if given."""
     async with reached(settings, machines) as neighbours:  # adopts a pending token that works
         works = await accepts_token(neighbours.consul if program == "consul" else neighbours.nomad)
     if not works or expected not in ("", credentials.token_of(settings, program)):
@@ -128,7 +128,7 @@ async def _check_token(
 
 
 async def _retry(step: Callable[[], Awaitable[object]]) -> None:
-    """Repeat a step while the servers elect a leader. Raises Unreachable or Refused."""
+    """Retry a step during a leader election. Raises ServiceUnreachable or Refused."""
     deadline = time.monotonic() + _RESTART_SECONDS
     while True:
         try:

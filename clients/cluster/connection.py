@@ -37,7 +37,7 @@ _RULES = {
 
 @dataclass(frozen=True)
 class Neighbours:
-    """One server's Consul and Nomad; `leader` is the address that Consul names, or empty."""
+    """One server's Consul and Nomad clients, and the Consul leader's address (or empty)."""
 
     server: Machine
     consul: Consul
@@ -149,9 +149,9 @@ async def read_status(
 
 
 async def ensure_agent_tokens(settings: Settings, machines: Sequence[Machine]) -> int:
-    """Make the members' tokens in Consul; returns how many are new.
+    """Create the members' missing Consul tokens; return the count.
 
-    Raises Unreachable as long as there is no leader.
+    Raises ServiceUnreachable without a leader.
     """
     members = cluster.members(machines)
     tokens = {machine.name: credentials.node_token(settings, machine) for machine in members}
@@ -212,9 +212,9 @@ async def on_nomad(
 
 
 async def ports(settings: Settings, machines: Sequence[Machine]) -> tuple[int, int]:
-    """Local ports of the cluster's Consul and Nomad, which stay open after this process.
+    """Return the local Consul and Nomad ports of a tunnel that outlives this process.
 
-    Raises Unreachable, or InvalidRequest without a cluster.
+    Raises ServiceUnreachable, or InvalidRequest (no cluster).
     """
     if not cluster.members(machines):
         raise InvalidRequest("There is no cluster.", remedy="Make one: muster cluster create")
@@ -257,7 +257,7 @@ def _consul(settings: Settings, server: Machine, port: int, token: str) -> Consu
 async def _authenticated(
     settings: Settings, program: str, token: str, connect: Callable[[str], Client]
 ) -> Client:
-    """A client with `token`, or with a backup's token if a restore has made that one valid.
+    """Return a client that uses `token`, or the backup's token if a restore activated it.
 
     Every command checks this, because a restore can be killed right after its upload.
     """
@@ -271,7 +271,7 @@ async def _authenticated(
 
 
 async def accepts_token(client: Consul | Nomad) -> bool:
-    """Whether the cluster accepts the client's management token. Raises Unreachable."""
+    """Whether the cluster accepts the client's management token. Raises ServiceUnreachable."""
     if isinstance(client, Consul):
         return await client.accepts_token()
     return await asyncio.to_thread(client.accepts_token)

@@ -85,12 +85,12 @@ class Consul:
         self._token = settings.consul_token
 
     async def leader(self) -> str:
-        """The address of the leading server, with its port; empty if there is none."""
+        """Return the leader's `host:port`, or an empty string if there is no leader."""
         async with self._connected(_TIMEOUT_SECONDS) as consul:
             return str(await consul.status.leader())
 
     async def accepts_token(self) -> bool:
-        """Whether this client's token may read ACLs, as a management token may."""
+        """Whether this client's token can read ACLs, as a management token can."""
         try:
             async with self._connected(_TIMEOUT_SECONDS) as consul:
                 await consul.acl.policy.list()
@@ -151,8 +151,8 @@ class Consul:
             await consul.snapshot.restore(snapshot)
 
     async def has_nomad(self) -> bool:
-        """Whether any member reports that it runs Nomad. Raises ServiceUnreachable until one has
-        published its metadata, for which it needs its token.
+        """Whether any member reports running Nomad. Raises ServiceUnreachable until a member has
+        published its metadata, which needs its ACL token.
         """
         async with self._connected(_TIMEOUT_SECONDS) as consul:
             nodes = _NODES.validate_python((await consul.catalog.nodes())[1])
@@ -162,7 +162,7 @@ class Consul:
         return "yes" in said
 
     async def voters(self) -> set[str]:
-        """The names of the servers that elect the leader."""
+        """Return the names of the Raft voters."""
         from consul.callback import CB  # noqa: PLC0415
 
         async with self._connected(_TIMEOUT_SECONDS) as consul:
@@ -183,7 +183,7 @@ class Consul:
     async def passing(
         self, service: str, *, since: str | None = None
     ) -> tuple[tuple[Service, ...], str | None]:
-        """The instances of a service whose checks pass, and the index for `since` in the next call.
+        """Return a service's healthy instances, and the index to pass as the next `since`.
 
         With `since`, this blocks until something changes, for at most half a minute.
         """
@@ -238,7 +238,7 @@ def _public_half(name: str, secret: str) -> str:
 
 
 def _parts(url: str) -> tuple[str, str, int]:
-    """Scheme, host and port."""
+    """Split the URL into scheme, host and port."""
     try:
         parts = urlsplit(url)
         if parts.scheme in {"http", "https"} and parts.hostname:

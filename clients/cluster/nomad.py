@@ -1,4 +1,4 @@
-"""Client for Nomad, based on python-nomad: its leader, its machines, snapshots and the first token.
+"""Client for Nomad, based on python-nomad: leader, nodes, snapshots and ACL bootstrap.
 
 python-nomad is not asynchronous, so these methods are not either.
 """
@@ -33,14 +33,14 @@ class Node(BaseModel):
     status: str = Field(validation_alias="Status")
     eligibility: str = Field(default="eligible", validation_alias="SchedulingEligibility")
     is_drained: bool = Field(default=False, validation_alias="Drain")
-    """Whether jobs are moving away from it now."""
+    """Whether a drain of this node is in progress."""
 
 
 _NODES = TypeAdapter(tuple[Node, ...])
 
 
 class Nomad:
-    """The Nomad on a machine. Every method raises ServiceUnreachable or Refused."""
+    """Client for one Nomad agent. Every method raises ServiceUnreachable or Refused."""
 
     def __init__(self, url: str, token: str | None = None, *, machine: str) -> None:
         # Imported here, because most commands need no cluster.
@@ -54,7 +54,7 @@ class Nomad:
         self.api = nomad.Nomad(address=url, token=token, timeout=_TIMEOUT_SECONDS, session=session)
 
     def leader(self) -> str:
-        """The address of the leading server; empty if there is none."""
+        """Return the leader's address, or an empty string if there is no leader."""
         with self.errors():
             return str(self.api.status.leader.get_leader())
 
@@ -64,7 +64,7 @@ class Nomad:
             return _NODES.validate_python(self.api.nodes.get_nodes())
 
     def voters(self) -> set[str]:
-        """The names of the servers that elect the leader."""
+        """Return the names of the Raft voters."""
         with self.errors():
             found = self.api.operator.get_configuration()["Servers"]
         return {each["Node"].removesuffix(f".{_REGION}") for each in found if each["Voter"]}
@@ -72,7 +72,7 @@ class Nomad:
     def drain(
         self, name: str, seconds: float, report: Callable[[str], object] | None = None
     ) -> None:
-        """Move all jobs off a machine and wait for that; after `seconds` the rest are stopped.
+        """Drain a machine and wait; jobs still on it after `seconds` are stopped.
 
         Raises Conflict if somebody cancels the drain.
         """
@@ -116,7 +116,7 @@ class Nomad:
         )
 
     def forget(self, name: str) -> None:
-        """Remove a machine that has left, also from the servers if it was one."""
+        """Purge a departed machine from Nomad's nodes and, if it was a server, from the servers."""
         with self.errors():
             self.api.agent.force_leave(f"{name}.{_REGION}")
         self._on_nodes(name, lambda node: self.api.node.purge_node(node.id))
@@ -129,7 +129,7 @@ class Nomad:
                     work(node)
 
     def snapshot(self) -> bytes:
-        """The servers' state. Before Nomad 1.9 it lacks the keys that decrypt variables."""
+        """Take a Raft snapshot. Before Nomad 1.9 it lacks the keys that decrypt variables."""
         with self.errors():
             answer = self.api.operator.request("snapshot", method="get", timeout=_SNAPSHOT_SECONDS)
             return bytes(answer.content)
@@ -142,9 +142,9 @@ class Nomad:
             )
 
     def bootstrap(self, secret: str) -> None:
-        """Bootstrap the ACL system with `secret` as the management token. Idempotent.
+        """Bootstrap ACLs with `secret` as the management token. Idempotent.
 
-        Raises Refused if there is another one.
+        Raises Refused if bootstrap used another token.
         """
         with self.errors():
             if self.accepts_token():
@@ -168,7 +168,7 @@ class Nomad:
 
     @contextmanager
     def errors(self) -> Iterator[None]:
-        """Turn python-nomad's errors into ours."""
+        """Translate python-nomad's exceptions into Muster's client errors."""
         from nomad.api.exceptions import BaseNomadException  # noqa: PLC0415
 
         try:

@@ -71,14 +71,14 @@ class Jobs:
         return Job(name=body["ID"], body=body)
 
     def _tried(self, name: str) -> str | None:
-        """The retry marker of the current version, kept so that unchanged input gives no diff."""
+        """Return the job's retry marker; reusing it avoids a diff for an unchanged job file."""
         try:
             return (self._job(name).get("Meta") or {}).get(_TRIED)
         except NotFound:
             return None
 
     def planned(self, text: str) -> Plan:
-        """What deploying a job file would change."""
+        """Return the changes that deploying a job file would make."""
         return self.plan(self.parse(text))
 
     def plan(self, job: Job) -> Plan:
@@ -173,7 +173,7 @@ class Jobs:
         }
 
     def models(self, prefix: str) -> dict[str, set[str]]:
-        """The models named in the services of each job with this prefix, including stopped jobs."""
+        """Return the language models served by each job with this prefix, even if stopped."""
         with self._nomad.errors():
             found = self._api.jobs.get_jobs(prefix=prefix)
         return {each["ID"]: models_of(self._job(each["ID"])) for each in found}
@@ -241,7 +241,7 @@ class Jobs:
         return self._decided(answer["EvalID"])
 
     def _decided(self, evaluation: str) -> str | None:
-        """Wait until Nomad has decided where a version runs; returns the id of its deployment."""
+        """Wait until Nomad has scheduled a job version; return its deployment id."""
         if not evaluation:  # a job with a schedule, which runs later
             return None
         deadline = time.monotonic() + _DECISION_SECONDS

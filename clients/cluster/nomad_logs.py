@@ -100,7 +100,7 @@ class LogReader:
         return "".join(lines[max(0, len(lines) - self._lines) :])
 
     def _whole_lines(self, key: tuple[str, str, str], added: bytes) -> str:
-        """Hold back an unfinished line, which could be half a character or half a secret."""
+        """Buffer an incomplete last line, which could end mid-character or mid-secret."""
         data = self._unfinished.pop(key, b"") + added
         end = data.rfind(b"\n") + 1
         if key[0] not in self._ended and len(data) - end < _MIN_TAIL_BYTES:
@@ -109,7 +109,7 @@ class LogReader:
 
 
 def tail_offsets(sizes: Mapping[str, int], limit: int) -> dict[str, int]:
-    """Where to start in each file, oldest first, to read their last `limit` bytes. Pure."""
+    """Return per-file start offsets, oldest first, for the log's last `limit` bytes. Pure."""
     skip, offsets = max(0, sum(sizes.values()) - limit), {}
     for name, size in sizes.items():
         offsets[name] = min(skip, size)
@@ -118,7 +118,7 @@ def tail_offsets(sizes: Mapping[str, int], limit: int) -> dict[str, int]:
 
 
 def printable(data: bytes) -> str:
-    """A job's output as text that cannot control a terminal. Pure."""
+    """Convert a job's output to text without terminal control characters. Pure."""
     return _CONTROL.sub("", data.decode("utf-8", "replace"))
 
 
@@ -137,7 +137,7 @@ def _files(nomad: Nomad, allocation: str) -> dict[tuple[str, str], dict[str, int
 def _read(
     nomad: Nomad, allocation: str, sizes: Mapping[str, int], offsets: Mapping[str, int]
 ) -> bytes:
-    """The files' contents between their offsets and these sizes."""
+    """Read each log file from its offset up to the given size."""
     data, api = b"", nomad.api.client.read_at
     for name, size in sizes.items():
         if (start := offsets.get(name, 0)) < size:

@@ -1,4 +1,4 @@
-"""Nomad's answers about jobs, read into our models. Pure."""
+"""Parse Nomad's job API responses into Muster's models. Pure."""
 
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
@@ -27,7 +27,7 @@ _WAITS_FOR_PERSON = "requires manual promotion"
 
 
 def job_of(found: Mapping[str, Any], allocations: Iterable[Mapping[str, Any]] = ()) -> JobState:
-    """A job from Nomad's list."""
+    """Parse an entry of Nomad's job list."""
     groups = ((found.get("JobSummary") or {}).get("Summary") or {}).values()
     return JobState(
         name=found["ID"],
@@ -43,7 +43,7 @@ def job_of(found: Mapping[str, Any], allocations: Iterable[Mapping[str, Any]] = 
 
 
 def allocation_of(found: Mapping[str, Any]) -> Allocation:
-    """An allocation from Nomad's list with resources."""
+    """Parse an entry of Nomad's allocation list, requested with resources included."""
     resources = found.get("AllocatedResources") or {}
     ports = (resources.get("Shared") or {}).get("Ports") or ()
     return Allocation(
@@ -61,7 +61,7 @@ def _address(host: str, port: int) -> str:
 
 
 def capacity_of(node: Mapping[str, Any], allocations: Iterable[Mapping[str, Any]]) -> Capacity:
-    """A node's resources without the system's reserve, and the share of its live allocations."""
+    """Return a node's allocatable CPU and memory, and how much its live allocations use."""
     total, reserved = node["NodeResources"], node.get("ReservedResources") or {}
     tasks = [
         task
@@ -129,7 +129,7 @@ def obstacles_of(failed: Mapping[str, Any] | None) -> tuple[str, ...]:
 
 
 def troubles_of(events: Iterable[Mapping[str, Any]]) -> Iterator[tuple[str, bool]]:
-    """Describe a task's failures, and whether it has exited so that its stderr is relevant."""
+    """Yield (message, exited) for each task failure; stderr is relevant only after an exit."""
     for event in events:
         told = str(event.get("DisplayMessage") or event["Type"]).rstrip(".")
         if event["Type"] in _TROUBLES or (event["Type"] == _KILLED and _MISTAKE in told):
@@ -156,7 +156,7 @@ def changes(part: Mapping[str, Any], path: Sequence[str] = ()) -> Iterator[str]:
 
 
 def _readable(name: str, value: str) -> str:
-    """A value as people write it. Nomad counts times in nanoseconds."""
+    """Format a value for display. Nomad reports durations in nanoseconds."""
     if name.endswith(_TIMES) and value.isdigit():
         return f"{int(value) / 1e9:g} s"
     return value or "–"

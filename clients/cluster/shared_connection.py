@@ -20,7 +20,7 @@ IDLE_SECONDS = 15.0
 
 
 class SharedConnection:
-    """Connects on first use; disconnects after a failure or when idle. For one event loop."""
+    """A lazily opened connection for one event loop; closes after a failure or when idle."""
 
     def __init__(
         self,

@@ -15,7 +15,7 @@ _ON_PURPOSE = {"Killing", "Restart Signaled", "Signaling"}
 
 
 class TaskFailure(Frozen):
-    """`sigkill` usually means out of memory too: not every task driver reports `oom`."""
+    """A task failure. `sigkill` usually means out of memory: some drivers never set `oom`."""
 
     at: datetime
     machine: str
@@ -26,7 +26,7 @@ class TaskFailure(Frozen):
 
 
 def task_failures(nomad: Nomad, job: str) -> list[TaskFailure]:
-    """Failures of the job's newest version, newest first; only recent ones if it runs."""
+    """List the latest job version's failures, newest first; only recent ones if running."""
     with nomad.errors():
         listed = nomad.api.allocations.get_allocations(resources=True)
     own = [each for each in listed if job in {each["JobID"], each["JobID"].split("/periodic-")[0]}]

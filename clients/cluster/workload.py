@@ -1,4 +1,4 @@
-"""What runs on the cluster's machines, for operations that take machines away."""
+"""Inspect and move the cluster's workload, for operations that take machines offline."""
 
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any
@@ -23,7 +23,7 @@ _TIMEOUT_SECONDS = 10
 
 
 class Snapshot(Frozen):
-    """A cluster that has a leader. Consul and Nomad elect theirs separately."""
+    """The state of a cluster with a leader. Consul and Nomad elect leaders separately."""
 
     status: ClusterStatus
     leaders: frozenset[str]
@@ -32,7 +32,7 @@ class Snapshot(Frozen):
 
 
 def control_node(machines: Sequence[Machine]) -> str | None:
-    """The name of the machine that this process runs on, if it is one of them."""
+    """Return the name of the machine that hosts this process, if it is among the machines."""
     own = own_addresses()
     return next((machine.name for machine in machines if machine.address in own), None)
 
@@ -68,7 +68,7 @@ async def snapshot(settings: Settings, machines: Sequence[Machine]) -> Snapshot:
 async def impact(
     settings: Settings, machines: Sequence[Machine], operation: Operation, names: Collection[str]
 ) -> Impact:
-    """What the operation on the named machines would cost now. `machines` is the whole fleet."""
+    """Assess an operation's impact on the named machines. `machines` is the whole fleet."""
     own = control_node([machine for machine in machines if machine.name in names])
     if operation not in DISRUPTIVE or not any(each.name in names for each in members(machines)):
         return impact_of(operation, names, ClusterStatus(), (), own)
@@ -80,7 +80,7 @@ async def impact(
 
 
 async def has_rejoined(settings: Settings, machines: Sequence[Machine], machine: Machine) -> bool:
-    """Whether the cluster counts on the machine, and its own agents have reached a leader.
+    """Whether the machine is an active member again, and its own agents report a leader.
 
     The cluster's view alone may date from before a quick reboot. Raises if either is unreachable.
     """
@@ -132,7 +132,7 @@ def wanted_instances(nomad: Nomad, jobs: Collection[str]) -> dict[str, int]:
 
 
 def unplaced_jobs(nomad: Nomad) -> frozenset[str]:
-    """The jobs that wait for a machine with room, each with its revision."""
+    """Return the jobs that are waiting for free capacity, each with its revision."""
     with nomad.errors():
         query = {"status": "blocked"}
         evaluations = nomad.api.evaluations.request(method="get", params=query).json()

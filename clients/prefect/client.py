@@ -69,7 +69,7 @@ class _Runs(Schedules):
 
     @operation
     def runs_of_keys(self, keys: Sequence[str]) -> Steps[dict[str, FlowRun]]:
-        """The runs that were created with these idempotency keys (at most a page), by key."""
+        """Map these idempotency keys (at most one page) to the runs created with them."""
         found = yield from self._filter({"idempotency_key": {"any_": list(keys)}})
         return {run.idempotency_key: run for run in found if run.idempotency_key}
 
@@ -82,7 +82,7 @@ class _Runs(Schedules):
         states: Sequence[str] = (),
         tags: Sequence[str] = (),
     ) -> Steps[tuple[FlowRun, ...]]:
-        """The newest runs without child runs, newest first, after the first `offset` of them."""
+        """List top-level runs, newest first, skipping the first `offset`."""
         wanted: dict[str, Any] = {"parent_task_run_id": {"is_null_": True}}
         # Runs of schedules exist days ahead, and would pass for the newest.
         wanted["expected_start_time"] = {"before_": (datetime.now(UTC) + _CLOCK_SKEW).isoformat()}
@@ -100,7 +100,7 @@ class _Runs(Schedules):
 
     @operation
     def ended_runs(self) -> Steps[tuple[FlowRun, ...]]:
-        """The work pool's latest ended runs without child runs, latest end first (one page).
+        """List one page of the work pool's finished top-level runs, last to finish first.
 
         The filter leaves out scheduled runs, because a page full of them would hide a failure.
         """
@@ -146,7 +146,7 @@ class _Runs(Schedules):
 
     @operation
     def unfinished_step(self, run_id: str, *, of_children: bool = True) -> Steps[str | None]:
-        """The name of the task that began last and did not complete; None if all did."""
+        """Return the name of the latest failed, crashed or running task, or None."""
         runs = (yield from self._family(run_id)) if of_children else {"any_": [run_id]}
         body = {
             "flow_runs": {"id": runs},
@@ -235,20 +235,20 @@ class _Runs(Schedules):
 
 
 class Prefect(_Runs, Blocking):
-    """The client for threads."""
+    """The blocking Prefect client, for use in threads."""
 
     who = "through Muster"
 
 
 class RetryingPrefect(Prefect):
-    """For the hooks of flows: they may wait for a server that is overloaded."""
+    """A client for flow hooks that retries longer, to wait out an overloaded server."""
 
     pauses = (0.1, 0.3, 0.9, 2.0, 5.0, 10.0, 20.0)
     timeout = 60.0
 
 
 class AsyncPrefect(_Runs, Async):
-    """The client for an event loop."""
+    """The async Prefect client."""
 
     who = "by the agent"
 

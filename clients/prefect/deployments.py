@@ -95,7 +95,7 @@ class Deployments(Client):
 
     @operation
     def deployed_state(self) -> Steps[str]:
-        """Deployments, work pool and automations as one text, to detect changes by comparing it."""
+        """Serialise the deployments, work pool and automations, for change detection."""
         deployments = yield from self.post(_ROWS, "/deployments/filter", {})
         pool = yield from self.ask(_JSON, "GET", f"/work_pools/{self._pool}")
         automations = yield from self.post(_ROWS, "/automations/filter", {})
@@ -148,7 +148,7 @@ class Deployments(Client):
             ) from error
 
     def made_from(self, runs: Sequence[FlowRun]) -> Steps[tuple[FlowRun, ...]]:
-        """The runs with the names of their flows and deployments."""
+        """Return the runs with their flow and deployment names filled in."""
         known = {None, *self._deployments}
         if any(run.deployment_id not in known or run.flow_id not in self._flows for run in runs):
             # Once for all of them: what some were made from may be deleted.

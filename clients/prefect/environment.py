@@ -69,7 +69,7 @@ def prefect_environment(settings: Settings) -> dict[str, str]:
 
 
 def _without_proxy(host: str) -> dict[str, str]:
-    """Variables that exclude Prefect from the environment's proxy, which would see all data."""
+    """Return variables that keep Prefect's traffic, and so its data, off the HTTP proxy."""
     known = os.environ.get("no_proxy") or os.environ.get("NO_PROXY") or ""
     hosts = (
         known if known == "*" else ",".join(filter(None, (known, host, "127.0.0.1", "localhost")))

@@ -1,7 +1,7 @@
-"""From a failed flow run to its entries in TODO.md.
+"""Record failed flow runs in TODO.md.
 
-The flows' hooks, the flow record-failure and the reconciler may all see the same failure. They all
-write it here, once.
+Flow hooks, the record-failure flow and the reconciler may all see the same failure. All use this
+module, which records it once.
 """
 
 import json
@@ -24,7 +24,7 @@ PREVIEW = "preview"
 STEP_FAILED = "Step failed: "
 _EXCERPT_LINES = 20
 LATE = timedelta(minutes=5)
-"""A failure is in TODO.md after this time. If it is missing later, somebody deleted the entry."""
+"""The longest delay in recording a failure; an entry missing after that was deleted."""
 
 _PREFIX = re.compile(r"^(Flow run encountered an exception|Crash detected!)[:.]?\s*")
 # Prefect adds it to the names of tasks.
@@ -36,9 +36,9 @@ _OUR_ERROR = re.compile(
 
 
 def attempts(history: Sequence[RunState]) -> list[tuple[int, RunState]]:
-    """The failed attempts in a run's history, oldest state first, numbered from 1.
+    """Return the failed attempts in a run's history, oldest first, numbered from 1.
 
-    A failure right after another, without a new beginning between them, is the same attempt's.
+    Consecutive failed states count as one attempt.
     """
     before = (None, *history)
     failed = [
@@ -56,7 +56,7 @@ def record(
     settings: Settings,
     redact: Callable[[str], str] | None = None,
 ) -> int:
-    """Write the failed attempts of a run that TODO.md lacks; returns how many were written."""
+    """Add a run's unrecorded failed attempts to TODO.md; return how many were added."""
     known = {(entry.flow_run_id, entry.attempt) for entry in todo.read(settings.todo_file)}
     if all((run.id, number) in known for number, _ in failed):
         return 0
@@ -80,9 +80,9 @@ def entries_of(
     excerpt: str,
     run_url: str,
 ) -> list[todo.Entry]:
-    """An entry for each failed attempt; step and excerpt belong to the last. Pure.
+    """Build an entry per failed attempt; only the last gets `step` and `excerpt`. Pure.
 
-    Attempts long before the last were recorded when they failed; a person may have removed them.
+    Skips attempts long before the last: they were recorded then, and may have been deleted.
     """
     if not failed or PREVIEW in run.tags:
         return []
@@ -105,9 +105,9 @@ def entries_of(
 
 
 def subject_of(flow: str, parameters: Mapping[str, Any], machine: str) -> str:
-    """What an entry in TODO.md is about: a machine, a job of the cluster, or the cluster itself.
+    """Return the subject of a TODO.md entry: a machine, a Nomad job, or the cluster.
 
-    `machine` is that of the run's tags.
+    `machine` is the name from the run's tags.
     """
     if machine != todo.SEVERAL:
         return machine
@@ -128,7 +128,7 @@ def work_name(flow: str, parameters: Mapping[str, Any]) -> str:
 
 
 def reason_of(message: str | None, name: str) -> str:
-    """The reason for a run's state as one line, from the state's message; `name` if it is empty.
+    """Reduce a run's state message to one line; return `name` if the message is empty.
 
     The message may quote a machine's output, so unprintable characters are replaced.
     """

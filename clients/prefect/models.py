@@ -94,7 +94,7 @@ class Schedule(PrefectAnswer):
 
     @property
     def short_id(self) -> str:
-        """The end of the id. The beginning of a run's id is a timestamp, which others share."""
+        """The id's suffix. Run ids start with a timestamp, so their prefixes are not unique."""
         return self.id[-8:]
 
     @property

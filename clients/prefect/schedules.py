@@ -25,13 +25,13 @@ _SCHEDULES = TypeAdapter(tuple[DeploymentSchedule, ...])
 
 
 class Schedules(Deployments):
-    """Operations on schedules. Each raises Unreachable or Refused."""
+    """Operations on schedules. Each raises ServiceUnreachable or Refused."""
 
     @operation
     def create_schedule(
         self, deployment: str, parameters: Mapping[str, Any], when: When, *, key: str
     ) -> Steps[Schedule]:
-        """Schedule `flow/deployment` in the site's time zone. A repeated `key` adds nothing."""
+        """Schedule `flow/deployment` in the site's time zone. `key` is an idempotency key."""
         if isinstance(when, datetime):
             tags = [ONE_OFF_TAG, *machine_tags(parameters.get("machines", ()))]
             run = yield from self._create_run(
@@ -93,9 +93,9 @@ class Schedules(Deployments):
 
 
 def find_schedule(schedules: Sequence[Schedule], reference: str = "") -> Schedule:
-    """The schedule whose id begins or ends with `reference`; without one, the only schedule.
+    """Find a schedule by id prefix or suffix, or the only one without `reference`.
 
-    Raises NotFound for none, Refused for several. Pure.
+    Raises NotFound for no match, Refused for several. Pure.
     """
     part = reference.strip().lower()
     found = [each for each in schedules if each.id.startswith(part) or each.id.endswith(part)]

@@ -1,4 +1,4 @@
-"""Reach ports that only a machine itself can reach, through SSH."""
+"""SSH port forwarding to a machine's loopback ports."""
 
 import asyncio
 import os
@@ -28,7 +28,7 @@ _FORWARD = re.compile(r"127\.0\.0\.1:\d+:127\.0\.0\.1:\d+")
 
 @asynccontextmanager
 async def tunnel(settings: Settings, machine: Machine, *ports: int) -> AsyncIterator[list[int]]:
-    """Local ports that lead to these ports of the machine's loopback address, in the same order.
+    """Forward local ports to these remote loopback ports; yield them in the same order.
 
     Raises Unreachable, HostKeysChanged or VerificationFailed.
     """
@@ -64,7 +64,7 @@ async def keep_open(settings: Settings, machine: Machine, *ports: int) -> list[i
 
 
 def kept_open(settings: Settings) -> list[int]:
-    """The ports that `keep_open` has opened for this home; empty if there are none."""
+    """Return the local ports of this Muster home's persistent tunnel; empty without one."""
     for process in processes.marked(processes.TUNNEL_MARK, str(settings.home)):
         with suppress(psutil.Error):
             words = filter(_FORWARD.fullmatch, process.cmdline())
@@ -74,7 +74,7 @@ def kept_open(settings: Settings) -> list[int]:
 
 
 def close_kept(settings: Settings) -> None:
-    """Close the ports that `keep_open` has opened for this home."""
+    """Close the persistent tunnel that `keep_open` opened for this Muster home."""
     left = processes.marked(processes.TUNNEL_MARK, str(settings.home))
     processes.end(left, grace=_GRACE_SECONDS)
 
@@ -100,7 +100,7 @@ def _command(
 
 
 async def _end(process: asyncio.subprocess.Process) -> None:
-    """End ssh and wait for it, even if we are cancelled meanwhile: else the process stays."""
+    """Stop ssh and wait for its exit, even if cancelled, so that the process cannot leak."""
     with suppress(ProcessLookupError):
         process.terminate()
     ended = asyncio.ensure_future(process.wait())

@@ -1,4 +1,4 @@
-"""Boot assets: versions of boot files with a frozen Debian mirror; PCs use the live one.
+"""Boot assets: versioned boot files and Debian mirror snapshots; PCs use the live one.
 
 <home>/assets/
     versions/<id>/manifest.json   what the version is made of (Manifest)
@@ -30,7 +30,7 @@ LIVE = "live"
 BASE_SYSTEM = "debian/base-system.tar.gz"
 """The path of a version's base system, if it has one."""
 ARCHIVE_KEY = "boot/archive-key.asc"
-"""The path of the key that signs a version's frozen mirror."""
+"""The path of the key that signs a version's mirror snapshot."""
 BOOT_FILES = (
     "boot/linux",
     "boot/initrd.gz",
@@ -60,21 +60,21 @@ PlainPath = Annotated[str, StringConstraints(max_length=512), AfterValidator(_pl
 
 
 class AssetsUnusable(SetupFailed):
-    """Assets are missing or are not what their manifest says."""
+    """Boot assets are missing or do not match their manifest."""
 
     slug = "assets-unusable"
     title = "The boot assets cannot be used"
 
 
 class AssetFile(Frozen):
-    """One file of a version: its content by SHA-256 and its size in bytes."""
+    """The SHA-256 and size in bytes of one boot asset file."""
 
     sha256: Sha256
     size: int = Field(ge=0)
 
 
 class Pin(Frozen):
-    """A package without a signature of Debian's, whose content an operator accepted."""
+    """A package that Debian has not signed, whose content an operator accepted."""
 
     name: str
     version: str
@@ -83,11 +83,11 @@ class Pin(Frozen):
 
 
 class Manifest(Frozen):
-    """What one version of the assets is made of.
+    """The contents of one version of the boot assets.
 
-    `files` has every file but the manifest itself by its path below the version, `packages` the
-    version of every frozen .deb (udebs are in `udebs`). `pins` are the packages that an operator
-    accepted, and `notes` explain in words what the trust in this version is based on.
+    `files` lists every file except the manifest, by relative path. `packages` has the version of
+    every .deb in the mirror snapshot (udebs are in `udebs`). `pins` are the packages that an
+    operator accepted, and `notes` explain why this version is trusted.
     """
 
     format: Literal[1] = 1
@@ -97,7 +97,7 @@ class Manifest(Frozen):
     debian_version: str
     kernel_version: str
     signing_key: str
-    """Fingerprint of our key that signed the frozen mirror."""
+    """Fingerprint of the Muster key that signed the mirror snapshot."""
     files: dict[PlainPath, AssetFile]
     packages: dict[str, str]
     udebs: dict[str, str]
@@ -106,7 +106,7 @@ class Manifest(Frozen):
 
     @property
     def size(self) -> int:
-        """All files together, in bytes."""
+        """The total size of all files, in bytes."""
         return sum(file.size for file in self.files.values())
 
 
@@ -138,7 +138,7 @@ def live_dir(settings: Settings) -> Path:
 
 
 def live_id(settings: Settings) -> str | None:
-    """The id of the version that is served; None when none is."""
+    """Return the id of the live version, or None if no version is live."""
     try:
         target = os.readlink(live_dir(settings))
     except OSError:
@@ -148,9 +148,9 @@ def live_id(settings: Settings) -> str | None:
 
 
 def live_manifest(settings: Settings) -> Manifest | None:
-    """The manifest of the version that is served; None when none is.
+    """Return the live version's manifest, or None if no version is live.
 
-    Raises AssetsUnusable when there is one that cannot be read.
+    Raises AssetsUnusable if the manifest is unreadable.
     """
     version_id = live_id(settings)
     return None if version_id is None else read_manifest(version_dir(settings, version_id))
@@ -182,7 +182,7 @@ def list_versions(settings: Settings) -> list[Manifest]:
 def check_live(
     settings: Settings, on_bytes: Callable[[int], None] = lambda _: None
 ) -> list[AssetProblem]:
-    """What is wrong with the version that is served: sizes and hashes of all its files.
+    """Verify the sizes and hashes of the live version's files; return the problems found.
 
     If no version is live, the only problem is that the `live` link is missing.
     """
@@ -195,9 +195,9 @@ def check_live(
 def check_version(
     folder: Path, on_bytes: Callable[[int], None] = lambda _: None
 ) -> list[AssetProblem]:
-    """What is wrong with the version in `folder`. `on_bytes` gets the size of each piece read.
+    """Return the problems of the version in `folder`. `on_bytes` gets each chunk's size.
 
-    An unreadable manifest and one of another version are problems too.
+    An unreadable manifest, or another version's, is also a problem.
     """
     try:
         manifest = read_manifest(folder)

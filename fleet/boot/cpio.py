@@ -44,7 +44,7 @@ def read_cpio(archive: bytes) -> Iterator[Entry]:
 
 
 def write_cpio(entries: Iterable[Entry]) -> bytes:
-    """An archive of the entries, owned by root and without times, so always the same bytes."""
+    """Build a reproducible archive: entries are owned by root and have no timestamps."""
     parts: list[bytes] = []
     for number, entry in enumerate([*entries, Entry(_END, 0)], start=1):
         links = 2 if stat.S_ISDIR(entry.mode) else 1
@@ -70,7 +70,7 @@ def write_cpio(entries: Iterable[Entry]) -> bytes:
 
 
 def folders_of(paths: Iterable[str]) -> list[Entry]:
-    """The folders above the paths, outermost first."""
+    """Return all ancestor folders of the paths, parents first."""
     found: set[str] = set()
     for path in paths:
         parts = path.split("/")[:-1]

@@ -1,4 +1,4 @@
-"""Firmware of network cards that Debian ships apart, as `non-free-firmware`. Pure."""
+"""Network card firmware that Debian ships separately, in `non-free-firmware`. Pure."""
 
 from typing import NamedTuple
 
@@ -15,10 +15,10 @@ BY_DRIVER = {
     "bnx2": CardFirmware("firmware-bnx2", "bnx2"),
     "bnx2x": CardFirmware("firmware-bnx2x", "bnx2x"),
 }
-"""Wired cards by their drivers. The installer has their firmware, and installs it where needed."""
+"""Ethernet firmware by driver. The installer includes it and installs it where needed."""
 
 PACKAGES = (*sorted({each.package for each in BY_DRIVER.values()}), "firmware-iwlwifi")
-"""What the frozen mirror offers; Wi-Fi cards need theirs only in the installed system."""
+"""Firmware packages in the mirror snapshot. Only installed systems need Wi-Fi firmware."""
 
 _BROADCOM = {
     "firmware-bnx2": "1639 163a 163b 163c 164a 164c 16aa 16ac",
@@ -29,7 +29,7 @@ _BY_VENDOR = {"10ec": "firmware-realtek", "4040": "firmware-netxen", "14c1": "fi
 
 
 def package_for(pci_id: str) -> str | None:
-    """Debian's package for a wired card, by `vendor:device`; None if it needs or has none."""
+    """Return the firmware package for an Ethernet card's `vendor:device` id, or None."""
     vendor, _, device = pci_id.partition(":")
     if vendor == "14e4":
         return next((name for name, ids in _BROADCOM.items() if device in ids.split()), None)

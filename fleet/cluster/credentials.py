@@ -76,7 +76,7 @@ def clear_pending(settings: Settings, program: str) -> None:
 
 
 def versions(settings: Settings) -> dict[str, str]:
-    """The recorded versions, by program. The role `hashicorp` writes them."""
+    """Return the Consul and Nomad versions that the `hashicorp` role recorded."""
     paths = {program: folder_of(settings) / f"{program}.version" for program in PROGRAMS}
     return {program: _read(path) for program, path in paths.items() if path.exists()}
 
@@ -95,7 +95,7 @@ def mark_as_pinned(settings: Settings, machine: Machine) -> None:
 
 
 def node_token(settings: Settings, machine: Machine) -> str:
-    """A member's own token; made when it is first needed."""
+    """Return a member's ACL token, creating it on first use."""
     path = folder_of(settings) / machine.id / "node.token"
     path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
     _once(path, _token)
@@ -103,7 +103,7 @@ def node_token(settings: Settings, machine: Machine) -> str:
 
 
 def expert_key(settings: Settings) -> Path:
-    """The file with the key of the cluster's language models; made when it is first needed."""
+    """Return the API key file for the cluster's language models, creating it on first use."""
     path = settings.home / "keys" / "cluster_experts"
     path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
     _once(path, lambda: secrets.token_urlsafe(32))
@@ -182,7 +182,7 @@ def shared(settings: Settings) -> dict[str, bytes]:
 
 
 def restore_missing(settings: Settings, secrets: Mapping[str, bytes]) -> None:
-    """Write those of a backup's secrets that this home lacks. Existing ones may be in use."""
+    """Restore a backup's secrets that are missing locally. Existing ones may be in use."""
     folder = folder_of(settings)
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     for name in _SHARED:

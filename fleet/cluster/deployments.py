@@ -19,7 +19,7 @@ _MISSING = {
 
 
 class Plan(Frozen):
-    """What would happen to a job. `index` is the state that this was planned against."""
+    """The planned changes to a job. `index` identifies the job state the plan is based on."""
 
     index: int
     changes: tuple[str, ...] = ()
@@ -31,14 +31,14 @@ class Plan(Frozen):
 
 
 class Placement(Frozen):
-    """Why Nomad found no machine for a group of tasks; counts of machines by reason."""
+    """Why Nomad could not place a task group, as machine counts by reason."""
 
     evaluated: int = 0
     unfit: Mapping[str, int] = {}
     full: Mapping[str, int] = {}
 
     def sentence(self, group: str) -> str:
-        """In plain words, such as "web fits on none of 3 machines: 2 have too little memory."."""
+        """Explain the placement failure in a sentence: "web fits on none of 3 machines: …"."""
         if not self.evaluated:
             return f"{group} fits nowhere: no machine runs jobs now."
         reasons = [f"{count} with {_LACKING.get(what, what)}" for what, count in self.full.items()]
@@ -51,8 +51,8 @@ class Placement(Frozen):
 
 
 class Deployment(Frozen):
-    """The status of a Nomad deployment. `is_over` once it has succeeded, has failed, or its canary
-    waits for promotion.
+    """The status of a Nomad deployment. `is_over` is true after success or failure, or while a
+    canary awaits promotion.
     """
 
     id: str
@@ -111,7 +111,7 @@ class TaskLog(Frozen):
 
 
 class Capacity(Frozen):
-    """What a machine offers to jobs, and how much of it they have reserved."""
+    """A machine's allocatable resources, and how much of them jobs have reserved."""
 
     machine: str
     cpu_mhz: int
@@ -139,7 +139,7 @@ class JobState(Frozen):
         return sorted(each.place for each in self.allocations if each.status == "running")
 
     def describe(self, language: str) -> str:
-        """Whether the job runs, and where."""
+        """Describe whether the job is running, and on which machines."""
         idle = "scheduled" if self.status == "scheduled" else "stopped"
         state = "waiting" if self.waiting else "running" if self.running else idle
         counts = {"running": self.running, "waiting": self.waiting}
@@ -162,7 +162,7 @@ class JobReport(Frozen):
         return self.describe("en")
 
     def describe(self, language: str) -> list[str]:
-        """The job's state in that language, then Nomad's reasons in English."""
+        """Describe the job's state in `language`, followed by Nomad's reasons in English."""
         newest = [self.failed.sentence] if self.failed else []
         return [self.state.describe(language), *self.obstacles, *newest, *self.troubles]
 

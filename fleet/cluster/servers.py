@@ -19,7 +19,7 @@ LABEL = "cluster"
 SERVER = "server"
 CLIENT = "client"
 LEAST_MEMORY = 900 * 1024**2
-"""In bytes. The kernel keeps some for itself, so a PC with 1 GB reports more than this."""
+"""Preferred minimum server memory in bytes; under 1 GB because the kernel reserves some."""
 _GB = 1024**3
 # From how many machines on there are so many servers.
 _NUMBERS = ((7, 5), (3, 3), (1, 1))
@@ -50,7 +50,7 @@ class Rest(Frozen):
         return (*self.servers, *self.clients)
 
     def sentences(self) -> list[str]:
-        """What a recovery does."""
+        """Describe what a recovery will do."""
         said = [f"The cluster goes on with its data on {_names(self.servers)}."]
         if self.lost:
             gone = [machine for machine in self.lost if is_server(machine)]
@@ -66,7 +66,7 @@ class Rest(Frozen):
 
 
 def candidates(machines: Sequence[Machine]) -> list[Machine]:
-    """The machines that can be members now."""
+    """Return the machines that are currently eligible for cluster membership."""
     return [m for m in machines if m.state is MachineState.READY and m.can_be_managed]
 
 
@@ -96,9 +96,9 @@ def failure_tolerance(servers: int) -> int:
 
 
 def rest_of(machines: Sequence[Machine], answering: Collection[str]) -> Rest:
-    """Split the members into survivors and lost ones, given those that are reachable.
+    """Split the members into survivors (named in `answering`) and lost members.
 
-    Raises InvalidRequest without a server.
+    Raises InvalidRequest if no server survives.
     """
     known = members(machines)
     here = [machine for machine in known if machine.name in answering]
@@ -125,11 +125,11 @@ def _names(machines: Sequence[Machine]) -> str:
 
 
 def choose(machines: Sequence[Machine], *, wanted: int | None = None) -> list[Choice]:
-    """Servers and clients among the machines, by name; `wanted` servers, or as many as fit.
+    """Assign each machine a server or client role, sorted by name.
 
-    A server stays one as long as it is healthy. Unless `wanted` says so, there are never fewer than
-    before: after a failure the others are needed. Raises InvalidRequest for a number of servers
-    that is even, or that these machines cannot give.
+    Healthy servers keep their role. `wanted` sets the server count; the default depends on cluster
+    size and never drops, as the rest are needed after a failure. Raises InvalidRequest if `wanted`
+    is even or too large for these machines.
     """
     if not machines:
         raise InvalidRequest(
@@ -170,7 +170,7 @@ def turns(choices: Sequence[Choice], voters: Collection[str]) -> list[Sequence[C
 
 
 def _rank(machine: Machine) -> tuple[object, ...]:
-    """Better servers first: healthy, a server already, a quick disk, more memory, long in use."""
+    """Sort key for servers: prefer healthy, already a server, fast disk, more memory, older."""
     hardware = machine.hardware
     memory = (hardware.memory_bytes if hardware else None) or 0
     slow = all(disk.rotational is not False for disk in hardware.disks) if hardware else True
@@ -186,7 +186,7 @@ def _rank(machine: Machine) -> tuple[object, ...]:
 
 
 def _weakness(machine: Machine) -> Text | None:
-    """Why a machine had better not be a server."""
+    """Return the reason why a machine is a poor choice for a server."""
     hardware = machine.hardware
     if machine.has_failing_disk:
         return Text("cluster-why-disk")

@@ -22,7 +22,7 @@ class Member(Frozen):
     is_drained: bool = False
     is_draining: bool = False
     is_off: bool = False
-    """Whether it is off on purpose, which needs nobody's attention."""
+    """Whether the member was switched off on purpose, and so needs no attention."""
 
     @property
     def is_in(self) -> bool:
@@ -55,7 +55,7 @@ class Finding(Frozen):
 
 
 class ClusterStatus(Frozen):
-    """All members by name. Without a leader nothing can change, but what runs goes on."""
+    """The status of all members, by name. Without a leader, jobs run on but cannot change."""
 
     members: tuple[Member, ...] = ()
 
@@ -73,7 +73,7 @@ class ClusterStatus(Frozen):
 
     @property
     def may_fail(self) -> int:
-        """How many more servers may fail."""
+        """How many more server failures the cluster can tolerate."""
         missing = sum(not server.is_alive or not server.votes for server in self.servers)
         return max(0, failure_tolerance(len(self.servers)) - missing)
 
@@ -88,7 +88,7 @@ class ClusterStatus(Frozen):
 
     @property
     def findings(self) -> list[Finding]:
-        """What is wrong, and what to do about it."""
+        """Return the cluster's problems, each with a remedy."""
         if self.leader is None:
             text = translate("cluster-no-leader", "en")
             return [Finding(topic="leader", where="cluster", text=text)]
@@ -105,7 +105,7 @@ class ClusterStatus(Frozen):
         ]
 
     def sentences(self, language: str = "en") -> list[str]:
-        """The state, what is wrong, and what to do about it."""
+        """Describe the cluster's state, its problems and their remedies."""
         return [text.to(language) for text in _summary(self)]
 
 

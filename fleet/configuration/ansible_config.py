@@ -36,9 +36,9 @@ VARIABLES = {
 
 
 def config_file(site: Path) -> Path:
-    """The configuration that Ansible reads: the site's, else the product's.
+    """Return the active `ansible.cfg`: the site's, else Muster's.
 
-    Raises SetupFailed for one under a name that Ansible ignores.
+    Raises SetupFailed if the site's file has a name that Ansible ignores.
     """
     own = as_saved(site / NAME)
     if not own.is_file():
@@ -51,7 +51,7 @@ def config_file(site: Path) -> Path:
 
 
 def defaults(site: Path) -> dict[str, str]:
-    """Variables for the product's settings that the site's own file does not have."""
+    """Return environment variables for Muster defaults that the site's `ansible.cfg` omits."""
     if config_file(site) == PRODUCT / NAME:
         return {}
     own, ours = _settings(site / NAME), _settings(PRODUCT / NAME)
@@ -59,7 +59,7 @@ def defaults(site: Path) -> dict[str, str]:
 
 
 def folders(site: Path, name: str) -> list[Path]:
-    """The folders in a setting of the site's own file; none without it."""
+    """Return the folders in setting `name` of the site's `ansible.cfg`, if there is one."""
     if config_file(site) == PRODUCT / NAME:
         return []
     named = _settings(site / NAME).get(name, "").split(":")
@@ -67,7 +67,7 @@ def folders(site: Path, name: str) -> list[Path]:
 
 
 def ssh_arguments(site: Path) -> list[str]:
-    """What the site's own file adds to each call of ssh, such as `-F ssh.cfg`."""
+    """Return the extra ssh arguments in the site's `ansible.cfg`, such as `-F ssh.cfg`."""
     if config_file(site) == PRODUCT / NAME:
         return []
     own = _settings(site / NAME)

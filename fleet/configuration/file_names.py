@@ -1,4 +1,4 @@
-"""Find the file that a user means, whatever name it was saved under."""
+"""Find a user's file despite differences in case or extension."""
 
 import re
 from pathlib import Path
@@ -8,10 +8,10 @@ from fleet.errors import SetupFailed
 
 
 def as_saved(path: Path) -> Path:
-    """The file that is meant by `path`: the same name in capitals, with `.yml`, or with the `.txt`
-    that Windows appends and hides.
+    """Resolve `path`, also accepting different case, `.yml`, or the hidden `.txt` that Windows
+    appends.
 
-    Raises SetupFailed if there are several, or if it is a folder or a broken link.
+    Raises SetupFailed for several matches, a folder or a broken link.
     """
     try:
         found = path if path.is_symlink() or path.exists() else _other_name(path)
@@ -31,9 +31,9 @@ def require_file(path: Path) -> None:
 
 
 def require_target(path: Path) -> None:
-    """Raise SetupFailed for a link that leads nowhere.
+    """Raise SetupFailed for a broken symbolic link.
 
-    It must not count as absent: what it forbids or configures would silently be left out.
+    Treating it as a missing file would silently drop its restrictions and settings.
     """
     if path.is_symlink() and not path.exists():
         raise SetupFailed(

@@ -34,7 +34,7 @@ def check_groups(root: "yaml.Node") -> None:
 
 
 def _groups(root: "yaml.MappingNode") -> "Iterator[yaml.MappingNode]":
-    """All non-empty groups, each once: a YAML anchor can be recursive."""
+    """Yield each non-empty group once, even if YAML anchors are recursive."""
     import yaml  # noqa: PLC0415
 
     waiting, seen = [value for _, value in root.value], set[int]()

@@ -1,4 +1,4 @@
-"""Templates of Nomad jobs: `nomad/<name>.nomad.j2` in the site folder, else among Muster's own.
+"""Nomad job templates: `nomad/<name>.nomad.j2` in the site folder, else built in.
 
 Variables stand in `[[ ]]` and statements in `[% %]`, because `{{ }}` belongs to Nomad itself.
 """
@@ -41,7 +41,7 @@ def render_for(
 
 
 def render(site: Path, name: str, variables: Mapping[str, object]) -> str:
-    """The job file for these variables. Raises InvalidRequest, also if one is missing."""
+    """Render a job file. Raises InvalidRequest, for example for an undefined variable."""
     # Imported here, because most commands render no template.
     from jinja2 import Environment, FunctionLoader, StrictUndefined, TemplateError  # noqa: PLC0415
 
@@ -79,7 +79,7 @@ def render(site: Path, name: str, variables: Mapping[str, object]) -> str:
 
 
 def _where(error: Exception) -> str:
-    """The line of a template's mistake, if it is known."""
+    """Return the line of a template error, if known."""
     frames = reversed(traceback.extract_tb(error.__traceback__))
     inside = next((frame.lineno for frame in frames if frame.filename == "<template>"), None)
     line = getattr(error, "lineno", inside)

@@ -90,7 +90,7 @@ class Places:
 
     @cached_property
     def pxe_url(self) -> str:
-        """Base URL for PCs of the boot routes, assets and frozen mirror, without trailing slash."""
+        """Base URL of the PCs' boot routes, assets and mirror snapshot; no trailing slash."""
         return (self.boot_url or self.api_url).rstrip("/")
 
     @cached_property

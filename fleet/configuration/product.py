@@ -14,7 +14,7 @@ IS_INSTALLED = (PRODUCT / "__init__.py").is_file()
 
 
 def playbook_path(path: Path) -> Path:
-    """The path itself; or, for a missing `PRODUCT/NAME`, the playbook `playbooks/NAME`."""
+    """Return `path`, redirecting a missing `PRODUCT/NAME` to `PRODUCT/playbooks/NAME`."""
     own = PRODUCT / "playbooks" / path.name
     is_alias = not os.path.exists(path) and os.path.isfile(own) and path.resolve().parent == PRODUCT
     if not is_alias:

@@ -42,7 +42,7 @@ def find_site(named: str | os.PathLike[str] | None) -> Path:
 
 
 def usual_site() -> Path:
-    """The default site: the clone itself, or one folder per user for an installed Muster."""
+    """Return the default site: the Git checkout, or a per-user folder if installed."""
     if not IS_INSTALLED:
         return PRODUCT
     if os.geteuid() == 0:
@@ -58,9 +58,9 @@ def defaults(site: Path) -> dict[str, Path]:
 
 
 def inventories(site: Path) -> tuple[Path, ...]:
-    """The inventory folders for Ansible. The last one has the highest priority.
+    """Return Ansible's inventory folders, lowest priority first.
 
-    Raises SetupFailed if the site's is a link that leads nowhere.
+    Raises SetupFailed if the site's inventory is a broken link.
     """
     own = site / "inventory"
     require_target(own)
@@ -104,7 +104,7 @@ def ansible_variables(site: Path) -> dict[str, str]:
 
 
 def ansible_environment(site: Path, home: Path, outer: Mapping[str, str]) -> dict[str, str]:
-    """The environment for Ansible's programs by hand, with the machines of `home`."""
+    """Build the environment for running Ansible manually against the machines in `home`."""
     programs = str(Path(sys.executable).parent)
     return {
         **ansible_config.defaults(site),

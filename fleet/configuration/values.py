@@ -38,7 +38,7 @@ _WANTED = {
 
 
 def unquoted(text: str) -> str:
-    """Text without surrounding blanks, and without the quotes that an `.env` file may leave."""
+    """Strip surrounding whitespace, and any quotes left by an `.env` file."""
     text = text.strip().strip("\ufeff\u200b").strip()
     inner = text[1:-1]
     if len(text) > 1 and text[-1] in _QUOTES.get(text[0], "") and text[-1] not in inner:
@@ -47,27 +47,27 @@ def unquoted(text: str) -> str:
 
 
 def as_words(value: object) -> object:
-    """A list of words, from a list or from text separated by blanks, commas or line breaks."""
+    """Parse a list, or text separated by whitespace or commas, into words."""
     return _items(value, _WORDS, nested=True)
 
 
 def as_entries(value: object) -> object:
-    """A list whose entries may contain blanks. Only commas and line breaks separate them."""
+    """Parse a list separated by commas or newlines; entries may contain spaces."""
     return _items(value, _LINES, nested=False)
 
 
 def as_proxies(value: object) -> object:
-    """A list of `<cidr>=<command>`."""
+    """Parse a list of `<cidr>=<command>` entries."""
     return _items(value, _NEXT_PROXY, nested=False)
 
 
 def as_url_lines(value: object) -> object:
-    """A list of URLs as text with one per line. Raises ValueError."""
+    """Normalise a list of URLs to one URL per line. Raises ValueError."""
     return _lines(value, _NEXT_URL, r"\w+://.*", "URLs, such as ntfys://HOST/TOPIC")
 
 
 def as_command_lines(value: object) -> object:
-    """A list of `<machine>=<command>` as text with one per line. Raises ValueError."""
+    """Normalise `<machine>=<command>` entries to one per line. Raises ValueError."""
     return _lines(value, re.compile(r"\n"), r"[\w-]+ *= *\S.*", "MACHINE=COMMAND")
 
 
@@ -81,14 +81,14 @@ def _lines(value: object, between: re.Pattern[str], form: str, wanted: str) -> o
 
 
 def as_text(items: tuple[str, ...]) -> str:
-    """A list as text that each function above parses back into the same list."""
+    """Serialise a list so that this module's list parsers read it back unchanged."""
     if any("," in item or "\n" in item for item in items):
         return json.dumps(items)
     return ",".join(items)
 
 
 def digests(values: tuple[str, ...]) -> tuple[str, ...]:
-    """SHA-256 digests in lower case.
+    """Validate SHA-256 digests and convert them to lower case.
 
     Raises ValueError without the value, because somebody may have pasted a key, which is secret.
     """
@@ -107,7 +107,7 @@ def digests(values: tuple[str, ...]) -> tuple[str, ...]:
 
 
 def problem(error: Mapping[str, Any]) -> str:
-    """A pydantic error as the rest of a sentence that starts with the setting's name.
+    """Format a pydantic error as a phrase to follow the setting's name.
 
     It never contains the value, which may be a secret.
     """

@@ -1,18 +1,18 @@
 """Validate hosts, URLs and origins in the settings.
 
-Machines and browsers would fail with wrong ones later, and say nothing of the setting.
+Otherwise machines and browsers fail later, with errors that do not name the setting.
 """
 
 from collections.abc import Iterable
 
 
 def host(value: str) -> str:
-    """The host as it is bound: an IPv6 address without the brackets that URLs need."""
+    """Normalise a host for binding a socket: strip the brackets from an IPv6 address."""
     return value.strip().removeprefix("[").removesuffix("]")
 
 
 def url(value: str | None) -> str | None:
-    """The URL without a slash at its end. Raises ValueError."""
+    """Validate a URL and strip its trailing slash. Raises ValueError."""
     if not value:
         return value
     text = value.strip().rstrip("/")
@@ -23,6 +23,6 @@ def url(value: str | None) -> str | None:
 
 
 def origins(values: Iterable[str]) -> tuple[str, ...]:
-    """The origins as browsers send them: without a path. Raises ValueError."""
+    """Normalise origins to the form browsers send, without a path. Raises ValueError."""
     urls = [url(value.lower()) or "" for value in values]
     return tuple("/".join(each.split("/")[:3]) for each in urls)

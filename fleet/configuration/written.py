@@ -1,6 +1,6 @@
-"""Read text files that people wrote, however their editor saved them.
+"""Read hand-edited text files, whatever their encoding and line endings.
 
-Each file is read like a clean one, or refused with its name, the line and the cause.
+Each file is normalised, or rejected with its name, the line and the cause.
 """
 
 import codecs
@@ -49,10 +49,10 @@ class UndecodableText(ValueError):
 
 
 def decoded(data: bytes, *, other: str = "") -> str:
-    """The text of a file, with newlines as line ends. Pure.
+    """Decode a file's bytes, with LF line endings. Pure.
 
-    `other` is the encoding to assume for what is neither UTF-8 nor UTF-16. Without it, such letters
-    are accepted only in comments. Raises UndecodableText.
+    `other` is the fallback encoding after UTF-8 and UTF-16. Without it, invalid bytes are accepted
+    only in comments. Raises UndecodableText.
     """
     if data.startswith(_DOCUMENTS):
         raise UndecodableText("is a document of a word processor; save it as plain text")
@@ -75,7 +75,7 @@ def decoded(data: bytes, *, other: str = "") -> str:
 
 
 def straightened(text: str) -> str:
-    """The text with plain quotes and blanks in place of typographic ones."""
+    """Replace typographic quotes and spaces with their ASCII equivalents."""
     return text.translate(_TYPESET)
 
 
@@ -105,7 +105,7 @@ def require_no_mark(path: Path) -> None:
 
 
 def read_yaml(path: Path, *, as_texts: bool = False) -> Any:
-    """The value in a YAML file; with `as_texts`, numbers and words such as `no` stay texts.
+    """Load a YAML file; with `as_texts`, numbers and words such as `no` stay strings.
 
     Raises FileNotFoundError, and SetupFailed with the line and the cause, but no values.
     """
@@ -126,15 +126,14 @@ def unreadable(path: Path, error: OSError) -> SetupFailed:
 
 
 def refused(path: Path, error: UndecodableText) -> SetupFailed:
-    """The error for a file that a user must correct."""
+    """Build the SetupFailed error for a file that cannot be parsed."""
     return SetupFailed(f"{path} cannot be read: {error}.", remedy="Correct the file.")
 
 
 def yaml_value(text: str, *, as_texts: bool = False) -> Any:
-    """The value of a YAML text. Quotes from a word processor count as quotes. Raises
-    UndecodableText.
+    """Parse YAML, accepting typographic quotes as quotes. Raises UndecodableText.
 
-    Numbers with a leading zero, times and dates stay texts: they are passwords or names, and YAML
+    Numbers with a leading zero, times and dates stay strings: they are passwords or names, and YAML
     would read 0123 as 83.
     """
     import yaml  # noqa: PLC0415 - every command loads the settings, but few read YAML
@@ -156,8 +155,7 @@ def yaml_value(text: str, *, as_texts: bool = False) -> Any:
 
 
 def yaml_node(text: str) -> "yaml.Node | None":
-    """The root of a YAML text, which knows its lines; None if it is empty. Raises
-    UndecodableText."""
+    """Parse YAML into nodes with line numbers; None if empty. Raises UndecodableText."""
     import yaml  # noqa: PLC0415
 
     if _PAGE.match(text):
@@ -252,7 +250,7 @@ def is_plain(node: "yaml.Node") -> bool:
 
 
 def nodes(node: "yaml.Node") -> "Iterator[yaml.Node]":
-    """A node and all below it, each once."""
+    """Yield a YAML node and each of its descendants once."""
     import yaml  # noqa: PLC0415
 
     waiting, seen = [node], set[int]()

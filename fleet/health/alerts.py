@@ -19,15 +19,15 @@ _FLAP_FACTOR = 12
 _MAX_LINES = 25
 
 Key = tuple[str, str]
-"""A topic and a machine's name. They are also the flow and machine of the entry in TODO.md."""
+"""An alert's (topic, machine name); also the flow and machine of its TODO.md entry."""
 
 
 @dataclass(frozen=True)
 class Alert:
-    """A condition that holds, or did until `closed_at`. It has begun `episodes` times.
+    """A condition, active until `closed_at`. `episodes` counts its occurrences.
 
-    `notified` means that people were told of it, and not yet of its end. An alert with
-    `expires_at` is a waiting approval, which ends then and needs no recovery message.
+    `notified` means that the alert was sent, but not yet its recovery. An alert with `expires_at`
+    is a pending approval, which expires then and needs no recovery message.
     """
 
     topic: str
@@ -46,13 +46,13 @@ class Alert:
 
 @dataclass(frozen=True)
 class Timing:
-    """How long a condition must hold, and how long it must be gone, before a message."""
+    """The delays before sending an alert and before sending its recovery message."""
 
     delay: timedelta
     recovery: timedelta
 
     def is_settled(self, alert: Alert, now: datetime) -> bool:
-        """Whether the condition has been gone for long enough."""
+        """Whether the alert has been closed long enough to count as recovered."""
         wait = self.recovery * (_FLAP_FACTOR if alert.episodes > 1 else 1)
         return alert.closed_at is not None and now - alert.closed_at >= wait
 
@@ -60,7 +60,7 @@ class Timing:
 def conditions(
     fleet: Sequence[Machine], entries: Sequence[todo.Listed], known: Sequence[Alert]
 ) -> dict[Key, str]:
-    """The text of each present condition: the machines' problems and open entries of TODO.md."""
+    """Return the text of each active condition: health problems and open TODO.md entries."""
     found = {
         (f"{HEALTH}+{problem.kind}:{problem.subject}", machine.name): problem.text
         for machine in fleet
@@ -84,7 +84,7 @@ def conditions(
 def advance(
     known: Sequence[Alert], present: Mapping[Key, str], now: datetime, timing: Timing
 ) -> Iterator[Alert]:
-    """The alerts after opening, closing and forgetting them according to `present`."""
+    """Open, close and drop alerts to match the `present` conditions; yield the result."""
     new = dict(present)
     for alert in known:
         text = new.pop(alert.key, None)
@@ -104,7 +104,7 @@ def advance(
 
 
 def due(alerts: Sequence[Alert], now: datetime, timing: Timing) -> list[Alert]:
-    """The alerts for the next message. Once one is due, those that still wait go with it."""
+    """Return the alerts to send now. Once one is due, pending alerts are batched with it."""
     opened = [each for each in alerts if each.closed_at is None and not each.notified]
     closed = [each for each in alerts if each.closed_at is not None and each.notified]
     found = []

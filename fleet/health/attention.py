@@ -1,4 +1,4 @@
-"""List everything that needs a person. Pure."""
+"""List everything that needs an operator's attention. Pure."""
 
 from collections.abc import Sequence
 
@@ -10,7 +10,7 @@ from fleet.states import MachineState
 
 
 class Item(Frozen):
-    """`kind` is that of a health problem, or todo, approval, failed or unknown."""
+    """An issue. `kind` is a health problem kind, "todo", "approval", "failed" or "unknown"."""
 
     kind: str
     machine: str | None

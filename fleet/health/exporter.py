@@ -160,7 +160,7 @@ def _failed_units(metrics: Metrics) -> tuple[str, ...] | None:
 
 
 def _users(metrics: Metrics) -> int | None:
-    """Terminals in use, or sessions at the machine's own screen if those are more.
+    """Count users: terminals in use or local seat sessions, whichever is greater.
 
     logind alone would count Muster's connections, and sees nobody without libpam-systemd.
     """

@@ -8,7 +8,7 @@ from pydantic import BaseModel, ConfigDict
 from fleet.states import MachineState
 
 Status = Literal["online", "offline", "off", "unknown"]
-"""`off` is on purpose. `unknown` means never checked, or not checked recently."""
+"""`off` means switched off on purpose; `unknown` means never or not recently checked."""
 DowntimeKind = Literal["reboot", "off", "asleep"]
 ProblemKind = Literal["offline", "disk_full", "disk_failing"]
 
@@ -79,7 +79,7 @@ class Wake(_Model):
 
 
 class HealthProblem(_Model):
-    """A condition that needs a person. `subject` is the mount point or disk; `text` is English."""
+    """A problem that needs attention. `subject` is a mount point or disk; `text` is English."""
 
     kind: ProblemKind
     subject: str = ""
@@ -87,11 +87,11 @@ class HealthProblem(_Model):
 
 
 class Health(_Model):
-    """How a machine is. It has had this `status` from `since` on.
+    """A machine's health. `since` is when `status` last changed.
 
-    The last `readings` stay while it is down. `detail` explains a failed check or missing readings.
-    `failing_since` is the first of the current run of failed checks. Without another check, the
-    status is unknown after `valid_until`.
+    The last `readings` are kept during downtime. `detail` explains a failed check or missing
+    readings. `failing_since` is when the checks began to fail. Without another check, the status is
+    unknown after `valid_until`.
     """
 
     status: Status = "unknown"
@@ -106,7 +106,7 @@ class Health(_Model):
     wake: Wake | None = None
 
     def as_of(self, now: datetime) -> Self:
-        """This health, with the status unknown if the last check is too old."""
+        """Return the health, with the status set to unknown if the last check is stale."""
         if self.valid_until is None or now <= self.valid_until:
             return self
         detail = "Not checked recently. Is Muster running?"
@@ -145,7 +145,7 @@ class History(_Model):
 
 
 class Sparklines(_Model):
-    """The last hour in twelve means of five minutes each, oldest first."""
+    """The last hour as twelve five-minute averages, oldest first."""
 
     load: tuple[float | None, ...]
     memory_percent: tuple[float | None, ...]
@@ -168,7 +168,7 @@ class MachineHealth(_Model):
 
 
 class Delivery(_Model):
-    """Whether the `number`th of the notification URLs accepted a message. Never holds the URL."""
+    """The delivery result for one notification URL, identified only by its `number`."""
 
     number: int
     service: str

@@ -16,7 +16,7 @@ _SLOW_CHECK_SECONDS = 60
 
 @dataclass(frozen=True)
 class Check:
-    """One attempt to reach a machine. It answered unless there is an `error`."""
+    """One attempt to reach a machine; successful unless `error` is set."""
 
     machine_id: str
     at: datetime
@@ -92,7 +92,7 @@ def _remaining_downtime(before: Health, check: Check) -> Downtime | None:
 
 
 def _merged(before: Readings, check: Check) -> Readings:
-    """The new readings. A failing disk stays failing while it sleeps or SMART is not reported."""
+    """Merge new readings. A failing disk stays failing while asleep or without SMART data."""
     if check.readings is None:
         return before
     failing = {disk.device: disk for disk in before.smart or () if disk.health == "failing"}

@@ -18,7 +18,7 @@ _SECONDS = 30
 
 @dataclass(frozen=True)
 class Access:
-    """`proxy` is None for a direct connection, or if the environment decides."""
+    """apt's connection settings. `proxy` is None if direct or left to the environment."""
 
     proxy: str | None = None
     environment_decides: bool = True
@@ -26,7 +26,7 @@ class Access:
     authorities: str | None = None
 
     def trusted(self) -> ssl.SSLContext:
-        """The certificates that this host trusts."""
+        """Build an SSL context that trusts the system's CAs and any configured for apt."""
         context = ssl.create_default_context()
         if self.authorities:
             context.load_verify_locations(self.authorities)
@@ -34,7 +34,7 @@ class Access:
 
 
 def access_to(uri: str, apt_dir: Path = APT_DIR) -> Access:
-    """How apt reaches the archive at this http or https URI."""
+    """Return apt's proxy, login and CAs for the archive at this HTTP(S) URI."""
     options, parts = _options(), urlsplit(uri)
     proxy = choose_proxy(options, uri, detect=_detect)
     by_environment = not proxy and parts.scheme in getproxies()
@@ -51,9 +51,9 @@ def access_to(uri: str, apt_dir: Path = APT_DIR) -> Access:
 def choose_proxy(
     options: Mapping[str, str], uri: str, *, detect: Callable[[str, str], str]
 ) -> str | None:
-    """The proxy that apt has for this URI's host alone, or DIRECT; None if it has none. Pure.
+    """Return apt's host-specific proxy for the URI, DIRECT, or None if unset. Pure.
 
-    `detect` runs apt's command that finds proxies, with the URI.
+    `detect` runs apt's proxy auto-detection command on the URI.
     """
     parts = urlsplit(uri)
     own = _option(options, parts.scheme, f"proxy::{parts.hostname}")
@@ -83,7 +83,7 @@ def find_login(text: str, uri: str) -> tuple[str, str] | None:
 
 
 def _is_machine(machine: str, uri: str) -> bool:
-    """Whether an entry is for this URI. One without a scheme is only for https."""
+    """Whether an auth.conf entry matches the URI. Entries without a scheme match only https."""
     wanted = urlsplit(machine if "://" in machine else f"https://{machine}")
     asked = urlsplit(uri)
     return (
@@ -94,7 +94,7 @@ def _is_machine(machine: str, uri: str) -> bool:
 
 
 def _option(options: Mapping[str, str], scheme: str, name: str, host: str = "") -> str | None:
-    """An option of apt's for this scheme. What is not set for https is taken from http."""
+    """Return an apt option for this scheme; https falls back to the http value."""
     names = [f"{name}::{host}", name] if host else [name]
     keys = [
         f"acquire::{each}::{name}" for each in dict.fromkeys((scheme, "http")) for name in names
@@ -126,7 +126,7 @@ def _output(command: list[str]) -> str:
 
 
 def _logins(apt_dir: Path) -> str:
-    """The text of all files with logins that this user may read."""
+    """Return the contents of all apt auth.conf files that this user can read."""
     files = [apt_dir / "auth.conf", *sorted((apt_dir / "auth.conf.d").glob("*.conf"))]
     readable = (path for path in files if path.is_file() and os.access(path, os.R_OK))
     return "\n".join(path.read_text(encoding="utf-8", errors="replace") for path in readable)

@@ -27,7 +27,7 @@ _ONE_LINE = re.compile(r"deb\s+(?:\[(?P<options>[^]]*)\]\s+)?(?P<uri>\S+)\s+(?P<
 
 @dataclass(frozen=True)
 class Mirrors:
-    """URIs of the two archives, http or https, without a trailing slash."""
+    """HTTP(S) URIs of Debian's main and security archives, without a trailing slash."""
 
     debian: str
     security: str

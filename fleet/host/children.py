@@ -1,4 +1,4 @@
-"""Child processes with limits of time and output, killed with everything they started."""
+"""Run child processes with time and output limits, and kill their descendants with them."""
 
 import asyncio
 import contextlib
@@ -29,8 +29,8 @@ class Stop(StrEnum):
 
 @dataclass(frozen=True)
 class Ended:
-    """How a child ended. `stdout` and `stderr` hold at most the limit each; `cut` says that there
-    was more. `exit_code` is the negative signal number of a child that a signal ended.
+    """A child process's result. `cut` means that `stdout` or `stderr` was truncated to the limit.
+    `exit_code` is the negative signal number if a signal killed the child.
     """
 
     exit_code: int
@@ -67,7 +67,7 @@ class Capped:
 
 
 class _Child(asyncio.SubprocessProtocol):
-    """Collects a child's output and exit. Reading stops when the output floods."""
+    """Collects a child's output and exit status. Stops reading at the flood limit."""
 
     def __init__(self, limit: int) -> None:
         self.streams = {fd: Capped(limit, limit * _FLOOD_FACTOR) for fd in (_STDOUT, _STDERR)}
@@ -108,7 +108,7 @@ async def run_child(
     started: Callable[[int], None] = lambda _: None,
     watch: Callable[[int], Stop | None] | None = None,
 ) -> Ended:
-    """Run `command` to its end, at most `timeout` seconds, in a session of its own.
+    """Run `command` in a new session and wait up to `timeout` seconds for it to exit.
 
     Its stdin is empty, or `stdin`; `keep_stdin` leaves it open until the child exits. At most
     `limit` bytes of each stream are kept. `started` is called with the child's pid. `watch`
@@ -232,10 +232,9 @@ class PipeReader(asyncio.Protocol):
 
 
 async def wait_gone(pid: int, *, timeout: float) -> bool:
-    """Wait until process `pid` has exited, and its PID namespace if it was that namespace's
-    init.
+    """Wait for process `pid` to exit, with its PID namespace if it is the init.
 
-    False if it lives on after `timeout` seconds.
+    Returns False if it is still running after `timeout` seconds.
     """
     try:
         descriptor = os.pidfd_open(pid)

@@ -76,7 +76,7 @@ def is_held(path: Path) -> bool:
 
 
 def held_runs(locks_dir: Path) -> list[str]:
-    """The ids of the flow runs whose process lives on this host."""
+    """Return the ids of the flow runs that have a running process on this host."""
     paths = sorted(locks_dir.glob("run-*.lock"))
     return [path.stem.removeprefix("run-") for path in paths if is_held(path)]
 
@@ -113,7 +113,7 @@ def _acquire(
 
 
 def _take(path: Path) -> int | None:
-    """A descriptor that holds the lock at `path` until it is closed, or None if it is taken."""
+    """Try to lock `path`; return the descriptor that holds the lock, or None if taken."""
     # Not inherited across exec: a child must not keep the lock when its parent dies.
     descriptor = os.open(path, os.O_RDWR | os.O_CREAT | os.O_CLOEXEC, 0o600)
     try:

@@ -134,7 +134,7 @@ def connect(netns: str, host: str, port: int, *, timeout: float) -> socket.socke
 
 
 def _enter(netns: str) -> None:
-    """Move the calling thread into the namespace. It cannot return, so let it end afterwards."""
+    """Move the calling thread into the namespace for good; the thread must not be reused."""
     try:
         descriptor = os.open(namespace_path(netns), os.O_RDONLY | os.O_CLOEXEC)
     except OSError as error:

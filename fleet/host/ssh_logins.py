@@ -25,7 +25,7 @@ _SECONDS = 60
 
 
 class Login(Frozen):
-    """The user, the port if the inventory sets one, and the owner's further options for ssh."""
+    """An SSH login: user, port (if the inventory sets one) and extra ssh options."""
 
     user: str
     port: int | None = None
@@ -33,7 +33,7 @@ class Login(Frozen):
 
 
 def login(settings: Settings, machine: Machine) -> Login:
-    """How Ansible logs in to the machine.
+    """Return the SSH user, port and options that Ansible uses for the machine.
 
     Hardening roles move sshd to another port or refuse root, and the owner then sets `ansible_port`
     or `ansible_user`. Ansible itself is asked only if an inventory has such variables, because that
@@ -46,7 +46,7 @@ def login(settings: Settings, machine: Machine) -> Login:
 
 
 def _files_with_logins(settings: Settings) -> Iterator[tuple[Path, int]]:
-    """The files that may say how to log in, with the time of their last change."""
+    """Yield (path, mtime) for each inventory file that may set SSH login variables."""
     beside = [settings.playbook.parent / name for name in ("group_vars", "host_vars")]
     for folder in (*inventories(settings.site), *beside):
         for path in sorted(folder.rglob("*")):
@@ -84,7 +84,7 @@ def _variables(
 
 
 def _read(variables: dict[str, Any], usual_user: str, arguments: Sequence[str]) -> Login:
-    """The login in these variables. Templates are left out, as only a play can evaluate them."""
+    """Extract the SSH login from variables, skipping templates, which need a play to render."""
     port, user, options = (
         str(variables.get(f"ansible_{name}", variables.get(f"ansible_ssh_{name}", "")))
         for name in ("port", "user", "extra_args")

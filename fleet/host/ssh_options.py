@@ -116,8 +116,8 @@ def ssh_command(settings: Settings, machine: Machine) -> list[str]:
 
 
 def connection_error(machine: Machine, said: str) -> MusterError:
-    """The error for ssh's output `said`: HostKeysChanged, VerificationFailed (the machine rejects
-    the operator's key) or Unreachable. Pure.
+    """Map ssh's output (`said`) to HostKeysChanged, VerificationFailed (the machine rejects the
+    operator's key) or Unreachable. Pure.
     """
     last = " ".join(said.splitlines()[-3:])[-400:]
     if _HOST_KEYS.search(said):
@@ -136,7 +136,7 @@ def connection_error(machine: Machine, said: str) -> MusterError:
 
 
 def moved_server(name: str, why: str) -> str | None:
-    """What to do if the machine is on, but has no SSH server at the port; else None. Pure."""
+    """Return a hint to set `ansible_port` if the connection was refused, else None. Pure."""
     if "connection refused" not in why.lower():
         return None
     return (
@@ -146,7 +146,7 @@ def moved_server(name: str, why: str) -> str | None:
 
 
 def unreachable(machine: Machine, why: str) -> Unreachable:
-    """The error for a machine that may be reachable again later. Pure."""
+    """Build the Unreachable error for a connection failure that may be temporary. Pure."""
     return Unreachable(
         f"{machine.name} did not answer over SSH at {machine.address}: {why}",
         remedy=moved_server(machine.name, why)
@@ -156,5 +156,5 @@ def unreachable(machine: Machine, why: str) -> Unreachable:
 
 
 def _quoted(path: Path) -> str:
-    """A path for ssh's configuration: in quotes, because it may have blanks, and with `%%`."""
+    """Quote a path for ssh_config, as it may contain spaces, and escape `%` as `%%`."""
     return '"' + str(path).replace("%", "%%").replace('"', '\\"') + '"'

@@ -33,7 +33,7 @@ class Activity:
 
 
 class StallTimeout:
-    """Decides when a wait is over: after `timeout` seconds without progress."""
+    """A timeout that expires after `timeout` seconds without progress."""
 
     def __init__(
         self,
@@ -53,7 +53,7 @@ class StallTimeout:
         return self._signs.cpu
 
     def is_over(self) -> bool:
-        """Whether the process made no progress for the timeout, or the whole wait is too long."""
+        """Whether the process has stalled for the timeout, or the overall time limit has passed."""
         now = self._clock()
         if now - self._looked >= min(_LOOK_SECONDS, self.timeout / 4):
             self._looked, self._signs = now, self._look()
@@ -64,7 +64,7 @@ class StallTimeout:
 
 
 def activity_of(pid: int | None, files: Iterable[Path] = ()) -> Activity:
-    """The signs of progress of a process, its children and the files that they write."""
+    """Measure the CPU time of a process and its children, and the size of their files."""
     return Activity(cpu=_cpu_seconds(pid) if pid else 0.0, written=sum(map(_size, files)))
 
 

@@ -1,6 +1,6 @@
-"""apt's commands, and what their output means. Pure.
+"""Build apt commands and parse their output. Pure.
 
-A package's name is always an argument of its own, never a part of a script.
+Package names are always separate arguments, never interpolated into a script.
 """
 
 import re
@@ -75,12 +75,12 @@ grep ' newly installed' {_LOG}; tail -n 20 {_LOG}; exit "$code"
 
 
 def package_named(name: str) -> str:
-    """Debian's name for a program as people call it."""
+    """Map a program's common name to its Debian package name."""
     return _ALIASES.get(name, name)
 
 
 def refresh() -> list[str]:
-    """Fetch the package lists, and count the updates. Stale lists must not pass for no updates."""
+    """Build a command to refresh package lists and count updates; it fails on stale lists."""
     plan = "apt-get -s -q --with-new-pkgs upgrade"
     return _in_a_unit(f"{_REPAIR}; apt-get -q --error-on=any update && {plan}")
 
@@ -94,7 +94,7 @@ def install(*packages: str) -> list[str]:
 
 
 def remove(*packages: str) -> list[str]:
-    """Remove installed packages. apt would read another name, such as "vlc+", as an instruction."""
+    """Build the remove command. Pass only installed packages: to apt, "vlc+" means install."""
     return _in_a_unit(f'{_REPAIR}; {_APT} remove -- "$@"', *packages)
 
 
@@ -115,7 +115,7 @@ def planned_removal(*packages: str) -> list[str]:
 
 
 def removals_in(output: str) -> tuple[str, ...]:
-    """The packages that a simulation would remove."""
+    """Parse the packages to be removed from the output of an apt simulation."""
     return tuple(_REMOVALS.findall(output))
 
 

@@ -1,6 +1,6 @@
-"""Marks for the machines that an operation has drained, as opposed to a person.
+"""Markers that distinguish an operation's drains from manual drains.
 
-A mark outlives a killed run, so that its retry or the API's process can end the drain.
+A marker outlives a killed run, so that a retry or the API process can end the drain.
 """
 
 from pathlib import Path

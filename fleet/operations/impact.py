@@ -1,4 +1,4 @@
-"""What is lost while machines are down, and the order that loses least. Pure."""
+"""Assess the impact of machine downtime, and choose the least disruptive order. Pure."""
 
 from collections import Counter, defaultdict
 from collections.abc import Collection, Sequence
@@ -14,7 +14,7 @@ DISRUPTIVE = frozenset({Operation.UPDATE, Operation.REBOOT, Operation.POWER_OFF}
 
 
 class Allocation(Frozen):
-    """An instance of a Nomad job's group that has not ended. `kind` is the job's type."""
+    """A live allocation of a Nomad job. `kind` is the job's type."""
 
     job: str
     machine: str
@@ -25,7 +25,7 @@ class Allocation(Frozen):
 
 
 class Impact(Frozen):
-    """What an operation costs. `unknown` means that the cluster could not be asked."""
+    """The disruption an operation causes. `unknown` means the cluster could not be queried."""
 
     quorum: bool = False
     jobs: tuple[str, ...] = ()
@@ -60,7 +60,7 @@ def impact_of(
     allocations: Sequence[Allocation],
     control_node: str | None = None,
 ) -> Impact:
-    """What the operation costs. A power-off takes all machines at once, the others one by one."""
+    """Assess an operation's impact. Power-off hits all machines at once; others are rolling."""
     if operation not in DISRUPTIVE:
         return Impact()
     control_node = control_node if control_node in set(names) else None
@@ -82,8 +82,8 @@ def next_to_roll(
     leaders: Collection[str],
     control_node: str | None,
 ) -> Machine:
-    """A machine that an earlier attempt left unfinished; else clients, followers, leaders, and
-    the control node last.
+    """Pick the next machine: interrupted ones first, then clients, followers, leaders, and the
+    control node last.
     """
     return min(
         waiting,

@@ -42,7 +42,7 @@ Outcome = Literal[
 
 
 class Operation(StrEnum):
-    """The value is the name of both the flow and its Prefect deployment."""
+    """A machine operation. The value names both its flow and its Prefect deployment."""
 
     INSTALL = "install-packages"
     REMOVE = "remove-packages"
@@ -102,6 +102,6 @@ _RESULTS = TypeAdapter(list[MachineResult])
 
 
 def read_results(artifacts: Sequence[_Artifact]) -> list[MachineResult]:
-    """The newest results in a run's artifacts (oldest first); empty if it has published none."""
+    """Return the newest results in `artifacts`, which are ordered oldest first; else empty."""
     data = next((each.data for each in reversed(artifacts) if each.key == RESULTS), [])
     return _RESULTS.validate_json(data) if isinstance(data, str) else _RESULTS.validate_python(data)

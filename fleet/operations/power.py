@@ -1,4 +1,4 @@
-"""When machines sleep, wake and reboot without being asked. No I/O."""
+"""Rules for automatic sleep, wake-up and reboot of machines. No I/O."""
 
 from collections import defaultdict
 from collections.abc import Collection, Sequence, Set
@@ -20,7 +20,7 @@ def magic_packet(mac: str) -> bytes:
 
 
 def may_sleep(machine: Machine) -> bool:
-    """Whether it is a client of the cluster that can be woken and has nobody logged in."""
+    """Whether the machine is a cluster client that can be woken and has nobody logged in."""
     return (
         machine.state is MachineState.READY
         and machine.labels.get(LABEL) == CLIENT
@@ -32,13 +32,13 @@ def may_sleep(machine: Machine) -> bool:
 
 
 def is_switched_off(machine: Machine) -> bool:
-    """Whether it was switched off on purpose, and has not been seen starting since."""
+    """Whether the machine was switched off on purpose and has not been seen booting since."""
     downtime = machine.health.downtime
     return downtime is not None and downtime.kind != "reboot"
 
 
 def is_asleep(machine: Machine) -> bool:
-    """Whether Muster switched it off for being idle, and has not failed to wake it since."""
+    """Whether the machine was switched off for being idle, with no failed wake-up since."""
     downtime = machine.health.downtime
     return downtime is not None and downtime.kind == "asleep" and _can_be_woken(machine)
 
@@ -68,7 +68,7 @@ class SleepPlanner:
         after: timedelta,
         now: datetime,
     ) -> list[Machine]:
-        """The machines that have been idle for `after`. Their idle time starts again."""
+        """Return the machines that have been idle for `after`, and reset their idle timers."""
         idle = [each for each in machines if may_sleep(each) and each.name not in busy]
         self.idle_since = {each.id: self.idle_since.get(each.id, now) for each in idle}
         due = [each for each in idle if now - self.idle_since[each.id] >= after]
@@ -89,7 +89,7 @@ class SleepPlanner:
 
 
 def due_reboots(machines: Sequence[Machine], now: datetime) -> dict[datetime, list[Machine]]:
-    """The machines whose unattended reboot is due, by its time. `now` is in the site's zone."""
+    """Group machines due for an unattended reboot by scheduled time. `now` is in site time."""
     due = defaultdict[datetime, list[Machine]](list)
     for machine in machines:
         readings = machine.health.readings

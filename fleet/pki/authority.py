@@ -83,14 +83,14 @@ def authority_of(settings: Settings) -> Authority:
 
 
 def server_names(settings: Settings) -> tuple[str, ...]:
-    """The names and addresses by which machines reach the API, and people the agent's page."""
+    """Return the hostnames and addresses at which the API and the agent's page are reached."""
     urls = (settings.api_url, settings.pxe_url, settings.agent_public_url or "")
     hosts = (urlsplit(url).hostname for url in urls)
     return tuple(dict.fromkeys(host for host in hosts if host))
 
 
 def phone_host(settings: Settings) -> str | None:
-    """The host at which phones reach the agent without a proxy, so that it serves HTTPS itself."""
+    """Return the host for the agent's own HTTPS if phones connect without a proxy, or None."""
     url = urlsplit(settings.agent_public_url or "")
     return url.hostname if (url.scheme, url.port) == ("http", settings.agent_port) else None
 
@@ -98,12 +98,12 @@ def phone_host(settings: Settings) -> str | None:
 def ensure(
     authority: Authority, names: Sequence[str], now: datetime, pair: Pair | None = None
 ) -> bool:
-    """Make the missing files, and renew a certificate when it is due for `names`: that of `pair`,
-    or the server's.
+    """Create missing CA files, and renew the certificate of `pair` (default: the server's) for
+    `names` if due.
 
-    Returns whether the certificate changed, so that its server must reload. Raises SetupFailed if
-    a file cannot be read or written. An authority that exists is never replaced, because machines
-    trust it.
+    Returns whether the certificate changed, in which case its server must reload. Raises
+    SetupFailed if a file cannot be read or written. An existing CA is never replaced, because
+    machines trust it.
     """
     pair = pair or authority.server
     try:
@@ -126,12 +126,12 @@ def ensure(
 
 
 def is_due(facts: CertificateFacts | None, names: Sequence[str], now: datetime) -> bool:
-    """Whether to issue a server certificate: there is none, it ends soon, or the names changed."""
+    """Whether the server certificate is missing, expires soon, or has different names."""
     return facts is None or facts.ends - now < RENEW_BEFORE or set(facts.names) != set(names)
 
 
 def read_facts(path: Path) -> CertificateFacts:
-    """The facts of a certificate's file. Raises SetupFailed if it is missing or invalid."""
+    """Read a certificate file's metadata. Raises SetupFailed if it is missing or invalid."""
     certificate = _load(path)
     digest = certificate.fingerprint(hashes.SHA256()).hex().upper()
     pairs = [digest[at : at + 2] for at in range(0, len(digest), 2)]
@@ -139,8 +139,9 @@ def read_facts(path: Path) -> CertificateFacts:
 
 
 def _make_authority(authority: Authority) -> None:
-    """Make the authority's certificate. A key that is there already is kept, so that machines
-    which trust a lost certificate trust the new one as well."""
+    """Create the CA certificate. An existing key is reused, so that machines that trust a lost
+    certificate also trust its replacement.
+    """
     if not authority.key.exists():
         atomic_write(authority.key, _key_pem(ec.generate_private_key(ec.SECP256R1())), 0o600)
     key = _load_key(authority.key)
@@ -156,8 +157,9 @@ def _make_authority(authority: Authority) -> None:
 
 
 def _issue(authority: Authority, pair: Pair, names: Sequence[str], now: datetime) -> None:
-    """Make a key and its certificate; a crash between the two leaves a pair that does not
-    match, which is noticed."""
+    """Create a key and its certificate. A crash in between leaves a mismatched pair, which is
+    detected later.
+    """
     issuer = _load(authority.certificate)
     signer = _load_key(authority.key)
     if issuer.public_key() != signer.public_key():

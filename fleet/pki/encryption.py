@@ -14,7 +14,7 @@ _NONCE_BYTES = 12
 
 
 def backup_key(settings: Settings) -> Path:
-    """The file with the key of all backups; made when it is first needed."""
+    """Return the path of the backup encryption key, creating the key on first use."""
     path = settings.home / "keys" / "backup_key"
     if not path.exists():
         path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)

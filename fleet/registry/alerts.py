@@ -27,7 +27,7 @@ def store(session: Session, before: Iterable[Alert], after: Iterable[Alert]) -> 
 
 
 def mark_sent(session: Session, sent: Iterable[Alert]) -> None:
-    """Record that people were told of these alerts, or of their end."""
+    """Record that the notifications or recovery messages for these alerts were sent."""
     for alert in sent:
         row = update(AlertRow).filter_by(topic=alert.topic, machine=alert.machine)
         session.execute(row.values(notified=alert.closed_at is None))
@@ -36,7 +36,7 @@ def mark_sent(session: Session, sent: Iterable[Alert]) -> None:
 def open_approval(
     session: Session, approval_id: str, title: str, *, now: datetime, seconds: float
 ) -> None:
-    """Record that an approval waits for at most `seconds`. Repeating the call changes nothing."""
+    """Record a pending approval that expires in `seconds`. Idempotent."""
     alert = Alert(
         topic=APPROVAL + approval_id,
         machine=todo.SEVERAL,
@@ -49,5 +49,5 @@ def open_approval(
 
 
 def close_approval(session: Session, approval_id: str) -> None:
-    """Forget an approval that was decided."""
+    """Delete the alert for an approval that has been decided."""
     session.execute(delete(AlertRow).filter_by(topic=APPROVAL + approval_id))

@@ -37,7 +37,7 @@ class Registry:
     def __init__(self, engine: Engine, saved: Path | None = None) -> None:
         self.engine = engine
         self.saved = saved
-        """The copy that was made of the database before it was migrated just now."""
+        """The pre-migration backup, if opening the database migrated it."""
         self._is_sqlite = engine.dialect.name == "sqlite"
         # SQLite's busy handler sleeps, and can starve some of many threads. This lock is fair.
         self._turn = threading.Lock()
@@ -125,7 +125,7 @@ def _engine(url: URL) -> Engine:
 
 
 def newest_revision() -> str:
-    """The revision of the newest migration; its file's name begins with it."""
+    """Return the newest migration's revision, taken from its file name prefix."""
     return max(path.stem.partition("_")[0] for path in (MIGRATIONS / "versions").glob("[0-9]*.py"))
 
 
@@ -168,7 +168,7 @@ def _save(database: Path, revision: str | None) -> Path | None:
 
 
 def _take_turn(connection: Connection) -> None:
-    """Become PostgreSQL's only writer until the transaction ends. Waits as long as SQLite does."""
+    """Take the PostgreSQL writer lock for this transaction, with the same timeout as SQLite."""
     connection.execute(text(f"SET LOCAL lock_timeout = {BUSY_TIMEOUT_MS}"))
     connection.execute(text("SELECT pg_advisory_xact_lock(:turn)"), {"turn": _TURN})
 

@@ -19,8 +19,8 @@ _PG_GONE = ("08", "57P")
 
 
 def failure_of(error: BaseException) -> StorageFailed | None:
-    """The fault of disk or database behind an exception of sqlite3, psycopg or SQLAlchemy, or None
-    for any other exception.
+    """Translate a sqlite3, psycopg or SQLAlchemy exception into a disk or database failure; return
+    None for any other.
     """
     # SQLAlchemy wraps the driver's exception.
     cause = getattr(error, "orig", None) or error

@@ -1,4 +1,4 @@
-"""PCs that boot from the network: identified by MAC and SMBIOS UUID together, and registered.
+"""Register PCs that boot from the network, identified by MAC and SMBIOS UUID together.
 
 Anybody on the network can send these reports, and they may be false. So they are limited in length,
 cleaned and only stored as data, and the number of unapproved PCs is limited.
@@ -61,7 +61,7 @@ Text = Annotated[str | None, BeforeValidator(_clean)]
 
 
 class BootFacts(Frozen):
-    """What a PC reports when it asks what to boot.
+    """The data in a PC's boot script request.
 
     `mac` and `smbios_uuid` are its identity, in lower case with colons and hyphens; a board that
     has no UUID has NO_UUID. The texts are its firmware's, made printable.
@@ -94,7 +94,7 @@ def find(session: Session, mac: str, smbios_uuid: str) -> Machine | None:
 
 
 def seen(session: Session, facts: BootFacts, *, now: datetime) -> Machine | None:
-    """`seen_together` for one PC."""
+    """Record one PC's request for a boot script; see `seen_together`."""
     return seen_together(session, [facts], now=now)[0]
 
 
@@ -120,9 +120,9 @@ def seen_together(
 
 
 def forget_unseen(session: Session, *, before: datetime) -> int:
-    """Delete the unapproved PCs that have not booted since `before`, and return how many.
+    """Delete the unapproved PCs that have not booted since `before`; return how many.
 
-    One that an operator ever gave a grant or a token is kept with its history.
+    PCs that ever had a grant or a token are kept, with their history.
     """
     old = session.scalars(
         select(MachineRow.id)
@@ -200,7 +200,7 @@ def _register(
 
 
 def _room(session: Session, wanted: int, now: datetime) -> int:
-    """How many more unapproved PCs may be kept, now and in this minute."""
+    """Return how many more unapproved PCs the total and per-minute limits allow."""
     discovered = select(func.count()).where(MachineRow.state == MachineState.DISCOVERED)
     recent = discovered.where(MachineRow.created_at > now - timedelta(minutes=1))
     in_this_minute = MOST_NEW_IN_A_MINUTE - (session.scalar(recent) or 0)
@@ -211,7 +211,7 @@ def _room(session: Session, wanted: int, now: datetime) -> int:
 
 
 def _in_use(session: Session, asked: Sequence[BootFacts]) -> Sequence[MachineRow]:
-    """The machines in use that may be one of these PCs."""
+    """Return the approved, non-retired machines that share a MAC or UUID with these PCs."""
     uuids = {facts.smbios_uuid for facts in asked} - {NO_UUID}
     return session.scalars(
         select(MachineRow)
@@ -276,7 +276,7 @@ def _note_boot(session: Session, row: MachineRow, facts: BootFacts, now: datetim
 
 
 def _revoke_waiting(session: Session, row: MachineRow, now: datetime) -> None:
-    """Revoke the grant that waits for this PC: another PC was approved."""
+    """Revoke the unclaimed grant: it was meant for another PC with the same MAC and UUID."""
     grant = session.scalar(
         select(GrantRow).where(
             GrantRow.machine_id == row.id,

@@ -1,7 +1,7 @@
-"""Enrolment: what a machine's call home does.
+"""Enrol a machine when it calls home.
 
-`tokens.judge` decides whether the call counts. `call_home` writes the machine, the event and the
-job of an accepted call in the caller's transaction.
+`tokens.judge` accepts or refuses the call. `call_home` writes the machine, event and job of an
+accepted call in the caller's transaction.
 """
 
 from dataclasses import dataclass
@@ -42,7 +42,7 @@ _OF_CARD = (
 
 @dataclass(frozen=True)
 class Accepted:
-    """The call counts. `job` is its job, which is new unless this boot has called before."""
+    """An accepted call home. `job` is new unless the machine already called in this boot."""
 
     job: Job
     new: bool
@@ -50,7 +50,7 @@ class Accepted:
 
 @dataclass(frozen=True)
 class Refused:
-    """The call does not count. The caller must still commit the event that records it."""
+    """A refused call home. The caller must still commit the event that records the refusal."""
 
     error: MusterError
 
@@ -58,11 +58,11 @@ class Refused:
 def call_home(
     session: Session, token: str, report: CallHome, *, peer: str, now: datetime
 ) -> Accepted | Refused:
-    """Take a call home from address `peer` under `token`.
+    """Process a call home from address `peer`, authenticated by `token`.
 
-    A boot that calls again gets the same job, until a new token begins another enrolment. If its
-    address has changed, the machine has the new address from then on.
-    The caller commits in either case. Raises TokenUnknown and then writes nothing.
+    Repeated calls from one boot get the same job, until a new token starts another enrolment. A
+    changed address is saved. The caller must commit even if the call is refused. Raises
+    TokenUnknown without writing anything.
     """
     row = token_row(session, token, lock=True)
     machine = row.machine
@@ -163,7 +163,7 @@ def _record_call(
 
 
 def _judge_name(session: Session, machine: MachineRow, report: CallHome) -> MusterError | None:
-    """The reason to refuse a first call, if this PC is managed under another name already.
+    """Return a refusal for a first call home if the PC is managed under another name.
 
     Otherwise both names would be configured on it in turns. A copied disk has the same host keys,
     but another network card.
@@ -202,7 +202,7 @@ def _judge_hardware(
 
 
 def _other_cards(machine: MachineRow, report: CallHome) -> tuple[frozenset[str], frozenset[str]]:
-    """The machine's network cards before and now; empty unless all have changed."""
+    """Return the machine's old and new MAC addresses; both empty unless all have changed."""
     before = cards(machine.mac, machine.hardware)
     after = cards(report.mac, report.hardware)
     if not before or not after or before & after:
@@ -213,7 +213,7 @@ def _other_cards(machine: MachineRow, report: CallHome) -> tuple[frozenset[str],
 def _record_other_hardware(
     session: Session, machine: MachineRow, report: CallHome, now: datetime
 ) -> None:
-    """Record that none of the machine's network cards is one it had before.
+    """Record that all of the machine's network cards have changed.
 
     Its disk was either copied or moved to another PC. Both have the same token and keys, so an
     operator must decide.

@@ -1,4 +1,4 @@
-"""The timeline: what happened to a machine, one event a line."""
+"""Record and list the events in a machine's timeline."""
 
 from datetime import datetime
 from typing import Any
@@ -23,7 +23,7 @@ def record(
     job_id: str | None = None,
     data: dict[str, Any] | None = None,
 ) -> None:
-    """Add an event. `kind` is a short word for machines, `message` a line for people."""
+    """Add an event. `kind` is a short machine-readable tag; `message` is human-readable."""
     session.add(
         EventRow(at=at, kind=kind, message=message, machine_id=machine_id, job_id=job_id, data=data)
     )
@@ -32,7 +32,7 @@ def record(
 def timeline(
     session: Session, machine_id: str, *, limit: int = LONGEST_LIST, before: int | None = None
 ) -> list[Event]:
-    """The newest `limit` events of a machine, oldest first; older ones than the event `before`."""
+    """Return a machine's last `limit` events before event id `before`, oldest first."""
     query = select(EventRow).where(EventRow.machine_id == machine_id)
     if before is not None:
         query = query.where(EventRow.id < before)

@@ -16,9 +16,9 @@ _NO_INSPECTION = frozenset(
 
 
 def is_live(found: Grant, now: datetime) -> bool:
-    """Whether a grant may still be claimed.
+    """Whether a grant can still be claimed.
 
-    If the clock was set back to before the grant was given, it may not: it would live too long.
+    False if the clock was set back to before its creation, which would extend its lifetime.
     """
     waits = found.claimed_at is None and found.revoked_at is None
     return waits and found.created_at <= now < found.expires_at
@@ -32,7 +32,7 @@ def state_allows(kind: GrantKind, state: MachineState) -> bool:
 
 
 def why_no_seed(found: Grant, now: datetime, peer: str) -> str:
-    """Why the address `peer` may not fetch the seed of a grant; empty if it may."""
+    """Return the reason to deny `peer` the grant's preseed; empty if the fetch is allowed."""
     if found.revoked_at is not None:
         return "the grant was revoked"
     if found.fetched_at is not None:
@@ -47,7 +47,7 @@ def why_no_seed(found: Grant, now: datetime, peer: str) -> str:
 
 
 def last_heard(found: Grant) -> datetime:
-    """When the grant's installer last reported, fetched its seed, or claimed the grant."""
+    """Return when the installer last reported, fetched its preseed, or claimed the grant."""
     said = (found.created_at, found.claimed_at, found.fetched_at, found.last_report_at)
     return max(moment for moment in said if moment is not None)
 
@@ -99,7 +99,7 @@ def check_request(row: MachineRow, kind: GrantKind, selector: DiskSelector | Non
 
 
 def _check_disk(name: str, selector: DiskSelector, inspection: Hardware | None) -> None:
-    """Raise InvalidRequest unless the last inspection, if any, saw this disk and found it fit."""
+    """Raise InvalidRequest unless the last inspection, if any, listed this disk as usable."""
     disks = inspection.disks if inspection else ()
     if not disks or selector.by == "smallest":
         return
@@ -117,7 +117,7 @@ def _check_disk(name: str, selector: DiskSelector, inspection: Hardware | None) 
 
 
 def health_warning(selector: DiskSelector, inspection: Hardware | None) -> str:
-    """The warning for an operator who chooses a disk that reports to fail soon; else empty."""
+    """Return a warning if SMART predicts that the chosen disk will fail; else empty."""
     disk = resolve_disk(selector, inspection)
     if disk is None or disk.health != "failing":
         return ""
@@ -125,7 +125,7 @@ def health_warning(selector: DiskSelector, inspection: Hardware | None) -> str:
 
 
 def resolve_disk(selector: DiskSelector, inspection: Hardware | None) -> Disk | None:
-    """The disk that the installer will choose, as far as an inspection can tell."""
+    """Predict from an inspection which disk the installer will choose."""
     disks = inspection.disks if inspection else ()
     if selector.by == "smallest":
         fit = [disk for disk in disks if not disk.unfit and not _too_small(disk)]

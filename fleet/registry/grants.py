@@ -26,7 +26,7 @@ LONGEST_LIST = 50
 
 @dataclass(frozen=True)
 class Claim:
-    """A grant that was just claimed, with the token to fetch its seed. The token is not stored."""
+    """A newly claimed grant, with the token to fetch its preseed. The token is not stored."""
 
     grant: Grant
     machine: Machine
@@ -92,7 +92,7 @@ def live(session: Session, machine_id: str, *, now: datetime) -> Grant | None:
 
 
 def waiting(session: Session, machine_ids: Sequence[str]) -> dict[str, Grant]:
-    """The unclaimed grant of each of these machines that has one, whether it is live or not."""
+    """Return each machine's unclaimed grant, if any, including expired grants."""
     rows = session.scalars(
         select(GrantRow).where(
             GrantRow.machine_id.in_(machine_ids),
@@ -106,10 +106,10 @@ def waiting(session: Session, machine_ids: Sequence[str]) -> dict[str, Grant]:
 def claim(
     session: Session, machine_id: str, *, now: datetime, peer: str, assets_version: str
 ) -> Claim | None:
-    """Claim the machine's live grant for the boot that asks from `peer`; None without one.
+    """Claim the machine's live grant for a boot request from `peer`; None without one.
 
-    A grant can be claimed once. If it is to install, the machine becomes `installing`.
-    `assets_version` is the version that it boots, stored so that its seed fits. Raises
+    A grant can be claimed once. An install grant moves the machine to `installing`.
+    `assets_version` is stored so that the preseed matches the booted version. Raises
     UnknownMachine.
     """
     row = machines.locked(session, machine_id)
@@ -132,7 +132,7 @@ def claim(
 
 
 def by_report_token(session: Session, token: str, *, now: datetime) -> Grant:
-    """The grant under which an installer reports, locked; it may have ended.
+    """Lock and return the grant for an installer's report token, even if it has ended.
 
     Raises TokenUnknown, or GrantRefused (revoked, or claimed too long ago).
     """
@@ -140,7 +140,7 @@ def by_report_token(session: Session, token: str, *, now: datetime) -> Grant:
 
 
 def report_row(session: Session, token: str, *, now: datetime) -> GrantRow:
-    """The row of `by_report_token`, for a caller that changes it."""
+    """Like `by_report_token`, but return the database row so that it can be updated."""
     row = by_digest(session, GrantRow.report_digest == digest(token))
     too_late = row.claimed_at is None or now - row.claimed_at > REPORT_LIFE
     if row.revoked_at is not None or too_late:
@@ -199,7 +199,7 @@ def newest(session: Session, machine_id: str) -> Grant | None:
 def history(
     session: Session, machine_id: str, *, limit: int = LONGEST_LIST, offset: int = 0
 ) -> list[Grant]:
-    """The machine's newest grants, newest first, without the first `offset`.
+    """List the machine's grants, newest first, skipping the first `offset`.
 
     An open grant comes before all others: it is in force, even if the clock was set back since.
     """
@@ -214,7 +214,7 @@ def history(
 
 
 def is_open() -> ColumnElement[bool]:
-    """The condition for a grant that was not revoked and has not ended."""
+    """Return the SQL filter for grants that are neither revoked nor finished."""
     return and_(GrantRow.revoked_at.is_(None), GrantRow.finished_at.is_(None))
 
 

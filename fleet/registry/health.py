@@ -84,16 +84,16 @@ def plan_downtime(
     now: datetime,
     seconds: float = 900,
 ) -> None:
-    """Announce that the machine goes down, so that it counts as off on purpose.
+    """Record planned downtime, so that the machine counts as off on purpose.
 
-    A reboot may take `seconds`. A power-off must begin within them, and lasts until it is back.
+    Within `seconds`, a reboot must finish and a power-off (open-ended) must begin.
     """
     downtime = Downtime(kind=kind, by=by, at=now, until=now + timedelta(seconds=seconds))
     _change(machines.locked(session, reference), downtime=downtime)
 
 
 def end_downtime(session: Session, reference: str, *, now: datetime) -> None:
-    """Expect the machine to answer again from `now` on."""
+    """End planned downtime: the machine is expected to be reachable from `now` on."""
     row = machines.locked(session, reference)
     _change(row, downtime=None, failing_since=row.health.failing_since and now)
 
@@ -106,7 +106,7 @@ def record_wake(
     now: datetime,
     seconds: float | None = None,
 ) -> None:
-    """Remember whether the machine woke up. If it did, it is online."""
+    """Record the outcome of a wake-up attempt; success marks the machine online."""
     row = machines.locked(session, reference)
     _change(row, wake=Wake(at=now, succeeded=succeeded, seconds=seconds))
     if succeeded:

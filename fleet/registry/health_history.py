@@ -17,7 +17,7 @@ from fleet.registry.tables import HEALTH_SAMPLES, SAMPLED
 
 MAX_HOURS = 30 * 24
 RESOLUTIONS = {300: 24, 3600: 7 * 24, 21_600: MAX_HOURS}
-"""For each interval in seconds, how many hours are kept: 576 rows per machine in all."""
+"""Retention in hours for each interval length in seconds: 576 rows per machine in total."""
 _SPARKLINE_HOURS = 1
 
 _COLUMN = HEALTH_SAMPLES.c
@@ -50,7 +50,7 @@ def add(session: Session, checks: Sequence[tuple[rules.Check, float]]) -> None:
 def history(
     session: Session, machine: Machine, *, hours: int, now: datetime, watts: float
 ) -> History:
-    """The machine's last `hours`, at most MAX_HOURS, in the finest resolution that has them."""
+    """Return the last `hours` (up to MAX_HOURS) at the finest resolution that covers them."""
     step = min(step for step, kept in RESOLUTIONS.items() if kept >= hours)
     starts = _starts(now, step, hours)
     query = select(_COLUMN.start, *map(_mean, SAMPLED)).where(_of_machine(starts, machine.id))
@@ -72,7 +72,7 @@ def history(
 
 
 def sparklines(session: Session, now: datetime) -> dict[str, Sparklines]:
-    """The last hour of each machine that has any data in it, by machine id."""
+    """Return the last hour's sparklines by machine id, omitting machines without data."""
     starts, names = _starts(now, min(RESOLUTIONS), _SPARKLINE_HOURS), list(Sparklines.model_fields)
     query = select(_COLUMN.machine_id, _COLUMN.start, *map(_mean, names)).where(_within(starts))
     lines: dict[str, dict[str, list[float | None]]]

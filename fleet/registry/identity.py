@@ -1,4 +1,4 @@
-"""Which machines of the registry are the same PC. Pure.
+"""Detect registry entries that are the same physical PC. Pure.
 
 A PC looks like a new one when it boots through another network card, or when its owner has enrolled
 it by hand before.
@@ -11,7 +11,7 @@ NO_UUID = "00000000-0000-0000-0000-000000000000"
 
 
 def cards(mac: str | None, *reported: Hardware | None) -> frozenset[str]:
-    """The MAC addresses of a machine's network cards, as far as it reported them."""
+    """Return `mac` together with all MAC addresses in these hardware reports."""
     return frozenset([mac] if mac else []).union(*(each.macs for each in reported if each))
 
 
@@ -21,9 +21,9 @@ def cards_of(row: MachineRow) -> frozenset[str]:
 
 
 def is_same_pc(one: MachineRow, other: MachineRow) -> bool:
-    """Whether two machines of the registry are one PC: they share a network card.
+    """Whether two registry entries are the same PC, judged by a shared MAC address.
 
-    Their UUIDs tell PCs apart that take turns with one USB network adapter.
+    UUIDs distinguish PCs that share a USB network adapter.
     """
     uuids = [_uuids_of(row) for row in (one, other)]
     return bool(cards_of(one) & cards_of(other)) and (not all(uuids) or bool(uuids[0] & uuids[1]))

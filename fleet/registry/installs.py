@@ -22,7 +22,7 @@ _HEARD_EVERY = timedelta(seconds=15)
 
 
 class Phase(StrEnum):
-    """The phases of an installer or an inspection, in order. The last three end it."""
+    """The phases of an installation or inspection, in order. The last three are terminal."""
 
     STARTED = "started"
     DISK_CHOSEN = "disk-chosen"
@@ -41,8 +41,8 @@ _OF_INSPECTION = frozenset({Phase.STARTED, Phase.ABORTED, Phase.INSPECTED})
 def judge(grant: Grant, new: Phase) -> bool:
     """Whether a reported phase advances the installation. Pure.
 
-    A repeated phase, an earlier one, and any phase after the end are not. Raises InvalidRequest for
-    a phase that this kind of grant does not have.
+    False for a repeated or earlier phase, and after a terminal phase. Raises InvalidRequest for a
+    phase that this kind of grant does not have.
     """
     fits = new in _OF_INSPECTION if grant.kind is GrantKind.INSPECT else new is not Phase.INSPECTED
     if not fits:
@@ -53,7 +53,7 @@ def judge(grant: Grant, new: Phase) -> bool:
 
 
 def report(session: Session, token: str, phase: Phase, message: str, *, now: datetime) -> Grant:
-    """Record a report that came with a report token. `message` is remote text.
+    """Record a progress report, authenticated by a report token. `message` is untrusted.
 
     `finished` makes the machine `installed`, `aborted` makes it `failed`. Raises TokenUnknown,
     InvalidRequest, or GrantRefused (no more reports; a disk chosen after the end), with nothing
@@ -145,7 +145,7 @@ def newest_grants(session: Session, machine_ids: list[str]) -> dict[str, Grant]:
 
 
 def installing_from(session: Session, address: str) -> Grant | None:
-    """The newest unended grant whose seed was fetched from `address`."""
+    """Return the newest unfinished grant whose preseed was fetched from `address`."""
     row = session.scalar(
         select(GrantRow)
         .where(
@@ -160,7 +160,7 @@ def installing_from(session: Session, address: str) -> Grant | None:
 
 
 def heard(session: Session, grant_id: str, line: str, *, now: datetime) -> None:
-    """Store the installer's newest log line (remote text), but not more often than needed."""
+    """Store the installer's latest log line (untrusted). Writes are rate-limited."""
     row = session.get(GrantRow, grant_id)
     if row is None or row.finished_at is not None:
         return

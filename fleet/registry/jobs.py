@@ -1,4 +1,4 @@
-"""Jobs in the registry: the outbox's queue, and how the flow run of each job ended."""
+"""Provisioning jobs in the registry: the outbox queue and each flow run's outcome."""
 
 from datetime import datetime
 
@@ -41,9 +41,9 @@ def listing(
     before: str | None = None,
     limit: int = LONGEST_LIST,
 ) -> list[Job]:
-    """The newest jobs, newest first; `machine` is a name or an id.
+    """List recent jobs, newest first; `machine` is a name or an id.
 
-    With `before`, the id of a job, those that follow it in the list. Raises UnknownJob.
+    `before` is a job id used as the pagination cursor. Raises UnknownJob.
     """
     named = joinedload(JobRow.machine, innerjoin=True).load_only(MachineRow.name)
     query = select(JobRow).options(named)
@@ -106,11 +106,11 @@ def submitted(session: Session, job_id: str, flow_run_id: str, *, now: datetime)
 
 
 def started(session: Session, job_id: str, flow_run_id: str, *, now: datetime) -> Job:
-    """Record that a flow run works on the job: its machine is being configured.
+    """Mark the job as running in a flow run, and its machine as being configured.
 
-    If the job already succeeded together with another one, its first run does not change that.
-    Raises UnknownJob, IllegalTransition (a retired machine, or a job that was cancelled while the
-    outbox submitted it).
+    A job that already succeeded along with another job stays succeeded on its first run. Raises
+    UnknownJob, IllegalTransition (a retired machine, or a job that was cancelled while the outbox
+    submitted it).
     """
     row = _row(session, job_id, lock=True)
     if row.state == JobState.CANCELLED and row.flow_run_id is None:
@@ -182,11 +182,11 @@ def ended(
     reason: str,
     attempt: int | None = None,
 ) -> Job:
-    """Record that the job failed or was cancelled (`outcome`). Its machine fails for `reason`,
-    unless it is ready, was not being configured, or has another job that is running.
+    """Record that the job failed or was cancelled (`outcome`). Its machine fails with `reason`,
+    unless it is ready, was not being configured, or has another running job.
 
-    Ignored if the job has ended, or if the report is about an earlier attempt: one with another
-    number than `attempt`, or without a number one that ended (`now`) before the current one began.
+    Ignored if the job has ended or the report is stale: `attempt` is not the current attempt or, if
+    `attempt` is None, `now` is before the current attempt's start.
     """
     row = _row(session, job_id, lock=True)
     old = JobState(row.state)
@@ -276,7 +276,7 @@ def counts(session: Session) -> dict[str, int]:
 
 
 def _fails_machine(session: Session, row: JobRow, old: JobState) -> bool:
-    """Whether a machine fails with its job, which has just ended and was in state `old` before."""
+    """Whether a job that just ended from state `old` should also fail its machine."""
     state = MachineState(row.machine.state)
     if old in {JobState.QUEUED, JobState.SUBMITTED}:  # no run has worked on it
         waits = state is MachineState.CALLED_HOME

@@ -46,12 +46,12 @@ def add(session: Session, name: str, *, now: datetime) -> Machine:
 
 
 def get(session: Session, reference: str) -> Machine:
-    """The machine with this id, or the living one with this name. Raises UnknownMachine."""
+    """Return a machine by id, or a non-retired machine by name. Raises UnknownMachine."""
     return Machine.model_validate(_row(session, reference))
 
 
 def find(session: Session, said: str) -> Machine:
-    """The machine that a person means: like `get`, but `lab1` and `LAB-01` find lab-1 too.
+    """Look up a machine like `get`, but leniently: `lab1` and `LAB-01` also match lab-1.
 
     Use it only for reading; a change needs the exact name. Raises UnknownMachine.
     """
@@ -160,9 +160,9 @@ def listing(
     after: str | None = None,
     limit: int | None = None,
 ) -> list[Machine]:
-    """All machines by name; retired ones only with `retired`.
+    """List machines by name; retired ones only if `retired` is set.
 
-    With `after`, the id or name of a machine, those that follow it. Raises UnknownMachine.
+    `after` is the pagination cursor, a machine id or name. Raises UnknownMachine.
     """
     query = select(MachineRow).order_by(MachineRow.name, MachineRow.id).limit(limit)
     if after is not None:
@@ -212,7 +212,7 @@ def move(
     reason: str | None = None,
     job_id: str | None = None,
 ) -> None:
-    """`transition` for a caller that has locked the row in this transaction."""
+    """Change the state like `transition`, for a row already locked in this transaction."""
     old = MachineState(row.state)
     if old is new:
         return
@@ -237,7 +237,7 @@ def move(
 
 
 def retire(session: Session, reference: str, *, now: datetime) -> Machine:
-    """Retire a machine: revoke its tokens and grants, and cancel its jobs that Prefect lacks.
+    """Retire a machine: revoke its tokens and grants, and cancel its unsubmitted jobs.
 
     Raises UnknownMachine, IllegalTransition (already retired).
     """
@@ -248,7 +248,7 @@ def retire(session: Session, reference: str, *, now: datetime) -> Machine:
 
 
 def end_enrolment(session: Session, machine_id: str, *, now: datetime, reason: str) -> None:
-    """Revoke the machine's tokens, and cancel the jobs that Prefect does not have."""
+    """Revoke the machine's tokens, and cancel its jobs not yet submitted to Prefect."""
     session.execute(
         update(TokenRow)
         .where(TokenRow.machine_id == machine_id, TokenRow.revoked_at.is_(None))
@@ -333,6 +333,6 @@ def _row(session: Session, reference: str, *, lock: bool = False) -> MachineRow:
 
 
 def _names(session: Session) -> list[str]:
-    """The names of all living machines."""
+    """Return the names of all non-retired machines."""
     living = MachineRow.state != MachineState.RETIRED
     return list(session.scalars(select(MachineRow.name).where(living).order_by(MachineRow.name)))

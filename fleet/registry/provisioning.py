@@ -1,4 +1,4 @@
-"""Provisioning by hand, without a job: which run started it, and how it ended."""
+"""Track manual provisioning, which has no job: its flow run and its outcome."""
 
 from datetime import datetime
 
@@ -68,7 +68,7 @@ def ended(
 
 
 def unfinished(session: Session) -> list[tuple[Machine, str]]:
-    """The machines being configured by hand, each with the run that began it."""
+    """Return the machines being provisioned manually, each with its flow run."""
     found: list[tuple[Machine, str]] = []
     for machine in machines.listing(session):
         if machine.state is MachineState.CONFIGURING and not _job_runs(session, machine.id):
@@ -78,7 +78,7 @@ def unfinished(session: Session) -> list[tuple[Machine, str]]:
 
 
 def provisioned_by(session: Session, machine_id: str) -> str | None:
-    """The flow run that was the last to provision the machine by hand, or None."""
+    """Return the flow run of the machine's latest manual provisioning, or None."""
     newest = session.scalar(
         select(EventRow)
         .where(EventRow.machine_id == machine_id, EventRow.kind == PROVISIONING)

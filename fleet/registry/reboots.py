@@ -32,7 +32,7 @@ def superseded(unfinished: Sequence[Job]) -> list[Job]:
 
 
 def failed_boots(session: Session, job_id: str) -> int:
-    """How many runs in a row, before this job's, were interrupted by the boot that led to the next.
+    """Count the consecutive runs before this job that were interrupted by a reboot.
 
     The previous run may not have recorded its end yet.
     """

@@ -1,6 +1,6 @@
-"""The body of a call home.
+"""The request body of a call home.
 
-Every field is remote text: its length is limited, it is parsed strictly, and only stored as data.
+Every field is untrusted: length-limited, parsed strictly, and only stored as data.
 """
 
 import base64
@@ -80,7 +80,7 @@ def _valid_mac(value: str) -> str:
 
 
 class CallHome(BaseModel):
-    """The body of a call home. `address` and `hostname` are claims: stored, but never used."""
+    """The body of a call home. `address` and `hostname` are unverified: stored, never used."""
 
     model_config = ConfigDict(
         frozen=True,

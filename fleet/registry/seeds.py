@@ -1,4 +1,4 @@
-"""Seeds: what an installer fetches once, under the token of a claimed grant."""
+"""One-time preseed downloads, authorised by the token of a claimed grant."""
 
 import secrets
 from dataclasses import dataclass, field
@@ -18,7 +18,7 @@ from fleet.registry.tokens import TOKEN_BYTES, digest, mint
 
 @dataclass(frozen=True)
 class Fetched:
-    """A grant whose seed is being sent, with the tokens that only this seed contains.
+    """A grant whose preseed is being sent, with the tokens that only this preseed contains.
 
     `call_home_token` is for the installed machine's enrolment. It is empty for an inspection.
     """
@@ -32,7 +32,7 @@ class Fetched:
 def redeem_fetch(
     session: Session, token: str, *, now: datetime, peer: str, token_life: int
 ) -> Fetched | Refused:
-    """Accept the fetch of a seed, once, and only from the address that claimed the grant.
+    """Authorise one preseed download, only from the address that claimed the grant.
 
     Makes the tokens that go into the seed: one for reports, and for an installation one to call
     home within `token_life` seconds. Refuses a fetch that is late, repeated, from another address,
@@ -63,8 +63,8 @@ def redeem_fetch(
 def _refuse_seed(
     session: Session, row: GrantRow, problem: str, peer: str, now: datetime
 ) -> Refused:
-    """Refuse the seed. Only the first refusal goes into the timeline, so that a PC in a boot loop
-    cannot fill it.
+    """Refuse a preseed download. Only the first refusal is recorded, so a boot loop cannot flood
+    the timeline.
     """
     name = row.machine.name
     told = session.scalar(

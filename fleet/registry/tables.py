@@ -55,7 +55,7 @@ class UtcDateTime(TypeDecorator[datetime]):
 
 
 class HardwareJson(TypeDecorator[Hardware]):
-    """Hardware as JSON, without what the machine did not report."""
+    """Hardware stored as JSON, omitting unreported fields."""
 
     impl = JSON(none_as_null=True)
     cache_ok = True
@@ -124,7 +124,7 @@ class MachineRow(Base):
 
     @property
     def health(self) -> Health:
-        """The health as of now, so that no reader takes an old status for the present one."""
+        """The stored health, with the status set to unknown if the last check is stale."""
         return (self.stored_health or Health()).as_of(datetime.now(UTC))
 
 
@@ -219,7 +219,7 @@ class TokenRow(Base):
 
 
 class JobRow(Base):
-    """Work for Prefect. A queued row is the outbox's entry, until Prefect has the job."""
+    """A provisioning job. Queued rows form the outbox until they are submitted to Prefect."""
 
     __tablename__ = "jobs"
     __table_args__ = (

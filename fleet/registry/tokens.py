@@ -41,7 +41,7 @@ _AWAITED = frozenset({MachineState.INSTALLING, MachineState.INSTALLED})
 
 @dataclass(frozen=True)
 class TokenFacts:
-    """What `judge` needs to know about a token. That of an awaited machine does not expire."""
+    """The token state that `judge` checks. Expiry is ignored while `is_awaited` is set."""
 
     machine_name: str
     expires_at: datetime
@@ -82,7 +82,7 @@ def mint(session: Session, machine: Machine, *, now: datetime, life: int) -> str
 
 
 def judge(token: TokenFacts, host_keys: tuple[str, ...], now: datetime) -> MusterError | None:
-    """The reason to refuse a call home with these keys under this token, or None. Pure."""
+    """Return the reason to refuse a call home with this token and host keys, or None. Pure."""
     if token.is_retired:
         # Another machine may have its name by now, and a new token would revoke that machine's.
         return TokenRevoked(
@@ -116,7 +116,7 @@ def judge(token: TokenFacts, host_keys: tuple[str, ...], now: datetime) -> Muste
 
 
 def machine_of_token(session: Session, token: str, *, now: datetime) -> Machine:
-    """The machine that has this token. A spent token is accepted too, to read the machine's job.
+    """Return the token's machine. Spent tokens are accepted, so a machine can read its job.
 
     Raises TokenUnknown, TokenRevoked or TokenExpired.
     """

@@ -43,7 +43,7 @@ class BodyTooSlow(MusterError):
 
 
 class AskedTooOften(MusterError):
-    """The client may ask again after `retry_after` seconds."""
+    """A rate limit was exceeded; the client may retry after `retry_after` seconds."""
 
     def __init__(self, detail: str, *, remedy: str, retry_after: int) -> None:
         super().__init__(detail, remedy=remedy)
@@ -89,7 +89,7 @@ class Problem(BaseModel):
 
 @dataclass(frozen=True)
 class Answer:
-    """A problem before it is written out for one request."""
+    """The request-independent content of a problem response."""
 
     status: int
     slug: str
@@ -219,7 +219,7 @@ def document(
 
 
 def respond(answer: Answer, scope: Scope) -> Response:
-    """The HTTP response with `answer` for the request of `scope`.
+    """Build the HTTP problem response from `answer` for the ASGI request in `scope`.
 
     An application can set `state.redact` to a redactor for its own secrets.
     """

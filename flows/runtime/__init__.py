@@ -1,1 +1,1 @@
-"""What flows run on: hooks, locks, steps as tasks, registration and the fork server."""
+"""The flow runtime: hooks, locks, steps as tasks, registration and the fork server."""

@@ -22,8 +22,8 @@ _MACHINE_PARAMETER = "machine"
 
 
 class Work(Frozen):
-    """What a run works on, by its parameters: a job, a machine by name, or nothing that has a state
-    in the registry.
+    """A run's target, taken from its parameters: a provisioning job, a named machine, or nothing
+    that the registry tracks.
     """
 
     job_id: str | None = None
@@ -31,7 +31,7 @@ class Work(Frozen):
 
 
 def record(settings: Settings, flow_run_id: str) -> int:
-    """End a failed run's job and write the entries of its failed attempts that TODO.md lacks.
+    """End a failed run's provisioning job, and add missing TODO.md entries for its attempts.
 
     Returns how many were written.
     """
@@ -56,7 +56,7 @@ def record(settings: Settings, flow_run_id: str) -> int:
 
 
 def settle_children(settings: Settings, flow_run_id: str, message: str) -> str:
-    """Put the flows that a dead run had called into state Crashed; returns the run's own state."""
+    """Mark a dead run's subflows as Crashed, and return the run's own state."""
     from clients.prefect.client import RetryingPrefect  # noqa: PLC0415 - not needed to begin a run
 
     with closing(RetryingPrefect(settings)) as prefect:
@@ -77,7 +77,7 @@ def redactor(settings: Settings) -> Redactor:
 
 
 def work_of(parameters: Mapping[str, Any]) -> Work:
-    """What a run with these parameters works on. Pure."""
+    """Extract the target provisioning job or machine from a run's parameters. Pure."""
     job_id, machine = parameters.get(_JOB_PARAMETER), parameters.get(_MACHINE_PARAMETER)
     return Work(
         job_id=None if job_id is None else str(job_id),

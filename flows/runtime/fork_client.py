@@ -32,7 +32,7 @@ def main() -> None:
 
 
 def ask(connection: socket.socket, path: str) -> int | None:
-    """The process id of a child that waits for its run; None if the server does not answer."""
+    """Request a child from the fork server and return its PID; None if there is no response."""
     connection.settimeout(_ANSWER_SECONDS)
     try:
         connection.connect(path)
@@ -43,7 +43,7 @@ def ask(connection: socket.socket, path: str) -> int | None:
 
 
 def stand_for(connection: socket.socket, pid: int) -> list[bytes]:
-    """Hand the run to the child and wait for its end. Returns the lines that report it."""
+    """Pass the run to the child, wait for it to exit, and return the exit status lines."""
     child = os.pidfd_open(pid)
 
     def forward(number: int, _frame: FrameType | None) -> None:
@@ -93,7 +93,7 @@ def received(connection: socket.socket) -> list[bytes]:
 def end_as(lines: list[bytes]) -> None:
     """Exit with the child's status, or die by its signal.
 
-    If the server has ended, the child's own announcement counts; without one, it was killed.
+    If the server is gone, use the status that the child sent; if none, assume it was killed.
     """
     told = {word: int(number) for word, _, number in (line.partition(b" ") for line in lines)}
     status = told.get(b"exit", None if b"signal" in told else told.get(b"ends"))

@@ -107,7 +107,7 @@ def peer(connection: socket.socket) -> tuple[int, int]:
 
 
 def tell_end(child: int, pid: int, connection: socket.socket) -> None:
-    """Report to the client how its child ended."""
+    """Send a child's exit status to its client."""
     os.close(child)
     _, status = os.waitpid(pid, 0)
     code = os.waitstatus_to_exitcode(status)
@@ -116,7 +116,7 @@ def tell_end(child: int, pid: int, connection: socket.socket) -> None:
 
 
 def say(connection: socket.socket, line: str) -> None:
-    """Send a line to the client, if it is still there."""
+    """Send a line to the client, if it is still connected."""
     try:
         connection.settimeout(_STATUS_SECONDS)
         connection.sendall(f"{line}\n".encode())

@@ -1,4 +1,4 @@
-"""What every flow has in common: its lock, and what follows its end.
+"""Locking and end-of-run hooks shared by all flows.
 
 `lifecycle_flow` makes a Prefect flow of a function. Its hooks are called by Prefect with exactly
 the keywords `flow`, `flow_run` and `state`; those for a crash and a cancellation run in the worker,
@@ -37,11 +37,11 @@ _CANCELLED = frozenset({"CANCELLING", "CANCELLED"})
 def lifecycle_flow(
     *, name: str, flow_run_name: str | None = None
 ) -> Callable[[Callable[P, R]], Flow[P, R]]:
-    """Make a flow that holds its run's lock while it lives and whose every end is recorded.
+    """Create a flow that holds its run lock while running and records every outcome.
 
-    A failure becomes an entry in TODO.md and ends the run's work (parameters `job_id`, `machine`),
-    a cancellation ends the work alone, a success ticks the entries that it heals. Its result is
-    kept, so that a retried parent does not call it again.
+    Failure adds a TODO.md entry and ends provisioning for `job_id` or `machine`. Cancellation only
+    ends provisioning. Success resolves matching entries. The result is persisted, so a retried
+    parent does not rerun the flow.
     """
 
     def decorate(body: Callable[P, R]) -> Flow[P, R]:

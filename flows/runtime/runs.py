@@ -57,9 +57,9 @@ def now() -> datetime:
 
 @contextmanager
 def entered(flow_run_id: str) -> Iterator[Run]:
-    """Make `flow_run_id` the current run; within a run, keep the outer one.
+    """Make `flow_run_id` the current run, unless one is already active.
 
-    From now on the process holds the run's lock until it ends.
+    The process then holds the run's lock until it exits.
     """
     run = _current.get(None)
     if run is not None:
@@ -116,7 +116,7 @@ def machines_held(run: Run, machines: Sequence[Machine], log: Log) -> Iterator[N
 
 
 def _hold_all(run: Run, machines: Sequence[Machine], stack: ExitStack) -> Machine | None:
-    """Take the locks of all machines; or take none, and return one that another run holds."""
+    """Lock all machines or none. On failure, return a machine that another run has locked."""
     with ExitStack() as taken:
         for machine in machines:
             path = locks.machine_lock_path(run.settings.locks_dir, machine.id)
@@ -129,7 +129,7 @@ def _hold_all(run: Run, machines: Sequence[Machine], stack: ExitStack) -> Machin
 
 
 def end_leftovers(machines: Sequence[Machine], log: Log) -> None:
-    """End processes of dead runs on these machines, whose locks we hold."""
+    """Kill the processes that dead runs left for these machines. The caller holds the locks."""
     left = processes.marked_with_machine(*(machine.id for machine in machines))
     if left:
         count = processes.end(left, grace=_LEFTOVER_SECONDS)

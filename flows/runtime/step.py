@@ -51,7 +51,7 @@ def run_step(name: str, call: Callable[[], R], *, retry: bool = False) -> R:
 
 @contextmanager
 def logged_as_step(name: str) -> Iterator[None]:
-    """Log the name on failure. TODO.md takes it from there: task states reach Prefect late."""
+    """Log the step name on failure for TODO.md, because task states reach Prefect late."""
     try:
         yield
     except Exception:

@@ -12,7 +12,7 @@ T = TypeVar("T")
 
 
 def configure(run: Run, machine_id: str) -> Machine:
-    """Run the playbook of the settings on a machine and verify it; the caller holds its lock.
+    """Run the configured playbook on a machine and verify it. The caller holds its lock.
 
     A retry of the run skips steps that have finished.
     """

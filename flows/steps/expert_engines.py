@@ -1,4 +1,4 @@
-"""Provide llama.cpp for each machine: ready-made, or built for all CPUs and for graphics cards."""
+"""Provide llama.cpp for each machine: prebuilt, or compiled for all CPUs and for GPUs."""
 
 from collections.abc import Mapping, Sequence
 from pathlib import Path
@@ -18,7 +18,7 @@ _CARD = "gpu"
 
 
 class Engines(Frozen):
-    """Folders with llama.cpp: for each machine's own model, and for models that machines share."""
+    """The llama.cpp folders for single-machine models and for models split across machines."""
 
     own: Mapping[str, Path | None]
     shared: Path | None
@@ -35,7 +35,7 @@ def engines_for(
     *,
     share: bool,
 ) -> Engines:
-    """llama.cpp for the models of `places`, and with `share` for machines that share one."""
+    """Fetch or build llama.cpp for `places` and, with `share`, for a split model."""
     graphics = _for_cards(run, machines, log)
     cards = {each.name for each in machines if graphics and _CARD in each.groups}
     serving = [each for each in places if each.model]
@@ -53,7 +53,7 @@ def engines_for(
 
 
 def _for_cards(run: Run, machines: Sequence[Machine], log: Log) -> Path | None:
-    """llama.cpp that uses graphics cards; None if there are none, or it cannot be built here."""
+    """Return a GPU build of llama.cpp; None if there are no GPUs or it cannot be built here."""
     cards = [machine.name for machine in machines if _CARD in machine.groups]
     if not cards:
         return None

@@ -24,7 +24,7 @@ _TOGETHER = "-shared"
 
 
 class Plan(Frozen):
-    """Each machine with its own model, and perhaps machines that serve one together."""
+    """A model placement: a model per machine, and optionally one split across machines."""
 
     places: tuple[Place, ...]
     team: Team | None = None
@@ -35,7 +35,7 @@ class Plan(Frozen):
 
     @property
     def assignments(self) -> str:
-        """Which machine serves which model, without the reasons, whose figures vary."""
+        """The machine-to-model assignments, omitting the explanations, whose numbers fluctuate."""
         pairs = [(place.machine, place.model.name) for place in self.places if place.model]
         if self.team:
             pairs += [(part.machine, self.team.model.name) for part in self.team.parts]
@@ -54,9 +54,9 @@ class Plan(Frozen):
 
 
 def serve(run: Run, plan: Plan, log: Log) -> str:
-    """Run a job for each model, and stop those of models that nobody serves any more.
+    """Run a Nomad job for each planned model, and stop the jobs of all other models.
 
-    A model that moves to other machines answers there before it stops where it was.
+    When a model moves, its new instances are serving before the old ones stop.
     """
     redact, wanted, site = redactor(run), dict[str, str](), run.settings.site
     served, making_room = on_jobs(run, hosts), set[str]()
@@ -97,7 +97,7 @@ def names(jobs: Jobs) -> set[str]:
 
 
 def hosts(jobs: Jobs) -> dict[str, set[str]]:
-    """The machines on which each language model runs, by the names of the jobs."""
+    """Map each model job's name to the machines that run it."""
     own = names(jobs)
     found = (job for job in jobs.listing() if job.name in own and job.status != "dead")
     return {job.name: jobs.hosts(job.name) for job in found}
@@ -109,9 +109,9 @@ def is_served(model: Model, jobs: Collection[str]) -> bool:
 
 
 def depends_on(served: Mapping[str, Collection[str]], machine: str) -> bool:
-    """Whether a model stops answering without this machine, which serves all or a part of it.
+    """Whether losing this machine would make a model, whole or split, unavailable.
 
-    `served` are the machines of each job.
+    `served` maps each job to its machines.
     """
     return any(
         machine in where and (len(where) == 1 or job.endswith(_TOGETHER))
@@ -143,7 +143,7 @@ def _limit(memory: int) -> int:
 
 
 def _parts(team: Team) -> dict[str, Any]:
-    """For the template of a model that several machines serve; sizes are in MB."""
+    """Return the job template variables for a split model. Sizes are in MB."""
     parts = [
         part.model_dump() | {"memory": _limit(part.memory), "disk": (part.memory >> 20) + 100}
         for part in team.parts
@@ -152,5 +152,5 @@ def _parts(team: Team) -> dict[str, Any]:
 
 
 def models_of(places: Iterable[Place]) -> list[Model]:
-    """Each model once, in the order of the places."""
+    """List the distinct models in placement order."""
     return list({each.model.name: each.model for each in places if each.model}.values())

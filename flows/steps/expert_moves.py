@@ -28,7 +28,7 @@ def drop_from_placement(run: Run, members: Sequence[Machine], leaving: Machine, 
 
 
 def restore_models(run: Run, members: Sequence[Machine], returned: Machine, log: Log) -> None:
-    """Give a machine a model again if its own has moved."""
+    """Reassign a model to a machine whose model was moved away."""
     order = _order(run)
     if order and returned.name not in order["machines"]:
         _place_again(run, members, order, log)

@@ -30,9 +30,9 @@ _REMEDY = "Retry this run. The machines' logs say more: journalctl -u consul -u 
 
 
 def join_cluster(run: Run, names: Sequence[str], log: Log, *, restart: bool = False) -> str:
-    """Configure machines that have the label `cluster` as members, and wait until they are in it.
+    """Configure the machines labelled `cluster` as members, and wait for them to join.
 
-    The caller holds their locks. Returns how the cluster is then.
+    The caller holds their locks. Returns the resulting cluster status.
     """
     members = servers.members(run.records.fleet())
     joining = [machine for machine in members if machine.name in names]
@@ -77,8 +77,7 @@ def form_cluster(run: Run, choices: Sequence[servers.Choice], log: Log) -> str:
 def wait_for_leader(run: Run) -> None:
     """Wait until an existing cluster has a leader. Raises DeadlineExceeded.
 
-    Without one, servers cannot be changed, and relabelling would lose the record of which they
-    were.
+    Changing servers needs a leader; relabelling without one would lose the current server list.
     """
     members = servers.members(run.records.fleet())
     if members and credentials.is_formed(run.settings):
@@ -98,8 +97,9 @@ def play(playbook: str, machines: Sequence[Machine], *tags: str) -> None:
 
 
 def join_if_there_is_one(run: Run, machine_id: str, log: Log) -> None:
-    """Let a configured machine join the cluster if there is one. A member joins again, because it
-    may have been installed anew."""
+    """Join a configured machine to the cluster, if one exists. Existing members rejoin, because
+    they may have been reinstalled.
+    """
     if not credentials.is_formed(run.settings):
         return
     machine = run.records.machine(machine_id)
@@ -122,7 +122,7 @@ def _polled_step(name: str, call: Callable[[], Coroutine[Any, Any, T]]) -> T:
 
 
 def _poll(call: Callable[[], Coroutine[Any, Any, T]]) -> T:
-    """Repeat a step until the cluster answers as it should. Raises DeadlineExceeded."""
+    """Retry a cluster step until it succeeds. Raises DeadlineExceeded."""
     deadline = time.monotonic() + _JOINING_SECONDS
     while True:
         try:

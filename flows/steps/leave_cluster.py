@@ -17,7 +17,7 @@ _DRAIN_SECONDS = 600.0
 
 
 def leave_cluster(run: Run, leaving: Machine, log: Log) -> None:
-    """Let a member leave, also one that does not answer. The caller holds its lock."""
+    """Remove a member from the cluster, even if unreachable. The caller holds its lock."""
     members = servers.members(run.records.fleet())
     here = asyncio.run(asked.present(run.settings, members))
     if servers.is_server(leaving) and not any(map(servers.is_server, here)):
@@ -72,7 +72,7 @@ def _others(machines: Sequence[Machine], leaving: Machine) -> list[Machine]:
 
 
 def _choose(run: Run, machines: Sequence[Machine]) -> list[servers.Choice]:
-    """Choose the servers anew."""
+    """Reselect the cluster's servers."""
     number = len(machines)
     wanted = credentials.wanted_servers(run.settings, number) or servers.number_of_servers(number)
     return servers.choose(machines, wanted=wanted)

@@ -1,4 +1,4 @@
-"""Take members out of the cluster's service and back: quorum check, drain, verify, undrain."""
+"""Maintenance steps for cluster members: check quorum, drain, verify and undrain."""
 
 import asyncio
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -42,7 +42,7 @@ def read_snapshot(run: Run) -> Snapshot:
 
 
 def maintenance_lock(run: Run) -> AbstractContextManager[None]:
-    """Keep two runs from each taking one server down. Take it before any machine's lock."""
+    """Stop concurrent runs from each taking a server down. Acquire before any machine lock."""
     return locks.hold(
         run.settings.locks_dir / "maintenance.lock",
         what="the cluster",
@@ -77,7 +77,7 @@ def check_quorum(
 
 @contextmanager
 def drained(target: Target, cluster: Snapshot | None, *, force: bool) -> Iterator[None]:
-    """Move the machine's jobs away, and let it take jobs again afterwards, also after a failure.
+    """Drain the machine for the duration of the block, and undrain it even on failure.
 
     A drain that a person started is left alone. With `force`, jobs that cannot move are ignored.
     """
@@ -129,7 +129,7 @@ def wait_until_rejoined(target: Target) -> None:
 
 
 def wait_for_instances(run: Run, instances: Mapping[str, int]) -> None:
-    """Wait until each job has this many healthy instances, or all that it wants by now."""
+    """Wait until each job has the given healthy instance count, or its desired one if lower."""
 
     def are_healthy(nomad: Nomad) -> bool:
         healthy = healthy_instances(workload.allocations(nomad))
@@ -142,7 +142,7 @@ def wait_for_instances(run: Run, instances: Mapping[str, int]) -> None:
 
 
 def _should_drain(target: Target, cluster: Snapshot) -> bool:
-    """Whether the machine takes jobs, and another one could take them over.
+    """Whether the machine is eligible for jobs and another machine could take them over.
 
     The control node keeps its jobs: the agent is one of them, and can run nowhere else.
     """

@@ -56,7 +56,7 @@ _MAX_LATENESS = timedelta(hours=2)
 
 
 class Batch:
-    """The machines of one run. `pending` are those on which it has not succeeded yet."""
+    """The machines of one run. `pending` holds those where the operation has yet to succeed."""
 
     def __init__(self, operation: Operation, subject: str) -> None:
         self.run, self.log = current_run(), get_run_logger()
@@ -73,7 +73,7 @@ class Batch:
         return " ".join(result.sentence() for _, result in sorted(self.results.items()))
 
     def select(self, selection: Sequence[str], ids: Sequence[str], requested_by: str) -> None:
-        """Find the machines. One that has gone since the approval fails without the others."""
+        """Look up the machines. Any removed since the approval fail without affecting the rest."""
         fleet = self.run.records.fleet()
         known = {machine.name: machine for machine in fleet if machine.can_be_managed}
         names = without_groups(",".join(selection), fleet).split(",")
@@ -197,7 +197,7 @@ def operation_on(
     requested_by: str,
     subject: str = "",
 ) -> Iterator[Batch]:
-    """The batch of the current run. On leaving, its results are published.
+    """Yield the current run's batch of machines, and publish its results on exit.
 
     `subject` names the packages, service or command. Raises ConfigurationFailed if a machine
     failed, and DeadlineExceeded for a missed run.

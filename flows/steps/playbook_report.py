@@ -49,7 +49,7 @@ class Reporter:
         return total(each for found in self._effects.values() for each in found)
 
     def begin(self, hosts: Sequence[str]) -> None:
-        """Start a run on these hosts, and forget the results of an earlier try there."""
+        """Start reporting for these hosts, discarding their results from earlier attempts."""
         self._changes = [change for change in self._changes if change.host not in hosts]
         self._effects = {host: e for host, e in self._effects.items() if host not in hosts}
 
@@ -100,7 +100,7 @@ def show_recap(result: PlaybookResult, log: Log) -> None:
 
 
 def show_changes(report: Reporter, hosts: Sequence[str], result: PlaybookResult, log: Log) -> None:
-    """Save the result of a check as artifacts of the run, also if nothing would change."""
+    """Save a check-mode result as run artifacts, even if nothing would change."""
     changes = report.changes
     is_whole = result.end is End.SUCCESSFUL and not result.failures
     # Ansible's count includes changes by tasks with `no_log`, which have no other trace.

@@ -34,7 +34,7 @@ class Records:
             return machines.get(session, machine_id)
 
     def fleet(self) -> list[Machine]:
-        """All machines that are not retired, by name."""
+        """List all machines that are not retired, sorted by name."""
         with self._registry.read() as session:
             return machines.listing(session)
 
@@ -158,7 +158,7 @@ def now() -> datetime:
 
 @contextmanager
 def opened(settings: Settings) -> Iterator[Records]:
-    """Open the registry that the settings name. Raises SetupFailed."""
+    """Open the configured registry. Raises SetupFailed."""
     registry = open_registry(settings.registry_url)
     try:
         yield Records(registry)

@@ -1,4 +1,4 @@
-"""Work through machines one at a time, and reboot them."""
+"""Rolling operations and reboots, one machine at a time."""
 
 from collections.abc import Sequence
 from contextlib import nullcontext, suppress
@@ -16,7 +16,7 @@ from flows.steps.target import Target, wait_until
 from tasks.machines import systemd
 
 CONTROL_NODE_DELAY = 60
-"""Seconds for the run to end before the computer that it runs on goes down."""
+"""Seconds to delay the control node's shutdown, so that the run can finish first."""
 _BOOT_SECONDS = 900.0
 
 
@@ -46,7 +46,7 @@ def was_interrupted(target: Target) -> bool:
 
 
 def connect(target: Target) -> None:
-    """Check that the machine answers. It gets time if an earlier attempt has rebooted it."""
+    """Check that the machine is reachable; wait for boot if an earlier attempt rebooted it."""
     if "boot_id" in target.saved:
         _wait_for_boot(target, unlike="")
     else:
@@ -66,7 +66,7 @@ def reboot_and_wait(target: Target) -> None:
 
 
 def reboot_control_node(target: Target, *, force: bool) -> MachineResult:
-    """Schedule the reboot of the computer that this run is on, which the run cannot verify."""
+    """Schedule a reboot of the host that runs this flow. The flow cannot verify it."""
     run = target.run
     if is_member(target):
         target.step(

@@ -1,4 +1,4 @@
-"""One machine of an operation, with all that the operation's steps need."""
+"""An operation's target machine, with the context that its steps need."""
 
 import time
 from collections.abc import Callable
@@ -19,7 +19,7 @@ _POLL_SECONDS = 2.0
 
 @dataclass
 class Target:
-    """`saved` holds what earlier attempts of this run passed to `save`."""
+    """A target machine. `saved` holds what this run's earlier attempts passed to `save`."""
 
     run: Run
     machine: Machine
@@ -38,7 +38,7 @@ class Target:
 
     @property
     def is_expected_up(self) -> bool:
-        """False if the health checks found it down, so that automatic retries would only delay."""
+        """False if health checks report the machine down, which makes retries pointless."""
         health = self.machine.health
         return health.status not in {"off", "offline"} and health.downtime is None
 

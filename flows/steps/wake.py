@@ -1,4 +1,4 @@
-"""Wake machines, on request or because a job needs room."""
+"""Wake machines on request, or when a Nomad job needs capacity."""
 
 import time
 from collections.abc import Callable
@@ -31,7 +31,7 @@ def wake_until(run: Run, fits: Callable[[], bool]) -> None:
 
 
 def wake_machine(target: Target) -> MachineResult:
-    """Switch the machine on unless it answers, and remember whether that worked."""
+    """Power on the machine unless it is reachable, and record whether that worked."""
     records = target.run.records
     if target.step("check whether it is on", lambda: systemd.is_on(target.shell)):
         records.end_downtime(target.machine.id)

@@ -73,7 +73,7 @@ async def reader(
     operator: Annotated[Credentials, Security(OPERATOR_KEY)],
     machine: Annotated[Credentials, Security(MACHINE_TOKEN)],
 ) -> str | None:
-    """None for an operator, else the machine's token, which `job_for_reader` verifies."""
+    """Return the caller's machine token for `job_for_reader` to verify; None for operators."""
     sent = operator or machine
     if sent is not None and is_operator(sent.credentials, services.settings.api_keys):
         return None

@@ -14,7 +14,7 @@ SAFE_HEADERS: Mapping[str, str] = {
 
 
 class Boundary(boundary.Boundary):
-    """The shared middleware with this API's problems and headers."""
+    """The shared middleware, configured with this API's error responses and headers."""
 
     def __init__(self, app: ASGIApp) -> None:
         super().__init__(app, PROBLEMS, SAFE_HEADERS)

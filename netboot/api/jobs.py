@@ -43,7 +43,7 @@ def list_jobs(
     before: Before = None,
     limit: Annotated[int, Query(ge=1, le=jobs.LONGEST_LIST)] = jobs.LONGEST_LIST,
 ) -> list[Job]:
-    """The newest jobs, newest first. The header `Link` leads to the next page, if there is one."""
+    """List recent jobs, newest first. The `Link` header points to the next page, if any."""
     with services.registry.read() as session:
         found = jobs.listing(session, state=state, machine=machine, before=before, limit=limit)
     if len(found) == limit:

@@ -200,7 +200,7 @@ def show_install_log(
 ) -> PlainTextResponse:
     """The last lines of the newest installation's log, as the machine sent them.
 
-    The header `Link` leads to those before them.
+    The `Link` header points to earlier lines.
     """
     newest = next(iter(approval.history(services.registry, machine, limit=1)), None)
     if newest is None:

@@ -76,7 +76,7 @@ def send_test_notification(services: Use) -> list[Delivery]:
     "/notifications/approvals/{approval}", status_code=204, responses=documented(400, 404, *_ALWAYS)
 )
 def report_approval(approval: ApprovalId, body: WaitingApproval, services: Use) -> None:
-    """Report a waiting approval. It is notified if it still waits after MUSTER_NOTIFY_DELAY."""
+    """Report a pending approval; notify if it is still pending after MUSTER_NOTIFY_DELAY."""
     title = sanitize(Redactor()(body.title), _MAX_TITLE)
     with services.registry.write() as session:
         alerts.open_approval(session, approval, title, now=utc_now(), seconds=body.seconds)
@@ -86,6 +86,6 @@ def report_approval(approval: ApprovalId, body: WaitingApproval, services: Use) 
     "/notifications/approvals/{approval}", status_code=204, responses=documented(404, *_ALWAYS)
 )
 def settle_approval(approval: ApprovalId, services: Use) -> None:
-    """Report that an approval no longer waits."""
+    """Report that an approval is no longer pending."""
     with services.registry.write() as session:
         alerts.close_approval(session, approval)

@@ -46,7 +46,7 @@ def client_address(
 
 
 def source_of(address: str | None) -> str:
-    """The key under which a rate limit counts `address`: itself for IPv4, its /64 for IPv6."""
+    """Return the rate-limit key: the address itself for IPv4, its /64 prefix for IPv6."""
     parsed = _parse(address or "")
     if isinstance(parsed, ipaddress.IPv6Address):
         return str(ipaddress.ip_network((parsed, 64), strict=False))

@@ -22,13 +22,13 @@ class Health(BaseModel):
 
 @router.get("/healthz", responses=documented(408, 413, 500))
 async def healthz() -> Health:
-    """The API process is running."""
+    """Liveness check: succeeds if the API process is running."""
     return Health()
 
 
 @router.get("/readyz", responses=documented(408, 413, 500, 503))
 def readyz(services: Use) -> Health:
-    """The database and Prefect respond. Machines can call home even while Prefect is down."""
+    """Check that the database and Prefect respond. Calling home works even without Prefect."""
     missing = []
     try:
         services.registry.check()

@@ -12,7 +12,7 @@ _MOST_FIELDS = 20
 
 
 def facts_of(query: bytes) -> BootFacts | None:
-    """The facts in a query string, or None if it is invalid or does not identify a PC."""
+    """Parse a PC's boot facts from a query string; None if invalid or no PC is identified."""
     if len(query) > LONGEST_QUERY:
         return None
     try:
@@ -28,7 +28,7 @@ def facts_of(query: bytes) -> BootFacts | None:
 
 
 def linux_of(query: bytes) -> str:
-    """What iPXE has found out about starting Linux: `untried`, `starts` or `refused`; else empty.
+    """Return the result of iPXE's Linux boot test: `untried`, `starts`, `refused` or empty.
 
     Call this only for a query that `facts_of` accepts.
     """

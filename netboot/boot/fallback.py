@@ -1,4 +1,4 @@
-"""Middleware that turns every error of a boot script into a script that boots the local disk."""
+"""Middleware that answers failed boot script requests with a local-disk boot script."""
 
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
@@ -11,7 +11,7 @@ _OK = 200
 
 
 class BootFallback:
-    """ASGI middleware that answers the paths of boot scripts always with 200 and a script.
+    """ASGI middleware that always answers boot script requests with 200 and a script.
 
     iPXE ignores the body of any other status, and the PC would hang.
     """

@@ -38,7 +38,7 @@ class _Request:
     now: datetime
     answer: "asyncio.Future[BootLookup]"
     arrived: float = 0.0
-    """In seconds of the event loop's clock."""
+    """Arrival time in seconds, on the event loop's clock."""
 
 
 class BootLookups:

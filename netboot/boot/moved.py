@@ -1,8 +1,8 @@
-"""Follow machines to new addresses, which a router may give them after each long pause.
+"""Track machines whose DHCP address changes, as it may after a long time offline.
 
-A network boot shows the new address. Anybody can ask for a boot script in a machine's name, so the
-address counts only once the machine answers there over SSH with its own host key, and no longer at
-the old one.
+A network boot reveals the new address. Boot script requests can be spoofed, so the address is
+accepted only once the machine answers there over SSH with its own host key, and no longer answers
+at the old address.
 """
 
 import asyncio
@@ -27,7 +27,7 @@ _MOST_TOGETHER = 4
 
 
 class MovedMachines:
-    """The machines that have asked from another address. Use it only on the event loop's thread."""
+    """Tracks machines that booted from a new address. Use only on the event loop's thread."""
 
     def __init__(self, settings: Settings, writer: GroupWriter, every: float = 15.0) -> None:
         self._settings = settings

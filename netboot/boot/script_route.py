@@ -1,8 +1,8 @@
 """GET /boot/ipxe: the boot script for one PC. It boots the local disk unless the PC has a grant.
 
-Any error results in a local boot. A script that starts the installer is sent only after the claim
-of its grant is committed. Before that, iPXE tries whether it can start Linux. The iPXE in some
-firmware cannot, and gets Muster's own instead.
+Any error results in a local boot. The installer script is sent only after the grant's claim is
+committed. Before that, iPXE tests whether it can start Linux. Some firmware's iPXE cannot, and
+chainloads Muster's iPXE instead.
 """
 
 import asyncio
@@ -149,7 +149,7 @@ def _files(services: Services, ready: Ready) -> str:
 async def _replace_ipxe(
     services: Services, machine: Machine, grant: Grant, ready: Ready, now: datetime
 ) -> Boot:
-    """The script that continues with Muster's own iPXE. The grant stays unclaimed."""
+    """Return the script that chainloads Muster's own iPXE. The grant stays unclaimed."""
     why = "the iPXE in its firmware cannot start Linux; it continues with Muster's own"
     if await _soon(
         services, lambda session: _note(session, grant, _REPLACED, why, now, most=_MOST_REPLACED)
@@ -164,7 +164,7 @@ async def _replace_ipxe(
 async def _prepare(
     services: Services, machine: Machine, grant: Grant, now: datetime
 ) -> Ready | None:
-    """What the grant needs to boot. If something is missing, record it in the timeline."""
+    """Resolve boot assets and kernel arguments; on failure, add an event and return None."""
     settings = services.settings
     try:
         manifest = await asyncio.to_thread(seeding.check_ready, settings, machine, grant)
@@ -229,7 +229,7 @@ def _note(
 
 
 async def _soon(services: Services, action: Callable[[Session], T]) -> T:
-    """The result of `action`, once committed. Raises TimeoutError after LOOK_SECONDS."""
+    """Run and commit `action`; return its result. Raises TimeoutError after LOOK_SECONDS."""
     clock = asyncio.get_running_loop().time
     deadline = clock() + LOOK_SECONDS
 

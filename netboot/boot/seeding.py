@@ -93,7 +93,7 @@ def arguments(settings: Settings, machine: Machine) -> str:
 def seed_values(
     settings: Settings, machine: Machine, disk: DiskSelector, manifest: Manifest, tokens: Tokens
 ) -> SeedValues:
-    """The values of an install of this machine. Raises SetupFailed, InvalidRequest."""
+    """Collect the seed values to install this machine. Raises SetupFailed, InvalidRequest."""
     url, base = urlsplit(boot_base(settings)), manifest.files.get(assets.BASE_SYSTEM)
     boot = assets.version_dir(settings, manifest.id) / "boot"
     return SeedValues(

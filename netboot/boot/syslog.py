@@ -45,7 +45,7 @@ class _Sender:
 
 
 def open_sockets(settings: Settings) -> list[socket.socket]:
-    """A UDP socket at this host's address for PCs, and one for each network namespace.
+    """Open UDP sockets on this host's PC-facing address and in each network namespace.
 
     If a port is taken, this logs a warning and goes on: installations work without their log.
     """
@@ -124,7 +124,7 @@ class InstallerLog:
                 installs.heard(session, sender.grant.id, line, now=now)
 
     def _sender(self, address: str) -> _Sender:
-        """The sender at `address`, cached so that a flood of datagrams spares the database."""
+        """Look up the sender at `address`, with a cache to shield the database from floods."""
         moment = time.monotonic()
         known = self._senders.get(address)
         if known is not None and moment < known.until:
@@ -150,7 +150,7 @@ def _host(settings: Settings) -> str:
 
 
 def _listen(host: str, port: int) -> socket.socket:
-    """A UDP socket. The host may not have its address yet, for instance while it starts."""
+    """Bind a UDP socket, even if the host does not have the address yet, as during boot."""
     family, free = socket.AF_INET, (socket.IPPROTO_IP, _IP_FREEBIND)
     if ":" in host:
         family, free = socket.AF_INET6, (socket.IPPROTO_IPV6, _IPV6_FREEBIND)

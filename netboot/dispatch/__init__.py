@@ -1,1 +1,1 @@
-"""Submit provisioning jobs to Prefect, and keep both in agreement."""
+"""Submit provisioning jobs to Prefect, and keep jobs and flow runs in sync."""

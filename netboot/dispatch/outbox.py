@@ -49,7 +49,7 @@ def run_name(job: Job) -> str:
 
 
 def is_surge(arrivals: Sequence[float], now: float) -> bool:
-    """Whether the latest `arrivals` (seconds of one clock, oldest first) are a surge."""
+    """Whether jobs are arriving in a burst; `arrivals` are times in seconds, oldest first."""
     newest = arrivals[-_SURGE_JOBS:]
     return len(newest) == _SURGE_JOBS and now - newest[0] < _SURGE_SECONDS
 
@@ -78,7 +78,7 @@ class Outbox:
         self._thread.join(timeout)
 
     def wake(self) -> None:
-        """Note that a job was queued, and submit it soon."""
+        """Signal that a job was queued, so that the thread submits it promptly."""
         self._arrivals.append(time.monotonic())
         self._bell.set()
 

@@ -1,4 +1,4 @@
-"""Start the operations that nobody asks for: sleep, wake on demand and unattended reboots.
+"""Start automatic power operations: sleep, wake on demand and unattended reboots.
 
 This thread polls, and starts a flow run only when there is something to do. It also ends the drains
 that a killed or cancelled run left behind.
@@ -30,7 +30,7 @@ logger = logging.getLogger(__name__)
 
 
 class PowerManager:
-    """A thread that looks at the fleet every `settings.reconcile_every` seconds."""
+    """A thread that polls the fleet every `settings.reconcile_every` seconds."""
 
     def __init__(self, settings: Settings, registry: Registry, prefect: Prefect) -> None:
         self._settings = settings
@@ -49,7 +49,7 @@ class PowerManager:
         self._thread.join(timeout)
 
     def poll(self) -> None:
-        """Look once. A service that is unreachable is asked again next time."""
+        """Check the fleet once. An unreachable service is retried at the next poll."""
         with self._registry.read() as session:
             fleet = machines.listing(session)
         for part in (self._end_abandoned_drains, self._reboot, self._sleep_or_wake):
@@ -126,7 +126,7 @@ class PowerManager:
 
 
 def _demand(nomad: Nomad) -> tuple[set[str], frozenset[str]]:
-    """The machines that run jobs or were drained by a person, and the jobs that wait for room."""
+    """Return the busy or manually drained machines, and the jobs waiting for capacity."""
     drained = {
         node.name
         for node in nomad.nodes()

@@ -55,7 +55,7 @@ def lost_state(run: FlowRun, *, held: bool, now: datetime, grace: float) -> str 
 
 
 def never_began(run: FlowRun, *, now: datetime) -> bool:
-    """Whether a run crashed just now before its first step, as on a host too busy to start it."""
+    """Whether a run recently crashed before its first step, as on an overloaded host."""
     if run.state_type != "CRASHED" or run.run_count or run.state is None:
         return False
     return now - run.state.timestamp <= failures.LATE
@@ -67,9 +67,9 @@ def can_begin_again(history: Sequence[RunState]) -> bool:
 
 
 def is_stray(run: FlowRun, *, now: datetime, grace: float) -> bool:
-    """Whether a run with a live process ended, or was cancelled, at least `grace` seconds ago.
+    """Whether a run's process is still alive `grace` seconds after the run ended or was cancelled.
 
-    Normally the worker stops a cancelled run. A worker that started after the run does not know it.
+    Normally the worker stops a cancelled run, but a restarted worker does not track earlier runs.
     """
     if run.state is None or run.state_type not in FINAL_STATES | {"CANCELLING"}:
         return False
@@ -99,10 +99,10 @@ def job_end(run: FlowRun | None) -> tuple[JobState, str] | None:
 
 
 def is_forgotten(job: Job, run: FlowRun | None, *, booted: datetime) -> bool:
-    """Whether Prefect lost the job's run in a power cut, so that the job can be queued again.
+    """Whether Prefect lost the job's run in a power cut, so that the job can be requeued.
 
-    After one, Prefect's database may lack the runs that it acknowledged last. This host last booted
-    at `booted`: somebody may have deleted a run that has started since then.
+    A power cut can drop the newest runs from Prefect's database. `booted` is this host's last boot
+    time; a missing run that started later may have been deleted on purpose.
     """
     if run is not None or job.attempts >= _MOST_ATTEMPTS:
         return False
@@ -143,10 +143,9 @@ class Reconciler:
             self._stopping.wait(self._settings.reconcile_every)
 
     def reconcile(self) -> None:
-        """Run all parts once. Raises ServiceUnreachable as soon as Prefect is, and skips the later
-        parts.
+        """Run each reconciliation step once. Raises ServiceUnreachable at once if Prefect is down.
 
-        Any other failure is logged, and the later parts still run.
+        Any other failure is logged, and the remaining steps still run.
         """
         for part in (
             self._forget_locks,
@@ -226,8 +225,8 @@ class Reconciler:
                 logger.warning("run %s is %s: %d processes ended", run.name, run.state_type, ended)
 
     def _cancel_needless(self) -> None:
-        """Cancel the runs of retired machines and of jobs that were cancelled while they were
-        submitted, and those that a later boot has replaced.
+        """Cancel runs whose machine is retired, whose job was cancelled during submission, or that
+        a later boot has superseded.
         """
         job_control.cancel_late_runs(self._registry, self._orchestrator)
         with self._registry.read() as session:
@@ -303,9 +302,9 @@ class Reconciler:
         self._write_told()
 
     def _read_told(self) -> datetime:
-        """The time up to which all failures are recorded in TODO.md.
+        """Read the time up to which all failures are recorded in TODO.md.
 
-        It is kept in a file, so that an entry that somebody deleted stays away after a restart.
+        The time is persisted so that deleted entries do not reappear after a restart.
         """
         try:
             told = datetime.fromisoformat(self._told_file.read_text(encoding="ascii"))
@@ -319,7 +318,7 @@ class Reconciler:
             self._told_file.write_text(told.isoformat(), encoding="ascii")
 
     def _tick_healed(self, runs: Sequence[FlowRun]) -> None:
-        """Tick entries that a later success resolved, even if that success was recorded first."""
+        """Close TODO.md entries resolved by a later success, even one that was recorded first."""
         path = self._settings.todo_file
         unhealed = [entry for entry in todo.read(path) if entry.open]
         for run in reversed(runs):
@@ -332,8 +331,8 @@ class Reconciler:
                 todo.update(path, resolves=todo.run_succeeded(**subject, now=run.state.timestamp))
 
     def _tick_gone(self) -> None:
-        """Tick entries that no later run will resolve, because nothing bears the machine's name any
-        more: it was retired, or renamed and then made ready.
+        """Close TODO.md entries for machine names that no longer exist: the machine was retired, or
+        renamed and then made ready.
         """
         path = self._settings.todo_file
         names = {entry.machine for entry in todo.read(path) if entry.open}

@@ -10,7 +10,7 @@ FLOW = "handle-call-home"
 
 
 def record(settings: Settings, job: Job, reason: str, *, now: datetime) -> None:
-    """Write the job's TODO.md entry, once per attempt. The machine's next success ticks it."""
+    """Write the job's TODO.md entry, once per attempt. The machine's next success closes it."""
     entry = todo.Entry(
         at=now,
         flow=FLOW,

@@ -1,4 +1,4 @@
-"""Rules about this host: faults that affect every PC. Pure."""
+"""Diagnostic rules for problems on this host that affect every PC. Pure."""
 
 from netboot.doctor.model import Case, Finding, blocks, warns
 

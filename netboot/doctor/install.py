@@ -234,7 +234,7 @@ def failed(case: Case) -> Finding | None:
 
 
 def _about_firmware(case: Case) -> str:
-    """Which firmware the PC's network card needs, if that may be why it fell silent."""
+    """Return a hint on whether missing network card firmware explains the PC's silence."""
     package = package_for(case.card or "")
     if package is None:
         return (
@@ -250,7 +250,7 @@ def _about_firmware(case: Case) -> str:
 
 
 def _end_of_install(case: Case) -> Event | None:
-    """The event with which an installation failed, if the machine failed during one."""
+    """Return the installation's failure event, if the machine failed while installing."""
     if case.machine is None or case.machine.state is not MachineState.FAILED:
         return None
     ends = [event for event in case.events if event.kind == MachineState.FAILED]

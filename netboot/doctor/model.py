@@ -12,7 +12,7 @@ _PATIENCE = timedelta(seconds=20)
 
 
 class Severity(StrEnum):
-    """`blocks`: the PC cannot boot. `warns`: it may not boot. `says`: information, no fault."""
+    """`blocks`: the PC cannot boot. `warns`: it might not boot. `says`: informational."""
 
     BLOCKS = "blocks"
     WARNS = "warns"
@@ -53,7 +53,7 @@ class Lease(Frozen):
 
     @property
     def taken(self) -> bool:
-        """Whether the PC got an address. dnsmasq as a proxy cannot see that, so it assumes it."""
+        """Whether the PC got an address; assumed in proxy mode, where dnsmasq cannot see it."""
         return "ACK" in self.messages or self.by_proxy
 
 
@@ -125,7 +125,7 @@ class Case(Frozen):
 
     @property
     def boots(self) -> list[Lease]:
-        """The DHCP transactions of firmware and iPXE."""
+        """The DHCP transactions started by the PC's firmware or by iPXE."""
         return [lease for lease in self.leases if lease.netboots]
 
     @property
@@ -140,7 +140,7 @@ class Case(Frozen):
 
     @property
     def boot_requests(self) -> list[Request]:
-        """The requests of the latest boot attempt for boot scripts and seeds."""
+        """The boot script and seed requests of the latest boot attempt."""
         return [request for request in self.tried_requests if request.path.startswith("/boot/")]
 
     @property

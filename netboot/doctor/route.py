@@ -19,7 +19,7 @@ _REFERENCE = r"^[a-zA-Z0-9][a-zA-Z0-9:-]{0,62}$"
 
 
 class Diagnosis(BaseModel):
-    """`findings` lists this host's faults first, and the cause why the PC did not boot last."""
+    """`findings` lists this host's problems first, and the PC's boot failure cause last."""
 
     machine: str
     findings: list[Finding]

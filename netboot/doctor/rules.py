@@ -26,7 +26,7 @@ def diagnose(case: Case) -> list[Finding]:
 
 
 def diagnose_host(observed: Host) -> list[Finding]:
-    """The faults of this host, or a single finding that there are none."""
+    """Return this host's problems, or a single all-clear finding."""
     found = _of_host(Case(now=datetime.now(UTC), mac=None, host=observed))
     well = Finding(
         code="host-well",

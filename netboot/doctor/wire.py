@@ -23,7 +23,7 @@ _NOT_BOOTED = frozenset({MachineState.DISCOVERED, MachineState.APPROVED})
 
 
 def nothing_served(case: Case) -> Finding | None:
-    """Network boot is not set up on this host."""
+    """Report if network boot is not set up on this host."""
     if case.host.serves_pcs or case.mac is None or _has_called(case):
         return None
     return blocks(
@@ -36,7 +36,7 @@ def nothing_served(case: Case) -> Finding | None:
 
 
 def cannot_tell(case: Case) -> Finding | None:
-    """Without a MAC address, the logs cannot be searched for this machine."""
+    """Report if the machine has no MAC address to search the logs for."""
     if case.mac is not None or _has_called(case):
         return None
     return blocks(
@@ -166,7 +166,7 @@ def tftp_blocked(case: Case) -> Finding | None:
 
 
 def ipxe_never_ran(case: Case) -> Finding | None:
-    """The firmware fetched iPXE, and nothing followed."""
+    """Report if the firmware downloaded iPXE but no request followed."""
     last = case.last
     if last is None or last.is_ipxe or case.is_recent(last.at, _START_OF_IPXE):
         return None

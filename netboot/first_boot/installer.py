@@ -126,7 +126,7 @@ def install_command(api_url: str, token: str, sha256: str | None = None) -> str:
 
 
 def enrolling(settings: Settings) -> Callable[[str], str]:
-    """A function from a token to the command that enrols a machine here. Raises SetupFailed."""
+    """Return a function that builds the enrolment command for a token. Raises SetupFailed."""
     url, sha256 = machines_url(settings), None
     if own_certificate(settings) is not None:
         sha256 = hashlib.sha256(installer(settings).encode()).hexdigest()
@@ -134,7 +134,7 @@ def enrolling(settings: Settings) -> Callable[[str], str]:
 
 
 def own_certificate(settings: Settings) -> str | None:
-    """The certificate of Muster's own authority, if the API uses HTTPS and there is one."""
+    """Return Muster's CA certificate, if it exists and the API uses HTTPS."""
     if not settings.api_url.startswith("https:"):
         return None
     try:

@@ -21,7 +21,7 @@ _ROUND_SHARE = 0.9
 
 
 class Collector:
-    """A thread that checks every machine once in `settings.health_every` seconds."""
+    """A thread that checks each machine every `settings.health_every` seconds."""
 
     def __init__(self, settings: Settings, registry: Registry, probe: type[Probe] = Probe) -> None:
         self._settings = settings
@@ -106,5 +106,5 @@ class Collector:
 
 
 def _identity(machine: Machine) -> object:
-    """Changes when the machine needs a new connection: with its name, address or state."""
+    """Return a connection key that changes with the machine's name, address or state."""
     return machine.id, machine.updated_at, machine.ssh_host_keys

@@ -19,7 +19,7 @@ def services(settings: Settings) -> tuple[str, ...]:
 
 
 def send(settings: Settings, title: str, body: str, *, is_warning: bool = False) -> list[Delivery]:
-    """Send plain text to every URL. A failure is a result, never an exception."""
+    """Send plain text to every URL. Failures are returned, never raised."""
     results = []
     kind = "warning" if is_warning else "info"
     for number, target in enumerate(_targets(settings), 1):

@@ -20,7 +20,7 @@ _RETRY_AFTER = timedelta(minutes=1)
 
 
 class Notifier:
-    """A thread of its own, so that a slow mail server does not delay the health checks."""
+    """Sends notifications in its own thread, so slow mail does not delay health checks."""
 
     def __init__(self, settings: Settings, registry: Registry) -> None:
         self._settings = settings
@@ -41,7 +41,7 @@ class Notifier:
         self._thread.join(timeout)
 
     def notify(self, now: datetime) -> None:
-        """Run once."""
+        """Update the alerts once and send the notifications that are due."""
         entries = todo.read(self._settings.todo_file)
         with self._registry.read() as session:
             fleet = machines.listing(session)

@@ -1,6 +1,6 @@
-"""Check one machine over a lasting SSH connection.
+"""Check one machine over a persistent SSH connection.
 
-The pinned host key proves whose readings these are, and the machine needs no further port. A new
+The pinned host key authenticates the readings, and the machine needs no extra open port. A new
 login for each check would cost an old PC more than the check, and fill its journal.
 """
 

@@ -52,7 +52,7 @@ def render_seed(values: SeedValues) -> bytes:
 
 
 def render_inspection_seed(values: InspectionValues) -> bytes:
-    """The archive that makes the installer's initrd inspect the machine instead."""
+    """Build the initrd overlay that inspects the machine instead of installing Debian."""
     return write_cpio(inspection_files(values), {HOME: 0o700})
 
 
@@ -218,7 +218,7 @@ def _improvements(root: str) -> tuple[str, ...]:
 
 
 def _base_system(values: SeedValues, root: str) -> list[CpioFile]:
-    """The replacement for cdebootstrap, which the installer prefers to debootstrap if it exists."""
+    """Provide a substitute cdebootstrap, which the installer prefers to debootstrap."""
     if values.base_system is None:
         return []
     text = render("base_system.sh", root=root, url=values.base_url, digest=values.base_system)

@@ -31,7 +31,7 @@ def render_wipe_answers(values: SeedValues) -> str:
 
 
 def volume_group(values: SeedValues) -> str:
-    """A unique name per installation, so that it cannot clash with an old one on another disk."""
+    """Return a unique volume group name, to avoid clashing with an old one on another disk."""
     digest = hashlib.sha256(values.report.report_token.encode()).hexdigest()
     return f"{values.hostname}-{digest[:6]}"
 

@@ -73,7 +73,7 @@ class DiskSelector:
 
     @classmethod
     def parse(cls, data: Mapping[str, object]) -> "DiskSelector":
-        """From `{"by": …, "value": …}`, as a grant stores it. Raises InvalidRequest."""
+        """Parse `{"by": …, "value": …}`, as stored in a grant. Raises InvalidRequest."""
         by, value = data.get("by"), data.get("value") or ""
         if by not in ("serial", "id", "smallest") or not isinstance(value, str):
             raise _refused("disk selector", str(data)[:80], "Use serial, id or smallest.")
@@ -100,7 +100,7 @@ class ReportValues:
 
 @dataclass(frozen=True)
 class InspectionValues:
-    """The values for an inspection, which sends the hardware to `inspection_url`.
+    """The seed values for an inspection, which reports to `inspection_url`.
 
     Raises InvalidRequest for an invalid value.
     """

@@ -32,7 +32,7 @@ _VAULT_IDENTITY = "default"
 
 
 class Order(Frozen):
-    """The run to make. Only this run uses `private_dir`; Ansible gets `secrets` as a vault file."""
+    """A run request. `private_dir` is exclusive to it; `secrets` are passed as a vault file."""
 
     private_dir: Path
     project_dir: Path
@@ -46,7 +46,7 @@ class Order(Frozen):
 
 
 class Ended(Frozen):
-    """The last line: how Ansible ended, with its exit status if there is one."""
+    """The child's last output line: how Ansible ended, with its exit status if any."""
 
     end: End
     status: int | None
@@ -54,7 +54,7 @@ class Ended(Frozen):
 
 
 def main() -> NoReturn:
-    """Run the order from standard input. Exits with 0 once the last line is written."""
+    """Run the `Order` read from standard input. Exits with 0 after writing `Ended`."""
     order = Order.model_validate_json(sys.stdin.readline())
     output = os.fdopen(os.dup(sys.stdout.fileno()), "w", encoding="utf-8")
     # Output of ansible-runner or of plugins must not mix with the events.
@@ -113,7 +113,7 @@ def _run(order: Order, lines: "queue.SimpleQueue[str | None]") -> Ended:
 def _answer_no_prompts(private_dir: Path) -> None:
     """Run Ansible without a terminal, as under cron.
 
-    With the one from ansible-runner, it would wait for an answer to `pause` or `vars_prompt`.
+    With ansible-runner's pseudo-terminal, Ansible would block on `pause` or `vars_prompt`.
     """
     program = private_dir / "bin" / "ansible-playbook"
     program.parent.mkdir()

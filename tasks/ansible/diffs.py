@@ -75,7 +75,7 @@ def _lines(diff: Mapping[str, Any], clean: Callable[[str], str]) -> Iterator[str
 
 
 def _split(value: object, clean: Callable[[str], str]) -> list[str]:
-    """The cleaned lines of a text. A long line is replaced: cut, it might end in half a secret."""
+    """Split text into redacted lines. Replace long ones: truncation could split a secret."""
     if value is None:
         return []
     if not isinstance(value, str):

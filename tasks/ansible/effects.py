@@ -24,7 +24,7 @@ def effects_of(action: str, task: str, result: Mapping[str, Any]) -> Effects:
 
 
 def effects_of_skipped(action: str, task: str) -> Effects:
-    """The likely effects of a task that check mode skips: a command whose name says restart."""
+    """Guess the effects of a command that check mode skips, if its name mentions a restart."""
     if action.rpartition(".")[2] in _COMMANDS and _RESTARTS.search(task):
         return Effects(restarts=(task[:_LONGEST_NAME],))
     return Effects()

@@ -53,7 +53,7 @@ class Event(Frozen):
 
     @property
     def step(self) -> str:
-        """The task's name after that of its role."""
+        """The task's name, prefixed with its role's name."""
         name = self.task or "a task"
         return f"{self.role} : {name}" if self.role else name
 

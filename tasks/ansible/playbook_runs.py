@@ -146,7 +146,7 @@ def _check_owner(parent: Path) -> None:
 
 
 def _remove(settings: Settings, path: Path) -> None:
-    """Remove a private folder, and its parent if that is in the system's temporary folder."""
+    """Remove a run's private folder, and its parent if under the system's temporary folder."""
     with FileLock(settings.locks_dir / "runs.lock", timeout=_LOCK_SECONDS):
         shutil.rmtree(path, ignore_errors=True)
         if not path.is_relative_to(settings.home):

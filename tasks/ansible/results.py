@@ -114,7 +114,7 @@ def result_of(
 
 
 def _last_words(output: Sequence[str]) -> Sequence[str]:
-    """The last error that Ansible printed, with its place in the playbook; or the last lines.
+    """Return Ansible's last error with its playbook location, or else its last output lines.
 
     The lines that Ansible quotes from the playbook are left out.
     """
@@ -154,9 +154,9 @@ def transient_failures(result: PlaybookResult) -> tuple[TaskFailure, ...]:
 
 
 def left_again(before: PlaybookResult, now: PlaybookResult) -> frozenset[str]:
-    """The hosts that became unreachable at the same task in both attempts of a playbook. Pure.
+    """Return the hosts that became unreachable at the same task in both attempts. Pure.
 
-    It probably reboots them or closes their network itself, and would do so at every retry.
+    The playbook probably reboots them or cuts their network, and would do so at every retry.
     """
     earlier = {(failure.host, failure.step) for failure in before.failures if failure.unreachable}
     return frozenset(
@@ -199,7 +199,7 @@ def error_of(result: PlaybookResult, playbook: str) -> MusterError | None:
 
 
 def merged(first: PlaybookResult, second: PlaybookResult) -> PlaybookResult:
-    """Combine the results of two runs of a playbook; the second was on some of the same hosts."""
+    """Merge a playbook's result with that of a rerun on some of the same hosts."""
     again = set(second.hosts) | {failure.host for failure in second.failures}
     kept = tuple(f for f in first.failures if f.host not in again)
     # The second run may succeed while other hosts of the first one are still failed.

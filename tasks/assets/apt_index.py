@@ -89,9 +89,9 @@ def refresh(folder: Path, mirror: str, keyring: Path = KEYRING) -> PrivateApt:
 
 
 def firmware(folder: Path, mirror: str, keyring: Path = KEYRING) -> tuple[Package, ...]:
-    """Debian's firmware for network cards; none if the mirror does not offer its component.
+    """Return Debian's network card firmware; empty if the mirror lacks that component.
 
-    `folder` is for apt's state, apart from that of `refresh`.
+    `folder` holds apt's state, separate from that of `refresh`.
     """
     apt = PrivateApt(folder, uri=mirror, suite=SUITE, keyring=keyring, component=_FIRMWARE)
     try:
@@ -139,11 +139,11 @@ def resolve(apt: PrivateApt, index: PackageIndex, extra: Iterable[str]) -> list[
 
 
 def read_udeb_index(release: SignedRelease, read: Callable[[str], bytes]) -> tuple[str, bool]:
-    """The text of the installer's index, and whether Debian's signature covers it.
+    """Return the udeb index text, and whether Debian's signature covers it.
 
-    The signed one is asked for by its hash, as apt does: a mirror that is updating may already have
-    another one under the plain name. Without it, the caller decides whether to use that. `read`
-    returns a file of the mirror by its path. Raises SetupFailed.
+    The signed index is requested by hash, as apt does: a syncing mirror may have a newer index
+    under the plain name. If only that one exists, the caller decides whether to use it. `read`
+    returns a mirror file by its path. Raises SetupFailed.
     """
     folder = f"dists/{SUITE}/{UDEB_INDEX}".rpartition("/")[0]
     forms = ((".xz", lzma.decompress), (".gz", gzip.decompress))

@@ -1,4 +1,4 @@
-"""Make and use the key that signs the frozen mirror; it is in the home's keys.
+"""Create and use the frozen mirror's signing key, stored with the home's keys.
 
 Key and signatures have dates of 2010: the clock of a PC with an empty CMOS battery may say 2015,
 and apt refuses a signature from the future. Each call uses a temporary keyring, and ends its
@@ -92,7 +92,7 @@ def _public_half(home: Path) -> PublicKey:
 
 @contextmanager
 def _home() -> Iterator[Path]:
-    """A folder for a keyring, with a short path, because gpg-agent's socket is in it."""
+    """Provide a GnuPG home folder with a path short enough for gpg-agent's socket."""
     home = Path(tempfile.mkdtemp(prefix="muster-gpg-", dir=_short_folder()))
     try:
         yield home

@@ -32,7 +32,7 @@ def read_pins(settings: Settings) -> tuple[Pin, ...]:
 
 
 def accept(settings: Settings, pins: Iterable[Pin]) -> None:
-    """Add packages to the accepted ones."""
+    """Add packages to the list of accepted unsigned packages."""
     known = {(pin.name, pin.sha256): pin for pin in read_pins(settings)}
     known |= {(pin.name, pin.sha256): pin for pin in pins}
     path = pins_file(settings)

@@ -1,9 +1,8 @@
-"""A version of the assets as one file, for a site without Internet.
+"""Export and import an assets version as one file, for offline sites.
 
-The file is a tar: first the manifest, then every file in it. An import accepts nothing else, checks
-each file against the manifest, and lets apt verify the mirror with the version's own key. That
-proves that the file is complete, but not who made it: for that, compare `fingerprint_of` on both
-sides.
+The file is a tar: the manifest, then every file it lists. An import accepts nothing else, checks
+each file against the manifest, and has apt verify the mirror with the version's own key. That
+proves integrity but not origin: for that, compare `fingerprint_of` on both sides.
 """
 
 import hashlib
@@ -37,7 +36,7 @@ STABLE_LINK = "debian/dists/stable"
 
 
 class ImportRefused(SetupFailed):
-    """A file for an import is not a complete export of assets."""
+    """The file to import is not a complete assets export."""
 
     slug = "import-refused"
     title = "These assets were not imported"
@@ -95,7 +94,7 @@ def import_version(settings: Settings, source: Path, progress: Progress) -> Mani
 
 
 def _is_here(settings: Settings, manifest: Manifest) -> bool:
-    """Whether this version is here and complete. Raises ImportRefused if another one has its id."""
+    """Whether this version is already on disk and intact. Raises ImportRefused on id clash."""
     folder = version_dir(settings, manifest.id)
     try:
         asset_versions.require_intact(folder, manifest.id)
@@ -166,7 +165,7 @@ def _add(archive: tarfile.TarFile, path: Path, name: str) -> None:
 
 @contextmanager
 def _opened(source: Path) -> Iterator[tarfile.TarFile]:
-    """Open the tar as a stream; errors of reading become ImportRefused."""
+    """Open the tar as a stream, converting read errors to ImportRefused."""
     try:
         with source.open("rb") as file, tarfile.open(fileobj=file, mode="r|") as archive:
             yield archive

@@ -45,7 +45,7 @@ def changing(settings: Settings, waiting: Callable[[], None] = lambda: None) -> 
 
 @contextmanager
 def building(settings: Settings) -> Iterator[Path]:
-    """An empty folder on the file system of the assets, removed at the end."""
+    """Yield an empty staging folder on the assets' file system, and remove it on exit."""
     folder = settings.assets_dir / f".building-{uuid.uuid4().hex}"
     folder.mkdir(parents=True)
     try:
@@ -55,7 +55,7 @@ def building(settings: Settings) -> Iterator[Path]:
 
 
 def describe_files(folder: Path) -> dict[str, AssetFile]:
-    """Every file below `folder`, as for a manifest; without symbolic links."""
+    """Return manifest entries for all files below `folder`, excluding symbolic links."""
     found: dict[str, AssetFile] = {}
     for place, _, names in os.walk(folder):
         for name in names:
@@ -73,7 +73,7 @@ def write_manifest(folder: Path, manifest: Manifest) -> None:
 
 
 def publish(settings: Settings, staged: Path, manifest: Manifest) -> None:
-    """Check every file of a staged version and move it to its place; replaces a damaged one.
+    """Verify a staged version and move it into place, replacing any damaged copy.
 
     Raises AssetsUnusable, and publishes nothing, if a file is wrong.
     """
@@ -124,7 +124,7 @@ def make_live(settings: Settings, version_id: str, *, checked: bool = False) -> 
 
 
 def require_present(settings: Settings, version_id: str) -> Path:
-    """The folder of a version. Raises AssetsUnusable, naming those that exist, if it is missing."""
+    """Return a version's folder. Raises AssetsUnusable, listing all versions, if missing."""
     folder = version_dir(settings, version_id)
     if not folder.is_dir():
         known = ", ".join(manifest.id for manifest in list_versions(settings)) or "none"

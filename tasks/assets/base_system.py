@@ -1,4 +1,4 @@
-"""Make the base system of all installations once, so that PCs need not run debootstrap.
+"""Prebuild the Debian base system once, so that PCs need not run debootstrap.
 
 debootstrap is the longest part of an installation on an old PC, with the same result on each.
 """
@@ -57,12 +57,12 @@ _APART = ("unshare", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc
 
 
 class BaseSystem(Frozen):
-    """The parts of the base system that Debian does not always install."""
+    """The packages and locale to add to Debian's default base system."""
 
     packages: tuple[str, ...]
     locale: str
     recipe: int = 3
-    """Raise this if the same packages must give a new base system."""
+    """Increment this to force a rebuild of the base system from unchanged packages."""
 
 
 def wanted(settings: Settings) -> BaseSystem | None:
@@ -81,7 +81,7 @@ def provide(
     scratch: Path,
     progress: Progress,
 ) -> None:
-    """Put the base system's archive into the version in `staged`; make it if `packages` are new.
+    """Add the base system archive to `staged`, building it if `packages` have changed.
 
     Raises SetupFailed with the end of mmdebstrap's output.
     """

@@ -1,7 +1,7 @@
-"""Store files by their SHA-256, for all homes of a host, so that each is fetched once.
+"""A content-addressed (SHA-256) store shared by a host's homes, so each file is fetched once.
 
-A file is verified, read-only, and gets its name by a rename. Versions of the assets have hard links
-to it, or copies if they are on another file system.
+Files are verified, read-only, and renamed into place. Asset versions hard-link to them, or copy
+them if they are on another file system.
 """
 
 import errno
@@ -28,7 +28,7 @@ class ContentStore:
         return self.folder / sha256[:2] / sha256
 
     def has(self, sha256: str) -> bool:
-        """Whether the file is here and undamaged; a damaged file is removed."""
+        """Whether the file is stored and intact; a damaged file is removed."""
         path = self.path(sha256)
         if not path.is_file():
             return False
@@ -43,7 +43,7 @@ class ContentStore:
 
     @contextmanager
     def incoming(self) -> Iterator[Path]:
-        """A path for a new file; what is there at the end is removed unless `keep` has moved it."""
+        """Yield a temporary path for a new file, deleted on exit unless `keep` has moved it."""
         with writing(self.folder):
             folder = self.folder / ".incoming"
             folder.mkdir(parents=True, exist_ok=True)
@@ -54,7 +54,7 @@ class ContentStore:
             part.unlink(missing_ok=True)
 
     def keep(self, part: Path, sha256: str) -> Path:
-        """Move a file into the store. Raises SetupFailed if it has another hash."""
+        """Move a file into the store. Raises SetupFailed on a hash mismatch."""
         found = sha256_of(part)
         if found != sha256:
             raise SetupFailed(f"A file has the SHA-256 {found} instead of {sha256}.")

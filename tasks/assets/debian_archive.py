@@ -94,7 +94,7 @@ class DebianArchive:
         return _patiently(lambda: self._read(path))
 
     def lacking(self, files: Sequence[ArchiveFile]) -> set[str]:
-        """The paths of files that the mirror lacks, or has in another size."""
+        """Return the paths of files that are missing on the mirror or have the wrong size."""
         with ThreadPoolExecutor(_PARALLEL) as pool:
             found = pool.map(lambda file: _patiently(lambda: self._has(file)), files)
             return {file.path for file, has in zip(files, found, strict=True) if not has}
@@ -210,7 +210,7 @@ _REMEDY = "Check the mirror in this host's apt sources, or set MUSTER_DEBIAN_MIR
 
 
 class _Meter:
-    """Counts the bytes of several threads, and reports progress and speed now and then."""
+    """Counts bytes downloaded across threads, and periodically reports progress and speed."""
 
     def __init__(self, total: int, progress: Progress) -> None:
         self.total = total

@@ -95,9 +95,9 @@ def render_release(files: Mapping[str, bytes], *, version: str, date: datetime) 
 
 
 def release_date(upstream: datetime) -> datetime:
-    """The date of our Release file: in early 2010, in the same order as Debian's own dates.
+    """Map Debian's release date to a date in early 2010, preserving order.
 
-    So a PC whose clock says 2015 accepts it, and apt sees which index is newer.
+    A PC whose clock says 2015 then accepts it, and apt still sees which index is newer.
     """
     passed = max(timedelta(), upstream - _UPSTREAM_EPOCH)
     return BORN + timedelta(seconds=int(passed.total_seconds()) // _SLOWER)

@@ -1,4 +1,4 @@
-"""Pack extra files for the installer's initrd: firmware, and what only an inspection needs.
+"""Pack extra files for the installer's initrd: firmware and inspection tools.
 
 An inspection loads no udebs, so its kernel modules and smartctl are in one cpio archive. smartctl
 has its own loader and libraries, because those of the installer may be older.
@@ -46,7 +46,7 @@ def smartctl(debs: Mapping[str, Path], folder: Path) -> list[Entry]:
 
 
 def card_firmware(debs: Mapping[str, Path], folder: Path) -> list[Entry]:
-    """The firmware of wired network cards, from the packages that are there. Raises SetupFailed.
+    """Extract wired network card firmware from the available packages. Raises SetupFailed.
 
     `folder` is for temporary files.
     """

@@ -91,7 +91,7 @@ def unpack(deb: Path, folder: Path, patterns: list[str]) -> None:
 
 
 def read_initrd(path: Path) -> tuple[Initrd, list[Entry]]:
-    """The description and the entries of an initrd.gz. Raises SetupFailed."""
+    """Read an initrd.gz; return a summary and its cpio entries. Raises SetupFailed."""
     try:
         entries = list(read_cpio(gzip.decompress(path.read_bytes())))
     except (OSError, EOFError) as error:
@@ -100,7 +100,7 @@ def read_initrd(path: Path) -> tuple[Initrd, list[Entry]]:
 
 
 def describe_initrd(entries: list[Entry]) -> Initrd:
-    """The description of an initrd's entries. Raises SetupFailed unless it has one kernel."""
+    """Summarise an initrd's entries. Raises SetupFailed unless they are for a single kernel."""
     found = [match for entry in entries if (match := _MODULE.fullmatch(entry.path))]
     kernels = {match["kernel"] for match in found}
     status = next((e.content for e in entries if e.path == "var/lib/dpkg/status"), b"")

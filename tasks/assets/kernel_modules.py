@@ -1,4 +1,4 @@
-"""Add the kernel modules for disks that are missing in the installer's initrd.
+"""Add the disk driver modules that the installer's initrd lacks.
 
 They come from the signed package of exactly the same kernel: as a udeb for installations, and as
 files for inspections, which load no udebs.

@@ -1,4 +1,4 @@
-"""Build the assets: observe the archive, decide what to freeze, build the version.
+"""Build the assets: read Debian's archive, select packages, build a version.
 
 `observe` fetches and verifies the index, `decide` chooses the packages and the version's id,
 `build` makes the files. The same archive and settings give the same id, so an unnecessary build is
@@ -52,7 +52,7 @@ _NO_FIRMWARE = (
     "The mirror has no non-free-firmware, which some network cards need (docs/network.md)."
 )
 RECIPE = 4
-"""Raise this if the same packages must give new files."""
+"""Increment this to force a rebuild of the assets from unchanged packages."""
 
 
 class Observed(Frozen):
@@ -74,7 +74,7 @@ class Observed(Frozen):
 
 
 class Plan(Frozen):
-    """The ingredients of a version; `id` is derived from all others."""
+    """The inputs of an assets version; `id` is derived from the other fields."""
 
     id: str
     release: SignedRelease
@@ -144,7 +144,7 @@ def observe(
 
 
 def decide(seen: Observed, key: PublicKey, pins: Iterable[Pin]) -> Plan:
-    """Decide what to freeze. Pure. Raises UnpinnedPackages; SetupFailed if a udeb is missing."""
+    """Plan the snapshot. Pure. Raises UnpinnedPackages; SetupFailed if a udeb is missing."""
     choice = choose_udebs(seen)
     unsigned = () if seen.udebs_signed else choice.taken
     missing = udebs.unpinned(unsigned, pins)
@@ -182,7 +182,7 @@ def decide(seen: Observed, key: PublicKey, pins: Iterable[Pin]) -> Plan:
 
 
 def choose_udebs(seen: Observed) -> udebs.Choice:
-    """The udebs to freeze. Raises SetupFailed if the installer would miss one."""
+    """Select the mirror snapshot's udebs. Raises SetupFailed if a required one is missing."""
     return udebs.choose(
         seen.udebs,
         granted=_granted(seen.initrd),
@@ -332,7 +332,7 @@ def _granted(initrd: Initrd) -> frozenset[str]:
 
 
 def _tool_names(index: PackageIndex) -> list[str]:
-    """The packages for repacked udebs, for depmod and for smartctl."""
+    """Return the package names needed to repack udebs and to provide depmod and smartctl."""
     names = {name for recipe in RECIPES.values() for name in recipe.sources}
     names |= {*kernel_modules.DEPMOD_PACKAGES, *SMARTCTL_PACKAGES}
     return sorted(name for name in names if index.find(name))

@@ -32,7 +32,7 @@ class Outcome(Frozen):
     removed: tuple[str, ...] = ()
 
     def describe(self) -> str:
-        """The outcome in a line."""
+        """Summarise the outcome in one line."""
         if self.built:
             return f"assets {self.id} built and live"
         if self.switched:
@@ -46,7 +46,7 @@ class Outcome(Frozen):
 
 
 def do_directly(name: str, call: Callable[[], Any]) -> Any:
-    """Run a step directly."""
+    """Run a step as a plain function call, without Prefect."""
     del name
     return call()
 
@@ -59,7 +59,7 @@ def build_assets(
     apt_dir: Path = APT_DIR,
     keyring: Path | None = None,
 ) -> Outcome:
-    """Freeze the mirror's present packages and make them live. If nothing is new, nothing changes.
+    """Snapshot the mirror's current packages and make them live; a no-op if nothing changed.
 
     The mirror comes from the settings or from the host's apt sources in `apt_dir`; `keyring` has
     its keys, by default Debian's. After a failure, the next call reuses everything that was
@@ -128,13 +128,13 @@ def find_unpinned(
 
 
 def is_intact(settings: Settings, version_id: str) -> bool:
-    """Whether this version is here and all its files match its manifest."""
+    """Whether this version is on disk and all its files match its manifest."""
     folder = version_dir(settings, version_id)
     return folder.is_dir() and not check_version(folder)
 
 
 def _unchanged(settings: Settings, plan: Plan) -> Outcome:
-    """The result without a build. A version that was rolled back is not made live again."""
+    """Return the outcome when no build is needed. A rolled-back version is not reactivated."""
     switched = live_id(settings) is None and asset_versions.make_live(settings, plan.id)
     return Outcome(
         id=plan.id,

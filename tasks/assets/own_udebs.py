@@ -136,7 +136,7 @@ def _described(control: Mapping[str, str], file: Path) -> Package:
 
 
 def _settle(root: Path) -> None:
-    """Set the same time and standard modes for everything in the tree."""
+    """Normalise the timestamps and permissions of everything in the tree."""
     for path in [root, *root.rglob("*")]:
         if not path.is_symlink():
             path.chmod(0o755 if path.is_dir() or _is_program(path) else 0o644)
@@ -148,5 +148,5 @@ def _is_program(path: Path) -> bool:
 
 
 def provided(names: Iterable[str]) -> str:
-    """A Provides field."""
+    """Format package names as the value of a Provides field."""
     return ", ".join(sorted(names))

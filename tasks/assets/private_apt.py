@@ -48,7 +48,7 @@ Acquire::http::Timeout "30";
 
 
 class AptFailed(SetupFailed):
-    """apt failed; the detail has its own output."""
+    """apt failed; the detail contains apt's output."""
 
     slug = "apt-failed"
     title = "apt did not do its part"

@@ -1,4 +1,4 @@
-"""Choose the installer's udebs to freeze. Pure.
+"""Select the udebs for the mirror snapshot. Pure.
 
 Kernel modules never come from the index, which may be for another kernel than the netboot image.
 They are in our own udeb, made from the signed package of the image's kernel.
@@ -81,7 +81,7 @@ class UnpinnedPackages(SetupFailed):
 
 
 class Choice(Frozen):
-    """The udebs to freeze, those to repack, and those that are left out, with the reason."""
+    """The udebs to include in the snapshot, to repack, and to omit (with reasons)."""
 
     taken: tuple[Package, ...]
     repacked: tuple[str, ...]
@@ -90,7 +90,7 @@ class Choice(Frozen):
 
 @dataclass(frozen=True)
 class _Scene:
-    """The input of a choice: the index, and names that need no udeb from it."""
+    """The inputs for udeb selection: the index, and the names already provided elsewhere."""
 
     index: Mapping[str, Package]
     providers: Mapping[str, Sequence[str]]
@@ -100,12 +100,12 @@ class _Scene:
 
 
 def candidates(packages: Iterable[Package]) -> dict[str, Package]:
-    """The packages that may be frozen: all that do not belong to a kernel."""
+    """Return the packages eligible for the snapshot: all that are not kernel-specific."""
     return {p.name: p for p in packages if not p.kernel_version and "-modules-" not in p.name}
 
 
 def needed(index: Mapping[str, Package], granted: Set[str]) -> list[Package]:
-    """The wanted udebs with their dependencies, if all files are there; without `granted` names."""
+    """Resolve WANTED and its dependencies, except `granted`, assuming no file is missing."""
     scene = _Scene(index, _providers(index.values()), granted, frozenset(), frozenset())
     names, _ = _close(scene, WANTED)
     return [index[name] for name in sorted(names) if name in index]
@@ -119,7 +119,7 @@ def choose(
     repackable: Set[str],
     essential: Iterable[str] = WANTED,
 ) -> Choice:
-    """Choose what to freeze.
+    """Select the snapshot's udebs.
 
     The initrd and our own udebs provide the names in `granted`. The files in `absent` are missing
     on the mirror; those in `repackable` can be made from signed packages instead. Other absent
@@ -155,7 +155,7 @@ def pin_of(package: Package) -> Pin:
 
 
 def _close(scene: _Scene, wanted: Iterable[str]) -> tuple[set[str], dict[str, str]]:
-    """The names to freeze, and those that are left out, with the reason."""
+    """Compute the dependency closure; return included names and omitted ones with reasons."""
     pruned: dict[str, str] = {}
     while True:
         names, lost = _walk(scene, wanted, pruned)

@@ -120,7 +120,7 @@ def _percent_of(status: BuildStatus | None) -> int | None:
 
 
 def _find_finished(root: Path, sources: str, options: tuple[str, ...]) -> Path | None:
-    """A cached build of the same sources and options by any compiler, for a host without one."""
+    """Find a cached build of these sources and options, for a host without a compiler."""
     for manifest in sorted(root.glob("*/manifest.json")):
         try:
             made = Recipe.model_validate_json(manifest.read_bytes())

@@ -1,4 +1,4 @@
-"""One build of llama.cpp, from the download of its sources to programs that run.
+"""One build of llama.cpp, from source download to working binaries.
 
 ninja resumes an interrupted build; with make it starts over, because make cannot recognise
 half-written objects.
@@ -107,7 +107,7 @@ class Build:
             )
 
     def _sources(self) -> Path:
-        """The unpacked sources; the folder gets its name only when it is complete."""
+        """Unpack the sources; the folder is renamed into place only when complete."""
         source = self._work / "source"
         if not source.exists():
             incoming = self._work / "incoming"
@@ -192,7 +192,7 @@ class Build:
             )
 
     def _publish(self, built: Path, seconds: float) -> None:
-        """Try the finished server on this host, then move the programs to their place."""
+        """Test the built server on this host, then move the binaries into place."""
         new = self._work / "new"
         shutil.rmtree(new, ignore_errors=True)
         (new / "bin").mkdir(parents=True)
@@ -245,6 +245,6 @@ class Build:
 
 
 def _hash_of(folder: Path) -> str:
-    """One hash for all files of a folder, which `sha256sum * | sha256sum` prints too."""
+    """Hash all files in a folder, equivalent to `sha256sum * | sha256sum`."""
     lines = (f"{sha256_of(file)}  {file.name}\n" for file in sorted(folder.iterdir()))
     return sha256("".join(lines).encode()).hexdigest()

@@ -24,8 +24,8 @@ _OPTIONS = (
     "-DLLAMA_USE_PREBUILT_UI=OFF",
 )
 Target = Kind | Literal["every", "graphics"]
-"""The CPUs that a build is for: one level, those of x86-64-v2 with AVX, or every x86-64 CPU.
-`graphics` is for every CPU and for graphics cards.
+"""A build's target CPUs: one x86-64 level, x86-64-v2 with AVX, or all x86-64 CPUs. `graphics`
+targets all CPUs and adds GPU support.
 """
 
 _NO_AVX2 = tuple(f"-DGGML_{name}=OFF" for name in ("AVX2", "FMA", "F16C", "BMI2"))
@@ -68,5 +68,5 @@ class Recipe(Frozen):
 
 
 def options_for(target: Target) -> tuple[str, ...]:
-    """The options of cmake."""
+    """Return the CMake options for a build target."""
     return (*_OPTIONS, *_BY_TARGET[target])

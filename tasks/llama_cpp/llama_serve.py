@@ -43,7 +43,7 @@ def _read(arguments: list[str]) -> argparse.Namespace:
 
 
 def _parameters(library: Any, wanted: argparse.Namespace) -> Any:
-    """The server's parameters in the package's form."""
+    """Convert the command-line options to the prebuilt package's server parameters."""
     made = library.CommonParams()
     made.hostnames, made.port = [wanted.host], wanted.port
     made.model.path, made.model_alias = wanted.model, {wanted.alias} if wanted.alias else set()

@@ -1,4 +1,4 @@
-"""Find the compiler and cmake of this host, and the level of its CPU."""
+"""Detect this host's compiler, cmake and x86-64 microarchitecture level."""
 
 import shutil
 import subprocess
@@ -67,7 +67,7 @@ def can_build_for_cards(vulkan: Path = _VULKAN) -> bool:
 
 
 def cpu_level(machine: str, flags: Iterable[str]) -> Level:
-    """The level of a CPU of this architecture with these flags of /proc/cpuinfo. Pure."""
+    """Derive the microarchitecture level from architecture and /proc/cpuinfo flags. Pure."""
     has = frozenset(flags)
     if machine not in {"x86_64", "AMD64"}:
         return "other"
@@ -97,7 +97,7 @@ def jobs(cpus: int, memory: int) -> int:
 
 
 def no_toolchain() -> SetupFailed:
-    """The error that says what to install."""
+    """Build the error that lists the build tools to install."""
     return SetupFailed(
         "llama.cpp cannot be built here: it needs a C++ compiler, cmake, and ninja or make.",
         remedy=f"On Debian run as root: apt-get install {' '.join(DEBIAN_PACKAGES)}. "

@@ -16,7 +16,7 @@ _OUTPUT_LIMIT = 2**20
 
 
 class CommandResult(Frozen):
-    """A command's exit code and printable output; `cut` if it printed more."""
+    """A command's exit code and printable output; `cut` means the output was truncated."""
 
     exit_code: int
     stdout: str
@@ -30,7 +30,7 @@ class CommandResult(Frozen):
 
 @dataclass(frozen=True)
 class Shell:
-    """Each method raises the SSH client's errors, such as Unreachable and CommandInterrupted."""
+    """Runs commands over SSH. Raises SSH errors such as Unreachable and CommandInterrupted."""
 
     settings: Settings
     machine: Machine
@@ -56,7 +56,7 @@ class Shell:
         )
 
     def output(self, argv: Sequence[str], *, seconds: float = _SECONDS) -> str:
-        """What a command prints as root. Raises ConfigurationFailed if it fails."""
+        """Run a command as root and return its output. Raises ConfigurationFailed on failure."""
         done = self.run(argv, seconds=seconds)
         if done.exit_code:
             raise ConfigurationFailed(f"{argv[0]} failed. {done.failure}")

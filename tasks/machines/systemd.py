@@ -41,7 +41,7 @@ def has_logins(shell: Shell) -> bool:
 
 
 def shut_down(shell: Shell, action: Literal["reboot", "poweroff"], *, delay: int = 2) -> None:
-    """Reboot or power off in `delay` seconds, when the connection has closed."""
+    """Schedule a reboot or power-off in `delay` seconds, so that SSH can disconnect first."""
     timer = [f"--on-active={delay}s", "--timer-property=AccuracySec=100ms"]
     shell.output(["systemd-run", "--quiet", "--collect", *timer, "systemctl", action])
 

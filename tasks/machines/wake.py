@@ -33,9 +33,9 @@ for packet in sys.argv[2:]:
 
 
 def send_magic_packets(settings: Settings, machine: Machine, fleet: Sequence[Machine]) -> None:
-    """Broadcast in the machine's subnet, from this computer or else from a neighbour there.
+    """Broadcast Wake-on-LAN packets in the machine's subnet, directly or via another machine.
 
-    Raises InvalidRequest without a MAC address, and SetupFailed without a way into that subnet.
+    Raises InvalidRequest without a MAC address, and SetupFailed if the subnet is unreachable.
     """
     macs = {machine.mac, *(machine.hardware.macs if machine.hardware else ())}
     packets = [magic_packet(mac) for mac in macs if mac]
@@ -63,9 +63,9 @@ def relay(neighbour: Shell, address: str, packets: Sequence[bytes]) -> bool:
 
 
 def run_wake_command(name: str, command: str) -> None:
-    """Run the owner's command on this computer. Raises SetupFailed.
+    """Run the owner's wake command on this host. Raises SetupFailed.
 
-    It may hold a password, so the shell reads it from its input and its output is discarded.
+    It may contain a password, so it is passed to the shell on stdin and its output is discarded.
     """
     code = subprocess.run(
         ["timeout", "--kill-after=5", str(_COMMAND_SECONDS), "sh"],
@@ -82,7 +82,7 @@ def run_wake_command(name: str, command: str) -> None:
 
 
 def _broadcast(address: str, packets: Sequence[bytes]) -> bool:
-    """Send on each interface whose subnet holds the address; returns whether there was one."""
+    """Broadcast on each interface in the address's subnet; return whether any matched."""
     interfaces = [
         IPv4Interface(f"{each.address}/{each.netmask}")
         for card in psutil.net_if_addrs().values()

@@ -14,12 +14,12 @@ _LEGACY_MARKER = "legacy-downloads"
 
 
 def mark_home(settings: Settings) -> None:
-    """Record whether the home is new. Call this before anything starts in it."""
+    """Record whether the Muster home is new. Call this before starting any service in it."""
     (settings.home / (_LEGACY_MARKER if _is_legacy(settings) else _MARKER)).touch()
 
 
 def is_index_only(settings: Settings) -> bool:
-    """Whether the rule of older versions applies to this home."""
+    """Whether this home keeps the legacy rule of downloading only from the package index."""
     return settings.offline is None and _is_legacy(settings) and is_managed()
 
 

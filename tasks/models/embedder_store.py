@@ -1,6 +1,6 @@
 """Store exported embedding models: `<cache>/embeddings/<SHA-256 of the manifest>/`.
 
-The name of a folder proves its content, and a folder gets its name only when it is complete.
+Folders are content-addressed, and are renamed into place only when complete.
 """
 
 import hashlib
@@ -39,7 +39,7 @@ def changing(cache_dir: Path) -> Iterator[Path]:
 
 @contextmanager
 def scratch(parent: Path) -> Iterator[Path]:
-    """A temporary folder on the same file system, to make a model in."""
+    """Provide a temporary folder on the same file system for staging a model."""
     with tempfile.TemporaryDirectory(prefix=_MAKING, dir=parent) as made:
         yield Path(made)
 

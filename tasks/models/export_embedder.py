@@ -74,7 +74,7 @@ def export_embedder(
 
 
 def installed(cache_dir: Path) -> Path | None:
-    """The folder of an undamaged model, which an older version may have installed."""
+    """Find the folder of an intact model, including one installed by an older Muster."""
     return next(filter(is_intact, sorted((cache_dir / FOLDER).glob("[0-9a-f]*/"))), None)
 
 

@@ -1,7 +1,7 @@
 """Fetch the embedding model from a control node, whose nginx serves it under its hash.
 
-The address ends with the SHA-256 of the manifest, which has those of the files. So every change on
-the way is noticed, even over plain HTTP.
+The URL ends with the SHA-256 of the manifest, which lists the files' hashes. So tampering in
+transit is detected, even over plain HTTP.
 """
 
 import hashlib
@@ -55,7 +55,7 @@ class _Manifest(Frozen):
 
 @dataclass(frozen=True)
 class _Source:
-    """A served folder, and the deadline (monotonic time) for fetching it."""
+    """A remote model folder, and the deadline (monotonic time) for fetching it."""
 
     client: httpx.Client
     url: str
@@ -146,7 +146,7 @@ def _download(source: _Source, name: str, folder: Path, *, sha256: str, limit: i
 
 
 def _chunks(source: _Source, address: str) -> Iterator[bytes]:
-    """The content of a file in pieces. Raises SetupFailed, DeadlineExceeded."""
+    """Stream a file's content in chunks. Raises SetupFailed, DeadlineExceeded."""
     try:
         with source.client.stream(
             "GET", address, headers={"Accept-Encoding": "identity"}

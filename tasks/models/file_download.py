@@ -47,9 +47,9 @@ def download_file(
 ) -> str:
     """Download `source` to `target`; returns the file's SHA-256.
 
-    `size` (bytes) and `sha256` are the expected values, if they are known. Raises DownloadFailed if
-    the server is unreachable, refuses, or ends early, and keeps the part; HashMismatch for another
-    file, which is deleted; SetupFailed if the disk is full.
+    `size` (bytes) and `sha256` are the expected values, if known. Raises DownloadFailed if the
+    server is unreachable, refuses or disconnects (the partial file is kept); HashMismatch for wrong
+    content (the file is deleted); SetupFailed if the disk is full.
     """
     part = target.with_name(f"{target.name}.part")
     part.parent.mkdir(parents=True, exist_ok=True)
@@ -138,7 +138,7 @@ def _requested_wait(response: httpx.Response) -> int:
 def _resume(
     client: httpx.Client, url: str, part: Path, size: int | None, progress: Progress, what: str
 ) -> bool:
-    """Download the missing rest of the part; returns whether the file is now complete."""
+    """Resume a partial download; return whether the file is now complete."""
     have = _length(part)
     if size is not None and have == size:
         return True
@@ -182,7 +182,7 @@ def _write(
 
 
 def _extent(response: httpx.Response, have: int) -> tuple[int, int | None]:
-    """The position of the answer's first byte, and the length of the whole file. Pure."""
+    """Return the response's start offset and the total file size. Pure."""
     if response.status_code == httpx.codes.PARTIAL_CONTENT:
         found = _RANGE.fullmatch(response.headers.get("Content-Range", ""))
         if found is not None and int(found["start"]) == have:

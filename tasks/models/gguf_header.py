@@ -129,7 +129,7 @@ class _Reader:
         return {self._text(): self._value(self._number("I")) for _ in range(count)}
 
     def sizes(self) -> dict[str, int]:
-        """The bytes of each tensor, after `values`; 0 for the last one in the file."""
+        """Read each tensor's size in bytes (0 for the file's last). Call this after `values`."""
         if self._tensors > _MOST_VALUES:
             raise ValueError("its header is damaged")
         places: dict[str, int] = {}
@@ -264,7 +264,7 @@ def _state(of: Callable[..., Any]) -> int:
 
 
 def _idle(sizes: Mapping[str, int], used: int, experts: int) -> int:
-    """The bytes not read for a token: other tokens' embeddings, and inactive experts."""
+    """Count the bytes unused per token: other tokens' embeddings and inactive MoE experts."""
     table = sizes.get("token_embd.weight", 0) if "output.weight" in sizes else 0
     asked = sum(size for name, size in sizes.items() if "_exps." in name)
     return table + (asked * max(0, experts - used) // experts if experts else 0)

@@ -1,4 +1,4 @@
-"""Choose a model: a quick one for this computer, or a good one for a machine of a cluster."""
+"""Choose a model: favour speed on this host, and quality on a cluster machine."""
 
 import os
 import platform
@@ -32,7 +32,7 @@ class Choice(Frozen):
 
 
 def read_host() -> Host:
-    """This host's present properties."""
+    """Read this host's current resources."""
     flags = read_cpu_flags()
     return Host(
         memory=psutil.virtual_memory().available,
@@ -45,9 +45,9 @@ def read_host() -> Host:
 def choose(
     models: Iterable[Model], stand_in: Model, host: Host, *, patient: bool = False
 ) -> Choice:
-    """The quickest model that can use tools and suits the host; `stand_in` if there is none.
+    """Choose the fastest tool-calling model that fits the host, or else `stand_in`.
 
-    With `patient`, the one that answers best, if it needs no more than some seconds.
+    With `patient`, prefer the best-rated model that responds within a few seconds.
     """
     rated = [model for model in models if _is_rated(model)]
     fitting = [model for model in rated if model.memory + SPARE_MEMORY <= host.memory]
@@ -74,13 +74,13 @@ def choose(
 
 
 def _is_rated(model: Model) -> bool:
-    """Whether its published tool-calling score is high enough and its licence is permissive."""
+    """Whether the model has a high enough tool-calling score and a permissive licence."""
     well = (model.calls or 0) >= _MIN_CALLS if model.score is None else model.score >= _MIN_SCORE
     return model.tools and well and model.licence in _FREE_LICENCES
 
 
 def gigabytes(size: int) -> str:
-    """A size for people: `1.6 GB`, `480 MB`. Pure."""
+    """Format a size in human-readable form: `1.6 GB`, `480 MB`. Pure."""
     return f"{size / _GIGABYTE:.1f} GB" if size >= _GIGABYTE else f"{size / 1e6:.0f} MB"
 
 

@@ -63,14 +63,14 @@ class Weights(Frozen):
 
 
 class EngineWheel(Distribution):
-    """A wheel with ready-made llama.cpp for CPUs of one architecture and level."""
+    """A wheel with prebuilt llama.cpp for one CPU architecture and level."""
 
     machine: str
     level: Level
 
 
 class Engine(Distribution):
-    """llama.cpp's sources, and the ready-made wheels."""
+    """llama.cpp's sources and prebuilt wheels."""
 
     wheels: tuple[EngineWheel, ...] = ()
 
@@ -105,7 +105,7 @@ class Model(Frozen):
     @field_validator("sha256", mode="before")
     @classmethod
     def _lower_case(cls, value: object) -> object:
-        """Windows prints hashes in capitals."""
+        """Lowercase the hash, because Windows prints hashes in upper case."""
         return value.lower() if isinstance(value, str) else value
 
     @field_validator("file")
@@ -151,7 +151,7 @@ class Catalogue(Frozen):
     engine: Engine
     models: tuple[Model, ...]
     stand_in: str
-    """The model that answers until the chosen one is fetched."""
+    """The fallback model to serve until the chosen model is downloaded."""
 
     @model_validator(mode="after")
     def _unique(self) -> "Catalogue":
@@ -202,7 +202,7 @@ def is_fetched(settings: Settings, model: Model) -> bool:
 
 
 def in_models_folder(settings: Settings, model: Model) -> Path | None:
-    """The model's file in `models_folder`: below its repository's name, or at the top."""
+    """Find the model's file in `models_folder`, or in a subfolder named for its repository."""
     if settings.models_folder is None:
         return None
     url = model.url or ""
@@ -220,7 +220,7 @@ def is_local(settings: Settings, model: Model) -> bool:
 
 
 def locate(settings: Settings, url: str, sha256: str | None) -> Location:
-    """Resolve a URL of the model hub to a commit; other URLs stay as they are, without a token."""
+    """Pin a model hub URL to a commit; other URLs are unchanged and get no access token."""
     on_hub = HubFile.from_url(url, sha256)
     return model_hub.locate(settings, on_hub) if on_hub else Location(url=url)
 
@@ -285,7 +285,7 @@ def _build(settings: Settings, model: Model, path: Path, progress: Progress) -> 
 
 
 def _copy(file: Path, path: Path, model: Model) -> None:
-    """Copy a file of this host into the cache, so that nobody changes it while it is served."""
+    """Copy a local file into the cache, so that it cannot change while it is served."""
     _require_room(path.parent, model)
     new = path.with_suffix(".new")
     try:
@@ -321,7 +321,7 @@ def _overall(model: Model, part: Part, progress: Progress) -> Progress:
 
 
 def _require_room(folder: Path, model: Model) -> None:
-    """Raise SetupFailed unless there is space for the file and for what it is built from."""
+    """Raise SetupFailed unless there is disk space for the model file and its source files."""
     parts = max((part.size for part in model.parts), default=0)
     needed = model.bytes + 2 * parts + (model.weights.size if model.weights else 0) + _SPARE_ROOM
     free = shutil.disk_usage(folder).free

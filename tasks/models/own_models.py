@@ -55,7 +55,7 @@ def own_path(home: Path) -> Path:
 
 
 def known_models(settings: Settings) -> tuple[Model, ...]:
-    """The models of the catalogue and the user's own, which win if a name is the same.
+    """Return catalogue and user models; user models override those of the same name.
 
     Raises SetupFailed if the user's file is invalid.
     """
@@ -111,11 +111,11 @@ def offers(settings: Settings) -> tuple[ModelOffer, ...]:
 def add(
     settings: Settings, source: str, progress: Progress, *, name: str = "", digest: str = ""
 ) -> Model:
-    """Fetch a GGUF file from an address or a path, and add it to the user's models; returns it.
+    """Fetch a GGUF file from a URL or path, add it to the user's models, and return the model.
 
-    The file itself says what it needs, before it is downloaded. `digest` is the expected SHA-256;
-    without it, the hash of the fetched file is recorded. Raises InvalidRequest if it is no GGUF
-    file, DownloadFailed, HashMismatch, SetupFailed.
+    Its requirements are read from the header before the download. `digest` is the expected SHA-256;
+    by default the file's hash is recorded. Raises InvalidRequest for a non-GGUF file,
+    DownloadFailed, HashMismatch, SetupFailed.
     """
     url = source if source.startswith(("http://", "https://")) else ""
     path = Path(source).expanduser().absolute()

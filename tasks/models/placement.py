@@ -28,7 +28,7 @@ _GOOD = 0.6
 # At least one machine should answer within this many seconds.
 _QUICK = 10.0
 HARD = ("coder", "math", "translate")
-"""The domains whose questions go to the model that answers best."""
+"""The routing domains whose questions go to the highest-quality model."""
 
 
 class Place(Frozen):
@@ -54,10 +54,10 @@ def place(
     stand_in: Model,
     taken: Mapping[str, int] = MappingProxyType({}),
 ) -> list[Place]:
-    """The best model for each machine by itself, so that none waits for another.
+    """Assign each machine the best model that it can serve on its own.
 
-    If all of them are slow, one serves a quick model for easy questions: the weakest, but never the
-    only one with the best model. `taken` is memory, by machine, that something else needs.
+    If all are slow, the weakest machine gets a fast model for easy questions, unless it is the only
+    one with the best model. `taken` is the memory reserved for other uses, per machine.
     """
     known = list(models)
     places = [_place(each, known, stand_in, taken.get(each.name, 0)) for each in machines]
@@ -70,9 +70,9 @@ def place(
 
 
 def taken_by_others(machines: Sequence[Machine], subnet: str, memory: int) -> dict[str, int]:
-    """The reported memory that the laboratory's containers cannot use, in bytes.
+    """Return how many bytes of its reported memory each lab container cannot use.
 
-    Each reports all `memory` of this computer, and they share it with each other and with its user.
+    Each container reports the host's full `memory`, but shares it with the others and the user.
     """
     network = ip_network(subnet)
     inside = [
@@ -88,7 +88,7 @@ def taken_by_others(machines: Sequence[Machine], subnet: str, memory: int) -> di
 
 
 def domains_of(model: Model, served: Iterable[Model]) -> tuple[str, ...]:
-    """A model's routing domains. The best model also gets the hard ones."""
+    """Return a model's routing domains. The best model also gets the HARD domains."""
     best = max((each.answers or 0 for each in served), default=0)
     hard = HARD if best >= _GOOD and model.answers == best else ()
     return tuple(dict.fromkeys((*model.domains, *hard)))
@@ -108,7 +108,7 @@ def level_of(machine: Machine) -> Level:
 def without(
     places: Sequence[Place], model: Model, others: Sequence[Place], why: str
 ) -> list[Place]:
-    """Reassign the machines of an unavailable model according to `others`, a plan without it."""
+    """Reassign the machines of an unavailable model, using the fallback placement `others`."""
     instead = {place.machine: place for place in others}
     said = f"{model.title} cannot be fetched: {why}"
     return [
@@ -150,7 +150,7 @@ def _place(machine: Machine, models: Sequence[Model], stand_in: Model, taken: in
 
 
 def _largest_file(hardware: Hardware) -> float:
-    """The model size limits, in bytes, of its largest disk and fastest network card, if known."""
+    """Return the largest model size, in bytes, that disk size and NIC speed allow, if known."""
     disk = max((each.size_bytes or 0 for each in hardware.disks), default=0) / _DISK_SHARE
     sent = max((each.speed_mbit or 0 for each in hardware.nics), default=0) * 125_000 * _COPYING
     return min(disk or math.inf, sent or math.inf)

@@ -1,7 +1,7 @@
 """Split a language model across machines that are too small for it. Pure.
 
-Each machine holds some layers, and a question passes through all of them in turn. That makes room
-for a larger model, but nothing faster.
+Each machine holds some layers, and a request passes through all of them in turn. This allows a
+larger model, but gives no speed-up.
 """
 
 from collections.abc import Mapping, Sequence
@@ -27,7 +27,7 @@ class Part(Frozen):
 
 
 class Team(Frozen):
-    """Machines that serve one model together. The first answers questions, and has the file."""
+    """Machines that serve one split model. The first holds the file and handles requests."""
 
     model: Model
     parts: tuple[Part, ...]

@@ -1,1 +1,1 @@
-"""Work on Nomad jobs."""
+"""Operations on Nomad jobs."""

@@ -17,10 +17,10 @@ _ENDING_SECONDS = 30.0
 def deploy(
     jobs: Jobs, text: str, redact: Redactor, log: Log, *, tries: int = 3
 ) -> Deployment | None:
-    """Register a job unless it is the same, and follow its deployment; None if it has none.
+    """Register a job if it changed, and follow its deployment; None if it has none.
 
-    If somebody else changes the job meanwhile, it is compared again, up to `tries` times. Raises
-    InvalidRequest if it fits nowhere, DeploymentFailed, and Conflict.
+    After a concurrent change to the job, the comparison is retried up to `tries` times. Raises
+    InvalidRequest if the job cannot be placed, DeploymentFailed, and Conflict.
     """
     job = jobs.parse(text)
     plan = jobs.plan(job)
@@ -60,7 +60,7 @@ def _is_replaced(jobs: Jobs, deployment: str | None) -> bool:
 def replace(
     jobs: Jobs, old: Iterable[str], texts: Iterable[str], redact: Redactor, log: Log
 ) -> None:
-    """Replace jobs with new ones, stopping the old ones early only if both do not fit."""
+    """Deploy new jobs, then stop the old ones; stop those first if capacity is short."""
     rest = list(old)
     for text in texts:
         if jobs.planned(text).obstacles:
@@ -76,8 +76,8 @@ def replace(
 
 
 def follow(jobs: Jobs, identifier: str | None, redact: Redactor, log: Log) -> Deployment | None:
-    """Wait for a deployment's end, if there is one. Raises DeploymentFailed with what went wrong,
-    or DeadlineExceeded.
+    """Wait for the deployment, if any, to finish. Raises DeploymentFailed with the cause, or
+    DeadlineExceeded.
     """
     if identifier is None:
         return None

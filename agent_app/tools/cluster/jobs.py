@@ -23,7 +23,7 @@ _JOB = {"type": "string", "minLength": 1, "maxLength": 100}
 
 
 class JobTools:
-    """Makes the tools."""
+    """Builds the read-only tools for Nomad jobs."""
 
     def __init__(self, api: MusterApi, settings: Settings) -> None:
         self._api = api

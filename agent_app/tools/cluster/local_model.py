@@ -1,4 +1,4 @@
-"""Tools that say which language model this host serves, and have it serve another one."""
+"""Tools that show and change the language model served by this host."""
 
 from collections.abc import Sequence
 
@@ -20,7 +20,7 @@ _MEGABYTE = 1e6
 
 
 def make_tools(settings: Settings) -> list[Tool]:
-    """The tools of this host's own model; they say so where it serves none."""
+    """Build the local model tools. If this host serves no model, the tools report that."""
 
     async def look(_: Arguments, caller: Caller) -> ToolResult:
         status = _status(settings)
@@ -58,7 +58,7 @@ def make_tools(settings: Settings) -> list[Tool]:
 
 
 def chosen_text(chosen: ModelOffer | None, language: str) -> str:
-    """What happens after a choice; None stands for `auto`. Pure."""
+    """Describe the effect of selecting a model; None means `auto`. Pure."""
     if chosen is None:
         return translate("local-model-auto", language)
     key = "local-model-cached" if chosen.fetched else "local-model-fetching"

@@ -49,7 +49,7 @@ def make_tools(api: MusterApi, settings: Settings) -> list[Tool]:
 
 
 def previews(api: MusterApi, settings: Settings) -> Mapping[str, Any]:
-    """Previews for the tools made of deployments, by `flow/deployment`."""
+    """Return the preview functions for Prefect deployment tools, keyed by `flow/deployment`."""
     return {
         "build-cluster/build-cluster": partial(_choices, api),
         "recover-cluster/recover-cluster": partial(_rest, api, settings),
@@ -58,7 +58,7 @@ def previews(api: MusterApi, settings: Settings) -> Mapping[str, Any]:
 
 
 async def _changes(api: MusterApi, settings: Settings, given: Arguments) -> Preview:
-    """What a job's new version would change. Raises InvalidRequest, Unreachable or Refused."""
+    """Preview a Nomad job update. Raises InvalidRequest, Unreachable or Refused."""
     machines, variables = await api.machines(), given.get("variables") or {}
     text = job_templates.render_for(machines, settings.site, given["name"], variables)
     plan = await on_nomad(settings, machines, lambda nomad: Jobs(nomad).planned(text))

@@ -1,4 +1,4 @@
-"""Judges by its words whether a command reads, writes or destroys.
+"""Classifies a command line as read-only, writing or destructive.
 
 A command is read-only if it matches the list in `reading_commands.yaml` exactly. Everything else
 counts as writing, and commands that destroy or hide what they do count as destructive.
@@ -170,7 +170,7 @@ def load_patterns(path: Path = LIST) -> tuple[Pattern, ...]:
 
 
 def make_patterns(commands: Sequence[Any], forms: Mapping[str, str]) -> tuple[Pattern, ...]:
-    """Patterns from the list's lines. Pure."""
+    """Compile the lines of the read-only command list into patterns. Pure."""
 
     def form(word: str) -> re.Pattern[str]:
         placeholder = _PLACEHOLDER.fullmatch(word)

@@ -1,4 +1,4 @@
-"""A machine's health in a conversation. Pure."""
+"""Formats a machine's health for the chat. Pure."""
 
 from datetime import datetime
 
@@ -14,7 +14,7 @@ def is_down(machine: Machine) -> bool:
 
 
 def down_words(machine: Machine, language: str, now: datetime) -> str:
-    """Such as "lab-1 is offline, last seen 5 minutes ago"."""
+    """Describe a machine that is down: "lab-1 is offline, last seen 5 minutes ago"."""
     health = machine.health
     planned = health.downtime.kind if health.status == "off" and health.downtime else None
     return translate(

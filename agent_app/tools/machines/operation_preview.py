@@ -1,4 +1,4 @@
-"""The one preview of an operation: what is lost, when it runs, and what changes on each machine."""
+"""Previews an operation: its impact, its schedule and the changes on each machine."""
 
 import asyncio
 from collections.abc import Sequence

@@ -1,4 +1,4 @@
-"""From a tool's or a CLI command's arguments to the parameters of an operation's flow."""
+"""Converts tool or CLI arguments to the parameters of an operation's flow."""
 
 import re
 from collections.abc import Sequence
@@ -30,7 +30,7 @@ TOOL_NAMES: dict[str, str] = {
     Operation.RESTART_SERVICE: "restart_service",
     Operation.RUN_COMMAND: "ssh",
 }
-"""By deployment name. Users' policy files refer to these names."""
+"""Tool names by Prefect deployment name. Users' policy files refer to the tool names."""
 _UNCHANGED = ("service", "command", "seconds", "reboot", "force")
 
 
@@ -45,10 +45,10 @@ def selected(given: Arguments, known: Sequence[Machine]) -> list[Machine]:
 async def resolve(
     settings: Settings, known: Sequence[Machine], operation: Operation, given: Arguments
 ) -> dict[str, Any]:
-    """The exact arguments, for the policy to judge and the user to approve. Raises MusterError.
+    """Resolve the arguments for the policy check and the approval. Raises MusterError.
 
-    The selection becomes names and ids, so neither covers a machine that joins later. `force`
-    records that the preview names the loss of the quorum; a caller cannot set it.
+    The selection is expanded to names and ids, which excludes machines that join later. `force`
+    records that the preview warns of quorum loss; callers cannot set it.
     """
     chosen = selected(given, known)
     exact = {key: value for key, value in given.items() if key not in {"exclude", "when", "force"}}
@@ -74,7 +74,7 @@ async def resolve(
 async def losses(
     settings: Settings, known: Sequence[Machine], operation: Operation, exact: Arguments
 ) -> Impact:
-    """What the operation would cost now."""
+    """Assess the impact on the cluster of running the operation now."""
     return await impact(settings, known, operation, exact["machine"].split(","))
 
 
@@ -93,7 +93,7 @@ def flow_parameters(operation: Operation, exact: Arguments, requested_by: str) -
 
 
 def arguments_of(schedule: Schedule) -> dict[str, Any]:
-    """The arguments that a schedule was made from. Pure."""
+    """Reconstruct the tool arguments that created a schedule. Pure."""
     given = {key: value for key, value in schedule.parameters.items() if key in _UNCHANGED}
     return given | {
         "machine": ",".join(schedule.machines),

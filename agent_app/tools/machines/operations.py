@@ -183,7 +183,7 @@ class OperationTools:
     async def _read_each(
         self, given: Arguments, read: Callable[[Machine], Awaitable[ToolResult]]
     ) -> ToolResult:
-        """One machine's result or error; for several, a line for each."""
+        """Query each machine. One yields its own result or error; several yield a line each."""
         chosen, slots = selected(given, await self._api.machines()), asyncio.Semaphore(_AT_ONCE)
         if len(chosen) == 1:
             return await read(chosen[0])

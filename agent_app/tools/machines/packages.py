@@ -1,4 +1,4 @@
-"""Read-only questions to apt and dpkg: what is installed, and what a change would do."""
+"""Read-only apt and dpkg queries: installed packages and simulated changes."""
 
 import re
 from collections.abc import Sequence
@@ -26,7 +26,7 @@ _UNKNOWN = re.compile(r"^E: Unable to locate package (\S+)", re.MULTILINE)
 
 
 def package_names(text: str) -> list[str]:
-    """Debian's names for a comma-separated list of programs. Raises ToolRefused. Pure."""
+    """Map comma-separated program names to Debian package names. Raises ToolRefused. Pure."""
     names = [*dict.fromkeys(apt.package_named(name.strip()) for name in text.lower().split(","))]
     if len(names) > _MOST_PACKAGES or not all(re.search(apt.PACKAGE, name) for name in names):
         raise localized(ToolRefused, "package-bad-name", name=repr(text[:80]), most=_MOST_PACKAGES)
@@ -57,9 +57,9 @@ async def simulate(
 async def check_removal(
     settings: Settings, machines: Sequence[Machine], names: Sequence[str]
 ) -> None:
-    """Raise ToolRefused for a removal that is not worth an approval.
+    """Raise ToolRefused if the removal affects a required package or would do nothing.
 
-    Only a single machine is asked; with several, the flow reports on each.
+    The removal is simulated only for a single machine; for several, the flow reports on each.
     """
     removals = names
     if len(machines) == 1 and apt.NEEDED.isdisjoint(names):

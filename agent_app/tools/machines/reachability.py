@@ -79,7 +79,7 @@ async def _answers(settings: Settings, address: str) -> bool:
 
 
 async def _speaks_through(proxy: str, address: str) -> bool:
-    """Whether a server's greeting comes through a proxy command, which a shell runs as for ssh."""
+    """Whether an SSH banner arrives through a proxy command, run in a shell as ssh does."""
     words = {"%%": "%", "%h": shlex.quote(address), "%p": str(_SSH_PORT)}
     command = "exec " + _MARKS.sub(lambda mark: words[mark[0]], proxy)
     child = await asyncio.create_subprocess_shell(

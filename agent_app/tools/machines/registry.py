@@ -1,4 +1,4 @@
-"""Tools that look at the fleet: machines, jobs, timelines, TODO.md, experts, Consul's health."""
+"""Read-only fleet tools: machines, jobs, timelines, TODO.md, experts and Consul health."""
 
 import asyncio
 from collections import Counter
@@ -41,7 +41,7 @@ Experts = Callable[[], Sequence[BaseModel]]
 
 
 class RegistryTools:
-    """Makes the tools. `experts` gives the experts as they are now, as models with a `name`."""
+    """Builds the registry tools. `experts` returns the current experts, each with a `name`."""
 
     def __init__(
         self,

@@ -18,7 +18,7 @@ _MIB = 1024 * 1024
 
 
 def machines_text(machines: Sequence[Machine]) -> str:
-    """All machines: how many in each state, then a line for each."""
+    """Format the machine count per state, then one line per machine."""
     if not machines:
         return "There is no machine yet. Add one: muster machine add NAME"
     states = Counter(machine.state.value for machine in machines)
@@ -34,7 +34,7 @@ def machines_text(machines: Sequence[Machine]) -> str:
 def machine_text(
     machine: Machine, jobs: Sequence[Job], events: Sequence[Event], entries: Sequence[Listed]
 ) -> str:
-    """One machine: its state first, why it fails if it does, then what there is to know."""
+    """Format a machine's state, its failure reason if any, and its details."""
     address = f" at {machine.address}" if machine.address else ""
     lines = [f"{machine.name} is {machine.state.value}{address}, since {_at(machine.updated_at)}."]
     why = why_failing(machine, jobs, entries)
@@ -69,14 +69,14 @@ def events_text(events: Sequence[Event], language: str = "en") -> str:
 
 
 def todo_text(entries: Sequence[Listed], language: str = "en") -> str:
-    """A line for each entry, with a tick for what a later run healed."""
+    """Format one line per TODO.md entry, ticking those that a later run resolved."""
     if not entries:
         return translate("todo-none", language)
     return "\n".join(f"- [{' ' if e.open else 'x'}] {_one_line(e.title)}" for e in entries)
 
 
 def experts_text(experts: Sequence[Mapping[str, Any]]) -> str:
-    """A line for each expert: its name, its model, how it is, and what it is good at."""
+    """Format one line per expert: name, model, health and specialities."""
     lines = []
     for status in experts:
         expert = status.get("expert", status)
@@ -88,7 +88,7 @@ def experts_text(experts: Sequence[Mapping[str, Any]]) -> str:
 
 
 def health_text(checks: Sequence[HealthCheck], *, whole: bool) -> str:
-    """How many checks are in which status, then those that do not pass (or all)."""
+    """Format the check count per status, then list the non-passing checks (or all)."""
     counts = Counter(check.status for check in checks)
     lines = [", ".join(f"{n} {status}" for status, n in sorted(counts.items())) or "No checks."]
     for check in checks:
@@ -99,7 +99,7 @@ def health_text(checks: Sequence[HealthCheck], *, whole: bool) -> str:
 
 
 def why_failing(machine: Machine, jobs: Sequence[Job], entries: Sequence[Listed]) -> str | None:
-    """Why a machine fails: its own reason, else its newest job's, else the newest entry."""
+    """Return the failure reason from the machine, its newest job or TODO.md, in that order."""
     if machine.reason:
         return _one_line(machine.reason)
     is_failing = machine.state is MachineState.FAILED
@@ -113,7 +113,7 @@ def _health(machine: Machine) -> str:
 
 
 def _hardware(reported: Hardware) -> str:
-    """What the machine reported about itself, as far as it did."""
+    """Format the hardware details that the machine has reported."""
     cores, memory = reported.cores, reported.memory_bytes
     facts = [
         reported.product,

@@ -1,4 +1,4 @@
-"""How machines and runs are spoken of in a conversation. Pure."""
+"""Describes machines and flow runs in sentences for the chat. Pure."""
 
 from collections.abc import Sequence
 from datetime import UTC, datetime
@@ -27,7 +27,7 @@ def state_words(machine: Machine, language: str, note: str = "") -> str:
 
 
 def machines_sentence(machines: Sequence[Machine], language: str = "en") -> str:
-    """How all machines are: one sentence where they are alike, else a line for each."""
+    """Summarise the machines: one sentence if their states match, otherwise a line each."""
     if not machines:
         return translate("machines-none", language)
     if len(machines) == 1:
@@ -47,7 +47,7 @@ def machines_sentence(machines: Sequence[Machine], language: str = "en") -> str:
 
 
 def machine_sentence(machine: Machine, why: str | None, language: str = "en") -> str:
-    """How one machine is, where it is reached, what it is, and what is wrong if something is."""
+    """Describe a machine's state, address, hardware and any problem."""
     at = f" ({machine.address})" if machine.address else ""
     parts = [f"{state_words(machine, language, at)}."]
     if machine.health.status == "online":
@@ -64,7 +64,7 @@ def machine_sentence(machine: Machine, why: str | None, language: str = "en") ->
 def runs_sentence(
     runs: Sequence[tuple[FlowRun, str | None]], state: str, language: str = "en"
 ) -> str:
-    """What runs, failed or was done: a line for each run, with its machines."""
+    """List running, failed or finished runs, one per line, with their machines."""
     if not runs:
         return translate("runs-none", language, state=state)
     if len(runs) == 1:
@@ -75,7 +75,7 @@ def runs_sentence(
 def run_sentence(
     run: FlowRun, machines: str | None, why: str | None, step: str | None, language: str = "en"
 ) -> str:
-    """What one run was about, how it ended, and where and why it failed if it did."""
+    """Describe a run's purpose and outcome, including where and why it failed."""
     parts = [f"{_run_words(run, machines, language)}."]
     if run.state_type != "COMPLETED":
         if step:

@@ -1,4 +1,4 @@
-"""The agent's own SSH, which it uses only for reading, to machines with pinned host keys."""
+"""Runs the agent's read-only commands over SSH, with pinned host keys."""
 
 import asyncio
 import shlex

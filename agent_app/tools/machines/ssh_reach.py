@@ -1,4 +1,4 @@
-"""Tools `awake` and `shell`: which machines answer now, and how a person logs in to one."""
+"""The tools `awake` (which machines are reachable) and `shell` (how to log in to one)."""
 
 import asyncio
 import shlex
@@ -83,7 +83,7 @@ def make_tools(api: MusterApi, settings: Settings) -> list[Tool]:
 
 
 def shell_command(settings: Settings, machine: Machine, chosen: Login) -> list[str]:
-    """ssh's command line for a person: the pinned host keys, our key, and a terminal. Pure."""
+    """Build an interactive ssh command line with Muster's key and pinned host keys. Pure."""
     options = ssh_options(settings, machine)[1::2]
     kept = [option for option in options if option.partition("=")[0] in _NEEDED]
     return [

@@ -1,6 +1,6 @@
-"""What the output of a command means, in a sentence. Pure.
+"""Summarises a command's output in one sentence. Pure.
 
-Output is a machine's own words: it is parsed, never trusted, and what cannot be parsed is quoted.
+The output is untrusted. It is parsed where possible, and quoted otherwise.
 """
 
 import re
@@ -10,7 +10,7 @@ from agent_app.plain_text import one_line
 from fleet.messages import Text
 
 Reader = Callable[[str, str], Text | None]
-"""Makes a sentence of a machine's name and its output; None where it cannot be read."""
+"""Takes a machine name and command output; returns a summary, or None if unparsable."""
 
 _LONGEST = 160
 _SHOWN = 6
@@ -155,7 +155,7 @@ def _some(names: Sequence[str]) -> str:
 
 
 def _size(text: str) -> Text | str:
-    """A size as `df -h` and `free -h` write it, for people: "1.5Gi" → "1.5 GB", "1,5 GB"."""
+    """Localise a size from `df -h` or `free -h`: "1.5Gi" → "1.5 GB" or "1,5 GB"."""
     found = _SIZE.fullmatch(text)
     if found is None:
         return one_line(text, 12)

@@ -43,7 +43,7 @@ def route(page: str, anchor: str | None) -> str:
 
 
 def read_page(name: str, text: str, others: Collection[str]) -> Page:
-    """Parse a page. Links to files other than the pages `others` become plain text."""
+    """Parse a page. Links to files that are not in `others` become plain text."""
 
     def relink(link: re.Match[str]) -> str:
         if link["image"]:
@@ -73,7 +73,7 @@ def read_page(name: str, text: str, others: Collection[str]) -> Page:
 
 
 def passages_of(section: Section) -> Iterator[tuple[str, str]]:
-    """Each passage, and the text to show for it: a short paragraph gets what follows it."""
+    """Yield (passage, display text) pairs. Short passages are shown with the next blocks."""
     blocks = [*_blocks(section)]
     for at, (text, is_row) in enumerate(blocks):
         shown = text
@@ -85,7 +85,7 @@ def passages_of(section: Section) -> Iterator[tuple[str, str]]:
 
 
 def _blocks(section: Section) -> Iterator[tuple[str, bool]]:
-    """Each table row, and runs of other blocks. Code stays with the text that introduces it."""
+    """Split a section into table rows and text chunks, keeping code with its introduction."""
     text = _LINK.sub(r"\g<label>", section.markdown)
     lines, run = text.split("\n"), ""
     for token in _MARKDOWN.parse(text):

@@ -122,7 +122,7 @@ def _concepts(question: str) -> list[frozenset[str]]:
 
 
 def _quotes(question: str) -> list[str]:
-    """Error codes, and runs of words with at most one filler among them."""
+    """Extract exact search phrases: error codes, and word n-grams with at most one stopword."""
     words, english = re.findall(r"\w+", question.lower()), lexicons("manual")[0]
     runs = [words[at : at + _QUOTE_WORDS] for at in range(len(words) - _QUOTE_WORDS + 1)]
     telling = [run for run in runs if sum(english.get((word,)) == "-" for word in run) <= 1]

@@ -26,7 +26,7 @@ from fleet.settings import Settings
 from fleet.states import MachineState
 
 NEW = "(new)"
-"""The machine argument that means the only PC waiting for approval."""
+"""The `machine` value that selects the only PC awaiting approval."""
 
 SMALLEST = "smallest"
 _MAC = re.compile(r"(?:[0-9a-f]{2}[:-]){5}[0-9a-f]{2}", re.IGNORECASE)
@@ -195,10 +195,10 @@ def waiting_among(machines: Sequence[Machine]) -> list[Machine]:
 
 
 def resolve_machine(name: str, known_as: str | None, known: Sequence[Machine]) -> Machine:
-    """The machine of that name or id, or the one that waits. Pure.
+    """Find a machine by name or id, or for NEW the only one awaiting approval. Pure.
 
-    Raises ToolFailed for none or several, and ToolRefused when the name is not any more that of
-    the machine with the id `known_as`.
+    Raises ToolFailed unless exactly one matches, and ToolRefused if `known_as` is given and differs
+    from that machine's id.
     """
     if name == NEW:
         waiting = waiting_among(known)
@@ -229,9 +229,9 @@ def check_has_booted(machine: Machine) -> Machine:
 
 
 def settled_disk(name: str, disk: str, by: str | None, facts: Hardware | None) -> DiskSelector:
-    """Which disk is meant; the smallest is named exactly where an inspection saw the disks. Pure.
+    """Resolve a disk selector. After an inspection, "smallest" becomes a specific disk. Pure.
 
-    Raises ToolRefused for a disk that was not seen, is unfit, or is not the only one meant.
+    Raises ToolRefused if the disk is unknown, unsuitable or ambiguous.
     """
     if facts is not None and SMALLEST in {disk, by}:
         return _named(name, _smallest(name, facts))

@@ -27,7 +27,7 @@ def pc_line(machine: Machine) -> str:
 
 
 def waiting_text(machines: Sequence[Machine], language: str = "en") -> str:
-    """The PCs that an operator has not decided about."""
+    """List the PCs that await an operator's decision."""
     if not machines:
         return translate("pcs-none-waiting", language)
     lines = [f"- {m.name}: {pc_line(m)}{_looked_at(m)}" for m in machines[:_SHOWN]]
@@ -57,7 +57,7 @@ def disk_line(disk: Disk) -> str:
 
 
 def size_text(size: int | None) -> str:
-    """A disk's size in the unit that is printed on it."""
+    """Format a disk's size in decimal units, as on its label."""
     return "of unknown size" if size is None else f"{size / _GB:.0f} GB"
 
 
@@ -79,7 +79,7 @@ def _parts(facts: Hardware) -> str:
 
 
 def inspection_plan(machine: Machine, minutes: int, language: str = "en") -> str:
-    """What an inspection does."""
+    """Return the approval preview for an inspection."""
     return translate(
         "inspection-plan", language, machine=machine.name, pc=pc_line(machine), minutes=minutes
     )
@@ -93,7 +93,7 @@ def install_plan(
     name: str | None,
     language: str = "en",
 ) -> str:
-    """What an installation does, and what it destroys."""
+    """Return the approval preview for an installation, including the data it destroys."""
     key = "install-plan-renamed" if name else "install-plan"
     chosen = next((d for d in facts.disks if is_named(d, selector)), None) if facts else None
     disk = disk_line(chosen) if chosen else Text("install-disk-unseen", selector=selector.words)
@@ -108,14 +108,14 @@ def install_plan(
 
 
 def is_named(disk: Disk, selector: DiskSelector) -> bool:
-    """Whether a selector by serial number or by-id name is that of this disk."""
+    """Whether a serial-number or by-id selector matches this disk."""
     if selector.by == "serial":
         return (disk.serial or "").strip() == selector.value
     return selector.by == "id" and selector.value in disk.by_id
 
 
 def diagnosis_text(diagnosis: Diagnosis) -> str:
-    """What keeps a PC from booting: each finding with its evidence and what to do."""
+    """Format a PC's boot diagnosis: each finding with its evidence and remedy."""
     lines: list[str] = []
     for finding in diagnosis.findings:
         lines.append(f"- {one_line(finding.what)}")

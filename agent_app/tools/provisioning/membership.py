@@ -1,4 +1,4 @@
-"""Tools for who belongs to the cluster: how a new PC joins, add a machine, remove one."""
+"""Cluster membership tools: explain how a PC joins, add a machine, and remove one."""
 
 from collections.abc import Sequence
 

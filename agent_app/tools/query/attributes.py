@@ -9,7 +9,7 @@ from fleet.health.models import Energy, Readings
 from fleet.models import Machine
 
 Value = float | str | None
-"""None is unknown. An empty string means that the machine has none."""
+"""An attribute value. None means unknown; "" means the machine lacks the attribute."""
 Unit = Literal["text", "flag", "count", "number", "gb", "percent", "celsius", "hours", "w", "kwh"]
 _GIB, _GB = 1024**3, 1000**3
 
@@ -32,9 +32,9 @@ class Row:
 
 @dataclass(frozen=True)
 class Attribute:
-    """`live` values come from the health checks; `series` is their field in the history.
+    """A machine attribute. `live` ones come from health checks; `series` is their history field.
 
-    A machine can lack an `optional` one, so "which machines have it" is a filter.
+    Machines may lack an `optional` attribute, so its presence can be used as a filter.
     """
 
     unit: Unit

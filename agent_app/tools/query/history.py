@@ -78,7 +78,7 @@ class Period:
 
 
 def statistic_for(query: Query, name: str) -> str:
-    """What stands for a series: "was it above 80" asks for its peak, "how hot was it" its mean."""
+    """Choose a series' aggregate: the peak for "was it above 80", the mean for "how hot"."""
     signs = {each.operator[0] for each in query.where if each.attribute == name}
     if ">" in signs or query.aggregate == "most":
         return "peak"

@@ -18,7 +18,7 @@ _USABLE_MEMORY = 0.9
 
 
 class Condition(Frozen):
-    """A filter. `has` looks for a word in the attribute, or without a value for anything."""
+    """A filter. `has` matches words in the attribute or, with no value, tests for presence."""
 
     attribute: str
     operator: Operator = "has"
@@ -60,7 +60,7 @@ class Query(Frozen):
 
     @property
     def needed(self) -> list[str]:
-        """The attributes that it shows or filters by."""
+        """The attributes that the query displays or filters by."""
         return [*dict.fromkeys((*self.attributes, *(each.attribute for each in self.where)))]
 
     @property

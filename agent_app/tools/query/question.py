@@ -70,7 +70,7 @@ _LEVELS = {
 
 
 class Reading(NamedTuple):
-    """The arguments for the understood part of a question, and the words outside it."""
+    """A parse result: the tool arguments, and the words that were not understood."""
 
     arguments: dict[str, Any] | None
     unknown: tuple[str, ...]
@@ -85,7 +85,7 @@ def parse_question(
 
 
 def read_question(text: str, names: Collection[str], groups: Collection[str] = ()) -> Reading:
-    """The reading in the language that leaves the fewest words over."""
+    """Parse a question in each language; return the result with the fewest unparsed words."""
     if len(text) > _LONGEST:
         return Reading(None, ())
     readings = [_Parser(tokenize(text, each, names, groups)).read() for each in lexicons("query")]
@@ -215,7 +215,7 @@ class _Parser:
         return self.is_question or is_phrase
 
     def _merge_nouns(self) -> None:
-        """Drop a noun that another one repeats, as in "space on the disk" or "CPU temperature"."""
+        """Drop redundant nouns, as in "space on the disk" or "CPU temperature"."""
         if length := self._first("how-long"):
             state = self._first("status", "runs") or self._first("on")
             if state and state.value != "off":
@@ -374,7 +374,7 @@ class _Parser:
                 self._use(negation)
 
     def _shown(self, aggregate: str | None) -> list[str]:
-        """The remaining nouns, as far as they form a list: "disk temperature" is not one."""
+        """Pick the attributes to show. Adjacent nouns, as in "disk temperature", are not a list."""
         nouns = [] if aggregate == "count" else self._all("attribute")
         chosen = nouns[:1] + [b for a, b in pairwise(nouns) if not self._together(a, b)]
         self._use(*chosen)

@@ -26,7 +26,7 @@ _LONGEST_PHRASE = 6
 
 @dataclass(eq=False)
 class Token:
-    """`at` is the position of its first word. A word without a meaning has the tag `word`."""
+    """A tagged phrase starting at word index `at`. Unknown words have the tag `word`."""
 
     tag: str
     value: str
@@ -61,7 +61,7 @@ def lexicons(section: str) -> tuple[Lexicon, ...]:
 def tokenize(
     text: str, lexicon: Lexicon, names: Collection[str], groups: Collection[str] = ()
 ) -> list[Token]:
-    """The longest phrase wins. Among equals a machine's name comes first, and a group's last."""
+    """Tokenise by longest match. On ties, machine names rank first and group names last."""
     words, tokens, at = words_of(text), list[Token](), 0
     machines, labels = _by_spelling(tuple(names)), _by_spelling(tuple(groups))
     while at < len(words):
@@ -109,7 +109,7 @@ def _spelling(name: str) -> str:
 
 @lru_cache(maxsize=8)
 def _by_spelling(names: tuple[str, ...]) -> dict[str, str]:
-    """Names by their exact and, where that is unambiguous, their loose spelling."""
+    """Index names by exact spelling and, where unambiguous, by normalised spelling."""
     counts = Counter(map(_spelling, names))
     loose = {_spelling(name): name for name in names if counts[_spelling(name)] == 1}
     return loose | {name: name for name in names}

@@ -90,7 +90,7 @@ def query_tool(api: MusterApi, settings: Settings) -> Tool:
 
 
 def _selected(query: Query, known: Sequence[Machine]) -> Sequence[Machine]:
-    """Unlike an operation, a query also covers machines that have not joined."""
+    """Select the machines to query. Unlike operations, queries include unjoined machines."""
 
     def names(selection: str) -> set[str]:
         terms, every = set(filter(None, selection.split(","))), {each.name for each in known}

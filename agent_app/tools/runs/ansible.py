@@ -1,4 +1,4 @@
-"""Tools `ansible` and `provision`: a playbook on machines, its diff shown before it is run."""
+"""The tools `ansible` and `provision`: run a playbook after previewing its diff."""
 
 import asyncio
 from collections.abc import Mapping, Sequence
@@ -77,7 +77,7 @@ PROVISION_PARAMETERS: dict[str, Any] = {
 
 
 class AnsibleTools:
-    """Makes the two tools."""
+    """Builds the tools `ansible` and `provision`."""
 
     def __init__(
         self, playbooks: Playbooks, api: MusterApi, watcher: RunWatcher, settings: Settings
@@ -169,7 +169,7 @@ class AnsibleTools:
 def settled_playbook(given: Arguments, known: Sequence[Machine]) -> dict[str, Any]:
     """Resolve the `machine` argument, including "all", to explicit machine names. Pure.
 
-    Raises ToolRefused for none or both of machine and limit, and as `settled_limit` does.
+    Raises ToolRefused unless just one of `machine` and `limit` is set; see also `settled_limit`.
     """
     asked = [given[name] for name in ("machine", "limit") if given.get(name)]
     if len(asked) != 1:
@@ -184,7 +184,7 @@ def settled_playbook(given: Arguments, known: Sequence[Machine]) -> dict[str, An
 
 
 def playbook_parameters(given: Arguments) -> dict[str, Any]:
-    """The parameters of `run-playbook` for settled arguments of `ansible`. Pure."""
+    """Convert resolved `ansible` arguments to `run-playbook` parameters. Pure."""
     parameters: dict[str, Any] = {
         "limit": given["machine"],
         "check": given.get("check") is True,
@@ -197,12 +197,12 @@ def playbook_parameters(given: Arguments) -> dict[str, Any]:
 
 
 def tags_of(tags: Any) -> list[str]:
-    """Tags as a list: from a list, or from a text with commas or blanks between. Pure."""
+    """Parse tags from a list, or from a comma- or space-separated string. Pure."""
     if isinstance(tags, str):
         tags = tags.replace(",", " ").split()
     return list(tags) if isinstance(tags, Sequence) else []
 
 
 def previews(playbooks: Playbooks) -> Mapping[str, Any]:
-    """Previews for the tools made of deployments, by `flow/deployment`."""
+    """Return the preview functions for Prefect deployment tools, keyed by `flow/deployment`."""
     return {RUN_PLAYBOOK: playbooks.changes, PLACE_EXPERTS: playbooks.models}

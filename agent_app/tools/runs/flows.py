@@ -64,10 +64,10 @@ MakePreview = Callable[[Arguments], Awaitable[str | Preview]]
 
 
 class FlowTools:
-    """Keeps the gate's tools up to date with the deployments.
+    """Keeps the gate's tools in sync with the Prefect deployments.
 
-    `previews` returns what a run would change, by `flow/deployment`. `silent` finds unreachable
-    machines, so that nobody waits for a flow that waits for them.
+    `previews` holds preview functions by `flow/deployment`. `silent` detects unreachable machines
+    up front, so users need not wait for a flow to time out.
     """
 
     def __init__(
@@ -107,7 +107,7 @@ class FlowTools:
                 await self._task
 
     def made_of(self, deployments: Sequence[Deployment]) -> list[Tool]:
-        """The tools of those deployments that are tagged for the agent."""
+        """Build a tool for each deployment that is tagged for the agent."""
         # Operations have their own tools. A second name would bypass the policy's rules for them.
         others = [each for each in deployments if each.flow not in {*Operation}]
         chosen = [(each, risk) for each in others if (risk := risk_of(each.tags))]
@@ -230,7 +230,7 @@ def risk_of_call(path: str, risk: Risk, given: Arguments) -> Risk:
 
 
 def tool_names(deployments: Sequence[Deployment]) -> dict[str, str]:
-    """By deployment's id: `flow_<deployment>`, `flow_<flow>_<deployment>` for namesakes. Pure."""
+    """Map deployment ids to `flow_<name>`, or `flow_<flow>_<name>` if names collide. Pure."""
     short = [_word(deployment.name) for deployment in deployments]
     return {
         each.id: f"flow_{name}" if short.count(name) == 1 else f"flow_{_word(each.flow)}_{name}"
@@ -239,9 +239,9 @@ def tool_names(deployments: Sequence[Deployment]) -> dict[str, str]:
 
 
 def parameters_of(schema: Mapping[str, Any]) -> dict[str, Any]:
-    """A deployment's schema of parameters as a tool's: an object that takes nothing else. Pure.
+    """Convert a deployment's parameter schema to a tool schema without extra properties. Pure.
 
-    References are replaced by what they mean; those to other documents are left open.
+    Local references are inlined; external ones accept any value.
     """
     properties: Mapping[str, Any] = schema.get("properties") or {}
     made: dict[str, Any] = {
@@ -253,7 +253,7 @@ def parameters_of(schema: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def machine_in(given: Arguments) -> str | None:
-    """The machine that arguments name, or several with commas between; None without. Pure."""
+    """Return the comma-separated machines in the arguments, or None if there are none. Pure."""
     for key in MACHINE_ARGUMENTS:
         value = given.get(key)
         if isinstance(value, str) and value.strip():
@@ -264,5 +264,5 @@ def machine_in(given: Arguments) -> str | None:
 
 
 def _word(name: str) -> str:
-    """A name of letters, digits and underscores alone, as models want tools to be called."""
+    """Reduce a name to letters, digits and underscores, as models require for tool names."""
     return "".join(c if c.isascii() and c.isalnum() else "_" for c in name.lower())[:50]

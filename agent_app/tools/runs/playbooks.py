@@ -1,4 +1,4 @@
-"""What a playbook would change: a check-mode run, waited for, and its diff. For previews."""
+"""Previews a playbook by running it in check mode and waiting for the diff."""
 
 import asyncio
 import re
@@ -27,7 +27,7 @@ from fleet.settings import CHECKOUT, Settings
 
 EVERY_MACHINE = "machines"
 LONGEST_LIMIT = 32_768
-"""In characters, as the flow takes it: names of machines with commas between."""
+"""The flow's maximum length for a comma-separated list of machines, in characters."""
 RUN_PLAYBOOK = "run-playbook/run-playbook"
 PROVISION = "provision-machine/provision-machine"
 PLACE_EXPERTS = "place-experts/place-experts"
@@ -36,9 +36,9 @@ _CHANGES, _RECAP, _PLAN = "changes", "recap", "plan"
 
 
 class Playbooks:
-    """Starts the deployments about playbooks, and says beforehand what they would change.
+    """Starts playbook deployments and previews their changes.
 
-    `silent` gives the names of machines that do not answer; without it reachability is not checked.
+    `silent` returns the unreachable machines; if omitted, reachability is not checked.
     """
 
     def __init__(
@@ -55,13 +55,13 @@ class Playbooks:
         self._seconds = check_seconds
 
     async def silent(self, names: str) -> tuple[str, ...]:
-        """Which of the machines do not answer. Raises MachineSilent where none of them does."""
+        """Return the unreachable machines. Raises MachineSilent if all are unreachable."""
         return () if self._silent is None else await self._silent(names)
 
     async def start(
         self, deployment: str, parameters: Mapping[str, Any], *, name: str, key: str | None
     ) -> FlowRun:
-        """Start a run; the same key again gives the same run, None a new one each time."""
+        """Start a flow run. `key` is an idempotency key; None always starts a new run."""
         return await self._prefect.create_run(
             deployment,
             parameters,
@@ -71,11 +71,11 @@ class Playbooks:
         )
 
     async def changes(self, parameters: Mapping[str, Any]) -> Preview:
-        """What `run-playbook` with these parameters would change: the diff of a check-mode run.
+        """Run `run-playbook` in check mode with these parameters and return the diff.
 
         If the check fails or does not finish, returns its error and link. Raises MusterError only
-        where no check could be started. Cancelled, or out of time, it cancels the run, which would
-        hold the machines' locks.
+        if the check cannot start. On cancellation or timeout, cancels the run to release the
+        machines' locks.
         """
         limit = str(parameters.get("limit", ""))
         silent = await self.silent(limit)
@@ -123,17 +123,17 @@ class Playbooks:
 
 
 def digest_in(preview: str) -> str | None:
-    """The plan's digest that ends a preview from `Playbooks.models`. Pure."""
+    """Extract the plan digest from the end of a `Playbooks.models` preview. Pure."""
     found = re.search(r"SHA-256: ([0-9a-f]{64})$", preview)
     return found[1] if found else None
 
 
 def settled_limit(asked: str, known: Sequence[Machine]) -> str:
-    """The names of the registry's machines that are meant, sorted, with commas between. Pure.
+    """Expand a limit to sorted, comma-separated machine names from the registry. Pure.
 
-    `machines`, `all` and a group mean the machines that a playbook can reach now: an approval
-    covers these, and none that joins later. Raises ToolRefused where nobody is meant, ToolFailed
-    for an unknown name.
+    `machines`, `all` and groups expand to the machines that a playbook can reach now, so an
+    approval excludes any that join later. Raises ToolRefused if nothing matches, and ToolFailed for
+    an unknown name.
     """
     if asked.strip().lower() in {EVERY_MACHINE, "all"}:
         names = {machine.name for machine in known if machine.can_be_managed}
@@ -158,10 +158,10 @@ def still_reached(names: str, known: Sequence[Machine]) -> str:
 
 
 def check_playbook(given: Mapping[str, Any], settings: Settings) -> None:
-    """Raise ToolRefused for a playbook below Muster's home, which may lie in the site.
+    """Raise ToolRefused for a playbook under Muster's home, even within the site folder.
 
-    Uploads and the sandbox's files are there, and a task can insist on running in check mode too,
-    which nobody is asked about. Looks at the disk.
+    The home holds uploads and sandbox files, and a task can force execution in check mode, which
+    needs no approval. Accesses the filesystem.
     """
     named, home = given.get("playbook"), settings.home.resolve()
     rooms = (settings.site, CHECKOUT, settings.playbook.parent)
@@ -176,7 +176,7 @@ def check_playbook(given: Mapping[str, Any], settings: Settings) -> None:
 
 
 def effects_among(shown: Sequence[Artifact]) -> dict[str, str]:
-    """What a check-mode run would change, in a few words by language; none if it does not say."""
+    """Return a check-mode run's short change summary by language; empty if it has none."""
     found = [each.data for each in shown if each.key == EFFECTS]
     try:
         return in_words(Effects.model_validate_json(found[-1])) if found else {}

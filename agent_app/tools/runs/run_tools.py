@@ -84,7 +84,7 @@ LIST_PARAMETERS: dict[str, Any] = {
 
 
 class RunTools:
-    """Makes the tools."""
+    """Builds the tools that list, explain, retry and cancel flow runs."""
 
     def __init__(
         self,
@@ -250,7 +250,7 @@ class RunTools:
 def chosen_run(
     wanted: str, machine: str | None, runs: Sequence[FlowRun], *, ended: bool | None = None
 ) -> FlowRun:
-    """The run meant by an id or its beginning, a name, `last` or `failed`, among the newest. Pure.
+    """Find a recent run by id, id prefix, name, `last` or `failed`. Pure.
 
     `ended` restricts `last` to finished runs (for retry) or unfinished ones (for cancel). Each
     preview runs a check, so `failed` usually differs from `last`. Raises ToolFailed for none and
@@ -284,7 +284,7 @@ def chosen_run(
 
 
 def machines_of(run: FlowRun) -> str | None:
-    """The machines that a run is about, with commas between, from its parameters or tags. Pure."""
+    """Return a run's machines, comma-separated, from its parameters or tags. Pure."""
     tagged = [tag.removeprefix(MACHINE_TAG) for tag in run.tags if tag.startswith(MACHINE_TAG)]
     return machine_in(run.parameters) or ",".join(sorted(tagged)) or None
 
@@ -304,7 +304,7 @@ def explanation(
     step: str | None,
     entries: Sequence[str],
 ) -> str:
-    """All that is known about a run, for a person. Pure."""
+    """Format a full, human-readable report on a run. Pure."""
     parts = [run_line(run), "States: " + " → ".join(_state(each) for each in history)]
     failed = [each.message for each in history if each.type in FAILED_STATES and each.message]
     if failed:

@@ -18,7 +18,7 @@ _Amount = Annotated[float, Field(allow_inf_nan=False)]
 
 
 class FullFilesystem(Frozen):
-    """Sizes are in bytes, `inodes` in percent. `caches` are the sizes of apt's and the journal."""
+    """Disk usage in bytes (`inodes` in percent). `caches` has apt cache and journal sizes."""
 
     mount: str
     percent: _Amount
@@ -40,7 +40,7 @@ class Process(Frozen):
 
 
 class Unit(Frozen):
-    """A systemd unit; `asked` marks the one in the question."""
+    """A systemd unit; `asked` marks the unit that the user asked about."""
 
     name: str
     asked: bool = False
@@ -50,7 +50,7 @@ class Unit(Frozen):
 
 
 class Apt(Frozen):
-    """`files` hold only broken sources; `working` counts the other source files."""
+    """`files` lists apt source files whose sources all fail; `working` counts the others."""
 
     errors: tuple[str, ...]
     files: tuple[str, ...]
@@ -58,7 +58,7 @@ class Apt(Frozen):
 
 
 class Evidence(Frozen):
-    """`unchecked` has the error of each check that failed. `sudo` precedes root's commands."""
+    """Probe results. `unchecked` holds failed checks' errors; `sudo` prefixes root commands."""
 
     filesystems: tuple[FullFilesystem, ...] = ()
     processes: tuple[Process, ...] = ()

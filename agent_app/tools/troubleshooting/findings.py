@@ -1,4 +1,4 @@
-"""Possible causes, their order for each symptom, and the answer made from them. Pure."""
+"""Ranks possible causes by symptom and builds the answer. Pure."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field

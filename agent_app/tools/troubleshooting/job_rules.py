@@ -11,7 +11,7 @@ from fleet.messages import Text
 def job_findings(
     report: JobReport, failures: Sequence[TaskFailure], stderr: Sequence[str]
 ) -> Iterator[Finding]:
-    """`failures` are the newest first; `stderr` is the end of the tasks' error output."""
+    """Diagnose a Nomad job from its `failures` (newest first) and its tasks' `stderr` tail."""
     job = report.state.name
     if report.obstacles:
         yield Finding(

@@ -65,7 +65,7 @@ def from_failure(machine: Machine, error: MusterError, last_seen: str) -> Findin
 
 
 class ProbeRules:
-    """Findings in one machine's evidence."""
+    """Derives findings from one machine's probe results."""
 
     def __init__(self, machine: str, evidence: Evidence) -> None:
         self._machine, self._evidence = machine, evidence

@@ -73,7 +73,7 @@ def full_filesystems(limit: float) -> list[dict[str, Any]]:
 
 
 def usage(*arguments: str) -> list[tuple[str, int]]:
-    """Paths and their sizes, as far as `du` gets in ten seconds."""
+    """Return the paths and sizes that `du` reports within ten seconds."""
     text = output("timeout", "10", "du", "-x0B1", *arguments)
     return [(path, int(size)) for size, path in re.findall(r"(\d+)\t([^\0]*)\0", text)]
 
@@ -87,7 +87,7 @@ def largest_on(mount: str) -> list[tuple[str, int]]:
 
 
 def process_stats() -> dict[str, list[str]]:
-    """The fields of /proc/PID/stat, from the state on."""
+    """Read the fields of /proc/PID/stat, starting at the state field."""
     found = {}
     for pid in filter(str.isdigit, os.listdir("/proc")):
         with suppress(OSError):
@@ -97,7 +97,7 @@ def process_stats() -> dict[str, list[str]]:
 
 
 def processes() -> list[dict[str, Any]]:
-    """The busiest and the largest processes, over about a second."""
+    """Return the top processes by CPU and by memory, sampled over about a second."""
     began, samples = time.monotonic(), [process_stats()]
     for _ in range(_SAMPLES):
         time.sleep(1 / _SAMPLES)
@@ -131,7 +131,7 @@ def memory_percent() -> float:
 
 
 def io_wait() -> float:
-    """The share of half a second that the CPUs spent waiting for disks."""
+    """Measure the share of CPU time spent in I/O wait over half a second."""
     before = read("/proc/stat").split()[1:9]
     time.sleep(0.5)
     spent = [int(now) - int(before[at]) for at, now in enumerate(read("/proc/stat").split()[1:9])]

@@ -7,11 +7,11 @@ from agent_app.tools.query.tokens import lexicons, tokenize
 from fleet.operations.models import SERVICE
 
 SYMPTOMS = ("updates", "disk", "slow", "down", "failing")
-"""The most specific first."""
+"""Symptoms in matching order, most specific first."""
 
 
 def parse_complaint(text: str, names: Collection[str]) -> dict[str, str]:
-    """The arguments for a sentence that is known to be a complaint."""
+    """Extract `troubleshoot` arguments from a sentence already classified as a complaint."""
     readings = [tokenize(text[:300], lexicon, names) for lexicon in lexicons("complaint")]
     tokens = min(readings, key=lambda reading: sum(token.tag == "word" for token in reading))
     named = {token.value for token in tokens if token.tag == "symptom"}

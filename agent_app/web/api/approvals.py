@@ -31,7 +31,7 @@ async def approvals(
     limit: Annotated[int, Query(ge=1, le=500)] = 50,
     offset: Annotated[int, Query(ge=0, le=2**62)] = 0,
 ) -> list[Approval]:
-    """The newest approvals in a state, oldest first; `all` gives those of any, newest first.
+    """List recent approvals in a state, oldest first, or with `all` in any state, newest first.
 
     `offset` skips the newest ones. The `Link` header points to the next page.
     """

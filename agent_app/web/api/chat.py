@@ -1,4 +1,4 @@
-"""`/api/chat`: a sentence goes in, and the turn's signals come back."""
+"""`/api/chat`: accepts a message and returns the turn's signals."""
 
 import json
 from collections.abc import AsyncIterator
@@ -71,8 +71,8 @@ async def chat(
     key: UseKey,
     accept: Annotated[str, Header()] = "*/*",
 ) -> Response:
-    """Say something; the answer comes as server-sent events, one for each signal of the turn,
-    until `turn-end`. With `Accept: application/json` one JSON document comes at the end.
+    """Send a message. Streams one server-sent event per signal until `turn-end`. With `Accept:
+    application/json`, returns one JSON document when the turn ends.
     """
     turn = StartedTurn(web, said.conversation, key)
     await turn.say(said.text)
@@ -90,7 +90,7 @@ async def conversations(
     limit: Annotated[int, Query(ge=1, le=500)] = 100,
     offset: Annotated[int, Query(ge=0, le=2**62)] = 0,
 ) -> list[str]:
-    """The names of the conversations, the newest first. The header `Link` leads to older ones."""
+    """List conversation names, newest first. The `Link` header points to the next page."""
     found = [each.name for each in await _summaries(services, key, limit, offset)]
     if len(found) == limit:
         link_next_page(request, response, offset=offset + limit)
@@ -118,8 +118,8 @@ async def messages(
     limit: Annotated[int, Query(ge=1, le=500)] = 100,
     before: Annotated[int | None, Query(ge=0, le=2**62)] = None,
 ) -> list[Message]:
-    """A conversation's newest messages, oldest first; `before` an id, or by the header `Link`, for
-    older ones.
+    """List a conversation's latest messages, oldest first. Page back with `before` (an id) or the
+    `Link` header.
     """
     looking = services.log.messages(conversation, limit=limit, before=before)
     found = await services.on_main(looking)
@@ -131,7 +131,7 @@ async def messages(
 
 @router.post("/api/conversations/{conversation}/interrupt", status_code=204)
 async def interrupt(conversation: ConversationName, services: Use, requester: Requester) -> None:
-    """Stop the current answer and the checks for approvals. Tools that have started continue."""
+    """Stop the current answer and pending approval previews. Running tools continue."""
     await services.on_main(services.stop(conversation, by=requester))
 
 

@@ -1,4 +1,4 @@
-"""The log, and debug mode: its switch and its newest records."""
+"""Routes to read the event log and debug records, and to toggle debug mode."""
 
 import asyncio
 from typing import Annotated, Any
@@ -23,7 +23,7 @@ class Switch(BaseModel):
 
 
 class DebugState(BaseModel):
-    """The switch, and the newest records, oldest first."""
+    """Whether debug mode is on, and its most recent records, oldest first."""
 
     enabled: bool
     records: list[dict[str, Any]]
@@ -38,7 +38,7 @@ async def read(services: Use, limit: Annotated[int, Query(ge=0, le=1_000)] = 100
 
 @router.put("/api/debug")
 async def switch(wanted: Switch, services: Use, requester: Requester) -> Switch:
-    """Switch debug mode at run time; the switch is kept over restarts."""
+    """Turn debug mode on or off at run time. The setting persists across restarts."""
     await services.on_main(services.debug.switch(wanted.enabled, by=requester))
     return Switch(enabled=services.debug.enabled)
 

@@ -21,7 +21,7 @@ class Models(Frozen):
 
 
 class PlacementPlan(Frozen):
-    """The plan of a run of place-experts. It is not `applied` after a check or a failure."""
+    """The plan from a place-experts run. `applied` is false after a dry run or a failure."""
 
     at: datetime
     run: str

@@ -30,7 +30,7 @@ async def upload(
     file: Annotated[UploadFile, File(description="Its name says what it is called here.")],
     conversation: Annotated[str, Form(pattern=CONVERSATION_PATTERN)] = MAIN,
 ) -> Uploaded:
-    """Put a picture or another file into a conversation, in place of one of that name."""
+    """Upload a file to a conversation, replacing any file with the same name."""
     data = await file.read(FILE_LIMIT + 1)
     if len(data) > FILE_LIMIT:
         raise InvalidRequest(f"A file may hold {FILE_LIMIT >> 20} MiB.")

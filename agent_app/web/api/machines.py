@@ -21,14 +21,14 @@ _INSTALLATION = ["started", "disk-chosen", "partitioned", "base-installed", "fin
 
 
 class FleetSparklines(Frozen):
-    """The last hour, oldest value first."""
+    """Readings from the last hour, oldest first."""
 
     load: tuple[float | None, ...]
     memory_percent: tuple[float | None, ...]
 
 
 class FleetRow(Frozen):
-    """What a list shows of a machine. Its readings date from `readings_at`; None is unknown."""
+    """A machine in the fleet list, with readings taken at `readings_at`. None means unknown."""
 
     id: str
     name: str
@@ -51,7 +51,7 @@ class FleetRow(Frozen):
 
 
 class Installation(Frozen):
-    """The newest installation or inspection: `grant.phase` is its place among `phases`."""
+    """The latest installation or inspection. `grant.phase` is its current step in `phases`."""
 
     status: InstallStatus
     grant: Grant | None

@@ -20,7 +20,7 @@ router = APIRouter(tags=["memory"])
 
 
 class NewMemory(BaseModel):
-    """Something to remember, perhaps about one machine."""
+    """A memory to store, optionally linked to a machine."""
 
     model_config = ConfigDict(extra="forbid")
 
@@ -38,7 +38,7 @@ class NewText(BaseModel):
 
 
 class Forgotten(BaseModel):
-    """How many memories were erased: the one that was named, and those that it had replaced."""
+    """The number of memories erased, including earlier versions of the requested one."""
 
     forgotten: int
 
@@ -95,7 +95,7 @@ async def add(new: NewMemory, services: Use, requester: Requester) -> Remembered
 
 @router.patch("/api/memory/{memory_id}")
 async def edit(memory_id: MemoryId, new: NewText, services: Use) -> Remembered:
-    """Replace a memory's text. The answer has a new id: the old one stays as history."""
+    """Replace a memory's text. The result has a new id; the old version is kept as history."""
 
     async def work() -> Remembered:
         return await services.memory.get(await services.memory.update(memory_id, new.text))
@@ -105,5 +105,5 @@ async def edit(memory_id: MemoryId, new: NewText, services: Use) -> Remembered:
 
 @router.delete("/api/memory/{memory_id}")
 async def forget(memory_id: MemoryId, services: Use) -> Forgotten:
-    """Erase a memory and all that it replaced."""
+    """Erase a memory and its earlier versions."""
     return Forgotten(forgotten=await services.on_main(services.memory.forget(memory_id)))

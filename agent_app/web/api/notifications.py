@@ -1,4 +1,4 @@
-"""Notifications: where they go, and a test message."""
+"""Routes to list notification services and send a test message."""
 
 from fastapi import APIRouter
 

@@ -47,7 +47,7 @@ async def snapshots(services: Use) -> list[Snapshot]:
 
 @router.post("/api/state/save")
 async def save(wanted: Named, services: Use) -> Snapshot:
-    """Keep all conversations and memories under a name."""
+    """Save all conversations and memories as a named snapshot."""
     return await services.on_main(services.snapshots.save(wanted.name))
 
 
@@ -103,7 +103,7 @@ async def import_archive(
 
 
 async def _receive(request: Request, descriptor: int) -> None:
-    """Write the body to a file, piece by piece. Raises BodyTooLarge and BodyTooSlow."""
+    """Stream the request body to a file. Raises BodyTooLarge or BodyTooSlow."""
     size = 0
     pieces = aiter(request.stream())
     with os.fdopen(descriptor, "wb") as file:

@@ -40,8 +40,8 @@ class Preparing(BaseModel):
 
 
 class Fault(BaseModel):
-    """Something that does not work: `kind` for programs (`model`, `memory`, `api`, `prefect`,
-    `policy`), `detail` for people, with what to do.
+    """A failure. `kind` is machine-readable (`model`, `memory`, `api`, `prefect`, `policy`);
+    `detail` describes it and its remedy.
     """
 
     kind: str
@@ -217,5 +217,5 @@ def degraded(
 
 
 def is_usable(expert: Mapping[str, Any]) -> bool:
-    """Whether an expert can be asked now. Pure."""
+    """Whether an expert can currently accept requests. Pure."""
     return bool(expert["usable"])

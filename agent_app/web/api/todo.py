@@ -39,7 +39,7 @@ async def entries(
     state: Literal["open", "all"] = "open",
     limit: Annotated[int, Query(ge=1, le=1_000)] = 200,
 ) -> list[TodoEntry]:
-    """The newest entries first."""
+    """List the TODO.md entries, newest first."""
     settings = services.settings
     try:
         found = await asyncio.to_thread(todo.read, settings.todo_file)

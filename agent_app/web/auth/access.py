@@ -38,7 +38,7 @@ _LOCAL_NAMES = frozenset({"localhost", "localhost.localdomain", "ip6-localhost"}
 
 
 def key_of(scope: Scope) -> Key:
-    """The key that a request was admitted with."""
+    """Return the key that authenticated the request."""
     return scope[KEY]
 
 
@@ -51,9 +51,9 @@ def is_loopback(host: str) -> bool:
 
 
 def judge_host(hosts: Sequence[str], listens_on: str, origins: Sequence[str]) -> MusterError | None:
-    """The problem with a request's Host headers; None if there is none. Pure.
+    """Validate a request's Host headers and return the problem, or None. Pure.
 
-    A foreign name that points to loopback is an attack (DNS rebinding).
+    An outside hostname that resolves to loopback indicates a DNS rebinding attack.
     """
     if len(hosts) != 1 or not (match := _HOST.fullmatch(hosts[0])):
         return InvalidRequest("A request must name one host.", remedy="Send one Host header.")
@@ -68,10 +68,10 @@ def judge_host(hosts: Sequence[str], listens_on: str, origins: Sequence[str]) ->
 
 
 def judge_origin(sent: Sequence[str], host: str, origins: Sequence[str]) -> MusterError | None:
-    """The problem with a request's Origin headers; None if there is none. Pure.
+    """Validate a request's Origin headers and return the problem, or None. Pure.
 
-    Programs send none. Browsers send the origin of the page that asks: it must be our own page, or
-    one of `origins`.
+    Non-browser clients send no Origin. A browser's Origin must be the agent's own or one of
+    `origins`.
     """
     own = {f"http://{host.lower()}", f"https://{host.lower()}"}
     allowed = own | {origin.lower().rstrip("/") for origin in origins}
@@ -84,7 +84,7 @@ def judge_origin(sent: Sequence[str], host: str, origins: Sequence[str]) -> Must
 
 
 def sent_key(headers: Mapping[str, Sequence[str]]) -> str | None:
-    """The key of a request's one `Authorization: Bearer` header. Pure."""
+    """Extract the key from a request with exactly one `Authorization: Bearer` header. Pure."""
     values = headers.get("authorization", ())
     scheme, _, key = values[0].strip().partition(" ") if len(values) == 1 else ("", "", "")
     return key.strip() or None if scheme.lower() == "bearer" else None
@@ -117,7 +117,7 @@ def _is_signing_in(scope: Scope) -> bool:
 
 
 class Failures:
-    """Counts wrong keys by source, over the last minute; bounded."""
+    """Counts failed authentications per source over the last minute, in bounded memory."""
 
     def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
         self._clock = clock
@@ -147,7 +147,7 @@ class Failures:
 
 
 class Access:
-    """ASGI layer: lets a request in, with its key in the scope, or answers it itself."""
+    """ASGI middleware that rejects a request or passes it on with its key in the scope."""
 
     def __init__(
         self,
@@ -183,7 +183,7 @@ class Access:
         await self._app(scope, receive, send)
 
     def _admit(self, scope: Scope) -> Key | None:
-        """The request's key; None for a route that needs none. Raises the refusal."""
+        """Return the request's key, or None for a public route. Raises if access is denied."""
         headers = headers_of(scope)
         hosts, settings = headers.get("host", []), self._settings
         wrong = judge_host(hosts, settings.agent_host, self._origins) or judge_origin(
@@ -200,8 +200,8 @@ class Access:
         return self._signed_in(scope, headers) or self._holder(scope, headers)
 
     def _signed_in(self, scope: Scope, headers: Mapping[str, Sequence[str]]) -> Key | None:
-        """The key that signed this browser in; None if nobody did. A key in the header takes
-        precedence, and a sign-in ends with the key it came from.
+        """Return the key behind the browser's session, or None. A key in the header takes
+        precedence, and revoking a key ends its sessions.
         """
         settings = self._settings
         token = sent_cookie(headers, cookie_name(settings))
@@ -271,7 +271,7 @@ class _RevocableSocket:
 
 
 async def refuse(answer: problems.Answer, scope: Scope, receive: Receive, send: Send) -> None:
-    """Answer with a problem document, also where a WebSocket was asked for."""
+    """Reject an HTTP request or WebSocket handshake with a problem document."""
     denial = "websocket.http.response" in scope.get("extensions", {})
     if scope["type"] == "websocket" and not denial:
         await send({"type": "websocket.close", "code": 1008, "reason": answer.title})
@@ -288,7 +288,7 @@ def headers_of(scope: Scope) -> dict[str, list[str]]:
 
 
 def sent_ticket(scope: Scope) -> str | None:
-    """The ticket that a WebSocket's address carries. Pure."""
+    """Extract the ticket from a WebSocket URL. Pure."""
     if scope["type"] != "websocket":
         return None
     query = parse_qs(scope.get("query_string", b"").decode("latin-1"), max_num_fields=20)
@@ -296,7 +296,7 @@ def sent_ticket(scope: Scope) -> str | None:
 
 
 def source_of(scope: Scope) -> str:
-    """The network that shares one limit: an IPv4 address, or an IPv6 /64 network. Pure."""
+    """Return the client's rate-limit bucket: its IPv4 address or IPv6 /64 network. Pure."""
     try:
         address = ipaddress.ip_address((scope.get("client") or ("",))[0].partition("%")[0])
     except ValueError:

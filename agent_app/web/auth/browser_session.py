@@ -1,7 +1,7 @@
-"""Signing in and out: links for whoever holds a key, cookies for browsers.
+"""Sign-in and sign-out routes: key holders create links, and browsers get cookies.
 
-The cookie is set at `/session`, beside the page: without a path of its own it is good for the
-page's folder, under whatever path a proxy serves that.
+The cookie is set at `/session` without a Path attribute, so it applies to the page's directory
+under any reverse proxy prefix.
 """
 
 from datetime import datetime

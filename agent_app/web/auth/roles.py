@@ -28,7 +28,7 @@ _PATTERNS = {role: re.compile("|".join(routes)) for role, routes in _ROUTES.item
 
 
 def role_for(method: str, path: str) -> KeyRole:
-    """The least role that may use a route. The method of a socket is WEBSOCKET."""
+    """Return the minimum role for a route. WebSockets use the method WEBSOCKET."""
     route = f"{method} {path}"
     return next((r for r, known in _PATTERNS.items() if known.fullmatch(route)), KeyRole.OPERATOR)
 
@@ -48,12 +48,12 @@ def namespace(key: Key) -> str:
 
 
 def stored_name(key: Key, conversation: str) -> str:
-    """The stored name of the conversation that the key's holder calls `conversation`."""
+    """Map a client's conversation name to its stored name in the key's namespace."""
     return namespace(key) + conversation
 
 
 def as_seen_by(key: Key, signal: Signal) -> Signal | None:
-    """The signal with the key's own name for its conversation; None if the key may not see it."""
+    """Strip the key's namespace from a signal's conversation; None if hidden from the key."""
     prefix = namespace(key)
     if not prefix:
         return signal

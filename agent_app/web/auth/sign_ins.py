@@ -22,7 +22,7 @@ _SAFE_METHODS = frozenset({"GET", "HEAD", "OPTIONS"})
 
 @dataclass(frozen=True)
 class SignedIn:
-    """A browser that is signed in; `token` is its cookie's value, known to it alone."""
+    """A browser session. `token` is the cookie value, which only the browser stores."""
 
     token: str
     requester: str
@@ -30,9 +30,9 @@ class SignedIn:
 
 
 class SignIns:
-    """Makes links, exchanges them for sign-ins and ends those; used on the web server's loop.
+    """Manages sign-in links and browser sessions; used on the web server's event loop.
 
-    `life` is in seconds; `clock` gives the time in UTC.
+    `life` is the session lifetime in seconds; `clock` returns the time in UTC.
     """
 
     def __init__(
@@ -53,7 +53,7 @@ class SignIns:
         self._known = {row["digest"]: (row["requester"], row["expires_at"]) for row in rows}
 
     async def make_link(self, requester: str) -> str:
-        """A new token for a link that signs in as `requester`, once, within LINK_SECONDS."""
+        """Create a single-use sign-in token for `requester`, valid for LINK_SECONDS."""
         token, now = secrets.token_urlsafe(32), self._clock()
         row = (digest_of(token), requester, moment(now + timedelta(seconds=LINK_SECONDS)))
 
@@ -112,7 +112,7 @@ def cookie_name(settings: Settings) -> str:
 
 
 def sent_cookie(headers: Mapping[str, Sequence[str]], name: str) -> str | None:
-    """The value of a request's cookie; None where it is missing or there twice. Pure."""
+    """Return a request's cookie value, or None if it is missing or duplicated. Pure."""
     pairs = [
         pair.strip().partition("=")
         for line in headers.get("cookie", ())

@@ -1,4 +1,4 @@
-"""Tickets for the WebSocket, for browsers."""
+"""The route that issues WebSocket tickets to browsers."""
 
 from fastapi import APIRouter
 from pydantic import BaseModel
@@ -10,7 +10,7 @@ router = APIRouter(tags=["conversation"])
 
 
 class Ticket(BaseModel):
-    """Good once, for `expires_in` seconds, as `/ws?ticket=`."""
+    """A single-use ticket for `/ws?ticket=`, valid for `expires_in` seconds."""
 
     ticket: str
     expires_in: int

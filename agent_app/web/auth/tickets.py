@@ -1,6 +1,6 @@
-"""Tickets: a browser cannot send a key with a WebSocket, so it fetches a ticket with its key.
+"""WebSocket tickets. Browsers cannot send a key in the handshake, so they get a ticket first.
 
-A ticket is good once, for a few seconds; what is kept of it is its digest.
+A ticket is single-use and expires within seconds. Only its digest is stored.
 """
 
 import secrets
@@ -15,21 +15,21 @@ _MOST_TICKETS = 1_000
 
 
 class Tickets:
-    """Hands out tickets and takes them back; used on the web server's event loop alone."""
+    """Issues and redeems tickets; used only on the web server's event loop."""
 
     def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
         self._clock = clock
         self._open: OrderedDict[str, tuple[float, str]] = OrderedDict()
 
     def issue(self, key_id: str) -> str:
-        """A new ticket for `key_id`, good once within TICKET_SECONDS."""
+        """Issue a single-use ticket for `key_id`, valid for TICKET_SECONDS."""
         self._drop_old()
         ticket = secrets.token_urlsafe(32)
         self._open[digest_of(ticket)] = (self._clock() + TICKET_SECONDS, key_id)
         return ticket
 
     def redeem(self, ticket: str) -> str | None:
-        """Whose ticket this is, once; None if it is unknown, used or too old."""
+        """Consume a ticket and return its key id; None if it is unknown, used or expired."""
         found = self._open.pop(digest_of(ticket), None)
         if found is None or found[0] < self._clock():
             return None

@@ -1,1 +1,1 @@
-"""Other programs' protocols: OpenAI, MCP and RTVI."""
+"""Third-party protocols: OpenAI, MCP and RTVI."""

@@ -27,7 +27,7 @@ class EmbeddingRequest(BaseModel):
 
 
 class Embedding(BaseModel):
-    """A vector of length 1: numbers, or little-endian float32 in base64."""
+    """A unit-norm vector, as a list of floats or base64-encoded little-endian float32."""
 
     object: Literal["embedding"] = "embedding"
     index: int

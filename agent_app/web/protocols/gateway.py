@@ -1,9 +1,8 @@
-"""The experts for other people's clients: OpenAI's `/v1/models` and `/v1/chat/completions`.
+"""The OpenAI-compatible gateway to the experts: `/v1/models` and `/v1/chat/completions`.
 
-The model `muster` is the agent itself, with its commands, tools and approvals.
-The model `auto` is whichever expert suits the question; an expert's name, domain or model asks for
-that one first, and for others when it fails. Which one answered is in the header
-`X-Muster-Expert` and in each chunk's `model`.
+The model `muster` is the agent itself, with its commands, tools and approvals. `auto` picks the
+best expert for the request. An expert's name, domain or model selects that expert, with failover to
+others. The `X-Muster-Expert` header and each chunk's `model` name the expert that answered.
 """
 
 import asyncio
@@ -32,10 +31,10 @@ from fleet.keys import KeyRole
 from fleet.models import Frozen
 
 LONGEST_BODY = 32 * 2**20
-"""In bytes; pictures are part of a question."""
+"""The maximum request body size in bytes, large enough for inline images."""
 
 AGENT = "muster"
-"""The model that is the agent itself."""
+"""The model name that selects the agent itself."""
 
 _ROLES = frozenset({"system", "developer", "user", "assistant", "tool", "function"})
 _OWNED_BY = "muster"
@@ -43,7 +42,7 @@ _DISCONNECTED = 499
 
 
 class Problem(Frozen):
-    """A failure as OpenAI's clients understand it."""
+    """An error in OpenAI's format."""
 
     status: int
     message: str
@@ -60,7 +59,7 @@ class Problem(Frozen):
 
 
 class Unfit(Exception):
-    """The request does not fit; `problem` says how."""
+    """The request is invalid; `problem` has the details."""
 
     def __init__(self, problem: Problem) -> None:
         super().__init__(problem.message)
@@ -136,7 +135,7 @@ def _models_for(request: Request, router: Router, talk: Talk | None) -> list[dic
 
 
 def is_agent(model: str, experts: Sequence[Expert]) -> bool:
-    """Whether a request is for the agent itself; an expert of that name comes first."""
+    """Whether a request targets the agent. An expert with the same name takes precedence."""
     return model == AGENT and not any(answers_to(expert, model) for expert in experts)
 
 
@@ -149,7 +148,7 @@ def listed(experts: Sequence[Expert], *, with_agent: bool = False) -> list[dict[
 
 
 def read_body(raw: bytes, experts: Sequence[Expert], *, with_agent: bool = False) -> dict[str, Any]:
-    """A request's body, checked as far as the gateway needs it. Raises Unfit."""
+    """Parse the request body and validate the fields that the gateway uses. Raises Unfit."""
     try:
         body = json.loads(raw)
     except (ValueError, RecursionError):
@@ -188,7 +187,7 @@ def _are_objects(value: Any) -> bool:
 
 
 def problem_of(error: MusterError) -> Problem:
-    """An error of the router in OpenAI's terms. Pure."""
+    """Convert a router error to OpenAI's error format. Pure."""
     if isinstance(error, AllFailed) and (refusal := error.refused_request) is not None:
         return Problem(
             status=refusal.status or 400,
@@ -206,7 +205,7 @@ def problem_of(error: MusterError) -> Problem:
 
 
 def affinity_of(body: Mapping[str, Any]) -> str:
-    """A name that sends chats with the same beginning to the same expert, which has it cached."""
+    """Return an affinity key, so chats with the same prefix reuse one expert's prompt cache."""
     first = next((m for m in body["messages"] if m.get("role") == "user"), body["messages"][0])
     said = json.dumps([body.get("user"), first.get("content")], sort_keys=True)
     return f"v1-{hashlib.sha256(said.encode()).hexdigest()[:16]}"

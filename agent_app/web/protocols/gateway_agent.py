@@ -1,6 +1,6 @@
-"""The model `muster` of the gateway: OpenAI's clients talk with the agent itself.
+"""The gateway's model `muster`, which lets OpenAI clients chat with the agent.
 
-What its user said last is a turn like any other; the agent keeps the conversation itself.
+The last user message becomes a normal turn; the agent stores the history itself.
 """
 
 import json
@@ -25,7 +25,7 @@ _SHOWN_LINES = 60
 
 
 async def answer(web: Web, request: Request, body: Mapping[str, Any]) -> Response:
-    """The agent's answer to what the user said last, streamed or whole."""
+    """Answer the last user message, as a stream or a single response."""
     last = body["messages"][-1]
     text = text_of(last) if last.get("role") == "user" else ""
     if not text:
@@ -66,7 +66,7 @@ def previews(approvals: Sequence[Mapping[str, Any]], said: str) -> str:
 
 
 async def _events(turn: StartedTurn) -> AsyncIterator[str]:
-    """The answer's pieces as events. If some were lost, the final message supplies the rest."""
+    """Stream the answer's chunks as events, recovering dropped text from the final message."""
     sent = ""
     try:
         async for signal in turn.signals():

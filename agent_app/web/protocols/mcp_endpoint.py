@@ -46,7 +46,7 @@ INSTRUCTIONS = (
 
 
 class McpEndpoint:
-    """The MCP server of one web server; `lifespan` is entered while that runs."""
+    """A web server's MCP endpoint. Keep `lifespan` entered while the web server runs."""
 
     def __init__(self, web: Web) -> None:
         self._web = web
@@ -67,7 +67,7 @@ class McpEndpoint:
 
     @asynccontextmanager
     async def lifespan(self) -> AsyncIterator[None]:
-        """While this is entered, requests are served."""
+        """Serve MCP requests for the duration of the context."""
         async with self._manager.run():
             yield
 
@@ -143,7 +143,7 @@ def caller_of(key: Key, request_id: str) -> Caller:
 
 
 def described(tool: OurTool) -> Tool:
-    """One of our tools as MCP describes it. Pure."""
+    """Convert a tool's definition to MCP's format. Pure."""
     return Tool(
         name=tool.name,
         description=tool.description,

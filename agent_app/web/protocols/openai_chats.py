@@ -28,7 +28,7 @@ _CANDIDATES = """
 
 
 async def conversation_for(services: Services, key: Key, body: Mapping[str, Any]) -> str:
-    """The key's name for the conversation that the request's last message belongs to."""
+    """Find or create the request's conversation; return its name within the key's namespace."""
     messages = [each for each in body["messages"] if each["role"] in {"user", "assistant"}]
     questions = [text_of(each) for each in messages if each["role"] == "user"]
     answers = [text_of(each) for each in messages if each["role"] == "assistant"]
@@ -53,7 +53,7 @@ async def conversation_for(services: Services, key: Key, body: Mapping[str, Any]
 
 
 async def _copy(services: Services, name: str, messages: Sequence[Mapping[str, Any]]) -> None:
-    """Keep the context of an edited or regenerated chat. Nothing in it is executed."""
+    """Copy an edited or regenerated chat's history to a conversation without executing it."""
     for message in messages[-_COPIED_MESSAGES:]:
         if text := text_of(message)[:LONGEST_TEXT]:
             role = Role(message["role"])

@@ -38,7 +38,7 @@ def translated(problem: dict[str, Any]) -> dict[str, Any]:
 
 
 class OpenAIErrors:
-    """ASGI layer: rewrites problem documents that answer a request below /v1."""
+    """ASGI middleware that converts problem documents under /v1 to OpenAI errors."""
 
     def __init__(self, app: ASGIApp) -> None:
         self._app = app

@@ -31,7 +31,7 @@ class ClientReady(BaseModel):
 
 
 class SendText(BaseModel):
-    """Somebody typed, or a recogniser heard, a text for the conversation."""
+    """A typed or transcribed user message."""
 
     model_config = _STRICT
     id: str
@@ -70,8 +70,8 @@ def is_rtvi(message: Mapping[str, Any]) -> bool:
 
 
 def parse(message: Mapping[str, Any]) -> Inbound:
-    """The typed message. Raises InvalidRequest for every type that is not in ALLOWED, and for
-    invalid data.
+    """Parse an RTVI message. Raises InvalidRequest if its type is not in ALLOWED or its data is
+    invalid.
     """
     try:
         envelope = _Envelope.model_validate(message)
@@ -91,7 +91,7 @@ def parse(message: Mapping[str, Any]) -> Inbound:
 
 
 def bot_ready(message: ClientReady, version: str) -> dict[str, Any]:
-    """The answer to a client that is ready."""
+    """Build the response to `client-ready`."""
     about = {"library": "muster", "library_version": version}
     return event("bot-ready", {"version": VERSION, "about": about}, message.id)
 
@@ -107,7 +107,7 @@ def error_response(message_id: str, error: str) -> dict[str, Any]:
 
 
 def outbound(signal: Signal) -> dict[str, Any] | None:
-    """A signal as an RTVI message; those without a counterpart come as `server-message`."""
+    """Convert a signal to RTVI, using `server-message` if there is no equivalent type."""
     match signal.kind:
         case "turn-start":
             return event("bot-llm-started")

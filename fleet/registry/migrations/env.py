@@ -1,4 +1,4 @@
-"""Alembic's entry: migrates over the connection that `fleet.registry.database` hands in."""
+"""Alembic entry point: migrates using the connection from `fleet.registry.database`."""
 
 from alembic import context
 

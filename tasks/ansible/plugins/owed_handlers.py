@@ -81,9 +81,9 @@ class CallbackModule(CallbackBase):
             self._follow(result)
 
     def v2_playbook_on_stats(self, stats: "AggregateStats") -> None:
-        """Forget the handlers of all tasks that a successful machine has passed.
+        """Clear pending handlers for the tasks that each successful machine reached.
 
-        If they have not run, the playbook skipped them on purpose.
+        Any that did not run were skipped on purpose.
         """
         for name, met in self._met.items():
             counts = stats.summarize(name)
@@ -91,7 +91,7 @@ class CallbackModule(CallbackBase):
                 self._write(name, {t: h for t, h in self._owed[name].items() if t not in met})
 
     def _follow(self, result: "CallbackTaskResult") -> None:
-        """Remember the handlers of a changed task; notify missing handlers of an unchanged one."""
+        """Record a changed task's handlers; re-notify an unchanged task's pending handlers."""
         of_items = self._of_items.pop(result.host.name, set())
         wanted = sorted(of_items) or result.task_fields.get("notify")
         if not wanted or self._play is None:
@@ -114,7 +114,7 @@ class CallbackModule(CallbackBase):
         return list({handler.get_name(): handler for handler in every}.values())
 
     def _name(self, handler: Handler) -> str:
-        """Its name as the playbook has it. Ansible evaluates templates in it at a notification."""
+        """Return the handler's original name, before Ansible expands its templates on notify."""
         return self._names.setdefault(str(handler._uuid), handler.get_name())
 
     def _has_run(self, host: "Host", handler: Handler) -> None:
@@ -124,7 +124,7 @@ class CallbackModule(CallbackBase):
             self._write(host.name, {task: names for task, names in left.items() if names})
 
     def _of(self, host: "Host") -> Owed:
-        """A machine's missing handlers, stored under its id, because names can be reused."""
+        """Return a machine's pending handlers, stored by id because names can be reused."""
         if host.name not in self._owed:
             known_as = quote(str(host.vars.get("muster_machine_id", host.name)), safe="")
             path = self._files[host.name] = self._folder / f"{known_as}.json"

@@ -1,7 +1,7 @@
-"""A callback plugin for Ansible that ends a playbook whose questions nobody can answer.
+"""An Ansible callback plugin that aborts a playbook whose prompts nobody can answer.
 
-Without a terminal, Ansible sets a variable of `vars_prompt` that has no default to the text `None`,
-which then stands in files on the machines.
+Without a terminal, Ansible sets a `vars_prompt` variable that has no default to the string `None`,
+which then ends up in files on the machines.
 """
 
 import sys

@@ -1,4 +1,4 @@
-"""Health, its history, alerts, and remembered packages"""
+"""Add health, health history, alerts and remembered packages"""
 
 import sqlalchemy as sa
 from alembic import op

@@ -85,6 +85,6 @@ openers:
   - ^((ok|so|now|and|then|also|oh|yeah|yo|hi|well|right|alright|muster|quickly|actually|(on|in|for) (all )?hosts?)\b ?)+
 subjects: [i, id, im, we, were, the, host, all, app, job, class, maintenance, after, before, since, during, about,
            with, for, of, without, because, it, that, this]
-objects: [the, an?, me, us, all, these, host, app, job, 'debug\w*']
+objects: [the, a, an, me, us, all, these, host, app, job, 'debug\w*']
 ranges: [through, thru, to]
 inflected: ['\w{3,}(ed|ing)', took, gave, made, ran, woke, got, did, sent, brought, saw]

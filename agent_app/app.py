@@ -1,4 +1,4 @@
-"""`python -m agent_app.app`: the agent. Its pipeline runs here, its web server in a thread.
+"""Runs the agent (`python -m agent_app.app`), with its web server in a separate thread.
 
 `agent_app.pipeline.builder` lists the pipeline's processors.
 """
@@ -19,7 +19,7 @@ log = logging.getLogger("agent")
 
 
 async def serve(settings: Settings) -> None:
-    """Run until SIGTERM or SIGINT; then stop the parts in order."""
+    """Run until SIGTERM or SIGINT, then stop the agent's services in order."""
     stopping = asyncio.Event()
     loop = asyncio.get_running_loop()
     for number in (signal.SIGTERM, signal.SIGINT):
@@ -44,7 +44,7 @@ def freeze_heap() -> None:
 
 
 def main() -> int:
-    """Run the agent. If it cannot run, log the reason and return 1."""
+    """Run the agent. On failure, log the reason and return exit code 1."""
     logging.basicConfig(level=logging.INFO, stream=sys.stderr)
     try:
         with contextlib.suppress(KeyboardInterrupt):

@@ -1,4 +1,4 @@
-"""Creates the agent's parts, starts them in order and stops them in reverse order."""
+"""Creates the agent's services, starts them in order and stops them in reverse order."""
 
 import asyncio
 import logging

@@ -1,7 +1,7 @@
 """The files of the control node that the agent uses: TODO.md, the SSH key and pinned host keys.
 
-Everything else comes through APIs. An agent on another machine than the registry needs these files
-there (a copy or a mount at the paths of the settings), or another version of this module.
+Everything else comes through APIs. To run the agent on a different host from the registry, copy or
+mount these files at the configured paths, or replace this module.
 """
 
 import asyncio
@@ -16,7 +16,7 @@ from fleet.todo import Listed
 
 
 async def todo_entries(settings: Settings, run: str | None = None) -> Sequence[Listed]:
-    """The entries of TODO.md, all or those of one flow run; none if the file cannot be read."""
+    """Return TODO.md's entries, optionally for one flow run; empty if it is unreadable."""
     try:
         entries = await asyncio.to_thread(todo.read, settings.todo_file)
     except OSError:
@@ -25,7 +25,7 @@ async def todo_entries(settings: Settings, run: str | None = None) -> Sequence[L
 
 
 def pinned_host_keys(settings: Settings, machine: Machine) -> frozenset[str]:
-    """Return a machine's pinned SSH host key lines; empty until it is provisioned."""
+    """Return a machine's pinned SSH host key lines; empty before provisioning."""
     try:
         text = known_hosts_path(settings, machine).read_text(encoding="utf-8")
     except OSError:

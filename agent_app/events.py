@@ -1,7 +1,7 @@
 """The hub: publishes the agent's events to all watchers, from any thread.
 
-Each watcher has a bounded queue. A slow one loses the oldest events and learns how many. The newest
-events are kept, so that a watcher can reconnect and continue.
+Each watcher has a bounded queue. A slow watcher loses the oldest events and gets their count. The
+newest events are kept, so that a watcher can reconnect and continue.
 """
 
 import asyncio
@@ -33,7 +33,7 @@ class Watcher:
         self.gap = 0
 
     def offer(self, signal: Signal) -> None:
-        """Queue a signal; thread-safe."""
+        """Queue an event for this subscriber; thread-safe."""
         with suppress(RuntimeError):  # its loop is closed: nobody watches any more
             self._loop.call_soon_threadsafe(self._put, signal)
 
@@ -45,7 +45,7 @@ class Watcher:
         self._filled.set()
 
     async def next(self) -> Signal:
-        """Wait for the next signal, without a timeout."""
+        """Wait for the next event, without a timeout."""
         while not self._queue:
             self._filled.clear()
             await self._filled.wait()
@@ -62,7 +62,7 @@ class Watcher:
 
 
 class Hub:
-    """Publishes signals with rising sequence numbers; every text in them is redacted."""
+    """Publishes events with increasing sequence numbers and with secrets redacted."""
 
     def __init__(self, redact: Callable[[str], str] | None = None) -> None:
         self._redact = redact or Redactor()
@@ -72,7 +72,7 @@ class Hub:
         self._watchers: set[Watcher] = set()
 
     def publish(self, kind: Any, conversation: str, /, **data: Any) -> Signal:
-        """Send a signal to all watchers; safe from any thread."""
+        """Send an event to all subscribers; thread-safe."""
         clean = redacted(data, self._redact)
         with self._lock:
             self._seq += 1
@@ -94,8 +94,7 @@ class Hub:
         """Subscribe on the running loop; with `since`, first replay events after that sequence
         number.
 
-        If `since` is older than the ring buffer, replay all of it and count the rest as a
-        gap.
+        If `since` is older than the ring buffer, replay the buffer and count lost events as a gap.
         """
         with self._lock:
             kept = [] if since is None else [one for one in self._ring if one.seq > since]
@@ -111,14 +110,14 @@ class Hub:
                 self._watchers.discard(watcher)
 
     def newest(self, kinds: Collection[str], limit: int) -> list[Signal]:
-        """The newest signals of some kinds, oldest first."""
+        """Return the most recent events of the given kinds, oldest first."""
         with self._lock:
             found = [signal for signal in self._ring if signal.kind in kinds]
         return found[-limit:]
 
     @property
     def seq(self) -> int:
-        """The sequence number of the newest signal."""
+        """The sequence number of the newest event."""
         return self._seq
 
 

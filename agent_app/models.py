@@ -1,4 +1,4 @@
-"""The frozen models that the agent's packages share."""
+"""The immutable data models that the agent's packages share."""
 
 import re
 from collections.abc import Callable, Mapping
@@ -34,11 +34,11 @@ class Origin(StrEnum):
 class Caller(Frozen):
     """The identity and context of a tool call.
 
-    `requester` names the key and its role (`Key.requester`). `tainted` means this turn has read
+    `requester` names the API key and its role (`Key.requester`). `tainted` means this turn has read
     untrusted text (a log, SSH or web output), so every write needs approval. `approval`, set only
-    by the gate, is the id of the approval for this call; tools use it as an idempotency key.
-    `language` is the reply language. `by_model` means the call comes from a language model, not a
-    direct user command.
+    by the approval gate, is the id of the approval for this call; tools use it as an idempotency
+    key. `language` is the reply language. `by_model` means the call comes from a language model,
+    not a direct user command.
     """
 
     conversation: str
@@ -73,8 +73,8 @@ class ToolResult(Frozen):
 
     @property
     def marked(self) -> str:
-        """The full text for a language model, with untrusted output in delimiters that it cannot
-        close.
+        """The full text for a language model. Untrusted output is wrapped in delimiters that the
+        output cannot break out of.
         """
         if not self.untrusted:
             return self.whole
@@ -179,8 +179,8 @@ class Role(StrEnum):
 
 
 class Message(Frozen):
-    """A conversation message. `meta` holds extras for the web UI: which expert answered and why,
-    recalled memories, a link, `details` (raw output, shown collapsed).
+    """A conversation message. `meta` holds extras for the web UI: which model server answered and
+    why, recalled memories, a link, `details` (raw output, shown collapsed).
     """
 
     id: int

@@ -1,6 +1,6 @@
-"""The agent's parts, created once and passed to whoever needs them.
+"""The agent's shared services, created once and injected where needed.
 
-All of them run on the agent's event loop; the web server's thread uses `on_main`.
+All services run on the agent's event loop; the web server's thread uses `on_main`.
 """
 
 import asyncio
@@ -33,7 +33,7 @@ T = TypeVar("T")
 
 @dataclass(frozen=True)
 class Services:
-    """The agent's parts. `loop` is the event loop that they live on."""
+    """The agent's shared services. `loop` is the event loop that they run on."""
 
     settings: Settings
     loop: asyncio.AbstractEventLoop

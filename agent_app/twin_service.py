@@ -1,4 +1,4 @@
-"""TwinService: the agent's brain, between the user aggregator and the language model.
+"""TwinService: dispatches turns, between pipecat's user aggregator and the language model.
 
 A sentence that is understood runs its command immediately. Any other sentence goes to the model,
 with relevant tools, notes and memories for that request only.

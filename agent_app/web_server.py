@@ -1,7 +1,7 @@
 """The agent's web server: uvicorn in a thread of its own, with its own event loop.
 
-A pipeline that is busy does not hold up the page, nor a slow client the pipeline. Whatever belongs
-to the agent's loop is awaited through `Services.on_main`.
+A busy pipeline cannot block the web UI, and a slow client cannot block the pipeline. Work on the
+agent's loop is awaited through `Services.on_main`.
 """
 
 import logging
@@ -56,7 +56,7 @@ class WebServer:
             self.stop()
             raise SetupFailed(
                 f"The agent's web server did not start: {server.failure or 'it took too long'}.",
-                remedy="The agent's log says more.",
+                remedy="See the agent's log for details.",
             )
         log.info("the agent listens on %s", settings.agent_url)
 

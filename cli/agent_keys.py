@@ -1,6 +1,6 @@
 """Local keys: one authenticates the agent to the API, one `./muster chat` to the agent.
 
-Each key is in a file that only its owner can read. Servers get its digest.
+Each key is in a file that only its owner can read. Servers get only the key's digest.
 """
 
 import contextlib
@@ -42,7 +42,7 @@ def read_key(path: Path) -> str:
     except FileNotFoundError as error:
         raise SetupFailed(
             f"There is no key at {path}.",
-            remedy="`./muster up` makes it; or name the file of another key with --key-file.",
+            remedy="`./muster up` creates the key. To use another key file, pass --key-file.",
         ) from error
     except (OSError, UnicodeDecodeError) as error:
         raise SetupFailed(
@@ -50,7 +50,8 @@ def read_key(path: Path) -> str:
         ) from error
     if not key or len(key) > _LONGEST or not key.isprintable() or " " in key:
         raise SetupFailed(
-            f"{path} does not contain a key.", remedy="Delete it; `./muster up` makes another."
+            f"{path} does not contain a key.",
+            remedy="Delete the file; `./muster up` creates a new key.",
         )
     return key
 
@@ -69,7 +70,8 @@ def _ensure(path: Path) -> str:
     key = read_key(path)
     if len(key) < _SHORTEST:
         raise SetupFailed(
-            f"The key at {path} is too short.", remedy="Delete it; `./muster up` makes another."
+            f"The key at {path} is too short.",
+            remedy="Delete the file; `./muster up` creates a new key.",
         )
     return key
 

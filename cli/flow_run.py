@@ -69,7 +69,7 @@ def start(prefect: Prefect, deployment: str, parameters: Mapping[str, Any]) -> F
 def follow(settings: Settings, prefect: Prefect, run: FlowRun, tell: Callable[[str], None]) -> None:
     """Pass each line of the run's log to `tell` until the run ends.
 
-    Raises RunFailed, also if it has not ended after four hours.
+    Raises RunFailed, also if the run has not ended after four hours.
     """
     deadline, current = time.monotonic() + _LONGEST_SECONDS, run
 

@@ -52,7 +52,7 @@ def operate(
     elif exact.get("force") and not force:
         raise InvalidRequest(
             "This may cost the cluster its quorum, so nothing was started.",
-            remedy="Confirm it without --yes, or add --force.",
+            remedy="Run the command without --yes and confirm at the prompt, or add --force.",
         )
     key = uuid.uuid4().hex
     with closing(Prefect(settings)) as prefect:

@@ -27,7 +27,7 @@ def settings() -> Settings:
 
 
 def settings_for_machines() -> Settings:
-    """The settings, plus the SSH proxy for this home's laboratory machines, if it has any."""
+    """Return the settings, plus the SSH proxy for lab machines if the lab network is up."""
     from fleet.host.namespaces import namespace_path
     from lab.addresses import lab_names, ssh_proxy_entry
 
@@ -58,7 +58,7 @@ def known_machines(loaded: Settings) -> "list[Machine]":
 
 
 def _check_home(settings: Settings) -> None:
-    """Raise SetupFailed if the registry is in a home that belongs to another user."""
+    """Raise SetupFailed if the registry is in a Muster home that belongs to another user."""
     home = settings.home
     if settings.database_url is None and home.exists() and not os.access(home, os.W_OK | os.X_OK):
         raise SetupFailed(

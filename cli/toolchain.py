@@ -11,7 +11,7 @@ from tasks.llama_cpp.toolchain import DEBIAN_PACKAGES, find_toolchain
 def ensure_toolchain(reporter: Reporter) -> None:
     """Install compiler, cmake and ninja as root on Debian; elsewhere do nothing.
 
-    The build itself then reports what is missing. Raises SetupFailed with the end of apt's output.
+    Elsewhere, the build reports missing tools. Raises SetupFailed with the end of apt's output.
     """
     if find_toolchain() is None and os.geteuid() == 0 and shutil.which("dpkg-query"):
         ensure_packages(DEBIAN_PACKAGES, reporter)

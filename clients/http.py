@@ -1,8 +1,8 @@
 """Base classes for HTTP clients that work both in threads and in an event loop.
 
 An operation is a generator that yields requests and receives their responses, without doing I/O
-itself. `@operation` turns it into a normal method of `Blocking` clients and an async method of
-`Async` clients.
+itself. `@operation` turns the generator into a normal method of `Blocking` clients and an async
+method of `Async` clients.
 """
 
 import asyncio

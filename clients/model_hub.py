@@ -121,7 +121,7 @@ def download(settings: Settings, wanted: HubFile, progress: Progress = lambda *_
             path.resolve().unlink(missing_ok=True)
             raise SetupFailed(
                 f"{_host()} sent a wrong file for {wanted}: its SHA-256 is not {wanted.sha256}.",
-                remedy="It was deleted. Check HF_ENDPOINT and your proxy, then try again.",
+                remedy="The file was deleted. Check HF_ENDPOINT and your proxy, then try again.",
             )
         return path
 
@@ -129,8 +129,8 @@ def download(settings: Settings, wanted: HubFile, progress: Progress = lambda *_
 def locate(settings: Settings, wanted: HubFile) -> Location:
     """Return a large file's URL at the newest commit that matches the pinned SHA-256.
 
-    For callers that read only its start, or resume after a restart: huggingface_hub does neither.
-    Raises like `download`.
+    For callers that read only the file's start, or resume a download after a restart:
+    huggingface_hub does neither. Raises like `download`.
     """
     from huggingface_hub.errors import EntryNotFoundError  # noqa: PLC0415
     from huggingface_hub.utils import build_hf_headers  # noqa: PLC0415
@@ -182,7 +182,7 @@ def _progress_bar(what: str, progress: Progress) -> Any:
             progress(what, min(99, int(self.n * 100 / self.total)) if self.total else None)
 
         def update_transfer(self, *_: Any, **__: Any) -> None:
-            """Without these two methods, a Xet download would report through a second bar."""
+            """Ignore Xet transfer updates, which would otherwise open a second progress bar."""
 
         set_transfer_postfix_str = update_transfer
 

@@ -1,4 +1,4 @@
-"""Client for Muster's own API: machines, their jobs and events."""
+"""Client for Muster's own API: machines, their provisioning jobs and events."""
 
 from collections.abc import Sequence
 from contextlib import suppress
@@ -106,7 +106,7 @@ class MusterApi(Async):
         return await self._get(_EVENTS, f"{_of(machine)}/timeline")
 
     async def jobs(self, *, machine: str | None = None, limit: int = 20) -> tuple[Job, ...]:
-        """The newest jobs, newest first, of one machine (name or id) or of all."""
+        """List recent provisioning jobs, newest first, for one machine (name or id) or for all."""
         about = {"machine": machine} if machine else {}
         return await self._get(_JOBS, "/api/v1/jobs", limit=limit, **about)
 
@@ -136,7 +136,7 @@ class MusterApi(Async):
         return await self._post(_GRANT, f"{_of(machine_id)}/inspect")
 
     async def add(self, name: str) -> Machine:
-        """Add a machine, without returning its token."""
+        """Add a machine, without returning its enrolment token."""
         await self._post(_ANY, "/api/v1/machines", {"name": name})
         return await self.machine(name)
 
@@ -149,11 +149,11 @@ class MusterApi(Async):
         return await self._post(_MACHINE, f"{_of(machine_id)}/retire")
 
     async def install_status(self, machine: str) -> InstallStatus:
-        """The status of the machine's newest grant, and what to do next."""
+        """The status of the machine's newest boot grant, and what to do next."""
         return await self._get(_INSTALL_STATUS, f"{_of(machine)}/install")
 
     async def grants(self, machine: str, *, limit: int = 1) -> tuple[Grant, ...]:
-        """The machine's grants, newest first."""
+        """List the machine's boot grants, newest first."""
         return await self._get(_GRANTS, f"{_of(machine)}/grants", limit=limit)
 
     async def install_log(self, machine: str) -> str:
@@ -173,7 +173,7 @@ class MusterApi(Async):
         return await self._get(_NOTIFICATIONS, "/api/v1/notifications")
 
     async def test_notifications(self) -> tuple[Delivery, ...]:
-        """Send a test message to each configured URL."""
+        """Send a test message to each configured notification URL."""
         return await self._post(_DELIVERIES, "/api/v1/notifications/test")
 
     async def approval_waiting(self, approval_id: str, title: str, seconds: float) -> None:

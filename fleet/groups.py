@@ -1,7 +1,7 @@
 """Machine labels set by operators, and the groups derived from them.
 
 The label `server` puts a machine into the group `server`, and `rack=attic` into `rack_attic`. Other
-groups follow from a machine's hardware. Ansible's inventory has all of them. Pure.
+groups follow from a machine's hardware. Ansible's inventory has both kinds of group. Pure.
 """
 
 import re
@@ -73,12 +73,13 @@ def changed(
         if group in RESERVED_NAMES:
             raise InvalidRequest(
                 f"{group!r} is a reserved group name of Ansible or of the inventory.",
-                remedy="Take another label.",
+                remedy="Choose another label.",
             )
         if group in machines:
             raise InvalidRequest(
-                f"{group!r} is the name of a machine, and Ansible would mix up the two.",
-                remedy="Take another label.",
+                f"{group!r} is the name of a machine, and Ansible would confuse the label's group "
+                f"with that machine.",
+                remedy="Choose another label.",
             )
     after = {key: value for key, value in {**labels, **changes}.items() if value is not None}
     if len(after) > _MOST_LABELS:

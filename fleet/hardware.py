@@ -1,10 +1,10 @@
 """A machine's hardware: one model for all report formats, with fixed units.
 
 The first boot's script, an inspection and the role `common` each report hardware. `read_hardware`
-takes the fields of all three, old ones included, converts their units and ignores what it does not
-know. The values are still the machine's own claims: bounded and made plain, but not verified.
+takes the fields of all three, old ones included, converts their units and ignores unknown fields.
+The values are still the machine's own claims: bounded and sanitised, but not verified.
 
-Sizes are in bytes, speeds in Mbit/s. None means that the machine did not report it.
+Sizes are in bytes, speeds in Mbit/s. None means that the machine did not report the value.
 """
 
 import re
@@ -183,7 +183,7 @@ def read_hardware(raw: object) -> Hardware:
 def converted(raw: Mapping[str, Any]) -> dict[str, Any]:
     """Convert a report to the field names and units of `Hardware`. Pure.
 
-    The role `common` reports memory in MiB and the level as a name.
+    The role `common` reports memory in MiB and the x86-64 level as a name.
     """
     found = dict(raw)
     memory, named, flags = (found.get(name) for name in ("memory_mb", "cpu_level", "cpu_flags"))

@@ -1,7 +1,7 @@
 """The agent's API keys and their roles.
 
 Named keys are kept as SHA-256 digests in `agent/keys.json`, which the command line and the running
-agent share. Keys from the settings are operators.
+agent share. Keys from the settings have the operator role.
 """
 
 import hashlib
@@ -151,7 +151,7 @@ class Keyring:
         name = name.strip().lower()
         if any(key.name == name for key in self._configured.values()):
             raise InvalidRequest(
-                f"The key {name} comes from the settings.",
+                f"The key {name} is defined in the settings.",
                 remedy="Remove its digest from MUSTER_AGENT_KEYS and restart the agent.",
             )
         with self._editing() as keys:

@@ -66,7 +66,7 @@ class LocalExpertStatus(Frozen):
     coming: str | None = None
     offers: tuple[ModelOffer, ...] = ()
     key: str | None = Field(default=None, repr=False, exclude=True)
-    """Secret. Only `write_status` writes it; `model_dump` leaves it out."""
+    """The secret bearer key. Only `write_status` serialises it; `model_dump` omits it."""
 
     def __str__(self) -> str:
         """A short text such as `building 42 %` or `unavailable: no C++ compiler …`."""
@@ -88,7 +88,7 @@ def lock_path(home: Path) -> Path:
 
 
 def choice_path(home: Path) -> Path:
-    """The file with the model that the owner chose. It is missing if Muster chooses."""
+    """Return the path of the owner's model choice; the file is absent if Muster chooses."""
     return home / "expert-model"
 
 
@@ -122,7 +122,7 @@ def choose_model(home: Path, name: str, offers: Sequence[ModelOffer]) -> ModelOf
 
 
 def _plain(name: str) -> str:
-    """A name without case and punctuation: `Qwen3 0.6B` and `qwen3-0.6b` are the same."""
+    """Normalise a model name's case and punctuation: `Qwen3 0.6B` equals `qwen3-0.6b`."""
     return "".join(filter(str.isalnum, name.lower()))
 
 

@@ -20,9 +20,9 @@ class Frozen(BaseModel):
 class Machine(Frozen):
     """One machine. Times are in UTC; `hardware` is what the machine reported.
 
-    `smbios_uuid` to `booted_at` are what a PC reported when it booted from the network; they are
-    None for a machine that never did. `mac` and `smbios_uuid` together identify a PC.
-    `firmware` is "bios" or "uefi".
+    The fields from `smbios_uuid` to `booted_at` hold what a PC reported when it booted from the
+    network; they are None for a machine that never did. `mac` and `smbios_uuid` together identify a
+    PC. `firmware` is "bios" or "uefi".
     """
 
     id: str
@@ -114,7 +114,7 @@ class GrantKind(StrEnum):
 class Grant(Frozen):
     """Permission for one boot of one machine: to install on `disk`, or to inspect (no disk).
 
-    It waits until it is claimed, is revoked, or expires. A claimed grant ends with `finished_at`
+    A grant is pending until claimed, revoked or expired. A claimed grant ends with `finished_at`
     and `outcome` ("installed", "inspected" or "aborted"), or is revoked.
     """
 
@@ -140,7 +140,7 @@ class Grant(Frozen):
 
 
 class InstallStatus(Frozen):
-    """The state of a machine's newest grant: one word, one sentence, and what to do next."""
+    """The state of a machine's newest boot grant: a keyword, a sentence and the next step."""
 
     word: Literal["none", "waiting", "expired", "running", "stale", "ended", "revoked"]
     text: str
@@ -148,7 +148,7 @@ class InstallStatus(Frozen):
 
 
 class Job(Frozen):
-    """One piece of work that Prefect does for a machine; its id is the idempotency key."""
+    """A provisioning job that Prefect runs for a machine; its id is the idempotency key."""
 
     id: str
     machine_id: str

@@ -1,7 +1,7 @@
 """Validate and match machine names.
 
-A name is used as a hostname, in the inventory, as a tag and in file names. So it must be a
-lower-case RFC 1123 label, without a meaning of its own for Ansible or the resolver.
+A machine name is used as a hostname, in the inventory, as a tag and in file names. So it must be a
+lower-case RFC 1123 label, and not reserved by Ansible or the resolver.
 """
 
 import difflib
@@ -23,13 +23,13 @@ _MOST_NEAR = 3
 
 
 def same_names(said: str, names: Iterable[str]) -> tuple[str, ...]:
-    """The names that equal `said` apart from case, hyphens and leading zeros: lab-1 for LAB01."""
+    """Machine names equal to `said`, ignoring case, hyphens, leading zeros: lab-1 for LAB01."""
     wanted = _plain(said)
     return tuple(name for name in names if wanted and _plain(name) == wanted)
 
 
 def near_names(said: str, names: Iterable[str]) -> tuple[str, ...]:
-    """A few names that are similar to `said`, the most similar first."""
+    """Return a few machine names similar to `said`, the most similar first."""
     known = tuple(names)
     if same := same_names(said, known):
         return same

@@ -1,7 +1,7 @@
 """Parse and describe when an operation runs: once, or by a cron expression.
 
-`locales/<language>/times.yaml` maps a language's phrases to the tokens that are read here. Every
-word must be understood: a parser that skips words would reboot a machine at the wrong time.
+`locales/<language>/times.yaml` maps a language's phrases to the tokens that this module parses.
+Every word must be understood: a parser that skips words would reboot a machine at the wrong time.
 """
 
 import re
@@ -101,7 +101,7 @@ def _parse(text: str, now: datetime) -> When:
 
 @cache
 def _vocabularies() -> list[dict[str, str]]:
-    """Load each language's phrase-to-token map, English first: German would skip "am"."""
+    """Load each language's phrase-to-token map, English first: "am" is filler in German."""
     paths = [path for code in LANGUAGES for path in (LOCALES / code).glob("times.yaml")]
     files = [yaml.safe_load(path.read_text(encoding="utf-8")) for path in paths]
     return [{phrase: tokens for tokens in file for phrase in file[tokens]} for file in files]

@@ -18,11 +18,11 @@ _TERM = re.compile(r"(!\s*)?([^\s,]+)")
 def select(selection: str, machines: Sequence[Machine], exclude: str = "") -> list[Machine]:
     """The selected machines, sorted by name.
 
-    Terms are separated by commas or spaces. Each is a name, an id, a group, a label (`rack=attic`)
-    or `all`. Terms with a leading `!` and those in `exclude` are removed, whatever their position.
-    Groups and `all` skip machines that have not joined.
+    Terms are separated by commas or spaces. Each is a machine name, an id, a group, a label
+    (`rack=attic`) or `all`. Terms with a leading `!` and those in `exclude` are removed, whatever
+    their position. Groups and `all` skip machines that have not joined.
 
-    Raises UnknownMachine for an unknown term, also among the exceptions, and InvalidRequest if the
+    Raises UnknownMachine for an unknown term, even an excluded one, and InvalidRequest if the
     result is empty, too large, or has a machine that has not joined.
     """
     index = {key: machine for machine in machines for key in (machine.id, machine.name)}

@@ -1,9 +1,9 @@
-"""TODO.md: one entry per failed attempt of a run, newest last. A later success ticks the entry.
+"""TODO.md: one entry per failed attempt of a run, newest last. A later success closes the entry.
 
 A periodic check's finding is an entry with attempt 0, which only that check resolves.
 
-Every writer goes through `update`. It holds a lock and skips duplicates, so that hooks, recorder
-and reconciler can all report the same failure.
+Every writer goes through `update`. That function locks and skips duplicates, so flow hooks, the
+record-failure flow and the reconciler can all report the same failure.
 """
 
 import os
@@ -52,7 +52,7 @@ _ENTRY = re.compile(
 class Entry:
     """A failure. `excerpt` is log text; `run_url` leads to the run in Prefect's UI.
 
-    A later success of the same `flow` for the same `machine` (or limit) resolves the entry.
+    A later success of the same `flow` for the same `machine` (or Ansible limit) resolves the entry.
     """
 
     at: datetime
@@ -139,7 +139,7 @@ def renamed(*, machine: str, name: str, at: datetime) -> Resolution:
 
 
 def tick_retired(path: Path, *, machine: str, at: datetime) -> bool:
-    """Resolve a retired machine's entries. Later ones belong to a new machine of that name."""
+    """Resolve a retired machine's entries; later entries are for a new machine of that name."""
     note = f"{machine} was retired {at.strftime(_AT)}"
     return update(path, resolves=Resolution(lambda e: e.machine == _word(machine), at, note))
 
@@ -211,9 +211,9 @@ def render(entry: Entry) -> str:
 def heals(*, flow_run_id: str, flow: str, machine: str, failed: Listed) -> bool:
     """Whether the success of a run resolves the entry `failed`.
 
-    It resolves its own earlier attempts, and failures of the same flow, or of a part of it
-    (`flow+<part>`), for the same machine. A run for several machines resolves only its own.
-    Findings are not affected.
+    A run resolves its own earlier attempts, and failures of the same flow, or of a part
+    (`flow+<part>`), for the same machine. A run for several machines resolves only its own
+    attempts. Periodic checks' findings are not affected.
     """
     if failed.attempt == _FINDING:
         return False

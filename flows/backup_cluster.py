@@ -18,8 +18,8 @@ _KEPT = 14
 def backup_cluster() -> str:
     """Write an encrypted backup of the cluster's jobs, variables, settings and tokens.
 
-    It is stored in `backups/` in Muster's home, which keeps the newest fourteen. Restore one with
-    `muster cluster restore`.
+    The backup is stored in `backups/` in Muster's home, which keeps the newest fourteen. Restore
+    one with `muster cluster restore`.
     """
     run, log = current_run(), get_run_logger()
     if not credentials.is_formed(run.settings):

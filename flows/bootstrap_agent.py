@@ -52,7 +52,7 @@ def own_member(members: Sequence[Machine]) -> Machine | None:
 
 
 def run_agent(run: Run, here: Machine, log: Log) -> str:
-    """Deploy the job and let its agent take over. The caller holds the machine's lock."""
+    """Deploy the agent's Nomad job and hand over to it. The caller holds the machine's lock."""
     text = job_templates.render_own(run.settings.site, _JOB, _variables(run.settings, here))
     redact = redactor(run)
     try:

@@ -17,9 +17,9 @@ ENGINE_BUILT = "engine-built"
 
 @lifecycle_flow(name="build-llama-cpp")
 def build_llama_cpp() -> str:
-    """Build the program that serves language models, for all machines of the cluster.
+    """Build llama.cpp, which serves language models, for all machines of the cluster.
 
-    It takes minutes to an hour, at the lowest priority. If it is built already, nothing changes.
+    The build takes minutes to an hour at the lowest priority, and is skipped if it exists.
     """
     run, log = current_run(), get_run_logger()
     folder = build_engine(run, log)

@@ -30,8 +30,8 @@ _CLOCKS = "clocks.yaml"
 def check_cluster() -> str:
     """Repair the cluster where possible, and record other problems in TODO.md.
 
-    Renews expiring and expired certificates, sets wrong clocks, replaces a server whose disk begins
-    to fail, and makes more servers once there are enough machines.
+    Renews expiring and expired certificates, corrects wrong clocks, replaces a server whose disk
+    begins to fail, and promotes more servers once there are enough machines.
     """
     run, log = current_run(), get_run_logger()
     if not credentials.is_formed(run.settings):
@@ -89,7 +89,7 @@ def _read_status(run: Run, members: Sequence[Machine]) -> ClusterStatus:
 def _find_leader(run: Run, members: Sequence[Machine], log: Log) -> list[Finding]:
     """Restore the leader if a quorum of servers is reachable; return the remaining problems.
 
-    After a year without the control node, their certificates have expired and must be renewed.
+    Also renews the members' certificates, which expire if the control node is off for a year.
     """
     here = asyncio.run(asked.present(run.settings, members))
     servers = [machine for machine in here if cluster.is_server(machine)]

@@ -1,4 +1,4 @@
-"""Deploy an expert, or any other Nomad job, and roll back if its new version is unhealthy."""
+"""Deploy a model server or other Nomad job; roll back if the new version is unhealthy."""
 
 from collections.abc import Mapping
 

@@ -54,7 +54,7 @@ def give_up_on_reboots(machine: Machine, failed: int) -> None:
 
 
 def begin(run: Run, machine_id: str, job_id: str) -> Machine:
-    """Record in the registry that this run works on the job, and tag the run with its machine."""
+    """Record that this run handles the provisioning job, and tag the run with its machine."""
     machine = run.records.machine(machine_id)
     run.records.job_started(job_id, run.id)
     label_run([machine.name])

@@ -155,7 +155,7 @@ def _with_team(taken: Counter[str], team: Team | None) -> Counter[str]:
 
 
 def _with(own: Place, team: Team) -> Place:
-    """Assign the requested model to this placement if it fits on that machine alone."""
+    """Use the requested model for `own` if `own` is the single machine chosen to serve it."""
     if own.machine != team.parts[0].machine:
         return own
     return own.model_copy(update={"model": team.model, "why": team.sentence})

@@ -1,4 +1,4 @@
-"""Record failures that a run's own hook missed. An automation starts this for each failed run."""
+"""Record failures that a run's hook missed. A Prefect automation runs this per failure."""
 
 from typing import Annotated
 

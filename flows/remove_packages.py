@@ -14,7 +14,7 @@ def remove_packages(
     requested_by: Requester = PREFECT_USER,
     machine_ids: list[str] | None = None,
 ) -> str:
-    """Remove packages and those that depend on them, unless Muster needs one.
+    """Remove packages and their dependents, unless Muster needs one of those packages.
 
     Args:
         machines: Names of machines or groups, or `machines` for all.

@@ -1,4 +1,4 @@
-"""Roll back an expert, or any other Nomad job, to its last working version."""
+"""Roll back a model server or other Nomad job to its last working version."""
 
 from prefect.logging import get_run_logger
 

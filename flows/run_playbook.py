@@ -113,7 +113,7 @@ def resolve_playbook(playbook: str | None, settings: Settings) -> Path:
 
 
 def resolve_limit(limit: str, fleet: Sequence[Machine]) -> list[Machine]:
-    """The machines in a limit, sorted by name; `machines` means all that can be managed. Pure.
+    """Resolve an Ansible limit to machines, by name; `machines` means all manageable ones. Pure.
 
     Raises UnknownMachine, or InvalidRequest if a machine has never called home or the limit is
     empty.
@@ -152,7 +152,7 @@ def still_there(chosen: Sequence[Machine], fleet: Sequence[Machine]) -> list[Mac
     if not found:
         raise UnknownMachine(
             f"{', '.join(machine.name for machine in chosen)[:200]} cannot be managed any more: "
-            "retired or being reinstalled since this run began to wait.",
+            f"it was retired, or its reinstallation began, while this run was waiting.",
             remedy="See: muster machine list",
         )
     return found

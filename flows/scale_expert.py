@@ -1,4 +1,4 @@
-"""Change how many instances of an expert, or of any other job, run on the cluster."""
+"""Change the instance count of a model server or other Nomad job."""
 
 from typing import Annotated
 

@@ -1,4 +1,4 @@
-"""Stop an expert, or any other job of the cluster."""
+"""Stop a model server or other Nomad job."""
 
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import current_run

@@ -12,7 +12,7 @@ def wake_machines(
     requested_by: Requester = PREFECT_USER,
     machine_ids: list[str] | None = None,
 ) -> str:
-    """Wake machines by Wake-on-LAN or their own command, and remember whether that worked.
+    """Wake machines by Wake-on-LAN or a configured wake command, and record the outcome.
 
     Args:
         machines: Names of machines or groups, or `machines` for all.

@@ -40,7 +40,7 @@ def find_accelerator(settings: Settings) -> Accelerator:
 
 @lru_cache(maxsize=1)
 def _kvm_works() -> bool:
-    """Whether code runs under KVM several times in a row. Takes seconds, so it is cached."""
+    """Whether test code runs under KVM several times in a row. Cached, as it takes seconds."""
     return _DEVICE.exists() and all(runs_code("kvm") for _ in range(_TRIES))
 
 

@@ -52,7 +52,7 @@ def lab_names(home: Path) -> LabNames:
 
 
 def lab_subnet(settings: Settings) -> Subnet:
-    """The subnet of the settings. Raises SetupFailed if it is invalid, too small or too large."""
+    """Return the lab's subnet. Raises SetupFailed if it is invalid, too small or too large."""
     try:
         network = ipaddress.IPv4Network(settings.lab_subnet)
     except ValueError as error:

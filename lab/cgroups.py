@@ -59,7 +59,7 @@ def plan_for(kind: CgroupKind) -> CgroupPlan:
 
 
 def ensure_bus(kind: CgroupKind) -> None:
-    """Start the host's D-Bus if nspawn needs it to request a scope.
+    """Start the host's D-Bus if nspawn needs it to request a systemd scope.
 
     If missing, D-Bus is installed along with nspawn, but Debian does not start it.
     """

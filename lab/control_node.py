@@ -1,7 +1,7 @@
 """A simulated control node, which the playbook sets up from a plain Debian 13.
 
-It has no route to the outside: Debian's packages come through the laboratory's proxy, Python's
-packages are copied into it (lab/wheels.py). PCs on the same bridge boot from it.
+The node has no route to the outside: Debian's packages come through the laboratory's proxy,
+Python's packages are copied into it (lab/wheels.py). PCs on the same bridge boot from it.
 """
 
 import sys

@@ -1,8 +1,8 @@
 """`python -m lab.control_node_page`: serve the page of the laboratory's control node on loopback.
 
-Browsers cannot reach the control node's network namespace. This forwards connections from the
-address where `up`'s agent would listen to the control node's HTTPS. It verifies the certificate
-itself, so the browser shows no warning.
+Browsers cannot reach the control node's network namespace. This proxy forwards connections from the
+address where `up`'s agent would listen to the control node's HTTPS. The proxy verifies the
+certificate itself, so the browser shows no warning.
 """
 
 import asyncio

@@ -87,8 +87,8 @@ def ensure_base(settings: Settings, progress: Progress = lambda _: None) -> Path
                 _build(find_mirrors(settings), base, progress)
     except Timeout as error:
         raise SetupFailed(
-            f"Another process has been building the base for {_BUILD_TIMEOUT:.0f} s.",
-            remedy=f"Stop it, or remove {images} and try again.",
+            f"Another process has been building the base system for {_BUILD_TIMEOUT:.0f} s.",
+            remedy=f"Stop that process, or remove {images} and try again.",
         ) from error
     return base
 

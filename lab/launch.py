@@ -1,8 +1,8 @@
 """Machine launcher: `python -m lab.launch` reads a LaunchSpec from stdin.
 
-It mounts the machine's clone in a private mount namespace, writes files into it, and starts
-systemd-nspawn in the background. The kernel removes the mount with the machine's last process, so
-no crash can leave one behind.
+The launcher mounts the machine's disk in a private mount namespace, writes files into it, and
+starts systemd-nspawn in the background. The kernel removes the mount with the machine's last
+process, so no crash can leave one behind.
 
 Returns 0 once systemd-nspawn is started; otherwise prints the reason to stderr and returns 1.
 """
@@ -37,7 +37,7 @@ def check_inner_path(path: str) -> str:
 
 
 class FileSpec(BaseModel):
-    """A file to write into the clone, owned by root."""
+    """A root-owned file to write to the machine's disk."""
 
     model_config = ConfigDict(frozen=True)
 
@@ -148,7 +148,7 @@ def _mount_clone(spec: LaunchSpec) -> None:
 
 
 def _prepare(spec: LaunchSpec) -> None:
-    """Write `spec.files` into the clone and, on the first start, `spec.first_files` too."""
+    """Write `spec.files` to the machine's disk, plus `spec.first_files` on the first start."""
     first = not spec.prepared.exists()
     files = (*spec.first_files, *spec.files) if first else spec.files
     child = os.fork()
@@ -167,7 +167,7 @@ def _prepare(spec: LaunchSpec) -> None:
 
 
 def _write_inside(root: Path, files: tuple[FileSpec, ...], first: bool) -> None:
-    """Write the files from a child process confined to the clone, so symlinks cannot escape."""
+    """Write files from a child confined to the machine's disk, so symlinks cannot escape."""
     status = 1
     try:
         os.chroot(root)

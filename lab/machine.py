@@ -1,7 +1,7 @@
 """Laboratory machines: boot, stop, crash, destroy, list.
 
-A machine is a copy-on-write clone of the base, which lab/launch.py starts in its own namespaces.
-Its disk survives a stop or a crash; only `destroy` removes it.
+A machine is a copy-on-write clone of the base image, which lab/launch.py starts in its own
+namespaces. Its disk survives a stop or a crash; only `destroy` removes it.
 """
 
 import base64
@@ -127,7 +127,7 @@ def crash(settings: Settings, name: str) -> None:
 
 
 def list_machines(settings: Settings) -> tuple[LabMachine, ...]:
-    """Every machine of this home, by name."""
+    """List the lab machines of this Muster home, sorted by name."""
     return tuple(describe(settings, record) for record in list_records(settings))
 
 

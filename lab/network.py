@@ -35,7 +35,7 @@ def up(names: LabNames, subnet: Subnet) -> None:
 def attach(names: LabNames, subnet: Subnet, number: int) -> str:
     """Give a machine a new namespace with its address on the bridge; returns the namespace's name.
 
-    Removes an old namespace of the same number first.
+    Removes an old namespace with the same host number first.
     """
     detach(names, number)
     netns, port = names.machine_netns(number), _port(number)

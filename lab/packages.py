@@ -111,7 +111,7 @@ def main(packages: Sequence[str]) -> int:
 def install_here(packages: Sequence[str]) -> None:
     """Install packages in this process, without starting their services.
 
-    Services that Muster calls itself are also disabled for the next boot, unless this host already
+    Services that Muster runs directly are also disabled for the next boot, unless this host already
     had them.
     """
     # Wait for the lock: a new host updates itself in its first minutes.
@@ -127,8 +127,8 @@ def install_here(packages: Sequence[str]) -> None:
 def _no_service_starts(policy: Path = _POLICY) -> Iterator[None]:
     """Keep Debian's packages from starting services, with the policy file that they respect.
 
-    The host's own policy file stays in force. Ours is valid only while this process lives, so one
-    that a killed Muster left behind does no harm and is replaced.
+    The host's own policy file stays in force. Muster's file is valid only while this process lives,
+    so one that a killed Muster left behind does no harm and is replaced.
     """
     own = not policy.exists() or "# Muster's" in policy.read_text(errors="replace")
     if own:
@@ -156,7 +156,7 @@ def _run(*commands: Sequence[str]) -> None:
 
 
 def require_host(more: Sequence[str] = ()) -> None:
-    """Raise SetupFailed unless this is root and all packages are installed, `more` included."""
+    """Raise SetupFailed unless running as root with the lab's packages and `more` installed."""
     if os.geteuid() != 0:
         raise SetupFailed(
             "The laboratory needs root, because it makes namespaces and mounts.",

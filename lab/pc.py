@@ -148,7 +148,7 @@ def destroy(settings: Settings, name: str) -> None:
 
 
 def list_all(settings: Settings) -> tuple[LabPc, ...]:
-    """Every PC of this home, by name."""
+    """List the lab PCs of this Muster home, sorted by name."""
     return tuple(describe(settings, record) for record in list_pcs(settings))
 
 

@@ -68,7 +68,7 @@ class PcRecord(BaseModel):
 
 
 def list_pcs(settings: Settings) -> tuple[PcRecord, ...]:
-    """Every PC of this home, by name."""
+    """List the lab PC records of this Muster home, sorted by name."""
     files = sorted(lab_folder(settings).glob("*/pc.json"))
     return tuple(PcRecord.model_validate_json(file.read_text()) for file in files)
 
@@ -84,7 +84,7 @@ def load_pc(settings: Settings, name: str) -> PcRecord:
     if record is None:
         raise UnknownMachine(
             f"The laboratory has no PC {name}.",
-            remedy="`./muster lab list` shows the machines there are.",
+            remedy="`./muster lab list` shows the existing machines.",
         )
     return record
 

@@ -1,7 +1,7 @@
 """Cache archive files on disk; each is fetched once, even if many machines ask at the same time.
 
-Only files that never change are kept: the pool, and indices by hash. A file gets its name only when
-it is complete.
+Only files that never change are kept: the pool, and indices by hash. A file is renamed into place
+only when it is complete.
 """
 
 import asyncio

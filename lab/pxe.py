@@ -1,8 +1,8 @@
 """The servers that the laboratory's PCs boot from: dnsmasq and nginx, on the laboratory's bridge.
 
 Their configuration comes from the templates of the role `pxe_server`. `python -m lab.pxe dnsmasq`
-(or `nginx`) writes it and becomes that program in the foreground. nginx needs the API on the
-gateway: `pc_settings`.
+(or `nginx`) writes the configuration and execs that program in the foreground. nginx needs the API
+on the gateway; see `pc_settings`.
 """
 
 import os
@@ -46,7 +46,7 @@ def pc_settings(settings: Settings) -> Settings:
     """The settings that let PCs of this laboratory reach the API, through nginx on the gateway.
 
     Installers and installed systems use the serial console, whose output is kept as a log. The API
-    must also listen in the namespace: `cli.laboratory.machines.laboratory_settings`.
+    must also listen in the lab's namespace: `cli.laboratory.machines.laboratory_settings`.
     """
     gateway = lab_subnet(settings).gateway
     proxies = settings.trusted_proxies
@@ -60,7 +60,7 @@ def pc_settings(settings: Settings) -> Settings:
 
 
 def role_values(settings: Settings, pxe_dir: Path, subnet: Subnet) -> dict[str, Any]:
-    """The laboratory's values for the role's variables. Pure."""
+    """Return the laboratory's values for the variables of the `pxe_server` role. Pure."""
     return {
         "pxe_server_mode": "dhcp",
         "pxe_server_interface": network.BRIDGE,
@@ -89,7 +89,7 @@ def role_values(settings: Settings, pxe_dir: Path, subnet: Subnet) -> dict[str, 
 
 
 def render(template: str, values: Mapping[str, Any], role: Path = ROLE) -> str:
-    """Render a template of the role with its defaults and these values. Unknown names raise."""
+    """Render a `pxe_server` template with its defaults and `values`. Unset variables raise."""
     defaults = yaml.safe_load((role / "defaults" / "main.yml").read_text())
     environment = Environment(  # noqa: S701 - configuration files, not HTML
         loader=FileSystemLoader(role / "templates"),

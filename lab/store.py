@@ -37,7 +37,7 @@ class MachineRecord(BaseModel):
 
 
 class _Numbered(BaseModel):
-    """The part that machines and PCs have in common."""
+    """The host number, which both machine and PC records have."""
 
     number: int
 
@@ -57,7 +57,7 @@ def machine_folder(settings: Settings, name: str) -> Path:
 
 
 def list_records(settings: Settings) -> tuple[MachineRecord, ...]:
-    """Every machine of this home, by name."""
+    """List the lab machine records of this Muster home, sorted by name."""
     files = sorted(lab_folder(settings).glob("*/machine.json"))
     return tuple(MachineRecord.model_validate_json(file.read_text()) for file in files)
 
@@ -73,13 +73,13 @@ def load_record(settings: Settings, name: str) -> MachineRecord:
     if record is None:
         raise UnknownMachine(
             f"The laboratory has no machine {name}.",
-            remedy="`./muster lab list` shows the machines there are.",
+            remedy="`./muster lab list` shows the existing machines.",
         )
     return record
 
 
 def create_record(settings: Settings, name: str, base: Path) -> MachineRecord:
-    """Give a new machine its number and address; the caller must hold the laboratory's lock."""
+    """Assign a new machine its host number and address; the caller must hold the lab's lock."""
     subnet = lab_subnet(settings)
     number = allocate_number(name, taken_numbers(settings), subnet)
     record = MachineRecord(name=name, number=number, address=subnet.address(number), base=base)
@@ -91,7 +91,7 @@ def create_record(settings: Settings, name: str, base: Path) -> MachineRecord:
 
 
 def taken_numbers(settings: Settings) -> set[int]:
-    """The host numbers of all machines and PCs of this home."""
+    """The host numbers of all machines and PCs of this laboratory."""
     files = [*lab_folder(settings).glob("*/machine.json"), *lab_folder(settings).glob("*/pc.json")]
     return {_Numbered.model_validate_json(file.read_text()).number for file in files}
 

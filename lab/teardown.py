@@ -33,7 +33,7 @@ def stop_all(settings: Settings, timeout: float = 30.0) -> None:
 def cleanup_leftovers(settings: Settings) -> tuple[str, ...]:
     """Kill and remove all running parts of this laboratory; returns what it found.
 
-    Does nothing if the laboratory is down or this is not root.
+    Does nothing if the laboratory is down or the user is not root.
     """
     names = lab_names(settings.home)
     if os.geteuid() != 0 or not (lab_folder(settings).exists() or network.namespaces_of(names)):

@@ -1,7 +1,7 @@
 """Copy Python packages into a laboratory machine, which cannot reach a package index itself.
 
-The machine's own Python downloads them, in the host's network and with the host's configuration of
-pip. The cache folder keeps them for the next time.
+The machine's own Python downloads the packages, in the host's network and with the host's
+configuration of pip. The cache folder keeps them for the next time.
 """
 
 import hashlib
@@ -86,7 +86,7 @@ def _hosts_resolver(root: Path) -> Iterator[None]:
 
 
 def _pip_variables() -> dict[str, str]:
-    """The host's pip configuration for indexes and proxies, as variables."""
+    """The host's pip configuration for indexes and proxies, as environment variables."""
     command = [sys.executable, "-m", "pip", "config", "list"]
     shown = subprocess.run(command, capture_output=True, text=True, check=True, timeout=60).stdout
     found = re.findall(_PASSED_ON, shown, re.MULTILINE)

@@ -56,7 +56,7 @@ def render(machines: Iterable[Machine], settings: Settings, own: Collection[str]
 def refresh(settings: Settings, read: Callable[[], Iterable[Machine]]) -> InventoryView:
     """Rewrite the inventory file atomically under a lock, unless nothing has changed.
 
-    `read` returns the machines. It is called under the lock; otherwise a slow run could drop a
+    `read` returns the machines and is called under the lock; otherwise a slow run could drop a
     machine that another run had just added. Raises filelock.Timeout if another process holds the
     lock for 30 seconds.
     """

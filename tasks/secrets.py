@@ -33,7 +33,7 @@ def read_secrets(path: Path) -> dict[str, Any]:
     if isinstance(content, str) and content.startswith("$ANSIBLE_VAULT"):
         raise SetupFailed(
             f"{path} is encrypted by ansible-vault.",
-            remedy="Decrypt it; its permissions protect it. Encrypted variables belong into "
+            remedy="Decrypt the file; its permissions protect it. Encrypted variables belong in "
             "group_vars of your site's inventory.",
         )
     if not isinstance(content, dict) or not all(isinstance(name, str) for name in content):

@@ -99,8 +99,9 @@ def _check_halves(path: Path, public: Path) -> None:
         raise
     if whole.split()[:2] != public.read_text(encoding="utf-8", errors="replace").split()[:2]:
         raise SetupFailed(
-            f"{public} does not belong to {path}, so machines would refuse the key.",
-            remedy=f"Delete {public}; it is made again from the key.",
+            f"The public key {public} does not belong to the private key {path}, so machines "
+            f"would refuse the login.",
+            remedy=f"Delete {public}; Muster regenerates it from the private key.",
         )
 
 
@@ -113,8 +114,8 @@ def _sync(*paths: Path) -> None:
 def pin_host_keys(settings: Settings, machine: Machine) -> Pinned:
     """Write the host keys from the machine's call home to its known_hosts file.
 
-    They are listed under the machine's id, so a new address changes nothing. Raises InvalidRequest
-    for a machine without keys.
+    The keys are listed under the machine's id, so a new address changes nothing. Raises
+    InvalidRequest for a machine without keys.
     """
     if not machine.ssh_host_keys:
         raise InvalidRequest(
@@ -138,7 +139,7 @@ def pin_fleet(settings: Settings, fleet: Iterable[Machine]) -> None:
 
 
 def verify(settings: Settings, machine: Machine) -> Verification:
-    """Check over SSH that the machine has its name and the facts that the role `common` writes.
+    """Check over SSH the machine's hostname and the facts that the role `common` writes.
 
     Raises Unreachable (worth a retry), HostKeysChanged or VerificationFailed.
     """
@@ -154,7 +155,7 @@ def verify(settings: Settings, machine: Machine) -> Verification:
 def judge(machine: Machine, output: str) -> Verification:
     """Verify a machine from the output of `_LOOK`. Pure.
 
-    Raises VerificationFailed for a wrong name, a wrong machine id, or corrupt facts.
+    Raises VerificationFailed for a wrong hostname, a wrong machine id, or corrupt facts.
     """
     hostname, _, facts_text = output.partition("\n")
     try:

@@ -1,4 +1,4 @@
-"""The Prefect tasks of a run. A retry skips those that have finished, except `verify`."""
+"""The Prefect tasks of a provisioning run. A retry skips finished ones, except `verify`."""
 
 import hashlib
 import json

@@ -74,7 +74,7 @@ class Audit:
     ) -> int:
         """Insert a call's row and return its id, which `end` takes.
 
-        With `lazily`, the insert briefly waits to share another commit.
+        With `lazily`, the insert waits briefly so that it can be committed with another write.
         """
         row = {
             "at": moment(self._clock()),

@@ -1,4 +1,4 @@
-"""Records each call: a row in the audit log, a signal and a debug record."""
+"""Records each tool call as an audit log row, a signal and a debug record."""
 
 import asyncio
 import logging
@@ -99,8 +99,8 @@ class CallRecord:
         seconds: float,
         error: str | None,
     ) -> None:
-        """Record a read-only call. In a conversation it shares the answer's commit; other callers
-        wait until the row is committed.
+        """Record a read-only tool call. MCP callers wait until the row is committed; in a
+        conversation, the row is committed with the agent's answer.
         """
         lazily = caller.origin is not Origin.MCP
         row = self._audit.add(

@@ -18,7 +18,7 @@ def check_may_approve(
         raise localized(ToolRefused, "approval-no-preview")
     if digest is not None and digest != row["digest"]:
         raise ToolRefused(
-            "The request differs from what was shown.", remedy="Look at the approval again."
+            "The request differs from what was shown.", remedy="Review the approval request again."
         )
     if not may_decide(Risk(row["risk"]), origin):
         raise localized(ToolRefused, "approval-wrong-origin", origin=origin)

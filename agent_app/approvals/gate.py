@@ -140,7 +140,7 @@ class Gate:
         return await self.own(self.perform(tool, given, caller, risk))
 
     def judged(self, tool: Tool, given: Arguments, risk: Risk, caller: Caller) -> Decision:
-        """The policy's decision about a call with valid arguments."""
+        """Return the policy's decision on a tool call whose arguments are already validated."""
         if self.policy_file is not None:
             self.policy = self.policy_file.current(self.tools)
         return judge(
@@ -205,7 +205,7 @@ class Gate:
     async def close(self, seconds: float = 5.0) -> None:
         """Give running calls a grace period in seconds, then cancel them.
 
-        Previews are cancelled immediately; they are regenerated after a restart.
+        Approval previews are cancelled immediately and regenerated after a restart.
         """
         self.previews.cancel()
         if self._tasks:
@@ -223,19 +223,22 @@ class Gate:
         return error
 
     async def _check_may_ask(self, tool: Tool, given: Arguments, decision: Decision) -> None:
-        """Raise ToolRefused if the owner must not be asked about this call."""
+        """Raise ToolRefused if this tool call must be refused instead of queued for approval."""
         if decision.verdict is Verdict.DENY:
-            raise ToolRefused(decision.why, remedy="The policy file is the setting agent_policy.")
+            raise ToolRefused(
+                decision.why, remedy="The setting agent_policy names the policy file."
+            )
         if self.redact.holds_secret(canonical(given)):
             raise ToolRefused(
-                "The arguments hold a secret, and an approval is kept on disk.",
+                "The arguments hold a secret, which would be stored on disk with the approval "
+                "request.",
                 remedy="Let the playbook read it from the secrets file instead.",
             )
         if tool.risk(given) is Risk.DESTRUCTIVE and not tool.challenge(given):
             raise ToolRefused("This action destroys something and names no machine.")
         if len(await self._approval_queue.open()) >= MOST_OPEN:
             raise ToolRefused(
-                f"{MOST_OPEN} approvals are open.", remedy="Decide some of them first."
+                f"{MOST_OPEN} approvals are open.", remedy="Approve or deny some of them first."
             )
 
     async def _ask(
@@ -292,7 +295,7 @@ class Gate:
             ) from None
 
     def _note_taint(self, caller: Caller, *, tainted: bool) -> None:
-        """Mark a turn as having read untrusted text, which error messages can also contain."""
+        """Mark a turn as having read untrusted text from a tool's result or error message."""
         if tainted:
             self._tainted[caller.conversation, caller.turn] = None
         while len(self._tainted) > _KEPT_TAINTS:

@@ -55,7 +55,7 @@ def tool_patterns(value: str | Iterable[str]) -> str:
 def unknown_tool(globs: str, tools: Collection[str]) -> tuple[str, str] | None:
     """The first glob that matches no tool, with the closest name or ""; None if all match.
 
-    Flow tools cannot be checked until Prefect is reachable.
+    Flow tools come from Prefect, so their globs are skipped until Prefect is reachable.
     """
     no_flows = not any(name.startswith(FLOW) for name in tools)
     for glob in globs.split(","):

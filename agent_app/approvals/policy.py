@@ -77,7 +77,7 @@ class Rule(BaseModel):
 
 
 class Policy(BaseModel):
-    """The rules of the policy file; without any, only the risk decides."""
+    """The policy file's rules. Without rules, a tool call's risk level decides the verdict."""
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 

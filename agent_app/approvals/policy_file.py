@@ -17,8 +17,8 @@ class PolicyFile:
     """The policy of a file, or an empty policy without a file. Used on one event loop.
 
     The constructor raises SetupFailed if the file is invalid. If the file becomes invalid later,
-    the old rules stay in force together with the new ones that deny or ask, and nothing runs
-    without approval. `problem` says why, and `tell` logs when that begins and ends.
+    the old rules stay in force together with the new deny and ask rules, and nothing runs without
+    approval. `problem` holds the error; `tell` logs the failure and the recovery.
     """
 
     def __init__(self, path: Path | None, tell: Callable[[str, str], object]) -> None:
@@ -39,8 +39,8 @@ class PolicyFile:
     def current(self, tools: Collection[str] = ()) -> Policy:
         """The rules in force now; `tools` are the names of the existing tools.
 
-        The check costs microseconds, and the file is read once per change, so a new rule applies
-        immediately.
+        Every call checks the file for changes (in microseconds) and rereads it only if it changed,
+        so a new rule applies immediately.
         """
         if self._path is None:
             return self._policy

@@ -49,7 +49,7 @@ class StoredApprovals:
         return await self._store.run(lambda c: [approval_of(row) for row in c.execute(query)])
 
     async def note_told(self, approval_id: str) -> None:
-        """Note that the outcome was reported to the conversation."""
+        """Record that the approval's outcome was reported to its conversation."""
         query = "UPDATE approvals SET told = 1 WHERE id = ?"
         await self._store.run(lambda c: c.execute(query, (approval_id,)))
 

@@ -120,8 +120,8 @@ class ApprovalQueue(StoredApprovals):
     ) -> Approval:
         """Store an open approval's final preview, which starts its expiry timer.
 
-        `previews` holds its translations. `effects` maps each language to a short summary of the
-        changes, used in the title.
+        `previews` holds the preview's translations. `effects` maps each language to a short summary
+        of the changes, used in the title.
         """
         values: dict[str, Any] = {
             "preview": self._redact(preview),
@@ -210,8 +210,8 @@ class ApprovalQueue(StoredApprovals):
     async def claim(self, approval_id: str, *, again: bool = False) -> Approval:
         """Claim an approved call in order to run it; only one caller ever succeeds.
 
-        `again` also claims calls marked as running: an idempotent tool's, after the process that
-        ran it has died. Raises AlreadyDecided if the call cannot be claimed or has become void.
+        `again` also claims a RUNNING call, to retry an idempotent tool after a process crash.
+        Raises AlreadyDecided if the call cannot be claimed or has become void.
         """
         wanted = {State.APPROVED, State.RUNNING} if again else {State.APPROVED}
 

@@ -37,8 +37,8 @@ async def run_approved(
     """Run an approved call and store its result in the approval.
 
     `again` also runs a call that a dead process had begun, if its tool is idempotent. Raises
-    AlreadyDecided, UnknownTool, and ServiceUnreachable or ToolFailed for a timeout if an idempotent
-    tool may be retried; the approval then keeps its state.
+    AlreadyDecided or UnknownTool. If an idempotent tool may be retried, also raises
+    ServiceUnreachable or ToolFailed (timeout); the approval then keeps its state.
     """
     approval = await approval_queue.get(approval.id)
     end = State.NOT_RUN
@@ -99,7 +99,7 @@ async def check_still_meant(gate: Gate, approval: Approval) -> None:
     """
     settled = await gate.settled(gate.tool(approval.tool), approval.arguments)
     if settled != approval.arguments:
-        raise ToolRefused("The target of this approval is not there any more.", remedy="Ask anew.")
+        raise ToolRefused("The target of this approval no longer exists.", remedy="Ask anew.")
 
 
 class ApprovalRunner:
@@ -133,14 +133,14 @@ class ApprovalRunner:
         self._loop = asyncio.create_task(self._keep_order())
 
     async def stop(self) -> None:
-        """Stop. Calls in progress belong to the gate and continue."""
+        """Stop the background loop. Running tool calls continue in the gate's own tasks."""
         if self._loop is not None:
             self._loop.cancel()
             with suppress(asyncio.CancelledError):
                 await self._loop
 
     async def tend(self) -> None:
-        """Expire, prepare, run and report everything that is due; `start` repeats this."""
+        """Expire, preview, run and report the approvals that are due; `start` loops over this."""
         await self._approval_queue.expire()
         await self._gate.previews.cancel_decided()
         unprepared = [a for a in await self._approval_queue.in_state(State.OPEN) if not a.prepared]

@@ -21,7 +21,7 @@ Told = Callable[[str], Awaitable[Sequence[Message]]]
 
 
 class ApprovalAnswers:
-    """Approves or denies from replies in a conversation.
+    """Approves or denies pending tool calls based on the user's chat replies.
 
     A number refers to the list that was shown last, so nothing is approved by mistake.
     """
@@ -53,7 +53,7 @@ class ApprovalAnswers:
         return await self._decide(turn, match, waiting)
 
     async def answers_a_model(self, turn: Turn) -> bool:
-        """Whether the last answer here came from a model and did not ask for an approval."""
+        """Whether the conversation's last answer came from a model and requested no approval."""
         last = answer_in(await self._told(turn.conversation))
         meta = last.meta if last is not None else {}
         spoke = meta.get("expert") or meta.get("interrupted")
@@ -66,8 +66,8 @@ class ApprovalAnswers:
         return (asked or not here) and await self.answers_a_model(turn)
 
     async def by_name(self, turn: Turn, approval: Approval) -> str | None:
-        """Approve if the message is exactly the machine name. Returns None if the last answer did
-        not request it.
+        """Approve if the message is exactly the machine name required as confirmation. Returns None
+        if the agent's last answer was not about this approval.
         """
         last = answer_in(await self._told(turn.conversation))
         if last is not None and last.meta.get("approval") != approval.id:
@@ -85,7 +85,7 @@ class ApprovalAnswers:
     async def _too_late(self, turn: Turn, match: Match) -> str | None:
         """The reply to a yes or no without a pending approval; None in a new conversation.
 
-        A model would reply as if something had been done.
+        Left to a language model, the reply would falsely claim that an action was taken.
         """
         told = await self._told(turn.conversation)
         if not told:
@@ -124,7 +124,7 @@ class ApprovalAnswers:
         return await self.approve(turn, approval, typed=typed)
 
     async def take_back(self, turn: Turn, waiting: Sequence[Approval]) -> str | None:
-        """Deny the last answer's approval if it is still pending, and return the reply."""
+        """Deny the approval requested in the last answer, if still pending; return the reply."""
         last = answer_in(await self._told(turn.conversation))
         asked = last.meta.get("approval") if last is not None else None
         approval = next((a for a in waiting if a.id == asked), None)
@@ -156,8 +156,8 @@ class ApprovalAnswers:
     def _meant(
         self, turn: Turn, match: Match, waiting: Sequence[Approval]
     ) -> Approval | Ambiguity | str:
-        """The approval that the user means, or a clarifying question, or a reply that there is
-        none.
+        """Return the approval that the user means, or else a clarifying question or a reply that no
+        such approval exists.
         """
         number, machine = match.arguments.get("number"), match.arguments.get("machine")
         here = asked_in(turn.conversation, waiting)
@@ -204,7 +204,7 @@ class ApprovalAnswers:
         )
 
     async def approve(self, turn: Turn, approval: Approval, *, typed: str | None) -> str:
-        """Approve; `typed` is the machine's name if the owner typed it."""
+        """Grant an approval; `typed` is the machine name entered as confirmation, if any."""
         if turn.read_back is not None and approval.id not in turn.read_back:
             turn.meta["approval"] = approval.id
             return translate("call-not-read-back", turn.language, what=approval.action)

@@ -1,4 +1,4 @@
-"""What a tool-calling model gets with a sentence: a few tools, the fleet and the manual."""
+"""Builds a tool-calling model's context: relevant tools, fleet summary, manual passages."""
 
 import asyncio
 from collections import defaultdict
@@ -35,13 +35,13 @@ class Briefing:
 
 @dataclass(frozen=True)
 class Briefer:
-    """Prepares briefings. `machines` reads the registry."""
+    """Selects the notes and tools for a model request. `machines` lists registered machines."""
 
     gate: Gate
     machines: Callable[[], Awaitable[Sequence[Machine]]]
 
     async def brief(self, turn: Turn, meaning: Interpretation | None) -> Briefing:
-        """Without an interpretation nothing is known about relevance, so all tools are offered."""
+        """Select the notes and tools for a turn. If `meaning` is None, offer all tools."""
         if meaning is None:
             return Briefing()
         notes = []
@@ -65,7 +65,7 @@ class Briefer:
 
 
 def fleet_summary(machines: Sequence[Machine]) -> str:
-    """One line with names by status, and groups. It holds no free text from a machine."""
+    """List machine names by status, and groups, on one line without machine-supplied text."""
     names: defaultdict[str, list[str]] = defaultdict(list)
     for machine in machines:
         names[f"{machine.state}, health {machine.health.status}"].append(machine.name)

@@ -15,7 +15,7 @@ from fleet.selection import ALL
 
 @dataclass(frozen=True)
 class Choice:
-    """A command on offer. If it is picked, `example` becomes an example of its intent."""
+    """A command offered to the user. If chosen, `example` becomes intent training data."""
 
     label: str
     match: Match
@@ -23,7 +23,7 @@ class Choice:
 
 
 def label_of(binding: Binding, language: str) -> str:
-    """What a reading would do, with all its slots: "Restart all machines except lab-2 tonight"."""
+    """Describe a parsed command with all slots: "Restart all machines except lab-2 tonight"."""
     slots = defaultdict(str, binding.slots)
     if slots["machine"] == ALL:
         slots["machine"] = translate("meaning-all-machines", language)
@@ -39,7 +39,7 @@ def label_of(binding: Binding, language: str) -> str:
 
 
 def picked(text: str, choices: Sequence[Choice], language: Language) -> Choice | None:
-    """The choice that an answer names by number, ordinal or label."""
+    """Return the choice that the user's reply selects by number, ordinal or label."""
     words = tokenize(text, language.fillers).text.split()
     padding = language.answer_words.union(map(fold, word_list("meaning-choice-words")))
     essential = [word for word in words if word not in padding] or words[-1:]

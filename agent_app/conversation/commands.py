@@ -87,9 +87,9 @@ async def _no_news(text: str) -> bool:
 class Commands:
     """Answers turns that are commands; used on the agent's event loop.
 
-    A bare "yes" or name answers the last question, whoever asked it. Questions that memory cannot
-    answer go to the model if `model_answers` is true. A correction ("No, the key is under the mat")
-    is stored if `is_news` accepts it; a small model would merely agree.
+    A bare "yes" or machine name answers the last question, whoever asked it. Questions that memory
+    cannot answer go to the model if `model_answers` is true. A correction ("No, the key is under
+    the mat") is stored if `is_news` accepts it; a small model would merely agree.
     """
 
     def __init__(
@@ -116,7 +116,7 @@ class Commands:
         self._threads: defaultdict[str, Thread] = defaultdict(Thread)
 
     def thread(self, conversation: str) -> Thread:
-        """What a conversation is about."""
+        """Return a conversation's topic state, such as its last machine and command."""
         return self._threads[conversation]
 
     async def understand(self, turn: Turn) -> Understood:
@@ -174,7 +174,7 @@ class Commands:
         return Match(intent="remember", tool="remember", arguments=said, language=turn.language)
 
     def _put_off(self, turn: Turn, names: tuple[str, ...], about: str | None) -> Match | None:
-        """Match a request to make a change later; the intent `later` means it is unschedulable."""
+        """Match a request for a deferred change. Unschedulable changes get the intent `later`."""
         found = self._matcher.put_off(
             turn.text, machines=names, first=turn.language, about=about, groups=self._groups()
         )
@@ -227,8 +227,8 @@ class Commands:
     async def _asked_again(
         self, turn: Turn, found: Match | Ambiguity | None, waiting: Sequence[Approval]
     ) -> tuple[Match | Ambiguity | None, Sequence[Approval]]:
-        """Match a command against pending approvals. If it is already pending, "yes, restart it"
-        approves it, and "restart lab-1" shows it `again`.
+        """Detect a repeat of a command that awaits approval. "yes, restart it" approves the
+        command; a plain "restart lab-1" shows the approval again (intent `again`).
         """
         here, agreed = asked_in(turn.conversation, waiting), _YES.match(turn.text)
         again = found
@@ -253,7 +253,7 @@ class Commands:
         return Match(intent=intent, tool=None, arguments={}, language=turn.language), about
 
     async def _is_for_a_model(self, turn: Turn, found: Match | Ambiguity) -> bool:
-        """Whether a bare name or "no, lab-2" is a reply to the model's last message."""
+        """Whether a bare machine name or "no, lab-2" replies to the model's last message."""
         if found.intent not in {"named", *INSTEAD}:
             return False
         last = answer_in(await self._told(turn.conversation))

@@ -49,9 +49,9 @@ class Conversations:
     """All conversations of this agent; used on its event loop only.
 
     `open_session` starts a conversation's pipeline. Beyond sixteen, the least recently used
-    pipelines are closed and start again from the log when needed. `prefetch` starts read-only
-    lookups for a turn while its words are being committed. `after_turn` does background work, which
-    the conversation's next turn cancels.
+    pipelines are closed and start again from stored messages when needed. `prefetch` starts
+    read-only lookups for a turn while its message is being committed. `after_turn` does background
+    work, which the conversation's next turn cancels.
     """
 
     def __init__(
@@ -114,13 +114,13 @@ class Conversations:
         origin: Origin = Origin.CHAT,
         read_back: frozenset[str] | None = None,
     ) -> str:
-        """Start a turn for a user message and return its id. The answer arrives as signals.
+        """Start a turn for a user message and return its id. The answer arrives as hub events.
 
         Raises InvalidRequest for an empty or overlong text, or if too many turns wait.
         """
         text = text.strip()
         if not text:
-            raise InvalidRequest("There is nothing to answer.", remedy="Say it in words.")
+            raise InvalidRequest("The message is empty.", remedy="Enter some text.")
         if len(text) > LONGEST_TEXT:
             raise InvalidRequest(
                 f"This text has {len(text)} characters; the limit is {LONGEST_TEXT}.",
@@ -128,7 +128,7 @@ class Conversations:
             )
         if len(self._queues.get(conversation, ())) >= _WAITING_TURNS:
             raise InvalidRequest(
-                f"{_WAITING_TURNS} turns wait in this conversation already.",
+                f"{_WAITING_TURNS} messages are already queued in this conversation.",
                 remedy="Wait for their answers.",
             )
         turn = Turn(
@@ -252,7 +252,7 @@ class Conversations:
                 del self._background[turn.conversation]
 
     async def _cancel_background(self, conversation: str) -> None:
-        """Cancel the previous turn's background work, which would keep the expert busy."""
+        """Cancel the previous turn's background work, to free the model server."""
         task = self._background.get(conversation)
         if task is not None:
             task.cancel()

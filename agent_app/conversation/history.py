@@ -29,7 +29,7 @@ _LONGEST_SUMMARY = 4_000
 
 @dataclass(frozen=True)
 class History:
-    """Reads and summarises conversations within the token budget of their expert."""
+    """Reads and summarises conversations within their language model's token budget."""
 
     log: ConversationLog
     router: Router
@@ -88,7 +88,7 @@ class History:
         return made
 
     def _budget(self, conversation: str) -> int:
-        """Tokens available for earlier messages: a share of the expert's context."""
+        """Return the token budget for earlier messages: a share of the model's context window."""
         experts = self.router.roster.experts()
         in_use = self.router.roster.sticky(conversation)
         contexts = [e.context for e in experts if e.context and in_use in {None, e.name}]
@@ -98,7 +98,7 @@ class History:
 def with_note(messages: Sequence[Any], place: int, note: str) -> list[Any]:
     """The messages with a note prepended to the user message at index `place`. Pure.
 
-    A message of its own would break the turn-taking that many chat templates insist on.
+    A separate message would break the role alternation that many chat templates require.
     """
     made = list(messages)
     here = made[place] if 0 <= place < len(made) else None

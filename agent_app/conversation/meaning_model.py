@@ -38,7 +38,7 @@ class _LearnedFile(Frozen):
 
 
 class MeaningModel:
-    """Interprets sentences. `cache` holds the examples' vectors, `learned` the owner's examples."""
+    """Classifies intents. `cache` stores example embeddings, `learned` the owner's examples."""
 
     def __init__(self, matcher: Matcher, embedder: Embedder, cache: Path, learned: Path) -> None:
         self._matcher = matcher
@@ -56,7 +56,7 @@ class MeaningModel:
     async def interpret(
         self, text: str, site: Site, about: str | None = None
     ) -> Interpretation | None:
-        """What the text means; None while no embedding model works."""
+        """Interpret the text's intent; return None while no embedding model is available."""
         try:
             await self.prepare()
             return await self._interpreter.interpret(text, site, self._scores, about)

@@ -33,8 +33,8 @@ class Thread:
         return question.question
 
     def again(self, said: Match, names: Sequence[str], which: Which) -> Match | Ambiguity | None:
-        """Repeat the last command for another machine, or ask for its status if there was none.
-        None for "the other one" if there is no other.
+        """Repeat the last command (by default a status query) for another machine. Returns None if
+        "the other one" cannot be resolved.
         """
         command = self.command or Match(
             intent="machine", tool="machine", arguments={}, language=said.language

@@ -31,7 +31,7 @@ class Turn:
     """Whether the turn has read untrusted text."""
     lookups: "asyncio.Task[Any] | None" = None
     token_count: int | None = 0
-    """The size of the conversation up to this turn; None if part of it was left out."""
+    """The conversation's token count up to this turn; None if messages were omitted."""
 
     parts: list[str] = field(default_factory=list)
     meta: dict[str, Any] = field(default_factory=dict)

@@ -14,7 +14,7 @@ _LONG = 90 * _MINUTE
 
 
 def empty_answer_text(language: str, *, stopped: bool) -> str:
-    """The text for a turn without an answer; `stopped` if somebody stopped it."""
+    """Return the text for an unanswered turn; `stopped` means the turn was interrupted."""
     return translate("unanswered-stopped" if stopped else "unanswered-nothing", language)
 
 

@@ -1,4 +1,4 @@
-"""Answer a turn in the cheapest way: by template, by meaning, from the manual, or by a model."""
+"""Answers a turn by the cheapest means: template, classifier, manual or language model."""
 
 import asyncio
 import re
@@ -45,7 +45,7 @@ class _Offer:
 
 
 class Understanding:
-    """Used on the agent's event loop. Every command runs through `Commands` and the gate."""
+    """Interprets turns on the agent's loop; commands pass `Commands` and the approval gate."""
 
     def __init__(
         self,
@@ -71,7 +71,7 @@ class Understanding:
         self._offers: dict[str, _Offer] = {}
 
     async def answer(self, turn: Turn, understood: Understood) -> str | Briefing:
-        """The reply, or what a language model needs to give one. Raises a tool's MusterError."""
+        """Return the reply, or a briefing for the language model. Raises a tool's MusterError."""
         if reply := await self._answer_to_offer(turn, understood):
             return reply
         is_loose = understood.typed is None and await self._is_loose(turn, understood.found)
@@ -122,7 +122,7 @@ class Understanding:
         return reply, meaning
 
     async def _explain_error(self, turn: Turn, understood: Understood) -> str | None:
-        """The manual's passage on a pasted error message, if it has one."""
+        """Return the manual passage that explains a pasted error message, if any."""
         if not _ERROR_MESSAGE.search(turn.text) or not await _is_in_manual(turn.text):
             return None
         match = _match(turn, "manual", "search_manual", {"question": turn.text})
@@ -155,7 +155,7 @@ class Understanding:
         return reply
 
     async def _ask(self, turn: Turn, meaning: Interpretation, site: Site) -> str | None:
-        """Offer choices, or say why nothing was done. None leaves the turn to the next step."""
+        """Offer candidate commands, or explain why none ran. None leaves the turn unanswered."""
         verdict = meaning.verdict
         if self._has_tool_model() and verdict is not Verdict.UNSURE:
             return None
@@ -185,7 +185,7 @@ class Understanding:
             turn.meta["choices"] = [{"label": each.label, "say": each.label} for each in choices]
 
     async def _answer_to_offer(self, turn: Turn, understood: Understood) -> str | None:
-        """Run the choice that the turn picks. An offer holds for one turn."""
+        """Run the offered command that the user picks. Offers expire after one turn."""
         offer = self._offers.pop(turn.conversation, None)
         if offer is None or not timedelta(0) <= turn.said_at - offer.at <= _OFFER_LIFETIME:
             return None
@@ -241,7 +241,7 @@ class Understanding:
 async def _command(
     turn: Turn, binding: Binding, site: Site, *, is_choice: bool = False
 ) -> Match | None:
-    """The tool call for a reading; None if its tool has nothing on the sentence."""
+    """Build the tool call for a parsed intent; None if the tool cannot answer the sentence."""
     intent, arguments, text = binding.intent, binding.arguments, binding.slots["text"]
     if intent.name == "query":
         reading = read_question(text, site.machines, site.groups)

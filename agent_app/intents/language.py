@@ -277,7 +277,7 @@ def _texts(file: LanguageFile) -> Iterator[str]:
 
 
 def _compiled(file: LanguageFile) -> Intents:
-    """Parse the templates now, so that the first request does not pay for it."""
+    """Parse the templates up front, so that the first request is not delayed."""
     compiled = Intents.from_dict(
         {
             "language": file.language,

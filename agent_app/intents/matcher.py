@@ -1,6 +1,6 @@
 """Matches sentences to commands, so clear requests need no language model.
 
-A match triggers an action, so the whole sentence must match. The rest goes to a model.
+A match triggers an action, so the whole sentence must match. Other sentences go to a model.
 """
 
 from collections.abc import Mapping, Sequence
@@ -41,8 +41,8 @@ _AS_TYPED = frozenset({"yes", "no", "approve", "deny", "forget"})
 class _Reading:
     """One interpretation of a sentence: an intent and its slot values.
 
-    `machine` is the mention that fills the machine slot; `alone` means it is the whole sentence. A
-    lower `rank` is better.
+    `machine` is the mention that fills the machine slot; `alone` means that mention is the whole
+    sentence. A lower `rank` is better.
     """
 
     intent: str
@@ -77,7 +77,7 @@ class Matcher:
         return tuple(self._languages)
 
     def language(self, code: str) -> Language:
-        """One of `languages`, compiled."""
+        """Return the compiled language for a code in `languages`."""
         return self._languages[code]
 
     def language_of(self, text: str, before: str | None = None) -> str:
@@ -96,10 +96,10 @@ class Matcher:
     ) -> Match | Ambiguity | None:
         """Match `text` to a command; None if there is no match or it exceeds 300 characters.
 
-        `machines` are the registered names; `about` is the last mentioned machine. A supported
-        `language` restricts matching to that language; `first` is the language to try first.
-        Unambiguous matches rank above ambiguous ones, and both rank above matches that need typo
-        correction.
+        `machines` are the registered machine names; `about` is the last mentioned machine. A
+        supported `language` restricts matching to that language; `first` is the language to try
+        first. Unambiguous matches rank above ambiguous ones, and both rank above matches that need
+        typo correction.
         """
         if len(text) > LONGEST_TEXT:
             return None
@@ -350,7 +350,7 @@ def _with(match: Match, **arguments: str) -> Match:
 
 
 def _may_be_guessed(found: Match | Ambiguity, code: str, first: str | None) -> bool:
-    """Whether this match is acceptable if it needed typo correction."""
+    """Whether a match that was found only after typo correction is acceptable."""
     is_free = "text" not in found.arguments or first in {None, code}
     return is_free and found.intent not in _AS_TYPED
 

@@ -32,10 +32,10 @@ class Fit(IntEnum):
     """A full match: one machine name, or several that sound the same."""
 
     PART = 1
-    """Part of one or more names: ask the user."""
+    """A partial match of one or more machine names; the user must clarify."""
 
     NONE = 2
-    """Looks like a name, but no machine has it."""
+    """Looks like a machine name, but matches no registered machine."""
 
     WORD = 3
     """An ordinary word, which counts only if it resembles a machine's name."""
@@ -99,7 +99,7 @@ class MachineNames:
         return len(spoken.words) <= max(self._longest, _LONGEST_UNKNOWN) + _AROUND
 
     def _mentions(self, spoken: Utterance) -> tuple[Mention, ...]:
-        """Find word sequences that are a known name or look like one: a word, then a number."""
+        """Find known machine names, and phrases that look like one: a word, then a number."""
         words = spoken.words[:_WORDS_LOOKED_AT]
         known = {
             (first, last): mention
@@ -171,7 +171,7 @@ class MachineNames:
     def _numbered(self, key: Phrase) -> list[str]:
         """Machines whose name ends in the number of "machine 3".
 
-        If the noun occurs in machine names, only those machines match.
+        If the word before the number occurs in machine names, only those machines match.
         """
         generic = self._nouns.generic - self._words
         if len(key) == 2 and key[0] in generic:  # noqa: PLR2004 - noun and number
@@ -196,8 +196,8 @@ def _spans(words: Sequence[Word], longest: int) -> Iterable[tuple[int, int]]:
 def _holds_a_name(
     known: Mapping[tuple[int, int], Mention], words: Sequence[Word], first: int, last: int
 ) -> bool:
-    """Whether a span of separate words contains a known name: "later node 3" is then not a name
-    itself, whereas "later-node-3" may be.
+    """Whether a span of separate words contains a known machine name. If so, the span is not itself
+    a name: "later node 3" is not, whereas "later-node-3" may be.
     """
     if all(word.glued for word in words[first + 1 : last + 1]):
         return False

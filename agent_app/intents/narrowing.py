@@ -1,8 +1,8 @@
 """Finds the intents whose required words appear in a sentence.
 
-Most sentences are no commands, and trying every template takes much of a turn's time. For each
-template, hassil knows clauses of which one alternative must appear in the text. In our templates
-each is a whole word, so "hi" is not matched in "something".
+Most sentences are not commands, and trying every template is slow. hassil lists each template's
+required clauses: one alternative of each clause must appear in the text. Our alternatives are whole
+words, so "hi" is not matched in "something".
 """
 
 import re
@@ -56,7 +56,7 @@ class Narrowing:
         """Return the intents and templates that may match a text, or None.
 
         There are no false negatives. Templates without required words match a bare machine name, so
-        they are included only if `text` may be one.
+        they are included only if `text` may be such a name.
         """
         heard = set(_BETWEEN_WORDS.split(normalize_for_matching(text).text.casefold()))
         kept: defaultdict[str, list[IntentData]] = defaultdict(list)

@@ -21,8 +21,8 @@ class Match(Frozen):
 class Ambiguity(Frozen):
     """A command whose machine is ambiguous: ask `question` before acting.
 
-    `arguments` lacks only `slot`, to be filled from `choices`. `said` is the name as parsed. If
-    `unknown`, no machine has that name and `choices` lists similar names, if any.
+    `arguments` lacks only `slot`, to be filled from `choices`. `said` is the machine name as
+    parsed. If `unknown`, no machine has that name and `choices` lists similar names, if any.
     """
 
     intent: str

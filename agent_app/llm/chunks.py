@@ -94,7 +94,7 @@ class EventReader:
 
 
 class Answerer:
-    """Gives all chunks of an answer the same id and timestamp, whichever expert sent them."""
+    """Gives all chunks of an answer the same id and timestamp, whichever server sent them."""
 
     def __init__(self) -> None:
         self.id = f"chatcmpl-{uuid.uuid4().hex}"

@@ -1,4 +1,4 @@
-"""Continue an interrupted answer on another expert without repeating text. Pure."""
+"""Continue an interrupted answer on another model server without repeating text. Pure."""
 
 import re
 

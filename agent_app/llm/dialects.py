@@ -67,9 +67,9 @@ def essentials(chunk: dict[str, Any]) -> dict[str, Any]:
 class CallNumbers:
     """Assigns an index to each streamed tool call of an answer.
 
-    Some servers omit the index, and others always send 0. A name starts a new call if it has a new
-    id, has no index, or follows a complete call. Repeated fields are removed, and a call without
-    arguments gets empty ones at the end.
+    Some servers omit the index, and others always send 0. A function name starts a new call if its
+    delta has a new id, has no index, or follows a complete call. Repeated fields are removed, and a
+    call without arguments gets empty arguments at the end.
     """
 
     def __init__(self) -> None:

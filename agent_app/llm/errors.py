@@ -14,7 +14,7 @@ _ERROR_WORDS = 300
 
 
 class Fault(StrEnum):
-    """How an expert failed."""
+    """The kind of model server failure."""
 
     REFUSED = "refused"
     """The connection failed."""
@@ -30,8 +30,8 @@ class Fault(StrEnum):
 
 
 class ExpertFailed(Exception):
-    """An expert failed. `fault` is the kind of failure, the text contains no secrets, and `status`
-    is the HTTP status.
+    """A model server failed. `fault` is the kind of failure and `status` the HTTP status. The
+    message contains no secrets.
     """
 
     def __init__(self, fault: Fault, words: str, *, status: int | None = None) -> None:
@@ -42,7 +42,7 @@ class ExpertFailed(Exception):
 
     @property
     def blames_request(self) -> bool:
-        """Whether the request caused the failure, so that the expert counts as healthy."""
+        """Whether the request caused the failure, so that the model server counts as healthy."""
         return self.status in {400, 413, 422}
 
     @property

@@ -34,7 +34,7 @@ from fleet.settings import Settings
 GENERAL = "general"
 _MARK = re.compile(r"\s*@([A-Za-z0-9][\w.-]*)[:,]?\s+(?=\S)")
 AUTO = "auto"
-"""A reserved name that lets the router choose the expert."""
+"""A reserved name that lets the router choose the model server."""
 
 _BEFORE_KEY = re.compile(
     r"\A\s*(?:export\s+)?(?:[A-Z0-9_]*(?:KEY|TOKEN)=(?=[^=\s])|(?:Authorization:\s*)?Bearer\s)"
@@ -90,10 +90,10 @@ def parse_experts(entries: Sequence[str]) -> tuple[Expert, ...]:
 
 
 def local_expert(settings: Settings, status: LocalExpertStatus | None = None) -> Expert | None:
-    """Return the expert that `./muster up` serves on this host, if enabled in the settings.
+    """Return the model server that `./muster up` runs on this host, if enabled in the settings.
 
-    `status` gives its model and address. While it is not serving, the address is an unreachable
-    placeholder.
+    `status` gives the model and address. While the server is not serving, the address is an
+    unreachable placeholder.
     """
     if not settings.local_expert or settings.experts:
         return None
@@ -127,7 +127,7 @@ def tidy_url(url: str) -> str:
 def bare_key(text: str) -> str:
     """Extract an API key from a file's text, ignoring `Bearer`, `NAME=` and quotes.
 
-    Raises ValueError, without quoting the key, if it cannot be sent to a server.
+    Raises ValueError, which omits the key, if the key cannot be sent to a server.
     """
     key = _BEFORE_KEY.sub("", text).strip().strip("\"'“”„")
     if not re.fullmatch(r"[!-~]*", key):

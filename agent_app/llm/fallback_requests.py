@@ -121,7 +121,7 @@ def shorter(body: Body) -> dict[str, Any] | None:
 
 def plainer(body: Body) -> dict[str, Any] | None:
     """Convert messages to the most compatible form: one leading system message, string content, and
-    alternating turns that start with the user. None if they already have it.
+    alternating turns that start with the user. None if no change is needed.
     """
     plain = [with_text(message) for message in body["messages"]]
     system = "\n\n".join(text_of(m.get("content")) for m in plain if _is_system(m))
@@ -141,7 +141,7 @@ def plainer(body: Body) -> dict[str, Any] | None:
 def _without_system(body: Body) -> dict[str, Any] | None:
     """Merge the system message into the first user message.
 
-    The templates of Gemma 2 and of early Mistral know no system role.
+    The templates of Gemma 2 and of early Mistral have no system role.
     """
     system, *said = body["messages"]
     if not _is_system(system) or not said or not isinstance(said[0].get("content"), str):

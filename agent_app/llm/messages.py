@@ -1,4 +1,4 @@
-"""Adapts a request to an expert. Pure; the original request is never changed."""
+"""Adapts a request to a model server. Pure; the original request is never changed."""
 
 import json
 import re
@@ -65,7 +65,7 @@ def body_for(
 ) -> dict[str, Any]:
     """Build a streaming request body; `guarded` adds llama.cpp's anti-repetition parameters.
 
-    `said` is the partial answer of a failed expert, which this one continues.
+    `said` is the partial answer of a failed model server, for this server to continue.
     """
     body = {key: value for key, value in request.items() if value is not None}
     body.pop("n", None)  # one answer is given
@@ -152,7 +152,7 @@ def without_tools(body: Request) -> dict[str, Any]:
 
 
 def continued(messages: Sequence[Mapping[str, Any]], said: str) -> list[Mapping[str, Any]]:
-    """Append the partial answer to the messages, for the expert to continue.
+    """Append the partial answer to the messages, for another model server to continue.
 
     Some servers (llama.cpp) echo the client's prefill and others do not. The prefill appears once
     either way.
@@ -172,7 +172,7 @@ def prefilled(messages: Sequence[Mapping[str, Any]]) -> str:
 
 
 def can_be_continued(request: Request) -> bool:
-    """Whether the answer is free text, which another expert can continue."""
+    """Whether the answer is free text, which another model server can continue."""
     form = request.get("response_format")
     kind = form.get("type") if isinstance(form, Mapping) else None
     return kind in {None, "text"} and not request.get("grammar") and not request.get("json_schema")
@@ -188,7 +188,7 @@ def _is_picture(part: Any) -> bool:
 
 
 def _without_pictures(message: Mapping[str, Any]) -> Mapping[str, Any]:
-    """Remove a message's images, which could make an expert reject the conversation."""
+    """Remove a message's images, which could make a model server reject the conversation."""
     parts = _parts(message)
     if not any(_is_picture(part) for part in parts):
         return message

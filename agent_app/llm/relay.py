@@ -1,4 +1,4 @@
-"""Streams the response to one request to an expert; all failures raise ExpertFailed."""
+"""Streams one response from a model server; all failures raise ExpertFailed."""
 
 import asyncio
 import json
@@ -61,7 +61,7 @@ _ERROR_WORDS = 400
 
 
 class Upstream:
-    """A streamed answer of one expert. Used by one task at a time; `close` ends its socket.
+    """One model server's streamed answer. Used by one task at a time; `close` closes the socket.
 
     `knows_tools` is False once the server has rejected tools.
     """
@@ -101,7 +101,7 @@ class Upstream:
     async def begin(self, *, last: bool) -> None:
         """Send the request and wait for the first token. Raises ExpertFailed.
 
-        `last` means that no other expert can be asked, so a slow connection gets more time.
+        `last` means that no fallback server is left, so a slow connection gets more time.
         """
         self.is_active = True
         body: Mapping[str, Any] | None = self._body
@@ -157,10 +157,10 @@ class Upstream:
             raise
 
     async def close(self) -> None:
-        """Close the connection.
+        """Close or release the connection.
 
-        After a complete answer it is kept for the next request, if the server ends its response
-        promptly.
+        After a complete answer the connection is kept for reuse, provided that the server ends its
+        response promptly.
         """
         self._over, self.is_active = True, False
         if self._response is None:

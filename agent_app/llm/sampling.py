@@ -37,7 +37,7 @@ class _Listener:
 class LoopGuard:
     """Detects a repetition loop in a streamed answer.
 
-    `overrun` is the number of repeated characters at its end.
+    `overrun` is the number of repeated characters at the end of the answer.
     """
 
     def __init__(self) -> None:

@@ -89,7 +89,7 @@ class ThoughtTags:
 def split_thoughts(text: str) -> tuple[str, str]:
     """Split a complete answer into its text and its reasoning.
 
-    Some templates open the tag themselves, so that the answer holds the closing one alone.
+    Some chat templates emit the opening reasoning tag, so the answer has only the closing tag.
     """
     for opening, closing in _TAGS.items():
         thoughts, tag, rest = text.partition(closing)

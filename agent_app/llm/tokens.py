@@ -1,7 +1,7 @@
-"""Token counts for an expert: from its own server, or estimated.
+"""Counts tokens with a model server's tokenizer, or estimates the count.
 
 llama.cpp's server counts at `/tokenize`. For other servers the count is estimated from the number
-of characters, rather too high than too low.
+of characters, erring on the high side.
 """
 
 import time
@@ -60,7 +60,7 @@ async def count_tokens(
 
 @dataclass
 class _Known:
-    """One expert's cached token counts. `quiet_until` is a time.monotonic value."""
+    """One model server's cached token counts. `quiet_until` is a time.monotonic value."""
 
     characters: int = 0
     tokens: int = 0
@@ -76,7 +76,7 @@ class _Known:
 
 
 class TokenCounts:
-    """A cache of the experts' token counts, for one event loop. `ask` is `count_tokens`."""
+    """Caches token counts per model server, on one event loop. `ask` is `count_tokens`."""
 
     def __init__(self, ask: Ask, *, clock: Callable[[], float] = time.monotonic) -> None:
         self._ask = ask
@@ -129,7 +129,7 @@ class TokenCounts:
         return known
 
     def _trim(self) -> None:
-        """Limit the cache's size, keeping the most recently used experts."""
+        """Limit the cache's size, keeping the most recently used model servers."""
         while (
             self._kept > KEPT_CHARACTERS
             or sum(len(known.counts) for known in self._known.values()) > KEPT

@@ -29,7 +29,7 @@ SUMMARIES = "summaries.jsonl"
 MEMORIES = "memories.jsonl"
 EMBEDDINGS = "embeddings.jsonl"
 VECTORS = "embeddings.f32"
-"""The vectors of EMBEDDINGS, in its order: little-endian float32, one after another."""
+"""The vectors for the rows of EMBEDDINGS, in row order, as packed little-endian float32."""
 LINES = (MESSAGES, SUMMARIES, MEMORIES, EMBEDDINGS)
 MEMBERS = (*LINES, VECTORS)
 
@@ -145,7 +145,7 @@ def verify(archive: zipfile.ZipFile) -> Manifest:
 
 
 def read_rows(archive: zipfile.ZipFile, member: str, model: type[Row]) -> Iterator[Row]:
-    """Yield the rows of a member. Raises BadSnapshot at the first invalid row."""
+    """Yield the rows of an archive member. Raises BadSnapshot at the first invalid row."""
     with archive.open(member) as file:
         number = 0
         while line := file.readline(LONGEST_LINE + 1):

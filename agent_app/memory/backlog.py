@@ -29,7 +29,7 @@ class Backlog:
         self._task: asyncio.Task[None] | None = None
 
     async def embed(self, texts: Sequence[str]) -> Vectors | None:
-        """Return the texts' vectors, or None if no embedder works; its status has the reason."""
+        """Return the texts' vectors, or None on failure; the embedder's status has the reason."""
         was_ready = self._embedder.is_ready
         try:
             vectors = await self._embedder.embed(texts)

@@ -36,7 +36,7 @@ Ask = Callable[[str], Awaitable[str]]
 class ConversationLog:
     """Every conversation's messages and summary, in the agent's database.
 
-    What is appended is redacted first and committed before `append` returns.
+    Messages are redacted and committed before `append` returns.
     """
 
     def __init__(self, store: Store, *, redact: Callable[[str], str] | None = None) -> None:
@@ -141,7 +141,7 @@ class ConversationLog:
         return window(past, budget_tokens, count_tokens, upto=upto)
 
     async def past(self, conversation: str, budget_tokens: int | None) -> Past:
-        """Load the summary and the later messages that could fit the budget (all if None)."""
+        """Load the summary and the later messages that may fit the token budget (None: all)."""
         most = -1 if budget_tokens is None else budget_tokens // MESSAGE_OVERHEAD + 1
 
         def read(connection: sqlite3.Connection) -> Past:
@@ -163,7 +163,7 @@ class ConversationLog:
     async def save_summary(self, conversation: str, upto: int, text: str) -> None:
         """Store a summary of all messages up to and including the id `upto`.
 
-        It is ignored if the stored summary covers more.
+        Does nothing if the stored summary already covers more messages.
         """
         row = (conversation, upto, self._redact(storable(text)), datetime.now(UTC).isoformat())
 
@@ -185,9 +185,9 @@ class ConversationLog:
         count_tokens: CountTokens,
         ask: Ask | None = None,
     ) -> bool:
-        """Summarise old messages if the budget is nearly used; return whether there were any.
+        """Summarise old messages if the token budget is nearly used; return whether any were.
 
-        `ask` queries a language model. If it is missing or raises, the summary consists of the
+        `ask` queries a language model. If `ask` is None or raises, the summary consists of the
         start of each line.
         """
         past = await self.past(conversation, None)

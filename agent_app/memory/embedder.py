@@ -1,7 +1,7 @@
 """Sentence embeddings with all-MiniLM-L6-v2, through ONNX Runtime or sentence-transformers.
 
 Both backends give the same vectors, so memories embedded by one are found by the other. The setting
-`embedder_model` names another model of sentence-transformers, whose vectors are kept apart.
+`embedder_model` names another sentence-transformers model, whose vectors are stored separately.
 """
 
 import asyncio
@@ -130,7 +130,7 @@ def _mean_pool(tokens: Vectors, mask: NDArray[np.int64]) -> Vectors:
 class TorchBackend:
     """Runs sentence-transformers on local weights, without network access.
 
-    `own` is the model to load; without one it is MiniLM.
+    `own` is the model to load; the default is MiniLM.
     """
 
     def __init__(self, probe: Probe, own: SentenceModel | None = None) -> None:
@@ -154,7 +154,7 @@ class TorchBackend:
 class LazyEmbedder:
     """Loads the first working backend on first use, in a dedicated thread.
 
-    If none works, it retries when the model has been installed, and every five minutes.
+    If no backend works, loading is retried once the model is installed, and every five minutes.
     """
 
     def __init__(
@@ -166,7 +166,7 @@ class LazyEmbedder:
         own: SentenceModel | None = None,
         missing: NoEmbedder | None = None,
     ) -> None:
-        """`own` replaces MiniLM; `missing` is the error if that model was not found."""
+        """`own` is a custom model that replaces MiniLM; `missing` is its lookup error, if any."""
         self.name = own.name if own else MODEL
         self.dimension = own.dimension if own else DIMENSION
         self._own, self._missing = own, missing

@@ -99,7 +99,7 @@ class Memory:
     async def update(self, number: int, text: str, *, source: str | None = None) -> int:
         """Replace a memory's text and return the new id. The old version stays as history.
 
-        Raises UnknownMemory, and InvalidRequest when it was replaced before.
+        Raises UnknownMemory, and InvalidRequest if the memory was already replaced.
         """
         clean = self._clean(text)
         vectors = await self._backlog.embed([clean])
@@ -126,8 +126,8 @@ class Memory:
     async def forget(self, number: int) -> int:
         """Erase a memory and its earlier versions; return how many were erased.
 
-        No trace remains in the database or the index. Conversations and snapshots that mention it
-        are unchanged. Raises UnknownMemory.
+        No trace remains in the database or the index. Conversations and snapshots that mention the
+        memory are unchanged. Raises UnknownMemory.
         """
 
         async def write() -> int:
@@ -257,7 +257,7 @@ class Memory:
             raise InvalidRequest("There is nothing to remember.", remedy="Enter some text.")
         if len(clean) > LONGEST:
             raise InvalidRequest(
-                f"A memory has {LONGEST} characters at most, this one {len(clean)}.",
+                f"A memory may have {LONGEST} characters at most; this one has {len(clean)}.",
                 remedy="Shorten it, or split it into several memories.",
             )
         return clean

@@ -1,7 +1,7 @@
 """The vector index: a copy, in memory and on disk, of the embeddings in SQLite.
 
-It is only a cache. The file records the model and the database state that it was built from, and is
-rebuilt if it is missing, stale or damaged.
+The index is only a cache. Its file records the model and the database state that it was built from,
+and is rebuilt if it is missing, stale or damaged.
 """
 
 import logging
@@ -115,7 +115,7 @@ class Index:
         atomic_write(path, [*parts, _CRC.pack(crc)], 0o600)
 
     def load(self, path: Path, state: State) -> bool:
-        """Fill an empty index from its file; False when that is missing, stale or damaged."""
+        """Fill an empty index from its file; False if the file is missing, stale or damaged."""
         try:
             data = path.read_bytes()
         except OSError:

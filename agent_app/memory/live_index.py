@@ -27,7 +27,7 @@ _SCRUB_SECONDS = 10.0
 
 
 class LiveIndex:
-    """One model's index. To serialise a change, wrap `commit` and its index update in `alone`.
+    """An embedding model's index. Wrap `commit` and the index update in `alone` to serialise them.
 
     `engine` returns the search engine for a dimension, and the reason for choosing it.
     """
@@ -79,7 +79,7 @@ class LiveIndex:
         return await asyncio.shield(asyncio.ensure_future(locked()))
 
     async def commit(self, work: Callable[[sqlite3.Connection], T]) -> T:
-        """Change the database in one transaction; then call `added` or `removed`.
+        """Run `work` in one transaction. The caller must then call `added` or `removed`.
 
         If another writer changed embeddings meanwhile, the index is reopened on next use.
         """

@@ -1,7 +1,7 @@
 """Find the installed embedding model and verify it against its manifest. Blocking.
 
-Its files are in `<cache>/embeddings/<SHA-256 of the manifest>/`, so the folder's name is a checksum
-of its content.
+The model's files are in `<cache>/embeddings/<SHA-256 of the manifest>/`, so the folder's name is a
+checksum of its content.
 """
 
 import hashlib

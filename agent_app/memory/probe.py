@@ -46,7 +46,7 @@ class Probe:
         self._file = directory / _FILE
 
     def try_package(self, package: Package, arguments: Sequence[str] = ()) -> Verdict:
-        """Run the package's program once per CPU and version; `arguments` are its sys.argv[1:].
+        """Run the test program once per CPU and version; `arguments` are its sys.argv[1:].
 
         Temporary failures (a timeout, a missing library) are not cached.
         """

@@ -122,7 +122,9 @@ def restore(connection: sqlite3.Connection, content: Content) -> None:
     except sqlite3.IntegrityError as error:
         raise BadSnapshot(f"The archive's rows contradict each other: {error}") from error
     if connection.execute("PRAGMA foreign_key_check (memories)").fetchone() is not None:
-        raise BadSnapshot("A memory of the archive is superseded by one that is not in it.")
+        raise BadSnapshot(
+            "A memory in the archive is superseded by a memory that the archive lacks."
+        )
     vectors_of_history = connection.execute(
         "SELECT 1 FROM embeddings e JOIN memories m ON m.id = e.memory"
         " WHERE m.valid_to IS NOT NULL LIMIT 1"

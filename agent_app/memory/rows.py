@@ -92,7 +92,7 @@ def require_valid(memory: Remembered) -> None:
     if memory.valid_to is not None:
         raise InvalidRequest(
             f"Memory {memory.id} was replaced by memory {memory.superseded_by}.",
-            remedy="Change that one.",
+            remedy="Change the newer memory instead.",
         )
 
 

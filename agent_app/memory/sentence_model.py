@@ -1,7 +1,7 @@
 """Find a local sentence-transformers model and its embedding dimension.
 
-It is looked up by folder, or by name in the cache of `hf download`, without loading it or using the
-network.
+The model is looked up by folder, or by name in the cache of `hf download`, without loading weights
+or using the network.
 """
 
 import json
@@ -43,7 +43,7 @@ def find_sentence_model(wanted: str, environment: Mapping[str, str] | None = Non
         raise NoEmbedder(
             f"{folder} does not contain a sentence-transformers model: {type(error).__name__}: "
             f"{error}",
-            remedy="Name the folder that has its modules.json.",
+            remedy="Specify the folder that contains the model's modules.json.",
         ) from error
     return SentenceModel(name=wanted.rstrip("/"), folder=folder, dimension=dimension)
 

@@ -46,8 +46,8 @@ class Snapshot(Frozen):
 class Snapshots:
     """Manages the archives in `directory` as their only writer, and deletes crash leftovers.
 
-    No snapshot is loaded while `open_approvals` returns any. `loaded` is awaited after a load, so
-    that other components reread the database.
+    No snapshot is loaded while `open_approvals` returns any approvals. `loaded` is awaited after a
+    load, so that other components reread the database.
     """
 
     def __init__(
@@ -120,7 +120,7 @@ class Snapshots:
     async def export(self, name: str) -> Path:
         """Verify and return the snapshot's archive, which callers must not modify.
 
-        Raises UnknownSnapshot, and BadSnapshot when it is damaged.
+        Raises UnknownSnapshot, and BadSnapshot if the archive is damaged.
         """
         path = self._existing(name)
         await asyncio.to_thread(_verify, path)
@@ -129,8 +129,8 @@ class Snapshots:
     async def import_(self, source: Path | bytes, name: str | None = None) -> Snapshot:
         """Import an archive from `export`, under `name` or its original name.
 
-        Raises BadSnapshot when it is damaged, foreign or hostile, and InvalidRequest when a
-        snapshot of that name exists. It is not loaded.
+        Raises BadSnapshot if the archive is damaged, foreign or malicious, and InvalidRequest when
+        a snapshot of that name exists. Importing does not load the snapshot.
         """
         async with self._alone:
             return await asyncio.to_thread(self._take_in, source, name)

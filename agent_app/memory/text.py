@@ -38,8 +38,8 @@ def significant_words(found: Sequence[str], counts: Mapping[str, int], total: in
     """Return the distinctive words, rarest first.
 
     `counts` is how many of `total` memories contain each word. Common words are dropped unless no
-    other is known. The result matches at most a thousand rows, but always includes the rarest known
-    word.
+    rarer word is indexed. The result matches at most a thousand rows, but always includes the
+    rarest indexed word.
     """
     strange = [word for word in found if not counts.get(word)]
     known = sorted((word for word in found if counts.get(word)), key=lambda word: counts[word])

@@ -98,8 +98,8 @@ class FaissEngine:
     """FAISS's flat index. Filters are bitmaps over its rows, so results stay exact.
 
     With `halved`, a half-precision copy is searched first, which halves the memory read, and its
-    best rows are reranked exactly. If rounding could have hidden a better row, it falls back to the
-    full search.
+    best rows are reranked exactly. If rounding could have hidden a better row, the full-precision
+    index is searched.
     """
 
     backend: Backend = "faiss"
@@ -188,7 +188,7 @@ class FaissEngine:
 
 
 def _hits(found: tuple[Any, Any]) -> Hits:
-    """FAISS pads its result with row -1 if too few rows are allowed."""
+    """Convert a FAISS result to hits, dropping the -1 rows that pad a short result."""
     scores, rows = found
     pairs = zip(rows[0].tolist(), scores[0].tolist(), strict=True)
     return [(row, score) for row, score in pairs if row >= 0]

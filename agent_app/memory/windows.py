@@ -132,9 +132,9 @@ def window(
 ) -> list[dict[str, Any]]:
     """Return a model's context as OpenAI messages within the budget.
 
-    It starts with the summary (role system) and ends with the newest message, even if that exceeds
-    the budget. With `upto` it ends with that message, even if others were answered while it was
-    queued. Later user messages are omitted, because they get their own turns.
+    The context starts with the summary (role system) and ends with the newest message, even if that
+    exceeds the budget. If given, message `upto` comes last, even if others were answered while it
+    was queued. Later user messages are omitted, because they get their own turns.
     """
     summary, lines, _ = past
     if upto is not None:
@@ -208,7 +208,7 @@ def extract(
 
 
 def cut(text: str, budget_tokens: int, count_tokens: CountTokens) -> str:
-    """Truncate a text to the summary's share of the budget."""
+    """Truncate a text to the summary's share of the token budget."""
     allowed = int(budget_tokens * SUMMARY)
     while text and (tokens := count_tokens(text)) > allowed:
         text = text[: min(len(text) - 1, len(text) * allowed // tokens)].rstrip()

@@ -44,11 +44,11 @@ class ExpertLLM(OLLamaLLMService):
     """A pipecat LLM service that sends requests through the router.
 
     `conversation` is the conversation's id, or a callable that returns it. `said` returns the text
-    to route by, without added notes; None means the last user message. Failures (no expert, an
-    interrupted answer, a malformed tool call) become answer text, never exceptions; `in_words`
+    to route by, without added notes; None means the last user message. Failures (no model server,
+    an interrupted answer, a malformed tool call) become answer text, never exceptions; `in_words`
     formats a failure, given whether part of the answer was already sent. Tool calls are forwarded
     complete, with JSON arguments; `on_calls` receives their count before the first starts.
-    `small_instruction` replaces the system prompt if the conversation's expert cannot call tools.
+    `small_instruction` replaces the system prompt if the conversation's model cannot call tools.
     `on_routed` receives each answer's routing record. `failure` is the last answer's error, or
     None; `overrun` counts the repeated characters at its end. `thoughts` holds the turn's reasoning
     until `forget` is called.
@@ -92,7 +92,7 @@ class ExpertLLM(OLLamaLLMService):
     async def get_chat_completions(  # type: ignore[override] - a generator closes as a stream does
         self, context: LLMContext
     ) -> AsyncGenerator[ChatCompletionChunk, None]:
-        """The answer's chunks, from whichever expert answers."""
+        """Stream the answer's chunks from whichever model server responds."""
         params = await self.get_llm_adapter().get_llm_invocation_params(
             context,
             system_instruction=self._instruction(),
@@ -102,7 +102,7 @@ class ExpertLLM(OLLamaLLMService):
         return self._answered(with_thoughts(request, self._thoughts_before))
 
     def _instruction(self) -> str | None:
-        """The system prompt, or the small one for an expert that cannot call tools."""
+        """Return the system prompt, or its short version for a model that cannot call tools."""
         name = self._conversation() if callable(self._conversation) else self._conversation
         expert = self._router.in_use(name)
         if self._small_instruction and expert is not None and not expert.tools:

@@ -1,4 +1,4 @@
-"""Records the answer of a turn. It comes before speech synthesis, which consumes text frames."""
+"""Records a turn's answer. Must precede speech synthesis, which consumes text frames."""
 
 from pipecat.frames.frames import (
     Frame,

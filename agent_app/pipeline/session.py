@@ -119,7 +119,7 @@ class PipelineSession:
             self.turn.pending_tool_results, self.turn.has_results_for_model = number, False
 
     async def call_tool(self, params: FunctionCallParams) -> None:
-        """Run a tool that the model called. If it needs an approval, the turn ends."""
+        """Run a tool that the model called. If the call needs approval, the turn ends."""
         turn = self.turn
         if turn is None:
             await params.result_callback({"ok": False, "text": "The turn is over."})

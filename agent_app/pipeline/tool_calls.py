@@ -18,7 +18,7 @@ _RECENT_MESSAGES = 200
 
 @dataclass(frozen=True)
 class ModelTools:
-    """Passes a model's tool calls through the gate."""
+    """Passes a model's tool calls through the approval gate."""
 
     gate: Gate
     log: ConversationLog

@@ -1,1 +1,1 @@
-"""Routes requests to experts: discovery, selection, health checks and failover."""
+"""Routes requests to model servers (experts): discovery, selection, health and failover."""

@@ -153,7 +153,7 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
         if rest <= 0:
             raise BrokenOff(
                 f"The answer took longer than {LONGEST_ANSWER_SECONDS:.0f} s.",
-                remedy="Ask for less at once.",
+                remedy="Split the request into smaller ones.",
             )
         if progress.size > LONGEST_ANSWER:
             raise BrokenOff("The answer exceeded the maximum length.", remedy="Set max_tokens.")

@@ -25,8 +25,8 @@ class Candidate(Frozen):
 class Choice(Frozen):
     """The names of the experts to try, in order, and the reason for the first choice.
 
-    `text` is the question without its @mention; `named` means that it requested the first expert.
-    Unhealthy experts come last, as a last resort.
+    `text` is the question without its @mention; `named` means that the mention selected the first
+    expert. Unhealthy experts come last, as a last resort.
     """
 
     experts: tuple[str, ...]

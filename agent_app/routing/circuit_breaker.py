@@ -1,7 +1,7 @@
 """Track an expert's time to first token, with a circuit breaker for failures.
 
 Three failures within 30 s open the breaker for 15 s; then one request is let through as a probe,
-and its outcome closes the breaker or opens it again. Pure: the clock is handed in.
+and its outcome closes the breaker or opens it again. Pure: the clock is injected.
 """
 
 from collections import deque
@@ -78,7 +78,7 @@ class Health:
         return self._clock() - self._opened >= OPEN and not self._probe_runs()
 
     def begins(self) -> None:
-        """Record the start of a request. If the breaker is open, this is its probe."""
+        """Record a request's start. If the circuit breaker is open, the request is the probe."""
         if self._opened is not None:
             self._probe = self._clock()
 
@@ -109,7 +109,7 @@ class Health:
         self._probe = None
 
     def looked(self, seen: Seen) -> bool:
-        """Record the result of a health check; returns whether it changed.
+        """Record a health check result; return whether the expert's state changed.
 
         An expert that comes back after it was down or loading is used again at once.
         """

@@ -1,6 +1,6 @@
 """Discovers the experts on the cluster and forwards a local port to each.
 
-They listen only on their machine's loopback address, so each needs an SSH tunnel.
+Experts listen only on their machine's loopback address, so each needs an SSH tunnel.
 """
 
 import asyncio
@@ -31,7 +31,7 @@ Machines = Callable[[], Awaitable[Sequence[Machine]]]
 async def follow(settings: Settings, machines: Machines, found: Found) -> None:
     """Call `found` with the experts whenever they may have changed, until cancelled.
 
-    There may be no cluster yet. While it does not answer, the last good set stays.
+    The cluster may not exist yet. While it is unreachable, the last known experts are kept.
     """
     tags = re.compile(settings.expert_tags)
 

@@ -1,6 +1,6 @@
 """Discover experts with a blocking query to Consul.
 
-While Consul is unreachable, the last known set is kept.
+While Consul is unreachable, the last known experts are kept.
 """
 
 import asyncio
@@ -57,8 +57,8 @@ async def follow(settings: Settings, found: Found) -> None:
 def experts_from(services: Sequence[Service], tags: re.Pattern[str]) -> tuple[Expert, ...]:
     """The experts among the services that carry a tag matching the pattern. Pure.
 
-    Services with an invalid address or metadata are skipped; two of one name become `name` and
-    `name-2`, in the order of their ids.
+    Services with an invalid address or metadata are skipped; two with the same name become `name`
+    and `name-2`, in the order of their ids.
     """
     found: dict[str, Expert] = {}
     for service in sorted(services, key=lambda service: service.id):
@@ -123,5 +123,5 @@ def _pattern(text: str) -> re.Pattern[str]:
     except re.error as error:
         raise SetupFailed(
             f"MUSTER_EXPERT_TAGS {text!r} is not a valid regular expression: {error}.",
-            remedy="Use .* to have every expert.",
+            remedy="Use .* to match every model server.",
         ) from error

@@ -22,7 +22,7 @@ def broken_off(what: str, *, calling: bool, breaks: int, can_continue: bool) -> 
     if breaks >= MOST_BREAKS:
         return BrokenOff(
             f"{what} The answer was interrupted {breaks} times.",
-            remedy="/api/status says how each expert is doing.",
+            remedy="/api/status shows the health of each model server.",
         )
     if not can_continue:
         return BrokenOff(f"{what} No other expert can continue it.", remedy="Ask again.")
@@ -45,7 +45,8 @@ def nobody_answers(
     if choice.why == NOBODY_SEES:
         return NobodySees(
             "No expert here understands pictures.",
-            remedy="Name one that does in MUSTER_EXPERTS, or ask without the picture.",
+            remedy="Add a server with a vision model to MUSTER_EXPERTS, or ask without the "
+            "picture.",
         )
     if choice.experts:
         detail = f"No expert answered. Tried: {_tried(attempts) or 'none, they are gone'}."

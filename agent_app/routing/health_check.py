@@ -101,7 +101,7 @@ async def _context_elsewhere(
 def learned_from(models: Any, props: Any, wanted: str | None = None) -> Learned:
     """Parse the responses of `/v1/models` and llama.cpp's `/props`, ignoring malformed ones.
 
-    `wanted` is the model that is asked for, if its owner named one.
+    `wanted` is the model name configured for this expert, if any.
     """
     names = _names(models)
     loaded = [one["id"] for one in _entries(models) if one.get("id") in names and _is_loaded(one)]

@@ -1,6 +1,6 @@
 """Keeps a request open while an expert loads its model.
 
-Ollama stops loading when the client disconnects. If every question disconnected early, the model
+Ollama stops loading when the client disconnects. If every request were closed early, the model
 would never be ready.
 """
 
@@ -30,7 +30,7 @@ class Loading:
         self._tasks: dict[str, asyncio.Task[None]] = {}
 
     def take(self, upstream: Upstream, begun: asyncio.Task[None]) -> bool:
-        """Keep an abandoned request open; False if its expert is warm or already has one."""
+        """Keep an abandoned request open; False if the expert is warm or another one is kept."""
         name = upstream.expert.name
         with self._guard:
             busy = name in self._tasks and not self._tasks[name].done()

@@ -21,9 +21,9 @@ class RaceCallbacks:
 
     `hedge_delay` returns how many seconds to wait for an expert before asking the next one too.
     `begins` is called when an expert is asked, `verdict` when it failed or (with None) won, `lost`
-    when it is no longer needed. `loads` may take over a silent expert that seems to load its model,
-    because closing the connection would make it start again; it returns whether it did. An expert
-    that `seems_to_load` is waited for longer than others.
+    when it is no longer needed. `loads` returns True if it takes over the connection to an expert
+    that seems to be loading its model, since disconnecting would restart the load. An expert that
+    `seems_to_load` is waited for longer than others.
     """
 
     hedge_delay: Callable[[str], float]
@@ -53,9 +53,9 @@ async def first_to_begin(
 ) -> Upstream | None:
     """The connection that began to answer; None if all experts failed or the deadline passed.
 
-    `deadline` is on time.monotonic's clock; experts still silent then count as failed, those that
-    seem to load only at `load_deadline`. All other connections are closed on return, also on
-    cancellation.
+    `deadline` is on time.monotonic's clock; experts without a token by then count as failed, but
+    those loading a model get until `load_deadline`. All other connections are closed on return,
+    also on cancellation.
     """
     waiting = list(lineup)
     running: dict[asyncio.Task[None], _Runner] = {}

@@ -26,10 +26,10 @@ class Attempt(Frozen):
 class RoutingRecord(Frozen):
     """The routing details and timing of one answer.
 
-    `expert` gave it (the last one, if several did), and `why` explains the choice. `ttft` is the
-    time to the first token and `seconds` the total time. `seams` counts how often another expert
-    continued the answer. `ok` is False for an answer that never began or broke off; `error` says
-    why.
+    `expert` is the answering server (the last, if several), and `why` explains the choice. `ttft`
+    is the time to the first token and `seconds` the total time. `seams` counts how often another
+    expert continued the answer. `ok` is False for an answer that never began or broke off; `error`
+    says why.
     """
 
     at: datetime
@@ -99,6 +99,6 @@ class NothingSaid(NoExpert):
     def __init__(self, *, thought: bool) -> None:
         super().__init__(
             "The model thought and said nothing." if thought else "The model said nothing.",
-            remedy="Ask for less at once, or set a higher MUSTER_ANSWER_TOKENS.",
+            remedy="Split the request into smaller ones, or raise MUSTER_ANSWER_TOKENS.",
         )
         self.thought = thought

@@ -134,7 +134,7 @@ class Roster:
             return sorted(set(before) ^ set(now))
 
     def track(self, requests: list[Upstream]) -> list[Upstream]:
-        """Register requests to count towards their experts' load while active; return them."""
+        """Count these requests towards their experts' load while active; return the requests."""
         with self._lock:
             for request in requests:
                 if member := self._members.get(request.expert.name):
@@ -142,8 +142,7 @@ class Roster:
         return requests
 
     def known(self) -> list[Expert]:
-        """The current experts, and recently removed ones, whose requests fail over to the
-        others."""
+        """Return current and recently removed experts. Requests for removed experts fail over."""
         with self._lock:
             here = [member.described() for member in self._members.values()]
             left = [
@@ -217,7 +216,7 @@ class Roster:
             return member is not None and (at is None or self._clock() - at > _COLD_AFTER)
 
     def seems_to_load(self, name: str) -> bool:
-        """Whether a silent expert is probably loading its model, because its server is healthy."""
+        """Whether an expert is probably loading its model: healthy, but with no recent answer."""
         with self._lock:
             member = self._members.get(name)
             is_well = member is not None and member.health.seen in {Seen.READY, Seen.LOADING}
@@ -269,7 +268,7 @@ class Roster:
                 member.health.seen = Seen.LOADING
 
     def looked(self, name: str, seen: Seen) -> bool:
-        """Record the result of a health check; returns whether it changed."""
+        """Record a health check result; return whether the expert's state changed."""
         with self._lock:
             member = self._members.get(name)
             return member is not None and member.health.looked(seen)

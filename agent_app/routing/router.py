@@ -38,8 +38,8 @@ class Router:
     """Routes requests to experts, from any event loop of this process.
 
     `embed` embeds texts once `embed_ready`; see `Similarity`. `start` runs the health checks and
-    the Consul watch on its loop, to which the token counter `tokens` also belongs; requests work
-    before that. Raises SetupFailed for an invalid expert setting.
+    the Consul watch on the calling loop, which also owns the token counter `tokens`. Requests work
+    even before `start`. Raises SetupFailed for an invalid expert setting.
     """
 
     def __init__(
@@ -104,7 +104,7 @@ class Router:
         return self.roster.statuses()
 
     def in_use(self, conversation: str) -> Expert | None:
-        """The conversation's current expert, or the one that it would most likely get."""
+        """Return the conversation's current expert, or else the one most likely to be chosen."""
         experts = self.roster.experts()
         name = self.roster.sticky(conversation)
         general = [expert for expert in experts if GENERAL in expert.domains]
@@ -148,9 +148,9 @@ class Router:
         """Stream the answer to an OpenAI-format request; see `Answer`.
 
         `text` selects the expert, and defaults to the last user message. `wanted` names an expert,
-        domain or model. `excluded` are not asked. A `guarded` answer stops at a repetition loop,
-        and after `answer_tokens` unless the request has its own limit. `as_agent` also excludes
-        experts that cannot look facts up; see `choose.uninformed`.
+        domain or model. `excluded` experts are skipped. A `guarded` answer stops at a repetition
+        loop, and after `answer_tokens` unless the request has its own limit. `as_agent` also
+        excludes experts that cannot look facts up; see `choose.uninformed`.
         """
         if guarded and not _LENGTHS & request.keys():
             request = {**request, "max_tokens": self.settings.answer_tokens}

@@ -22,7 +22,7 @@ _READ = 4_000
 
 Vector = Sequence[float]
 Places = NDArray[np.float64]
-"""The embeddings of a domain's examples, one per row."""
+"""The embeddings of a domain's example sentences, one per row."""
 
 
 @dataclass(frozen=True)
@@ -52,7 +52,7 @@ def load_rules(path: Path = RULES_FILE) -> tuple[Rule, ...]:
     except (OSError, yaml.YAMLError, KeyError, TypeError, re.error) as error:
         raise SetupFailed(
             f"The rules in {path} are invalid: {error}",
-            remedy="Each needs a domain, and patterns and examples as lists.",
+            remedy="Each rule needs a domain, and its patterns and examples must be lists.",
         ) from error
 
 

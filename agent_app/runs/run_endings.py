@@ -16,7 +16,7 @@ _CUT = "\n[… cut …]"
 
 
 class Ending(Frozen):
-    """Everything needed for the message about a run's end."""
+    """The data for the message that reports a flow run's outcome."""
 
     run: FlowRun
     link: str

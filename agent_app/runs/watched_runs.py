@@ -1,7 +1,7 @@
-"""Follows flow runs: reports progress, and posts the end once in the conversation.
+"""Follows flow runs: reports progress, and posts each outcome once in the conversation.
 
-Watched runs are stored, and the message is committed before it is posted, so none is lost when the
-agent restarts or a person is away.
+Watched runs are stored, and the message is committed before it is posted, so no outcome is lost
+when the agent restarts or the user is away.
 """
 
 import asyncio
@@ -207,7 +207,7 @@ class RunWatcher:
             self._signal(known, run.state_type, progress)
 
     async def _note_missing(self, known: Watched) -> None:
-        """Count a run as deleted once Prefect has not found it several times in a row."""
+        """Treat a flow run as deleted after several consecutive not-found replies from Prefect."""
         self._missing[known.id] = self._missing.get(known.id, 0) + 1
         if self._missing[known.id] >= GONE_AFTER:
             text = gone_text(known.name, known.link, known.language)

@@ -96,7 +96,8 @@ def _judge_size(width: int, height: int) -> None:
 def _too_many_pixels(words: str) -> ToolRefused:
     return ToolRefused(
         f"The picture has {words}.",
-        remedy=f"At most {PIXEL_LIMIT // 1_000_000} million, and {SIDE_LIMIT} a side.",
+        remedy=f"The limit is {PIXEL_LIMIT // 1000000} million pixels in total and {SIDE_LIMIT} "
+        f"pixels per side.",
     )
 
 

@@ -1,8 +1,8 @@
 """Run untrusted code in bubblewrap, with no network, no host files and hard limits.
 
-The code sees /usr, read-only, and three small folders in memory; it is an ordinary user without
-capabilities, in namespaces of its own, behind a filter of system calls. Files go in and come out
-as bytes through pipes: nothing of the host is ever mounted writable.
+The code sees /usr, read-only, and three small folders in memory; it runs as an ordinary user
+without capabilities, in its own namespaces, under a seccomp filter. Files go in and come out as
+bytes through pipes: nothing of the host is ever mounted writable.
 """
 
 import asyncio
@@ -42,7 +42,7 @@ _SEARCH_PATH = "/usr/bin:/usr/sbin"
 class Limits:
     """The sandbox's resource limits. Times are in seconds, sizes in bytes.
 
-    `memory` is for one process, `total_memory` for all of them and their files together.
+    `memory` is for one process, `total_memory` for all processes and their files together.
     """
 
     seconds: float = 20.0
@@ -137,7 +137,7 @@ def find_bubblewrap(search_path: str | None = None) -> str:
 
 @dataclass(frozen=True)
 class Descriptors:
-    """The open descriptors that bubblewrap reads: its filter, the program, the files."""
+    """The file descriptors that bubblewrap reads: seccomp filter, program and input files."""
 
     seccomp: int
     program: int
@@ -152,7 +152,7 @@ def sandbox_arguments(job: Job, limits: Limits, fds: Descriptors) -> list[str]:
     """Build the bubblewrap arguments that precede the command. Pure.
 
     The root and /dev become read-only at the end: bubblewrap's own tmpfs has no size limit.
-    /etc/alternatives holds links into /usr, /usr/local what the host's owner put there.
+    /etc/alternatives holds links into /usr, and /usr/local holds the host owner's own files.
     """
     size = ("--size", str(limits.folder_size))
     arguments = [
@@ -287,10 +287,9 @@ _OURS_AT_MOST = 256 * _MEBIBYTE
 def parse_files(
     said: bytes, wanted: Sequence[str]
 ) -> tuple[Mapping[str, bytes], Mapping[str, str]]:
-    """Parse the sandbox's output files, with a reason for each requested one that is missing.
-    Pure.
+    """Parse the sandbox's output files, with a reason for each requested one that is missing. Pure.
 
-    `said` is untrusted: only requested names count, each once, and parsing stops at the first
+    `said` is untrusted: only requested file names count, each once, and parsing stops at the first
     malformed entry.
     """
     files: dict[str, bytes] = {}
@@ -374,7 +373,7 @@ async def _wait_gone(info: PipeReader) -> None:
     if not await wait_gone(first, timeout=_GONE_SECONDS):
         raise ToolFailed(
             f"The sandbox is still running {_GONE_SECONDS:g} s after it was killed (pid {first}).",
-            remedy=f"See what it waits for in /proc/{first}/stack.",
+            remedy=f"/proc/{first}/stack shows where the process is blocked.",
         )
 
 

@@ -1,9 +1,9 @@
 """The wrapper inside the sandbox: runs the program, then sends its output files to the agent.
 
-It writes to one descriptor: `ready`, then after the program exits a JSON line per requested
-file, `{"name", "size"}` followed by that many bytes, or `{"name", "why"}`. The program could
-forge this, so the reader validates it. Runs on the host's Python, with the standard library
-only.
+The wrapper writes to one descriptor: `ready`, then after the program exits a JSON line per
+requested file, `{"name", "size"}` followed by that many bytes, or `{"name", "why"}`. The program
+could forge this output, so the agent validates it. Runs on the host's Python, with the standard
+library only.
 """
 
 import contextlib

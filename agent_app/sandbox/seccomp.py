@@ -125,7 +125,7 @@ class _Filter:
             raise _unusable("seccomp_init failed")
 
     def deny(self, name: str, *comparisons: _Comparison, error: int = errno.EPERM) -> None:
-        """Make the call fail with `error` if all comparisons hold; unknown calls are ignored."""
+        """Fail the system call with `error` if all comparisons hold; unknown calls are ignored."""
         number = self._library.seccomp_syscall_resolve_name(name.encode())
         if number == _UNKNOWN_CALL:
             return

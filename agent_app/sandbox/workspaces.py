@@ -35,10 +35,10 @@ def check_name(name: str) -> str:
 
 
 class Workspace:
-    """The files of one conversation, below `settings.agent_dir/workspaces`. All of it blocks: call
-    it in a thread.
+    """One conversation's files, under `settings.agent_dir/workspaces`. All methods block, so call
+    them in a thread.
 
-    Links are never followed, neither in reading nor in writing.
+    Symbolic links are never followed, for reading or for writing.
     """
 
     def __init__(self, settings: Settings, conversation: str) -> None:
@@ -105,8 +105,8 @@ class Workspace:
         if size > FILE_LIMIT or total > TOTAL_LIMIT or len(others) >= COUNT_LIMIT:
             raise ToolFailed(
                 f"{name} ({size} bytes) does not fit into this conversation's files.",
-                remedy=f"At most {FILE_LIMIT >> 20} MiB a file, {TOTAL_LIMIT >> 20} MiB and "
-                f"{COUNT_LIMIT} files together; remove some.",
+                remedy=f"The limits are {FILE_LIMIT >> 20} MiB per file, and {TOTAL_LIMIT >> 20} "
+                f"MiB and {COUNT_LIMIT} files per conversation. Remove some files.",
             )
 
     def _unknown(self, name: str) -> ToolRefused:

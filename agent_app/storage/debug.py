@@ -77,10 +77,9 @@ class DebugRecord:
             self._hub.publish("log", "", level="info", text=f"Debug mode was switched {state}.")
 
     def record(self, kind: str, **data: Any) -> None:
-        """Queue a record without blocking, from any thread; does nothing while debug mode is
-        off.
+        """Queue a record without blocking, from any thread; does nothing while debug mode is off.
 
-        When the disk does not keep up records are dropped, and their number is recorded.
+        If the disk cannot keep up, records are dropped and their count is logged.
         """
         if not self.enabled:
             return

@@ -1,4 +1,4 @@
-"""Logs: redacted lines on standard error and on the hub."""
+"""Writes redacted log lines to standard error and to the event hub."""
 
 import logging
 import re
@@ -28,7 +28,7 @@ class RedactingFormatter(logging.Formatter):
 
 
 class HubHandler(logging.Handler):
-    """Sends Muster's own events, and warnings of other packages, to the hub, which redacts them."""
+    """Sends Muster's log records and other packages' warnings to the redacting event hub."""
 
     def __init__(self, hub: Hub) -> None:
         super().__init__(logging.INFO)

@@ -27,10 +27,10 @@ _UNMISTAKABLE = 8
 
 
 class AgentRedactor:
-    """A Redactor of texts and JSON values that knows this host's secrets.
+    """Redacts this host's secrets from texts and JSON values.
 
-    Secrets are read when it is made and again by `refresh`, which reads files: call that off the
-    event loop. Calling it is cheap and safe from any thread.
+    Secrets are loaded at construction and by `refresh`, which reads files and must run off the
+    event loop. Redaction itself is cheap and thread-safe.
     """
 
     def __init__(self, settings: Settings) -> None:

@@ -59,7 +59,7 @@ class Store:
             self._thread.shutdown()
             raise SetupFailed(
                 f"The agent's database {path} cannot be used: {error}",
-                remedy="Restore it from a backup, or move it away to begin afresh.",
+                remedy="Restore it from a backup, or move it away to start with an empty database.",
             ) from error
         except BaseException:
             self._thread.shutdown()
@@ -71,9 +71,9 @@ class Store:
         """Do `work` in a transaction, in the database's own thread; committed on return.
 
         Work runs in submission order, and is committed even if the caller is cancelled. With
-        `shares`, consecutive calls may share a transaction; if that fails each is retried
-        alone, so such work must have no side effect outside the database. With `lazily` it
-        also waits briefly to share the next call's commit.
+        `shares`, consecutive calls may share a transaction; if that fails each is retried alone, so
+        such work must have no side effect outside the database. With `lazily`, the work also waits
+        briefly to share the next call's commit.
         """
         job = _Job(work, shares=shares)
         job.done.set_running_or_notify_cancel()
@@ -186,7 +186,7 @@ def _migrate(connection: sqlite3.Connection, path: Path, scripts: Path) -> None:
     if unknown:
         raise SetupFailed(
             f"The agent's database {path} is newer than this Muster ({', '.join(unknown)}).",
-            remedy="Use the Muster that made it, or another MUSTER_HOME.",
+            remedy="Use the version of Muster that created the database, or another MUSTER_HOME.",
         )
     for script in known:
         if script.name in done:

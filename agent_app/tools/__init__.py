@@ -1,1 +1,1 @@
-"""The agent's tools, and the gate that every call passes."""
+"""The agent's tools, and the approval gate that checks every call."""

@@ -1,4 +1,4 @@
-"""Tools for the page's settings: snapshots, debug mode, keys, notifications and machine names."""
+"""Tools for web UI settings: snapshots, debug mode, API keys, notifications, renaming."""
 
 import asyncio
 from collections.abc import Awaitable, Callable
@@ -22,7 +22,7 @@ _NAMED = takes(_NAME, "name")
 
 @dataclass(frozen=True)
 class AdministrationTools:
-    """Makes the tools. None creates a key, because its secret would stay in the conversation."""
+    """Builds the admin tools. No tool creates API keys: the secret would stay in the chat."""
 
     api: MusterApi
     snapshots: Snapshots

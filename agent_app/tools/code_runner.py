@@ -97,7 +97,7 @@ def make_job(workspace: Workspace, arguments: Arguments) -> Job:
     files = {check_name(name): workspace.read(name) for name in inputs}
     if sum(map(len, files.values())) > Limits().folder_size // 2:
         raise ToolRefused(
-            "These files are too large to go in together.",
+            "The combined size of these files is too large for the sandbox.",
             remedy=f"At most {Limits().folder_size >> 21} MiB.",
         )
     return Job(command=command, program=code, files=files, outputs=names)

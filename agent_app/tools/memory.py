@@ -120,7 +120,7 @@ def place_text(machine: str, found: Sequence[Recalled], language: str = "en") ->
 
 
 def _names(text: str, machine: str) -> bool:
-    """Whether a text is about a machine, however its name is spaced: "lab 1" is lab-1."""
+    """Whether a text names a machine, ignoring separators: "lab 1" matches lab-1."""
     squeezed = re.sub(r"[\W_]+", "-", text.casefold())
     return f"-{machine}-" in f"-{squeezed.strip('-')}-"
 
@@ -137,7 +137,8 @@ def _require_untainted(caller: Caller) -> None:
     if caller.tainted:
         raise ToolFailed(
             "This conversation contains untrusted text, so the model may not change the memory.",
-            remedy="The owner can, with a command: “remember that …” or “forget …”.",
+            remedy="The owner can change the memory with a command: “remember that …” or “forget "
+            "…”.",
         )
 
 

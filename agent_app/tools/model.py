@@ -46,19 +46,18 @@ def titled(title: str, *translated: str) -> Callable[[Arguments, str], str]:
 
 @dataclass(frozen=True)
 class Tool:
-    """One thing the agent can do.
+    """An action that the agent can perform.
 
-    `parameters` is a JSON schema of type object (additionalProperties false); `risk` judges
-    arguments that fit it; `run` does the work, on the agent's event loop, never blocking it, and
-    raises MusterError. `preview` says beforehand what a call would do (a check-mode diff, a plan);
-    `challenge` is what must be typed to approve a destructive call: the machine's name.
-    `titled` says in a language what a call does: "Install vlc on lab-1". Without it
-    `agent_app/approvals/titles.py` has the sentence, or makes one of the tool's name.
-    `settle` makes loose arguments exact ("the last run" becomes that run's id, a machine's id its
-    name), before they are judged, shown and run, and raises MusterError where the call makes no
-    sense (no such machine). Its answer must fit the schema and settle to itself.
-    `timeout` is in seconds; None means the setting's. `idempotent` tools do their work once per
-    `caller.approval`, however often they are run with it.
+    `parameters` is a JSON schema of type object (additionalProperties false); `risk` classifies
+    valid arguments. `run` executes on the agent's event loop, must not block, and raises
+    MusterError. `preview` shows what a call would do (a check-mode diff, a plan). `challenge`
+    returns the machine name that must be typed to approve a destructive call. `titled` describes a
+    call in a given language ("Install vlc on lab-1"); by default `agent_app/approvals/titles.py`
+    supplies the title or derives one from the tool name. `settle` resolves arguments ("the last
+    run" to a run id, a machine id to a name) before they are classified, shown and run, and raises
+    MusterError for an invalid call (no such machine). `settle` must be idempotent, and its result
+    must match the schema. `timeout` is in seconds; None means the `tool_timeout` setting.
+    `idempotent` tools take effect once per `caller.approval`, however often they are run.
     """
 
     name: str

@@ -14,7 +14,7 @@ from agent_app.tools.model import Arguments, Tool
 from fleet.settings import Settings
 
 Ask = Callable[[list[dict[str, Any]]], Awaitable[str | None]]
-"""Queries a vision model with OpenAI messages. If none is up: None, or raises NoExpert."""
+"""Sends OpenAI messages to a vision model. Without one, returns None or raises NoExpert."""
 
 Screen = Callable[[str], Awaitable[bytes | None]]
 """Returns a screenshot of the named machine, or None if unavailable."""
@@ -61,9 +61,9 @@ def make_tools(
 ) -> list[Tool]:
     """Build the tool `vision`. `search_path` overrides PATH for finding tesseract.
 
-    Its output is untrusted, because the image's author controls it. The result's `data` holds `by`
-    (expert, tesseract or None), `width`, `height`, `format`, `answer`, and `offer` (`text` if OCR
-    is available instead).
+    The tool's output is untrusted, because the image's author controls it. The result's `data`
+    holds `by` (expert, tesseract or None), `width`, `height`, `format`, `answer`, and `offer`
+    (`text` if OCR is available instead).
     """
 
     async def run(arguments: Arguments, caller: Caller) -> ToolResult:
@@ -112,7 +112,7 @@ def _wanted(arguments: Arguments) -> str:
     """Return the requested image. Raises ToolRefused unless exactly one is specified."""
     picture, machine = arguments.get("picture"), arguments.get("machine")
     if (picture is None) == (machine is None):
-        raise ToolRefused("Name one picture, or one machine whose screen to look at.")
+        raise ToolRefused("Name one picture or one machine to take a screenshot of, but not both.")
     return picture or f"{CONSOLE}{machine}"
 
 
@@ -123,8 +123,8 @@ async def _fetch(settings: Settings, screen: Screen | None, name: str, conversat
     picture = await screen(machine) if screen is not None else None
     if picture is None:
         raise ToolRefused(
-            f"{one_line(machine, 63)!r} has no screen that could be seen from here.",
-            remedy="Take a photo of it and upload that, or look at its log with ssh.",
+            f"{one_line(machine, 63)!r} has no screen that Muster can capture.",
+            remedy="Take a photo of the screen and upload it, or read the machine's log with ssh.",
         )
     return picture
 

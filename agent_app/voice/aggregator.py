@@ -1,7 +1,7 @@
 """The user aggregator of a voice call: joins transcripts into turns and handles barge-in.
 
 Voice activity pauses the agent's audio at once. The answer is cancelled only when words are
-recognised; after a cough, or the agent's own voice in the microphone, it resumes.
+recognised; after a cough, or the agent's own voice in the microphone, playback resumes.
 """
 
 import asyncio
@@ -92,7 +92,7 @@ class UtteranceAggregator(FrameProcessor):
         await super().cleanup()
 
     async def submit(self, text: str, approvable: frozenset[str]) -> str:
-        """Start a turn and return its id. Raises InvalidRequest if the conversation refuses it."""
+        """Start a turn and return its id. Raises InvalidRequest if the message is rejected."""
         state = self._state
         turn = await self._services.conversations.say(
             state.conversation,

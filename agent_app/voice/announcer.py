@@ -137,9 +137,9 @@ class Announcer(FrameProcessor):
 
 
 class PlaybackTracker(FrameProcessor):
-    """Sends captions and records finished read-backs.
+    """Sends captions, and records which approval requests have been read aloud in full.
 
-    It follows the output transport, which releases frames at the pace of their audio.
+    This processor comes after the output transport, which releases frames at playback speed.
     """
 
     def __init__(self, state: CallState, redact: Callable[[str], str]) -> None:

@@ -69,7 +69,7 @@ class CallState:
         return self.silent_seconds < _ECHO_SECONDS
 
     def publish(self) -> None:
-        """Send the state's name to the client if it has changed."""
+        """Send the name of the call state to the client if the state has changed."""
         name = self._name()
         if self.ready and name != self._published:
             self._published = name

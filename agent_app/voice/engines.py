@@ -27,7 +27,7 @@ _MAX_COMMAND_WORDS = 10
 
 
 class SpeechEngines:
-    """Shared by all conversations and event loops. Failures raise SpeechUnavailable."""
+    """Speech engines for all conversations and loops. Failures raise SpeechUnavailable."""
 
     def __init__(self, settings: Settings, matcher: Matcher | None = None) -> None:
         self._matcher = matcher
@@ -43,7 +43,7 @@ class SpeechEngines:
 
     @property
     def pids(self) -> dict[str, int]:
-        """The running model processes, by stage."""
+        """The process ids of the running speech models, by stage."""
         return {stage: pid for stage, process in self._processes.items() if (pid := process.pid)}
 
     async def prepare(self, language: str = "en", on_progress: OnProgress = None) -> None:
@@ -64,7 +64,7 @@ class SpeechEngines:
     ) -> Transcript:
         """Recognise 16 kHz audio; without a `language`, detect it.
 
-        With `machines`, expect a command, and correct those names and the other `names`.
+        With `machines`, expect a command and correct misheard machine names and other `names`.
         """
         if machines is None:
             return await self.recognizer.transcribe(audio, language, prompt, command=False)

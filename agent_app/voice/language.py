@@ -19,11 +19,11 @@ class SpeechLanguage(Frozen):
     homophones: dict[str, str]
     """Homophones that Whisper transcribes instead of the number in a machine name."""
     articles: frozenset[str]
-    """Next to one of these, a homophone is an ordinary word: "move the node to the rack"."""
+    """Articles that mark an adjacent homophone as a plain word: "move the node to the rack"."""
     never_corrected: frozenset[str]
     """Negations, which no correction may remove: "not one" is not node-1."""
     misheard: dict[str, str]
-    """Replacements in transcripts."""
+    """Corrections for commonly misrecognised words in transcripts."""
     pronunciations: dict[str, str]
     """Replacements in text to be spoken."""
     link: str

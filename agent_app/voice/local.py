@@ -57,7 +57,7 @@ class Whisper:
         return reply
 
     async def _source(self, on_progress: OnProgress = None) -> str:
-        """Download OpenAI's weights and return their folder; empty if already converted."""
+        """Download the Whisper weights and return their folder; empty if already converted."""
         if self.folder.exists():
             return ""
         return str((await self._download.weights(on_progress)).parent.absolute())

@@ -48,7 +48,7 @@ class ModelProcess:
         return child[0].pid if child and child[0].poll() is None else None
 
     async def request(self, audio: bytes = b"", **fields: Any) -> Message:
-        """Send a request to the child and return the reply. Cancelling drops it if still queued."""
+        """Send a request to the child and return the reply. Cancelling drops a queued request."""
         self._check_usable()
         return await asyncio.wrap_future(self._queue.submit(self._request, fields, audio))
 

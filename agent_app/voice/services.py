@@ -113,7 +113,7 @@ class MusterTTSService(TTSService):
 
 
 class SpeechFilter(FrameProcessor):
-    """Rewrites answers for speech. A TTSSpeakFrame, such as a read-back, is never shortened."""
+    """Rewrites answers for speech. Never shortens a TTSSpeakFrame (e.g. an approval prompt)."""
 
     def __init__(self, language: CurrentLanguage = lambda: "en") -> None:
         super().__init__()

@@ -60,7 +60,7 @@ def prefer_command(
 ) -> str:
     """Return the first alternative transcript that matches a tool command, else `text`.
 
-    "Yes" calls no tool, so this never approves. Nor does it drop a negation or a number.
+    "Yes" is not a tool command, so is never chosen. Alternatives must keep negations and numbers.
     """
     kept = {word for word in phrase(text) if word.isdigit() or word in language.never_corrected}
     for reading in readings:
@@ -88,7 +88,7 @@ def _as_name(text: str, start: int, end: int, language: SpeechLanguage) -> Seque
 def _sound(words: Sequence[str], language: SpeechLanguage) -> str:
     """Return a phonetic key that is equal for "node-04" and "note four".
 
-    Without a number only spaces may differ, because too many ordinary words would match.
+    Names without a number may differ only in spaces; otherwise too many plain words would match.
     """
     parts = with_digits(words, language.code)
     key = "".join(f"<{part.lstrip('0')}>" if part.isdigit() else part for part in parts)

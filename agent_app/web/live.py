@@ -115,7 +115,7 @@ class Subscription:
         self._ready.set()
 
     async def next(self) -> str:
-        """Wait for the next `data` message. It omits data that the client already has."""
+        """Wait for the next `data` message, which omits data that the client already has."""
         while True:
             while not self._pending:
                 self._ready.clear()

@@ -103,7 +103,10 @@ async def part(version: str, name: str, accept_encoding: Annotated[str, Header()
     """Serve a static asset."""
     parts = _parts()
     if version != parts.version or name not in parts.files:
-        raise UnknownFile("The page has no such part.", remedy="Reload the page.")
+        raise UnknownFile(
+            "The requested file is not part of this version of the web page.",
+            remedy="Reload the page.",
+        )
     headers = {"Cache-Control": "public, max-age=31536000, immutable", "Vary": "Accept-Encoding"}
     media_type = _MEDIA_TYPES[Path(name).suffix]
     if "gzip" in accept_encoding:

@@ -1,4 +1,4 @@
-"""The page's part of the message catalogue, as templates for its scripts."""
+"""The web UI's messages from the catalogue, as templates for its scripts."""
 
 from pathlib import Path
 

@@ -106,7 +106,7 @@ UNEXPECTED = Answer(
     slug="unexpected",
     title="The agent failed unexpectedly",
     detail="The request could not be handled.",
-    remedy="Try again; if it stays, look for the request's id in the agent's log.",
+    remedy="Try again. If it fails again, search the agent's log for the request id.",
 )
 PROBLEMS = Problems(
     STATUS,

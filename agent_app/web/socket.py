@@ -1,10 +1,10 @@
 """The WebSocket `/ws`: streams the agent's signals, and accepts chat messages and decisions.
 
-Out, as JSON texts: each signal as it is (`kind`, `seq`, …), and of kinds of their own: `hello`
-(the newest `seq`, and the `epoch` that sequence numbers belong to), `gap` (how many signals this
-client was too slow for), `heartbeat`, `data` for watched paths, and a `reply` to each message.
-In: {type: chat|approve|deny|interrupt|ping|watch, id?, …}, or RTVI as `protocols.rtvi`
-allows it; a client that has sent RTVI's client-ready hears RTVI.
+Sends JSON: each signal unchanged (`kind`, `seq`, …), and these extra kinds: `hello` (the newest
+`seq`, and the `epoch` that sequence numbers belong to), `gap` (how many signals a slow client
+missed), `heartbeat`, `data` for watched paths, and a `reply` to each message. Receives: {type:
+chat|approve|deny|interrupt|ping|watch, id?, …}, or RTVI as `protocols.rtvi` allows. After RTVI's
+client-ready, the client is sent RTVI messages.
 """
 
 import asyncio
@@ -139,7 +139,7 @@ class Connection:
         self._sending = asyncio.Lock()
 
     async def serve(self, since: int | None) -> None:
-        """Send and receive until either side ends it."""
+        """Send and receive messages until either side closes the WebSocket."""
         with self._web.services.hub.watching(since) as watcher:
             tasks = [
                 asyncio.create_task(work)

@@ -21,7 +21,7 @@ log = logging.getLogger(__name__)
 
 @asynccontextmanager
 async def _serve_https(app: FastAPI) -> AsyncIterator[None]:
-    """Serve `app` over HTTPS while it runs. If that fails, HTTP keeps working."""
+    """Serve `app` over HTTPS for its lifetime. If HTTPS fails, HTTP keeps working."""
     settings = app.state.web.services.settings
     authority = authority_of(settings)
     pair = Pair(authority.folder / "agent.crt", authority.folder / "agent.key", "Muster agent")

@@ -154,4 +154,4 @@ async def _is_more(more: asyncio.Event, closing: "asyncio.Task[Any]", deadline: 
         more.clear()
         return True
     why = "The agent stops." if closing in done else f"No end within {TURN_SECONDS:.0f} s."
-    raise NoAnswerInTime(why, remedy="Look into the conversation for the answer.")
+    raise NoAnswerInTime(why, remedy="Check the conversation for the answer.")

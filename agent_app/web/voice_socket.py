@@ -30,7 +30,7 @@ async def voice(
     language: str = "en",
     mode: Literal["hands-free", "push-to-talk"] = "hands-free",
 ) -> None:
-    """A voice call. A conversation has one at a time: a new call replaces the previous one."""
+    """Handle a voice call. A new call replaces the conversation's previous call."""
     key = key_of(socket.scope)
     conversation = stored_name(key, conversation)
     await socket.accept()

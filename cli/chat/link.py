@@ -71,14 +71,14 @@ class Link:
         self._http.close()
 
     def say(self, text: str, message_id: str) -> None:
-        """Send a message; the `reply` signal with its id names the turn. Raises SetupFailed."""
+        """Send a chat message; its `reply` signal identifies the turn. Raises SetupFailed."""
         said = {"type": "chat", "id": message_id, "text": text, "conversation": self.conversation}
         try:
             assert self._socket is not None  # noqa: S101 - opened on entering
             self._socket.send(json.dumps(said))
         except ConnectionClosed as error:
             raise SetupFailed(
-                "The connection to the agent broke.", remedy="Send it again in a moment."
+                "The connection to the agent broke.", remedy="Send your message again in a moment."
             ) from error
 
     def get(self, path: str, **params: Any) -> Any:
@@ -144,7 +144,7 @@ class Link:
     def _away(self, why: str) -> SetupFailed:
         return SetupFailed(
             f"The agent at {self._url} is unreachable ({why}).",
-            remedy="Start it with `./muster up`, or name another with --url.",
+            remedy="Start it with `./muster up`, or pass another agent's address with --url.",
         )
 
     def _read_all(self) -> None:
@@ -178,5 +178,6 @@ class Link:
 def _key_refused(detail: str) -> SetupFailed:
     return SetupFailed(
         f"The agent refused the key: {detail}",
-        remedy="`./muster up` makes a key for this host; --key-file names another.",
+        remedy="`./muster up` creates a key for this host. To use another key file, pass "
+        "--key-file.",
     )

@@ -30,7 +30,7 @@ _DECIDED = frozenset({"denied", "expired", "void", "done", "not-run"})
 
 
 class ChatSession(ChatReceiver):
-    """One conversation, until the link is closed. `patience` is the timeout for a run."""
+    """A conversation over one agent connection. `patience` is the timeout for a flow run."""
 
     def __init__(self, link: Link, *, patience: float, screen: Screen | None = None) -> None:
         super().__init__(link, screen or Screen())
@@ -192,7 +192,7 @@ class ChatSession(ChatReceiver):
         return WAITS
 
     def _prepared(self, approval_id: str) -> dict[str, Any]:
-        """Wait for the approval's preview. Ctrl-C denies the approval and so stops the check."""
+        """Wait for the approval's preview. Ctrl-C denies the approval and cancels the preview."""
         approval: dict[str, Any] = self._link.get(f"/api/approvals/{approval_id}")
         if approval["prepared"] or approval["state"] != "open":
             return approval
@@ -262,7 +262,7 @@ class ChatSession(ChatReceiver):
     # -- following
 
     def _follow_runs(self, known: set[str]) -> int:
-        """Wait for all runs that are not in `known`; returns the exit code."""
+        """Wait for all flow runs that are not in `known`; returns the exit code."""
         new = [run_id for run_id in tuple(self._runs) if run_id not in known]
         if any(_has_ended(self._runs[run_id]) is False for run_id in new):
             self._tell("terminal-following")
@@ -280,7 +280,7 @@ class ChatSession(ChatReceiver):
         return DONE if good else FAILED
 
     def _wait_for_notice(self, about: str) -> None:
-        """Wait briefly for the agent's notice about the end of a run or an approval."""
+        """Wait briefly for the agent's notice about the end of a flow run or an approval."""
         with suppress(DeadlineExceeded):
             self._wait(
                 lambda: any(about in key for key in self._told) or None,

@@ -21,7 +21,7 @@ def ansible(
 ) -> None:
     """Run an Ansible program by hand: `muster ansible playbook playbook.yaml --limit NAME --check`.
 
-    It finds your site's inventory, roles and collections, and Muster's own.
+    The program finds your site's inventory, roles and collections, and Muster's own.
     """
     if program in {"--help", "-h"}:  # after a program's name it is that program's
         typer.echo(context.get_help())

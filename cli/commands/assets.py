@@ -29,7 +29,7 @@ def build(
     """Snapshot the installer and its packages as one verified version, and make it live.
 
     If `up` is running, this starts a recorded, retryable run of the flow build-netboot-assets.
-    Otherwise it builds directly. It does nothing if the assets are current.
+    Otherwise the build runs directly. Nothing is built if the assets are current.
     """
     from cli.commands.assets_build import build_by_flow, build_here
     from cli.registry import settings
@@ -46,7 +46,7 @@ def build(
 
 @app.command("list")
 def list_versions(as_json: AsJson = False) -> None:
-    """Show the versions on disk, the newest first."""
+    """List the boot asset versions on disk, newest first."""
     from cli.output.render import print_json, print_table
     from cli.registry import settings
     from fleet.boot import assets as layout
@@ -80,7 +80,7 @@ def check(
     ] = None,
     as_json: AsJson = False,
 ) -> None:
-    """Compare every file of a version with its manifest; exit code 1 if something is wrong."""
+    """Verify a boot asset version's files against its manifest; exit with 1 on a problem."""
     from cli.output.render import print_json
     from cli.registry import settings
     from fleet.boot import assets as layout
@@ -113,7 +113,7 @@ def rollback(
         typer.Argument(help="The version to serve; the one before the live one if left out."),
     ] = None,
 ) -> None:
-    """Verify and serve another version on disk, older or newer than the live one."""
+    """Verify and serve another boot asset version, older or newer than the live one."""
     from cli.commands.assets_build import note
     from cli.registry import settings
     from tasks.assets import asset_versions
@@ -134,7 +134,7 @@ def export(
         str | None, typer.Option("--version", help="A version's id; the live one if left out.")
     ] = None,
 ) -> None:
-    """Write a version into one file, for a site without Internet."""
+    """Export a boot asset version to one file, for a site without Internet."""
     from cli.output.progress import Reporter
     from cli.registry import settings
     from fleet.boot.assets import AssetsUnusable, live_id, read_manifest, version_dir
@@ -158,7 +158,7 @@ def export(
 def import_file(
     file: Annotated[Path, typer.Argument(help="A file that `assets export` wrote.")],
 ) -> None:
-    """Import an exported version, verify every file, and make it live."""
+    """Import an exported boot asset version, verify every file, and make it live."""
     from cli.commands.assets_build import note
     from cli.output.progress import Reporter
     from cli.registry import settings
@@ -215,6 +215,6 @@ def pin(
 
 
 def _facts(manifest: "Manifest", live: str | None) -> dict[str, object]:
-    """A version's fields for JSON output, without its list of files."""
+    """Return an asset version's fields for JSON output, without its file list."""
     facts = manifest.model_dump(mode="json", exclude={"files", "packages", "udebs"})
     return facts | {"live": manifest.id == live, "size": manifest.size}

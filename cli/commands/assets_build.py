@@ -16,7 +16,7 @@ DEPLOYMENT = "build-netboot-assets/build-netboot-assets"
 
 
 def build_here(settings: Settings) -> None:
-    """Build in this process and record it in the timeline."""
+    """Build the boot assets in this process and record the build in the timeline."""
     reporter = Reporter()
     ensure_assets_packages(reporter)
     with reporter.step("boot assets") as step:
@@ -30,7 +30,7 @@ def build_here(settings: Settings) -> None:
 
 
 def build_by_flow(settings: Settings) -> None:
-    """Start a run of the flow and print its log until it ends. Raises RunFailed, SetupFailed."""
+    """Build the boot assets in a flow run and print its log. Raises RunFailed, SetupFailed."""
     ensure_assets_packages(Reporter())
     run_to_end(settings, DEPLOYMENT, {})
 

@@ -16,7 +16,7 @@ def certificates() -> None:
 def show(
     as_json: Annotated[bool, typer.Option("--json", help="Print JSON, for scripts.")] = False,
 ) -> None:
-    """Show which CA machines trust, and when the server's certificate expires."""
+    """Show the CA that machines trust, and when the server's certificate expires."""
     from cli.output.render import print_json, print_table
     from fleet.errors import SetupFailed
     from fleet.pki.authority import authority_of, read_facts

@@ -22,8 +22,8 @@ def chat(
 ) -> None:
     """Talk with the agent, and approve what it wants to change.
 
-    With TEXT, the exit code is 0 if it was done, 1 if it failed or was denied, and 3 if it still
-    waits for an approval. Ctrl-C stops an answer, Ctrl-D ends the chat.
+    With TEXT, the exit code is 0 if the request succeeded, 1 if it failed or was denied, and 3 if
+    it still waits for an approval. Ctrl-C stops an answer, Ctrl-D ends the chat.
     """
     from pathlib import Path
 

@@ -31,9 +31,9 @@ def create(
 ) -> None:
     """Join all ready machines into one cluster.
 
-    Shows first which machines become servers, and why. Run it again after machines were added or
-    a disk began to fail: servers are replaced one at a time. Machines that become ready later join
-    by themselves.
+    First shows which machines become servers, and why. Run this command again after machines were
+    added or a disk began to fail: servers are replaced one at a time. Machines that become ready
+    later join by themselves.
     """
     import asyncio
 
@@ -123,8 +123,8 @@ def recover(
 ) -> None:
     """Recover the cluster after it lost its quorum, or all addresses changed.
 
-    The reachable servers continue with the cluster's data. This is not needed after a power cut:
-    the cluster restarts by itself once a quorum of servers is up.
+    The reachable servers continue with the cluster's data. Recovery is not needed after a power
+    cut: the cluster restarts by itself once a quorum of servers is up.
     """
     import asyncio
 

@@ -24,8 +24,8 @@ def doctor(
 ) -> None:
     """Explain why a PC did not boot and what to do. If no PC is given, check this host.
 
-    It checks the logs of dnsmasq and nginx, the registry, the boot files and the frozen mirror. The
-    exit code is 1 if something keeps the PC from booting.
+    The doctor checks the logs of dnsmasq and nginx, the registry, the boot files and the frozen
+    mirror. The exit code is 1 if something keeps the PC from booting.
     """
     from cli.output.render import print_json
     from cli.registry import registry, settings

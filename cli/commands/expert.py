@@ -25,7 +25,7 @@ def experts() -> None:
 
 @app.command("list")
 def list_models(as_json: AsJson = False) -> None:
-    """Show the models that can be served here, and what the local expert is doing."""
+    """List the models that this host can serve, and the local model server's status."""
     from cli.output.render import print_json, print_table
     from cli.registry import settings as load
     from fleet.local_expert import read_status
@@ -81,8 +81,8 @@ def place(
 ) -> None:
     """Serve the best language model that fits on each machine of the cluster.
 
-    The agent uses them at once, beside the model on this host. Run it again after machines were
-    added.
+    The agent uses these models immediately, alongside the model on this host. Run this command
+    again after machines were added.
     """
     from cli.flow_run import PLACE_EXPERTS, run_to_end
     from cli.registry import settings_for_machines
@@ -124,8 +124,9 @@ def use(
     settings = load()
     if settings.local_expert_model != "auto":
         raise InvalidRequest(
-            f"The setting MUSTER_LOCAL_EXPERT_MODEL already names {settings.local_expert_model}.",
-            remedy="Change it there, or remove it and choose here.",
+            f"The setting MUSTER_LOCAL_EXPERT_MODEL already selects the model "
+            f"{settings.local_expert_model}.",
+            remedy="Change that setting, or remove it and run this command again.",
         )
     choose_model(settings.home, name, offers(settings))
     choice = wanted(settings)
@@ -147,7 +148,7 @@ def add(
         str, typer.Option(help="The SHA-256 that it must have.", show_default=False)
     ] = "",
 ) -> None:
-    """Add a model of your own to the list, from the Internet or from a file."""
+    """Add your own model to the catalogue, from the Internet or from a file."""
     from cli.registry import settings as load
     from tasks.models import own_models
 

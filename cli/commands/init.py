@@ -18,7 +18,7 @@ def init(
 ) -> None:
     """Create a site folder: your playbook, inventory, roles, policy and settings.
 
-    Existing files are left unchanged. Muster uses the site when you start it in that folder, or
+    Existing files are left unchanged. Muster uses the site when you run commands in that folder, or
     with --site FOLDER. The folder can be its own git repository.
     """
     from fleet.configuration.product import PRODUCT

@@ -88,7 +88,7 @@ def print_log(
         bool, typer.Option("-f", "--follow", help="Keep printing until the job has ended.")
     ] = False,
 ) -> None:
-    """Print the log of the job's run."""
+    """Print the log of the job's flow run."""
     from cli.flow_run import shown
     from cli.registry import registry, settings
     from clients.prefect.client import Prefect
@@ -147,7 +147,8 @@ def _find(registry: "Registry", job_id: str) -> "Job":
         begun = jobs.beginning_with(session, job_id)
         if len(begun) > 1:
             raise InvalidRequest(
-                f"Several jobs begin with {job_id[:80]!r}.", remedy="Give more of the id."
+                f"Several jobs have an id that begins with {job_id[:80]!r}.",
+                remedy="Give more characters of the id.",
             )
         if begun:
             return begun[0]
@@ -162,7 +163,8 @@ def _find(registry: "Registry", job_id: str) -> "Job":
         if not newest:
             raise UnknownJob(
                 f"{machine.name} has no job yet.",
-                remedy=f"It gets one when it calls home: muster machine show {machine.name}",
+                remedy=f"A job is created when the machine calls home. See: muster machine show "
+                f"{machine.name}",
             )
         return newest[0]
 
@@ -179,7 +181,7 @@ def _run_of(job: "Job") -> str:
 
 
 def _follow(registry: "Registry", prefect: "Prefect", job: "Job") -> "Job":
-    """Print the log until job and run have ended and the last lines have arrived."""
+    """Print the log until the job and its flow run have ended and all lines have arrived."""
     from cli.flow_run import lines_until, shown
 
     current = job
@@ -195,7 +197,7 @@ def _follow(registry: "Registry", prefect: "Prefect", job: "Job") -> "Job":
 
 
 def _has_ended(prefect: "Prefect", job: "Job") -> bool:
-    """Whether both job and run have ended; the job's state lags behind a retried run."""
+    """Whether the job and its flow run have both ended; the job's state lags after a retry."""
     from clients.prefect.models import FINAL_STATES
     from fleet.states import ACTIVE_JOB_STATES
 

@@ -41,7 +41,9 @@ def new_key(
 
     if name is None:
         if role is not None:
-            raise typer.BadParameter(f"A role needs a name: muster key new NAME --role {role}")
+            raise typer.BadParameter(
+                f"A key with a role needs a name: muster key new NAME --role {role}"
+            )
         _print_unnamed_key(as_json)
         return
     settings = _settings()

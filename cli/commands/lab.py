@@ -51,7 +51,7 @@ def boot(names: Names) -> None:
 
     PCs from `./muster up --lab-kind pc` are switched on.
 
-    New machines do not join Muster. Those of `./muster up --lab N` do.
+    New machines do not join Muster. Machines created by `./muster up --lab N` do.
     """
     from rich.console import Console
 
@@ -89,7 +89,7 @@ def stop(
 ) -> None:
     """Shut machines down and keep their disks.
 
-    After the last one, the proxy and the network are removed too, unless `up` is using them.
+    Stopping the last machine also removes the proxy and network, unless `up` is using them.
     """
     from lab import machine, pc
 

@@ -130,7 +130,7 @@ def label_machine(
 ) -> None:
     """Label a machine: `server` puts it into Ansible's group server, `rack=attic` into rack_attic.
 
-    A group can be the limit of a playbook run, and have variables in the inventory.
+    You can limit a playbook run to a group, and set group variables in the inventory.
     """
     from cli.output.render import print_json
     from cli.registry import registry, settings
@@ -171,7 +171,7 @@ def add_machine(
 
 @app.command("token")
 def renew_machine_token(reference: Reference, as_json: AsJson = False) -> None:
-    """Make a new token for a machine; the earlier ones are revoked."""
+    """Create a new enrolment token for a machine and revoke its earlier ones."""
     from cli.registry import registry, settings
     from netboot.api.enrol import renew_token
 
@@ -238,7 +238,7 @@ def plan_downtime(
 ) -> None:
     """Mark a manual shutdown as planned downtime, so that nobody is notified.
 
-    The mark ends when the machine is back, or if it is still on after 15 minutes.
+    The downtime ends when the machine is back online, or if it is still on after 15 minutes.
     """
     import getpass
 
@@ -265,7 +265,7 @@ def plan_downtime(
 def retire_machine(reference: Reference, as_json: AsJson = False) -> None:
     """Retire a machine: its tokens are revoked and its name is free again.
 
-    A member of the cluster leaves it first: its jobs move, and another server takes its place.
+    A cluster member first leaves the cluster: its jobs move, and another server takes its place.
     """
     from cli.flow_run import RETIRE_MACHINE, run_to_end
     from cli.output.render import print_json

@@ -36,7 +36,7 @@ def embeddings(
 ) -> None:
     """Download the embedding model for semantic search (91 MB, once). `up` does this too.
 
-    A running agent starts using it by itself, also for the memories it already has.
+    A running agent starts using the model automatically, also for existing memories.
     """
     import time
 

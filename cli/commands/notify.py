@@ -34,5 +34,5 @@ def send_test(
     if failed := [str(each.number) for each in results if not each.delivered]:
         raise SetupFailed(
             f"The test message was not delivered to URL {', '.join(failed)} of notify_urls.",
-            remedy="Check its form, host and credentials. docs/health.md has examples.",
+            remedy="Check the URL's format, host and credentials. docs/health.md has examples.",
         )

@@ -20,7 +20,7 @@ _INK, _PLAIN = "\x1b[30;107m", "\x1b[0m"
 
 
 def sign_in() -> None:
-    """Print a link that signs a browser in to the page. It works once, for ten minutes.
+    """Print a link that signs a browser in to the web page. It works once, for ten minutes.
 
     If a phone can reach the page, there is a QR code too.
     """
@@ -30,7 +30,7 @@ def sign_in() -> None:
     loaded = settings()
     if not loaded.agent:
         raise SetupFailed(
-            "The agent is switched off, so there is no page.",
+            "The agent is switched off, so there is no web page to sign in to.",
             remedy="Start it with `./muster up --agent`.",
         )
     pass_on(loaded, "muster", "sign-in")
@@ -39,10 +39,10 @@ def sign_in() -> None:
 
 
 def sign_in_lines(settings: "Settings") -> list[str]:
-    """Output lines with a sign-in link, plus a second link and QR code if phones can connect.
+    """Return lines with a sign-in link, plus a second link and QR code if phones can connect.
 
-    Print them as they are, not through rich. Empty without an agent. Raises SetupFailed if the
-    agent gives no link.
+    Print the lines verbatim, not through rich. Empty if the agent is disabled. Raises SetupFailed
+    if the agent gives no link.
     """
     if not settings.agent:
         return []
@@ -123,6 +123,7 @@ def _new_link(settings: "Settings") -> dict[str, Any]:
         raise SetupFailed(
             f"The agent at {settings.agent_url} refused to make a sign-in link (HTTP status "
             f"{answer.status_code}).",
-            remedy="It may belong to another Muster. Start this one with `./muster up`.",
+            remedy="That agent may belong to another Muster installation. Start this installation "
+            "with `./muster up`.",
         )
     return answer.json()

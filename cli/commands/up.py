@@ -83,9 +83,9 @@ def up(
     """Start API, Prefect and the agent, keep them running, and stop them all on Ctrl-C.
 
     --lab N adds N virtual Debian machines: each boots, calls home and is configured; its timeline
-    is printed once it is ready. With --lab-kind pc they are PCs that boot from the network and are
-    discovered; nothing is installed until you approve it. With --lab-kind control-node a separate
-    control node manages them, as on a real network.
+    is printed once it is ready. With --lab-kind pc the machines are PCs that boot from the network
+    and are discovered; nothing is installed until you approve the installation. With --lab-kind
+    control-node a separate control node manages them, as on a real network.
     """
     from cli.output.next_command import suggest_next_command
     from cli.up.phone import open_to_phones

@@ -9,9 +9,9 @@ from fleet.configuration.product import PRODUCT
 
 
 def bench(context: typer.Context) -> None:
-    """Measure all, or what is named: latency, throughput, boot, playbook, memory, recall, intents,
-    routing, failover, gateway, turns, page, calls, power-on, cluster, clone, voice (or its parts:
-    voice-latency, voice-accuracy, voice-accuracy-small, voice-safety).
+    """Run all benchmarks, or the named ones: latency, throughput, boot, playbook, memory, recall,
+    intents, routing, failover, gateway, turns, page, calls, power-on, cluster, clone, voice (or its
+    parts: voice-latency, voice-accuracy, voice-accuracy-small, voice-safety).
 
     The result is one table without a verdict. Do nothing else on the machine meanwhile. All
     measurements take half an hour or more; `playbook`, `power-on`, `cluster` and `clone` need root.

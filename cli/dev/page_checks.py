@@ -32,7 +32,7 @@ def node_modules() -> Path:
             quiet = ["--no-audit", "--no-fund", "--no-update-notifier"]
             if npm(["ci", "--include=dev", "--ignore-scripts", *quiet], cwd=TOOLS):
                 raise MusterError(
-                    f"npm could not install the page's checks into {TOOLS}.",
+                    f"npm could not install the tools that check the web page into {TOOLS}.",
                     remedy="Check that your npm registry is reachable, and run this again.",
                 )
             stamp.write_bytes(wanted)

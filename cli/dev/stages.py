@@ -248,7 +248,7 @@ def _run_stage(stage: Stage, retries: int) -> Outcome:
 
 
 def may_retry(stage: Stage, failures: Sequence[str], retries: int) -> bool:
-    """Whether to retry: only if few tests failed and they use real servers. Pure."""
+    """Whether to retry a stage: only for a few failed integration or e2e tests. Pure."""
     # After these options, a failure leaves other tests that never ran.
     stopped = any(word.startswith(("-x", "--exitfirst", "--maxfail")) for word in stage.command)
     return stage.folder in {"integration", "e2e"} and not stopped and 0 < len(failures) <= retries

@@ -1,6 +1,6 @@
 """Build the laboratory's base system, in a process of its own.
 
-`up` starts it while Prefect's server starts, and stops it like all its processes.
+`up` runs this module while Prefect's server starts, and stops it like any other child.
 """
 
 import sys

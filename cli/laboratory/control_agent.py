@@ -43,7 +43,7 @@ def expert_packages() -> list[str]:
 
 
 def bring_models(settings: Settings, node: machine.LabMachine) -> None:
-    """Copy the models into the control node's `models_folder`, since it cannot reach the hub."""
+    """Copy the models to the control node's `models_folder`; it cannot reach the model hub."""
     files = {str(each): model_hub.download(settings, each) for each in SOURCES.values()}
     if settings.agent:
         gguf = model_files.fetch(
@@ -58,7 +58,7 @@ def bring_models(settings: Settings, node: machine.LabMachine) -> None:
 
 
 def wait_for_page(settings: Settings, reporter: Reporter) -> None:
-    """Wait until the page answers on this host. Raises DeadlineExceeded."""
+    """Wait until the agent's web page responds on this host. Raises DeadlineExceeded."""
     url = control_node.page_url(settings)
     with reporter.step(f"{control_node.NAME}'s agent at {url}/"):
         wait_until(
@@ -76,6 +76,6 @@ def run(settings: Settings, *command: str, seconds: float = _COMMAND_SECONDS) ->
         words = " ".join((done.stderr or done.stdout).strip().splitlines()[-4:])
         raise SetupFailed(
             f"`{' '.join(command)}` failed on {control_node.NAME}: {words}",
-            remedy=f"Look there: ./muster lab console {control_node.NAME}",
+            remedy=f"Check the machine's console: ./muster lab console {control_node.NAME}",
         )
     return done.stdout

@@ -117,7 +117,7 @@ class Laboratory(BaseLaboratory):
         return []
 
     def run_lines(self) -> list[str]:
-        """The address of each machine's run in Prefect's UI."""
+        """Return the URL of each machine's flow run in Prefect's UI."""
         with self._registry() as registry, registry.read() as session:
             found = [
                 job for name in self.names for job in jobs.listing(session, machine=name, limit=1)
@@ -167,7 +167,7 @@ class Laboratory(BaseLaboratory):
         return tuple(InjectedFile(file.path, file.content, file.mode) for file in files)
 
     def _token_is_usable(self, registry: Registry, name: str) -> bool:
-        """Whether the machine's token is still valid and its API address is the present one."""
+        """Whether the enrolment token and API URL on the machine's disk are still valid."""
         disk = machine_folder(self.settings, name) / "upper"
         file, config = disk / TOKEN_PATH.lstrip("/"), disk / CONFIG_PATH.lstrip("/")
         if not (file.is_file() and config.is_file()):
@@ -201,7 +201,7 @@ class Laboratory(BaseLaboratory):
     def _wait_for_entry(self, run_id: str) -> None:
         """Wait until a failed run has written its entry in TODO.md, the last thing it does.
 
-        If it takes too long, the next start of the control plane writes the entry.
+        If the wait times out, the next start of the control plane writes the entry.
         """
         deadline = time.monotonic() + _ENTRY_SECONDS
         while time.monotonic() < deadline:

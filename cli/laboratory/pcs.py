@@ -1,6 +1,6 @@
 """The laboratory's part of `up --lab-kind pc`: PCs in QEMU that boot from the network.
 
-They are switched on, and `up` waits until they are in the registry. As with any PC, nothing is
+`up` switches the PCs on and waits until they are in the registry. As with any PC, nothing is
 installed without an operator's approval.
 """
 
@@ -51,7 +51,7 @@ class PcLaboratory(BaseLaboratory):
         self._building = build_assets(self.settings)
 
     def boot(self, running: Supervisor) -> None:
-        """Wait for the assets, then switch every PC on. Raises SetupFailed."""
+        """Wait for the boot assets, then switch every PC on. Raises SetupFailed."""
         wait_for_assets(self._building, self._reporter)
         with self._reporter.step("dnsmasq and nginx") as step:
             control_plane.wait_for(

@@ -18,8 +18,8 @@ from lab.teardown import cleanup_leftovers
 class BaseLaboratory:
     """Base class: a set of lab machines (`names`) and their connection settings.
 
-    `up` keeps `programs` running for them. `remedy` says what to do if a machine does not start.
-    With `has_control_node`, a machine of the laboratory is the control plane instead of `up`.
+    `up` keeps `programs` running for the machines. `remedy` says what to do if a machine does not
+    start. With `has_control_node`, a lab machine is the control plane instead of `up`.
     """
 
     packages: ClassVar[tuple[str, ...]] = HOST_PACKAGES

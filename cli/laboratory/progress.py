@@ -22,8 +22,8 @@ def decide_enrolment(
 ) -> Enrolment:
     """Choose the enrolment step for a machine in `state` (None: not in the registry).
 
-    `has_disk`: the laboratory has its disk. `token_usable`: the API would accept the token on that
-    disk. A ready machine with its disk needs nothing.
+    `has_disk`: the laboratory has the machine's disk. `token_usable`: the API would accept the
+    token on that disk. A ready machine with its disk needs nothing.
     """
     if state is None:
         return Enrolment.NEW_MACHINE

@@ -1,4 +1,4 @@
-"""Watch one machine: its state, its newest job, and the log of its run."""
+"""Watch one machine: its state, its newest provisioning job, and that job's log."""
 
 from collections import deque
 from dataclasses import dataclass
@@ -26,9 +26,9 @@ def find_machine(registry: Registry, name: str) -> Machine | None:
 
 @dataclass(frozen=True)
 class Boot:
-    """A machine that was booted, and the id of its newest job before that.
+    """A booted machine, and the id of its newest provisioning job before the boot.
 
-    `calls_home` is false for a machine that was ready: it does not call again.
+    `calls_home` is false for a machine that was already ready, and so will not call home again.
     """
 
     name: str

@@ -1,8 +1,8 @@
 """`python -m cli.local_expert.serve`: serve a language model on this host, under `up`'s supervisor.
 
-It fetches or builds llama.cpp, fetches the model, and serves it on loopback. Its status is in
-`expert.json` (fleet.local_expert). If something is missing, such as a compiler or the network, it
-reports that and tries again. Only SIGTERM ends it, together with everything it started.
+This process fetches or builds llama.cpp, fetches the model, and serves it on loopback. Its status
+is in `expert.json` (fleet.local_expert). If something is missing, such as a compiler or the
+network, it reports that and tries again. Only SIGTERM ends it, together with everything it started.
 """
 
 import signal
@@ -42,7 +42,7 @@ _LONGEST_ANSWER = 600.0
 
 
 def main() -> int:
-    """Serve until SIGTERM. Returns 1 if another process already serves this home."""
+    """Serve until SIGTERM. Returns 1 if another process already serves this Muster home."""
     settings = load_settings()
     signal.signal(signal.SIGTERM, _end)
     lock = locks.hold(lock_path(settings.home), what="The local expert", timeout=_LOCK_SECONDS)
@@ -146,7 +146,7 @@ class LocalExpert:
         return ModelServer(server_command(model, self._engine, file, port), model)
 
     def _poll(self) -> None:
-        """Check all servers once, and restart, replace or stop them as needed."""
+        """Check all model servers once, and restart, replace or stop them as needed."""
         server = self._server
         if server is None or server.process.poll() is not None:
             self._restart(server)
@@ -167,9 +167,9 @@ class LocalExpert:
         self._status.serving(self._server or server, self._better)
 
     def _restart(self, server: ModelServer | None) -> None:
-        """Restart a server that has exited.
+        """Restart a model server that has exited.
 
-        Raises SetupFailed after a crash loop; `run` then verifies the file and the engine.
+        Raises SetupFailed after a crash loop; `run` then verifies the model file and llama.cpp.
         """
         model = server.model if server else self._status.wanted
         lived = server.age if server else 0.0
@@ -234,7 +234,7 @@ def _require_port(port: int) -> None:
     except OSError as error:
         raise SetupFailed(
             f"The local expert cannot listen on port {port} of loopback: {error.strerror}.",
-            remedy="Choose another: MUSTER_LOCAL_EXPERT_PORT=N.",
+            remedy="Choose another port: MUSTER_LOCAL_EXPERT_PORT=N.",
         ) from error
 
 

@@ -46,7 +46,7 @@ def server_command(model: Model, engine: Sequence[str], file: Path, port: int) -
 
 
 class ModelServer:
-    """One model's server. Start it from the main thread: it dies with its parent thread."""
+    """A model server process. Start it from the main thread: it dies with its parent thread."""
 
     def __init__(self, command: Sequence[str], model: Model) -> None:
         self.model = model
@@ -64,7 +64,7 @@ class ModelServer:
 
     @property
     def age(self) -> float:
-        """Seconds since it was started."""
+        """Seconds since the server started."""
         return time.monotonic() - self.began
 
     def is_ready(self) -> bool:

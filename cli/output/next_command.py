@@ -14,7 +14,7 @@ UP = "{up}"
 class UpFailed(SetupFailed):
     """A failure of `up` after which the user should run `command` instead of retrying.
 
-    `{up}` in it stands for the `./muster up …` that failed.
+    `{up}` in `command` stands for the `./muster up …` that failed.
     """
 
     def __init__(self, detail: str, *, remedy: str, command: str) -> None:

@@ -22,7 +22,7 @@ def open_console(file: IO[str] | None = None) -> Console:
 class _Output:
     """Standard output that never fails.
 
-    It switches to /dev/null when the terminal was closed, or when Ctrl-C ended the pipe's reader.
+    Output goes to /dev/null when the terminal was closed, or when Ctrl-C ended the pipe's reader.
     """
 
     def __init__(self) -> None:

@@ -1,4 +1,4 @@
-"""Allow one `up` per home, and record where it listens, so that other commands find it."""
+"""Allow one `up` per Muster home, and record its addresses for other commands."""
 
 import os
 from collections.abc import Iterator
@@ -20,7 +20,7 @@ _LONGEST_TEMPORARY = 64
 
 
 class Claim(BaseModel):
-    """The process that runs `up` on a home, and where it listens."""
+    """The `up` process that has locked a Muster home, and the addresses it listens on."""
 
     model_config = ConfigDict(frozen=True)
 
@@ -42,8 +42,8 @@ def run_dir(settings: Settings) -> Path:
 def temporary_dir(settings: Settings) -> Path | None:
     """The control plane's folder for temporary files; None if its path is too long for sockets.
 
-    It is in the home, because Prefect uses fixed names below TMPDIR, and another user's Prefect may
-    have made those folders already.
+    The folder is in the Muster home, because Prefect uses fixed names below TMPDIR, and another
+    user's Prefect may have made those folders already.
     """
     path = settings.home / "tmp"
     return path if len(str(path).encode()) <= _LONGEST_TEMPORARY else None
@@ -51,7 +51,7 @@ def temporary_dir(settings: Settings) -> Path | None:
 
 @contextmanager
 def claim(settings: Settings) -> Iterator[bool]:
-    """Lock this home for one `up`. Raises SetupFailed, naming the holder, if it is locked.
+    """Lock the Muster home for one `up`. Raises SetupFailed, naming the holder, if it is locked.
 
     Yields whether the previous `up` crashed and may have left something behind.
     """
@@ -61,7 +61,8 @@ def claim(settings: Settings) -> Iterator[bool]:
         except DeadlineExceeded as error:
             raise UpFailed(
                 f"Muster is already running on {settings.home}{_who(_read(settings))}.",
-                remedy="Stop it with Ctrl-C there, or name another home: --home DIR (MUSTER_HOME).",
+                remedy="Stop it with Ctrl-C in its terminal, or use another home folder: --home "
+                "DIR (MUSTER_HOME).",
                 command="./muster machine list",
             ) from error
         crashed = _record(settings).exists()
@@ -82,7 +83,7 @@ def claim(settings: Settings) -> Iterator[bool]:
 
 
 def holder(settings: Settings) -> Claim | None:
-    """The `up` that is running on this home, if there is one."""
+    """Return the `up` process that is running in this Muster home, if any."""
     try:
         return _read(settings) if locks.is_held(_lock(settings)) else None
     except PermissionError:

@@ -65,7 +65,7 @@ def programs(settings: Settings) -> list[Program]:
 
 
 def start_supervisor(settings: Settings, wanted: Sequence[Program]) -> Supervisor:
-    """Start supervisord with the `wanted` programs; worker and local expert are started later."""
+    """Start supervisord with the `wanted` programs; the worker and model server start later."""
     return supervisor.start(
         wanted,
         run_dir=run_dir(settings),
@@ -130,7 +130,7 @@ def raise_if_failed(running: Supervisor) -> None:
 
 
 def stop_work(settings: Settings, running: Supervisor | None) -> None:
-    """Stop the worker and then its runs, while Prefect is still there to record it."""
+    """Stop the worker, then its flow runs, while Prefect can still record their states."""
     if running is None or not running.alive():
         return
     try:
@@ -155,7 +155,7 @@ def stop(settings: Settings, running: Supervisor | None, *, grace: float) -> Non
     if left:
         raise DeadlineExceeded(
             f"These processes did not end: {', '.join(str(p.pid) for p in left)}.",
-            remedy="End them by hand; the next `./muster up` tries again as well.",
+            remedy="Kill them manually. The next `./muster up` also tries to stop them.",
         )
 
 
@@ -164,7 +164,7 @@ def wait_for(
 ) -> None:
     """Wait for a program to start, as long as it makes progress.
 
-    Raises SetupFailed if the program ends or stalls. Only later does the supervisor restart it.
+    Raises SetupFailed if the program exits or stalls; automatic restarts apply only after start-up.
     """
     files = [running.logs_dir / f"{name}.log"]
     if name == "prefect":  # creates its database at the first start

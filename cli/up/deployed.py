@@ -31,7 +31,7 @@ def is_deployed(settings: Settings) -> bool:
 
 
 def note_deployed(settings: Settings) -> None:
-    """Record the present state after a deployment."""
+    """Record the current fingerprint after deploying the flows to Prefect."""
     found = fingerprint(settings)
     if found is not None:
         _note(settings).parent.mkdir(parents=True, exist_ok=True)

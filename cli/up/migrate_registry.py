@@ -1,6 +1,6 @@
 """`python -m cli.up.migrate_registry`: create or migrate the registry in a process of its own.
 
-Otherwise `up` would keep the memory of SQLAlchemy and Alembic for as long as it runs.
+Otherwise `up` would keep SQLAlchemy and Alembic in memory for as long as it runs.
 """
 
 import json

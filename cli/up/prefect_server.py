@@ -3,7 +3,7 @@
 A server that migrates its own database never frees some 35 MB. So a separate process migrates
 first, and this process then execs the server.
 
-Without a password, as on a laptop, any web page that the user opens could make Prefect run
+If Prefect has no password, as on a laptop, any web page that the user opens could make Prefect run
 commands. So requests from other sites are refused here.
 """
 
@@ -129,7 +129,7 @@ def prepare(note: Path, cache: Path) -> None:
     """Create or migrate the SQLite database, and record the Prefect version on success.
 
     Prefect's migrations take 20 s of CPU time on an old PC, so the cache keeps an empty database
-    for the next home.
+    for the next Muster home.
     """
     database = note.with_suffix("")
     kept = cache / "prefect" / f"{version('prefect')}.db"

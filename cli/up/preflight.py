@@ -41,7 +41,7 @@ def misspelt(variables: Iterable[str]) -> list[tuple[str, str]]:
 
 
 def make_folders(settings: Settings) -> None:
-    """Make the home's folders. Raises SetupFailed if this user may not write there."""
+    """Create the Muster home's folders. Raises SetupFailed without write permission."""
     temporary = temporary_dir(settings)
     private = [run_dir(settings), settings.ssh_key_file.parent, *([temporary] if temporary else [])]
     try:
@@ -57,12 +57,13 @@ def make_folders(settings: Settings) -> None:
     except OSError as error:
         raise SetupFailed(
             f"Muster's home cannot be written: {error.filename}: {error.strerror}.",
-            remedy="Name another with --home DIR (MUSTER_HOME), or start as its owner.",
+            remedy="Choose another folder with --home DIR (MUSTER_HOME), or start Muster as its "
+            "owner.",
         ) from error
 
 
 def needed_ports(settings: Settings) -> tuple[Port, ...]:
-    """The ports that the control plane, the agent and the local expert listen on."""
+    """The ports that the control plane, the agent and the local model server listen on."""
     agent = Port(
         settings.agent_host, settings.agent_port, "the agent", "--agent-port", "MUSTER_AGENT_PORT"
     )
@@ -88,7 +89,7 @@ def needed_ports(settings: Settings) -> tuple[Port, ...]:
 
 
 def serves_local_expert(settings: Settings) -> bool:
-    """Whether `up` serves a model: only if the agent is enabled and no other expert is set."""
+    """Whether `up` serves a model: only with the agent enabled and no other model server."""
     return settings.agent and settings.local_expert and not settings.experts
 
 
@@ -100,7 +101,7 @@ def check_ports(ports: tuple[Port, ...]) -> None:
             raise UpFailed(
                 f"{seen[port.number].purpose} and {port.purpose} are both set to port "
                 f"{port.number}.",
-                remedy=f"Choose another with {port.option} or {port.variable}.",
+                remedy=f"Choose another port with {port.option} or {port.variable}.",
                 command=f"{UP} {port.option} {free_port(port.host, port.number + 1)}",
             )
         seen[port.number] = port
@@ -166,6 +167,6 @@ def _holder(port: int) -> str:
 
 
 def end_leftovers(settings: Settings) -> int:
-    """End processes that an earlier `up` on this home left behind; returns their number."""
+    """Stop processes left by an earlier `up` in this Muster home; return how many."""
     left = processes.marked(processes.HOME_MARK, str(settings.home))
     return processes.end(left, grace=_GRACE_SECONDS) if left else 0

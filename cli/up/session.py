@@ -138,7 +138,7 @@ class Session:
             time.sleep(_STAY_POLL_SECONDS)
 
     def stop(self) -> None:
-        """Stop worker, runs, machines, API and server, in this order."""
+        """Stop the worker, flow runs, lab machines, API and Prefect server, in that order."""
         self.reporter.say("")
         if self.is_control_plane:
             with self.reporter.step("stopped worker and runs"):

@@ -261,5 +261,5 @@ def _check_socket_path(path: Path) -> None:
     if len(str(path).encode()) > _LONGEST_SOCKET_PATH:
         raise SetupFailed(
             f"The path {path.parent.parent} is too long for supervisord's socket.",
-            remedy="Set MUSTER_HOME, or use --home, to a shorter one.",
+            remedy="Choose a shorter path with MUSTER_HOME or --home.",
         )

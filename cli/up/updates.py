@@ -9,7 +9,7 @@ _COMMIT = re.compile(r"\+(?:\d+\.)?g([0-9a-f]+)$")
 
 
 class LastVersion:
-    """The version that last ran on a home. Older versions are recognised only by their registry."""
+    """The Muster version that last ran here; old versions left only a registry to detect."""
 
     def __init__(self, home: Path) -> None:
         self._note = home / "version"
@@ -24,7 +24,7 @@ class LastVersion:
         return update_lines(self._before, version(), saved, is_clone=not IS_INSTALLED)
 
     def note(self) -> None:
-        """Record the current version in the home."""
+        """Record the current version in the Muster home."""
         if self._before != version():
             self._note.write_text(f"{version()}\n", encoding="utf-8")
 

@@ -89,7 +89,8 @@ class Endpoint:
         except OSError as error:
             raise SetupFailed(
                 f"Cannot read a certificate from {self.ca_file}: {error.strerror}.",
-                remedy="`./muster ca show` on the agent's host names the file to copy.",
+                remedy="`./muster ca show` on the agent's host prints the path of the CA "
+                "certificate to copy.",
             ) from error
         return context
 
@@ -98,10 +99,13 @@ class Endpoint:
             case ssl.SSLCertVerificationError():
                 return SetupFailed(
                     f"The certificate of {self.url} is not trusted: {error.verify_message}.",
-                    remedy="Copy ca/ca.crt from that Muster's home and pass it with --ca-file.",
+                    remedy="Copy ca/ca.crt from Muster's home on the agent's host and pass it "
+                    "with --ca-file.",
                 )
             case InvalidURI():
-                return SetupFailed(f"{self.url} is not a URL.", remedy="Start it with https://.")
+                return SetupFailed(
+                    f"{self.url} is not a URL.", remedy="Use a URL that begins with https://."
+                )
             case InvalidStatus() if error.response.status_code < HTTPStatus.TOO_MANY_REQUESTS:
                 return SetupFailed(
                     f"{self.url} refused the connection (HTTP {error.response.status_code}).",
@@ -109,5 +113,5 @@ class Endpoint:
                 )
         return Disconnected(
             f"No connection to the agent at {self.url}.",
-            remedy="Start it with `./muster up`, or choose another with --url.",
+            remedy="Start it with `./muster up`, or pass another agent's address with --url.",
         )

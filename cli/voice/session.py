@@ -32,7 +32,10 @@ async def talk_from_files(endpoint: Endpoint, inputs: Sequence[Path], output: Pa
                     if kind == "audio":
                         answers.writeframes(data)
                     elif kind in {"voice-nothing-heard", "error"}:
-                        raise InvalidRequest(f"{path} got no answer.", remedy="See above for why.")
+                        raise InvalidRequest(
+                            f"The agent did not reply to the recording {path}.",
+                            remedy="The output above shows the reason.",
+                        )
 
 
 async def talk_live(endpoint: Endpoint, devices: Devices, gate: Gate) -> None:

@@ -73,7 +73,7 @@ async def restore(
                 credentials.record_version(settings, program, version.decode())
         raise InvalidRequest(
             "The cluster's secrets are in place, but there is no cluster yet.",
-            remedy="Create it, then restore this backup again: muster cluster create",
+            remedy="Create the cluster, then restore this backup again: muster cluster create",
         )
     await _restore_snapshot(settings, machines, "consul", parts)
     # The current members may differ from those in the backup.
@@ -102,7 +102,7 @@ async def _restore_nomad(
 async def _restore_snapshot(
     settings: Settings, machines: Sequence[Machine], program: str, parts: Mapping[str, bytes]
 ) -> None:
-    """Upload a snapshot; keep the current token until the backup's token is accepted."""
+    """Upload a snapshot; keep the current ACL token until the backup's token is accepted."""
     saved = parts.get(f"{_SECRETS}{program}.token", b"").decode().strip()
     async with reached(settings, machines) as neighbours:
         credentials.stage_token(settings, program, saved)

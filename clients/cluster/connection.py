@@ -57,8 +57,8 @@ class _Tokens(NamedTuple):
 async def reached(settings: Settings, machines: Sequence[Machine]) -> AsyncIterator[Neighbours]:
     """Connect to the first server that responds, preferring one that knows the leader.
 
-    All are tried in parallel, because a dead one takes long to time out. Raises ServiceUnreachable
-    with the last error, and SetupFailed if the cluster's tokens are lost.
+    Servers are tried in parallel, because a dead one takes long to time out. Raises
+    ServiceUnreachable with the last error, and SetupFailed if the cluster's tokens are lost.
     """
     servers = [machine for machine in machines if cluster.is_server(machine)]
     tokens = _Tokens(*(credentials.token_of(settings, each) for each in ("consul", "nomad")))
@@ -259,7 +259,7 @@ async def _authenticated(
 ) -> Client:
     """Return a client that uses `token`, or the backup's token if a restore activated it.
 
-    Every command checks this, because a restore can be killed right after its upload.
+    Every command checks both: a restore may be killed between its upload and the token switch.
     """
     for pending in credentials.pending_tokens(settings, program):
         client = connect(pending)
@@ -278,7 +278,7 @@ async def accepts_token(client: Consul | Nomad) -> bool:
 
 
 async def _best(answers: "asyncio.Queue[Neighbours | Exception]", servers: int) -> Neighbours:
-    """Choose the first server that knows the leader, else any that responded."""
+    """Choose the first server that reports a leader, else any server that responded."""
     lonely, why = None, ""
     for _ in range(servers):
         answer = await answers.get()
@@ -299,7 +299,7 @@ async def _best(answers: "asyncio.Queue[Neighbours | Exception]", servers: int) 
 
 
 def _on_nomads_side(nomad: Nomad) -> tuple[Sequence[Node], list[set[str]]]:
-    """Nomad's client nodes and Raft voters; empty while it has no leader."""
+    """Return Nomad's client nodes and Raft voters; empty while Nomad has no leader."""
     try:
         return nomad.nodes(), [nomad.voters()]
     except ServiceUnreachable:

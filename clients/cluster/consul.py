@@ -126,7 +126,7 @@ class Consul:
         return len(missing)
 
     async def remove_member(self, name: str, token: str) -> None:
-        """Revoke a member's token and remove it from Consul."""
+        """Revoke a member's ACL token and remove the member from Consul."""
         accessor = _public_half(name, token)
         async with self._connected(_TIMEOUT_SECONDS) as consul:
             if accessor in {known["AccessorID"] for known in await consul.acl.token.list()}:

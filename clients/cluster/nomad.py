@@ -122,7 +122,7 @@ class Nomad:
         self._on_nodes(name, lambda node: self.api.node.purge_node(node.id))
 
     def _on_nodes(self, name: str, work: Callable[[Node], object]) -> None:
-        """Apply an action to every node with this name; a reinstalled machine has two."""
+        """Apply an action to every Nomad node of this name; a reinstalled machine has two."""
         for node in self.nodes():
             if node.name == name:
                 with self.errors():
@@ -181,7 +181,8 @@ class Nomad:
             if status is None or status >= _SERVER_ERROR:
                 what = f"answered {status}" if status else "is unreachable"
                 raise ServiceUnreachable(
-                    f"Nomad on {self._machine} {what}.", remedy="See why there: journalctl -u nomad"
+                    f"Nomad on {self._machine} {what}.",
+                    remedy="Check Nomad's log on that machine: journalctl -u nomad",
                 ) from error
             raise refusal(HTTPStatus(status))(
                 f"Nomad on {self._machine} refused the request ({status}): "

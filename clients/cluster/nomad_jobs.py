@@ -196,7 +196,7 @@ class Jobs:
         if len(groups) > 1:
             raise InvalidRequest(
                 f"{name} has several task groups: {', '.join(groups)}.",
-                remedy="Change their counts in its template, and deploy it.",
+                remedy="Change the groups' counts in the job's template, then deploy the job.",
             )
         order = {"Count": count, "Target": {"Group": groups[0]}}
         with self._nomad.errors():
@@ -215,7 +215,7 @@ class Jobs:
         if not stable:
             raise InvalidRequest(
                 f"{name} has no earlier version that worked.",
-                remedy="Correct its template, and deploy it.",
+                remedy="Correct the job's template, then deploy the job.",
             )
         with self._nomad.errors():
             answer = self._api.job.revert_job(name, max(stable), enforce_prior_version=present)

@@ -1,6 +1,6 @@
 """Reads and follows the logs of a Nomad job. Blocking, like python-nomad.
 
-It reads the log files by offset instead of using Nomad's log stream, so that following survives a
+Log files are read by offset instead of through Nomad's log stream, so that following survives a
 lost connection without repeating lines.
 """
 

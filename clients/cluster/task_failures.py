@@ -26,7 +26,7 @@ class TaskFailure(Frozen):
 
 
 def task_failures(nomad: Nomad, job: str) -> list[TaskFailure]:
-    """List the latest job version's failures, newest first; only recent ones if running."""
+    """List task failures of the job's latest version, newest first; recent only if it runs."""
     with nomad.errors():
         listed = nomad.api.allocations.get_allocations(resources=True)
     own = [each for each in listed if job in {each["JobID"], each["JobID"].split("/periodic-")[0]}]

@@ -80,7 +80,7 @@ async def impact(
 
 
 async def has_rejoined(settings: Settings, machines: Sequence[Machine], machine: Machine) -> bool:
-    """Whether the machine is an active member again, and its own agents report a leader.
+    """Whether the machine is an active member again and its Consul and Nomad report a leader.
 
     The cluster's view alone may date from before a quick reboot. Raises if either is unreachable.
     """
@@ -147,7 +147,7 @@ def unplaced_jobs(nomad: Nomad) -> frozenset[str]:
 def start_drain(nomad: Nomad, name: str) -> None:
     """Start moving a machine's jobs away, without a deadline that would kill them.
 
-    System jobs have nowhere to go, and run until the machine shuts down.
+    Nomad system jobs cannot move, so they run until the machine shuts down.
     """
     for node in nomad.nodes():
         if node.name == name:

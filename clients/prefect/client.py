@@ -94,7 +94,7 @@ class _Runs(Schedules):
 
     @operation
     def live_runs(self) -> Steps[tuple[FlowRun, ...]]:
-        """The work pool's runs that should have a process."""
+        """List the work pool's flow runs whose state implies a running process."""
         wanted = {"state": {"type": {"any_": sorted(LIVE_STATES)}}}
         return (yield from self._filter(wanted, in_pool=True))
 
@@ -181,7 +181,7 @@ class _Runs(Schedules):
 
     @operation
     def cancel(self, run_id: str) -> Steps[None]:
-        """Cancel a run. If it is running, its worker stops it; else it is cancelled immediately."""
+        """Cancel a flow run: through its worker if it is running, otherwise immediately."""
         message = f"Cancelled {self.who}"
         yield from self._set_state(run_id, "CANCELLING", "Cancelling", message, force=False)
 

@@ -118,8 +118,8 @@ class Deployments(Client):
     ) -> Steps[FlowRun]:
         """Create a run of `flow/deployment`. A repeated `idempotency_key` returns the earlier run.
 
-        Also raises ServiceUnreachable while the deployment does not exist: `./muster up` creates it
-        some time after Prefect has started.
+        Also raises ServiceUnreachable while the deployment does not exist: `./muster up` creates
+        deployments some time after Prefect has started.
         """
         made_from = yield from self._deployment(deployment)
         body = {

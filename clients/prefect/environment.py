@@ -1,7 +1,7 @@
 """The environment variables of all Prefect processes: server, worker, flow runs,
 `flows.runtime.register`.
 
-They configure Prefect completely, so that it does not read the user's own profile.
+The variables are a complete configuration, so Prefect does not read the user's own profile.
 """
 
 import os
@@ -28,7 +28,7 @@ def results_dir(settings: Settings) -> Path:
 
 
 def prefect_environment(settings: Settings) -> dict[str, str]:
-    """The variables for a child process. They include secrets if the settings do."""
+    """Build a Prefect child process's environment, including any secrets in the settings."""
     variables = _without_proxy(settings.prefect_host) | {
         "PREFECT_HOME": str(settings.home / "prefect"),
         "PREFECT_PROFILES_PATH": str(settings.home / "prefect" / "profiles.toml"),

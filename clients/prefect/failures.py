@@ -1,7 +1,7 @@
 """Record failed flow runs in TODO.md.
 
 Flow hooks, the record-failure flow and the reconciler may all see the same failure. All use this
-module, which records it once.
+module, which records each failure once.
 """
 
 import json
@@ -24,7 +24,7 @@ PREVIEW = "preview"
 STEP_FAILED = "Step failed: "
 _EXCERPT_LINES = 20
 LATE = timedelta(minutes=5)
-"""The longest delay in recording a failure; an entry missing after that was deleted."""
+"""The longest delay in recording a failure; a TODO.md entry missing later was deleted."""
 
 _PREFIX = re.compile(r"^(Flow run encountered an exception|Crash detected!)[:.]?\s*")
 # Prefect adds it to the names of tasks.
@@ -80,9 +80,9 @@ def entries_of(
     excerpt: str,
     run_url: str,
 ) -> list[todo.Entry]:
-    """Build an entry per failed attempt; only the last gets `step` and `excerpt`. Pure.
+    """Build a TODO.md entry per failed attempt; only the last gets `step` and `excerpt`. Pure.
 
-    Skips attempts long before the last: they were recorded then, and may have been deleted.
+    Skips attempts more than LATE before the last, so that deleted entries do not come back.
     """
     if not failed or PREVIEW in run.tags:
         return []
@@ -107,7 +107,7 @@ def entries_of(
 def subject_of(flow: str, parameters: Mapping[str, Any], machine: str) -> str:
     """Return the subject of a TODO.md entry: a machine, a Nomad job, or the cluster.
 
-    `machine` is the name from the run's tags.
+    `machine` is the machine name from the run's tags.
     """
     if machine != todo.SEVERAL:
         return machine

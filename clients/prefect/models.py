@@ -134,7 +134,7 @@ class Artifact(PrefectAnswer):
 
 
 def machine_tags(names: Sequence[str]) -> list[str]:
-    """The tags of a run on these machines."""
+    """Return the Prefect tags for a flow run that targets these machines."""
     return [f"{MACHINE_TAG}{name}" for name in names]
 
 

@@ -184,5 +184,5 @@ def _raise_for_connection(machine: Machine, ended: Ended, said: str) -> None:
     if reached is Reached.LOST:
         raise CommandInterrupted(
             f"The connection to {machine.name} was lost while the command ran.",
-            remedy="See what it did before you run it again.",
+            remedy="Check what the command changed before you run it again.",
         )

@@ -28,7 +28,7 @@ from fleet.settings import Settings
 MANIFEST = "manifest.json"
 LIVE = "live"
 BASE_SYSTEM = "debian/base-system.tar.gz"
-"""The path of a version's base system, if it has one."""
+"""The path of the base system within a boot asset version, if the version has one."""
 ARCHIVE_KEY = "boot/archive-key.asc"
 """The path of the key that signs a version's mirror snapshot."""
 BOOT_FILES = (
@@ -126,14 +126,14 @@ def versions_dir(settings: Settings) -> Path:
 
 
 def version_dir(settings: Settings, version_id: str) -> Path:
-    """The folder of a version. Raises AssetsUnusable for an invalid id."""
+    """The folder of a boot asset version. Raises AssetsUnusable for an invalid id."""
     if not _VERSION_ID.fullmatch(version_id):
-        raise AssetsUnusable(f"{version_id!r} is not a version of the assets.")
+        raise AssetsUnusable(f"{version_id!r} is not a version of the boot assets.")
     return versions_dir(settings) / version_id
 
 
 def live_dir(settings: Settings) -> Path:
-    """The symbolic link to the version that is served."""
+    """The symbolic link to the boot asset version that is served."""
     return settings.assets_dir / LIVE
 
 
@@ -168,7 +168,7 @@ def read_manifest(folder: Path) -> Manifest:
 
 
 def list_versions(settings: Settings) -> list[Manifest]:
-    """The readable versions on disk, newest first."""
+    """List the readable boot asset versions on disk, newest first."""
     found: list[Manifest] = []
     for folder in versions_dir(settings).glob("*"):
         if _VERSION_ID.fullmatch(folder.name) and folder.is_dir():
@@ -197,7 +197,7 @@ def check_version(
 ) -> list[AssetProblem]:
     """Return the problems of the version in `folder`. `on_bytes` gets each chunk's size.
 
-    An unreadable manifest, or another version's, is also a problem.
+    A manifest that is unreadable or belongs to another version also counts as a problem.
     """
     try:
         manifest = read_manifest(folder)

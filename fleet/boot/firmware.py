@@ -15,7 +15,7 @@ BY_DRIVER = {
     "bnx2": CardFirmware("firmware-bnx2", "bnx2"),
     "bnx2x": CardFirmware("firmware-bnx2x", "bnx2x"),
 }
-"""Ethernet firmware by driver. The installer includes it and installs it where needed."""
+"""Ethernet firmware by driver, bundled with the installer and installed where needed."""
 
 PACKAGES = (*sorted({each.package for each in BY_DRIVER.values()}), "firmware-iwlwifi")
 """Firmware packages in the mirror snapshot. Only installed systems need Wi-Fi firmware."""

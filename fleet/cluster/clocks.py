@@ -14,7 +14,7 @@ _MINUTE, _HOUR, _DAY = 60, 3600, 86400
 def wrong(ahead: Mapping[str, float]) -> list[str]:
     """The machines with a wrong clock, given each one's offset from this host in seconds.
 
-    If several agree with each other but not with this host, this host's clock is the wrong one.
+    If several machines agree with each other but not with this host, this host's clock is wrong.
     """
     off = [name for name, seconds in ahead.items() if abs(seconds) > TOLERATED_SECONDS]
     return [] if _is_own_fault(ahead) else off

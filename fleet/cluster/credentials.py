@@ -61,7 +61,7 @@ def pending_tokens(settings: Settings, program: str) -> list[str]:
 
 
 def stage_token(settings: Settings, program: str, token: str) -> None:
-    """Store a backup's token beside the current one, before its snapshot is sent."""
+    """Store a backup's management token beside the current one, before the snapshot upload."""
     tokens = sorted({*pending_tokens(settings, program), token})
     atomic_write(folder_of(settings) / f"{program}.pending", "\n".join(tokens), 0o600)
 
@@ -164,7 +164,7 @@ def prepare(settings: Settings, members: list[Machine], now: datetime) -> bool:
 
 
 def expired(settings: Settings, members: Sequence[Machine], now: datetime) -> list[str]:
-    """The names of members whose certificates have expired, excluding unreadable ones."""
+    """Return the names of members with expired certificates; skip unreadable certificates."""
     from fleet.pki.authority import read_facts  # noqa: PLC0415
 
     found = list[str]()
@@ -182,7 +182,7 @@ def shared(settings: Settings) -> dict[str, bytes]:
 
 
 def restore_missing(settings: Settings, secrets: Mapping[str, bytes]) -> None:
-    """Restore a backup's secrets that are missing locally. Existing ones may be in use."""
+    """Restore missing secrets from a backup. Keep existing secrets, which may be in use."""
     folder = folder_of(settings)
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     for name in _SHARED:
@@ -196,7 +196,7 @@ def forget(settings: Settings, machine: Machine) -> None:
 
 
 def names_of(machine: Machine) -> tuple[str, ...]:
-    """The names in a member's certificate."""
+    """Return the subject alternative names for a member's certificate."""
     names = (machine.name, "client.global.nomad", "localhost", "127.0.0.1")
     return (*_SERVER_NAMES, *names) if servers.is_server(machine) else names
 

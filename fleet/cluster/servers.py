@@ -1,10 +1,10 @@
 """Which machines are the cluster's servers, and why. Pure.
 
-Every change needs a quorum of servers: of three one may fail, of five two. An even number tolerates
-no more failures than one less, so a new cluster has 1, 3 or 5.
+Every change needs a quorum of servers: three tolerate one failure, five tolerate two. An even count
+adds no fault tolerance, so a new cluster has 1, 3 or 5.
 
-A member has the label `cluster=server` or `cluster=client`, which makes the group `cluster_server`
-or `cluster_client` of Ansible's inventory.
+A member has the label `cluster=server` or `cluster=client`, which puts it in the group
+`cluster_server` or `cluster_client` of Ansible's inventory.
 """
 
 from collections.abc import Collection, Sequence
@@ -128,8 +128,8 @@ def choose(machines: Sequence[Machine], *, wanted: int | None = None) -> list[Ch
     """Assign each machine a server or client role, sorted by name.
 
     Healthy servers keep their role. `wanted` sets the server count; the default depends on cluster
-    size and never drops, as the rest are needed after a failure. Raises InvalidRequest if `wanted`
-    is even or too large for these machines.
+    size and is never below the current count, to keep fault tolerance. Raises InvalidRequest if
+    `wanted` is even or too large for these machines.
     """
     if not machines:
         raise InvalidRequest(
@@ -139,7 +139,7 @@ def choose(machines: Sequence[Machine], *, wanted: int | None = None) -> list[Ch
     if wanted is not None:
         if wanted not in ALLOWED or wanted > len(machines):
             raise InvalidRequest(
-                f"{len(machines)} machines cannot have {wanted} servers.",
+                f"A cluster of {len(machines)} machines cannot have {wanted} servers.",
                 remedy="Choose 1, 3 or 5 servers, and no more than there are machines.",
             )
         number = wanted

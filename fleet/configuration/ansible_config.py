@@ -1,7 +1,7 @@
 """The site's own `ansible.cfg`, which most playbooks come with.
 
-Ansible reads only one such file. If the site has one, Ansible gets the product's other settings as
-variables of the environment.
+Ansible reads only one such file. If the site has one, Muster passes its remaining defaults as
+environment variables.
 """
 
 import configparser

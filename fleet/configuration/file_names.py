@@ -33,7 +33,7 @@ def require_file(path: Path) -> None:
 def require_target(path: Path) -> None:
     """Raise SetupFailed for a broken symbolic link.
 
-    Treating it as a missing file would silently drop its restrictions and settings.
+    Treating the link as a missing file would silently drop the target's restrictions and settings.
     """
     if path.is_symlink() and not path.exists():
         raise SetupFailed(

@@ -1,4 +1,4 @@
-"""Check the files that Ansible reads itself, before it misreads or ignores them."""
+"""Validate inventory and variable files that Ansible might misread or ignore."""
 
 import difflib
 from collections.abc import Iterable, Iterator
@@ -51,8 +51,8 @@ _ENCRYPTED = "$ANSIBLE_VAULT"
 def check_inventories(folders: Iterable[Path]) -> None:
     """Raise SetupFailed for a file of groups or variables that Ansible would misread or ignore.
 
-    Ansible reports some of them with misleading errors from another parser, and ignores those whose
-    names do not fit, so that machines silently lose their variables.
+    Ansible reports some such files with misleading errors from another parser, and ignores misnamed
+    files, so that machines silently lose their variables.
     """
     for folder in folders:
         if not any(path.is_file() for path in folder.glob("[!.]*")):
@@ -80,7 +80,7 @@ def check_inventories(folders: Iterable[Path]) -> None:
 def check_file(path: Path) -> "yaml.Node | None":
     """Raise SetupFailed with the line and the cause if Ansible cannot read this YAML file.
 
-    Returns its root; None if it is empty or encrypted.
+    Returns the root YAML node; None if the file is empty or encrypted.
     """
     try:
         data = path.read_bytes()

@@ -14,7 +14,7 @@ _PARTS = ("hosts", "children", "vars")
 def check_groups(root: "yaml.Node") -> None:
     """Raise UndecodableText with the line of an invalid group, host or variable.
 
-    A file for one of Ansible's inventory plugins has a form of its own.
+    Configuration files for Ansible's inventory plugins are exempt: their format differs.
     """
     import yaml  # noqa: PLC0415
 

@@ -1,6 +1,6 @@
 """Nomad job templates: `nomad/<name>.nomad.j2` in the site folder, else built in.
 
-Variables stand in `[[ ]]` and statements in `[% %]`, because `{{ }}` belongs to Nomad itself.
+Jinja variables use `[[ ]]` and statements `[% %]`, because Nomad itself uses `{{ }}`.
 """
 
 import re
@@ -21,7 +21,7 @@ _ENDING = re.compile(r"(?P<name>.+)\.nomad\.j2(\.txt)?", re.IGNORECASE)
 
 
 def names(site: Path) -> list[str]:
-    """The jobs of a site that can be deployed."""
+    """Return the names of the Nomad job templates that the site can deploy."""
     found = map(_ENDING.fullmatch, (path.name for path in (site / "nomad").glob("*")))
     return sorted({each["name"] for each in found if each})
 

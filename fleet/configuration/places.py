@@ -70,7 +70,7 @@ class Places:
 
     @cached_property
     def assets_dir(self) -> Path:
-        """The versions of the boot assets, and the link `live` to the one that is served."""
+        """The folder of boot asset versions, with the symlink `live` to the served version."""
         return self.home / "assets"
 
     @cached_property

@@ -35,14 +35,14 @@ def find_site(named: str | os.PathLike[str] | None) -> Path:
         return usual
     if owner not in {0, os.geteuid(), _user_before_sudo(os.environ)}:
         raise SetupFailed(
-            f"{here} is the site of another user.",
+            f"The site folder {here} belongs to another user.",
             remedy="Change to another folder. If you trust this site's playbook, use --site .",
         )
     return here
 
 
 def usual_site() -> Path:
-    """Return the default site: the Git checkout, or a per-user folder if installed."""
+    """Return the default site folder: the Git checkout, or a per-user folder if installed."""
     if not IS_INSTALLED:
         return PRODUCT
     if os.geteuid() == 0:
@@ -70,7 +70,7 @@ def inventories(site: Path) -> tuple[Path, ...]:
 
 
 def ansible_variables(site: Path) -> dict[str, str]:
-    """Variables that make Ansible search the site's roles and collections before the product's."""
+    """Variables that make Ansible search the site's roles and collections before Muster's."""
     user = Path.home() / ".ansible"
     found = {
         "ANSIBLE_ROLES_PATH": [

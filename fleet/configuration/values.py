@@ -90,7 +90,7 @@ def as_text(items: tuple[str, ...]) -> str:
 def digests(values: tuple[str, ...]) -> tuple[str, ...]:
     """Validate SHA-256 digests and convert them to lower case.
 
-    Raises ValueError without the value, because somebody may have pasted a key, which is secret.
+    Raises ValueError, omitting the value: it may be a secret key pasted instead of its digest.
     """
     found = tuple(value.lower().removeprefix("sha256:") for value in values)
     for value, each in zip(values, found, strict=True):
@@ -109,7 +109,7 @@ def digests(values: tuple[str, ...]) -> tuple[str, ...]:
 def problem(error: Mapping[str, Any]) -> str:
     """Format a pydantic error as a phrase to follow the setting's name.
 
-    It never contains the value, which may be a secret.
+    The phrase never contains the value, which may be a secret.
     """
     context = error.get("ctx") or {}
     if error["type"] == "value_error":

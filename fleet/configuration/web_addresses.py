@@ -1,6 +1,6 @@
 """Validate hosts, URLs and origins in the settings.
 
-Otherwise machines and browsers fail later, with errors that do not name the setting.
+Invalid values make machines and browsers fail later, with errors that do not name the setting.
 """
 
 from collections.abc import Iterable

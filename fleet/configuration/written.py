@@ -51,8 +51,8 @@ class UndecodableText(ValueError):
 def decoded(data: bytes, *, other: str = "") -> str:
     """Decode a file's bytes, with LF line endings. Pure.
 
-    `other` is the fallback encoding after UTF-8 and UTF-16. Without it, invalid bytes are accepted
-    only in comments. Raises UndecodableText.
+    `other` is the fallback encoding after UTF-8 and UTF-16. Without a fallback, invalid bytes are
+    accepted only in comments. Raises UndecodableText.
     """
     if data.startswith(_DOCUMENTS):
         raise UndecodableText("is a document of a word processor; save it as plain text")

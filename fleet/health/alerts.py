@@ -27,7 +27,7 @@ class Alert:
     """A condition, active until `closed_at`. `episodes` counts its occurrences.
 
     `notified` means that the alert was sent, but not yet its recovery. An alert with `expires_at`
-    is a pending approval, which expires then and needs no recovery message.
+    is a pending approval, which expires at that time and needs no recovery message.
     """
 
     topic: str

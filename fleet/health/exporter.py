@@ -1,6 +1,6 @@
 """Turn the metrics of Prometheus' node exporter into readings. Pure.
 
-The text comes from a machine: invalid lines are skipped, and texts and lists are cut short.
+The metrics are untrusted: invalid lines are skipped, and strings and lists are truncated.
 """
 
 import re

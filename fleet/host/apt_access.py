@@ -1,4 +1,4 @@
-"""How apt on this host reaches an archive: its proxy, its login and the certificates it trusts."""
+"""The proxy, login and trusted CAs that this host's apt uses to reach an archive."""
 
 import os
 import shutil

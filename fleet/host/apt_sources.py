@@ -131,8 +131,8 @@ def parse_deb822(text: str) -> tuple[AptSource, ...]:
 def choose_mirror(sources: Iterable[AptSource], *, security: bool) -> str | None:
     """The URI of Debian's main or security archive among `sources`, or None.
 
-    Other archives use Debian's release names too. They have other signing keys, and no suite
-    `<release>-updates`.
+    Third-party archives also use Debian's release names, but have other signing keys and no
+    `<release>-updates` suite.
     """
     wanted = _SECURITY_SUITES if security else _RELEASES
     candidates: dict[str, set[str]] = {}

@@ -11,7 +11,7 @@ def atomic_write(
 ) -> None:
     """Replace a file atomically. Its permissions are never wider than `mode`.
 
-    `content` may come in parts. Raises OSError.
+    `content` may be an iterable of chunks. Raises OSError.
     """
     data = content.encode() if isinstance(content, str) else content
     parts = [data] if isinstance(data, bytes) else data

@@ -45,7 +45,7 @@ class Ended:
 class Capped:
     """Collects the first `limit` bytes of a stream, and counts its total size.
 
-    It counts as flooded once the total exceeds `flood_limit`.
+    The stream counts as flooded once the total exceeds `flood_limit`.
     """
 
     limit: int
@@ -110,10 +110,10 @@ async def run_child(
 ) -> Ended:
     """Run `command` in a new session and wait up to `timeout` seconds for it to exit.
 
-    Its stdin is empty, or `stdin`; `keep_stdin` leaves it open until the child exits. At most
-    `limit` bytes of each stream are kept. `started` is called with the child's pid. `watch`
-    is polled with it in a thread, ten times a second, and may return a reason to kill the
-    child. Cancellation kills it too. Raises FileNotFoundError if there is no such program.
+    The child's stdin is empty, or `stdin`; `keep_stdin` leaves it open until the child exits. At
+    most `limit` bytes of each stream are kept. `started` is called with the child's pid. `watch` is
+    polled with the pid in a thread, ten times a second, and may return a reason to kill the child.
+    Cancellation also kills the child. Raises FileNotFoundError if there is no such program.
     """
     began = time.monotonic()
     identity: dict[str, Any] = {}
@@ -212,7 +212,7 @@ class PipeReader(asyncio.Protocol):
         self._transport: asyncio.ReadTransport | None = None
 
     async def listen(self, pipe: IO[bytes]) -> None:
-        """Start reading; `stop` ends that and closes the pipe."""
+        """Start reading the pipe. `stop` stops reading and closes it."""
         loop = asyncio.get_running_loop()
         self._transport, _ = await loop.connect_read_pipe(lambda: self, pipe)
 

@@ -26,7 +26,7 @@ def listen(host: str, port: int, *, server: str, setting: str) -> socket.socket:
         if error.errno == errno.EADDRINUSE:
             raise SetupFailed(
                 f"Port {port} on {host} is in use by another program.",
-                remedy=f"Stop it, or choose another port with {setting}_PORT.",
+                remedy=f"Stop that program, or choose another port with {setting}_PORT.",
             ) from error
         raise SetupFailed(
             f"The {server} cannot listen on {host} port {port}: {error.strerror or error}.",

@@ -1,8 +1,8 @@
 """Locks that the kernel releases when their holder dies, also by kill -9.
 
 A process holds a machine's lock while it changes the machine. A flow run also holds a lock of its
-own while its process lives, which shows whether a silent run is dead or only slow.
-Both are `flock`s on files below `settings.locks_dir`. They work within one host, which is enough:
+own while its process lives, which shows whether a silent run is dead or only slow. Both are
+`flock`s on files below `settings.locks_dir`. The locks work within one host, which is enough:
 provisioning runs only on the control node.
 """
 

@@ -62,7 +62,7 @@ def with_words(*words: str) -> list[psutil.Process]:
 
 def end(processes: list[psutil.Process], *, grace: float, at_once: bool = False) -> int:
     """Terminate processes, and kill those that are still alive after `grace` seconds. `at_once`
-    kills them immediately, so that they cannot report their end.
+    kills them immediately, so that they cannot report their own termination.
 
     Returns the number of processes, after they have ended.
     """

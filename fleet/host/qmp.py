@@ -81,7 +81,8 @@ class Qmp:
         line = self._lines.readline()
         if not line:
             raise SetupFailed(
-                "QEMU closed the connection.", remedy="Check whether it runs: ./muster lab list"
+                "QEMU closed the connection.",
+                remedy="Check whether the machine is running: ./muster lab list",
             )
         return _Message.model_validate_json(line)
 

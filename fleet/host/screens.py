@@ -27,7 +27,8 @@ def take_screenshot(settings: Settings, machine: Machine) -> bytes:
     if folder is None:
         raise NoScreen(
             f"Muster cannot see the screen of {machine.name}.",
-            remedy="It only sees those of running laboratory PCs. Take a photo of others.",
+            remedy="Muster can capture only the screens of running laboratory PCs. Take a photo "
+            "of any other screen.",
         )
     descriptor, written = tempfile.mkstemp(prefix=".screen-", suffix=".png", dir=folder)
     os.close(descriptor)

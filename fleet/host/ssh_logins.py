@@ -36,8 +36,8 @@ def login(settings: Settings, machine: Machine) -> Login:
     """Return the SSH user, port and options that Ansible uses for the machine.
 
     Hardening roles move sshd to another port or refuse root, and the owner then sets `ansible_port`
-    or `ansible_user`. Ansible itself is asked only if an inventory has such variables, because that
-    takes a second.
+    or `ansible_user`. Querying Ansible takes a second, so it is skipped unless an inventory sets
+    such variables.
     """
     files = tuple(_files_with_logins(settings))
     places = (settings.site, settings.home, settings.playbook.parent)

@@ -1,7 +1,7 @@
 """How Muster calls ssh: options with pinned host keys, and errors for failed connections.
 
-Ansible gets the same options from the inventory. Both also read the owner's ssh_config, so that a
-proxy or port there works for all connections.
+Ansible gets the same options from the inventory. Muster and Ansible also read the owner's
+ssh_config, so that a proxy or port there works for all connections.
 """
 
 import ipaddress
@@ -29,7 +29,7 @@ _REFUSED = re.compile(r"permission denied|too many authentication failures", re.
 
 
 def known_hosts_path(settings: Settings, machine: Machine) -> Path:
-    """The known_hosts file with the keys that the machine sent when it called home."""
+    """The known_hosts file with the host keys that the machine sent when it called home."""
     return settings.known_hosts_dir / machine.id
 
 
@@ -83,7 +83,7 @@ def proxy_command(proxies: tuple[str, ...], address: str) -> str | None:
 def ssh_command(settings: Settings, machine: Machine) -> list[str]:
     """The ssh command line to the machine, without the remote command.
 
-    It may ask Ansible for the port and the user, which takes a second.
+    May query Ansible for the port and the user, which takes a second.
     """
     chosen = login(settings, machine)
     port = [] if chosen.port is None else ["-p", str(chosen.port)]
@@ -122,7 +122,7 @@ def connection_error(machine: Machine, said: str) -> MusterError:
     last = " ".join(said.splitlines()[-3:])[-400:]
     if _HOST_KEYS.search(said):
         return HostKeysChanged(
-            f"{machine.name} has other SSH host keys than at its call home: {last}",
+            f"{machine.name} has other SSH host keys than it reported when it called home: {last}",
             remedy="If it was reinstalled on purpose, give it a new token and enrol it again: "
             f"muster machine token {machine.name}. If not, another machine has its address.",
         )

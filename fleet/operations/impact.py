@@ -34,11 +34,11 @@ class Impact(Frozen):
 
     @property
     def needs_force(self) -> bool:
-        """Whether to pass `force` to the flow, once a person has approved these losses."""
+        """Whether the approved flow needs `force`: quorum is lost or the impact is unknown."""
         return self.quorum or self.unknown
 
     def sentences(self, language: str = "en") -> list[str]:
-        """One sentence for each loss."""
+        """Describe each disruption in one sentence."""
         losses = {
             "impact-quorum": self.quorum,
             "impact-unknown": self.unknown,
@@ -103,7 +103,7 @@ def healthy_instances(allocations: Sequence[Allocation]) -> Counter[str]:
 
 
 def busy_machines(allocations: Sequence[Allocation]) -> set[str]:
-    """The machines that run a job. System jobs run everywhere, so they do not count."""
+    """The machines that run a Nomad job, not counting system jobs, which run everywhere."""
     return {each.machine for each in allocations if each.kind != "system"}
 
 

@@ -80,7 +80,7 @@ class SleepPlanner:
     def to_wake(
         self, machines: Sequence[Machine], waiting: Set[str], now: datetime
     ) -> Machine | None:
-        """The next machine to wake for the `waiting` jobs."""
+        """The next machine to wake for the `waiting` Nomad jobs."""
         self.unfit = {machine: jobs & waiting for machine, jobs in self.unfit.items()}
         wakes = [each.health.wake for each in machines if not is_asleep(each)]
         if any(wake and wake.succeeded and abs(now - wake.at) < _PLACEMENT for wake in wakes):

@@ -126,7 +126,7 @@ def ensure(
 
 
 def is_due(facts: CertificateFacts | None, names: Sequence[str], now: datetime) -> bool:
-    """Whether the server certificate is missing, expires soon, or has different names."""
+    """Whether the server certificate is missing, expires soon, or has different hostnames."""
     return facts is None or facts.ends - now < RENEW_BEFORE or set(facts.names) != set(names)
 
 

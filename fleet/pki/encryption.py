@@ -44,7 +44,7 @@ def unseal(sealed: bytes, key: Path) -> bytes:
     except (InvalidTag, ValueError):
         raise InvalidRequest(
             f"The key in {key} does not open this file, or the file is damaged.",
-            remedy="Give the key that it was written with: --key FILE",
+            remedy="Pass the key that the file was encrypted with: --key FILE",
         ) from None
 
 

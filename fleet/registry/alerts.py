@@ -1,4 +1,4 @@
-"""Alerts in the registry, so that a restart neither repeats nor loses a notification."""
+"""Store alerts in the registry, so a restart neither repeats nor loses a notification."""
 
 from collections.abc import Iterable
 from dataclasses import asdict

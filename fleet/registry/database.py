@@ -1,8 +1,8 @@
 """The registry: one database of machines, tokens, jobs and events.
 
-The rules are functions of a session (`fleet.registry.machines`, `fleet.registry.enrolment`,
-`fleet.registry.jobs`). This file opens the database, migrates its schema and makes the
-transactions.
+Business rules are functions that take a session (`fleet.registry.machines`,
+`fleet.registry.enrolment`, `fleet.registry.jobs`). This file opens the database, migrates its
+schema and provides transactions.
 """
 
 import sqlite3
@@ -46,8 +46,8 @@ class Registry:
     def write(self) -> Iterator[Session]:
         """A transaction that commits on leaving and rolls back on an exception.
 
-        There is one writer at a time, on either database: the rules read before they write, and
-        lock rows in no common order. A writer that waits too long gets the database's error.
+        Writers are serialised on SQLite and PostgreSQL, because callers read before writing and
+        lock rows in no fixed order. A lock timeout raises the database's error.
         """
         if not self._is_sqlite:
             with Session(self.engine, expire_on_commit=False) as session, session.begin():

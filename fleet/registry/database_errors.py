@@ -1,6 +1,6 @@
 """Errors of SQLite and PostgreSQL, translated for the operator. Pure.
 
-This covers only faults of disk and server. An error in one of our statements stays unexpected.
+Only disk and server failures are translated; errors in Muster's own SQL are treated as bugs.
 """
 
 import sqlite3
@@ -64,5 +64,6 @@ def _full() -> DiskFull:
 def _busy() -> DatabaseBusy:
     return DatabaseBusy(
         f"Another program has been writing to the database for too long. {_KEPT}",
-        remedy="Try again. If it stays locked, find the program that uses it, such as a backup.",
+        remedy="Try again. If the database stays locked, find the program that is using it, such "
+        "as a backup.",
     )

@@ -1,7 +1,7 @@
 """Register PCs that boot from the network, identified by MAC and SMBIOS UUID together.
 
-Anybody on the network can send these reports, and they may be false. So they are limited in length,
-cleaned and only stored as data, and the number of unapproved PCs is limited.
+Anybody on the network can forge a boot request. So its fields are length-limited, sanitised and
+only stored as data, and the number of unapproved PCs is limited.
 """
 
 import re
@@ -63,8 +63,8 @@ Text = Annotated[str | None, BeforeValidator(_clean)]
 class BootFacts(Frozen):
     """The data in a PC's boot script request.
 
-    `mac` and `smbios_uuid` are its identity, in lower case with colons and hyphens; a board that
-    has no UUID has NO_UUID. The texts are its firmware's, made printable.
+    `mac` and `smbios_uuid` identify the PC, in lower case with colons and hyphens; a board that has
+    no UUID has NO_UUID. Text fields come from the firmware and are made printable.
     """
 
     mac: Annotated[str, AfterValidator(_canonical_mac)]
@@ -103,9 +103,9 @@ def seen_together(
 ) -> list[Machine | None]:
     """Record that these PCs asked for a boot script, and return them. New ones become `discovered`.
 
-    A new PC is None if too many others already wait for approval. Each PC gets at most one event a
-    minute, so that a boot loop does not fill the timeline. All PCs together need only a few SQL
-    statements, because a whole classroom may be waiting.
+    The result has None for a new PC if too many others already wait for approval. Each PC gets at
+    most one event a minute, so that a boot loop does not fill the timeline. SQL statements are
+    batched, because a whole classroom may boot at once.
     """
     found = _living(session, asked)
     for facts in asked:
@@ -122,7 +122,7 @@ def seen_together(
 def forget_unseen(session: Session, *, before: datetime) -> int:
     """Delete the unapproved PCs that have not booted since `before`; return how many.
 
-    PCs that ever had a grant or a token are kept, with their history.
+    PCs that ever had a boot grant or an enrolment token are kept, with their history.
     """
     old = session.scalars(
         select(MachineRow.id)
@@ -276,7 +276,7 @@ def _note_boot(session: Session, row: MachineRow, facts: BootFacts, now: datetim
 
 
 def _revoke_waiting(session: Session, row: MachineRow, now: datetime) -> None:
-    """Revoke the unclaimed grant: it was meant for another PC with the same MAC and UUID."""
+    """Revoke the unclaimed boot grant, meant for another PC with the same MAC and UUID."""
     grant = session.scalar(
         select(GrantRow).where(
             GrantRow.machine_id == row.id,

@@ -165,16 +165,17 @@ def _record_call(
 def _judge_name(session: Session, machine: MachineRow, report: CallHome) -> MusterError | None:
     """Return a refusal for a first call home if the PC is managed under another name.
 
-    Otherwise both names would be configured on it in turns. A copied disk has the same host keys,
-    but another network card.
+    Otherwise the PC would be configured alternately as two machines. Host keys and MAC must both
+    match, because a cloned disk has the same host keys.
     """
     for other in session.scalars(_OF_CARD, {"mac": report.mac, "but": machine.id}):
         is_same = other.ssh_host_keys == list(report.host_keys)
         if is_same and Machine.model_validate(other).can_be_managed:
             return AlreadyEnrolled(
                 f"The PC that calls home as {machine.name} is already registered as {other.name}.",
-                remedy=f"To enrol it afresh: muster machine retire {other.name}; it then calls "
-                f"again by itself. To leave it {other.name}: muster machine retire {machine.name}",
+                remedy=f"To enrol the PC under the new name: muster machine retire {other.name}; "
+                f"the PC then calls home again by itself. To keep it as {other.name}: muster "
+                f"machine retire {machine.name}",
             )
     return None
 
@@ -194,10 +195,10 @@ def _judge_hardware(
     if not is_spent and not machines.has_active_job(session, machine.id):
         return None  # a disk that was moved looks the same, and its first PC is gone
     return TokenCopied(
-        f"Another PC, with the network card {min(after)}, calls with the token of {machine.name}: "
-        "a copied disk?",
-        remedy="Enrol it as a machine of its own: muster machine add NAME. If the disk was moved "
-        f"there, make a new token: muster machine token {machine.name}",
+        f"Another PC, with the network card {min(after)}, is calling home with the token of "
+        f"{machine.name}. It may have a copied disk.",
+        remedy=f"Enrol that PC as a separate machine: muster machine add NAME. If the disk was "
+        f"moved to that PC, create a new token: muster machine token {machine.name}",
     )
 
 
@@ -215,8 +216,8 @@ def _record_other_hardware(
 ) -> None:
     """Record that all of the machine's network cards have changed.
 
-    Its disk was either copied or moved to another PC. Both have the same token and keys, so an
-    operator must decide.
+    The machine's disk was either copied or moved to another PC. The token and host keys are the
+    same in both cases, so an operator must decide.
     """
     before, after = _other_cards(machine, report)
     if not before:
@@ -236,9 +237,9 @@ def _record_other_hardware(
 def _record_refusal(
     session: Session, machine: MachineRow, refusal: MusterError, peer: str, now: datetime
 ) -> None:
-    """Record a refusal, once an hour for each address.
+    """Record a refused call home, at most once an hour per address.
 
-    A machine with an old token calls for ever; more events would push older ones out of its
+    A machine with an old token retries forever; more events would push older ones out of its
     timeline.
     """
     told = session.scalars(

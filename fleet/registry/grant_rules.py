@@ -1,4 +1,4 @@
-"""The rules for grants: what each allows, and when. Pure."""
+"""The rules for boot grants: what each allows, and when. Pure."""
 
 from datetime import datetime, timedelta
 
@@ -16,23 +16,23 @@ _NO_INSPECTION = frozenset(
 
 
 def is_live(found: Grant, now: datetime) -> bool:
-    """Whether a grant can still be claimed.
+    """Whether a boot grant can still be claimed.
 
-    False if the clock was set back to before its creation, which would extend its lifetime.
+    False if the clock was set back to before the grant's creation, which would extend its life.
     """
     waits = found.claimed_at is None and found.revoked_at is None
     return waits and found.created_at <= now < found.expires_at
 
 
 def state_allows(kind: GrantKind, state: MachineState) -> bool:
-    """Whether a machine in this state may still claim a grant of this kind."""
+    """Whether a machine in this state may still claim a boot grant of this kind."""
     if kind is GrantKind.INSTALL:
         return state is MachineState.APPROVED
     return state not in _NO_INSPECTION
 
 
 def why_no_seed(found: Grant, now: datetime, peer: str) -> str:
-    """Return the reason to deny `peer` the grant's preseed; empty if the fetch is allowed."""
+    """Return the reason to deny `peer` the boot grant's preseed; empty if allowed."""
     if found.revoked_at is not None:
         return "the grant was revoked"
     if found.fetched_at is not None:
@@ -53,7 +53,7 @@ def last_heard(found: Grant) -> datetime:
 
 
 def is_stale(found: Grant, *, now: datetime, after: float) -> bool:
-    """Whether a claimed grant has not ended, and its installer was silent for `after` seconds."""
+    """Whether a claimed, unfinished boot grant's installer was silent for `after` seconds."""
     at_work = found.claimed_at and not found.finished_at and not found.revoked_at
     return bool(at_work) and (now - last_heard(found)).total_seconds() > after
 
@@ -66,12 +66,12 @@ def stale_line(found: Grant | None, after: float, *, now: datetime) -> str | Non
 
 
 def check_request(row: MachineRow, kind: GrantKind, selector: DiskSelector | None) -> None:
-    """Raise InvalidRequest or IllegalTransition unless the machine may get such a grant."""
+    """Raise InvalidRequest or IllegalTransition unless the machine may get this boot grant."""
     if row.smbios_uuid is None or row.mac is None:
         raise InvalidRequest(
             f"{row.name} has never booted from the network, so its boots cannot be recognised.",
-            remedy="Switch the PC on with network boot first: it appears in `muster machine list` "
-            "as discovered, and is approved under the name it has there.",
+            remedy="Start the PC with network boot first in its boot order. It then appears in "
+            "`muster machine list` as discovered; approve it under the name shown there.",
         )
     if row.architecture != "x86_64":
         raise InvalidRequest(
@@ -81,7 +81,7 @@ def check_request(row: MachineRow, kind: GrantKind, selector: DiskSelector | Non
     state = MachineState(row.state)
     if kind is GrantKind.INSPECT:
         if selector is not None:
-            raise InvalidRequest("An inspection writes to no disk, so none can be named.")
+            raise InvalidRequest("An inspection writes to no disk, so do not specify one.")
         if state in _NO_INSPECTION:
             raise IllegalTransition(
                 f"Machine {row.name} is {state} and cannot be inspected now.",
@@ -111,7 +111,7 @@ def _check_disk(name: str, selector: DiskSelector, inspection: Hardware | None) 
     why = "saw several such disks" if len(found) > 1 else why
     raise InvalidRequest(
         f"The inspection of {name} {why}: {selector.value}.",
-        remedy=f"See what it has: muster machine disks {name}; if that has changed: "
+        remedy=f"List the machine's disks: muster machine disks {name}. If they have changed: "
         f"muster machine inspect {name}",
     )
 

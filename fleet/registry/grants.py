@@ -1,8 +1,8 @@
-"""Grants: permission for one boot of one machine, to install on one disk or to inspect.
+"""Boot grants: permission for one boot of one machine, to install on one disk or to inspect.
 
-A disk is wiped only under a grant: an operator gives it, and the machine claims it once, before it
-expires. Every function works in the caller's transaction and locks the machine's row first. Only
-the digests of tokens are stored.
+A disk is wiped only under a grant: an operator issues the grant, and the machine claims it once
+before expiry. Every function works in the caller's transaction and locks the machine's row first.
+Only the digests of tokens are stored.
 """
 
 import secrets
@@ -26,7 +26,7 @@ LONGEST_LIST = 50
 
 @dataclass(frozen=True)
 class Claim:
-    """A newly claimed grant, with the token to fetch its preseed. The token is not stored."""
+    """A newly claimed boot grant and its preseed download token, which is not stored."""
 
     grant: Grant
     machine: Machine
@@ -45,10 +45,10 @@ def grant(
 ) -> Grant:
     """Allow the machine one boot within `life` seconds, and revoke its earlier grants.
 
-    A grant to install approves the machine, names the disk that may be wiped, and ends the
-    enrolment of whatever runs on it now. Raises InvalidRequest (no disk named, a disk that its
-    inspection did not see, a machine that never booted from the network, a PC that is in use as
-    another machine), IllegalTransition.
+    An install grant approves the machine, names the disk that may be wiped, and ends the enrolment
+    of its current system. Raises InvalidRequest (no disk named, a disk that the inspection did not
+    see, a machine that never booted from the network, a PC that is in use as another machine),
+    IllegalTransition.
     """
     row = machines.locked(session, machine.id)
     grant_rules.check_request(row, kind, selector)
@@ -92,7 +92,7 @@ def live(session: Session, machine_id: str, *, now: datetime) -> Grant | None:
 
 
 def waiting(session: Session, machine_ids: Sequence[str]) -> dict[str, Grant]:
-    """Return each machine's unclaimed grant, if any, including expired grants."""
+    """Return each machine's unclaimed boot grant, if any, including expired grants."""
     rows = session.scalars(
         select(GrantRow).where(
             GrantRow.machine_id.in_(machine_ids),
@@ -106,7 +106,7 @@ def waiting(session: Session, machine_ids: Sequence[str]) -> dict[str, Grant]:
 def claim(
     session: Session, machine_id: str, *, now: datetime, peer: str, assets_version: str
 ) -> Claim | None:
-    """Claim the machine's live grant for a boot request from `peer`; None without one.
+    """Claim the machine's live boot grant for a request from `peer`; None without one.
 
     A grant can be claimed once. An install grant moves the machine to `installing`.
     `assets_version` is stored so that the preseed matches the booted version. Raises
@@ -132,7 +132,7 @@ def claim(
 
 
 def by_report_token(session: Session, token: str, *, now: datetime) -> Grant:
-    """Lock and return the grant for an installer's report token, even if it has ended.
+    """Lock and return the boot grant for an installer's report token, even if finished.
 
     Raises TokenUnknown, or GrantRefused (revoked, or claimed too long ago).
     """
@@ -145,14 +145,14 @@ def report_row(session: Session, token: str, *, now: datetime) -> GrantRow:
     too_late = row.claimed_at is None or now - row.claimed_at > REPORT_LIFE
     if row.revoked_at is not None or too_late:
         raise GrantRefused(
-            f"The grant of {row.machine.name} takes no more reports.",
-            remedy=f"To install it anew: muster machine approve {row.machine.name}",
+            f"The boot grant of {row.machine.name} accepts no more reports.",
+            remedy=f"To reinstall the machine: muster machine approve {row.machine.name}",
         )
     return row
 
 
 def revoke(session: Session, reference: str, *, now: datetime, by: str) -> list[Grant]:
-    """Revoke the machine's open grants and return them, oldest first.
+    """Revoke the machine's open boot grants and return them, oldest first.
 
     A machine that is being installed becomes `failed`, but its installer runs on and writes to the
     disk until somebody switches the PC off. Raises UnknownMachine.
@@ -181,7 +181,7 @@ def revoke(session: Session, reference: str, *, now: datetime, by: str) -> list[
 
 
 def counts(session: Session, *, now: datetime) -> dict[str, int]:
-    """How many grants wait for a boot, and how many installers and inspections are running."""
+    """Count the unclaimed boot grants, and the running installers and inspections."""
     still_open = select(func.count()).where(
         GrantRow.finished_at.is_(None), GrantRow.revoked_at.is_(None)
     )
@@ -191,7 +191,7 @@ def counts(session: Session, *, now: datetime) -> dict[str, int]:
 
 
 def newest(session: Session, machine_id: str) -> Grant | None:
-    """The machine's newest grant, in any state, or None."""
+    """The machine's newest boot grant, in any state, or None."""
     found = history(session, machine_id, limit=1)
     return found[0] if found else None
 
@@ -199,9 +199,9 @@ def newest(session: Session, machine_id: str) -> Grant | None:
 def history(
     session: Session, machine_id: str, *, limit: int = LONGEST_LIST, offset: int = 0
 ) -> list[Grant]:
-    """List the machine's grants, newest first, skipping the first `offset`.
+    """List the machine's boot grants, newest first, skipping the first `offset`.
 
-    An open grant comes before all others: it is in force, even if the clock was set back since.
+    The open grant is always first, even if a clock change gave it an older timestamp.
     """
     rows = session.scalars(
         select(GrantRow)
@@ -214,7 +214,7 @@ def history(
 
 
 def is_open() -> ColumnElement[bool]:
-    """Return the SQL filter for grants that are neither revoked nor finished."""
+    """Return the SQL filter for boot grants that are neither revoked nor finished."""
     return and_(GrantRow.revoked_at.is_(None), GrantRow.finished_at.is_(None))
 
 
@@ -227,7 +227,7 @@ def _is_waiting(machine_id: str) -> ColumnElement[bool]:
 
 
 def _check_unused(session: Session, row: MachineRow) -> None:
-    """Raise InvalidRequest if this PC is in use as another machine."""
+    """Raise InvalidRequest if this PC is already in use under another machine name."""
     columns = (MachineRow.mac, cast(MachineRow.hardware, Text), cast(MachineRow.inspection, Text))
     is_seen = [column.contains(mac) for column in columns for mac in identity.cards_of(row)]
     others = session.scalars(
@@ -271,7 +271,8 @@ def by_digest(session: Session, is_wanted: ColumnElement[bool]) -> GrantRow:
     if machine_id is None:
         raise TokenUnknown(
             "The token is missing or unknown.",
-            remedy="A machine gets it in its seed, once it has claimed a grant.",
+            remedy="A machine receives this token in its installer seed after it has claimed a "
+            "boot grant.",
         )
     # Lock the machine's row first, as everywhere in this file: another order could deadlock.
     machines.locked(session, machine_id)

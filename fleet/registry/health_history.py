@@ -1,4 +1,4 @@
-"""Downsampled history: each check is added to one interval of each resolution.
+"""Downsampled health history: each check is added to one interval per resolution.
 
 Intervals hold sums and counts, so that a missing reading does not lower a mean.
 """
@@ -32,7 +32,7 @@ _UPSERT = text(
 
 
 def add(session: Session, checks: Sequence[tuple[rules.Check, float]]) -> None:
-    """Add checks, each with the seconds that the machine was on, and drop expired intervals."""
+    """Add health checks, each with its seconds of uptime, and drop expired intervals."""
     rows = []
     for check, seconds in checks:
         row = {"machine_id": check.machine_id, "seconds_on": seconds}

@@ -1,7 +1,7 @@
 """Store the reports of installers and inspections, and summarise an installation's status.
 
-Reports need the token of a claimed grant. `judge` decides whether a report is news, so that each
-phase is in the machine's timeline only once.
+Reports need the token of a claimed boot grant. `judge` decides whether a report starts a new phase,
+so that each phase is in the machine's timeline only once.
 """
 
 from datetime import datetime, timedelta
@@ -42,11 +42,11 @@ def judge(grant: Grant, new: Phase) -> bool:
     """Whether a reported phase advances the installation. Pure.
 
     False for a repeated or earlier phase, and after a terminal phase. Raises InvalidRequest for a
-    phase that this kind of grant does not have.
+    phase that this kind of boot grant does not have.
     """
     fits = new in _OF_INSPECTION if grant.kind is GrantKind.INSPECT else new is not Phase.INSPECTED
     if not fits:
-        raise InvalidRequest(f"A grant to {grant.kind} has no phase {new}.")
+        raise InvalidRequest(f"A boot grant of kind {grant.kind} has no phase {new}.")
     if grant.finished_at is not None:
         return False
     return grant.phase is None or _ORDER[new] > _ORDER[Phase(grant.phase)]
@@ -56,8 +56,8 @@ def report(session: Session, token: str, phase: Phase, message: str, *, now: dat
     """Record a progress report, authenticated by a report token. `message` is untrusted.
 
     `finished` makes the machine `installed`, `aborted` makes it `failed`. Raises TokenUnknown,
-    InvalidRequest, or GrantRefused (no more reports; a disk chosen after the end), with nothing
-    written.
+    InvalidRequest, or GrantRefused (the boot grant accepts no more reports, or a disk is chosen
+    after the grant ended), without writing anything.
     """
     row = grants.report_row(session, token, now=now)
     message = sanitize(message)
@@ -65,8 +65,9 @@ def report(session: Session, token: str, phase: Phase, message: str, *, now: dat
     if phase is Phase.DISK_CHOSEN and row.finished_at is not None:
         # The installer writes to the disk once this report is accepted.
         raise GrantRefused(
-            f"The grant of {row.machine.name} has ended ({row.outcome}): no disk may be written.",
-            remedy=f"To install it again: muster machine approve {row.machine.name}",
+            f"The boot grant of {row.machine.name} has ended ({row.outcome}): no disk may be "
+            f"written.",
+            remedy=f"To reinstall the machine: muster machine approve {row.machine.name}",
         )
     row.last_report_at = now
     if news:
@@ -76,13 +77,13 @@ def report(session: Session, token: str, phase: Phase, message: str, *, now: dat
 
 
 def take_inspection(session: Session, token: str, found: Hardware, *, now: datetime) -> Grant:
-    """Store what an inspection found, and end its grant.
+    """Store what an inspection found, and end its boot grant.
 
-    Raises TokenUnknown, GrantRefused, or InvalidRequest under a grant to install.
+    Raises TokenUnknown, GrantRefused, or InvalidRequest if the token is for an install grant.
     """
     row = grants.report_row(session, token, now=now)
     if row.kind != GrantKind.INSPECT:
-        raise InvalidRequest("This grant is for an installation, not for an inspection.")
+        raise InvalidRequest("This boot grant is for an installation, not for an inspection.")
     machine = row.machine
     # A repeated report changes nothing. The grant shows it; the clock may have been set back.
     if row.finished_at is None:
@@ -101,7 +102,7 @@ def inspection_of(session: Session, reference: str) -> Hardware | None:
 
 
 def status(machine: Machine, grant: Grant | None, *, now: datetime, after: float) -> InstallStatus:
-    """The state of the machine's newest grant, for the operator. Pure."""
+    """The state of the machine's newest boot grant, for the operator. Pure."""
     again = f"muster machine approve {machine.name} --disk SERIAL --wipe"
     if grant is None:
         return InstallStatus(word="none", text="no grant: it boots its own disk")
@@ -135,7 +136,7 @@ def shown_state(machine: Machine, grant: Grant | None, *, now: datetime, after: 
 
 
 def newest_grants(session: Session, machine_ids: list[str]) -> dict[str, Grant]:
-    """The newest grant of each of these machines that has one."""
+    """Return each machine's newest boot grant, omitting machines without one."""
     rows = session.scalars(
         select(GrantRow)
         .where(GrantRow.machine_id.in_(machine_ids))
@@ -145,7 +146,7 @@ def newest_grants(session: Session, machine_ids: list[str]) -> dict[str, Grant]:
 
 
 def installing_from(session: Session, address: str) -> Grant | None:
-    """Return the newest unfinished grant whose preseed was fetched from `address`."""
+    """Return the newest unfinished boot grant whose preseed was fetched from `address`."""
     row = session.scalar(
         select(GrantRow)
         .where(
@@ -175,12 +176,13 @@ def _waiting(machine: Machine, grant: Grant, what: str, now: datetime) -> Instal
             word="waiting",
             text=f"{what}{disk} waits for its next boot from the network, "
             f"until {grant.expires_at:%F %T}Z",
-            remedy=f"Switch it on; to take it back: muster machine revoke {machine.name}",
+            remedy=f"Switch it on. To withdraw the approval: muster machine revoke {machine.name}",
         )
     return InstallStatus(
         word="expired",
         text=f"{what}{disk} expired at {grant.expires_at:%F %T}Z: it boots its own disk",
-        remedy=f"Approve it anew: muster machine approve {machine.name} --disk SERIAL --wipe",
+        remedy=f"Approve the machine again: muster machine approve {machine.name} --disk SERIAL "
+        f"--wipe",
     )
 
 

@@ -21,7 +21,7 @@ LONGEST_LIST = 500
 
 
 def get(session: Session, job_id: str, *, lock: bool = False) -> Job:
-    """The job with this id. With `lock` nobody else can change it until the transaction ends.
+    """Return a provisioning job by id. `lock` locks its row until the transaction ends.
 
     Raises UnknownJob.
     """
@@ -108,7 +108,7 @@ def submitted(session: Session, job_id: str, flow_run_id: str, *, now: datetime)
 def started(session: Session, job_id: str, flow_run_id: str, *, now: datetime) -> Job:
     """Mark the job as running in a flow run, and its machine as being configured.
 
-    A job that already succeeded along with another job stays succeeded on its first run. Raises
+    If another job's success already completed this job, its first run leaves it succeeded. Raises
     UnknownJob, IllegalTransition (a retired machine, or a job that was cancelled while the outbox
     submitted it).
     """
@@ -116,7 +116,7 @@ def started(session: Session, job_id: str, flow_run_id: str, *, now: datetime) -
     if row.state == JobState.CANCELLED and row.flow_run_id is None:
         raise IllegalTransition(
             f"Job {row.id} was cancelled before it began.",
-            remedy=f"Nothing was done. To do it after all: muster job retry {row.id}",
+            remedy=f"Nothing was done. To run the job anyway: muster job retry {row.id}",
         )
     if row.state == JobState.SUCCEEDED and not row.attempts:
         row.attempts, row.flow_run_id = 1, flow_run_id

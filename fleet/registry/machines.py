@@ -96,7 +96,7 @@ def rename(session: Session, reference: str, name: str, *, now: datetime) -> Mac
 
 
 def renames(session: Session) -> list[tuple[Machine, str, datetime]]:
-    """Every rename: the machine as it is now, its former name, and the time."""
+    """List every rename as (current machine, former name, time)."""
     query = select(MachineRow, EventRow).join(EventRow, EventRow.machine_id == MachineRow.id)
     return [
         (Machine.model_validate(row), event.data["from"], event.at)
@@ -237,7 +237,7 @@ def move(
 
 
 def retire(session: Session, reference: str, *, now: datetime) -> Machine:
-    """Retire a machine: revoke its tokens and grants, and cancel its unsubmitted jobs.
+    """Retire a machine: revoke its tokens and boot grants, and cancel its unsubmitted jobs.
 
     Raises UnknownMachine, IllegalTransition (already retired).
     """
@@ -269,10 +269,10 @@ def has_active_job(session: Session, machine_id: str) -> bool:
 
 
 def _settle_grants(session: Session, row: MachineRow, new: MachineState, now: datetime) -> None:
-    """Revoke grants that do not fit the machine's new state.
+    """Revoke the boot grants that are invalid in the machine's new state.
 
-    A grant to install waits while the machine is `approved`, and is used while it is `installing`.
-    In any other state it must go, or a later approval would find it still waiting.
+    An install grant is pending while the machine is `approved`, and in use while `installing`. In
+    any other state the grant is revoked, so that a later approval cannot reactivate it.
     """
     # Only machines that booted from the network have grants.
     if row.smbios_uuid is None or new in {MachineState.INSTALLING, MachineState.INSTALLED}:
@@ -295,14 +295,14 @@ def _settle_grants(session: Session, row: MachineRow, new: MachineState, now: da
 
 
 def _check_new_name(session: Session, name: str) -> None:
-    """Raise InvalidName, or NameTaken if the name is another machine's id or a group's.
+    """Raise InvalidName, or NameTaken if the name equals a machine id or a group name.
 
-    An id or a limit must never lead to the wrong machine.
+    Otherwise a lookup by id or an Ansible limit could select the wrong machine.
     """
     if session.get(MachineRow, check_name(name)) is not None:
-        raise NameTaken(f"{name} is the id of a machine.", remedy="Take another name.")
+        raise NameTaken(f"{name} is the id of a machine.", remedy="Choose another machine name.")
     if name in groups.FROM_HARDWARE or name in _labelled_groups(session):
-        raise NameTaken(f"{name} is a group of machines.", remedy="Take another name.")
+        raise NameTaken(f"{name} is a group of machines.", remedy="Choose another machine name.")
 
 
 def _labelled_groups(session: Session) -> set[str]:
@@ -313,7 +313,8 @@ def _labelled_groups(session: Session) -> set[str]:
 def _name_taken(name: str) -> NameTaken:
     return NameTaken(
         f"A machine called {name} exists.",
-        remedy=f"Take another name, or retire it first: muster machine retire {name}",
+        remedy=f"Choose another name, or retire the existing machine first: muster machine retire "
+        f"{name}",
     )
 
 

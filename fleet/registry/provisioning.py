@@ -1,4 +1,4 @@
-"""Track manual provisioning, which has no job: its flow run and its outcome."""
+"""Track the flow run and outcome of manual provisioning, which has no provisioning job."""
 
 from datetime import datetime
 
@@ -49,8 +49,8 @@ def ended(
 ) -> Machine:
     """Record that the run failed or was cancelled. Its machine fails for `reason`.
 
-    Nothing changes unless the machine is being configured, this run was the last to provision
-    it, and no job of it is running. Raises UnknownMachine.
+    Nothing changes unless the machine is being configured, this run was the last to provision it,
+    and none of its provisioning jobs is running. Raises UnknownMachine.
     """
     machine = machines.get(session, reference)
     is_ours = provisioned_by(session, machine.id) == flow_run_id

@@ -15,10 +15,10 @@ _MOST_BOOTS = 10
 
 
 def superseded(unfinished: Sequence[Job]) -> list[Job]:
-    """The jobs that a later boot of their machine replaced. Pure.
+    """The provisioning jobs that a later boot of their machine replaced. Pure.
 
-    Otherwise a machine in a boot loop would take up every worker. The newest job of each machine
-    stays, and so does the first that runs, because it holds the machine's lock.
+    If these jobs all ran, a boot loop would occupy every worker. Each machine keeps its newest job
+    and its first running job, which holds the machine's lock.
     """
     of_machine: dict[str, list[Job]] = {}
     for job in sorted(unfinished, key=lambda job: job.created_at):
@@ -52,7 +52,7 @@ def failed_boots(session: Session, job_id: str) -> int:
 
 
 def _was_at_work(job: Job, at: datetime) -> bool:
-    """Whether the job was running at that time, and did not succeed."""
+    """Whether the provisioning job was running at time `at` and has not succeeded."""
     if job.state not in {JobState.FAILED, JobState.RUNNING} or job.started_at is None:
         return False
     return job.started_at <= at and (job.finished_at is None or at <= job.finished_at)

@@ -36,7 +36,7 @@ Reported = Annotated[
 def parse_host_key(text: str) -> str:
     """Return a public host key as `type base64`, without its comment.
 
-    Raises ValueError: unknown type, bad base64, or a blob of another type than it says.
+    Raises ValueError: unknown type, bad base64, or a blob that does not match the declared type.
     """
     parts = text.split(" ")
     if len(parts) < 2 or parts[0] not in HOST_KEY_TYPES or _CONTROL.search(text):  # noqa: PLR2004
@@ -114,5 +114,5 @@ class CallHome(BaseModel):
 
     @property
     def host_keys(self) -> tuple[str, ...]:
-        """The keys in canonical order, so that two calls can be compared."""
+        """The SSH host keys in canonical order, so that two calls home can be compared."""
         return tuple(sorted(set(self.ssh_host_keys)))

@@ -1,4 +1,4 @@
-"""One-time preseed downloads, authorised by the token of a claimed grant."""
+"""One-time preseed downloads, authorised by the token of a claimed boot grant."""
 
 import secrets
 from dataclasses import dataclass, field
@@ -18,7 +18,7 @@ from fleet.registry.tokens import TOKEN_BYTES, digest, mint
 
 @dataclass(frozen=True)
 class Fetched:
-    """A grant whose preseed is being sent, with the tokens that only this preseed contains.
+    """A boot grant whose preseed is being sent, with the tokens found only in that preseed.
 
     `call_home_token` is for the installed machine's enrolment. It is empty for an inspection.
     """
@@ -32,11 +32,11 @@ class Fetched:
 def redeem_fetch(
     session: Session, token: str, *, now: datetime, peer: str, token_life: int
 ) -> Fetched | Refused:
-    """Authorise one preseed download, only from the address that claimed the grant.
+    """Authorise one preseed download, only from the address that claimed the boot grant.
 
-    Makes the tokens that go into the seed: one for reports, and for an installation one to call
-    home within `token_life` seconds. Refuses a fetch that is late, repeated, from another address,
-    or whose grant was revoked; the caller commits in either case. Raises TokenUnknown.
+    Creates the preseed's tokens: one for reports, and for an installation one to call home within
+    `token_life` seconds. Refuses a fetch that is late, repeated, from another address, or whose
+    grant was revoked; the caller commits even after a refusal. Raises TokenUnknown.
     """
     row = by_digest(session, GrantRow.fetch_digest == digest(token))
     problem = grant_rules.why_no_seed(Grant.model_validate(row), now, peer)
@@ -84,7 +84,7 @@ def _refuse_seed(
         )
     return Refused(
         GrantRefused(
-            f"The seed of {name} is refused: {problem}.",
-            remedy=f"If it should be installed: muster machine approve {name}",
+            f"The request for the installer seed of {name} was refused: {problem}.",
+            remedy=f"To install the machine: muster machine approve {name}",
         )
     )

@@ -1,7 +1,7 @@
 """The registry's tables, the same on SQLite and PostgreSQL.
 
-The conditions of partial indexes are in the migrations alone: here they would make every command
-load the drivers of both databases.
+The conditions of partial indexes are only in the migrations: they are dialect-specific, so
+declaring them here would make every command load the drivers of both databases.
 """
 
 import uuid

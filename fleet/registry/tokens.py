@@ -41,7 +41,7 @@ _AWAITED = frozenset({MachineState.INSTALLING, MachineState.INSTALLED})
 
 @dataclass(frozen=True)
 class TokenFacts:
-    """The token state that `judge` checks. Expiry is ignored while `is_awaited` is set."""
+    """Token state for `judge`. `is_awaited` (machine installing or installed) waives expiry."""
 
     machine_name: str
     expires_at: datetime
@@ -60,7 +60,7 @@ def digest(token: str) -> str:
 def mint(session: Session, machine: Machine, *, now: datetime, life: int) -> str:
     """Make a token for one enrolment within `life` seconds, and revoke the machine's earlier ones.
 
-    Only its digest is stored.
+    Only the token's digest is stored.
     """
     session.execute(
         update(TokenRow)
@@ -86,7 +86,7 @@ def judge(token: TokenFacts, host_keys: tuple[str, ...], now: datetime) -> Muste
     if token.is_retired:
         # Another machine may have its name by now, and a new token would revoke that machine's.
         return TokenRevoked(
-            f"{token.machine_name} was retired, and its token with it.",
+            f"{token.machine_name} was retired, so its token is no longer valid.",
             remedy="To enrol this machine as a new one: muster machine add NAME",
         )
     new_token = f"Make a new token on the control node: muster machine token {token.machine_name}"
@@ -97,8 +97,9 @@ def judge(token: TokenFacts, host_keys: tuple[str, ...], now: datetime) -> Muste
         )
     if token.spent_at is not None:
         return TokenSpent(
-            f"{token.machine_name} became ready with this token at {token.spent_at:%F %T}Z.",
-            remedy=f"Nothing is left to do; to enrol it afresh: {new_token}",
+            f"This token is already used: {token.machine_name} became ready with it at "
+            f"{token.spent_at:%F %T}Z.",
+            remedy=f"No action is needed. To enrol the machine again: {new_token}",
         )
     if now >= token.expires_at and not token.is_awaited:
         return TokenExpired(
@@ -107,10 +108,11 @@ def judge(token: TokenFacts, host_keys: tuple[str, ...], now: datetime) -> Muste
         )
     if token.ssh_host_keys is not None and token.ssh_host_keys != host_keys:
         return HostKeysChanged(
-            f"{token.machine_name} called with other SSH host keys than the first time.",
-            remedy="If it was reinstalled on purpose: "
-            f"muster machine token {token.machine_name}, and enrol it with the new token. "
-            "If not, another machine holds its token: revoke it by making a new one.",
+            f"{token.machine_name} called home with other SSH host keys than it reported the "
+            f"first time.",
+            remedy=f"If you reinstalled the machine, enrol it with a new token: muster machine "
+            f"token {token.machine_name}. If not, another machine has its token; a new token "
+            f"revokes the old one.",
         )
     return None
 

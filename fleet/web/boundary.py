@@ -64,9 +64,9 @@ class Boundary:
 
 class BodyLimit:
     """ASGI middleware that reads the request body, up to `limit_of(path)` bytes, before the
-    application runs. If that is None, the route must read and limit the body itself.
+    application runs. If the limit is None, the route must read and limit the body itself.
 
-    It counts the received bytes, so the limit also holds for chunked bodies. Raises BodyTooLarge,
+    Received bytes are counted, so the limit also holds for chunked bodies. Raises BodyTooLarge,
     with `remedy`, and BodyTooSlow after `seconds`.
     """
 

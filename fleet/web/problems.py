@@ -1,7 +1,7 @@
 """Errors as RFC 9457 problem documents: what happened, and what to do next.
 
-Each application has a table from errors to HTTP statuses. An error that is not in it is unexpected:
-it is logged with the request's id, and the answer contains only that id.
+Each application has a table from errors to HTTP statuses. An unlisted error is unexpected: it is
+logged with the request's id, and the response contains only that id.
 """
 
 import json

@@ -159,8 +159,8 @@ def ensure_automation() -> None:
 def automation(recorder_id: UUID) -> AutomationCore:
     """The automation that starts record-failure for each deployed run that fails or crashes.
 
-    It matches the type of the state, because event names contain the state's changeable name. Only
-    deployed runs have a related deployment, and record-failure itself is not in the list.
+    The trigger matches the state type, because event names contain the state name, which can vary.
+    Only deployed runs have a related deployment, and record-failure itself is excluded.
     """
     return AutomationCore(
         name=AUTOMATION,

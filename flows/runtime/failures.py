@@ -1,6 +1,6 @@
 """Record a failed flow run in TODO.md and end its provisioning job.
 
-The hooks and the recorder share this. It reads from Prefect's API and is idempotent.
+Used by the flow hooks and the record-failure flow. Reads from Prefect's API; idempotent.
 """
 
 from collections.abc import Mapping
@@ -33,7 +33,7 @@ class Work(Frozen):
 def record(settings: Settings, flow_run_id: str) -> int:
     """End a failed run's provisioning job, and add missing TODO.md entries for its attempts.
 
-    Returns how many were written.
+    Returns the number of entries written.
     """
     from clients.prefect.client import RetryingPrefect  # noqa: PLC0415 - not needed to begin a run
 
@@ -67,8 +67,8 @@ def settle_children(settings: Settings, flow_run_id: str, message: str) -> str:
 def redactor(settings: Settings) -> Redactor:
     """A redactor for the operator's secrets.
 
-    Ansible's output is already redacted. An unreadable secrets file must not prevent recording the
-    failure that it caused.
+    An unreadable secrets file is ignored, so that the failure it caused can still be recorded.
+    Ansible's output is already redacted.
     """
     try:
         return Redactor(forms_of(read_secrets(settings.secrets_file)))

@@ -1,10 +1,10 @@
 """`python -I -S fork_client.py SOCKET COMMAND…`: the process that a worker starts for a run.
 
-It asks the server (flows/runtime/fork_server.py) to fork a child, which runs the flow. It forwards
-signals to the child and exits like it. If this process is killed, even with SIGKILL, the child ends
-too. If the server does not answer, COMMAND replaces this process.
+This client asks the fork server (flows/runtime/fork_server.py) to fork a child, which runs the
+flow. The client forwards signals and exits with the child's status. If this process is killed, even
+with SIGKILL, the child ends too. If the server does not answer, COMMAND replaces this process.
 
-It must start quickly, so it is a single file with few imports, and none of our own.
+The client must start quickly, so it is a single file with few imports, and none of our own.
 """
 
 import os
@@ -21,7 +21,7 @@ _FORWARDED = (signal.SIGTERM, signal.SIGINT)
 
 
 def main() -> None:
-    """Run the flow in a child of the server, or with the command; does not return."""
+    """Run the flow in a child of the fork server, or else exec the command. Never returns."""
     path, command = sys.argv[1], sys.argv[2:]
     connection = socket.socket(socket.AF_UNIX)
     child = ask(connection, path)

@@ -2,8 +2,8 @@
 imported.
 
 Prefect's imports take most of a run's starting time. This process imports them once, and forks a
-child for each run that flows/runtime/fork_client.py asks for. It does not import our flows, so that
-each run uses the present code. Children continue if this process ends.
+child for each run that flows/runtime/fork_client.py asks for. Muster's flows are not preloaded, so
+that each run uses the current code. Children continue if this process ends.
 """
 
 import fcntl
@@ -48,7 +48,7 @@ def main() -> None:
 
 
 def import_all(names: Sequence[str]) -> None:
-    """Import the modules. Raises RuntimeError if that started a thread: forked children lack it."""
+    """Preload modules. Raises RuntimeError if one starts a thread, which a fork would lose."""
     gc.disable()
     for name in names:
         importlib.import_module(name)

@@ -1,8 +1,8 @@
 """Locking and end-of-run hooks shared by all flows.
 
-`lifecycle_flow` makes a Prefect flow of a function. Its hooks are called by Prefect with exactly
-the keywords `flow`, `flow_run` and `state`; those for a crash and a cancellation run in the worker,
-after the flow's process has ended.
+`lifecycle_flow` turns a function into a Prefect flow. Prefect calls the hooks with exactly the
+keywords `flow`, `flow_run` and `state`; the crash and cancellation hooks run in the worker, after
+the flow's process has ended.
 """
 
 from collections.abc import Callable

@@ -24,7 +24,7 @@ JobName = Annotated[str, Field(pattern=r"^[A-Za-z0-9][A-Za-z0-9_.-]*$", max_leng
 
 
 def on_jobs(run: Run, work: Callable[[Jobs], T]) -> T:
-    """Call `work` with the cluster's jobs client, and return its result."""
+    """Call `work` with the cluster's Nomad jobs client, and return its result."""
     members = servers.members(run.records.fleet())
     return asyncio.run(on_nomad(run.settings, members, lambda nomad: work(Jobs(nomad))))
 
@@ -32,7 +32,7 @@ def on_jobs(run: Run, work: Callable[[Jobs], T]) -> T:
 def change_job(
     run: Run, log: Log, step: str, change: Callable[[Jobs], str | None]
 ) -> Deployment | None:
-    """Apply `change` as the named step, and wait for the deployment whose id it returns."""
+    """Run `change` as the named step, and wait for the Nomad deployment whose id it returns."""
     deployment = run_step(step, lambda: on_jobs(run, change))
     wait = partial(follow, identifier=deployment, redact=redactor(run), log=log)
     return run_step("wait until healthy", lambda: on_jobs(run, wait), retry=True)

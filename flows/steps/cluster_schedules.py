@@ -1,4 +1,4 @@
-"""The cluster's scheduled deployments, which are paused until a cluster exists."""
+"""The cluster's scheduled Prefect deployments, which are paused until a cluster exists."""
 
 from collections.abc import Collection
 from uuid import UUID
@@ -10,7 +10,7 @@ _DEPLOYMENTS = frozenset({"backup-cluster", "check-cluster"})
 
 
 def set_paused(paused: bool, *, leave: Collection[UUID] = ()) -> None:
-    """Pause or resume the scheduled deployments, except those in `leave`."""
+    """Pause or resume the scheduled Prefect deployments, except those in `leave`."""
     with get_client(sync_client=True) as client:
         for each in client.read_deployments():
             if each.name in _DEPLOYMENTS and each.id not in leave:

@@ -12,7 +12,7 @@ T = TypeVar("T")
 
 
 def configure(run: Run, machine_id: str) -> Machine:
-    """Run the configured playbook on a machine and verify it. The caller holds its lock.
+    """Run the configured playbook and verify the machine. The caller holds the machine lock.
 
     A retry of the run skips steps that have finished.
     """

@@ -1,4 +1,4 @@
-"""The cluster's jobs that serve language models."""
+"""The Nomad jobs that serve language models."""
 
 from collections.abc import Collection, Iterable, Mapping
 from typing import Any
@@ -87,7 +87,7 @@ def serve(run: Run, plan: Plan, log: Log) -> str:
 def names(jobs: Jobs) -> set[str]:
     """The names of Muster's own model jobs, including stopped ones, but not the user's jobs.
 
-    Each has the name of the model that it serves.
+    A Nomad job counts as Muster's own if it is named after the model that it serves.
     """
     return {
         name
@@ -138,7 +138,7 @@ def variables_for(model: Model, served: Iterable[Model]) -> dict[str, Any]:
 
 
 def _limit(memory: int) -> int:
-    """A job's memory limit in MB. Placement leaves at least this much free."""
+    """Return a Nomad job's memory limit in MB. Model placement leaves at least this free."""
     return int(min(memory * _MEMORY_SHARE, memory + SPARE_MEMORY)) >> 20
 
 

@@ -32,7 +32,7 @@ _REMEDY = "Retry this run. The machines' logs say more: journalctl -u consul -u 
 def join_cluster(run: Run, names: Sequence[str], log: Log, *, restart: bool = False) -> str:
     """Configure the machines labelled `cluster` as members, and wait for them to join.
 
-    The caller holds their locks. Returns the resulting cluster status.
+    The caller holds the machines' locks. Returns the resulting cluster status.
     """
     members = servers.members(run.records.fleet())
     joining = [machine for machine in members if machine.name in names]

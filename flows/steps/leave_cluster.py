@@ -17,7 +17,7 @@ _DRAIN_SECONDS = 600.0
 
 
 def leave_cluster(run: Run, leaving: Machine, log: Log) -> None:
-    """Remove a member from the cluster, even if unreachable. The caller holds its lock."""
+    """Remove a cluster member, even if unreachable. The caller holds the machine's lock."""
     members = servers.members(run.records.fleet())
     here = asyncio.run(asked.present(run.settings, members))
     if servers.is_server(leaving) and not any(map(servers.is_server, here)):

@@ -129,7 +129,7 @@ def wait_until_rejoined(target: Target) -> None:
 
 
 def wait_for_instances(run: Run, instances: Mapping[str, int]) -> None:
-    """Wait until each job has the given healthy instance count, or its desired one if lower."""
+    """Wait until each Nomad job has min(given, desired) healthy instances."""
 
     def are_healthy(nomad: Nomad) -> bool:
         healthy = healthy_instances(workload.allocations(nomad))

@@ -1,7 +1,7 @@
 """Run one operation on many machines: locks, timeline, a result for each, TODO.md and Retry.
 
-Each result is stored in its machine's timeline as soon as it is known. A retry reads it there, so
-it never repeats a success, even after the run was killed.
+Each result is stored in its machine's timeline as soon as it is known. A retry reads the timeline
+and skips machines that succeeded, even after the run was killed.
 """
 
 import re
@@ -73,7 +73,7 @@ class Batch:
         return " ".join(result.sentence() for _, result in sorted(self.results.items()))
 
     def select(self, selection: Sequence[str], ids: Sequence[str], requested_by: str) -> None:
-        """Look up the machines. Any removed since the approval fail without affecting the rest."""
+        """Look up the machines. A machine removed since the approval fails; the rest continue."""
         fleet = self.run.records.fleet()
         known = {machine.name: machine for machine in fleet if machine.can_be_managed}
         names = without_groups(",".join(selection), fleet).split(",")
@@ -93,7 +93,7 @@ class Batch:
                 self.pending.append(Target(self.run, machine, requester, name == own, saved))
 
     def skip_if_missed(self) -> None:
-        """Raise DeadlineExceeded if this is a first attempt that is hours late."""
+        """Raise DeadlineExceeded if the run's first attempt starts hours after it was due."""
         due = flow_run.scheduled_start_time
         if flow_run.run_count > 1 or now() - due <= _MAX_LATENESS:
             return
@@ -102,7 +102,7 @@ class Batch:
             self.record(target, target.result("missed", "skipped", detail=when))
         raise DeadlineExceeded(
             f"Skipped {self._title}: it was due at {when}, while Muster was off or busy.",
-            remedy="Retry the run to do it now.",
+            remedy="Retry the run to perform the operation now.",
         )
 
     def in_parallel(self, action: Action, targets: Sequence[Target] | None = None) -> None:

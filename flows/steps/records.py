@@ -50,12 +50,12 @@ class Records:
             machines.retire(session, machine_id, now=now())
 
     def job_started(self, job_id: str, flow_run_id: str) -> None:
-        """Record that the run works on the job. Raises UnknownJob, IllegalTransition."""
+        """Mark the provisioning job as running. Raises UnknownJob, IllegalTransition."""
         with self._registry.write() as session:
             jobs.started(session, job_id, flow_run_id, now=now())
 
     def job_is_done(self, job_id: str) -> bool:
-        """Whether the job has succeeded, in this run or in another one for the same machine."""
+        """Whether the provisioning job succeeded, in this run or another for the same machine."""
         with self._registry.read() as session:
             return jobs.get(session, job_id).state is JobState.SUCCEEDED
 
@@ -66,12 +66,12 @@ class Records:
             return reboots.failed_boots(session, job_id) if is_new else 0
 
     def job_succeeded(self, job_id: str) -> None:
-        """Mark the job as done and its machine as ready."""
+        """Mark the provisioning job as done and its machine as ready."""
         with self._registry.write() as session:
             jobs.succeeded(session, job_id, now=now())
 
     def job_ended(self, job_id: str, outcome: JobState, reason: str, at: datetime) -> None:
-        """Record that the job failed or was cancelled, and mark its machine as failed."""
+        """Record that the provisioning job failed or was cancelled; mark its machine as failed."""
         with self._registry.write() as session:
             jobs.ended(session, job_id, outcome, now=at, reason=reason)
 

@@ -66,7 +66,7 @@ def reboot_and_wait(target: Target) -> None:
 
 
 def reboot_control_node(target: Target, *, force: bool) -> MachineResult:
-    """Schedule a reboot of the host that runs this flow. The flow cannot verify it."""
+    """Schedule a reboot of the host that runs this flow. The flow cannot verify the reboot."""
     run = target.run
     if is_member(target):
         target.step(

@@ -48,7 +48,7 @@ class Target:
         return run_step(f"{self.name}: {name}", call, retry=retry)
 
     def save(self, kind: str, message: str, **data: Any) -> None:
-        """Add an event to the timeline. A retry finds its data in `saved`."""
+        """Add an event to the machine's timeline. A retry finds the event's data in `saved`."""
         self.run.records.note(
             kind, [(self.machine.id, message, {"flow_run_id": self.run.id, **data})]
         )

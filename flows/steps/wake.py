@@ -16,7 +16,7 @@ _WAKE_SECONDS = 300.0
 
 
 def wake_until(run: Run, fits: Callable[[], bool]) -> None:
-    """Wake sleeping members one by one until a job fits, or none is left."""
+    """Wake sleeping cluster members one by one until a Nomad job fits or all are awake."""
 
     def wake_and_rejoin(target: Target) -> MachineResult:
         result = wake_machine(target)

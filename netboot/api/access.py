@@ -48,7 +48,8 @@ async def require_operator(
     if not digests:
         raise KeyNeeded(
             "No operator's key is set, so this endpoint is closed.",
-            remedy="Create a key with `./muster key new` and add its digest to MUSTER_API_KEYS.",
+            remedy="Create a key with `./muster key new` and add the SHA-256 digest it prints to "
+            "the environment variable MUSTER_API_KEYS.",
         )
     if credentials is None or not is_operator(credentials.credentials, digests):
         raise KeyNeeded(
@@ -58,7 +59,7 @@ async def require_operator(
 
 
 async def machine_token(credentials: Annotated[Credentials, Security(MACHINE_TOKEN)]) -> str:
-    """The token that a machine sent, not verified yet. Raises TokenUnknown if there is none."""
+    """Return the request's enrolment token, unverified. Raises TokenUnknown if missing."""
     if credentials is None or not credentials.credentials:
         raise TokenUnknown(
             "The machine's token is missing.",

@@ -91,7 +91,7 @@ def approve_inspection(registry: Registry, settings: Settings, reference: str, *
 
 
 def revoke(registry: Registry, reference: str, *, by: str) -> list[Grant]:
-    """Revoke the machine's open grants and return them. Raises UnknownMachine."""
+    """Revoke the machine's open boot grants and return them. Raises UnknownMachine."""
     with registry.write() as session:
         return grants.revoke(session, reference, now=datetime.now(UTC), by=by)
 
@@ -99,7 +99,7 @@ def revoke(registry: Registry, reference: str, *, by: str) -> list[Grant]:
 def history(
     registry: Registry, reference: str, *, limit: int = grants.LONGEST_LIST, offset: int = 0
 ) -> list[Grant]:
-    """The machine's grants, newest first. Raises UnknownMachine."""
+    """Return the machine's boot grants, newest first. Raises UnknownMachine."""
     with registry.read() as session:
         found = machines.get(session, reference)
         return grants.history(session, found.id, limit=limit, offset=offset)
@@ -108,7 +108,7 @@ def history(
 def status(
     registry: Registry, settings: Settings, reference: str, *, now: datetime
 ) -> InstallStatus:
-    """The status of the machine's newest grant. Raises UnknownMachine."""
+    """Return the status of the machine's newest boot grant. Raises UnknownMachine."""
     with registry.read() as session:
         machine = machines.get(session, reference)
         newest = grants.newest(session, machine.id)

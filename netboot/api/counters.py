@@ -1,8 +1,8 @@
 """In-memory counters for rate limits. Not thread-safe: use them only on the event loop's thread.
 
-The in-memory storage of `limits` starts a clean-up thread every few milliseconds, and each start
-blocks the event loop. Times come from the monotonic clock: if the system clock were set back,
-blocked clients would stay blocked until it caught up.
+The in-memory storage of the `limits` library starts a clean-up thread every few milliseconds, and
+each start blocks the event loop. Times come from the monotonic clock: if the system clock were set
+back, blocked clients would stay blocked until it caught up.
 """
 
 import time
@@ -20,7 +20,7 @@ class _Window:
 
 
 class Counters(Storage):
-    """Fixed-window storage for `limits` that removes expired windows while it counts."""
+    """Fixed-window storage for the `limits` library; drops expired windows while counting."""
 
     STORAGE_SCHEME = None
 
@@ -45,7 +45,7 @@ class Counters(Storage):
         return window.count
 
     def get(self, key: str) -> int:
-        """The total of the current window."""
+        """Return the count for `key` in the current rate-limit window."""
         window = self._windows.get(key)
         return 0 if window is None or window.expires_at <= time.monotonic() else window.count
 

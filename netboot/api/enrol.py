@@ -48,7 +48,7 @@ def enrol(registry: Registry, settings: Settings, name: str) -> Enrolment:
 
 
 def renew_token(registry: Registry, settings: Settings, reference: str) -> Enrolment:
-    """Create a new token for a machine, by id or name, and revoke its earlier ones.
+    """Create a new enrolment token for a machine (id or name) and revoke its earlier ones.
 
     Raises UnknownMachine, IllegalTransition (retired), SetupFailed (no usable URL).
     """

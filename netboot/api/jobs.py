@@ -1,4 +1,4 @@
-"""API routes for jobs: list, show, log, retry, cancel."""
+"""API routes for provisioning jobs: list, show, log, retry, cancel."""
 
 from typing import Annotated
 

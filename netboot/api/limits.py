@@ -86,6 +86,7 @@ class BodyLimit(boundary.BodyLimit):
         super().__init__(
             app,
             lambda _: limit,
-            remedy="Send less. The operator sets the limit with MUSTER_BODY_LIMIT.",
+            remedy="Send a smaller request body. The operator sets the limit with "
+            "MUSTER_BODY_LIMIT.",
             seconds=seconds,
         )

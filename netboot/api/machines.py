@@ -32,7 +32,7 @@ After = Annotated[
 
 
 class NewMachine(BaseModel):
-    """`name` has 1 to 63 characters (a-z, 0-9, hyphens inside), and must not be reserved."""
+    """A machine to add. `name`: 1 to 63 characters (a-z, 0-9, inner hyphens), not reserved."""
 
     model_config = ConfigDict(extra="forbid", json_schema_extra={"examples": [{"name": "node-3"}]})
 
@@ -94,7 +94,7 @@ def list_machines(
 
 @router.post("", status_code=201, responses=documented(400, 409, 503, *_ALWAYS))
 def add_machine(body: NewMachine, services: Use) -> Enrolment:
-    """Add a machine and create its token. The token is shown only once."""
+    """Add a machine and create its enrolment token. The token is shown only once."""
     return enrol.enrol(services.registry, services.settings, body.name)
 
 
@@ -158,7 +158,7 @@ def inspect_machine(machine: MachineReference, services: Use) -> Grant:
 
 @router.post("/{machine}/revoke", responses=documented(404, 409, *_ALWAYS))
 def revoke_grants(machine: MachineReference, services: Use) -> list[Grant]:
-    """Revoke the machine's open grants and return them."""
+    """Revoke the machine's open boot grants and return them."""
     return approval.revoke(services.registry, machine, by="an operator of the API")
 
 
@@ -171,7 +171,7 @@ def list_grants(
     offset: Annotated[int, Query(ge=0, le=10**9, description="Leave out so many.")] = 0,
     limit: Annotated[int, Query(ge=1, le=500)] = grants.LONGEST_LIST,
 ) -> list[Grant]:
-    """The machine's grants, newest first. The header `Link` leads to the next page."""
+    """List the machine's boot grants, newest first. The `Link` header has the next page."""
     found = approval.history(services.registry, machine, limit=limit, offset=offset)
     if len(found) == limit:
         link_next_page(request, response, offset=offset + limit)
@@ -180,7 +180,7 @@ def list_grants(
 
 @router.get("/{machine}/install", responses=documented(404, *_ALWAYS))
 def show_install(machine: MachineReference, services: Use) -> InstallStatus:
-    """The status of the machine's newest grant, and what to do next."""
+    """The status of the machine's newest boot grant, and what to do next."""
     return approval.status(services.registry, services.settings, machine, now=utc_now())
 
 
@@ -236,5 +236,5 @@ def retire_machine(machine: MachineReference, services: Use) -> Machine:
 
 @router.post("/{machine}/token", status_code=201, responses=documented(404, 409, 503, *_ALWAYS))
 def renew_token(machine: MachineReference, services: Use) -> Enrolment:
-    """Create a new token for a machine and revoke its earlier ones."""
+    """Create a new enrolment token for a machine and revoke its earlier ones."""
     return enrol.renew_token(services.registry, services.settings, machine)

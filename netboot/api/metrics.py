@@ -53,7 +53,7 @@ class Metrics:
             self._call_home.observe(seconds)
 
     def note_boot(self, kind: str) -> None:
-        """Count one boot script."""
+        """Count one boot script response."""
         self._boots.labels(kind).inc()
 
     def text(self) -> bytes:

@@ -50,7 +50,7 @@ def show_history(
     services: Use,
     hours: Annotated[int, Query(ge=1, le=health_history.MAX_HOURS)] = 24,
 ) -> History:
-    """A machine's mean readings: per 5 minutes for a day, per hour for a week, else per 6 hours."""
+    """Health readings, averaged over 5 minutes (up to a day), 1 hour (a week) or 6 hours."""
     watts = services.settings.machine_watts
     with services.registry.read() as session:
         found = machines.get(session, machine)

@@ -10,7 +10,7 @@ from fleet.registry.database import Registry
 
 
 def rename(registry: Registry, reference: str, name: str) -> tuple[Machine, Machine]:
-    """Return the machine before and after.
+    """Rename a machine and return its records from before and after the change.
 
     Raises UnknownMachine, InvalidName, NameTaken, or InvalidRequest for a member of the cluster.
     """
@@ -18,7 +18,7 @@ def rename(registry: Registry, reference: str, name: str) -> tuple[Machine, Mach
         old = machines.get(session, reference)
         if servers.LABEL in old.labels:
             raise InvalidRequest(
-                f"{old.name} is a member of the cluster, which knows it by this name.",
+                f"{old.name} is a member of the cluster under this name, so it cannot be renamed.",
                 remedy=f"Enrol it as a new machine: muster machine retire {old.name}, then "
                 f"muster machine add {name}",
             )

@@ -56,7 +56,7 @@ class InspectionTaken(BaseModel):
 
 @router.post(INSPECTION_PATH, responses=documented(400, 401, 403, 408, 413, 422, 429, 500))
 async def take_inspection(body: Inspection, services: Use, token: Token) -> InspectionTaken:
-    """Store the result of an inspection. Send the token from the seed."""
+    """Store an inspection's result. Authenticate with the token from the initrd seed."""
     now = utc_now()
 
     def take(session: Session) -> Grant | Refused:

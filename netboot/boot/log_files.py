@@ -1,4 +1,4 @@
-"""The logs of installers: one file of limited size per grant, in a folder per machine.
+"""Installer logs: one size-limited file per boot grant, in one folder per machine.
 
 Only the newest KEPT_LOGS files of each machine are kept.
 """
@@ -21,7 +21,7 @@ _redact = Redactor()
 
 
 def log_path(settings: Settings, grant: Grant) -> Path:
-    """The log file for a grant's installer, which may not exist yet."""
+    """Return the installer log's path for a boot grant; the file may not exist yet."""
     return settings.installs_dir / grant.machine_id / f"{grant.id}.log"
 
 
@@ -37,7 +37,7 @@ def readable(datagram: bytes) -> str:
 def append(path: Path, line: str, now: datetime) -> None:
     """Append a line, unless the file would exceed LARGEST_LOG. Raises OSError.
 
-    The first line of a new file also deletes the machine's oldest logs.
+    Creating a new log file also deletes the machine's oldest logs.
     """
     path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
     descriptor = os.open(path, os.O_WRONLY | os.O_APPEND | os.O_CREAT | os.O_NOFOLLOW, 0o600)

@@ -1,7 +1,7 @@
 """Look up booting PCs in the registry, in batches.
 
 When a whole classroom is switched on, separate queries for each PC would keep the last one waiting.
-Requests that arrive during one lookup are answered together by the next.
+Requests that arrive during one lookup are answered together by the next lookup.
 """
 
 import asyncio
@@ -23,7 +23,7 @@ GATHER_SECONDS = 0.03
 
 @dataclass(frozen=True)
 class BootLookup:
-    """A PC's machine in the registry and the grant that it may claim.
+    """A booting PC's registry record, and the boot grant that it may claim.
 
     `machine` is None if the PC is new and too many others already wait for approval.
     """
@@ -50,7 +50,7 @@ class BootLookups:
         self._work: asyncio.Task[None] | None = None
 
     async def look_up(self, facts: BootFacts, now: datetime) -> BootLookup:
-        """Record that this PC asked for a boot script; return its machine and grant once committed.
+        """Record a PC's boot script request; return its machine and boot grant after the commit.
 
         Raises the registry's errors.
         """

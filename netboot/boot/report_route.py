@@ -36,7 +36,7 @@ class Report(BaseModel):
 
 
 class ReportTaken(BaseModel):
-    """The grant's current phase, which may be later than the reported one."""
+    """The boot grant's current phase, which may be later than the reported one."""
 
     model_config = ConfigDict(json_schema_extra={"examples": [{"phase": "disk-chosen"}]})
 
@@ -79,7 +79,7 @@ async def read_report(request: Request) -> Report:
 async def take_report(
     report: Annotated[Report, Depends(read_report)], services: Use, token: Token
 ) -> ReportTaken:
-    """Store a progress report. Send the token from the seed. Repeated reports change nothing.
+    """Store a progress report (idempotent). Authenticate with the token from the initrd seed.
 
     The fields may also come as a form.
     """

@@ -1,4 +1,4 @@
-"""GET /boot/ipxe: the boot script for one PC. It boots the local disk unless the PC has a grant.
+"""GET /boot/ipxe: the boot script for one PC. Without a boot grant, the PC boots its local disk.
 
 Any error results in a local boot. The installer script is sent only after the grant's claim is
 committed. Before that, iPXE tests whether it can start Linux. Some firmware's iPXE cannot, and
@@ -70,7 +70,7 @@ NOT_READY = Boot(LOCAL_BOOT, "not-ready")
 
 @dataclass(frozen=True)
 class Ready:
-    """What a PC boots with its grant: a version of the boot assets, and the kernel arguments."""
+    """The boot asset version and kernel arguments for a PC with a boot grant."""
 
     version: str
     arguments: str
@@ -129,7 +129,7 @@ async def _granted(
     peer: str,
     now: datetime,
 ) -> Boot:
-    """The script for a PC with a grant, which is claimed only once iPXE can start Linux."""
+    """Return the script for a boot grant, claiming the grant only once iPXE can start Linux."""
     if ready is None:
         return NOT_READY
     linux = linux_of(query)
@@ -142,14 +142,14 @@ async def _granted(
 
 
 def _files(services: Services, ready: Ready) -> str:
-    """The URL of the version's boot files."""
+    """Return the URL of an asset version's boot files."""
     return f"{boot_base(services.settings)}/assets/{ready.version}/boot"
 
 
 async def _replace_ipxe(
     services: Services, machine: Machine, grant: Grant, ready: Ready, now: datetime
 ) -> Boot:
-    """Return the script that chainloads Muster's own iPXE. The grant stays unclaimed."""
+    """Return the script that chainloads Muster's iPXE. The boot grant stays unclaimed."""
     why = "the iPXE in its firmware cannot start Linux; it continues with Muster's own"
     if await _soon(
         services, lambda session: _note(session, grant, _REPLACED, why, now, most=_MOST_REPLACED)
@@ -179,7 +179,7 @@ async def _prepare(
 async def _use(
     services: Services, machine: Machine, ready: Ready, peer: str, now: datetime
 ) -> Boot:
-    """Claim the grant and return its script."""
+    """Claim the boot grant and return its iPXE script."""
     claim = await _soon(
         services,
         lambda session: grants.claim(
@@ -205,9 +205,9 @@ def _script(services: Services, ready: Ready, claim: Claim) -> str:
 def _note(
     session: Session, grant: Grant, kind: str, message: str, now: datetime, most: int = 1
 ) -> bool:
-    """Record an event at most `most` times per grant; returns whether it was recorded.
+    """Record an event at most `most` times per boot grant; return whether it was recorded.
 
-    So a PC in a boot loop does not fill the timeline.
+    The limit keeps a PC in a boot loop from filling the timeline.
     """
     recorded = session.scalars(
         select(EventRow.id)

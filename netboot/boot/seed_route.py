@@ -44,8 +44,8 @@ FetchToken = Annotated[
     },
 )
 async def fetch_seed(token: FetchToken, request: Request, services: Use) -> Response:
-    """The seed of a claimed grant. It holds secrets, so it is served only once, and only to the
-    address that claimed the grant. After any error, iPXE boots the local disk.
+    """Serve a claimed boot grant's seed. The seed holds secrets, so it is served once, and only to
+    the address that claimed the grant. After any error, iPXE boots the local disk.
     """
     now = utc_now()
     settings = services.settings

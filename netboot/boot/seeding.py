@@ -39,7 +39,7 @@ class Tokens:
 
 
 def seed_of(settings: Settings, fetched: Fetched) -> bytes:
-    """The seed for a grant whose fetch token was just redeemed.
+    """Build the seed archive for a boot grant whose fetch token was just redeemed.
 
     Raises SetupFailed or InvalidRequest for an invalid value.
     """
@@ -59,10 +59,10 @@ def preseed_of(
 
 
 def check_ready(settings: Settings, machine: Machine, grant: Grant) -> Manifest:
-    """Check that everything this boot needs is present and intact; return the live version.
+    """Check that all this boot needs is present and intact; return the live asset version.
 
-    Call this before claiming the grant, so that a boot that cannot succeed does not use it up.
-    Raises SetupFailed or InvalidRequest with the missing part.
+    Call this before claiming the boot grant, so that a boot that cannot succeed does not use up the
+    grant. Raises SetupFailed or InvalidRequest with the missing part.
     """
     version = assets.live_id(settings)
     if version is None:
@@ -142,7 +142,9 @@ def _render(settings: Settings, machine: Machine, grant: Grant, tokens: Tokens) 
         url = f"{boot_base(settings)}{INSPECTION_PATH}"
         return render_inspection_seed(InspectionValues(_report(settings, tokens), url))
     if grant.disk is None or grant.assets_version is None:
-        raise SetupFailed(f"The grant of {machine.name} has no disk or no version of the assets.")
+        raise SetupFailed(
+            f"The boot grant of {machine.name} lacks a disk or a boot assets version."
+        )
     manifest = _manifest(settings, grant.assets_version)
     return render_seed(seed_values(settings, machine, grant.disk, manifest, tokens))
 
@@ -186,7 +188,7 @@ def _check_mirror(settings: Settings, folder: Path, manifest: Manifest) -> None:
 def _check_sizes(folder: Path, changed: int, moment: int) -> None:
     """Raise AssetsUnusable if a file of the frozen mirror is missing or has the wrong size.
 
-    The arguments are the cache key: all requests within one `moment` share a check.
+    The arguments are the cache key: calls with the same time slot (`moment`) share one check.
     """
     del moment
     for name, file in _read_manifest(folder, changed).files.items():
@@ -203,7 +205,7 @@ def _check_sizes(folder: Path, changed: int, moment: int) -> None:
 
 
 def _manifest(settings: Settings, version: str) -> Manifest:
-    """The manifest of a version, parsed again only when it changed. Raises AssetsUnusable."""
+    """Return an asset version's manifest, cached until it changes. Raises AssetsUnusable."""
     folder = assets.version_dir(settings, version)
     return _read_manifest(folder, _changed(folder))
 

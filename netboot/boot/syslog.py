@@ -37,7 +37,7 @@ _IP_FREEBIND, _IPV6_FREEBIND = 15, 78
 
 @dataclass
 class _Sender:
-    """The cached grant of the installation at an address, or None."""
+    """A cache entry: the boot grant, if any, of the installer at an IP address."""
 
     grant: Grant | None
     until: float

@@ -19,7 +19,7 @@ def retry(registry: Registry, orchestrator: Prefect, job_id: str) -> Job:
     """Retry a failed or cancelled job: its flow run if Prefect still has one, else a new run.
 
     Raises IllegalTransition for any other job, and while the flow run has not ended, since a retry
-    would start a second process for it. Also raises UnknownJob, ServiceUnreachable and Refused.
+    would start a second process. Also raises UnknownJob, ServiceUnreachable and Refused.
     """
     with registry.read() as session:
         job = jobs.get(session, job_id)
@@ -73,7 +73,7 @@ def _check_retry(job: Job) -> None:
 
 
 def _check_cancel(job: Job) -> None:
-    """Raise IllegalTransition if the job has ended. A failed job may have a retry to cancel."""
+    """Raise IllegalTransition if the job has ended, unless it failed: it may be retrying."""
     if job.state in {JobState.SUCCEEDED, JobState.CANCELLED}:
         raise IllegalTransition(
             f"Job {job.id} of {job.machine_name} has ended ({job.state}), so there is nothing to "

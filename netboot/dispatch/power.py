@@ -1,7 +1,7 @@
 """Start automatic power operations: sleep, wake on demand and unattended reboots.
 
-This thread polls, and starts a flow run only when there is something to do. It also ends the drains
-that a killed or cancelled run left behind.
+This thread polls, and starts a flow run only when there is something to do. It also ends the Nomad
+node drains that a killed or cancelled run left behind.
 """
 
 import asyncio
@@ -126,7 +126,7 @@ class PowerManager:
 
 
 def _demand(nomad: Nomad) -> tuple[set[str], frozenset[str]]:
-    """Return the busy or manually drained machines, and the jobs waiting for capacity."""
+    """Return the busy or manually drained machines, and the Nomad jobs waiting for capacity."""
     drained = {
         node.name
         for node in nomad.nodes()

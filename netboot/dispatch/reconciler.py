@@ -44,8 +44,7 @@ def lost_state(run: FlowRun, *, held: bool, now: datetime, grace: float) -> str 
     """The final state for a run whose process is gone although Prefect lists it as live, else None.
 
     `held` is whether a process holds the run's lock. A run that entered its state less than `grace`
-    seconds ago may still be starting, and one that waits for its process takes longer on a slow
-    host.
+    seconds ago may still be starting, and a PENDING run gets longer, to allow for slow hosts.
     """
     if run.state_type == "PENDING":
         grace *= _STARTING
@@ -55,7 +54,7 @@ def lost_state(run: FlowRun, *, held: bool, now: datetime, grace: float) -> str 
 
 
 def never_began(run: FlowRun, *, now: datetime) -> bool:
-    """Whether a run recently crashed before its first step, as on an overloaded host."""
+    """Whether a flow run recently crashed before its first step, as on an overloaded host."""
     if run.state_type != "CRASHED" or run.run_count or run.state is None:
         return False
     return now - run.state.timestamp <= failures.LATE
@@ -77,7 +76,7 @@ def is_stray(run: FlowRun, *, now: datetime, grace: float) -> bool:
 
 
 def is_for_its_hook(run: FlowRun, now: datetime) -> bool:
-    """Whether a run ended so recently that its own hook may still be recording the failure."""
+    """Whether a flow run ended so recently that its hook may still be recording the failure."""
     age = (now - run.state.timestamp).total_seconds() if run.state else 0.0
     return 0 <= age < _HOOK_SECONDS  # negative if the clock was set back
 
@@ -202,7 +201,7 @@ class Reconciler:
                 logger.warning("run %s had not begun and is tried again", run.name)
 
     def _is_still(self, run: FlowRun) -> bool:
-        """Whether the run's state has not changed since `run` was read."""
+        """Whether the flow run's state has not changed since `run` was read."""
         now = self._orchestrator.runs([run.id]).get(run.id)
         return now is not None and now.state == run.state
 
@@ -225,8 +224,8 @@ class Reconciler:
                 logger.warning("run %s is %s: %d processes ended", run.name, run.state_type, ended)
 
     def _cancel_needless(self) -> None:
-        """Cancel runs whose machine is retired, whose job was cancelled during submission, or that
-        a later boot has superseded.
+        """Cancel flow runs whose machine is retired, whose job was cancelled during submission, or
+        that a later boot has superseded.
         """
         job_control.cancel_late_runs(self._registry, self._orchestrator)
         with self._registry.read() as session:
@@ -271,7 +270,7 @@ class Reconciler:
             jobs.requeued(session, job.id, now=now)
 
     def _end_provisioning(self) -> None:
-        """Mark machines as failed if a run started by hand ended without making them ready."""
+        """Mark machines as failed if a manual flow run ended without making them ready."""
         with self._registry.read() as session:
             unfinished = provisioning.unfinished(session)
         runs = self._orchestrator.runs(run_id for _, run_id in unfinished)

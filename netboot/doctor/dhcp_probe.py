@@ -19,9 +19,9 @@ _LARGEST = 4096
 def servers_on(interface: str, *, seconds: float = 6.0) -> tuple[str, ...]:
     """The addresses of all DHCP servers that offer a lease on `interface`, sorted.
 
-    `seconds` must exceed three: some servers first check for that long whether the address is free.
-    Offers are not accepted, so no lease is used. Raises SetupFailed without root or for an unknown
-    interface.
+    `seconds` must exceed three: some servers first spend three seconds checking that the address is
+    free. Offers are not accepted, so no lease is used. Raises SetupFailed without root or for an
+    unknown interface.
     """
     xid = secrets.token_bytes(4)
     mac = b"\x02" + secrets.token_bytes(5)

@@ -85,12 +85,12 @@ class Host(Frozen):
     """The state of this host.
 
     `dhcp_servers` are the addresses of other DHCP servers, None if nobody searched for them.
-    `is_proxy` says that dnsmasq leaves the addresses to one of them.
-    `upstream_problem` is why the Debian mirror is not usable, `certificate_problem` why machines
-    reject the API's certificate. `log_problems` name unreadable logs, so that rules do not draw
-    conclusions from their silence. `serves_pcs` is false if network boot is not set up here; the
-    checks that only concern network boot are then skipped. `firmware` are the packages of firmware
-    for network cards in the boot files.
+    `is_proxy` says that dnsmasq lets one of those servers assign addresses. `upstream_problem` is
+    why the Debian mirror is not usable, `certificate_problem` why machines reject the API's
+    certificate. `log_problems` name unreadable logs, so that rules do not draw conclusions from
+    their silence. `serves_pcs` is false if network boot is not set up here; the checks that only
+    concern network boot are then skipped. `firmware` are the packages of firmware for network cards
+    in the boot files.
     """
 
     serves_pcs: bool = True
@@ -130,7 +130,7 @@ class Case(Frozen):
 
     @property
     def last(self) -> Lease | None:
-        """The latest of `boots`. The rules consider only the latest boot attempt."""
+        """The latest DHCP transaction in `boots`. The rules consider only this boot attempt."""
         return self.boots[-1] if self.boots else None
 
     @property

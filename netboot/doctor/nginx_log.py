@@ -1,7 +1,7 @@
 """Parse nginx's access log in the role pxe_server's format, one JSON object per line.
 
 If the API fails, nginx itself sends the script that boots the local disk, with status 200. The
-API's own status is then in `upstream`, and this module reports that one.
+API's own status is then in `upstream`, and this module reports that status.
 """
 
 import re

@@ -52,8 +52,8 @@ def first_boot_files(
 ) -> list[RenderedFile]:
     """All files that make a machine call `api_url` when it boots, including root's SSH keys.
 
-    `ca` is the certificate of Muster's own authority, if that signed the API's. The caller must
-    also enable the unit UNIT_NAME. Raises SetupFailed for an invalid key or URL.
+    `ca` is Muster's CA certificate, if that CA signed the API's certificate. The caller must also
+    enable the unit UNIT_NAME. Raises SetupFailed for an invalid key or URL.
     """
     keys = "".join(f"{_one_key(key)}\n" for key in authorized_keys)
     return [
@@ -82,8 +82,8 @@ def installer(settings: Settings) -> str:
 def install_script(api_url: str, authorized_keys: Sequence[str], ca: str | None = None) -> str:
     """A POSIX shell script that installs and starts the first-boot unit.
 
-    It contains no secret: it reads the token from the environment variable MUSTER_TOKEN. `ca` is as
-    in `first_boot_files`. Raises SetupFailed for an invalid key or URL.
+    The script contains no secret: it reads the enrolment token from the environment variable
+    MUSTER_TOKEN. `ca` is as in `first_boot_files`. Raises SetupFailed for an invalid key or URL.
     """
     files = _public_files(api_url, ca)
     environment = Environment(  # noqa: S701 - a shell script: `quote` is its escaping
@@ -108,8 +108,8 @@ def install_script(api_url: str, authorized_keys: Sequence[str], ca: str | None 
 def install_command(api_url: str, token: str, sha256: str | None = None) -> str:
     """The command that an operator runs as root on a machine; it works with curl or wget.
 
-    Give the installer's `sha256` when the machine does not have the authority's certificate yet:
-    the command then skips TLS verification and checks the script's hash instead.
+    Give the installer's `sha256` when the machine does not have Muster's CA certificate yet: the
+    command then skips TLS verification and checks the script's hash instead.
     """
     url = shlex.quote(f"{api_url}{INSTALL_PATH}")
     run = f"MUSTER_TOKEN={shlex.quote(token)} sh"

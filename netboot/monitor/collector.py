@@ -62,7 +62,7 @@ class Collector:
         self._record()
 
     def close(self) -> None:
-        """End all connections. Call it on the event loop of `collect`."""
+        """Close all SSH connections. Call this on the event loop that runs `collect`."""
         for key in list(self._probes):
             self._drop(key)
 

@@ -1,7 +1,7 @@
 """Check one machine over a persistent SSH connection.
 
-The pinned host key authenticates the readings, and the machine needs no extra open port. A new
-login for each check would cost an old PC more than the check, and fill its journal.
+The pinned host key authenticates the health readings, and the machine needs no extra open port. A
+new login for each check would cost an old PC more than the check, and fill its journal.
 """
 
 import asyncio

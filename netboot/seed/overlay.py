@@ -189,8 +189,8 @@ def _hooks(root: str) -> list[CpioFile]:
 def _same_address(root: str) -> tuple[str, ...]:
     """Shell commands that let the installed system identify itself by its MAC address in DHCP.
 
-    Firmware and installer do so too. With Debian's default, a router would see another client and
-    give it another address.
+    The firmware and installer also use the MAC address. With Debian's default client id, a router
+    would see another client and give it another address.
     """
     file = f"{root}/target/etc/dhcpcd.conf"
     edits = "-e 's/^duid/#&/' -e 's/^#clientid$/clientid/'"

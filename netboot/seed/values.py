@@ -61,7 +61,9 @@ class DiskSelector:
             raise _refused("disk selector", self.by, "Use serial, id or smallest.")
         if self.by == "smallest":
             if self.value:
-                raise _refused("disk selector", self.value, "The smallest disk needs no value.")
+                raise _refused(
+                    "disk selector", self.value, "The disk selector `smallest` takes no value."
+                )
             return
         value = self.value
         plain = value.isprintable() and value.isascii() and value == value.strip()
@@ -73,7 +75,7 @@ class DiskSelector:
 
     @classmethod
     def parse(cls, data: Mapping[str, object]) -> "DiskSelector":
-        """Parse `{"by": …, "value": …}`, as stored in a grant. Raises InvalidRequest."""
+        """Parse `{"by": …, "value": …}`, as stored in a boot grant. Raises InvalidRequest."""
         by, value = data.get("by"), data.get("value") or ""
         if by not in ("serial", "id", "smallest") or not isinstance(value, str):
             raise _refused("disk selector", str(data)[:80], "Use serial, id or smallest.")
@@ -84,8 +86,8 @@ class DiskSelector:
 class ReportValues:
     """The URL and the token with which an installer or an inspection reports its progress.
 
-    `ca_certificate` is PEM text. It is needed if Muster's own authority signed the URL's
-    certificate. Raises InvalidRequest for an invalid value.
+    `ca_certificate` is PEM text. It is needed if Muster's own CA signed the URL's certificate.
+    Raises InvalidRequest for an invalid value.
     """
 
     report_url: str
@@ -118,7 +120,7 @@ class SeedValues:
 
     `pxe_host`, `pxe_port` and `mirror_path` (without a trailing slash) are the HTTP address of this
     version's frozen mirror; `archive_url` always leads to the live version's. `archive_key` is the
-    public key that signs them, in binary form, and `archive_key_armoured` the same as ASCII.
+    public key that signs both mirrors (binary), and `archive_key_armoured` its ASCII form.
     `debian_sources` is a `.sources` file for Debian's own archives, or empty. The installed machine
     calls home at `api_url` with `call_home_token`. `serial_console` gives the installed system a
     console on ttyS0. `base_system` is the SHA-256 of the frozen mirror's base system, or None if it
@@ -193,7 +195,9 @@ class SeedValues:
 
 def _check_keys(authorized: tuple[str, ...], binary: bytes, armoured: bytes) -> None:
     if not authorized:
-        raise _refused("authorized_keys", "", "Give at least one, or nobody could log in.")
+        raise _refused(
+            "authorized_keys", "", "Give at least one SSH public key; otherwise nobody can log in."
+        )
     for key in authorized:
         _check_word("authorized key", key, _KEY)
     if not binary or binary.startswith(b"-----"):
@@ -229,4 +233,6 @@ def _check_word(name: str, value: str, pattern: re.Pattern[str]) -> None:
 
 
 def _refused(name: str, value: str, remedy: str) -> InvalidRequest:
-    return InvalidRequest(f"{name} {value[:80]!r} is not valid for a seed.", remedy=remedy)
+    return InvalidRequest(
+        f"{name} {value[:80]!r} is not valid for an installer seed.", remedy=remedy
+    )

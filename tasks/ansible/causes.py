@@ -67,7 +67,7 @@ def cause_of(failure: TaskFailure) -> MusterError:
     if failure.unreachable and _HOST_KEYS.search(message):
         last = " ".join(failure.message.split("\n")[-2:])  # after a screen of warnings
         return HostKeysChanged(
-            f"{failure.host} has other SSH host keys than at its call home: {last}",
+            f"{failure.host} has other SSH host keys than it reported when it called home: {last}",
             remedy="If you reinstalled it, or the playbook made new keys, enrol it again "
             f"with a new token: muster machine token {failure.host}. If not, another machine has "
             "its address.",
@@ -78,8 +78,8 @@ def cause_of(failure: TaskFailure) -> MusterError:
     if failure.unreachable and _REFUSED_LOGIN.search(message):
         return PlaybookFailed(
             f"{failure.host} refuses the operator's key: {message}",
-            remedy="Run the line that this command prints on the machine, as root: "
-            f"muster machine token {failure.host}",
+            remedy=f"Run this, then run the command that it prints on the machine as root: muster "
+            f"machine token {failure.host}",
         )
     if failure.unreachable:
         return Unreachable(
@@ -129,14 +129,14 @@ def _cause_in_packages(failure: TaskFailure, message: str) -> MusterError | None
         return PackagesLocked(
             f"Another program on {failure.host} holds the package database "
             f"(task {failure.step!r}): {message}",
-            remedy="Let it finish, then retry the run.",
+            remedy="Let that program finish, then retry the run.",
         )
     if _NO_LISTS.search(message):
         return MirrorUnreachable(
             f"{failure.host} could not fetch Debian's package lists (task {failure.step!r}): "
             f"{message}",
-            remedy="Run `apt-get update` there: it may not reach its mirror, or its clock may be "
-            "wrong. Then retry the run.",
+            remedy="Run `apt-get update` on the machine: its mirror may be unreachable, or its "
+            "clock may be wrong. Then retry the run.",
         )
     if _NO_DOWNLOAD.search(message):
         return MirrorUnreachable(

@@ -1,8 +1,8 @@
 """The process of one playbook run: `python -m tasks.ansible.child`, started by `playbook_runs`.
 
-It reads one JSON line (`Order`) from standard input, runs ansible-runner and writes one JSON line
-per event to standard output; the last line (`Ended`) tells how Ansible ended. Standard input stays
-open while the parent lives. When it closes, Ansible is stopped and the private folder is removed.
+The process reads one JSON line (`Order`) from stdin, runs ansible-runner and writes one JSON line
+per event to stdout; the last line (`Ended`) tells how Ansible ended. Standard input stays open
+while the parent lives. At EOF, Ansible is stopped and the private folder is removed.
 """
 
 import json
@@ -32,7 +32,7 @@ _VAULT_IDENTITY = "default"
 
 
 class Order(Frozen):
-    """A run request. `private_dir` is exclusive to it; `secrets` are passed as a vault file."""
+    """A playbook run request, with its own `private_dir`. `secrets` go in a vault file."""
 
     private_dir: Path
     project_dir: Path
@@ -140,7 +140,7 @@ def _arguments(order: Order, vault: list[Path]) -> str | None:
 
 
 def _write_vault(order: Order) -> list[Path]:
-    """Write the secrets, encrypted with a one-time password. Returns the paths of both files."""
+    """Write the secrets' vault file and its one-time password file; return both paths."""
     if not order.secrets:
         return []
     import secrets  # noqa: PLC0415

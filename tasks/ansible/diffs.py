@@ -36,7 +36,7 @@ class Change(Frozen):
 def diff_of(result: Mapping[str, Any], clean: Callable[[str], str]) -> str:
     """The diffs of a task's result, including all items of a loop; DIFF_LENGTH characters at most.
 
-    `clean` removes secrets. It gets complete texts, before anything is compared or cut. A result of
+    `clean` removes secrets from the complete texts, before anything is compared or cut. A result of
     a task with `no_log` has no diff.
     """
     lines = [line for diff in _diffs(result) for line in _lines(diff, clean)]

@@ -191,8 +191,8 @@ def log_line(event: Event) -> str | None:
 def progress(tasks: int, expected: int | None = None) -> float:
     """A run's progress in per cent after this many tasks; at most 99 before the end.
 
-    `expected` is the number of tasks in the last run. Without it, the figure approaches 99 ever
-    more slowly.
+    `expected` is the number of tasks in the last run. If that is unknown, the percentage approaches
+    99 ever more slowly.
     """
     share = tasks / expected if expected else 1.0 - 2.0 ** (-tasks / _HALFWAY_TASKS)
     return round(99.0 * min(1.0, share), 1)

@@ -92,7 +92,7 @@ def run(
 def environment(
     settings: Settings, request: PlaybookRun, private_dir: Path, outer: dict[str, str]
 ) -> dict[str, str]:
-    """The child's environment: only what Ansible needs, so no secrets. Pure."""
+    """Build the child process's environment: only what Ansible needs, no secrets. Pure."""
     kept = {name: outer[name] for name in _KEPT_VARIABLES if name in outer}
     path = os.pathsep.join([str(Path(sys.executable).parent), outer.get("PATH", os.defpath)])
     return (
@@ -121,9 +121,9 @@ def environment(
 
 
 def private_parent(settings: Settings) -> Path:
-    """The folder for the private folders of runs: below the home, if its path allows that.
+    """Return the parent of the playbook runs' private folders, in the Muster home if possible.
 
-    The path must be short, and must not contain characters that separate hosts in Ansible's limits.
+    The path must be short, and must not contain characters that separate hosts in `--limit`.
     """
     parent = settings.home / "runs"
     if len(os.fsencode(parent)) <= _LONGEST_PARENT and not set(str(parent)) & set(" \t,:"):
@@ -135,7 +135,7 @@ def private_parent(settings: Settings) -> Path:
 def _check_owner(parent: Path) -> None:
     """Raise SetupFailed if another user could replace the files of a run.
 
-    In the system's temporary folder, others can guess the name and make the folder first.
+    In the system's temporary folder, another user could guess the folder name and create it first.
     """
     found = parent.lstat()
     if not stat.S_ISDIR(found.st_mode) or found.st_uid != os.geteuid() or found.st_mode & 0o022:
@@ -200,9 +200,9 @@ def _child(
 
 
 def _end(child: "subprocess.Popen[str]", flow_run_id: str, private_dir: Path) -> None:
-    """End the child, Ansible, its workers and the ssh connections they keep open.
+    """Stop the child process, Ansible, its workers and their persistent ssh connections.
 
-    Such a connection overwrites its environment, so it is recognised by its socket's path.
+    Processes are found by an environment tag; ssh masters overwrite it, so match their socket path.
     """
     left = processes.marked(processes.RUN_MARK, flow_run_id)
     left += processes.with_argument(f"ssh: {private_dir}")

@@ -68,7 +68,7 @@ LOADERS = (
 
 
 class SignedRelease(Frozen):
-    """Values of Debian's signed Release file: version, date, and the SHA-256 of its indices."""
+    """Fields of Debian's signed Release file: version, date, and the SHA-256 of its indices."""
 
     version: str
     codename: str
@@ -105,7 +105,7 @@ def firmware(folder: Path, mirror: str, keyring: Path = KEYRING) -> tuple[Packag
 def read_release(text: str) -> SignedRelease:
     """The values of a Release file. Raises SetupFailed if one is missing or the suite is wrong.
 
-    Debian signs all its releases, and apt only warns if a mirror delivers another one.
+    Every Debian suite has a valid signature, and apt only warns if a mirror serves the wrong one.
     """
     fields = fields_of(text)
     if fields.get("Codename", SUITE) != SUITE:
@@ -142,8 +142,8 @@ def read_udeb_index(release: SignedRelease, read: Callable[[str], bytes]) -> tup
     """Return the udeb index text, and whether Debian's signature covers it.
 
     The signed index is requested by hash, as apt does: a syncing mirror may have a newer index
-    under the plain name. If only that one exists, the caller decides whether to use it. `read`
-    returns a mirror file by its path. Raises SetupFailed.
+    under the plain name. If only that unsigned index exists, the caller decides whether to use it.
+    `read` returns a mirror file by its path. Raises SetupFailed.
     """
     folder = f"dists/{SUITE}/{UDEB_INDEX}".rpartition("/")[0]
     forms = ((".xz", lzma.decompress), (".gz", gzip.decompress))

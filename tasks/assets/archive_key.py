@@ -1,4 +1,4 @@
-"""Create and use the frozen mirror's signing key, stored with the home's keys.
+"""Create and use the frozen mirror's signing key, stored with the Muster home's keys.
 
 Key and signatures have dates of 2010: the clock of a PC with an empty CMOS battery may say 2015,
 and apt refuses a signature from the future. Each call uses a temporary keyring, and ends its
@@ -34,7 +34,7 @@ class PublicKey(Frozen):
 
 
 class ArchiveKey:
-    """The signing key of a home. The private key is a file with mode 0600."""
+    """The frozen mirror's signing key, one per Muster home. The private key has mode 0600."""
 
     def __init__(self, settings: Settings) -> None:
         self.file = settings.home / "keys" / "frozen_mirror.asc"
@@ -71,7 +71,8 @@ class ArchiveKey:
         except OSError as error:
             raise SetupFailed(
                 f"The key of the frozen mirror cannot be read: {error}.",
-                remedy="Restore it from a backup, or remove it, so that a new one is made.",
+                remedy="Restore the key from a backup, or remove it so that Muster generates a "
+                "new one.",
             ) from error
         with _home() as home:
             _gpg(home, ["--import"], stdin=secret)

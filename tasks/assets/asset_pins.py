@@ -18,7 +18,7 @@ def pins_file(settings: Settings) -> Path:
 
 
 def read_pins(settings: Settings) -> tuple[Pin, ...]:
-    """The accepted packages. Raises SetupFailed if the file cannot be read."""
+    """Return the accepted unsigned packages. Raises SetupFailed if the file is unreadable."""
     path = pins_file(settings)
     try:
         return _PINS.validate_json(path.read_bytes())
@@ -27,7 +27,8 @@ def read_pins(settings: Settings) -> tuple[Pin, ...]:
     except (OSError, ValidationError) as error:
         raise SetupFailed(
             f"The accepted packages in {path} cannot be read: {error}",
-            remedy="Restore it from a backup, or remove it and accept again: ./muster assets pin",
+            remedy="Restore the file from a backup, or remove it and accept the packages again: "
+            "./muster assets pin",
         ) from error
 
 

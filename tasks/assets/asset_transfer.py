@@ -43,7 +43,7 @@ class ImportRefused(SetupFailed):
 
 
 def export_version(settings: Settings, version_id: str, target: Path, progress: Progress) -> int:
-    """Write a version to the file `target` atomically; returns its size in bytes.
+    """Write an asset version to the file `target` atomically; returns its size in bytes.
 
     Raises AssetsUnusable if the version is missing or damaged, SetupFailed if `target` cannot be
     written.
@@ -68,10 +68,10 @@ def export_version(settings: Settings, version_id: str, target: Path, progress: 
 
 
 def import_version(settings: Settings, source: Path, progress: Progress) -> Manifest:
-    """Import an exported version and make it live; returns its manifest.
+    """Import an exported asset version and make it live; returns its manifest.
 
     Raises ImportRefused, with the reason, for anything that is not a complete export, and then
-    keeps nothing of it.
+    keeps no imported files.
     """
     with (
         asset_versions.changing(settings, lambda: progress("waiting for another build", None)),
@@ -94,14 +94,16 @@ def import_version(settings: Settings, source: Path, progress: Progress) -> Mani
 
 
 def _is_here(settings: Settings, manifest: Manifest) -> bool:
-    """Whether this version is already on disk and intact. Raises ImportRefused on id clash."""
+    """Whether this asset version is on disk and intact. Raises ImportRefused on an id clash."""
     folder = version_dir(settings, manifest.id)
     try:
         asset_versions.require_intact(folder, manifest.id)
     except AssetsUnusable:
         return False
     if read_manifest(folder).files != manifest.files:
-        raise ImportRefused(f"Other assets with the name {manifest.id} are already here.")
+        raise ImportRefused(
+            f"Different boot assets named {manifest.id} already exist on this host."
+        )
     return True
 
 
@@ -156,7 +158,7 @@ def _write(source: IO[bytes], target: Path, name: str, wanted: AssetFile) -> Non
 
 
 def _add(archive: tarfile.TarFile, path: Path, name: str) -> None:
-    """Add a file without owner and time, so that the same version always gives the same bytes."""
+    """Add a file to the tar without owner or timestamp, so that exports are reproducible."""
     info = tarfile.TarInfo(name)
     info.size, info.mode = path.stat().st_size, 0o644
     with path.open("rb") as content:
@@ -176,7 +178,7 @@ def _opened(source: Path) -> Iterator[tarfile.TarFile]:
 
 
 def fingerprint_of(manifest: Manifest) -> str:
-    """A fingerprint of all files of a version, including kernel and keys, for people to compare."""
+    """Fingerprint an asset version's files, kernel and keys included, for manual comparison."""
     lines = (f"{file.sha256} {path}\n" for path, file in sorted(manifest.files.items()))
     text = hashlib.sha256("".join(lines).encode()).hexdigest()[:40].upper()
     return " ".join(text[start : start + 4] for start in range(0, len(text), 4))

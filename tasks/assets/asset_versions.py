@@ -32,7 +32,7 @@ _MOST_TOLD = 5
 
 @contextmanager
 def changing(settings: Settings, waiting: Callable[[], None] = lambda: None) -> Iterator[None]:
-    """Hold this lock while changing versions or `live`. Removes leftovers of killed processes.
+    """Lock the asset versions and the `live` link, and remove leftovers of killed processes.
 
     Raises DeadlineExceeded after an hour.
     """
@@ -67,13 +67,13 @@ def describe_files(folder: Path) -> dict[str, AssetFile]:
 
 
 def write_manifest(folder: Path, manifest: Manifest) -> None:
-    """Write the manifest of a version, as its last file."""
+    """Write an asset version's manifest, after all its other files."""
     path = folder / MANIFEST
     path.write_text(manifest.model_dump_json(indent=1) + "\n", encoding="utf-8")
 
 
 def publish(settings: Settings, staged: Path, manifest: Manifest) -> None:
-    """Verify a staged version and move it into place, replacing any damaged copy.
+    """Verify a staged asset version and move it into place, replacing any damaged copy.
 
     Raises AssetsUnusable, and publishes nothing, if a file is wrong.
     """
@@ -107,10 +107,10 @@ def require_intact(folder: Path, version_id: str) -> None:
 
 
 def make_live(settings: Settings, version_id: str, *, checked: bool = False) -> bool:
-    """Serve this version from now on; returns whether that is a change.
+    """Serve this asset version from now on; returns whether that is a change.
 
-    `checked`: the caller has just verified every file. The link is replaced atomically, so readers
-    see the old version or the new one. Raises AssetsUnusable if the version is missing or damaged.
+    `checked`: the caller just verified every file. The `live` symlink is replaced atomically, so
+    readers see the old or new version. Raises AssetsUnusable if the version is missing or damaged.
     """
     folder = require_present(settings, version_id)
     if live_id(settings) == version_id:
@@ -139,16 +139,16 @@ def previous_version(settings: Settings) -> str:
     older = ids[ids.index(live) + 1 :] if live in ids else ids
     if not older:
         raise AssetsUnusable(
-            "There are no older assets to go back to.",
+            "There are no older assets to roll back to.",
             remedy="See all versions: ./muster assets list",
         )
     return older[0]
 
 
 def prune(settings: Settings, before: str | None = None) -> list[str]:
-    """Remove old versions; returns their ids.
+    """Remove old asset versions; returns their ids.
 
-    Keeps the live version, the one that was live `before` it, because PCs may still be installing
+    Keeps the live version, the previously live one (`before`), because PCs may still be installing
     from it, and the newest `settings.assets_keep` others. Folders without a readable manifest are
     removed too.
     """
@@ -174,7 +174,7 @@ def _readable_by_servers(folder: Path) -> None:
 
 
 def _sync(folder: Path) -> None:
-    """Flush everything to the disk before the rename."""
+    """Flush the staged files to disk before they are renamed into place."""
     for place, _, names in os.walk(folder):
         for path in [Path(place), *(Path(place) / name for name in names)]:
             if not path.is_symlink():

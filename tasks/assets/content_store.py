@@ -1,4 +1,4 @@
-"""A content-addressed (SHA-256) store shared by a host's homes, so each file is fetched once.
+"""A content-addressed (SHA-256) store shared by all Muster homes, so each file is fetched once.
 
 Files are verified, read-only, and renamed into place. Asset versions hard-link to them, or copy
 them if they are on another file system.

@@ -61,8 +61,8 @@ class ArchiveFile(Frozen):
 class DebianArchive:
     """A mirror of the archive at `uri`, an http or https URI without a trailing slash.
 
-    Uses the proxy, the login and the certificates that apt has for it. Close it, or use it in a
-    `with` statement.
+    Uses the proxy, the login and the certificates that apt has for this mirror. Call `close`, or
+    use a `with` statement.
     """
 
     def __init__(self, uri: str) -> None:
@@ -100,7 +100,7 @@ class DebianArchive:
             return {file.path for file, has in zip(files, found, strict=True) if not has}
 
     def fetch(self, files: Sequence[ArchiveFile], store: ContentStore, progress: Progress) -> int:
-        """Download all files that the store does not have; returns the number of bytes.
+        """Download all files that the content store lacks; returns the number of bytes.
 
         Raises MirrorFailed or NotOnMirror, naming the file, and SetupFailed if the store cannot be
         written.
@@ -155,7 +155,9 @@ class DebianArchive:
             meter.add(-size)
             raise _Transient(_words(self._told(file.path), error), remedy=_REMEDY) from error
         if stop.is_set():
-            raise MirrorFailed(f"{self._told(file.path)} was stopped: another file failed.")
+            raise MirrorFailed(
+                f"The download of {self._told(file.path)} was stopped because another download failed."
+            )
         if size != file.size or digest.hexdigest() != file.sha256:
             meter.add(-min(size, file.size))
             raise _Transient(

@@ -80,7 +80,7 @@ class PackageIndex:
         if found is None:
             raise IndexUnreadable(
                 f"The archive has no package {name} {version or ''}".rstrip() + ".",
-                remedy="It may be updating: try again later.",
+                remedy="The mirror may be updating: try again later.",
             )
         return found
 
@@ -132,7 +132,7 @@ def fields_of(stanza: str) -> dict[str, str]:
 def render_index(packages: Iterable[Package]) -> str:
     """The text of an index, sorted by name and version.
 
-    It ends with a blank line. Without it, debootstrap loses the last stanza and hangs.
+    The text must end with a blank line, or debootstrap loses the last stanza and hangs.
     """
     ordered = sorted(packages, key=lambda package: (package.name, package.version))
     return "".join(f"{package.stanza}\n\n" for package in ordered)

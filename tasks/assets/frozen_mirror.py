@@ -97,7 +97,7 @@ def render_release(files: Mapping[str, bytes], *, version: str, date: datetime) 
 def release_date(upstream: datetime) -> datetime:
     """Map Debian's release date to a date in early 2010, preserving order.
 
-    A PC whose clock says 2015 then accepts it, and apt still sees which index is newer.
+    A PC whose clock says 2015 accepts that date, and apt still sees which index is newer.
     """
     passed = max(timedelta(), upstream - _UPSTREAM_EPOCH)
     return BORN + timedelta(seconds=int(passed.total_seconds()) // _SLOWER)

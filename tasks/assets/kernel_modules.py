@@ -1,7 +1,7 @@
 """Add the disk driver modules that the installer's initrd lacks.
 
-They come from the signed package of exactly the same kernel: as a udeb for installations, and as
-files for inspections, which load no udebs.
+The modules come from the signed package of exactly the same kernel: as a udeb for installations,
+and as files for inspections, which load no udebs.
 """
 
 import shutil

@@ -58,9 +58,9 @@ RECIPE = 4
 class Observed(Frozen):
     """The relevant part of the archive, verified except for the udebs if `udebs_signed` is false.
 
-    `debs` are the packages to freeze, `tools` those that the build itself needs, and `udebs` those
-    that an installation needs. `absent` names the udebs whose files are missing on the mirror.
-    `base` is the base system that can be made on this host.
+    `debs` are the packages for the mirror snapshot, `tools` those that the build itself needs, and
+    `udebs` those that an installation needs. `absent` names the udebs whose files are missing on
+    the mirror. `base` is the base system that can be made on this host.
     """
 
     release: SignedRelease
@@ -90,7 +90,7 @@ class Plan(Frozen):
 
 
 def store_of(settings: Settings) -> ContentStore:
-    """The store of packages, shared by all homes of this host."""
+    """Return the package store, shared by all Muster homes on this host."""
     return ContentStore(settings.cache_dir / "packages")
 
 
@@ -224,7 +224,7 @@ def fetch(settings: Settings, plan: Plan, mirror: str, progress: Progress) -> in
 def build(
     settings: Settings, plan: Plan, staged: Path, scratch: Path, progress: Progress
 ) -> Manifest:
-    """Make the version in `staged` from packages in the store, and verify it with apt.
+    """Build the asset version in `staged` from stored packages, and verify it with apt.
 
     Changes nothing that is being served. Raises SetupFailed and its subclasses.
     """
@@ -273,7 +273,7 @@ def build(
 def _make_boot(
     store: ContentStore, plan: Plan, boot: Path, scratch: Path, public: PublicKey
 ) -> list[Built]:
-    """Fill `boot/`; returns our own udebs, which are made from the same packages."""
+    """Fill `boot/`, and return Muster's own udebs, built from the same packages."""
     boot.mkdir(parents=True)
     initrd, entries = _initrd(store, plan.tools[INSTALLER], scratch)
     ipxe = extract(store.path(plan.tools[IPXE].sha256), IPXE_FILES, scratch / "ipxe")
@@ -327,7 +327,7 @@ def _firmware_of(debs: Iterable[Package]) -> dict[str, Package]:
 
 
 def _granted(initrd: Initrd) -> frozenset[str]:
-    """Names that need no udeb from the index, because the initrd or our own udeb provides them."""
+    """Return the package names that the initrd or Muster's own udeb already provides."""
     return frozenset(initrd.udebs) | initrd.provides | frozenset(udebs.OWN_NAMES)
 
 

@@ -115,7 +115,7 @@ def find_unpinned(
     apt_dir: Path = APT_DIR,
     keyring: Path | None = None,
 ) -> tuple[Pin, ...]:
-    """The packages that an operator must accept before a build. Raises like `build_assets`."""
+    """List unsigned packages awaiting an operator's acceptance. Raises like `build_assets`."""
     mirror = find_mirrors(settings, apt_dir).debian
     with (
         asset_versions.changing(settings, lambda: progress("waiting for another build", None)),
@@ -128,7 +128,7 @@ def find_unpinned(
 
 
 def is_intact(settings: Settings, version_id: str) -> bool:
-    """Whether this version is on disk and all its files match its manifest."""
+    """Whether this asset version is on disk and all its files match its manifest."""
     folder = version_dir(settings, version_id)
     return folder.is_dir() and not check_version(folder)
 

@@ -78,7 +78,7 @@ class PrivateApt:
         self._run(["apt-get", "--error-on=any", "update"], "Updating the index")
 
     def packages(self) -> "PackageIndex":
-        """The verified index."""
+        """Return the verified package index."""
         (index,) = self._targets("Packages")
         return PackageIndex(index.read_text(encoding="utf-8"))
 

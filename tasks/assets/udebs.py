@@ -1,7 +1,7 @@
 """Select the udebs for the mirror snapshot. Pure.
 
 Kernel modules never come from the index, which may be for another kernel than the netboot image.
-They are in our own udeb, made from the signed package of the image's kernel.
+The modules are in Muster's own udeb, made from the signed package of the image's kernel.
 """
 
 from collections.abc import Iterable, Mapping, Sequence, Set
@@ -75,7 +75,8 @@ class UnpinnedPackages(SetupFailed):
         super().__init__(
             f"Debian's signature does not cover {len(pins)} of the installer's packages, because "
             "the mirror's index of udebs differs from the signed one. Nothing was changed.",
-            remedy=f"Look at them, and accept them if you trust this mirror: {PIN_COMMAND}",
+            remedy=f"Review those packages, and accept them if you trust this mirror: "
+            f"{PIN_COMMAND}",
         )
         self.pins = tuple(pins)
 
@@ -90,7 +91,7 @@ class Choice(Frozen):
 
 @dataclass(frozen=True)
 class _Scene:
-    """The inputs for udeb selection: the index, and the names already provided elsewhere."""
+    """The inputs for udeb selection: the index, and the package names provided elsewhere."""
 
     index: Mapping[str, Package]
     providers: Mapping[str, Sequence[str]]
@@ -121,10 +122,10 @@ def choose(
 ) -> Choice:
     """Select the snapshot's udebs.
 
-    The initrd and our own udebs provide the names in `granted`. The files in `absent` are missing
-    on the mirror; those in `repackable` can be made from signed packages instead. Other absent
-    udebs are left out, with everything that needs them. Raises SetupFailed if that affects
-    `essential` ones.
+    The initrd and our own udebs provide the package names in `granted`. The files in `absent` are
+    missing on the mirror; those in `repackable` can be made from signed packages instead. Other
+    absent udebs are left out, with everything that needs them. Raises SetupFailed if that affects
+    `essential` udebs.
     """
     scene = _Scene(index, _providers(index.values()), granted, absent, repackable)
     names, pruned = _close(scene, WANTED)
@@ -155,7 +156,7 @@ def pin_of(package: Package) -> Pin:
 
 
 def _close(scene: _Scene, wanted: Iterable[str]) -> tuple[set[str], dict[str, str]]:
-    """Compute the dependency closure; return included names and omitted ones with reasons."""
+    """Compute the dependency closure; return included udebs, and omitted ones with reasons."""
     pruned: dict[str, str] = {}
     while True:
         names, lost = _walk(scene, wanted, pruned)
@@ -167,9 +168,9 @@ def _close(scene: _Scene, wanted: Iterable[str]) -> tuple[set[str], dict[str, st
 def _walk(
     scene: _Scene, wanted: Iterable[str], pruned: Mapping[str, str]
 ) -> tuple[set[str], dict[str, str]]:
-    """Follow the dependencies of `wanted` without the `pruned` names.
+    """Follow the dependencies of `wanted` without the `pruned` packages.
 
-    Returns the names that were found, and those that must be pruned too, with the reason.
+    Returns the package names found, and those that must be pruned too, with the reason.
     """
     found: set[str] = set()
     lost: dict[str, str] = {}
@@ -201,7 +202,7 @@ def _unusable(scene: _Scene, name: str) -> str:
 
 
 def _satisfy(scene: _Scene, group: Sequence[str], pruned: Mapping[str, str]) -> str | None:
-    """The first name that satisfies a dependency; None if there is none."""
+    """Return the first package name that satisfies a dependency; None if there is none."""
     for name in group:
         if name in scene.granted:
             return name
@@ -214,7 +215,7 @@ def _satisfy(scene: _Scene, group: Sequence[str], pruned: Mapping[str, str]) -> 
 
 
 def _providers(packages: Iterable[Package]) -> dict[str, list[str]]:
-    """The packages that provide each name, the wanted ones first."""
+    """Map each package name to the packages that provide it, wanted ones first."""
     found: dict[str, list[str]] = {}
     for package in sorted(packages, key=lambda p: (p.name not in WANTED, p.name)):
         for name in package.provides:

@@ -62,9 +62,9 @@ def build(
 ) -> Path:
     """Return the path of `llama-server`; build it if it is not in the cache.
 
-    `ggml-rpc-server` is in the same folder. `target` is by default this host's level;
-    `engine` are the sources, by default those in tasks/models.yaml. Raises SetupFailed (no
-    compiler, full disk, failed build), DownloadFailed, HashMismatch, DeadlineExceeded.
+    `ggml-rpc-server` is in the same folder. `target` is by default this host's CPU level; `engine`
+    specifies the sources, by default those in tasks/models.yaml. Raises SetupFailed (no compiler,
+    full disk, failed build), DownloadFailed, HashMismatch, DeadlineExceeded.
     """
     engine = engine or read_catalogue().engine
     target = target or _own_target()

@@ -1,6 +1,6 @@
 """One build of llama.cpp, from source download to working binaries.
 
-ninja resumes an interrupted build; with make it starts over, because make cannot recognise
+ninja resumes an interrupted build; with make, the build starts over, because make cannot recognise
 half-written objects.
 """
 
@@ -60,7 +60,7 @@ def parse_percent(line: str) -> int | None:
 
 
 class Build:
-    """One build. The caller holds the lock."""
+    """One llama.cpp build. The caller must hold the build lock."""
 
     def __init__(
         self,

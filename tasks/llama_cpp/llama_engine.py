@@ -1,6 +1,6 @@
 """Provide llama.cpp for this host: a prebuilt wheel if the CPU supports it, else a build.
 
-The package is ready within seconds; a build takes minutes.
+The wheel is ready within seconds; a build takes minutes.
 """
 
 import os
@@ -32,7 +32,7 @@ def prepare(
     install_tools: Callable[[], None] = lambda: None,
     wheels: Iterable[EngineWheel] | None = None,
 ) -> list[str]:
-    """The command of the server; append `llama-server`'s options to it.
+    """Return the command that starts llama.cpp's server; append `llama-server` options to it.
 
     `install_tools` is called before a build. Raises like `llama_cpp.build`.
     """
@@ -59,7 +59,7 @@ def prepare(
 def for_others(settings: Settings, level: Level, progress: Progress) -> Path | None:
     """Fetch prebuilt llama.cpp for an x86 level; return its folder, or None if there is none.
 
-    It is tested only if this host has that level. Raises HashMismatch, DownloadFailed.
+    The wheel is tested only if this host has that CPU level. Raises HashMismatch, DownloadFailed.
     """
     wheel = choose_wheel(read_catalogue().engine.wheels, "x86_64", level)
     if wheel is None:

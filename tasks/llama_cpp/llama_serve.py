@@ -72,7 +72,7 @@ def _parameters(library: Any, wanted: argparse.Namespace) -> Any:
 
 
 def main() -> int:
-    """Serve until a signal ends it."""
+    """Serve the model until a signal stops the process."""
     wanted = _read(sys.argv[1:])
     ctypes.CDLL(None).prctl(_PR_SET_NAME, b"llama-server")
     sys.path.insert(0, wanted.engine)

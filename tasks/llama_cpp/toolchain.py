@@ -100,6 +100,6 @@ def no_toolchain() -> SetupFailed:
     """Build the error that lists the build tools to install."""
     return SetupFailed(
         "llama.cpp cannot be built here: it needs a C++ compiler, cmake, and ninja or make.",
-        remedy=f"On Debian run as root: apt-get install {' '.join(DEBIAN_PACKAGES)}. "
-        "Or name other experts in MUSTER_EXPERTS.",
+        remedy=f"On Debian run as root: apt-get install {' '.join(DEBIAN_PACKAGES)}. Or list "
+        f"other model servers in MUSTER_EXPERTS.",
     )

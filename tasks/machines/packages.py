@@ -17,7 +17,7 @@ def install(shell: Shell, packages: Sequence[str]) -> int:
 def remove(shell: Shell, packages: Sequence[str]) -> tuple[str, ...]:
     """Remove packages and their dependants; returns all that were removed.
 
-    Raises InvalidRequest if Muster needs one of them.
+    Raises InvalidRequest if Muster needs one of those packages.
     """
     installed = [
         name for name in packages if apt.version_in(shell.run(apt.installed_version(name)).stdout)
@@ -29,7 +29,7 @@ def remove(shell: Shell, packages: Sequence[str]) -> tuple[str, ...]:
     if needed := ", ".join(sorted(apt.NEEDED.intersection({*installed, *removals}))):
         raise InvalidRequest(
             f"This would remove {needed}, which Muster needs to manage {shell.machine.name}.",
-            remedy="Remove it by hand if you mean it.",
+            remedy="If you are sure, remove the package manually.",
         )
     if plan.exit_code or plan.cut:
         raise apt.error_in(plan.stderr or "The list of removals is too long to check")

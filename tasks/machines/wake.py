@@ -65,7 +65,7 @@ def relay(neighbour: Shell, address: str, packets: Sequence[bytes]) -> bool:
 def run_wake_command(name: str, command: str) -> None:
     """Run the owner's wake command on this host. Raises SetupFailed.
 
-    It may contain a password, so it is passed to the shell on stdin and its output is discarded.
+    The command may contain a password, so the shell reads it from stdin and output is discarded.
     """
     code = subprocess.run(
         ["timeout", "--kill-after=5", str(_COMMAND_SECONDS), "sh"],
@@ -77,7 +77,8 @@ def run_wake_command(name: str, command: str) -> None:
     if code:
         raise SetupFailed(
             f"The wake command of {name} ended with exit code {code}.",
-            remedy=f"Try its entry of wake_commands in a shell; it gets {_COMMAND_SECONDS} s.",
+            remedy=f"Test the machine's command from the setting wake_commands in a shell. It "
+            f"must finish within {_COMMAND_SECONDS} s.",
         )
 
 
@@ -102,7 +103,7 @@ def _broadcast(address: str, packets: Sequence[bytes]) -> bool:
 
 
 def _near(machine: Machine, fleet: Sequence[Machine]) -> list[Machine]:
-    """The running machines whose addresses share the longest prefix with this one's."""
+    """Return the online machines whose IP addresses share the longest prefix with `machine`."""
 
     def number(each: Machine) -> int:
         return int(ip_address(each.address or 0))

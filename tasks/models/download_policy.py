@@ -1,7 +1,7 @@
-"""Decide whether Muster may download a model from the hub without being asked.
+"""Decide whether Muster may download a model from the model hub without being asked.
 
 Older versions contacted only the package index if pip had an index, a proxy or a certificate
-configured. A home that they created keeps this rule until its owner sets `offline`.
+configured. A Muster home created by such a version keeps this rule until its owner sets `offline`.
 """
 
 from clients.model_hub import is_offline
@@ -19,7 +19,7 @@ def mark_home(settings: Settings) -> None:
 
 
 def is_index_only(settings: Settings) -> bool:
-    """Whether this home keeps the legacy rule of downloading only from the package index."""
+    """Whether this Muster home keeps the legacy rule: download only from the package index."""
     return settings.offline is None and _is_legacy(settings) and is_managed()
 
 

@@ -1,7 +1,7 @@
 """Install the embedding model: its ONNX file and tokenizer from the model hub, with a manifest.
 
-`embedder_store` keeps it. The agent verifies it by its hashes, and other hosts can fetch it
-(`fetch_embedder`).
+`embedder_store` stores the model. The agent verifies the files' hashes, and other hosts can fetch
+it (`fetch_embedder`).
 """
 
 import hashlib
@@ -53,8 +53,8 @@ def export_embedder(
 ) -> Path:
     """Return the model's folder below `cache_dir`; install it if it is missing or damaged.
 
-    `settings` say where its files come from. `check` gets the finished folder first, and raises if
-    its vectors are wrong. Raises like `model_hub.download`.
+    `settings` say where the files come from. `check` gets the staged folder, and raises if the
+    model's embeddings are wrong. Raises like `model_hub.download`.
     """
     settings = settings or Settings(cache_dir=cache_dir)
     with writing(cache_dir), changing(cache_dir) as parent:

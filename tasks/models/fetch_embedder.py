@@ -73,8 +73,8 @@ def fetch_embedder(
     """Return the folder of the model at `url`; fetch it if it is missing.
 
     `authority` is the PEM file of the certificate authority for an https address, if this host does
-    not trust it. `check` gets the folder before it is used. Raises InvalidRequest for an address
-    without a hash, SetupFailed if the files do not match it, DeadlineExceeded. After an error
+    not trust that CA. `check` validates the folder before use. Raises InvalidRequest for an address
+    without a hash, SetupFailed if the files do not match the hash, DeadlineExceeded. After an error
     nothing is kept.
     """
     if (found := _ADDRESS.fullmatch(url)) is None:

@@ -152,7 +152,8 @@ def _resume(
         if size is not None and total not in {None, size}:
             raise DownloadFailed(
                 f"The server's file for {what} has {total} bytes instead of {size}.",
-                remedy="It is another file. Choose another model with `muster expert use`.",
+                remedy="This is not the expected file. Choose another model with `muster expert "
+                "use`.",
             )
         total = total or size
         _require_room(part.parent, what, (total or 0) - start)
@@ -206,8 +207,8 @@ def _no_room(folder: Path, what: str, needed: int, free: int) -> SetupFailed:
     return SetupFailed(
         f"The disk is full: {what} needs {needed >> 20} MiB more in {folder}, and "
         f"{free >> 20} MiB are free.",
-        remedy="Free some space, or set MUSTER_CACHE_DIR to a folder on a larger disk. The part of "
-        "the file that is here is kept.",
+        remedy="Free some space, or set MUSTER_CACHE_DIR to a folder on a larger disk. The "
+        "partial download is kept.",
     )
 
 

@@ -48,7 +48,7 @@ _QUANTS = {
 _BELONGINGS = ("adapter", "imatrix", "mmproj")
 SLOTS = 2
 CHECKPOINTS = 2
-"""A server's parallel slots, and its checkpoints per conversation.
+"""llama-server's number of parallel slots, and of context checkpoints per conversation.
 
 The Nomad templates have the same numbers.
 """
@@ -85,7 +85,7 @@ class Header(Frozen):
         return size + self.prompt_memory(context) + computing + _PROGRAM + _WORD_BYTES * self.words
 
     def prompt_memory(self, context: int) -> int:
-        """The memory for a context of this length, in bytes, with two slots."""
+        """Return the bytes of memory for a context of this length, with two llama-server slots."""
         near = min(context, _rounded(SLOTS * self.window + _BATCH))
         state = self.state + self.window_cache * self.window
         kept = SLOTS * (self.state + CHECKPOINTS * state)

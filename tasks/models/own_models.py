@@ -113,8 +113,8 @@ def add(
 ) -> Model:
     """Fetch a GGUF file from a URL or path, add it to the user's models, and return the model.
 
-    Its requirements are read from the header before the download. `digest` is the expected SHA-256;
-    by default the file's hash is recorded. Raises InvalidRequest for a non-GGUF file,
+    Model requirements are read from the header before the download. `digest` is the expected
+    SHA-256; by default the file's hash is recorded. Raises InvalidRequest for a non-GGUF file,
     DownloadFailed, HashMismatch, SetupFailed.
     """
     url = source if source.startswith(("http://", "https://")) else ""
@@ -190,7 +190,7 @@ def _describe(name: str, file_name: str, header: Header, known: Mapping[str, obj
     except ValidationError as error:
         raise InvalidRequest(
             f"{name!r} is not a valid name for a model.",
-            remedy="Choose one with --name: small letters, digits, `.` and `-`.",
+            remedy="Choose a name with --name, using lower-case letters, digits, `.` and `-`.",
         ) from error
 
 

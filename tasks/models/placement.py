@@ -56,8 +56,8 @@ def place(
 ) -> list[Place]:
     """Assign each machine the best model that it can serve on its own.
 
-    If all are slow, the weakest machine gets a fast model for easy questions, unless it is the only
-    one with the best model. `taken` is the memory reserved for other uses, per machine.
+    If all models are slow, the weakest machine gets a fast one for easy questions, unless it is the
+    only host with the best model. `taken` is the memory reserved for other uses, per machine.
     """
     known = list(models)
     places = [_place(each, known, stand_in, taken.get(each.name, 0)) for each in machines]
@@ -72,7 +72,7 @@ def place(
 def taken_by_others(machines: Sequence[Machine], subnet: str, memory: int) -> dict[str, int]:
     """Return how many bytes of its reported memory each lab container cannot use.
 
-    Each container reports the host's full `memory`, but shares it with the others and the user.
+    Containers report the host's full `memory`, but share it with each other and the user.
     """
     network = ip_network(subnet)
     inside = [

@@ -51,8 +51,8 @@ def split_model(
 ) -> Team:
     """Split the model across the fewest machines on which it fits, or across `over` machines.
 
-    `taken` is memory, by machine, that something else needs. Raises InvalidRequest if all of them
-    together have too little.
+    `taken` is memory, by machine, that something else needs. Raises InvalidRequest if the machines
+    together have too little memory.
     """
     free = {each.name: max(0, free_memory(each) - taken.get(each.name, 0)) for each in machines}
     ranked = sorted(machines, key=lambda machine: (-free[machine.name], machine.name))

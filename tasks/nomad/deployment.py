@@ -17,7 +17,7 @@ _ENDING_SECONDS = 30.0
 def deploy(
     jobs: Jobs, text: str, redact: Redactor, log: Log, *, tries: int = 3
 ) -> Deployment | None:
-    """Register a job if it changed, and follow its deployment; None if it has none.
+    """Register a Nomad job if it changed and follow its deployment; None if there is none.
 
     After a concurrent change to the job, the comparison is retried up to `tries` times. Raises
     InvalidRequest if the job cannot be placed, DeploymentFailed, and Conflict.
@@ -28,7 +28,7 @@ def deploy(
         log.info(sentence)
     if plan.obstacles:
         raise InvalidRequest(
-            " ".join(plan.obstacles), remedy="Ask for less in the job, or add machines."
+            " ".join(plan.obstacles), remedy="Request fewer resources in the job, or add machines."
         )
     latest = jobs.latest(job.name)
     is_own = plan.changes or (latest is not None and _is_down(jobs, job.name, latest))
@@ -53,14 +53,14 @@ def _is_down(jobs: Jobs, name: str, latest: Deployment) -> bool:
 
 
 def _is_replaced(jobs: Jobs, deployment: str | None) -> bool:
-    """Whether somebody deployed another version instead."""
+    """Whether another version of the Nomad job has superseded this deployment."""
     return deployment is None or jobs.deployment(deployment)[0].status == "cancelled"
 
 
 def replace(
     jobs: Jobs, old: Iterable[str], texts: Iterable[str], redact: Redactor, log: Log
 ) -> None:
-    """Deploy new jobs, then stop the old ones; stop those first if capacity is short."""
+    """Deploy new Nomad jobs, then stop the old ones; reverse the order if capacity is short."""
     rest = list(old)
     for text in texts:
         if jobs.planned(text).obstacles:

@@ -1,4 +1,4 @@
-"""Fill an intent's slots from a sentence, and report what does not fit. Pure."""
+"""Fills an intent's slots from a sentence; reports missing slots and unused words. Pure."""
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
@@ -22,10 +22,10 @@ _WEAK_CONTEXTS = frozenset({"_ ,", ", _", "the _"})
 
 @dataclass(frozen=True)
 class Binding:
-    """A sentence read as one intent.
+    """A sentence parsed as one intent, with its slot values.
 
     `is_guess`: a package or job was recognised by its position alone. `unused` are machines, jobs,
-    packages and times that the intent has no place for. `unknown` are words of no example.
+    packages and times that fit no slot. `unknown` are words absent from the training examples.
     """
 
     intent: Intent
@@ -66,11 +66,11 @@ class Binder:
         self._speller = Speller(self._known - self._own_words[NONE] | self._verbs())
 
     def corrected(self, tokens: Tokens) -> Tokens:
-        """Fix swapped, doubled and dropped letters. A wrong letter is too often another word."""
+        """Fix swapped, doubled and dropped letters, but not substitutions (often real words)."""
         return tuple(map(self._corrected, tokens))
 
     def bind(self, intent: Intent, tokens: Tokens, text: str, about: str | None) -> Binding:
-        """Read the tokens as this intent. `about` is the machine that a pronoun refers to."""
+        """Fill the intent's slots from the tokens. Pronouns refer to the machine `about`."""
         action, kind = intent.action, self._kinds.get(intent.name)
         slots: dict[str, Any] = {"text": text}
         is_guess = False
@@ -97,7 +97,7 @@ class Binder:
         return Binding(intent, tokens, slots, is_guess, unused, unknown)
 
     def _compound_nouns(self, intent: Intent, tokens: Tokens) -> Iterator[Token]:
-        """Words that turn a package into something else, as in "ssh key" or "docker images"."""
+        """Yield words that form a compound noun with a package name: "ssh key", "docker images"."""
         function_words = self._ordinary - self._catalogue.words["suffixes"]
         for first, second in pairwise(tokens) if "package" in intent.action.arguments else ():
             word = second.value
@@ -128,7 +128,7 @@ class Binder:
         return slots
 
     def _with_open_slot(self, intent: Intent, kind: Kind, tokens: Tokens) -> Tokens:
-        """Mark the likeliest word as the slot's value, and unknown words listed with it."""
+        """Mark the likeliest word, and unknown words in the same list, as the slot's values."""
         marked = list(tokens)
         if not values(tokens, kind, Kind.MODEL):
             fits = [(self._fit(intent, kind, tokens, at), at) for at in range(len(tokens))]
@@ -145,7 +145,7 @@ class Binder:
         return tuple(marked)
 
     def _fit(self, intent: Intent, kind: Kind, tokens: Tokens, at: int) -> float:
-        """The evidence that a token is the slot's value: its neighbours, and being a new word."""
+        """Score a token as the slot's value by its neighbours; unknown words score higher."""
         token = tokens[at]
         if not _NAME.fullmatch(token.raw.lower()) or token.value in self._ordinary:
             return 0

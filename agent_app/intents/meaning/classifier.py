@@ -32,7 +32,7 @@ def _ngrams(text: str) -> set[str]:
 
 
 class Classifier:
-    """Scores texts against labelled examples. `vectors` have length 1."""
+    """Scores texts against labelled examples; `vectors` are their unit-length embeddings."""
 
     def __init__(self, texts: Sequence[str], labels: Sequence[str], vectors: Matrix) -> None:
         self._labels = sorted(set(labels))

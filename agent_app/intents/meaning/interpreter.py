@@ -1,4 +1,4 @@
-"""Decide what a sentence means from the classifier's scores, its slots and its mood. Pure."""
+"""Interprets a sentence from its classifier scores, slots and grammatical mood. Pure."""
 
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -15,7 +15,7 @@ Scorer = Callable[[Sequence[str]], Awaitable[Sequence[Mapping[str, float]]]]
 
 MOST_CHOICES = 3
 CONFIRMED = float("inf")
-"""The score of a wording whose intent the owner has chosen before. It needs no cue."""
+"""The score for a wording whose intent the owner confirmed; no intent keyword is needed."""
 _EXAMPLE_SITE = Site(machines=("lab-1", "lab-2"), jobs=("web",))
 # The tools of these intents parse the sentence themselves.
 _FREE_TEXT = frozenset({"query", "troubleshoot", "manual", NONE})
@@ -36,9 +36,9 @@ class Verdict(StrEnum):
     SEVERAL = "several"
     """The sentence has more than one request."""
     NO_REQUEST = "no-request"
-    """It negates a change, reports one, or asks about one."""
+    """The sentence negates, reports or asks about a change instead of requesting one."""
     PARTIAL = "partial"
-    """It asks for a change with a condition or restriction that cannot be expressed."""
+    """The sentence requests a change with an unsupported condition or restriction."""
     UNKNOWN = "unknown"
 
 
@@ -57,7 +57,7 @@ _Ranking = list[tuple[float, Binding]]
 
 
 class Interpreter:
-    """Reads sentences. `examples` are the classifier's training data: (masked text, intent)."""
+    """Interprets sentences. `examples` are the training data: (masked text, intent) pairs."""
 
     def __init__(self, catalogue: Catalogue, languages: Sequence[Language]) -> None:
         self.catalogue = catalogue
@@ -78,7 +78,7 @@ class Interpreter:
     async def interpret(
         self, text: str, site: Site, score: Scorer, about: str | None = None
     ) -> Interpretation:
-        """What the text asks for. `about` is the machine that was mentioned last."""
+        """Determine what the text requests. `about` is the last mentioned machine."""
         tokens = self._binder.corrected(self._tokenize(text, site))
         ranking = await self._rank(tokens, text, about, score)
         requests = await self._requests(tokens, about, score)
@@ -95,7 +95,7 @@ class Interpreter:
         return replace(found, related=tuple(related))
 
     async def _rank(self, tokens: Tokens, text: str, about: str | None, score: Scorer) -> _Ranking:
-        """The likeliest intents, each scored on the sentence with its own slots masked."""
+        """Rank the likeliest intents, scoring each with that intent's slot values masked."""
         plain = self.masked(tokens)
         [first] = await score([plain])
         likely = sorted(first, key=lambda name: -first[name])[:_CONSIDERED]
@@ -114,7 +114,7 @@ class Interpreter:
         return sorted(ranking, key=lambda pair: -pair[0])
 
     def _adjusted(self, score: float, binding: Binding) -> float:
-        """The score, weighed by how well slots and cue agree with the intent."""
+        """Adjust a score by how well the sentence's slots and keywords fit the intent."""
         intent = binding.intent
         if intent.name in _FREE_TEXT or score == CONFIRMED:
             return score
@@ -153,7 +153,7 @@ class Interpreter:
         return Interpretation(Verdict.UNSURE if options else Verdict.UNKNOWN, options)
 
     def _is_explicit(self, binding: Binding, score: float) -> bool:
-        """Whether a reading may run without a question. A change must be worded as a request."""
+        """Whether a command may run without clarification. Changes must be phrased as requests."""
         if not binding.intent.is_change:
             return True
         if score < _SURE_CHANGE or not self._has_cue(binding):
@@ -179,7 +179,7 @@ class Interpreter:
         return is_verb and not self._patterns["inflected"].fullmatch(first)
 
     def _opening(self, tokens: Tokens) -> str:
-        """The clause without fillers and a leading place, such as "so on lab-1"."""
+        """Strip a clause's fillers and leading location phrase, such as "so on lab-1"."""
         text = self._patterns["openers"].sub("", self.masked(tokens))
         return text.replace("-", "").strip()
 
@@ -238,7 +238,7 @@ class Interpreter:
         return not binding.intent.is_destructive or self._has_cue(binding)
 
     def _dropped(self, binding: Binding) -> tuple[str, ...]:
-        """The words without which a change would do more than was asked, or at another time."""
+        """Return ignored words that restrict the scope or time of the requested change."""
         if not binding.intent.is_change:
             return ()
         names_a_time = binding.intent.name == "cancel_schedule"

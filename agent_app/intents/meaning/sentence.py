@@ -1,6 +1,6 @@
 """Split a sentence into tokens, and mark machines, jobs, packages, times and commands. Pure.
 
-The classifier sees placeholders instead, so the examples hold for every fleet.
+The classifier sees placeholders for these values, so its training examples fit any fleet.
 """
 
 import re
@@ -70,7 +70,7 @@ PLACEHOLDERS = {
 
 @dataclass(frozen=True)
 class Site:
-    """The names that a sentence may refer to."""
+    """The machine, group and job names that a sentence may refer to."""
 
     machines: tuple[str, ...] = ()
     groups: tuple[str, ...] = ()
@@ -131,7 +131,7 @@ class Tokenizer:
         return re.sub(rf"\bapp(?:(?: ,)?(?: {conjunction})? app\b)+", "app", text).strip(" ,")
 
     def _command(self, text: str) -> tuple[str, int, int] | None:
-        """A shell command and its span. A single quoted word is usually a name instead."""
+        """Find a shell command and its span. A lone quoted word usually does not count as one."""
         known = self._catalogue.commands
         if quoted := _QUOTED.search(text):
             line = quoted[quoted.lastindex or 0]
@@ -194,7 +194,7 @@ class Tokenizer:
         return tokens
 
     def _expand(self, tokens: list[Token], site: Site) -> None:
-        """Replace "lab machines" or "lab-1 through lab-3" at the end by the machines' names."""
+        """Expand a trailing "lab machines" or "lab-1 through lab-3" to machine names, in place."""
         last = tokens[-3:]
         letters = self._letters(last)
         if letters.endswith("ws"):
@@ -210,7 +210,7 @@ class Tokenizer:
                 tokens[-3:] = [Token(Kind.MACHINE, " ".join(t.raw for t in last), ",".join(names))]
 
     def _machine(self, words: Sequence[Token], site: Site) -> tuple[Token, int]:
-        """The longest machine name at the start and its length, or else the first word."""
+        """Return the longest leading machine name (or else the first word) and its word count."""
         for length in range(len(words), 0, -1):
             if any(word.kind is not Kind.WORD or word.raw == "&" for word in words[:length]):
                 continue

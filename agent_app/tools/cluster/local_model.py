@@ -32,7 +32,9 @@ def make_tools(settings: Settings) -> list[Tool]:
     async def use(arguments: Arguments, caller: Caller) -> ToolResult:
         status = _status(settings)
         if settings.local_expert_model != "auto":
-            raise ToolFailed("MUSTER_LOCAL_EXPERT_MODEL names the model: change it there.")
+            raise ToolFailed(
+                "The model is set by MUSTER_LOCAL_EXPERT_MODEL. Change that setting instead."
+            )
         try:
             chosen = choose_model(settings.home, arguments["model"], status.offers)
         except InvalidRequest as error:
@@ -67,7 +69,9 @@ def chosen_text(chosen: ModelOffer | None, language: str) -> str:
 
 def _status(settings: Settings) -> LocalExpertStatus:
     if settings.experts:
-        raise ToolFailed("MUSTER_EXPERTS names the servers that answer, so none runs here.")
+        raise ToolFailed(
+            "No local model runs, because MUSTER_EXPERTS specifies the model servers to use."
+        )
     status = read_status(settings.home)
     if status is None:
         raise ToolFailed("No language model runs on this computer: `./muster up` starts one.")

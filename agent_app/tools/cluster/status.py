@@ -74,7 +74,7 @@ async def _rest(api: MusterApi, settings: Settings, given: Arguments) -> Preview
 
 
 async def _choices(api: MusterApi, given: Arguments) -> Preview:
-    """Which machines would become servers, and why. Raises InvalidRequest."""
+    """Preview which machines would become cluster servers, and why. Raises InvalidRequest."""
     ready = servers.candidates(await api.machines())
     chosen = servers.choose(ready, wanted=given.get("servers"))
     return Preview.of(lambda language: "\n".join(each.sentence(language) for each in chosen))

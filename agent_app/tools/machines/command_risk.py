@@ -1,7 +1,7 @@
 """Classifies a command line as read-only, writing or destructive.
 
 A command is read-only if it matches the list in `reading_commands.yaml` exactly. Everything else
-counts as writing, and commands that destroy or hide what they do count as destructive.
+counts as writing, and data-destroying or obfuscated commands count as destructive.
 """
 
 import posixpath

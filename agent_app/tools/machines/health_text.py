@@ -27,7 +27,7 @@ def down_words(machine: Machine, language: str, now: datetime) -> str:
 
 
 def warnings(machine: Machine, language: str) -> list[str]:
-    """Phrases for whatever needs attention, apart from being down."""
+    """Return a phrase for each of a machine's health problems, other than being down."""
     health, readings = machine.health, machine.health.readings
     found = [
         Text(f"health-{problem.kind.replace('_', '-')}", subject=one_line(problem.subject, 80))
@@ -44,7 +44,7 @@ def warnings(machine: Machine, language: str) -> list[str]:
 
 
 def readings_sentence(machine: Machine, language: str, now: datetime) -> str:
-    """An online machine's readings, with their age."""
+    """Describe an online machine's health metrics and their age."""
     readings = machine.health.readings
     if readings.at is None:
         return translate("health-no-readings", language)

@@ -35,7 +35,7 @@ _UNCHANGED = ("service", "command", "seconds", "reboot", "force")
 
 
 def selected(given: Arguments, known: Sequence[Machine]) -> list[Machine]:
-    """The machines that the arguments select. Raises ToolRefused if a name has been reused."""
+    """Return the selected machines. Raises ToolRefused if a machine name was reassigned."""
     chosen = select(given["machine"], known, given.get("exclude", ""))
     if given.get("machine_id") not in {None, "", ",".join(machine.id for machine in chosen)}:
         raise localized(ToolRefused, "operation-name-reused", machines=given["machine"][:200])
@@ -47,8 +47,8 @@ async def resolve(
 ) -> dict[str, Any]:
     """Resolve the arguments for the policy check and the approval. Raises MusterError.
 
-    The selection is expanded to names and ids, which excludes machines that join later. `force`
-    records that the preview warns of quorum loss; callers cannot set it.
+    The selection is expanded to machine names and ids, which excludes machines that join later.
+    `force` records that the preview warns of quorum loss; callers cannot set it.
     """
     chosen = selected(given, known)
     exact = {key: value for key, value in given.items() if key not in {"exclude", "when", "force"}}

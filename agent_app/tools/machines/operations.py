@@ -183,7 +183,7 @@ class OperationTools:
     async def _read_each(
         self, given: Arguments, read: Callable[[Machine], Awaitable[ToolResult]]
     ) -> ToolResult:
-        """Query each machine. One yields its own result or error; several yield a line each."""
+        """Query the machines, one line each. A single machine's result or error passes through."""
         chosen, slots = selected(given, await self._api.machines()), asyncio.Semaphore(_AT_ONCE)
         if len(chosen) == 1:
             return await read(chosen[0])
@@ -206,6 +206,6 @@ class OperationTools:
 
 
 def command_risk(given: Arguments) -> Risk:
-    """The risk of a command. Scheduling one is a change, even if it only reads. Pure."""
+    """Classify a command's risk. Scheduling even a read-only command is a change. Pure."""
     risk = judge_command(given["command"])
     return Risk.WRITE if risk is Risk.READ and "when" in given else risk

@@ -1,4 +1,4 @@
-"""Read-only fleet tools: machines, jobs, timelines, TODO.md, experts and Consul health."""
+"""Read-only tools: machines, jobs, timelines, TODO.md, model servers and Consul health."""
 
 import asyncio
 from collections import Counter
@@ -41,7 +41,7 @@ Experts = Callable[[], Sequence[BaseModel]]
 
 
 class RegistryTools:
-    """Builds the registry tools. `experts` returns the current experts, each with a `name`."""
+    """Builds the registry tools. `experts` returns the model servers, each with a `name`."""
 
     def __init__(
         self,

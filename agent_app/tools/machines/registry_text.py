@@ -1,4 +1,4 @@
-"""Format machines, jobs, events and experts for the chat. Pure."""
+"""Format machines, provisioning jobs, events and model servers for the chat. Pure."""
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
@@ -57,13 +57,13 @@ def machine_text(
 
 
 def jobs_text(jobs: Sequence[Job], language: str = "en") -> str:
-    """A line for each job."""
+    """Format one line per provisioning job."""
     nothing = translate("jobs-none", language)
     return "\n".join(f"- {_job_line(job)}" for job in jobs) or nothing
 
 
 def events_text(events: Sequence[Event], language: str = "en") -> str:
-    """A line for each event."""
+    """Format one line per timeline event."""
     nothing = translate("events-none", language)
     return "\n".join(f"- {_event_line(event)}" for event in events) or nothing
 
@@ -76,7 +76,7 @@ def todo_text(entries: Sequence[Listed], language: str = "en") -> str:
 
 
 def experts_text(experts: Sequence[Mapping[str, Any]]) -> str:
-    """Format one line per expert: name, model, health and specialities."""
+    """Format one line per model server: name, model, health and specialities."""
     lines = []
     for status in experts:
         expert = status.get("expert", status)
@@ -88,7 +88,7 @@ def experts_text(experts: Sequence[Mapping[str, Any]]) -> str:
 
 
 def health_text(checks: Sequence[HealthCheck], *, whole: bool) -> str:
-    """Format the check count per status, then list the non-passing checks (or all)."""
+    """Count Consul health checks by status, then list the non-passing checks (or all)."""
     counts = Counter(check.status for check in checks)
     lines = [", ".join(f"{n} {status}" for status, n in sorted(counts.items())) or "No checks."]
     for check in checks:

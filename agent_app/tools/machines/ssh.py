@@ -64,7 +64,7 @@ async def run_on_machine(
     details.
 
     Raises Unreachable, HostKeysChanged, VerificationFailed (the machine refuses our key),
-    SetupFailed, or ToolFailed (out of time, connection lost in the middle).
+    SetupFailed, or ToolFailed (timeout, or connection lost mid-command).
     """
     await asyncio.to_thread(_check_pinned, settings, machine)
     try:
@@ -110,11 +110,13 @@ def _check_pinned(settings: Settings, machine: Machine) -> None:
     if not keys:
         raise ToolRefused(
             f"{machine.name} has no pinned SSH host keys, so its identity cannot be verified.",
-            remedy=f"Provision it once; that pins the keys it called home with: {machine.name}.",
+            remedy=f"Provision {machine.name} once to pin the host keys that it reported when it "
+            f"called home.",
         )
     current = machine.ssh_host_keys
     if current is not None and {f"{machine.id} {key}" for key in current} != keys:
         raise HostKeysChanged(
             f"The pinned SSH host keys of {machine.name} are not those in the registry.",
-            remedy="It called home anew since; provision it, which pins the new ones.",
+            remedy="The machine has called home again since the keys were pinned; provision it to "
+            "pin the new keys.",
         )

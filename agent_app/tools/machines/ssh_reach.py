@@ -23,7 +23,7 @@ _NEEDED = ("UserKnownHostsFile", "HostKeyAlias", "ProxyCommand")
 
 
 def make_tools(api: MusterApi, settings: Settings) -> list[Tool]:
-    """The two read-only tools."""
+    """Build the read-only tools `awake` and `shell`."""
     slots = asyncio.Semaphore(_AT_ONCE)
 
     async def answers(machine: Machine) -> bool:

@@ -32,13 +32,13 @@ class PageTitle(Frozen):
 
 
 class Page(PageTitle):
-    """A page without images. Links to other pages are routes of Mission Control."""
+    """A manual page without images. Links to other pages point to web UI routes."""
 
     sections: tuple[Section, ...]
 
 
 def route(page: str, anchor: str | None) -> str:
-    """The URL fragment that opens a section in Mission Control."""
+    """Return the URL fragment that opens a manual section in the web UI."""
     return f"#/manual/{page}" + (f"?section={quote(anchor)}" if anchor else "")
 
 

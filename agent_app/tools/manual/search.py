@@ -27,7 +27,7 @@ _PAGE_WEIGHTS = _BACKGROUND | {"settings": 0.8, "agent-developing": 0.7, "cli": 
 
 
 class Passage(Frozen):
-    """A piece of a page, in Markdown. `link` is a URL fragment of Mission Control."""
+    """An excerpt of a manual page, in Markdown. `link` is its URL fragment in the web UI."""
 
     page: str
     title: str
@@ -37,7 +37,7 @@ class Passage(Frozen):
 
 
 class Manual:
-    """The pages by name, and their index. Safe to use from several threads."""
+    """The manual's pages by name, with their search index. Thread-safe."""
 
     def __init__(self, texts: Mapping[str, str]) -> None:
         self.pages = {name: read_page(name, text, texts) for name, text in texts.items()}

@@ -213,7 +213,7 @@ def resolve_machine(name: str, known_as: str | None, known: Sequence[Machine]) -
     if known_as not in {None, machine.id}:
         raise ToolRefused(
             f"{machine.name} is not the machine that was meant: another one has its name now.",
-            remedy="Look at it, and ask anew.",
+            remedy="Check that machine, then repeat the request.",
         )
     return machine
 
@@ -260,7 +260,8 @@ def _smallest(name: str, facts: Hardware) -> Disk:
     fit.sort(key=lambda d: d.size_bytes or 0)
     if not fit:
         raise ToolRefused(
-            f"The inspection of {name} saw no disk that is fit for it.", remedy=_see(name)
+            f"The inspection of {name} saw no disk that is fit for an installation.",
+            remedy=_see(name),
         )
     if len(fit) > 1 and fit[0].size_bytes == fit[1].size_bytes:
         raise ToolRefused(

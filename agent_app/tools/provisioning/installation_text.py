@@ -41,7 +41,7 @@ def _looked_at(machine: Machine) -> str:
 
 
 def disk_line(disk: Disk) -> str:
-    """A disk: model, serial number, size, name, and what is on it."""
+    """Describe a disk: model, serial number, size, device name and contents."""
     kinds = [p.filesystem or p.label for p in disk.partitions] or [disk.filesystem]
     on_it = ", ".join(kind for kind in kinds if kind)
     parts = [

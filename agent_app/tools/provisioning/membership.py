@@ -94,7 +94,7 @@ class MemberTools:
         return ToolResult(ok=True, text=text)
 
     async def _leave(self, machine: Machine, caller: Caller) -> ToolResult:
-        """Start the run that takes a member out of the cluster, which can take minutes."""
+        """Start the flow run that removes a machine from the cluster, which can take minutes."""
         run = await self._playbooks.start(
             _RETIRE, {"machine": machine.name}, name=machine.name, key=caller.approval
         )
@@ -110,7 +110,7 @@ class MemberTools:
 
 
 def joining_text(waiting: Sequence[Machine], language: str = "en") -> str:
-    """Instructions for adding a PC, after a list of those already discovered. Pure."""
+    """List the PCs already discovered, then explain how to add a PC. Pure."""
     if not waiting:
         return translate("pcs-how-to-join", language)
     pcs = "\n".join(f"- {machine.name}: {pc_line(machine)}" for machine in waiting[:_SHOWN])

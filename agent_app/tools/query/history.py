@@ -1,4 +1,4 @@
-"""Answers about the past: periods, timeline events and stored readings. Pure."""
+"""Answers history queries: periods, timeline events and stored health metrics. Pure."""
 
 import re
 from collections.abc import Mapping, Sequence
@@ -103,7 +103,7 @@ def matches(event: Event, kind: str, about: str = "") -> bool:
 
 
 def event_line(machine: str, event: Event, now: datetime, language: str) -> str:
-    """One event with its time, and who asked for it."""
+    """Format an event with its time and requester."""
     result, data = _result(event), event.data or {}
     text = one_line(result.sentence(language) if result else event.message).rstrip(".")
     by = one_line(str(data.get("requested_by") or data.get("by") or ""), 80)

@@ -1,4 +1,4 @@
-"""A query, as the tool's arguments describe it."""
+"""The query model for the arguments of `query_fleet`."""
 
 import operator
 import re
@@ -44,7 +44,7 @@ class Condition(Frozen):
 
 
 class Query(Frozen):
-    """See the tool's schema for the fields."""
+    """A fleet query. The schema of the `query_fleet` tool documents the fields."""
 
     attributes: tuple[str, ...] = ()
     machine: str = "all"

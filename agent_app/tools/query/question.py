@@ -1,6 +1,6 @@
 """Turns a question into the arguments of `query_fleet`. Pure.
 
-Each step takes the tokens that it can use. Whatever is left over is reported as not understood,
+Each parsing step consumes the tokens it recognises. Leftover tokens are reported as not understood,
 so no part of a question is dropped.
 """
 
@@ -79,7 +79,7 @@ class Reading(NamedTuple):
 def parse_question(
     text: str, names: Collection[str], groups: Collection[str] = ()
 ) -> dict[str, Any] | None:
-    """The tool's arguments, or None unless every word is understood. `{}` is the overview."""
+    """Return `query_fleet` arguments (`{}`: overview); None if any word is not understood."""
     reading = read_question(text, names, groups)
     return None if reading.unknown else reading.arguments
 
@@ -352,7 +352,7 @@ class _Parser:
         return aggregate
 
     def _presence(self, aggregate: str | None) -> None:
-        """Turn "has a GPU" into a filter where the question is about which machines do."""
+        """Add presence filters for questions such as "which machines have a GPU"."""
         picks = self.is_yes_no or self.counts_machines or self._has_sequence("which", "machines")
         for noun in self._all("attribute"):
             attribute = ATTRIBUTES[noun.value]

@@ -109,7 +109,7 @@ def _spelling(name: str) -> str:
 
 @lru_cache(maxsize=8)
 def _by_spelling(names: tuple[str, ...]) -> dict[str, str]:
-    """Index names by exact spelling and, where unambiguous, by normalised spelling."""
+    """Index machine or group names by exact and, where unambiguous, normalised spelling."""
     counts = Counter(map(_spelling, names))
     loose = {_spelling(name): name for name in names if counts[_spelling(name)] == 1}
     return loose | {name: name for name in names}

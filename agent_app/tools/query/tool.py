@@ -1,4 +1,4 @@
-"""Fetches a query's data from Muster's API, and adds its age and limits to the answer."""
+"""Fetches query data from Muster's API; the answer notes the data's age and limitations."""
 
 import asyncio
 import math

@@ -8,7 +8,7 @@ from agent_app.tools.query.attributes import ATTRIBUTES, Value
 from fleet.messages import join_and, translate
 
 SHOWN = 8
-"""How many items an answer lists. The rest is in its details."""
+"""The maximum number of items in an answer's text; the rest go into the details."""
 
 
 def moment(at: datetime, now: datetime, language: str) -> str:

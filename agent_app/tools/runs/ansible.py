@@ -175,7 +175,7 @@ def settled_playbook(given: Arguments, known: Sequence[Machine]) -> dict[str, An
     if len(asked) != 1:
         raise ToolRefused(
             "ansible: exactly one of machine and limit is needed.",
-            remedy="machine=NAME, or limit=machines for all of them.",
+            remedy="Pass machine=NAME for one machine, or limit=machines for all machines.",
         )
     rest = {name: given[name] for name in ("playbook", "check") if name in given}
     if tags := tags_of(given.get("tags")):

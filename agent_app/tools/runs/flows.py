@@ -1,7 +1,7 @@
 """Turns Prefect deployments into tools, using their parameter schemas and tags.
 
 The tags `agent:read`, `agent:write` and `agent:destructive` make a deployment the tool
-`flow_<name>`. Starting a run returns a link at once; a message reports its end.
+`flow_<name>`. Starting a run returns a link at once; a message reports the run's outcome.
 """
 
 import asyncio
@@ -64,7 +64,7 @@ MakePreview = Callable[[Arguments], Awaitable[str | Preview]]
 
 
 class FlowTools:
-    """Keeps the gate's tools in sync with the Prefect deployments.
+    """Keeps the tools in the approval gate in sync with the Prefect deployments.
 
     `previews` holds preview functions by `flow/deployment`. `silent` detects unreachable machines
     up front, so users need not wait for a flow to time out.
@@ -91,7 +91,7 @@ class FlowTools:
         self._task: asyncio.Task[None] | None = None
 
     async def refresh(self, gate: Gate) -> int:
-        """Update the gate's tools; returns how many there are. Raises MusterError."""
+        """Rebuild the tools from Prefect deployments; return their count. Raises MusterError."""
         tools = self.made_of(await self._prefect.deployments())
         gate.offer(GROUP, tools)
         return len(tools)
@@ -139,7 +139,7 @@ class FlowTools:
         return on_cluster | own | {"deploy-expert/deploy-expert": self._settle_deploy}
 
     async def _settle_deploy(self, given: Arguments) -> Arguments:
-        """Add the job file's digest: an edit then voids the approval, or stops the run."""
+        """Add the Nomad job file's digest, so a later edit voids the approval or stops the run."""
         await self._settle_on_cluster(given)
         known, variables = await self._api.machines(), given.get("variables") or {}
         try:
@@ -218,13 +218,13 @@ class FlowTools:
 
 
 def risk_of(tags: Sequence[str]) -> Risk | None:
-    """The severest risk among a deployment's tags; None if it is not for the agent. Pure."""
+    """Return the highest risk in a Prefect deployment's tags; None without agent tags. Pure."""
     found = {_RISKS[tag] for tag in tags if tag in _RISKS}
     return next((risk for risk in _SEVEREST_FIRST if risk in found), None)
 
 
 def risk_of_call(path: str, risk: Risk, given: Arguments) -> Risk:
-    """A playbook in check mode only reads, whatever its deployment's tag says. Pure."""
+    """Return a call's risk. Check-mode playbooks are read-only regardless of tags. Pure."""
     is_check = path == RUN_PLAYBOOK and given.get("check") is True
     return Risk.READ if is_check and risk is Risk.WRITE else risk
 

@@ -96,7 +96,7 @@ class Playbooks:
         return found.below({code: " ".join(parts) for code, parts in texts.items()})
 
     async def models(self, given: Mapping[str, Any]) -> Preview:
-        """Which machine of the cluster would serve which language model, and why."""
+        """Preview which cluster machine would serve which language model, and why."""
         run = await self.start(PLACE_EXPERTS, {**given, "check": True}, name="experts", key=None)
         run = await self._prefect.ended(run.id, seconds=self._seconds)
         shown = {each.key: each.data for each in await self._prefect.artifacts(run.id)}
@@ -129,7 +129,7 @@ def digest_in(preview: str) -> str | None:
 
 
 def settled_limit(asked: str, known: Sequence[Machine]) -> str:
-    """Expand a limit to sorted, comma-separated machine names from the registry. Pure.
+    """Expand an Ansible limit to sorted, comma-separated machine names from the registry. Pure.
 
     `machines`, `all` and groups expand to the machines that a playbook can reach now, so an
     approval excludes any that join later. Raises ToolRefused if nothing matches, and ToolFailed for
@@ -150,7 +150,7 @@ def settled_limit(asked: str, known: Sequence[Machine]) -> str:
 def still_reached(names: str, known: Sequence[Machine]) -> str:
     """Drop the machines that were removed since the approval. Pure.
 
-    A single name is kept, and so are all if none would remain, so that the flow reports the error.
+    A list that has one machine or would become empty is kept, so the flow reports the error.
     """
     here = {machine.name for machine in known if machine.can_be_managed}
     left = [name for name in names.split(",") if name in here]
@@ -160,8 +160,8 @@ def still_reached(names: str, known: Sequence[Machine]) -> str:
 def check_playbook(given: Mapping[str, Any], settings: Settings) -> None:
     """Raise ToolRefused for a playbook under Muster's home, even within the site folder.
 
-    The home holds uploads and sandbox files, and a task can force execution in check mode, which
-    needs no approval. Accesses the filesystem.
+    The home holds untrusted uploads and sandbox files. Check mode needs no approval, yet an Ansible
+    task can override it and make real changes. Accesses the filesystem.
     """
     named, home = given.get("playbook"), settings.home.resolve()
     rooms = (settings.site, CHECKOUT, settings.playbook.parent)

@@ -136,7 +136,7 @@ class RunTools:
         ]
 
     async def _settle(self, given: Arguments, *, ended: bool | None = None) -> Arguments:
-        """Resolve the run's id and its machines, which the policy needs."""
+        """Resolve the flow run's id and machines for the approval policy check."""
         runs = await self._runs()
         run = chosen_run(given["run"], machine_in(given), runs, ended=ended)
         machines = machines_of(run)
@@ -214,8 +214,8 @@ class RunTools:
             raise ToolRefused(f"The agent may not start the run {run.name}.")
         if risk is Risk.DESTRUCTIVE:
             raise ToolRefused(
-                f"{run.name} destroys something.",
-                remedy="Start it again instead; you will be asked to confirm its name.",
+                f"The run {run.name} destroys something, so the agent cannot retry it.",
+                remedy="Start a new run instead; you will be asked to confirm the machine's name.",
             )
         await self._prefect.retry(run.id)
         again = await self._prefect.run(run.id)
@@ -252,9 +252,9 @@ def chosen_run(
 ) -> FlowRun:
     """Find a recent run by id, id prefix, name, `last` or `failed`. Pure.
 
-    `ended` restricts `last` to finished runs (for retry) or unfinished ones (for cancel). Each
-    preview runs a check, so `failed` usually differs from `last`. Raises ToolFailed for none and
-    for several.
+    `ended` restricts `last` to finished runs (for retry) or unfinished ones (for cancel). Previews
+    create check-mode runs, so the last run is usually not the failed one. Raises ToolFailed unless
+    exactly one run matches.
     """
     about = [run for run in runs if _is_about(run, machine)]
     of = f" about {machine}" if machine else ""
@@ -290,7 +290,7 @@ def machines_of(run: FlowRun) -> str | None:
 
 
 def run_line(run: FlowRun) -> str:
-    """One line about a run. Pure."""
+    """Summarise a flow run in one line. Pure."""
     at = f"{run.created:%F %H:%M}Z " if run.created else ""
     check = " (check)" if run.parameters.get("check") else ""
     what = run.deployment or run.name

@@ -29,7 +29,7 @@ class FullFilesystem(Frozen):
 
 
 class Process(Frozen):
-    """`cpu` is in percent of one core, `memory` in bytes."""
+    """A process's resource usage: `cpu` in percent of one core, `memory` in bytes."""
 
     pid: int
     name: str

@@ -35,7 +35,7 @@ _OTHERS_SHOWN = 4
 
 @dataclass(frozen=True)
 class Finding:
-    """`evidence` is quoted from the source. `fix` is the tool call that `remedy` suggests."""
+    """A possible cause, with quoted `evidence`. `fix` is the tool call for the `remedy`."""
 
     kind: str
     cause: Text

@@ -1,7 +1,7 @@
 """Runs on a machine as root, and prints evidence as JSON. It uses only the standard library.
 
-Arguments: the percentage from which a filesystem is full, "apt" or "", and a service or "".
-It changes nothing and reads no command lines, which may hold secrets.
+Arguments: the usage percentage that counts as a full filesystem, "apt" or "", and a service or "".
+The probe changes nothing and reads no process command lines, which may hold secrets.
 """
 
 from __future__ import annotations
@@ -32,7 +32,7 @@ Acquire::Retries "0"; Acquire::http::Timeout "10"; Acquire::https::Timeout "10";
 
 
 def output(*command: str, seconds: float = 30, errors: bool = False) -> str:
-    """A command's stdout, or its stderr."""
+    """Run a command and return its stdout, or its stderr if `errors` is set."""
     done = subprocess.run(
         command,
         capture_output=True,
@@ -139,7 +139,7 @@ def io_wait() -> float:
 
 
 def units(service: str) -> list[dict[str, Any]]:
-    """The given service, and the units that have failed or keep restarting."""
+    """Report on the given service and on systemd units that failed or keep restarting."""
     listing = output(
         "systemctl", "list-units", "--state=failed,auto-restart", "--plain", "--no-legend"
     )

@@ -129,7 +129,7 @@ class _Investigation:
         return []
 
     async def _job(self, name: str) -> tuple[Report, set[str]]:
-        """The report on a job, and the machines that run it."""
+        """Return the diagnosis of a Nomad job, and the machines that run the job."""
 
         def read(nomad: Nomad) -> tuple[Report, set[str]]:
             found, failures = Jobs(nomad).report(name), task_failures(nomad, name)

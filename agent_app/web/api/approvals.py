@@ -61,7 +61,7 @@ async def approve(
     requester: Requester,
     decision: Decision | None = None,
 ) -> Approval:
-    """Approve the call to run once. Its outcome is reported in the conversation."""
+    """Approve the tool call to run once. The outcome is reported in the conversation."""
     given = decision or Decision()
     return await services.on_main(
         services.approval_queue.approve(
@@ -72,5 +72,5 @@ async def approve(
 
 @router.post("/api/approvals/{approval_id}/deny")
 async def deny(approval_id: ApprovalId, services: Use, requester: Requester) -> Approval:
-    """Deny the call."""
+    """Deny the tool call that awaits this approval."""
     return await services.on_main(services.approval_queue.deny(approval_id, by=requester))

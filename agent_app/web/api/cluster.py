@@ -47,13 +47,13 @@ async def capacity(web: UseWeb) -> list[Capacity]:
 
 @router.get("/api/cluster/jobs")
 async def jobs(web: UseWeb) -> list[JobState]:
-    """All jobs, with their machines and addresses."""
+    """List all Nomad jobs, with their machines and addresses."""
     return await web.cluster.on_nomad(lambda nomad: Jobs(nomad).listing(), without_cluster=[])
 
 
 @router.get("/api/cluster/job")
 async def job(name: JobName, web: UseWeb) -> JobReport:
-    """One job, and the reason if it is not running."""
+    """Return one Nomad job, with the reason if it is not running."""
     report = await web.cluster.on_nomad(lambda nomad: Jobs(nomad).report(name))
     troubles = tuple(map(web.services.gate.redact, report.troubles))
     return report.model_copy(update={"troubles": troubles})

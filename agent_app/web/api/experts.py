@@ -14,7 +14,7 @@ router = APIRouter(tags=["models"])
 
 
 class Models(Frozen):
-    """All experts, and the state of this host's own model with its download."""
+    """All model servers, and the state and download progress of this host's own model."""
 
     experts: list[ExpertStatus]
     local: LocalExpertStatus | None
@@ -38,7 +38,7 @@ async def served_models(services: Use) -> Models:
 
 @router.get("/api/models/plan")
 async def placement_plan(services: Use) -> PlacementPlan | None:
-    """The newest placement plan; null before the first."""
+    """Return the newest model placement plan, or null if there is none yet."""
     plan = await services.on_main(services.prefect.latest_artifact("plan"))
     if plan is None:
         return None

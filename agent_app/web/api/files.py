@@ -33,7 +33,7 @@ async def upload(
     """Upload a file to a conversation, replacing any file with the same name."""
     data = await file.read(FILE_LIMIT + 1)
     if len(data) > FILE_LIMIT:
-        raise InvalidRequest(f"A file may hold {FILE_LIMIT >> 20} MiB.")
+        raise InvalidRequest(f"A file may be at most {FILE_LIMIT >> 20} MiB.")
     name = file.filename or ""
     await asyncio.to_thread(Workspace(services.settings, conversation).write, name, data)
     return Uploaded(conversation=conversation, name=name, bytes=len(data))

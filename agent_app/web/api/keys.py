@@ -1,4 +1,4 @@
-"""Routes to list, create and revoke keys."""
+"""Routes to list, create and revoke API keys."""
 
 import asyncio
 
@@ -12,7 +12,7 @@ router = APIRouter(tags=["keys"])
 
 
 class KeyRequest(BaseModel):
-    """The name and role of a new key."""
+    """The name and role of a new API key."""
 
     model_config = ConfigDict(extra="forbid")
 
@@ -22,13 +22,13 @@ class KeyRequest(BaseModel):
 
 @router.get("/api/keys")
 async def keys(web: UseWeb) -> list[Key]:
-    """All keys, without their secrets."""
+    """List all API keys, without their secrets."""
     return web.keys.listing()
 
 
 @router.post("/api/keys", status_code=201)
 async def create(wanted: KeyRequest, web: UseWeb, requester: Requester) -> NewKey:
-    """Create a key. Only this response contains its secret."""
+    """Create an API key. Only this response contains its secret."""
     key = await asyncio.to_thread(web.keys.create, wanted.name, wanted.role, by=requester)
     web.services.hub.publish("log", "", level="info", text=f"{requester} created {key.requester}.")
     web.feeds.refresh()
@@ -37,7 +37,7 @@ async def create(wanted: KeyRequest, web: UseWeb, requester: Requester) -> NewKe
 
 @router.delete("/api/keys/{name}", status_code=204)
 async def revoke(name: str, web: UseWeb, requester: Requester) -> None:
-    """Revoke a key, with its browser sessions, sign-in links and sockets."""
+    """Revoke an API key, with its browser sessions, sign-in links and WebSockets."""
     key = await asyncio.to_thread(web.keys.revoke, name)
     web.services.hub.publish("log", "", level="info", text=f"{requester} revoked {key.requester}.")
     web.feeds.refresh()

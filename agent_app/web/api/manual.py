@@ -20,7 +20,9 @@ def manual_pages() -> list[PageTitle]:
 def manual_page(name: str) -> Page:
     if page := manual().pages.get(name.lower().removesuffix(".md")):
         return page
-    raise NotFound(f"The manual has no page {name[:80]!r}.", remedy="GET /api/manual lists them.")
+    raise NotFound(
+        f"The manual has no page {name[:80]!r}.", remedy="GET /api/manual lists the pages."
+    )
 
 
 @router.get("/manual-search", summary="The passages that match a question, best first")

@@ -21,7 +21,7 @@ _LOG_LINES = 200
 
 
 class Run(BaseModel):
-    """A flow run. `machine` is empty unless it has exactly one; `cause` explains a failure."""
+    """A flow run. `machine` is set only for single-machine runs; `cause` explains a failure."""
 
     id: str
     name: str
@@ -57,7 +57,7 @@ async def runs(
     machine: Annotated[str | None, Query(max_length=253)] = None,
     strict: bool = False,
 ) -> list[Run]:
-    """The newest runs first. The `Link` header points to the next page.
+    """List flow runs, newest first. The `Link` header points to the next page.
 
     While Prefect is unreachable the list is empty, or with `strict` the response is an error.
     """

@@ -119,5 +119,5 @@ async def _receive(request: Request, descriptor: int) -> None:
                 return
             size += len(piece)
             if size > LARGEST_ARCHIVE:
-                raise BodyTooLarge(f"An archive may hold {LARGEST_ARCHIVE >> 20} MiB.")
+                raise BodyTooLarge(f"An archive may be at most {LARGEST_ARCHIVE >> 20} MiB.")
             await asyncio.to_thread(file.write, piece)

@@ -193,7 +193,7 @@ def degraded(
     coming: Sequence[Preparing] = (),
     local: LocalExpertStatus | None = None,
 ) -> list[Fault]:
-    """List failures with their remedies, except for components in `coming`. Pure."""
+    """List failures and remedies, except for components still starting (`coming`). Pure."""
     reasons: list[tuple[str, str]] = []
     awaited = {each.kind for each in coming}
     model_comes = any(kind.startswith("model-") for kind in awaited)
@@ -217,5 +217,5 @@ def degraded(
 
 
 def is_usable(expert: Mapping[str, Any]) -> bool:
-    """Whether an expert can currently accept requests. Pure."""
+    """Whether a model server can currently accept requests. Pure."""
     return bool(expert["usable"])

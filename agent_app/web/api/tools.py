@@ -1,4 +1,4 @@
-"""Tool calls for the page's buttons and for scripts, with the same policy and approvals as chat."""
+"""Tool calls from the web UI and scripts, with the same policy and approvals as chat."""
 
 import uuid
 from typing import Any
@@ -36,7 +36,7 @@ class ToolCall(BaseModel):
 
 @router.get("/api/tools")
 async def tools(services: Use, requester: Requester) -> list[ToolDescription]:
-    """The tools that this key may call."""
+    """List the tools that this API key may call."""
     return [ToolDescription.model_validate(tool) for tool in services.gate.tools_for(requester)]
 
 

@@ -1,7 +1,7 @@
 """Access control for HTTP and WebSockets, before all routes.
 
-A request needs a key whose role allows its route. Without keys the agent is closed,
-unless it listens on loopback only and a setting opens it there. The decisions are pure; `Access`
+A request needs an API key whose role allows its route. Without keys access is denied, unless the
+agent listens only on loopback and `agent_open_on_loopback` is set. The decisions are pure; `Access`
 applies them.
 """
 
@@ -38,7 +38,7 @@ _LOCAL_NAMES = frozenset({"localhost", "localhost.localdomain", "ip6-localhost"}
 
 
 def key_of(scope: Scope) -> Key:
-    """Return the key that authenticated the request."""
+    """Return the API key that authenticated the request."""
     return scope[KEY]
 
 
@@ -61,9 +61,9 @@ def judge_host(hosts: Sequence[str], listens_on: str, origins: Sequence[str]) ->
     if not is_loopback(listens_on) or is_loopback(match["name"]) or hosts[0].lower() in allowed:
         return None
     return WrongPlace(
-        "This agent listens on loopback alone and is not reached by that name.",
-        remedy="Use http://127.0.0.1; or, behind a proxy of yours, name it in "
-        "MUSTER_AGENT_ORIGINS, such as https://agent.example.",
+        "This agent listens only on loopback and does not accept that host name.",
+        remedy="Use http://127.0.0.1. If the agent is behind your proxy, add the proxy's origin, "
+        "such as https://agent.example, to MUSTER_AGENT_ORIGINS.",
     )
 
 
@@ -79,7 +79,7 @@ def judge_origin(sent: Sequence[str], host: str, origins: Sequence[str]) -> Must
         return None
     return WrongPlace(
         "This request came from another site's page.",
-        remedy="If that page is yours, name its origin in MUSTER_AGENT_ORIGINS.",
+        remedy="If that page is yours, add its origin to MUSTER_AGENT_ORIGINS.",
     )
 
 
@@ -91,7 +91,7 @@ def sent_key(headers: Mapping[str, Sequence[str]]) -> str | None:
 
 
 def is_open(settings: Settings) -> bool:
-    """Whether programs on this host need no key. Pure."""
+    """Whether programs on this host need no API key. Pure."""
     return (
         not settings.agent_keys
         and settings.agent_open_on_loopback
@@ -147,7 +147,7 @@ class Failures:
 
 
 class Access:
-    """ASGI middleware that rejects a request or passes it on with its key in the scope."""
+    """ASGI middleware that rejects a request, or adds its API key to the ASGI scope."""
 
     def __init__(
         self,
@@ -215,9 +215,10 @@ class Access:
     def _holder(self, scope: Scope, headers: Mapping[str, Sequence[str]]) -> Key:
         if not self._keys.listing():
             raise Closed(
-                "No key is set, so the agent answers nobody.",
-                remedy="`./muster up` sets one. Or `./muster key new` makes a key; put its digest "
-                "into PIECAT_API_KEYS.",
+                "No key is set, so the agent rejects all API requests.",
+                remedy="`./muster up` creates a key. Or run `./muster key new`, add the SHA-256 "
+                "digest it prints to the environment variable PIECAT_API_KEYS, and restart the "
+                "agent.",
             )
         source = source_of(scope)
         key, ticket = sent_key(headers), sent_ticket(scope)

@@ -43,7 +43,7 @@ class Session(BaseModel):
 
 
 class Me(BaseModel):
-    """The key in use, and which features it can use."""
+    """The caller's API key, and the features available to that key."""
 
     name: str
     requester: str
@@ -71,9 +71,12 @@ async def me(services: Use, key: UseKey) -> Me:
 
 @router.post("/api/sign-in-links", status_code=201)
 async def make_link(request: Request, web: UseWeb, key: UseKey) -> SignInLink:
-    """Make a sign-in link. This needs a key: a signed-in browser cannot sign others in."""
+    """Create a sign-in link. Needs an API key: a browser session cannot sign others in."""
     if key != LOCAL and sent_key(headers_of(request.scope)) is None:
-        raise KeyNeeded("Only a key makes sign-in links.", remedy="`./muster sign-in` prints one.")
+        raise KeyNeeded(
+            "Creating a sign-in link requires an API key.",
+            remedy="`./muster sign-in` prints a sign-in link.",
+        )
     token = await web.sign_ins.make_link(key.id)
     # After the `#` no browser sends it anywhere, and no server logs it.
     url = f"{web.services.settings.agent_page_url}/#sign-in={token}"
@@ -93,7 +96,10 @@ async def sign_in(
     elif (key := request.scope.get(KEY)) is not None:
         made = await web.sign_ins.sign_in(key.id)
     else:
-        raise KeyNeeded("A key or a link's token is needed.", remedy="`./muster sign-in` helps.")
+        raise KeyNeeded(
+            "Signing in requires an API key or the token from a sign-in link.",
+            remedy="`./muster sign-in` prints a sign-in link.",
+        )
     holder = made and (LOCAL if made.requester == LOCAL.id else web.keys.get(made.requester))
     if made is None or holder is None:
         raise LinkUsed(

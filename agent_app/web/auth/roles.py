@@ -1,4 +1,4 @@
-"""Which role a route needs, and which conversations and signals a key may see. Pure."""
+"""The role each route needs, and the conversations and signals an API key may see. Pure."""
 
 import re
 from typing import Any
@@ -34,7 +34,7 @@ def role_for(method: str, path: str) -> KeyRole:
 
 
 def require(key: Key, role: KeyRole) -> None:
-    """Raise Forbidden unless the key has at least this role."""
+    """Raise Forbidden unless the API key has at least this role."""
     if not key.role.includes(role):
         raise Forbidden(
             f"The key {key.name} has the role {key.role}, and this needs the role {role}.",
@@ -43,7 +43,7 @@ def require(key: Key, role: KeyRole) -> None:
 
 
 def namespace(key: Key) -> str:
-    """The prefix under which the key's conversations are stored. Operators see all of them."""
+    """Return the prefix of an API key's conversations. Operators see all conversations."""
     return "" if key.role is KeyRole.OPERATOR else f"key-{key.id}."
 
 

@@ -1,7 +1,7 @@
 """Browser sessions: a one-time link is exchanged for a session cookie.
 
-Their SHA-256 digests are stored in the agent's database, so they survive a restart. Only this
-process writes them, so lookups are served from memory.
+The SHA-256 digests of links and cookies are stored in the agent's database and survive a restart.
+This process is the only writer, so lookups are served from memory.
 """
 
 import secrets

@@ -24,7 +24,7 @@ router = APIRouter(prefix="/v1/audio", tags=["for OpenAI's clients"])
 
 
 class TranscriptionOptions(BaseModel):
-    """The form fields beside `file`. `model` is ignored: the settings choose it."""
+    """The form fields besides `file`. `model` is ignored in favour of the configured model."""
 
     language: Annotated[str, Field(pattern=r"^[A-Za-z]{2,3}([-_]\w+)?$")] | None = None
     prompt: str = Field(default="", max_length=MAX_CHARACTERS)

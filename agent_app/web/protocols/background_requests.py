@@ -1,6 +1,6 @@
 """Detect chat clients' background requests, such as for a title, tags or follow-ups. Pure.
 
-They quote the user's earlier messages, which the agent must not execute again.
+Such requests quote the user's earlier messages, which the agent must not execute again.
 """
 
 import re

@@ -1,4 +1,4 @@
-"""OpenAI's `/v1/embeddings`, served by the model that memory uses."""
+"""OpenAI's `/v1/embeddings`, served by the embedding model of the agent's memory."""
 
 import base64
 from typing import Annotated, Literal
@@ -19,7 +19,7 @@ router = APIRouter(prefix="/v1", tags=["for OpenAI's clients"])
 
 
 class EmbeddingRequest(BaseModel):
-    """`model` is ignored: the settings choose it. Token ids are refused: they differ by model."""
+    """The configured model overrides `model`. Token ids are refused: they differ by model."""
 
     input: _Text | Annotated[list[_Text], Field(min_length=1, max_length=MOST_TEXTS)]
     encoding_format: Literal["float", "base64"] | None = None

@@ -1,4 +1,4 @@
-"""The OpenAI-compatible gateway to the experts: `/v1/models` and `/v1/chat/completions`.
+"""The OpenAI-compatible gateway to model servers (experts): `/v1/models`, `/v1/chat/completions`.
 
 The model `muster` is the agent itself, with its commands, tools and approvals. `auto` picks the
 best expert for the request. An expert's name, domain or model selects that expert, with failover to
@@ -71,9 +71,9 @@ Talk = Callable[[Request, Mapping[str, Any]], Awaitable[Response]]
 
 
 def routes(router: Router, talk: Talk | None = None) -> APIRouter:
-    """The gateway's routes over a router, to be mounted behind the key middleware.
+    """Build the gateway's routes for a model router; mount them behind the API key middleware.
 
-    They may be served by another event loop than the one that `router` was started on.
+    The routes may run on a different event loop than the one that started `router`.
     """
 
     @asynccontextmanager
@@ -135,12 +135,12 @@ def _models_for(request: Request, router: Router, talk: Talk | None) -> list[dic
 
 
 def is_agent(model: str, experts: Sequence[Expert]) -> bool:
-    """Whether a request targets the agent. An expert with the same name takes precedence."""
+    """Whether a request targets the agent. A model server of the same name takes precedence."""
     return model == AGENT and not any(answers_to(expert, model) for expert in experts)
 
 
 def listed(experts: Sequence[Expert], *, with_agent: bool = False) -> list[dict[str, Any]]:
-    """OpenAI's list of models: `auto`, the agent and every expert by name."""
+    """Build OpenAI's model list: `auto`, the agent and the name of every model server."""
     names = [AUTO, *(expert.name for expert in experts)]
     if with_agent and is_agent(AGENT, experts):
         names.insert(1, AGENT)
@@ -165,7 +165,9 @@ def read_body(raw: bytes, experts: Sequence[Expert], *, with_agent: bool = False
             where = f"messages[{place}].tool_calls"
             raise _unfit(f"{where} must be a list of objects.", param=where)
     if body.get("n") is not None and body["n"] != 1:
-        raise _unfit("`n` must be 1: an answer comes from one expert.", param="n")
+        raise _unfit(
+            "`n` must be 1: each request gets one answer from one model server.", param="n"
+        )
     model = body["model"] = _model_of(body)
     is_known = model == AUTO or (with_agent and is_agent(model, experts))
     if not is_known and not any(answers_to(expert, model) for expert in experts):
@@ -205,7 +207,7 @@ def problem_of(error: MusterError) -> Problem:
 
 
 def affinity_of(body: Mapping[str, Any]) -> str:
-    """Return an affinity key, so chats with the same prefix reuse one expert's prompt cache."""
+    """Return an affinity key, so chats with one prefix reuse a model server's prompt cache."""
     first = next((m for m in body["messages"] if m.get("role") == "user"), body["messages"][0])
     said = json.dumps([body.get("user"), first.get("content")], sort_keys=True)
     return f"v1-{hashlib.sha256(said.encode()).hexdigest()[:16]}"
@@ -230,8 +232,8 @@ async def _whole(router: Router, body: Mapping[str, Any]) -> Response:
 
 
 async def _streamed(router: Router, body: Mapping[str, Any]) -> Response:
-    """A streamed answer. It starts with the first chunk, so that an earlier failure can set the
-    HTTP status.
+    """Stream an answer. The response waits for the first chunk, so that an earlier failure can
+    still set the HTTP status.
     """
     answer = await _answer(router, body)
     try:
@@ -296,7 +298,7 @@ def _request(body: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _as(body: Mapping[str, Any]) -> str | None:
-    """The expert, domain or model that the client asked for; None for `auto`."""
+    """The model server, domain or model that the client asked for; None for `auto`."""
     return None if body["model"] == AUTO else body["model"].lower()
 
 
@@ -316,7 +318,7 @@ async def _body(request: Request) -> bytes:
 
 
 async def _unless_gone(request: Request, work: Any) -> Response:
-    """The result of `work`, cancelled if the client disconnects."""
+    """Await `work` and return its result; cancel it if the client disconnects."""
     doing = asyncio.ensure_future(work)
     going = asyncio.ensure_future(_gone(request))
     try:

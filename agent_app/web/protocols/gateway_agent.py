@@ -49,7 +49,7 @@ async def answer(web: Web, request: Request, body: Mapping[str, Any]) -> Respons
 def previews(approvals: Sequence[Mapping[str, Any]], said: str) -> str:
     """The previews of pending approvals that the answer does not include. Pure.
 
-    The page shows them on cards, which these clients lack.
+    The web UI shows previews on approval cards; OpenAI clients need them as text.
     """
     texts: list[str] = []
     for approval in approvals:

@@ -1,7 +1,7 @@
 """`/mcp`: the gate's tools for MCP clients, over streamable HTTP, with the same approvals.
 
-A call that needs an approval returns its id at once; the tool `approval_state` reports the outcome.
-Requests are independent: there is no session that could be taken over.
+A call that needs an approval returns the approval id at once; the tool `approval_state` reports the
+outcome. Requests are independent: there is no session that could be taken over.
 """
 
 import json
@@ -99,7 +99,7 @@ class McpEndpoint:
     async def _say(self, arguments: dict[str, Any], key: Key) -> ToolResult:
         text = arguments.get("text")
         if not isinstance(text, str):
-            raise InvalidRequest("`text` must be what you want to say.")
+            raise InvalidRequest("`text` must contain your message to the agent.")
         turn = StartedTurn(self._web, CONVERSATION, key, Origin.MCP)
         await turn.say(text)
         result = await turn.result()
@@ -119,7 +119,9 @@ class McpEndpoint:
         approval = await self._services.on_main(self._services.approval_queue.get(wanted))
         if approval.origin is not Origin.MCP:
             # MCP clients must not read what was asked in conversations.
-            raise UnknownApproval(f"There is no approval {wanted[:64]!r} of an MCP client.")
+            raise UnknownApproval(
+                f"There is no approval {wanted[:64]!r} that was requested by an MCP client."
+            )
         said = {"approval": approval.id, "state": approval.state.value, "result": approval.result}
         # A result may quote what a machine said.
         text = json.dumps(said, ensure_ascii=False)
@@ -130,7 +132,7 @@ class McpEndpoint:
 def caller_of(key: Key, request_id: str) -> Caller:
     """The caller for an MCP client's request.
 
-    We do not know what the client has read, so its calls count as tainted: changes always need an
+    The client may have read untrusted text, so its calls count as tainted: changes always need an
     approval. Pure.
     """
     return Caller(

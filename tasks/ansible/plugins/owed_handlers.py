@@ -1,8 +1,8 @@
 """A callback plugin for Ansible that remembers notified handlers until they have run.
 
 Ansible forgets the notifications of a failed run. The next run finds the tasks unchanged and does
-not restart the service, so it would keep its old settings. With this plugin, a task notifies its
-missing handlers again, even if it is unchanged, and in the usual order.
+not restart the service, which would keep its old settings. With this plugin, a task notifies its
+pending handlers again, even if it is unchanged, in the usual order.
 """
 
 import json
@@ -83,7 +83,7 @@ class CallbackModule(CallbackBase):
     def v2_playbook_on_stats(self, stats: "AggregateStats") -> None:
         """Clear pending handlers for the tasks that each successful machine reached.
 
-        Any that did not run were skipped on purpose.
+        Handlers that did not run on such a machine were skipped on purpose.
         """
         for name, met in self._met.items():
             counts = stats.summarize(name)
@@ -124,7 +124,7 @@ class CallbackModule(CallbackBase):
             self._write(host.name, {task: names for task, names in left.items() if names})
 
     def _of(self, host: "Host") -> Owed:
-        """Return a machine's pending handlers, stored by id because names can be reused."""
+        """Return a machine's pending handlers, keyed by id because machine names can be reused."""
         if host.name not in self._owed:
             known_as = quote(str(host.vars.get("muster_machine_id", host.name)), safe="")
             path = self._files[host.name] = self._folder / f"{known_as}.json"
@@ -132,7 +132,7 @@ class CallbackModule(CallbackBase):
         return self._owed[host.name]
 
     def _write(self, name: str, owed: Owed) -> None:
-        """Save at once, because the run may be killed or lose power at any time."""
+        """Save pending handlers immediately: the run may be killed or lose power at any time."""
         if owed == self._owed[name]:
             return
         self._owed[name], path = owed, self._files[name]

@@ -1,4 +1,4 @@
-"""Add network boot facts, and grants to install or inspect"""
+"""Add network boot facts, and boot grants to install or inspect"""
 
 import sqlalchemy as sa
 from alembic import op

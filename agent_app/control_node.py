@@ -9,17 +9,29 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from fleet import todo
+from fleet.errors import StorageFailed
 from fleet.host.ssh_options import known_hosts_path
 from fleet.models import Machine
 from fleet.settings import Settings
 from fleet.todo import Listed
 
 
+async def read_todo(settings: Settings) -> Sequence[Listed]:
+    """Return TODO.md's entries. Raises StorageFailed if the file is unreadable."""
+    try:
+        return await asyncio.to_thread(todo.read, settings.todo_file)
+    except OSError as error:
+        raise StorageFailed(
+            f"{settings.todo_file} cannot be read: {error.strerror}.",
+            remedy="Make it readable for the user who runs the agent.",
+        ) from error
+
+
 async def todo_entries(settings: Settings, run: str | None = None) -> Sequence[Listed]:
     """Return TODO.md's entries, optionally for one flow run; empty if it is unreadable."""
     try:
-        entries = await asyncio.to_thread(todo.read, settings.todo_file)
-    except OSError:
+        entries = await read_todo(settings)
+    except StorageFailed:
         return ()
     return [entry for entry in entries if run in {None, entry.flow_run_id}]
 

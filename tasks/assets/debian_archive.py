@@ -156,7 +156,7 @@ class DebianArchive:
             raise _Transient(_words(self._told(file.path), error), remedy=_REMEDY) from error
         if stop.is_set():
             raise MirrorFailed(
-                f"The download of {self._told(file.path)} was stopped because another download failed."
+                f"The download of {self._told(file.path)} was stopped: another one failed."
             )
         if size != file.size or digest.hexdigest() != file.sha256:
             meter.add(-min(size, file.size))

@@ -6,6 +6,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
+from agent_app.control_node import pinned_host_keys
 from agent_app.errors import ToolFailed, ToolRefused
 from agent_app.models import Caller, ToolResult
 from agent_app.tools.model import Arguments, Tool, takes
@@ -25,7 +26,6 @@ from clients.muster_api import MusterApi
 from clients.ssh.client import CommandInterrupted
 from fleet.cluster.deployments import JobState
 from fleet.errors import InvalidRequest, MusterError, SetupFailed, UnknownMachine
-from fleet.host.ssh_options import known_hosts_path
 from fleet.messages import Text, localized, translate
 from fleet.models import Machine
 from fleet.names import near_names
@@ -164,7 +164,7 @@ class _Investigation:
 
     async def _machine(self, machine: Machine) -> Report:
         # Host keys are pinned by the first run, some time after the call home.
-        if not (machine.can_be_managed and known_hosts_path(self.settings, machine).exists()):
+        if not (machine.can_be_managed and pinned_host_keys(self.settings, machine)):
             return await self._not_joined(machine)
         name, now, language = machine.name, datetime.now(self.settings.zone), self.language
         events = [each for each in await self.api.timeline(machine.id) if now - each.at < _RECENT]

@@ -1,6 +1,5 @@
 """The entries of TODO.md. They are available while Prefect is down."""
 
-import asyncio
 import re
 from contextlib import suppress
 from datetime import datetime
@@ -8,9 +7,9 @@ from typing import Annotated, Literal
 
 from fastapi import APIRouter, Query
 
+from agent_app.control_node import read_todo
 from agent_app.web.context import Use
 from fleet import todo
-from fleet.errors import StorageFailed
 from fleet.models import Frozen
 from fleet.settings import Settings
 
@@ -41,13 +40,7 @@ async def entries(
 ) -> list[TodoEntry]:
     """List the TODO.md entries, newest first."""
     settings = services.settings
-    try:
-        found = await asyncio.to_thread(todo.read, settings.todo_file)
-    except OSError as error:
-        raise StorageFailed(
-            f"{settings.todo_file} cannot be read: {error.strerror}.",
-            remedy="Make it readable for the user who runs the agent.",
-        ) from error
+    found = await read_todo(settings)
     wanted = [each for each in reversed(found) if each.open or state == "all"]
     return [entry_of(each, settings) for each in wanted[:limit]]
 

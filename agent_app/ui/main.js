@@ -1,22 +1,25 @@
 // Mission Control's entry point: signs in, and maps the first part of the address to a view.
 
 import { checkSession, session, signIn } from "./api/session.js";
+import { lazy } from "./components/lazy.js";
 import { Shell, theme } from "./components/shell.js";
 import { h, render } from "./lib/dom.js";
 import { useStore } from "./lib/store.js";
 import { language } from "./lib/texts.js";
-import { Activity } from "./views/activity.js";
-import { Approvals } from "./views/approvals.js";
-import { Cluster } from "./views/cluster.js";
-import { Job } from "./views/job.js";
-import { Machine } from "./views/machine.js";
-import { Machines } from "./views/machines.js";
-import { Manual, ManualPage } from "./views/manual.js";
-import { Models } from "./views/models.js";
 import { Overview } from "./views/overview.js";
-import { Run } from "./views/run.js";
-import { Settings } from "./views/settings.js";
 import { SignIn } from "./views/sign_in.js";
+
+const Activity = lazy(async () => (await import("./views/activity.js")).Activity);
+const Approvals = lazy(async () => (await import("./views/approvals.js")).Approvals);
+const Cluster = lazy(async () => (await import("./views/cluster.js")).Cluster);
+const Job = lazy(async () => (await import("./views/job.js")).Job);
+const Machine = lazy(async () => (await import("./views/machine.js")).Machine);
+const Machines = lazy(async () => (await import("./views/machines.js")).Machines);
+const Manual = lazy(async () => (await import("./views/manual.js")).Manual);
+const ManualPage = lazy(async () => (await import("./views/manual.js")).ManualPage);
+const Models = lazy(async () => (await import("./views/models.js")).Models);
+const Run = lazy(async () => (await import("./views/run.js")).Run);
+const Settings = lazy(async () => (await import("./views/settings.js")).Settings);
 
 /** @type {import("./components/shell.js").Views} */
 const views = {

@@ -7,6 +7,8 @@ stay cached until one of them changes.
 import gzip
 import hashlib
 import json
+import posixpath
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cache
@@ -40,6 +42,7 @@ _MEDIA_TYPES: Mapping[str, str] = {
     ".js": "text/javascript; charset=utf-8",
     ".svg": "image/svg+xml",
 }
+_IMPORT = re.compile(r'from ?"(\.[^"]+)"')
 
 router = APIRouter()
 router.include_router(tls.router)
@@ -62,7 +65,7 @@ def read_parts(folder: Path) -> Parts:
         f"export default {json.dumps(read_texts(), ensure_ascii=False)};".encode()
     )
     # Otherwise the browser needs one round trip for each level of imports.
-    modules = (name for name in files if name.endswith(".js"))
+    modules = _static_imports("main.js", files)
     preloads = "".join(f'<link rel="modulepreload" href="static/{name}">\n' for name in modules)
     html = (folder / "index.html").read_bytes().replace(b"</head>", f"{preloads}</head>".encode())
     digest = hashlib.sha256(html)
@@ -70,6 +73,16 @@ def read_parts(folder: Path) -> Parts:
         digest.update(f"{name}:{len(content)}:".encode() + content)
     version = digest.hexdigest()[:16]
     return Parts(version, html.replace(b'"static/', f'"static/{version}/'.encode()), files)
+
+
+def _static_imports(entry: str, files: Mapping[str, bytes]) -> list[str]:
+    """The module and all that must load before it can run."""
+    found = [entry]
+    for name in found:
+        for relative in _IMPORT.findall(files[name].decode()):
+            if (imported := posixpath.normpath(f"{name}/../{relative}")) not in found:
+                found.append(imported)
+    return found
 
 
 @cache

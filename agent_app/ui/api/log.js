@@ -1,7 +1,8 @@
 // The live log, in words: tools appear by their titles.
 
+import { useEffect } from "../lib/dom.js";
 import { dotted, number } from "../lib/format.js";
-import { Store } from "../lib/store.js";
+import { Store, useStore } from "../lib/store.js";
 import { label, t } from "../lib/texts.js";
 import { api, messageOf } from "./http.js";
 import { on } from "./socket.js";
@@ -11,7 +12,9 @@ import { on } from "./socket.js";
 const MAX_LINES = 1000;
 const BATCH_MS = 100;
 
-export const log = new Store(/** @type {Line[]} */ ([]));
+/** The sequence number up to which events predate this connection and are not loaded yet. */
+const unread = new Store(0);
+const log = new Store(/** @type {Line[]} */ ([]));
 /** @type {Line[]} */
 const batch = [];
 let lastId = 0;
@@ -45,10 +48,18 @@ function record({ kind, data, at }) {
 on("log", record);
 on("tool", record);
 on("gap", ({ lost }) => append("warning", t("lost", { count: lost })));
-on("epoch", async ({ seq }) => {
-  try {
-    for (const event of await api("GET", "api/log")) if (event.seq <= seq) record(event);
-  } catch (error) {
-    append("error", messageOf(error));
-  }
-});
+on("epoch", ({ seq }) => unread.set(seq));
+
+/** @param {number} seq */
+async function loadEarlier(seq) {
+  unread.set(0);
+  for (const event of await api("GET", "api/log")) if (event.seq <= seq) record(event);
+}
+
+export function useLog() {
+  const seq = useStore(unread);
+  useEffect(() => {
+    if (seq) loadEarlier(seq).catch(error => append("error", messageOf(error)));
+  }, [seq]);
+  return useStore(log);
+}

@@ -1,5 +1,5 @@
 import { api, messageOf } from "../api/http.js";
-import { log } from "../api/log.js";
+import { useLog } from "../api/log.js";
 import { useDebug, useSchedules, useTodo } from "../api/queries.js";
 import { refresh } from "../api/resource.js";
 import { isOperator, session } from "../api/session.js";
@@ -12,7 +12,6 @@ import { machineNames, Runs, todoItem } from "../components/runs.js";
 import { table } from "../components/table.js";
 import { div, h, span, useLayoutEffect, useState } from "../lib/dom.js";
 import { dotted, moment, visible } from "../lib/format.js";
-import { useStore } from "../lib/store.js";
 import { label, t } from "../lib/texts.js";
 import { Decisions } from "./approvals.js";
 
@@ -123,7 +122,7 @@ function Debug() {
 
 function Log() {
   const [level, setLevel] = useState("all");
-  const lines = useStore(log).filter(line => LEVELS.indexOf(line.level) >= LEVELS.indexOf(level));
+  const lines = useLog().filter(line => LEVELS.indexOf(line.level) >= LEVELS.indexOf(level));
   return [
     h(
       LogViewer,

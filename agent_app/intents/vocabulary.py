@@ -27,5 +27,7 @@ def asked_with() -> Mapping[str, frozenset[str]]:
         for intent, wording in file.intents.items():
             if tool := actions[intent].tool:
                 texts = (wording.help, *wording.examples, *wording.sentences)
-                found[tool].update(*map(stems, words_of(texts)))
+                nouns = file.generic_nouns if "machine" in actions[intent].slots else ()
+                words = words_of((*texts, *nouns)) - words_of(file.fillers)
+                found[tool].update(*map(stems, words))
     return {tool: frozenset(words) for tool, words in found.items()}

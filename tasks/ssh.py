@@ -173,7 +173,7 @@ def judge(machine: Machine, output: str) -> Verification:
             )
     if facts.machine_id != machine.id:
         raise VerificationFailed(
-            f"{machine.name} has the facts of machine {facts.machine_id[:80]!r}.",
+            f"{machine.name} reports the id of another machine: {facts.machine_id[:80]!r}.",
             remedy=_play_again(machine),
         )
     return Verification(hostname=hostname.strip(), machine_id=facts.machine_id, roles=facts.roles)

@@ -311,7 +311,9 @@ def _check(
     if missing := action.required - slots:
         raise _wrong(path, intent, f"{template!r} lacks {_listed(missing)}")
     if stray := slots - action.slots:
-        raise _wrong(path, intent, f"{template!r} has {_listed(stray)}, which is not used")
+        raise _wrong(
+            path, intent, f"{template!r} has slots that its action lacks: {_listed(stray)}"
+        )
     if wild := slots & WILDCARDS:
         last = parts[-1]
         if not (isinstance(last, ListReference) and last.slot_name in wild):

@@ -71,7 +71,7 @@ class Jobs:
         return Job(name=body["ID"], body=body)
 
     def _tried(self, name: str) -> str | None:
-        """Return the job's retry marker; reusing it avoids a diff for an unchanged job file."""
+        """Return the job's meta value that forced its last retry, so that plans can keep it."""
         try:
             return (self._job(name).get("Meta") or {}).get(_TRIED)
         except NotFound:

@@ -56,7 +56,7 @@ def history(
     query = select(_COLUMN.start, *map(_mean, SAMPLED)).where(_of_machine(starts, machine.id))
     found = {
         start: dict(zip(SAMPLED, map(_rounded, means), strict=True))
-        for start, *means in session.execute(query)
+        for start, *means in map(list, session.execute(query))
     }
     month = _of_machine(_starts(now, max(RESOLUTIONS), MAX_HOURS), machine.id)
     seconds = session.scalar(select(func.sum(_COLUMN.seconds_on)).where(month))
@@ -77,7 +77,7 @@ def sparklines(session: Session, now: datetime) -> dict[str, Sparklines]:
     query = select(_COLUMN.machine_id, _COLUMN.start, *map(_mean, names)).where(_within(starts))
     lines: dict[str, dict[str, list[float | None]]]
     lines = defaultdict(lambda: {name: [None] * len(starts) for name in names})
-    for machine_id, start, *means in session.execute(query):
+    for machine_id, start, *means in map(list, session.execute(query)):
         for name, mean in zip(names, means, strict=True):
             lines[machine_id][name][starts.index(start)] = _rounded(mean)
     return {machine_id: Sparklines.model_validate(each) for machine_id, each in lines.items()}

@@ -228,7 +228,7 @@ def test_a_machine_as_it_should_be_is_verified() -> None:
     [
         (f"debian\n{facts()}", "hostname 'debian'"),
         (f"node-1\n{facts(name='node-2')}", "name in its facts 'node-2'"),
-        (f"node-1\n{facts(machine_id='other')}", "facts of machine 'other'"),
+        (f"node-1\n{facts(machine_id='other')}", "another machine: 'other'"),
         ("node-1\n{not json", "damaged"),
         ("node-1\n[]", "damaged"),
         ("node-1\n", "damaged"),

@@ -42,6 +42,8 @@ def test_every_endpoint_says_what_it_does(app: FastAPI) -> None:
         "/api/v1/installs/report",
         "/api/v1/machines",
         "/api/v1/machines/{machine}/approve",
+        "/api/v1/machines/{machine}/rename",
+        "/api/v1/notifications/approvals/{approval}",
     } == {o.path for o in with_bodies}
 
 

@@ -194,10 +194,15 @@ def test_second_machine_is_not_cut_off_and_yes_approves_one(play: Play, pause: b
                 await client.until("speaking")
             await client.stream(second)
             await client.until("user-transcription", "listening")
-            assert [OPEN, OPEN] == await agent.approvals(), await agent.user_messages()
+            # One sentence is one approval for both; after a pause, each machine has its own.
+            waiting = await agent.services.approval_queue.open()
+            asked = [
+                a.arguments["machine"] for a in waiting if a.conversation == agent.conversation
+            ]
+            assert "lab-1,lab-2" == ",".join(asked), await agent.user_messages()
             await client.stream(spoken("Yes."))
             await client.until("speaking")
-            assert 1 == (await agent.approvals()).count(OPEN)
+            assert len(asked) - 1 == (await agent.approvals()).count(OPEN)
 
     play(scene)
 

@@ -60,7 +60,7 @@ def test_an_unknown_sentence_reaches_neither_a_command_nor_the_model(text: str) 
     ("text", "parts"),
     [
         ("starte nginx auf lab-2 jede Nacht neu", ("nicht verstanden", "„starte lab-2 neu“")),
-        ("restart nginx on lab-1 every night", ("did not understand", "“restart lab-1”")),
+        ("restart nginx on lab-1 every night", ("did not understand", "“restart nginx on lab-1”")),
         ("delete the printer", ("cannot use tools", "“")),
         ("quelle est la capitale de la France", ("did not understand", "“which machines")),
     ],

@@ -20,7 +20,10 @@ def test_only_a_whole_command_ends_the_turn_early() -> None:
     assert texts[:2] == [text for text in texts if turn_rules.is_complete(find(text))]
 
 
-@pytest.mark.parametrize("parts", [["update lab-1", "and lab-2."], ["compare lab-1 and lab-2"]])
+@pytest.mark.parametrize(
+    "parts",
+    [["status of lab-1", "and lab-2."], ["update lab-1 and lab-2."], ["compare lab-1 and lab-2"]],
+)
 def test_only_commands_are_split(parts: list[str]) -> None:
     assert parts == turn_rules.split_commands(" ".join(parts), find)
 

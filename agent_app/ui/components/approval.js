@@ -110,7 +110,8 @@ function ApprovalCard({ approval }) {
   const form = useRef(/** @type {HTMLFormElement | null} */ (null));
   const isRequested = useStore(requested) === id;
   useEffect(() => {
-    if (isRequested) (form.current?.querySelector("input") ?? form.current)?.focus();
+    if (isRequested && !form.current?.contains(document.activeElement))
+      (form.current?.querySelector("input") ?? form.current)?.focus();
   }, [isRequested]);
   const open = isOpen(approval);
   const subject = `${prepared} ${approval.preview}`;

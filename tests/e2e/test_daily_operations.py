@@ -82,7 +82,7 @@ def test_packages_and_commands(stand, owner):
     assert "openssh-server" in owner.says("remove openssh-client from lab-1")["text"]
     do(owner, "run `mkdir -v /srv/new` on lab-1", "created directory")
     assert "    new" in stand.muster("run", "--on", "lab-1", "--yes", "--", "ls", "/srv")
-    assert "lab-2 answers" in str(owner.calls("ssh", machine="all", command=["uname"]))
+    assert "lab-2 answers" in str(owner.calls("ssh", machine="all", command=["uname", "-r"]))
 
 
 def test_a_waiting_approval_is_reported(stand, owner):

@@ -55,6 +55,7 @@ _LONGEST = (
     "test_chaos",
     "test_control_node",
     "test_assets_build",
+    "test_cluster",
     "test_flows",
     "test_flow_faults",
     "test_up",

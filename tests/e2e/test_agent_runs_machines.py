@@ -197,7 +197,6 @@ def test_on_the_page(stand: Stand, page: Page):
     approve = page.get_by_role("button", name="Approve")
     expect(approve).to_be_enabled(timeout=PREVIEW_SECONDS * 1000)
     expect(page.get_by_label("Approvals")).to_contain_text("lab-1")
-    take_screenshot(page, "agent-approval")
     approve.click()
     expect(page.get_by_label("Messages")).to_contain_text(
         "lab-1 is ready", timeout=RUN_SECONDS * 1000

@@ -103,6 +103,11 @@ def test_each_operation_is_one_run_for_the_approved_machines(site, sqlite_api):
             run = await run_of(stage, await approve(stage, approval))
             assert operation == run.deployment
             assert (common | sentences[operation][1]).items() <= run.parameters.items()
+
+        async def knows_lab_3():
+            return "lab-3" in await stage.services.machine_names()
+
+        await until("the agent's cached names to include lab-3", knows_lab_3, 120)
         stale = await ask(stage, "restart lab-3")
         await stage.services.api.retire("lab-3")
         enrol(sqlite_api, "lab-3")

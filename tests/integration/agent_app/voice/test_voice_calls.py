@@ -12,7 +12,6 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
 from contextlib import AsyncExitStack, asynccontextmanager, suppress
 from dataclasses import replace
 from pathlib import Path
-from types import SimpleNamespace
 from typing import Any
 from unittest.mock import AsyncMock
 
@@ -29,6 +28,7 @@ from fleet.keys import Keyring, KeyRole
 from tests.conftest import free_port
 from tests.support.agent import Stage, agent_settings, ended_well, staged
 from tests.support.agent_gate import Calls, tool
+from tests.support.meaning import ready_machine
 from tests.support.scripted_expert import Script, ScriptedExpert
 from tests.support.speech import noise, silence, synthesize, transcribe
 from tests.support.voice_client import VoiceClient, voice_call
@@ -58,7 +58,7 @@ class Agent:
         self.stage, self.services = stage, stage.services
         self.conversation = "main"
         self.finish_provisioning = asyncio.Event()
-        fake_machines = [SimpleNamespace(name=name) for name in ("lab-1", "lab-2")]
+        fake_machines = [ready_machine(name) for name in ("lab-1", "lab-2")]
         self.services.api.machines = AsyncMock(return_value=fake_machines)
         install = self.services.gate.tool("install_package")
         fake_tools = [

@@ -99,6 +99,9 @@ class Understanding:
             job = found.arguments.get("job") or found.arguments.get("name")
             if job not in (await self._site()).jobs:
                 return True
+        if found.intent in {"restart", "update"} and turn.text.rstrip().endswith("?"):
+            # "lab-1 needs a reboot?" asks for a fact.
+            return turn.text.lower().startswith(str(found.arguments.get("machine")))
         is_status = found.intent in {"machine", "processes", "uptime", "cluster_job"}
         return is_status and bool(_COMPLAINT.search(turn.text))
 

@@ -91,6 +91,12 @@ class Interpreter:
             whole = self._binder.bind(changes[0].intent, tokens, text, about)
             ranking = ranking if whole.unused or self._is_remark(tokens) else [(1.0, whole)]
         found = self._decide(tokens, ranking)
+        # "lab-1 needs a reboot?" has the words of a request, but may be a question.
+        is_question = text.rstrip().endswith("?") and values(tokens[:1], *_ANCHORS)
+        if is_question and found.verdict is Verdict.SURE and found.options[0].intent.is_change:
+            offers = [each for _, each in ranking if self._may_offer(each)]
+            reads = [each for each in offers if not each.intent.is_change]
+            found = Interpretation(Verdict.UNSURE, (*reads[:1], *found.options))
         related = dict.fromkeys(filter(None, (each.intent.action.tool for _, each in ranking)))
         return replace(found, related=tuple(related))
 
@@ -257,4 +263,16 @@ class Interpreter:
     def _ignored(self, binding: Binding) -> tuple[str, ...]:
         if binding.intent.name in _FREE_TEXT:
             return ()
-        return (*(token.raw for token in binding.unused), *binding.unknown)
+        asides = [each for each in self._clauses(binding.tokens) if self._is_aside(binding, each)]
+        covered = {token.raw for clause in asides for token in clause}
+        return (
+            *(token.raw for token in binding.unused),
+            *(word for word in binding.unknown if word not in covered),
+            *(" ".join(token.raw for token in clause) for clause in asides),
+        )
+
+    def _is_aside(self, binding: Binding, clause: Tokens) -> bool:
+        """Whether a clause has neither a slot nor the intent's keyword: "and tell me a joke"."""
+        if not self._has_cue(binding) or self._has_cue(replace(binding, tokens=clause)):
+            return False
+        return " " in self._opening(clause) and all(token.kind is Kind.WORD for token in clause)

@@ -123,6 +123,11 @@ class TestRecordedCalls:
             call, _ = talk.say(form.format(text))
             assert call is None or call.name not in BUTTONS, text
 
+    def test_a_statement_with_a_question_mark_changes_nothing(self, talk: Recorded) -> None:
+        assert "query_fleet" == talk.say("lab-1 needs a reboot?")[0].name
+        call, choices = talk.say("lab-1 needs git?")
+        assert (None, "Install git on lab-1") == (call, choices[-1])
+
     def test_exceptions_and_times_are_kept(self, talk: Recorded) -> None:
         call, _ = talk.say("bounce everything apart from nas and lab 2 tomorrow at 3")
         wanted = {"machine": "all", "exclude": "nas,lab-2", "when": "tomorrow at 3"}
@@ -204,7 +209,8 @@ def test_settings_change_only_after_confirmation(site: Settings) -> None:
         assert "I ignored “pronto”" in await approved("revoke the key named anna, pronto")
         assert "anna" not in [key.name for key in Keyring(site).listing()]
 
-        await approved("take a snapshot called exam")
+        reply = await approved("take a snapshot called exam and then tell me a joke")
+        assert "I ignored “tell me a joke”" in reply
         await stage.says("remember that the fan is loud")
         assert "is loud" in (await stage.says("what do you know about the fan"))[0]
         await approved("restore the exam snapshot")

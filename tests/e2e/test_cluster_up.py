@@ -232,7 +232,7 @@ def test_certificates_that_have_ended_are_renewed(muster: Muster, settings: Sett
     assert 0 == copied.returncode, copied
     assert "has no leader" in muster("cluster", "status").stdout
     checked = muster("cluster", "check")
-    assert "the certificates of lab-1, lab-2, lab-3 have ended" in checked.stdout, checked
+    assert "the certificates of lab-1, lab-2, lab-3 have expired" in checked.stdout, checked
     assert "The cluster works: 3 servers" in muster("cluster", "status").stdout
 
 

@@ -51,7 +51,7 @@ SOURCES = {
 BUILD = """
 import sys
 from fleet.settings import Settings
-from tasks.models import llama_build
+from tasks.llama_cpp import llama_build
 from tasks.llama_cpp.build_cache import build
 from tasks.pip_download import Distribution
 llama_build._NICE = ()  # the tests beside this one leave little to the nice

@@ -269,7 +269,9 @@ def own_tools(services: Services) -> list[Tool]:
         *InstallationTools(api, settings).tools(),
         *vision.make_tools(settings, ask=see, screen=api.screen),
         *memory_tools.make_tools(services.memory),
-        *AdministrationTools(api, services.snapshots, services.debug, settings).tools(),
+        *AdministrationTools(
+            api, services.snapshots, services.debug, settings, services.hub
+        ).tools(),
         *local_model.make_tools(settings),
         query_tool(api, settings),
         troubleshooting_tool(api, settings, redact),

@@ -103,7 +103,8 @@ class Understanding:
             # "lab-1 needs a reboot?" asks for a fact.
             return turn.text.lower().startswith(str(found.arguments.get("machine")))
         is_status = found.intent in {"machine", "processes", "uptime", "cluster_job"}
-        return is_status and bool(_COMPLAINT.search(turn.text))
+        is_forbidden = found.tool == "ssh" and not is_operator(turn.requester)
+        return is_forbidden or (is_status and bool(_COMPLAINT.search(turn.text)))
 
     async def _by_meaning(
         self, turn: Turn, understood: Understood
@@ -146,6 +147,8 @@ class Understanding:
             return translate("meaning-incomplete", language, label=label_of(best, language))
         if best.missing:
             reply = await self._run(turn, understood, self._matcher.which(match, site.machines))
+            if reply and best.intent.is_change:
+                reply = f"{label_of(best, language)}\n{reply}"
         elif best.intent.is_change and await self._needs_no_approval(turn, match):
             # A policy allows changes that were asked for. This one is inferred.
             reply = self._offer(turn, "meaning-choose", [Choice(label_of(best, language), match)])
@@ -175,7 +178,13 @@ class Understanding:
             return self._offer(turn, "meaning-no-request", choices)
         if verdict is Verdict.SEVERAL:
             return self._offer(turn, "meaning-several", choices)
-        return self._offer(turn, "meaning-choose", choices) if choices else None
+        reply = self._offer(turn, "meaning-choose", choices) if choices else None
+        words = sorted(
+            {w for each in meaning.options if each.intent.is_change for w in each.unknown}
+        )
+        if reply and words:
+            reply += "\n" + translate("meaning-ignored", turn.language, words=_quoted(turn, words))
+        return reply
 
     def _offer(self, turn: Turn, heading: str, choices: Sequence[Choice]) -> str:
         self._keep_offer(turn, choices)
@@ -207,6 +216,8 @@ class Understanding:
             [choice] = choices
         turn.language = language
         example = choice.example if is_operator(turn.requester) else None
+        if example and example.unknown and example.slots.get("machine") == ALL:
+            example = None  # the unknown word may narrow "all", so keep asking
         if example and not self._gate.redact.holds_secret(example.slots["text"]):
             await self.model.learn(example)
         return await self._run(turn, Understood(understood.waiting), choice.match)

@@ -7,6 +7,7 @@ from datetime import datetime
 from typing import Any
 
 from agent_app.errors import UnknownSnapshot
+from agent_app.events import Hub
 from agent_app.memory.snapshots import Snapshots
 from agent_app.models import Caller, Risk, ToolResult
 from agent_app.storage.debug import DebugRecord
@@ -28,6 +29,7 @@ class AdministrationTools:
     snapshots: Snapshots
     debug: DebugRecord
     settings: Settings
+    hub: Hub
 
     def tools(self) -> list[Tool]:
         switch = takes({"enabled": {"type": "boolean"}}, "enabled")
@@ -73,6 +75,8 @@ class AdministrationTools:
 
     async def _load(self, given: Arguments, caller: Caller) -> ToolResult:
         before = await self.snapshots.load(given["name"])
+        text = f"State {given['name']} was loaded."  # pages reload their messages on this event
+        self.hub.publish("log", "", level="warning", text=text, snapshot=given["name"])
         return _result("admin-loaded", caller, name=given["name"], before=before.name)
 
     async def _delete(self, given: Arguments, caller: Caller) -> ToolResult:

@@ -46,7 +46,12 @@ def power_off_machines(
         cluster = run_step("check quorum", lambda: _remaining_cluster(batch, force=force))
         action = partial(_power_off, cluster=cluster, force=force, sleep=only_if_idle)
         batch.in_parallel(action, [each for each in batch.pending if not each.is_control_node])
-        batch.in_parallel(action, [each for each in batch.pending if each.is_control_node])
+        failed = [each.machine for each in batch.results.values() if each.status == "failed"]
+        for own in [each for each in batch.pending if each.is_control_node]:
+            if failed:  # Retry needs the control node
+                batch.record(own, own.result("not-reached", "skipped", detail=failed[0]))
+            else:
+                batch.apply(action, own)
     return batch.summary
 
 
@@ -69,7 +74,8 @@ def _power_off(
     if sleep and not target.step("check that it is idle", lambda: _is_idle(target)):
         return target.result("not-idle", "skipped")
     if not target.step("connect", lambda: systemd.is_on(shell)):
-        plan_downtime()
+        if target.machine.health.status != "offline":  # an outage must stay in TODO.md
+            plan_downtime()
         return target.result("not-answering")
     if target.is_control_node:
         plan_downtime()
@@ -78,6 +84,8 @@ def _power_off(
         )
         return target.result("off-scheduled")
     with drained(target, cluster, force=force):
+        if sleep and systemd.has_logins(shell):  # somebody logged in during the drain
+            return target.result("not-idle", "skipped")
         plan_downtime()
         target.step("power off", lambda: _shut_down(target))
         if cluster is not None and is_member(target):

@@ -114,3 +114,10 @@ def _last_time(time_of_day: str, now: datetime) -> datetime | None:
 
 def _can_be_woken(machine: Machine) -> bool:
     return machine.health.wake is not None and machine.health.wake.succeeded
+
+
+def seems_powered(machine: Machine) -> bool:
+    """Whether health checks suggest that a machine is running, even if a login just failed."""
+    health = machine.health
+    is_online = health.status == "online" and not is_switched_off(machine)
+    return is_online or "connection refused" in (health.detail or "").lower()

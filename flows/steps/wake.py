@@ -3,9 +3,9 @@
 import time
 from collections.abc import Callable
 
-from fleet.errors import MusterError
+from fleet.errors import InvalidRequest, MusterError
 from fleet.operations.models import MachineResult, Operation
-from fleet.operations.power import sleepers
+from fleet.operations.power import seems_powered, sleepers
 from flows.runtime.runs import Run
 from flows.steps.maintenance import wait_until_rejoined
 from flows.steps.operation import Batch
@@ -36,6 +36,12 @@ def wake_machine(target: Target) -> MachineResult:
     if target.step("check whether it is on", lambda: systemd.is_on(target.shell)):
         records.end_downtime(target.machine.id)
         return target.result("already-on")
+    # A wake command may cycle a smart plug, which would cut a running machine's power.
+    if target.run.settings.wake_command(target.name) and seems_powered(target.machine):
+        raise InvalidRequest(
+            f"{target.name} seems to be on, but SSH does not answer. Its wake command was not run.",
+            remedy="Check the machine, then retry.",
+        )
     began = time.monotonic()
     try:
         _switch_on(target)

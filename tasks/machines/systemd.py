@@ -1,10 +1,14 @@
 """Reboot and power off a machine, and restart its services, through systemd."""
 
+import re
 from typing import Literal
 
-from fleet.errors import Unreachable
+from fleet.errors import InvalidRequest, Unreachable
 from tasks.machines.shell import Shell
 
+_POWER_SERVICES = re.compile(
+    r"systemd-(poweroff|reboot|soft-reboot|halt|kexec|exit|suspend|hibernate|hybrid-sleep)"
+)
 _RESTART_SECONDS = 300.0
 # Muster's own connections have neither a terminal nor a seat.
 _LOGINS = """
@@ -50,4 +54,8 @@ def restart(shell: Shell, service: str) -> None:
     """Restart a service. Raises ConfigurationFailed if it is unknown or fails to start."""
     # Always a service: restarting reboot.target would bypass the drain and the quorum check.
     unit = f"{service.removesuffix('.service')}.service"
+    if _POWER_SERVICES.match(unit):
+        raise InvalidRequest(
+            f"{unit} would take the machine down.", remedy="Use muster reboot or muster power-off."
+        )
     shell.output(["systemctl", "restart", "--", unit], seconds=_RESTART_SECONDS)

@@ -66,8 +66,11 @@ async def resolve(
         await packages.check_removal(settings, chosen, exact["package"].split(","))
     # Tonight's reboot must not be forced because another server happens to be down now.
     may_force = "when" not in exact or operation is Operation.POWER_OFF
-    if may_force and (await losses(settings, known, operation, exact)).needs_force:
-        exact["force"] = True
+    if may_force:
+        lost = await losses(settings, known, operation, exact)
+        # Nor must a schedule be forced because the cluster happens to be unreachable now.
+        if lost.quorum if "when" in exact else lost.needs_force:
+            exact["force"] = True
     return exact
 
 

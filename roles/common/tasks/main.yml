@@ -48,6 +48,20 @@
   ansible.builtin.import_tasks: health.yml
   tags: [health]
 
+# One of them may come from a repository that a later role adds.
+- name: Restore the packages that were installed through Muster
+  when: muster_packages | default([]) | length > 0
+  tags: [packages]
+  block:
+    - name: Install the remembered packages
+      ansible.builtin.include_tasks: install.yml
+      vars:
+        common_install: "{{ muster_packages }}"
+  rescue:
+    - name: Warn that remembered packages are missing
+      ansible.builtin.debug:
+        msg: "Could not restore {{ muster_packages | join(', ') }}. Check apt's sources, and run this again."
+
 - name: Record the facts
   ansible.builtin.import_tasks: facts.yml
   tags: [facts]

@@ -18,7 +18,7 @@ __common_zram_wanted: >-
   {{ not __common_is_container and ansible_facts.memtotal_mb < common_zram_below_mb }}
 
 __common_packages_wanted: >-
-  {{ (common_packages + common_extra_packages + muster_packages | default([]) + ['dbus', 'sudo']) | unique
+  {{ (common_packages + common_extra_packages + ['dbus', 'sudo']) | unique
      + (['systemd-timesyncd'] if common_time_enabled else [])
      + (['unattended-upgrades'] if common_upgrades_enabled else [])
      + (['systemd-zram-generator'] if __common_zram_wanted else []) }}

@@ -120,6 +120,8 @@ def test_the_role_as_on_a_real_pc(site: Site):
 def test_remembered_packages_are_installed(site: Site):
     play(site, "packages", muster_packages=["hello"])
     assert "Hello" in site.inside("hello")
+    run = site.play("--tags", "packages", variables={"muster_packages": ["not-frozen"]})
+    assert (0, True) == (run.code, "Could not restore not-frozen" in run.output), run.output
 
 
 @pytest.mark.long

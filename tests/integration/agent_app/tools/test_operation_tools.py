@@ -194,6 +194,7 @@ def test_an_approval_is_bound_to_the_previewed_plan_and_loss(site, sqlite_api):
         assert "The cluster has no leader" in asked.title
         assert (await run_of(stage, await approve(stage, asked))).parameters["force"]
         assert "force" not in (await ask(stage, "reboot node-1 in 2 hours")).arguments
+        assert "force" not in (await ask(stage, "turn node-1 off in 2 hours")).arguments
 
     run_agent(site, scene)
 

@@ -20,6 +20,7 @@ from sqlalchemy import insert, select
 
 from bench.figures import Figure
 from bench.plane import Plane, control_plane, settings_in, wait_for
+from cli.commands.status import NEEDS_ATTENTION
 from fleet.health.exporter import parse_readings
 from fleet.health.rules import Check
 from fleet.registry import health, health_history, machines
@@ -150,7 +151,13 @@ async def _monitor_shares(settings: Settings, registry: Registry) -> tuple[float
 def _command(settings: Settings, words: str) -> tuple[float, float]:
     command = [str(CHECKOUT / "muster"), *words.split()]
     environment, began = os.environ | settings.to_environment(), time.perf_counter()
-    cpu = _cpu_seconds(lambda: subprocess.check_output(command, env=environment))
+
+    def run() -> None:
+        done = subprocess.run(command, env=environment, capture_output=True, check=False)
+        if done.returncode != NEEDS_ATTENTION:
+            done.check_returncode()
+
+    cpu = _cpu_seconds(run)
     return time.perf_counter() - began, cpu
 
 

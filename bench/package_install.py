@@ -78,8 +78,9 @@ def _approved(plane: Plane, agent: httpx.Client) -> float:
     request = {"text": f"install {PACKAGE} on {MACHINE}", "conversation": uuid.uuid4().hex}
     agent.post("/api/chat", json=request).raise_for_status()
     (approval,) = agent.get("/api/approvals").json()
+    wait_for("the preview", lambda: agent.get("/api/approvals").json()[0]["prepared"], SECONDS)
     began = time.time()
-    agent.post(f"/api/approvals/{approval['id']}/approve").raise_for_status()
+    agent.post(f"/api/approvals/{approval['id']}/approve", json={}).raise_for_status()
 
     def finished() -> list[Event]:
         with plane.registry.read() as session:

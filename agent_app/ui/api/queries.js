@@ -70,5 +70,5 @@ export const useManualSearch = words => useResource(path`api/manual-search?q=${w
 on("resync", () => refresh());
 on("run", () => refresh("api/runs"));
 on("approval", () => refresh("api/approvals"));
-on("tool", () => refresh("api/debug"));
+for (const changed of ["api/debug", "api/state", "api/keys"]) on("tool", () => refresh(changed));
 on("turn-end", () => refresh("api/conversation-summaries"));

@@ -1,11 +1,12 @@
 // What the agent remembers, and snapshots of it.
 
-import { messageOf, path } from "../api/http.js";
+import { path } from "../api/http.js";
 import { useMemories, useSnapshots } from "../api/queries.js";
 import { mutate } from "../api/resource.js";
+import { act } from "../components/actions.js";
 import { Button, button, field, fileInput, pickFile, search } from "../components/controls.js";
 import { card, loaded, twoLines } from "../components/layout.js";
-import { dialog, toast } from "../components/overlays.js";
+import { dialog } from "../components/overlays.js";
 import { table } from "../components/table.js";
 import { div, h, useState } from "../lib/dom.js";
 import { bytes, dotted, moment } from "../lib/format.js";
@@ -48,18 +49,17 @@ const save = () =>
   dialog.set({
     title: t("new-snapshot"),
     submit: t("save"),
-    body: [h("p", { class: "dim" }, t("snapshot-help")), field(t("name"), "name", { maxLength: 64 })],
-    onSubmit: fields => mutate("POST", "api/state/save", fields),
+    body: [h("p", { class: "dim" }, t("snapshot-help")), field(t("name"), "name", { maxLength: 63 })],
+    onSubmit: fields => act("save_snapshot", fields),
   });
 
-/** @param {string} name */
-async function load(name) {
-  const { before } = await mutate("POST", "api/state/load", { name });
-  toast(t("snapshot-loaded", { name, before: before.name }));
-}
-
 /** @param {File} file */
-const upload = file => mutate("POST", "api/state/import", file).catch(error => toast(messageOf(error), "bad"));
+const upload = file =>
+  dialog.set({
+    title: t("import"),
+    body: field(t("name"), "name", { maxLength: 63 }),
+    onSubmit: ({ name }) => mutate("POST", path`api/state/import?name=${name}`, file),
+  });
 
 export const Snapshots = () =>
   card(
@@ -78,13 +78,9 @@ export const Snapshots = () =>
             cell: ({ name }) =>
               div(
                 "row end",
-                h(Button, { confirm: t("load-sure"), onClick: () => load(name) }, t("load")),
+                button(t("load"), () => act("load_snapshot", { name })),
                 h("a", { class: "button", href: path`api/state/${name}/export`, download: "" }, t("export")),
-                h(
-                  Button,
-                  { confirm: t("delete-sure"), onClick: () => mutate("DELETE", path`api/state/${name}`) },
-                  t("delete"),
-                ),
+                button(t("delete"), () => act("delete_snapshot", { name })),
               ),
           },
         ],

@@ -1,9 +1,9 @@
-import { api, path } from "../api/http.js";
+import { api } from "../api/http.js";
 import { useKeys, useNotifications } from "../api/queries.js";
 import { mutate } from "../api/resource.js";
 import { isOperator, session } from "../api/session.js";
-import { choice } from "../components/actions.js";
-import { Button, button, Copyable, field } from "../components/controls.js";
+import { act, choice } from "../components/actions.js";
+import { button, Copyable, field } from "../components/controls.js";
 import { badge, card, empty, heading, Item, loaded, tabs, twoLines } from "../components/layout.js";
 import { dialog } from "../components/overlays.js";
 import { table } from "../components/table.js";
@@ -49,13 +49,7 @@ const Keys = () =>
           {
             title: "",
             class: "fit",
-            cell: row =>
-              row.revocable &&
-              h(
-                Button,
-                { confirm: t("revoke-sure"), onClick: () => mutate("DELETE", path`api/keys/${row.name}`) },
-                t("revoke"),
-              ),
+            cell: row => row.revocable && button(t("revoke"), () => act("revoke_key", { name: row.name })),
           },
         ],
       }),

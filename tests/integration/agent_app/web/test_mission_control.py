@@ -317,9 +317,14 @@ def test_a_snapshot_restores_memories_and_messages(page: Page, site: Site) -> No
     press(page, "New snapshot")
     page.get_by_label("Name").fill("monday")
     press(page, "Save")
+    press(page, "Approve")
     with page.expect_download() as download:
         press(row(page, "monday"), "Export")
     assert download.value.path().read_bytes().startswith(b"PK")
+    page.set_input_files("#archive", download.value.path())
+    page.get_by_label("Name").fill("imported")
+    press(page, "Continue")
+    expect(row(page, "imported")).to_be_visible()
     post(site.settings, "chat", text="What is running?")
     expect(page.locator(".m.user").last).to_contain_text("What is running?")
     press(page, "Memory")
@@ -329,8 +334,7 @@ def test_a_snapshot_restores_memories_and_messages(page: Page, site: Site) -> No
     expect(page.get_by_text("Nothing matches")).to_be_visible()
     press(page, "Snapshots")
     press(row(page, "monday"), "Load")
-    press(page, "Load now?")
-    expect(page.locator("#toast")).to_contain_text("Loaded monday")
+    press(page, "Approve")
     expect(page.locator(".m.user").last).to_contain_text("wiki")
     press(page, "Memory")
     expect(row(page, "fuse")).to_be_visible()
@@ -352,7 +356,7 @@ def test_a_viewer_has_no_buttons_and_is_signed_out_with_its_key(open_page) -> No
     expect(viewer.locator("#todo button, .m, [role=alert]")).to_have_count(0)
     press(page, "Close")
     press(row(page, "guest"), "Revoke")
-    press(page, "Revoke now?")
+    press(page, "Approve")
     expect(viewer.get_by_text("Sign in to Muster")).to_be_visible()
 
 

@@ -151,6 +151,7 @@ def tools(tmp_path_factory: pytest.TempPathFactory) -> dict[str, Tool]:
         "gate": SimpleNamespace(redact=str),
         "snapshots": None,
         "debug": None,
+        "hub": None,
     }
     return {tool.name: tool for tool in own_tools(cast("Services", SimpleNamespace(**parts)))}
 

@@ -11,6 +11,7 @@ from urllib.parse import urlsplit
 
 from pydantic import SecretStr
 
+from clients.cluster import agent_tokens
 from clients.cluster.consul import Consul
 from clients.cluster.nomad import Node, Nomad
 from clients.errors import ServiceUnreachable
@@ -27,12 +28,6 @@ T = TypeVar("T")
 Client = TypeVar("Client", Consul, Nomad)
 
 _CONSUL_PORT, _NOMAD_PORT = 8500, 4646
-_PROOF = "muster/proof"
-# What Nomad needs of Consul: register services and their checks, and read the catalogue.
-_RULES = {
-    f"{what}_prefix": {"": {"policy": policy}}
-    for what, policy in (("agent", "read"), ("node", "read"), ("service", "write"))
-}
 
 
 @dataclass(frozen=True)
@@ -154,13 +149,8 @@ async def ensure_agent_tokens(settings: Settings, machines: Sequence[Machine]) -
     Raises ServiceUnreachable without a leader.
     """
     members = cluster.members(machines)
-    tokens = {machine.name: credentials.node_token(settings, machine) for machine in members}
     async with reached(settings, members) as neighbours:
-        made = await neighbours.consul.ensure_agent_tokens(
-            tokens, datacenter=credentials.DATACENTER, rules=_RULES
-        )
-        await neighbours.consul.write(_PROOF, "written")
-    return made
+        return await agent_tokens.ensure(settings, neighbours.consul, members)
 
 
 async def drain(settings: Settings, machines: Sequence[Machine], name: str, seconds: float) -> None:

@@ -11,3 +11,8 @@
       vars:
         hashicorp_program: "{{ item }}"
       loop: "{{ ['nomad', 'consul'] if cluster_nomad | default(true) | bool else ['consul'] }}"
+
+    - name: Stop resolving the names of services
+      ansible.builtin.include_role:
+        name: consul
+        tasks_from: dns_off.yml

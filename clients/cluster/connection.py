@@ -162,9 +162,9 @@ async def drain(settings: Settings, machines: Sequence[Machine], name: str, seco
 
 async def remove_member(settings: Settings, machines: Sequence[Machine], leaving: Machine) -> None:
     """Revoke a departed member's tokens and remove it. `machines` are the remaining members."""
-    token = credentials.node_token(settings, leaving)
+    tokens = agent_tokens.tokens_of(leaving.name, credentials.node_token(settings, leaving))
     async with reached(settings, machines) as neighbours:
-        await neighbours.consul.remove_member(leaving.name, token)
+        await neighbours.consul.remove_member(leaving.name, tokens)
         if await neighbours.consul.has_nomad():
             await asyncio.to_thread(neighbours.nomad.forget, leaving.name)
 

@@ -4,10 +4,12 @@ blocking queries.
 Each call opens and closes its own connection, so the client needs no `close`.
 """
 
+import json
 import uuid
 import warnings
-from collections.abc import AsyncIterator, Mapping
+from collections.abc import AsyncIterator, Mapping, Sequence
 from contextlib import asynccontextmanager
+from dataclasses import dataclass, field
 from typing import Annotated, Any
 from urllib.parse import urlsplit
 
@@ -21,9 +23,23 @@ _TIMEOUT_SECONDS = 10.0
 _WAIT_SECONDS = 30
 _SNAPSHOT_SECONDS = 120.0
 _LONGEST_REASON = 200
-_POLICY = "muster-member"
 _IS_ALIVE = "serfHealth"
 _SERVERS = "/v1/operator/raft/configuration"
+
+
+@dataclass(frozen=True)
+class Token:
+    """A member's ACL token. `node_identity` is `NODE:DATACENTER`, which it may update."""
+
+    member: str
+    secret: str = field(repr=False)
+    policy: str
+    node_identity: str = ""
+
+    @property
+    def accessor(self) -> str:
+        """The token's public id, derived from its secret."""
+        return str(uuid.uuid5(uuid.UUID(self.secret), self.member))
 
 
 class _Answer(BaseModel):
@@ -98,38 +114,36 @@ class Consul:
             return False
         return True
 
-    async def ensure_agent_tokens(
-        self, tokens: Mapping[str, str], *, datacenter: str, rules: Mapping[str, Any]
-    ) -> int:
-        """Create the missing ACL tokens, given by member name; returns how many were created.
-
-        A token lets its member update its own node, and grants `rules`.
-        """
+    async def ensure_policies(self, policies: Mapping[str, Mapping[str, Any]]) -> None:
+        """Create these ACL policies, given as rules by name, or update their rules."""
         async with self._connected(_TIMEOUT_SECONDS) as consul:
-            policies = {policy["Name"] for policy in await consul.acl.policy.list()}
-            if _POLICY not in policies:
-                await consul.acl.policy.create(_POLICY, rules=rules)
+            known = {policy["Name"]: policy["ID"] for policy in await consul.acl.policy.list()}
+            for name, rules in policies.items():
+                if name not in known:
+                    await consul.acl.policy.create(name, rules=rules)
+                elif (await consul.acl.policy.read(known[name]))["Rules"] != json.dumps(rules):
+                    await consul.acl.policy.update(known[name], name, rules=rules)
+
+    async def ensure_tokens(self, tokens: Sequence[Token]) -> list[Token]:
+        """Create the missing ACL tokens, and return them."""
+        async with self._connected(_TIMEOUT_SECONDS) as consul:
             known = {token["AccessorID"] for token in await consul.acl.token.list()}
-            missing = {
-                accessor: (name, secret)
-                for name, secret in tokens.items()
-                if (accessor := _public_half(name, secret)) not in known
-            }
-            for accessor, (name, secret) in missing.items():
+            missing = [token for token in tokens if token.accessor not in known]
+            for token in missing:
                 await consul.acl.token.create(
-                    accessor_id=accessor,
-                    secret_id=secret,
-                    node_identities=[f"{name}:{datacenter}"],
-                    policies_name=[_POLICY],
-                    description=name,
+                    accessor_id=token.accessor,
+                    secret_id=token.secret,
+                    node_identities=[token.node_identity] if token.node_identity else None,
+                    policies_name=[token.policy],
+                    description=token.member,
                 )
-        return len(missing)
+        return missing
 
-    async def remove_member(self, name: str, token: str) -> None:
-        """Revoke a member's ACL token and remove the member from Consul."""
-        accessor = _public_half(name, token)
+    async def remove_member(self, name: str, tokens: Sequence[Token]) -> None:
+        """Revoke a member's ACL tokens and remove the member from Consul."""
         async with self._connected(_TIMEOUT_SECONDS) as consul:
-            if accessor in {known["AccessorID"] for known in await consul.acl.token.list()}:
+            known = {token["AccessorID"] for token in await consul.acl.token.list()}
+            for accessor in known & {token.accessor for token in tokens}:
                 await consul.acl.token.delete(accessor)
             # It has forgotten who was away for three days, and refuses to forget them again.
             if name in {member["Name"] for member in await consul.agent.members()}:
@@ -230,11 +244,6 @@ class Consul:
             ) from error
         finally:
             await client.close()
-
-
-def _public_half(name: str, secret: str) -> str:
-    """A token's accessor id, derived from its secret."""
-    return str(uuid.uuid5(uuid.UUID(secret), name))
 
 
 def _parts(url: str) -> tuple[str, str, int]:

@@ -16,6 +16,10 @@ consul_servers: "{{ groups['cluster_server'] | default([]) | map('extract', host
 # Whether Nomad runs on this machine too. The others learn it, and wait for it.
 consul_with_nomad: "{{ cluster_nomad | default(true) }}"
 
+# Whether this machine and its jobs resolve NAME.service.consul. Turn it off where a DNS server must listen on
+# all addresses.
+consul_dns: true
+
 # The folder with the cluster's secrets, which `muster cluster create` makes.
 consul_secrets: "{{ muster_cluster }}"
 # Whether the cluster has worked before. If so, each server that restarts must find a leader before the

@@ -34,6 +34,10 @@ argument_specs:
         description: Whether Nomad runs on this machine too.
         type: bool
         default: true
+      consul_dns:
+        description: Whether this machine and its jobs resolve NAME.service.consul.
+        type: bool
+        default: true
       consul_secrets:
         description: The folder with the cluster's secrets, which `muster cluster create` makes.
         type: str

@@ -37,3 +37,6 @@
     hashicorp_port: 8500
     hashicorp_is_formed: "{{ consul_is_formed }}"
     hashicorp_patience: "{{ consul_patience }}"
+
+- name: Resolve the names of services, or stop doing so
+  ansible.builtin.include_tasks: "{{ 'dns' if consul_dns | bool else 'dns_off' }}.yml"

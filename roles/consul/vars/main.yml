@@ -3,6 +3,10 @@ __consul_own_secrets: "{{ consul_secrets }}/{{ muster_machine_id }}"
 __consul_program: "{{ '/usr/local/bin/consul' if consul_file else '/usr/bin/consul' }}"
 __consul_token: "{{ lookup('ansible.builtin.file', __consul_own_secrets ~ '/node.token') }}"
 
+# The resolver's address on every member. Containers and bridged tasks could not reach one in 127.0.0.0/8,
+# and no host picks one in 169.254.0.0/24 for itself (RFC 3927).
+__consul_dns_address: 169.254.0.53
+
 # Names that every version from 1.8 on understands; new ones take the old names as well.
 __consul_settings:
   datacenter: muster
@@ -33,9 +37,11 @@ __consul_settings:
   skip_leave_on_interrupt: false
   disable_update_check: true
 
-# Without a `default`, who asks without a token is nobody.
+# DNS queries carry no token, so they get `default`, which reads services and nodes and no keys.
+# clients/cluster/agent_tokens.py derives the same token and creates it.
 __consul_tokens:
   agent: "{{ __consul_token }}"
+  default: "{{ 'token:names' | to_uuid(namespace=__consul_token) }}"
 __consul_management:
   master: "{{ lookup('ansible.builtin.file', consul_secrets ~ '/consul.token') }}"
 

@@ -63,8 +63,8 @@ def test_a_second_run_changes_nothing(three: Cluster) -> None:
 
 
 def test_strangers_learn_nothing(three: Cluster) -> None:
-    """Without a token Consul names no member, and from outside nobody reaches its API."""
-    assert not three.ask("a", "agent/members")
+    """Without a token Consul shows no key, and from outside nobody reaches its API."""
+    assert not three.ask("a", "kv/?keys")
     assert "Permission denied" in str(three.ask("a", "acl/tokens"))
     address = three.machines["a"].address
     assert "7" == inside(

@@ -25,8 +25,10 @@ RECIPE = 1
 SUITE = "trixie"
 PACKAGES = (
     "ca-certificates",
+    "containernetworking-plugins",
     "curl",
     "dbus",
+    "dnsmasq-base",
     "iproute2",
     "openssh-server",
     "procps",

@@ -121,7 +121,8 @@ def nspawn_command(spec: LaunchSpec) -> list[str]:
         "--kill-signal=SIGRTMIN+3",
         "--capability=CAP_NET_ADMIN",
         # What confines programs in the machine, such as Nomad, gives each a keyring of its own.
-        "--system-call-filter=add_key keyctl request_key",
+        # With cgroup version 2, Docker and Nomad restrict devices through bpf.
+        "--system-call-filter=add_key keyctl request_key bpf",
         INIT,
         *plan.init_arguments,
     ]

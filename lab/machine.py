@@ -28,7 +28,7 @@ from lab.launch import FileSpec, LaunchSpec
 from lab.machine_processes import clear_remains, find_processes
 from lab.packages import require_host
 from lab.processes import send_signal, wait_until
-from lab.provision import InjectedFile, machine_files
+from lab.provision import InjectedFile, kernel_files, machine_files
 from lab.store import (
     MachineRecord,
     create_record,
@@ -192,7 +192,7 @@ def _start(
         cgroup_kind=kind,
         cgroup=names.cgroup(record.number),
         first_files=_file_specs(machine_files(record.name, subnet)),
-        files=files,
+        files=(*_file_specs(kernel_files(os.uname().release)), *files),
         enable=enable,
     )
     try:

@@ -1,4 +1,4 @@
-"""The files that give a new laboratory machine its hostname and package sources."""
+"""The files that give a new laboratory machine its hostname, package sources and modules."""
 
 import json
 from dataclasses import dataclass
@@ -30,6 +30,16 @@ def machine_files(name: str, subnet: Subnet) -> tuple[InjectedFile, ...]:
         ),
     }
     return tuple(InjectedFile(path, text.encode()) for path, text in texts.items())
+
+
+def kernel_files(release: str) -> tuple[InjectedFile, ...]:
+    """Return the files that describe the host's kernel, which may be another at each start.
+
+    Nomad offers bridge networks only if it finds the module `bridge`. The laboratory's own network
+    is a bridge, so the kernel has it, but a machine sees no built-in modules.
+    """
+    path = f"/usr/lib/modules/{release}/modules.builtin"
+    return (InjectedFile(path, b"kernel/net/bridge/bridge.ko\n"),)
 
 
 def _hosts(name: str) -> str:

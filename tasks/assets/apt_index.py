@@ -59,6 +59,8 @@ HEALTH = (
     "prometheus-node-exporter-collectors",
     "smartmontools",
 )
+# Frozen for the roles `consul` and `nomad`: names of services, and bridge networks.
+CLUSTER = ("containernetworking-plugins", "dnsmasq-base", "iproute2", "iptables")
 KERNELS = ("linux-image-amd64", "linux-image-cloud-amd64")
 # Packages of one group conflict with those of the other.
 LOADERS = (
@@ -131,7 +133,7 @@ def resolve(apt: PrivateApt, index: PackageIndex, extra: Iterable[str]) -> list[
 
     Raises AptFailed, naming the packages, if `extra` cannot be installed.
     """
-    common = [*index.base, *BASE, *SYSTEM, *HEALTH, *extra]
+    common = [*index.base, *BASE, *SYSTEM, *HEALTH, *CLUSTER, *extra]
     wanted: dict[str, str] = {}
     for loader in LOADERS:
         wanted |= apt.closure([*common, *KERNELS, *loader])

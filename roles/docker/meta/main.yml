@@ -9,6 +9,7 @@ galaxy_info:
   platforms:
     - name: Debian
       versions:
+        - bookworm
         - trixie
   galaxy_tags:
     - system

@@ -4,7 +4,11 @@
     name: common
     tasks_from: install.yml
   vars:
-    common_install: [docker.io, docker-cli]
+    # Debian 13 has the command in a package of its own. Debian's kernels enable AppArmor, and Docker needs the
+    # package to confine containers with it.
+    common_install: >-
+      {{ ['apparmor', 'ca-certificates', 'docker.io']
+         + ([] if ansible_facts.distribution_major_version == '12' else ['docker-cli']) }}
 
 # Without `hosts` it listens on its local socket alone, which only root can use.
 - name: Write its settings

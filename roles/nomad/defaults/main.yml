@@ -13,6 +13,23 @@ nomad_address: "{{ ansible_host }}"
 # Addresses of all servers.
 nomad_servers: "{{ groups['cluster_server'] | default([]) | map('extract', hostvars, 'ansible_host') | sort }}"
 
+# The name by which jobs ask for this machine in `datacenters`. Consul's datacenter is always `muster`.
+nomad_datacenter: muster
+# Folders that jobs can mount as host volumes, by name: a path, or {path, read_only, owner, group, mode}.
+# A missing folder is made for the user nobody, who runs `exec` tasks. An existing one keeps its owner, group and
+# mode unless you give them.
+nomad_host_volumes: {}
+# Install Debian's CNI plugins, which `network { mode = "bridge" }` needs.
+nomad_bridge: true
+# Install HAProxy, and let the job `ingress` run on this machine.
+nomad_ingress: false
+# Megabytes of the free disk space that Nomad does not give to jobs.
+nomad_reserved_disk_mb: 512
+
+# Let Docker tasks bind-mount any path of the machine, and with that become its root.
+nomad_docker_volumes: false
+# Let Docker tasks run with `privileged = true`, and with that become the machine's root.
+nomad_docker_privileged: false
 # Let jobs run programs without any confinement, as root. Only for jobs that need it.
 nomad_raw_exec: false
 # What jobs can ask for of a machine, beside what Nomad finds out itself.

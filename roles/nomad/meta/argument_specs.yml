@@ -30,6 +30,34 @@ argument_specs:
         type: list
         elements: str
         default: "{{ groups['cluster_server'] | default([]) | map('extract', hostvars, 'ansible_host') | sort }}"
+      nomad_datacenter:
+        description: The name by which jobs ask for this machine in `datacenters`.
+        type: str
+        default: muster
+      nomad_host_volumes:
+        description: Folders that jobs can mount as host volumes, by name. tasks/validate.yml checks the type.
+        type: raw
+        default: {}
+      nomad_bridge:
+        description: Install Debian's CNI plugins for bridge networks.
+        type: bool
+        default: true
+      nomad_ingress:
+        description: Install HAProxy, and let the job `ingress` run on this machine.
+        type: bool
+        default: false
+      nomad_reserved_disk_mb:
+        description: Megabytes of the free disk space that Nomad does not give to jobs.
+        type: int
+        default: 512
+      nomad_docker_volumes:
+        description: Let Docker tasks bind-mount any path of the machine.
+        type: bool
+        default: false
+      nomad_docker_privileged:
+        description: Let Docker tasks run privileged.
+        type: bool
+        default: false
       nomad_raw_exec:
         description: Let jobs run programs without any confinement, as root.
         type: bool

@@ -1,4 +1,7 @@
 ---
+- name: Check the variables
+  ansible.builtin.import_tasks: validate.yml
+
 - name: Install the program
   ansible.builtin.import_role:
     name: hashicorp
@@ -9,6 +12,18 @@
     hashicorp_wanted_version: "{{ nomad_version }}"
     hashicorp_version_file: "{{ nomad_secrets }}/nomad.version"
     hashicorp_supported: [["1.6", "3.0"]]
+
+- name: Prepare bridge networks
+  ansible.builtin.include_tasks: bridge.yml
+  when: nomad_bridge | bool
+
+- name: Make the host volumes
+  ansible.builtin.include_tasks: volumes.yml
+  when: __nomad_own_volumes | length > 0
+
+- name: Install the proxy of the ingress
+  ansible.builtin.include_tasks: ingress.yml
+  when: nomad_ingress | bool
 
 - name: Configure it
   ansible.builtin.import_tasks: settings.yml

@@ -35,6 +35,26 @@
     group: root
     mode: "0600"
 
+# Nomad 1.10 to 2.0.3 give templates no token of their own, so these use the one in the environment. Tasks do not
+# inherit it. clients/cluster/agent_tokens.py derives the same token and creates it.
+- name: Write the Consul token for job templates
+  ansible.builtin.copy:
+    content: "CONSUL_HTTP_TOKEN={{ 'token:templates' | to_uuid(namespace=__nomad_consul_token) }}\n"
+    dest: /etc/nomad.d/muster/environment
+    owner: root
+    group: root
+    mode: "0600"
+  no_log: true
+  notify: Restart nomad
+
+- name: Copy the script that measures the free disk space
+  ansible.builtin.copy:
+    src: nomad-disk-settings
+    dest: /usr/local/sbin/nomad-disk-settings
+    owner: root
+    group: root
+    mode: "0755"
+
 - name: Write the unit
   ansible.builtin.template:
     src: nomad.service.j2

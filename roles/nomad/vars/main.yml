@@ -1,5 +1,6 @@
 ---
 __nomad_own_secrets: "{{ nomad_secrets }}/{{ muster_machine_id }}"
+__nomad_consul_token: "{{ lookup('ansible.builtin.file', __nomad_own_secrets ~ '/node.token') }}"
 __nomad_program: "{{ '/usr/local/bin/nomad' if nomad_file else '/usr/bin/nomad' }}"
 __nomad_interface: >-
   {{ ansible_facts.interfaces | map('replace', '-', '_') | map('extract', ansible_facts)
@@ -7,7 +8,7 @@ __nomad_interface: >-
      | map(attribute='device') | first | default('') }}
 
 __nomad_settings:
-  datacenter: muster
+  datacenter: "{{ nomad_datacenter | string }}"
   name: "{{ inventory_hostname }}"
   data_dir: /var/lib/nomad
   bind_addr: "{{ nomad_address }}"
@@ -27,12 +28,17 @@ __nomad_settings:
   acl: {enabled: true}
   consul:
     address: 127.0.0.1:8500
-    token: "{{ lookup('ansible.builtin.file', __nomad_own_secrets ~ '/node.token') }}"
+    token: "{{ __nomad_consul_token }}"
   server: "{{ __nomad_server if nomad_is_server | bool else {'enabled': false} }}"
   client:
     enabled: true
     network_interface: "{{ __nomad_interface }}"
-    meta: "{{ nomad_meta }}"
+    meta: "{{ nomad_meta | combine({'ingress': 'yes' if nomad_ingress | bool else 'no'}) }}"
+    reserved: {disk: "{{ nomad_reserved_disk_mb | int }}"}
+    # Nomad looks for plugins only when it starts. Debian's folder is named once they are there, which restarts it.
+    cni_path: "/opt/cni/bin{{ ':/usr/lib/cni' if nomad_bridge | bool and nomad_cni_warning is not defined else '' }}"
+    # From 2.0.4 on, templates cannot read Consul without this. Older versions ignore it.
+    template: {use_client_consul_token: true}
     # Language models, which the role `expert` brings, and ports that only the machine itself reaches.
     host_volume: "{{ __nomad_volumes }}"
     host_network: {loopback: {interface: lo}}
@@ -41,13 +47,37 @@ __nomad_settings:
   plugin:
     raw_exec:
       config: {enabled: "{{ nomad_raw_exec | bool }}"}
+    docker:
+      config: "{{ __nomad_docker | combine(__nomad_docker_logs if cluster_docker | default(false) | bool else {}) }}"
   # A reboot or an update is no farewell; SIGINT is, when a server becomes a client.
   leave_on_interrupt: true
   leave_on_terminate: false
   disable_update_check: true
 
+__nomad_docker:
+  allow_privileged: "{{ nomad_docker_privileged | bool }}"
+  volumes: [{enabled: "{{ nomad_docker_volumes | bool }}"}]
+# Nomad does not use the log settings of Docker's daemon.
+__nomad_docker_logs:
+  logging:
+    - type: json-file
+      config:
+        - max-file: "{{ docker_log_files | default(3) | string }}"
+          max-size: "{{ docker_log_size | default('10m') | string }}"
+
+# nomad_host_volumes, with every short form as a mapping.
+__nomad_own_volumes: >-
+  {%- set volumes = {} -%}
+  {%- for name, given in (nomad_host_volumes or {}).items() -%}
+  {%- set _ = volumes.update({name | string: given if given is mapping else {'path': given}}) -%}
+  {%- endfor -%}
+  {{ volumes }}
 __nomad_volumes: >-
-  {{ {'experts': {'path': '/srv/muster/experts', 'read_only': true}} | combine(__nomad_muster) }}
+  {%- set volumes = {'experts': {'path': '/srv/muster/experts', 'read_only': true}} -%}
+  {%- for name, volume in __nomad_own_volumes.items() -%}
+  {%- set _ = volumes.update({name: {'path': volume.path, 'read_only': volume.read_only | default(false) | bool}}) -%}
+  {%- endfor -%}
+  {{ volumes | combine(__nomad_muster) }}
 # A control node's own folders, for the job that runs its agent.
 __nomad_muster: >-
   {%- set volumes = {} -%}

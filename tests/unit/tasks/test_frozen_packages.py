@@ -5,7 +5,7 @@ import re
 import yaml
 
 from fleet.settings import CHECKOUT
-from tasks.assets.apt_index import HEALTH, SYSTEM
+from tasks.assets.apt_index import CLUSTER, HEALTH, SYSTEM
 
 ROLE = CHECKOUT / "roles" / "common"
 
@@ -22,3 +22,9 @@ def test_the_frozen_mirror_has_what_every_machine_gets() -> None:
 def test_the_frozen_mirror_has_the_packages_for_health() -> None:
     optional = yaml.safe_load((ROLE / "vars/main.yml").read_text())["__common_optional_packages"]
     assert set(HEALTH) == set(re.findall(r"'([a-z0-9.+-]+)'", optional)) - set(SYSTEM)
+
+
+def test_the_frozen_mirror_has_what_every_member_gets() -> None:
+    files = [CHECKOUT / "roles/consul/tasks/dns.yml", CHECKOUT / "roles/nomad/tasks/bridge.yml"]
+    lists = [re.findall(r"common_install: (.*)", file.read_text())[0] for file in files]
+    assert set(CLUSTER) == {name for each in lists for name in yaml.safe_load(each)}

@@ -1,0 +1,35 @@
+---
+- name: See which host volumes exist
+  ansible.builtin.stat:
+    path: "{{ item.value.path }}"
+    follow: true
+    get_checksum: false
+  loop: "{{ __nomad_own_volumes | dict2items }}"
+  loop_control:
+    label: "{{ item.key }}"
+  register: nomad_volumes_found
+
+# The next task would give missing parents to the volume's owner.
+- name: Make the parent folders of new host volumes # noqa: risky-file-permissions
+  ansible.builtin.file:
+    path: "{{ item.item.value.path | normpath | dirname }}"
+    state: directory
+  loop: "{{ nomad_volumes_found.results | rejectattr('stat.exists') }}"
+  loop_control:
+    label: "{{ item.item.key }}"
+
+# An existing path may hold the owner's data, or be a socket: only the given attributes change.
+- name: Make the host volumes, and set their owners
+  ansible.builtin.file:
+    path: "{{ __nomad_volume.path }}"
+    state: "{{ 'directory' if item.stat.isdir | default(true) else 'file' }}"
+    owner: "{{ __nomad_volume.owner | default(omit) }}"
+    group: "{{ __nomad_volume.group | default(omit) }}"
+    mode: "{{ __nomad_volume.mode | default(omit) }}"
+  loop: "{{ nomad_volumes_found.results }}"
+  loop_control:
+    label: "{{ item.item.key }}"
+  vars:
+    __nomad_volume: >-
+      {{ ({} if item.stat.exists else {'owner': 'nobody', 'group': 'nogroup', 'mode': '0755'})
+         | combine(item.item.value) }}

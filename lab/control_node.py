@@ -14,7 +14,7 @@ import yaml
 from fleet.host.atomic_files import atomic_write
 from fleet.settings import CHECKOUT, Settings
 from lab import machine
-from lab.addresses import lab_subnet, ssh_proxy_entry
+from lab.addresses import lab_subnet, proxy_url, ssh_proxy_entry
 from lab.image import Progress
 from lab.machine import LabMachine
 from lab.pc_store import PcRecord
@@ -46,6 +46,7 @@ def pc_variables(settings: Settings, pcs: Sequence[PcRecord]) -> dict[str, Any]:
         "pxe_server_reservations": [{"mac": pc.mac, "address": pc.address} for pc in reserved],
         "provisioning_api_settings": {
             "install_serial_console": True,
+            "hashicorp_mirror": f"{proxy_url(subnet)}/hashicorp",
             **_MODEL_SETTINGS,
         },
         "provisioning_api_agent": settings.agent,

@@ -16,7 +16,14 @@ from netboot.api.boundary import Boundary
 from netboot.api.limits import BodyLimit, RateLimit, parse_rate
 from netboot.api.metrics import CountRequests, Metrics
 from netboot.api.peers import Peers, parse_networks
-from netboot.boot import inspection_route, report_route, script_route, seed_route, start_route
+from netboot.boot import (
+    inspection_route,
+    installed_disk,
+    report_route,
+    script_route,
+    seed_route,
+    start_route,
+)
 from netboot.boot.fallback import BootFallback
 from netboot.boot.lookups import BootLookups
 from netboot.boot.moved import MovedMachines
@@ -70,6 +77,7 @@ def create_app(
     for module in (
         script_route,
         start_route,
+        installed_disk,
         seed_route,
         report_route,
         inspection_route,

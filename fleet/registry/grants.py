@@ -103,6 +103,16 @@ def waiting(session: Session, machine_ids: Sequence[str]) -> dict[str, Grant]:
     return {row.machine_id: Grant.model_validate(row) for row in rows}
 
 
+def last_installed(session: Session, machine_ids: Sequence[str]) -> dict[str, str]:
+    """Return the id of the boot grant of each machine's last completed installation."""
+    rows = session.execute(
+        select(GrantRow.machine_id, GrantRow.id)
+        .where(GrantRow.machine_id.in_(machine_ids), GrantRow.outcome == "installed")
+        .order_by(GrantRow.finished_at)
+    )
+    return {row.machine_id: row.id for row in rows}
+
+
 def claim(
     session: Session, machine_id: str, *, now: datetime, peer: str, assets_version: str
 ) -> Claim | None:

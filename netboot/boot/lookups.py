@@ -26,10 +26,12 @@ class BootLookup:
     """A booting PC's registry record, and the boot grant that it may claim.
 
     `machine` is None if the PC is new and too many others already wait for approval.
+    `installed_by` is the id of the boot grant under which its system was installed.
     """
 
     machine: Machine | None
     grant: Grant | None
+    installed_by: str | None = None
 
 
 @dataclass(frozen=True)
@@ -89,10 +91,12 @@ def _look_up(session: Session, requests: Sequence[_Request]) -> list[BootLookup]
         return []
     now = max(each.now for each in requests)
     machines = discovery.seen_together(session, [each.facts for each in requests], now=now)
-    granted = grants.waiting(session, [machine.id for machine in machines if machine])
+    ids = [machine.id for machine in machines if machine]
+    granted, installed = grants.waiting(session, ids), grants.last_installed(session, ids)
     lookups: list[BootLookup] = []
     for each, machine in zip(requests, machines, strict=True):
         grant = granted.get(machine.id) if machine else None
         live = grant is not None and grant_rules.is_live(grant, each.now)
-        lookups.append(BootLookup(machine, grant if live else None))
+        installed_by = installed.get(machine.id) if machine else None
+        lookups.append(BootLookup(machine, grant if live else None, installed_by))
     return lookups

@@ -14,6 +14,8 @@ from netboot.seed.rendering import read_templates
 MEDIA_TYPE = "text/plain; charset=utf-8"
 # Characters that are safe in an iPXE command: no `$` and nothing that ends the command.
 _WORDS = re.compile(r"[A-Za-z0-9 ._:/=,+@\[\]-]*")
+# nginx keeps such a response, already expired, and serves it only while the API is away.
+KEEP = {"X-Accel-Expires": "@1"}
 _FOLDER = Path(__file__).resolve().parent
 _environment = Environment(  # noqa: S701 - iPXE scripts: `render` checks every value
     loader=read_templates(_FOLDER),
@@ -38,9 +40,9 @@ def render(template: str, /, **values: str) -> str:
 LOCAL_BOOT = render("local_only")
 
 
-def script(text: str) -> Response:
+def script(text: str, *, keep: bool = False) -> Response:
     """The response with a boot script. It is always 200, because iPXE ignores other responses."""
-    return Response(text, media_type=MEDIA_TYPE)
+    return Response(text, media_type=MEDIA_TYPE, headers=KEEP if keep else None)
 
 
 def boot_base(settings: Settings) -> str:

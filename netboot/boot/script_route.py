@@ -26,6 +26,7 @@ from fleet.registry.tables import EventRow
 from netboot.boot import seeding
 from netboot.boot.asking import facts_of, linux_of
 from netboot.boot.documented import ASKED, SCRIPT
+from netboot.boot.installed_disk import signature_of
 from netboot.boot.rendering import LOCAL_BOOT, boot_base, render, script
 from netboot.services import Services, utc_now
 
@@ -63,6 +64,8 @@ class Boot:
 
     text: str
     kind: str
+    keep: bool = False
+    """Whether nginx may repeat the script while the API is away. Never true for an installer."""
 
 
 NOT_READY = Boot(LOCAL_BOOT, "not-ready")
@@ -87,7 +90,7 @@ async def boot(request: Request) -> Response:
     peer = request.client.host if request.client else None
     made = await decide(services, request.scope["query_string"], peer, utc_now())
     services.metrics.note_boot(made.kind)
-    return script(made.text)
+    return script(made.text, keep=made.keep)
 
 
 async def decide(services: Services, query: bytes, peer: str | None, now: datetime) -> Boot:
@@ -113,11 +116,15 @@ async def _decide(services: Services, query: bytes, peer: str | None, now: datet
         logger.warning("a new PC was not registered: too many PCs are waiting for approval")
         return Boot(LOCAL_BOOT, "no-room")
     services.moved.seen(found.machine, peer)
-    if found.grant is None:
-        return Boot(LOCAL_BOOT, "local")
-    async with asyncio.timeout_at(deadline):
-        ready = await _prepare(services, found.machine, found.grant, now)
-    return await _granted(services, found.machine, found.grant, ready, query, peer, now)
+    boot = Boot(LOCAL_BOOT, "local")
+    if found.grant is not None:
+        async with asyncio.timeout_at(deadline):
+            ready = await _prepare(services, found.machine, found.grant, now)
+        boot = await _granted(services, found.machine, found.grant, ready, query, peer, now)
+    if boot.text == LOCAL_BOOT and found.installed_by and facts.firmware == "bios":
+        finder = f"{boot_base(services.settings)}/boot/disk/{signature_of(found.installed_by)}"
+        return Boot(render("installed", finder=finder), boot.kind, keep=True)
+    return boot
 
 
 async def _granted(

@@ -2,7 +2,7 @@
 
 import hashlib
 import time
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from functools import lru_cache
 from pathlib import Path
@@ -15,6 +15,7 @@ from fleet.host.apt_sources import debian_sources, find_mirrors
 from fleet.models import DiskSelector, Grant, GrantKind, Machine
 from fleet.registry.seeds import Fetched
 from fleet.settings import Settings
+from netboot.boot.installed_disk import signature_of
 from netboot.boot.rendering import boot_base
 from netboot.first_boot.installer import machines_url, operator_keys, own_certificate
 from netboot.seed import values as seed
@@ -122,6 +123,7 @@ def seed_values(
         packages=settings.install_packages,
         serial_console=settings.install_serial_console,
         base_system=base.sha256 if base else None,
+        hashicorp_mirror=_hashicorp_mirror(settings),
     )
 
 
@@ -137,6 +139,12 @@ def _debian_sources(settings: Settings, suite: str) -> str:
     return "" if "@" in f"{mirrors.debian}{mirrors.security}" else debian_sources(mirrors, suite)
 
 
+def _hashicorp_mirror(settings: Settings) -> str:
+    """The owner's mirror of HashiCorp's repository. Empty without one, or if it has a password."""
+    url = settings.hashicorp_mirror
+    return "" if url == Settings.model_fields["hashicorp_mirror"].default or "@" in url else url
+
+
 def _render(settings: Settings, machine: Machine, grant: Grant, tokens: Tokens) -> bytes:
     if grant.kind is GrantKind.INSPECT:
         url = f"{boot_base(settings)}{INSPECTION_PATH}"
@@ -146,7 +154,8 @@ def _render(settings: Settings, machine: Machine, grant: Grant, tokens: Tokens) 
             f"The boot grant of {machine.name} lacks a disk or a boot assets version."
         )
     manifest = _manifest(settings, grant.assets_version)
-    return render_seed(seed_values(settings, machine, grant.disk, manifest, tokens))
+    values = seed_values(settings, machine, grant.disk, manifest, tokens)
+    return render_seed(replace(values, disk_signature=signature_of(grant.id)))
 
 
 def _report(settings: Settings, tokens: Tokens) -> ReportValues:

@@ -20,7 +20,7 @@ router = APIRouter(tags=["boot"])
 async def start(services: Use) -> Response:
     """The first script that iPXE runs. It sends the PC's identity to `/boot/ipxe`."""
     try:
-        return script(render("start", base=boot_base(services.settings)))
+        return script(render("start", base=boot_base(services.settings)), keep=True)
     except SetupFailed as error:
         logger.error("all PCs boot their local disks: %s", error)
         return script(LOCAL_BOOT)

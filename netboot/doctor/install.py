@@ -216,9 +216,9 @@ def silent_after_install(case: Case) -> Finding | None:
         "no-call-home",
         f"{case.who} is installed but has not called home.",
         f"Installed at {machine.updated_at:%F %T}Z.",
-        "Check on its screen that it boots the installed disk. If it has several disks, put that "
-        "one first in its firmware's boot order. `journalctl -u muster-first-boot` on the machine "
-        "shows a wrong clock or certificate.",
+        "Check on its screen that it boots the installed disk. If it has several disks, the "
+        "network or that disk must be first in its boot order. `journalctl -u muster-first-boot` "
+        "on the machine shows a wrong clock or certificate.",
     )
 
 

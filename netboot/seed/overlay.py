@@ -5,6 +5,8 @@ installer ends. `root` is a prefix for all paths in the scripts: empty on a mach
 tests.
 """
 
+import json
+
 from fleet.boot import firmware
 from fleet.host.apt_sources import AptSource
 from fleet.models import SMALLEST_DISK, TOO_SMALL
@@ -44,6 +46,7 @@ _TARGET_FOLDERS = (
     "/root/.ssh",
     "/usr/share/keyrings",
 )
+_FACTS_FOLDERS = ("/etc/ansible", "/etc/ansible/facts.d")
 
 
 def render_seed(values: SeedValues) -> bytes:
@@ -59,6 +62,7 @@ def render_inspection_seed(values: InspectionValues) -> bytes:
 def install_files(values: SeedValues, root: str = "") -> list[CpioFile]:
     """The files for an installation."""
     target = target_files(values, root)
+    folders = [*_TARGET_FOLDERS, *(_FACTS_FOLDERS if values.hashicorp_mirror else ())]
     return [
         CpioFile("/preseed.cfg", render_preseed(values).encode(), 0o600),
         CpioFile(ARCHIVE_KEYRING, values.archive_key),
@@ -78,9 +82,10 @@ def install_files(values: SeedValues, root: str = "") -> list[CpioFile]:
             "late_command.sh",
             root,
             files=target,
-            folders=[(folder, _FOLDER_MODES.get(folder, 0o755)) for folder in _TARGET_FOLDERS],
+            folders=[(folder, _FOLDER_MODES.get(folder, 0o755)) for folder in folders],
             units=(UNIT_NAME, _CARD_UNIT),
             keyring=ARCHIVE_KEY,
+            signature=bytes.fromhex(values.disk_signature) if values.firmware == "bios" else b"",
         ),
         _script("boot_entry.sh", root),
         _script("firmware.sh", root, firmware=firmware.BY_DRIVER),
@@ -106,7 +111,16 @@ def target_files(values: SeedValues, root: str = "") -> list[RenderedFile]:
         RenderedFile(_CARD_SCRIPT, render("network_card.sh", root=root).encode(), 0o755),
         RenderedFile(f"/etc/systemd/system/{_CARD_UNIT}", unit.encode(), 0o644),
         _LID,
+        *_package_facts(values),
     ]
+
+
+def _package_facts(values: SeedValues) -> list[RenderedFile]:
+    """The fact from which the role `hashicorp` reads its repository."""
+    if not values.hashicorp_mirror:
+        return []
+    fact = json.dumps({"hashicorp": values.hashicorp_mirror})
+    return [RenderedFile(f"{_FACTS_FOLDERS[-1]}/packages.fact", fact.encode(), 0o644)]
 
 
 def archives(values: SeedValues) -> list[RenderedFile]:

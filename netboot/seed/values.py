@@ -35,6 +35,7 @@ _WORD = {
     "timezone": re.compile(r"[A-Za-z][A-Za-z0-9_+-]*(?:/[A-Za-z0-9_+-]+){0,2}"),
 }
 _SHA256 = re.compile(r"[0-9a-f]{64}")
+_SIGNATURE = re.compile(r"(?:[0-9a-f]{8})?")
 _PACKAGE = re.compile(r"[a-z0-9][a-z0-9+.-]+")
 _KEY = re.compile(r"(?:ssh-|ecdsa-|sk-)[a-z0-9@.-]+ [A-Za-z0-9+/=]+(?: [ -~]*)?")
 _ARMOUR = re.compile(rb"-----BEGIN PGP PUBLIC KEY BLOCK-----\r?\n[\x20-\x7e\r\n]+\Z")
@@ -124,7 +125,9 @@ class SeedValues:
     `debian_sources` is a `.sources` file for Debian's own archives, or empty. The installed machine
     calls home at `api_url` with `call_home_token`. `serial_console` gives the installed system a
     console on ttyS0. `base_system` is the SHA-256 of the frozen mirror's base system, or None if it
-    has none. Raises InvalidRequest for an invalid value, and InvalidName for an invalid hostname.
+    has none. A BIOS PC writes `disk_signature` (hexadecimal) to its MBR. `hashicorp_mirror` is
+    where it gets Consul and Nomad, if not from HashiCorp. Raises InvalidRequest for an invalid
+    value, and InvalidName for an invalid hostname.
     """
 
     hostname: str
@@ -152,6 +155,8 @@ class SeedValues:
     packages: tuple[str, ...] = ()
     serial_console: bool = False
     base_system: str | None = None
+    disk_signature: str = ""
+    hashicorp_mirror: str = ""
 
     def __post_init__(self) -> None:
         check_name(self.hostname)
@@ -176,6 +181,7 @@ class SeedValues:
             _check_word("package", package, _PACKAGE)
         if self.base_system is not None:
             _check_word("base_system", self.base_system, _SHA256)
+        _check_word("disk_signature", self.disk_signature, _SIGNATURE)
 
     @property
     def disk_label(self) -> Label:

@@ -46,6 +46,12 @@ def bootable_disk(target: Path, firmware: Literal["bios", "uefi"], marker: bytes
     return target
 
 
+def sign(disk: Path, signature: str) -> None:
+    """Write an MBR signature, given in hexadecimal, to the qcow2 file of a PC that is off."""
+    for offset, byte in enumerate(bytes.fromhex(signature), start=440):
+        _run("qemu-io", "-f", "qcow2", "-c", f"write -P {byte} {offset} 1", str(disk))
+
+
 def efi_program(marker: bytes) -> bytes:
     """A UEFI application for x64 that writes the marker to COM1."""
     code = (_CODE_64_BIT + marker + b"\r\n\0").ljust(_SECTOR, b"\0")

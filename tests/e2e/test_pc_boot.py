@@ -1,14 +1,18 @@
 """Real PCs in QEMU, BIOS and UEFI side by side: what they boot with a grant and without."""
 
 from collections.abc import Iterator
+from datetime import UTC, datetime
 from typing import Any, Literal
 
 import pytest
 
 from fleet.errors import InvalidRequest
+from fleet.registry import grants, installs, seeds
 from lab import pc
 from lab.pc_store import NewDisk
-from tests.e2e.boot_disks import MARKER, PARTITION_SIZE, SIZE, bootable_disk
+from lab.store import machine_folder
+from netboot.boot.installed_disk import signature_of
+from tests.e2e.boot_disks import MARKER, PARTITION_SIZE, SIZE, bootable_disk, sign
 from tests.support.pcs import PcStand, pc_stand
 
 pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(3000)]
@@ -172,6 +176,61 @@ def test_the_boot_after_a_grant_was_used_goes_to_the_own_disk(switched_off: PcSt
         BOOT_SECONDS,
         "bios",
     )
+
+
+def test_a_bios_pc_boots_the_disk_that_was_installed() -> None:
+    """It is the third, behind another system and an empty disk; also while the API is away.
+
+    A system without the signature, as older versions installed it, boots from the first disk.
+    """
+    name, markers = "several", (b"first disk booted", b"third disk booted")
+    with pc_stand() as stand:
+
+        def boot() -> list[int]:
+            """Switch the PC on until a disk boots; how often each has booted so far."""
+            before = stand.serial(name).count(" disk booted")
+            pc.power_on(stand.settings, name)
+            stand.wait(
+                lambda: stand.serial(name).count(" disk booted") > before,
+                "a disk to boot",
+                BOOT_SECONDS,
+                name,
+            )
+            pc.cut_power(stand.settings, name)
+            return [stand.serial(name).count(marker.decode()) for marker in markers]
+
+        first, third = (
+            bootable_disk(stand.settings.home / f"{number}.img", "bios", marker)
+            for number, marker in enumerate(markers)
+        )
+        images = enumerate((first, None, third), start=1)
+        disks = [NewDisk(serial=f"DISK-{n}", image=image, bus="sata") for n, image in images]
+        record = pc.create(stand.settings, name, disks=disks)
+        assert [1, 0] == boot()
+
+        signature = signature_of(report_an_installation(stand, name, "DISK-3"))
+        assert [2, 0] == boot()
+        assert "looking for the installed disk" in stand.serial(name)
+
+        sign(machine_folder(stand.settings, name) / record.disks[2].file, signature)
+        hashes = [stand.disk_hash(name, number) for number in range(3)]
+        assert [2, 1] == boot()
+        stand.stop_api()
+        assert [2, 2] == boot()
+        assert hashes == [stand.disk_hash(name, number) for number in range(3)]
+
+
+def report_an_installation(stand: PcStand, name: str, serial: str) -> str:
+    """Tell the registry what an installer would; returns the grant's id. tests/metal runs one."""
+    stand.allow_install(name, serial)
+    machine, now, peer = stand.machine(name), datetime.now(UTC), stand.record(name).address
+    assert machine is not None
+    with stand.registry.write() as session:
+        claim = grants.claim(session, machine.id, now=now, peer=peer, assets_version="any")
+        assert claim is not None
+        seed = seeds.redeem_fetch(session, claim.fetch_token, now=now, peer=peer, token_life=60)
+        assert isinstance(seed, seeds.Fetched)
+        return installs.report(session, seed.report_token, installs.Phase.FINISHED, "", now=now).id
 
 
 def fetched_udebs(stand: PcStand, name: str) -> int:

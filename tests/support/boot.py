@@ -12,6 +12,7 @@ from urllib.parse import urlencode
 from fleet.boot import assets
 from fleet.boot.assets import AssetFile, Manifest
 from fleet.settings import Settings
+from netboot.boot.rendering import LOCAL_BOOT, render
 
 UUID = "7f0c2c0e-5a5a-4c1e-9a57-8f3d4c1b2a90"
 _ARMOUR = b"-----BEGIN PGP PUBLIC KEY BLOCK-----\n\nAAAA\n-----END PGP PUBLIC KEY BLOCK-----\n"
@@ -90,6 +91,17 @@ class Pc:
 def is_wiping(script: str) -> bool:
     """Whether a script boots an installer (an inspection loads one more archive)."""
     return "/boot/seed/" in script and "modules.cpio.gz" not in script
+
+
+def boots_own_disk(script: str) -> bool:
+    """Whether a script does nothing but boot a local disk: the first, or the installed one."""
+    return script == LOCAL_BOOT or script == render("installed", finder=finder_url(script))
+
+
+def finder_url(script: str) -> str:
+    """The URL of the program that finds the installed disk; empty if the script names none."""
+    found = re.search(r"http://\S+/boot/disk/[0-9a-f]{8}", script)
+    return found[0] if found else ""
 
 
 def fetch_token(script: str) -> str:

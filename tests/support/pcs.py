@@ -74,11 +74,14 @@ class PcStand:
         url = f"http://{self.settings.api_host}:{self.settings.api_port}/healthz"
         self.wait(lambda: _answers(url), "the API", 60.0)
 
-    def close(self) -> None:
-        """End and remove all of it, also after a failed test."""
+    def stop_api(self) -> None:
         if self._api is not None:
             self._api.terminate()
             self._api.wait(20)
+
+    def close(self) -> None:
+        """End and remove all of it, also after a failed test."""
+        self.stop_api()
         self.registry.close()
         processes.end(processes.marked(processes.HOME_MARK, str(self.settings.home)), grace=2.0)
         cleanup_leftovers(self.settings)

@@ -42,6 +42,7 @@ from netboot.services import Services
 from netboot.writer import GroupWriter
 from tests.support.boot import (
     Pc,
+    boots_own_disk,
     cpio_files,
     fetch_token,
     is_wiping,
@@ -190,9 +191,9 @@ class Fleet(RuleBasedStateMachine):
         for (mac, uuid), twins in given.items():
             expected = self.live(Pc(mac=mac, uuid=uuid))
             # Which of the twins was first is chance; that there is a first one is not.
-            first, *rest = sorted(twins, key=lambda script: script == LOCAL_BOOT)
+            first, *rest = sorted(twins, key=boots_own_disk)
             self.judge(first, expected, PEERS[0])
-            assert [LOCAL_BOOT] * len(rest) == rest
+            assert all(map(boots_own_disk, rest))
 
     @rule(pc=pcs)
     def boot_with_a_32_bit_cpu(self, pc: Pc) -> None:
@@ -218,12 +219,12 @@ class Fleet(RuleBasedStateMachine):
             (script,) = self.world.boot((pc, peer), now=self.now)
         finally:
             away.rename(live)
-        assert LOCAL_BOOT == script
+        assert boots_own_disk(script)
 
     def judge(self, script: str, expected: Leave | None, peer: str) -> None:
         self.boots += 1
         if expected is None:
-            assert LOCAL_BOOT == script
+            assert boots_own_disk(script)
             return
         assert is_wiping(script) == (expected.kind is GrantKind.INSTALL)
         expected.used = True

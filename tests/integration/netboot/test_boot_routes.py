@@ -1,5 +1,6 @@
 """Booting from the network over HTTP, on both databases: from discovered to installed."""
 
+import re
 import shutil
 from collections.abc import Callable
 from typing import Any
@@ -16,9 +17,11 @@ from tests.support.boot import (
     PACKAGE,
     Pc,
     as_json,
+    boots_own_disk,
     call_home_token,
     cpio_files,
     fetch_token,
+    finder_url,
     is_wiping,
     make_assets,
     report_token,
@@ -96,7 +99,36 @@ def test_the_journey_of_a_pc(boot_api: Any) -> None:
         "call-home",
         "called-home",
     ] == kinds(boot_api, "pc-123456")
-    assert LOCAL_BOOT == ask(boot_api)
+    assert boots_own_disk(ask(boot_api))
+
+
+def test_a_bios_pc_looks_for_the_disk_of_its_last_completed_installation(boot_api: Any) -> None:
+    """The program looks for what the installer wrote. nginx may keep both, but no installer."""
+
+    def install(last_phase: str) -> bytes:
+        assert 200 == approve(boot_api).status_code
+        script = boot_api.http.get(f"/boot/ipxe?{Pc().query}")
+        assert "X-Accel-Expires" not in script.headers
+        seed = boot_api.http.get(f"/boot/seed/{fetch_token(script.text)}").content
+        assert 200 == report(boot_api, report_token(seed), last_phase).status_code
+        (octal,) = re.findall(rb"printf '([\\0-7]+)'", cpio_files(seed)["muster/late_command.sh"])
+        return bytes(int(byte, 8) for byte in octal.split(b"\\")[1:])
+
+    def finder() -> bytes:
+        script = boot_api.http.get(f"/boot/ipxe?{Pc().query}")
+        program = boot_api.http.get(httpx.URL(finder_url(script.text)).path)
+        for answer in (boot_api.http.get("/boot/start.ipxe"), script, program):
+            assert "@1" == answer.headers["X-Accel-Expires"]
+        return program.content
+
+    ask(boot_api)
+    first = install("finished")
+    assert first in finder()
+    assert install("aborted") not in finder()
+    assert first in finder()
+    assert install("finished") in finder()
+    assert first not in finder()
+    assert LOCAL_BOOT == ask(boot_api, Pc(platform="efi"))
 
 
 def test_a_script_that_wipes_is_given_once(boot_api: Any) -> None:

@@ -386,6 +386,31 @@ def test_packages_come_from_debian_where_it_is_reached(
     assert (kept == "debian") is any(lists.iterdir())
 
 
+@pytest.mark.parametrize(("firmware", "written"), [("bios", "000a255c"), ("uefi", "ffffffff")])
+def test_a_bios_pc_signs_the_approved_disk(
+    machine: FakeMachine, firmware: str, written: str
+) -> None:
+    """Four bytes of its MBR change, whatever they mean to a shell, and nothing else does."""
+    values = seed_values(firmware=firmware, disk_signature="000a255c")
+    machine.install(install_files(values, str(machine.root)))
+    (machine.root / "target/etc/apt/sources.list.d").mkdir(parents=True)
+    disk = machine.root / "dev/sdb"
+    disk.write_bytes(b"\xff" * 1024)
+    (machine.root / "muster/chosen").write_text(f"{disk}\n")
+    assert 0 == machine.run("muster/late_command.sh").returncode
+    assert b"\xff" * 440 + bytes.fromhex(written) + b"\xff" * 580 == disk.read_bytes()
+
+
+def test_an_installed_pc_gets_the_owners_hashicorp_mirror(machine: FakeMachine) -> None:
+    """As the fact that the role hashicorp reads."""
+    values = seed_values(hashicorp_mirror="http://192.0.2.1/hashicorp")
+    machine.install(install_files(values, str(machine.root)))
+    (machine.root / "target/etc/apt/sources.list.d").mkdir(parents=True)
+    assert 0 == machine.run("muster/late_command.sh").returncode
+    fact = json.loads(machine.read("target/etc/ansible/facts.d/packages.fact"))
+    assert {"hashicorp": "http://192.0.2.1/hashicorp"} == fact
+
+
 def test_first_boot_files_that_cannot_be_put_end_the_installation(machine: FakeMachine) -> None:
     """A machine that could never call home is not called installed."""
     (machine.root / "target/etc").write_text("no folder")

@@ -23,6 +23,7 @@ from pathlib import Path
 import pytest
 
 from fleet.host.namespaces import connect, open_listening_socket
+from netboot.boot.rendering import KEEP
 from tests.support.pxe import SERVER, Wire, nginx, render, variables, wait_until, wire
 
 API_PORT, MIRROR_PORT = 8101, 8102
@@ -108,6 +109,8 @@ def handler_of(upstream: Upstream) -> type[BaseHTTPRequestHandler]:
             self.send_header("Content-Length", str(len(body)))
             self.send_header("Last-Modified", "Mon, 23 Nov 2026 10:00:00 GMT")
             self.send_header("Cache-Control", "no-store")
+            for name, value in KEEP.items() if "keep" in self.path else ():
+                self.send_header(name, value)
             self.end_headers()
             self.wfile.write(body)
 
@@ -349,6 +352,23 @@ def test_a_failing_api_means_the_local_disk(site: Site, path: str, status: int) 
     assert body.startswith(b"#!ipxe\n")
     assert LOCAL_BOOT in body
     assert b"iseq ${platform} efi && exit 1 ||" in body
+
+
+@pytest.mark.parametrize("path", ["/boot/start.ipxe?keep", "/boot/ipxe?keep", "/boot/disk/keep"])
+def test_what_finds_the_installed_disk_outlasts_the_api(site: Site, path: str) -> None:
+    """The API is asked every time, and its last answer is repeated only when it fails."""
+    answer = (200, f"from upstream: {path}".encode())
+    assert [answer, answer] == [site.ask(path), site.ask(path)]
+    assert 2 == site.api.asked[path]
+    site.api.status = 503
+    assert answer == site.ask(path)
+
+
+def test_no_other_script_is_repeated(site: Site) -> None:
+    """An installer's script is served once, even if the API fails afterwards."""
+    assert b"from upstream" in site.ask("/boot/ipxe?granted")[1]
+    site.api.status = 503
+    assert LOCAL_BOOT in site.ask("/boot/ipxe?granted")[1]
 
 
 def test_a_silent_api_means_the_local_disk(site: Site) -> None:

@@ -33,7 +33,7 @@ _BY_HAND = ("/preseed.cfg", "/muster/target/", "/muster/archive-key", "/muster/c
 def installs() -> dict[str, str]:
     """The text files of an install with a certificate, by path."""
     report = dataclasses.replace(REPORT, ca_certificate=CERTIFICATE)
-    values = seed_values(report=report, base_system="5" * 64)
+    values = seed_values(report=report, base_system="5" * 64, disk_signature="5eed0027")
     files = [*install_files(values), *inspection_files(INSPECTION)]
     return {
         file.path: file.content.decode()

@@ -24,6 +24,8 @@ class LocalExpertState(StrEnum):
     FETCHING = "fetching"
     STARTING = "starting"
     SERVING = "serving"
+    STANDBY = "standby"
+    """A Nomad job serves the model on this host."""
     UNAVAILABLE = "unavailable"
 
 
@@ -68,11 +70,18 @@ class LocalExpertStatus(Frozen):
     key: str | None = Field(default=None, repr=False, exclude=True)
     """The secret bearer key. Only `write_status` serialises it; `model_dump` omits it."""
 
+    @property
+    def is_served(self) -> bool:
+        """Whether the model answers on this host, from this server or from a Nomad job."""
+        return self.state in {LocalExpertState.SERVING, LocalExpertState.STANDBY}
+
     def __str__(self) -> str:
         """A short text such as `building 42 %` or `unavailable: no C++ compiler …`."""
         if self.coming is not None:
             share = "" if self.percent is None else f", {self.percent} % of it are here"
             return f"{self.state} until {self.coming} takes over{share}"
+        if self.state is LocalExpertState.STANDBY:
+            return f"{self.state} for a Nomad job"
         if self.percent is not None:
             return f"{self.state} {self.percent} %"
         return f"{self.state}: {self.reason}" if self.reason else str(self.state)

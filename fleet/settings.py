@@ -156,6 +156,7 @@ class Settings(Places, BaseSettings):
     experts: CommaSeparated = ()
     local_expert: bool = True
     local_expert_model: str = "auto"
+    bootstrap_model: bool = True
     local_expert_port: int = Field(default=0, ge=0, le=65535)
     first_token_timeout: float = Field(default=20.0, gt=0)
     token_timeout: float = Field(default=10.0, gt=0)

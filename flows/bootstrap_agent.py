@@ -1,8 +1,7 @@
-"""Run a control node's agent as a job of its cluster."""
+"""Run a control node's agent and its language model as jobs of its cluster."""
 
 import getpass
 import hashlib
-from collections.abc import Sequence
 from contextlib import suppress
 
 from prefect.logging import get_run_logger
@@ -14,6 +13,7 @@ from fleet.configuration import job_templates
 from fleet.configuration.files import config_file
 from fleet.errors import InvalidRequest, MusterError
 from fleet.host import control_node
+from fleet.host.control_node import own_member
 from fleet.models import Machine
 from fleet.settings import CHECKOUT, Settings
 from flows.runtime.hooks import lifecycle_flow
@@ -30,9 +30,10 @@ _PLAYBOOK = "cluster_agent.yaml"
 
 @lifecycle_flow(name="bootstrap-agent")
 def bootstrap_agent() -> str:
-    """Run this control node's agent as a Nomad job instead of a systemd service.
+    """Run this control node's agent and language model as Nomad jobs instead of systemd services.
 
-    If the job stops, the systemd service takes over. Rerun this flow after updating Muster.
+    If a job stops, its systemd service takes over. Rerun this flow after updating Muster. Models
+    that were placed or stopped by hand stay as they are.
     """
     run, log = current_run(), get_run_logger()
     here = own_member(servers.members(run.records.fleet()))
@@ -42,13 +43,15 @@ def bootstrap_agent() -> str:
             remedy="On a control node: muster cluster create",
         )
     with machines_held(run, [here], log):
-        return run_agent(run, here, log)
+        agent = run_agent(run, here, log)
+    return f"{agent} {run_model(run, here, log)}"
 
 
-def own_member(members: Sequence[Machine]) -> Machine | None:
-    """Find this host among the members; None unless it is a control node with an agent."""
-    own = control_node.addresses() if control_node.has_agent() else ()
-    return next((machine for machine in members if machine.address in own), None)
+def run_model(run: Run, here: Machine, log: Log) -> str:
+    """Serve the control node's model as a Nomad job. The caller holds no machine's lock."""
+    from flows.steps.bootstrap_model import serve_model  # noqa: PLC0415 - imports this module
+
+    return serve_model(run, here, log)
 
 
 def run_agent(run: Run, here: Machine, log: Log) -> str:

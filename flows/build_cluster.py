@@ -10,7 +10,7 @@ from clients.cluster.connection import present
 from fleet.cluster import credentials
 from fleet.cluster import servers as cluster
 from fleet.errors import MusterError
-from flows.bootstrap_agent import own_member, run_agent
+from flows.bootstrap_agent import own_member, run_agent, run_model
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import current_run, label_run, machines_held
 from flows.runtime.step import run_step
@@ -47,4 +47,6 @@ def build_cluster(
                 run_agent(run, here, log)
             except MusterError as error:
                 log.warning("systemd goes on to run the agent: %s", error)
+    if here:
+        run_model(run, here, log)
     return told

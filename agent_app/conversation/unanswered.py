@@ -38,7 +38,7 @@ def _why(failure: AllFailed, language: str) -> str:
     local = failure.local
     if local is not None and local.state is LocalExpertState.UNAVAILABLE:
         return translate("unanswered-broken", language)
-    if local is not None and local.state is not LocalExpertState.SERVING:
+    if local is not None and not local.is_served:
         return translate("unanswered-preparing", language, progress=_left(local, language))
     if not failure.attempts:
         return translate("unanswered-no-model", language)

@@ -27,7 +27,7 @@ from urllib.parse import urlsplit
 from pydantic import Field
 
 from fleet.errors import SetupFailed
-from fleet.local_expert import LocalExpertStatus
+from fleet.local_expert import LocalExpertState, LocalExpertStatus
 from fleet.models import Frozen
 from fleet.settings import Settings
 
@@ -93,9 +93,11 @@ def local_expert(settings: Settings, status: LocalExpertStatus | None = None) ->
     """Return the model server that `./muster up` runs on this host, if enabled in the settings.
 
     `status` gives the model and address. While the server is not serving, the address is an
-    unreachable placeholder.
+    unreachable placeholder. There is none while a Nomad job serves its model.
     """
     if not settings.local_expert or settings.experts:
+        return None
+    if status is not None and status.state is LocalExpertState.STANDBY:
         return None
     known: dict[str, Any] = {"model": settings.local_expert_model, "tools": False}
     if status is not None:

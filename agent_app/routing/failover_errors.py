@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from agent_app.llm.errors import Fault
 from agent_app.routing.choose import NOBODY_SEES, Choice
 from agent_app.routing.records import AllFailed, Attempt, BrokenOff, NobodySees
-from fleet.local_expert import LocalExpertState, LocalExpertStatus
+from fleet.local_expert import LocalExpertStatus
 
 MOST_BREAKS = 6
 """The limit on mid-stream failures before an answer is abandoned."""
@@ -56,7 +56,7 @@ def nobody_answers(
     else:
         detail = f"No expert can answer this: {choice.why}."
         remedy = "Name one in MUSTER_EXPERTS, or see `./muster expert list`."
-    if local is not None and local.state is not LocalExpertState.SERVING:
+    if local is not None and not local.is_served:
         detail = f"{detail} The expert of this host: {local}."
         remedy = local.remedy or remedy
     return AllFailed(detail, remedy=remedy, attempts=tuple(attempts), local=local)

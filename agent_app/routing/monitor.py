@@ -91,7 +91,7 @@ class ExpertMonitor:
         expert = local_expert(self._settings, status)
         if expert is not None:
             self._keys["local"] = (status and status.key) or ""
-            self._roster.replace("local", [expert])
+        self._roster.replace("local", [expert] if expert else [])
 
     async def _keep_looking(self) -> None:
         while True:

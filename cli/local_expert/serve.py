@@ -3,6 +3,7 @@
 This process fetches or builds llama.cpp, fetches the model, and serves it on loopback. Its status
 is in `expert.json` (fleet.local_expert). If something is missing, such as a compiler or the
 network, it reports that and tries again. Only SIGTERM ends it, together with everything it started.
+On a control node it stands by while a Nomad job serves the same model there.
 """
 
 import signal
@@ -15,6 +16,7 @@ from pathlib import Path
 
 import psutil
 
+from cli.local_expert.cluster_jobs import ModelJobs
 from cli.local_expert.server import ModelServer, server_command
 from cli.local_expert.status import ModelDownload, StatusWriter, retry_delay
 from cli.output.progress import Reporter
@@ -73,10 +75,12 @@ class LocalExpert:
         self._crashes = 0
         self._better = ModelDownload(settings)
         self._seen: object = None
+        self._jobs = ModelJobs(settings)
 
     def run(self) -> None:
         """Set up and serve forever; after a failure, wait and start over."""
         failures = 0
+        self._jobs.start()
         try:
             while True:
                 try:
@@ -105,8 +109,10 @@ class LocalExpert:
             return
         self._seen = seen
         host = read_host()
-        if self._server is not None:  # its memory is free once another server replaces it
-            host = host.model_copy(update={"memory": host.memory + self._server.model.memory})
+        # A model's memory is free once another server replaces it; a job's model is loaded already.
+        loaded = [m for m in own_models.known_models(self._settings) if m.name in self._jobs.models]
+        loaded += [self._server.model] if self._server else []
+        host = host.model_copy(update={"memory": host.memory + sum(m.memory for m in loaded)})
         self._status.choice = own_models.wanted(self._settings, host)
         self._status.offers = own_models.offers(self._settings)
 
@@ -158,13 +164,39 @@ class LocalExpert:
                 )
             self._status.report(LocalExpertState.STARTING, what="starting llama-server")
             return
-        try:
-            self._reload_choice()
-        except MusterError as error:  # keep serving the old choice
-            print(error, flush=True)  # noqa: T201
+        self._follow_choice()
+        if self._next is None and self._is_left_to_job(server.model):
+            self._stand_by(server)
+            return
         self._switch_model(server)
         self._old = [each for each in self._old if not _has_finished(*each)]
         self._status.serving(self._server or server, self._better)
+
+    def _follow_choice(self) -> None:
+        try:
+            self._reload_choice()
+        except MusterError as error:  # keep the old choice
+            _log(str(error))
+
+    def _is_left_to_job(self, model: Model) -> bool:
+        """Whether a Nomad job serves this model here, and no better one is ready to replace it."""
+        wanted, served = self._status.wanted, self._jobs.models
+        if wanted.name in served:
+            return True
+        return model.name in served and not self._better.is_here(wanted)
+
+    def _stand_by(self, server: ModelServer) -> None:
+        """Free the server's memory for as long as a Nomad job does its work, then serve again."""
+        self._old.append((time.monotonic(), server))
+        self._server = None
+        while self._is_left_to_job(server.model):
+            wanted = self._status.wanted
+            self._status.model = wanted if wanted.name in self._jobs.models else server.model
+            self._status.report(LocalExpertState.STANDBY, what="a Nomad job serves the model")
+            self._old = [each for each in self._old if not _has_finished(*each)]
+            _pause(_POLL_SECONDS)
+            self._follow_choice()
+        self._set_up()
 
     def _restart(self, server: ModelServer | None) -> None:
         """Restart a model server that has exited.

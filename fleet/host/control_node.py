@@ -1,8 +1,10 @@
 """Whether this computer is a control node, made by the role `provisioning_api`."""
 
+from collections.abc import Sequence
 from pathlib import Path
 
 from fleet.host.addresses import own_addresses
+from fleet.models import Machine
 from fleet.settings import CHECKOUT, Settings
 
 SETTINGS = Path("/etc/muster/muster.toml")
@@ -19,6 +21,12 @@ def addresses(units: Path = _UNITS) -> frozenset[str]:
     if not (units / "muster.target").exists():
         return frozenset()
     return own_addresses()
+
+
+def own_member(members: Sequence[Machine]) -> Machine | None:
+    """Find this host among the members; None unless it is a control node with an agent."""
+    own = addresses() if has_agent() else ()
+    return next((machine for machine in members if machine.address in own), None)
 
 
 def folders(settings: Settings) -> dict[str, str]:

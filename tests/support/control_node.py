@@ -7,6 +7,8 @@ import re
 import shutil
 import ssl
 import subprocess
+import sys
+import wave
 from collections.abc import Mapping
 from contextlib import closing
 from dataclasses import dataclass
@@ -16,7 +18,10 @@ import yaml
 from websockets.sync.client import ClientConnection
 from websockets.sync.client import connect as websocket
 
+from agent_app.voice.downloads import piper_files, whisper_files
+from agent_app.voice.language import speech_language
 from cli.laboratory.control_agent import bring_models, expert_packages
+from clients import model_hub
 from fleet.host.namespaces import connect
 from fleet.settings import CHECKOUT, Settings
 from lab import control_node
@@ -24,6 +29,7 @@ from lab.addresses import lab_names
 from lab.machine import LabMachine, console_command
 from lab.wheels import bring_wheels
 from tasks.ssh import ensure_operator_key
+from tests.support import speech
 
 NAME = control_node.NAME
 _VARS = CHECKOUT / "roles" / "provisioning_api" / "vars" / "main.yml"
@@ -44,6 +50,7 @@ class Answer:
 
     status: int
     body: bytes
+    expert: str | None = None
 
 
 @dataclass(frozen=True)
@@ -127,12 +134,57 @@ class Node:
         with closing(connection):
             connection.request(method, f"/agent{path}", body=content, headers=headers)
             answer = connection.getresponse()
-            return Answer(answer.status, answer.read())
+            return Answer(answer.status, answer.read(), answer.getheader("X-Muster-Expert"))
 
     def socket(self, query: str) -> ClientConnection:
         """The agent's WebSocket, as a browser opens it."""
         url, opened = f"ws://{self.address}/agent/ws{query}", self.https(self.trust())
         return websocket(url, sock=opened, proxy=None, open_timeout=30, close_timeout=1)
+
+    def answering_expert(self) -> str | None:
+        """The expert that completes a chat through the agent's gateway; None if none does."""
+        question = {"role": "user", "content": "What is the capital of France?"}
+        body = {"model": "auto", "max_tokens": 12, "messages": [question]}
+        answer = self.agent("POST", "/v1/chat/completions", self.chat_key(), body)
+        is_answered = answer.status == 200 and json.loads(answer.body)["choices"][0]["message"]
+        return answer.expert if is_answered and is_answered["content"] else None
+
+    def model_servers(self) -> list[str]:
+        """The user of each process that serves a model: `nobody` for a Nomad job."""
+        processes = self.inside("ps", "-ww", "-eo", "user=,args=").splitlines()
+        servers = (line for line in processes if ".gguf --alias " in line)
+        return sorted(line.split()[0] for line in servers)
+
+    def systemds_agent(self) -> str:
+        """The program that is systemd's agent now: `flock` as long as it waits."""
+        pid = self.inside("systemctl", "show", "-P", "MainPID", "muster-agent.service").strip()
+        return self.inside("cat", f"/proc/{pid}/comm").strip()
+
+    def ask_aloud(self, question: str) -> tuple[str, str]:
+        """Speak to the agent with `muster talk` through nginx, from another network namespace.
+
+        Returns what the command prints, and what Whisper hears in the spoken answer.
+        """
+        for file in (*whisper_files("base"), *piper_files(speech_language("en").voice)):
+            source = model_hub.download(self.settings, file)
+            target = f"{self.root}{control_node.MODELS_FOLDER}/{file}"
+            subprocess.run(["install", "-CD", "--mode=644", source, target], check=True)
+        asked, answer = self.folder / "question.wav", self.folder / "answer.wav"
+        asked.write_bytes(speech.wav(speech.synthesize(question)))
+        home = self.root / "var/lib/muster"
+        talk = [
+            *("ip", "netns", "exec", lab_names(self.settings.home).netns, sys.executable, "-m"),
+            *("cli", "talk", "--url", f"https://{self.address}/agent", "--input", asked),
+            *("--key-file", home / "keys/agent_chat_key", "--ca-file", home / "ca/ca.crt"),
+            *("--output", answer),
+        ]
+        done = subprocess.run(
+            talk, capture_output=True, text=True, check=False, cwd=CHECKOUT, timeout=600
+        )
+        assert done.returncode == 0, done.stdout + done.stderr
+        with wave.open(str(answer)) as audio:
+            heard = speech.transcribe(audio.readframes(audio.getnframes()), audio.getframerate())
+        return done.stdout, heard
 
     def machines(self) -> list[dict[str, object]]:
         """What its registry has, as its own command line prints it."""

@@ -39,7 +39,7 @@ const experts = rows =>
 
 /** @param {NonNullable<Report["local"]>} local */
 function localModel(local) {
-  const isBusy = local.coming || !["serving", "unavailable"].includes(local.state);
+  const isBusy = local.coming || !["serving", "standby", "unavailable"].includes(local.state);
   return card(t("this-computer"), [
     isBusy && preparing({ ...local, kind: local.coming ? "model-better" : `model-${local.state}`, what: local.model }),
     errorNote(dotted(local.reason, local.remedy)),

@@ -114,7 +114,9 @@ async def _gather(services: Services, watchers: int) -> Status:
         degraded=[fault.detail for fault in wrong],
         faults=wrong,
         preparing=coming,
-        small_model=local.why if local is not None and local.url and not local.tools else None,
+        small_model=local.why
+        if local is not None and local.is_served and not local.tools
+        else None,
         todo=[
             Todo(
                 title=entry.title,

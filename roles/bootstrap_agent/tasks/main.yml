@@ -24,11 +24,12 @@
   register: bootstrap_agent_cluster
 
 # After an update of Muster the agent needs a new version of its job.
-- name: Run the agent on the cluster
+- name: Run the agent and its model on the cluster
   ansible.builtin.command:
     argv: [/usr/local/bin/muster, cluster, agent]
   register: bootstrap_agent_job
-  changed_when: "'Nothing changes.' not in bootstrap_agent_job.stdout"
+  changed_when: >-
+    'Nothing changes.' not in bootstrap_agent_job.stdout or '1 machine serves' in bootstrap_agent_job.stdout
   when:
     - bootstrap_agent_joins | bool
     - bootstrap_agent_cluster.stat.exists

@@ -1,5 +1,6 @@
-"""A control node alone is a cluster of one, and its agent a job of that cluster."""
+"""A control node alone is a cluster of one, and its agent and model are jobs of that cluster."""
 
+import json
 import os
 import shutil
 import subprocess
@@ -11,6 +12,7 @@ import yaml
 from cli.laboratory.cluster_programs import ensure_consul, ensure_nomad
 from fleet.settings import Settings
 from lab import teardown
+from lab.control_node import MODEL, MODELS_FOLDER
 from lab.image import ensure_base
 from lab.packages import missing_packages
 from lab.proxy_process import ensure_proxy
@@ -20,6 +22,9 @@ from tests.support.waiting import wait_for
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(3600)]
 _HEALTH = "http://127.0.0.1:8000/healthz"
+_CACHED_MODELS = "/var/cache/muster/models"
+_MODEL_JOB = f"expert-{MODEL}"
+_SECONDS = 600
 
 
 @pytest.fixture(scope="module")
@@ -79,24 +84,46 @@ def test_a_control_node_checks_health(node: Node) -> None:
     wait_for("the tick", lambda: "offline" not in node.inside("muster", "todo"))
 
 
-def test_its_agent_moves_into_the_cluster_and_back(node: Node) -> None:
-    """The job serves while systemd's agent waits; when it ends, the other takes over."""
-    formed = node.inside("muster", "cluster", "create", "--yes", timeout=600)
+def test_its_agent_moves_into_the_cluster_without_a_model(node: Node) -> None:
+    """The job serves while systemd's agent waits. A model that cannot be had goes to TODO.md."""
+    wait_for("systemd's model", lambda: "local" == node.answering_expert(), _SECONDS)
+    for folder in (MODELS_FOLDER, _CACHED_MODELS):
+        node.inside("mv", folder, f"{folder}.aside")
+    try:
+        formed = node.inside("muster", "cluster", "create", "--yes", timeout=2 * _SECONDS)
+    finally:
+        for folder in (MODELS_FOLDER, _CACHED_MODELS):
+            node.inside("sh", "-ec", 'rm -rf "$0"; mv "$0.aside" "$0"', folder)
     assert "The agent runs as the job pipecatapp on control-1." in formed
     assert "The cluster works: 1 server (control-1)." in node.inside("muster", "cluster", "status")
-    assert "flock" == _systemds(node)
+    assert "flock" == node.systemds_agent()
     _check_that_it_answers(node)
+    assert ["bootstrap-agent+model"] == _todo(node)
+    assert "local" == node.answering_expert()
 
-    node.inside("muster", "cluster", "stop", "pipecatapp", timeout=300)
-    wait_for("systemd's agent", lambda: "flock" != _systemds(node))
+
+def test_its_model_moves_into_the_cluster_and_back(node: Node) -> None:
+    """The model runs once. A job that the owner stopped stays so, and systemd's takes over."""
+    assert "1 machine serves" in node.inside("muster", "cluster", "agent", timeout=_SECONDS)
+    assert [] == _todo(node)
+    wait_for("the job alone", lambda: ["nobody"] == node.model_servers())
+    wait_for("the job's answer", lambda: _MODEL_JOB == node.answering_expert())
+
+    node.inside("muster", "cluster", "stop", _MODEL_JOB, timeout=_SECONDS)
+    assert "No model job runs." in node.inside("muster", "cluster", "agent", timeout=_SECONDS)
+    wait_for("systemd's model alone", lambda: ["musterd"] == node.model_servers())
+    wait_for("its answer", lambda: "local" == node.answering_expert())
+
+
+def test_systemds_agent_takes_over_when_the_job_ends(node: Node) -> None:
+    node.inside("muster", "cluster", "stop", "pipecatapp", timeout=_SECONDS)
+    wait_for("systemd's agent", lambda: "flock" != node.systemds_agent())
     wait_for("an answer", lambda: 0 == node.attempt("curl", "--fail", _HEALTH).returncode)
     _check_that_it_answers(node)
 
 
-def _systemds(node: Node) -> str:
-    """The program that is systemd's agent now: `flock` as long as it waits."""
-    pid = node.inside("systemctl", "show", "-P", "MainPID", "muster-agent.service").strip()
-    return node.inside("cat", f"/proc/{pid}/comm").strip()
+def _todo(node: Node) -> list[str]:
+    return [entry["flow"] for entry in json.loads(node.inside("muster", "todo", "--json"))]
 
 
 def _check_that_it_answers(node: Node) -> None:

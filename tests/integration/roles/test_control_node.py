@@ -4,8 +4,6 @@ import json
 import os
 import re
 import subprocess
-import sys
-import wave
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import Path
@@ -14,12 +12,8 @@ import pytest
 from websockets.exceptions import InvalidStatus
 
 from agent_app.memory.reference import compare
-from agent_app.voice.downloads import piper_files, whisper_files
-from agent_app.voice.language import speech_language
-from clients import model_hub
 from fleet.settings import CHECKOUT, Settings
 from lab import teardown
-from lab.addresses import lab_names
 from lab.control_node import MODELS_FOLDER
 from lab.image import ensure_base
 from lab.packages import missing_packages
@@ -27,7 +21,6 @@ from lab.processes import wait_until
 from lab.proxy_process import ensure_proxy
 from tasks.cache import sha256_of
 from tasks.models.export_embedder import export_embedder
-from tests.support import speech
 from tests.support.control_node import Node, Run, boot
 
 # What systemd-analyze calls "OK" ends at 5; the API and what runs beside it must be well below.
@@ -203,25 +196,10 @@ def test_the_pages_socket_opens(node: Node) -> None:
         pass
 
 
-def test_a_spoken_question_is_answered_through_nginx(node: Node, tmp_path: Path) -> None:
+def test_a_spoken_question_is_answered_through_nginx(node: Node) -> None:
     """The speech processes run inside the agent's hardened unit."""
-    for file in (*whisper_files("base"), *piper_files(speech_language("en").voice)):
-        source = model_hub.download(node.settings, file)
-        target = f"{node.root}{MODELS_FOLDER}/{file}"
-        subprocess.run(["install", "-D", "--mode=644", source, target], check=True)
     node.inside("muster", "machine", "add", "kitchen")
-    question, answer = tmp_path / "question.wav", tmp_path / "answer.wav"
-    question.write_bytes(speech.wav(speech.synthesize("Which machines are there?")))
-    home = node.root / "var/lib/muster"
-    talk = [
-        *("ip", "netns", "exec", lab_names(node.settings.home).netns, sys.executable, "-m", "cli"),
-        *("talk", "--url", f"https://{node.address}/agent", "--input", question),
-        *("--key-file", home / "keys/agent_chat_key", "--ca-file", home / "ca/ca.crt"),
-        *("--output", answer),
-    ]
-    subprocess.run(talk, check=True, cwd=CHECKOUT, timeout=600)
-    with wave.open(str(answer)) as audio:
-        heard = speech.transcribe(audio.readframes(audio.getnframes()), audio.getframerate())
+    _, heard = node.ask_aloud("Which machines are there?")
     assert "kitchen" in heard.lower()
 
 

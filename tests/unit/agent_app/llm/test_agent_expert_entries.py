@@ -135,6 +135,7 @@ def test_the_local_expert_stands_where_none_is_named(tmp_path: Path) -> None:
     expert = local_expert(base, status)
     assert expert is not None
     assert ("local", "http://[::1]:81/v1") == (expert.name, expert.base_url)
+    assert local_expert(base, status.model_copy(update={"state": LocalExpertState.STANDBY})) is None
     waiting = local_expert(base)
     assert waiting is not None
     assert not waiting.base_url.startswith("http"), "a stranger's port would be asked"

@@ -1,0 +1,114 @@
+"""Move a control node's own language model into a Nomad job, once."""
+
+import json
+from collections.abc import Collection
+from pathlib import Path
+
+from fleet import todo
+from fleet.cluster import credentials
+from fleet.errors import MusterError
+from fleet.host.atomic_files import atomic_write
+from fleet.local_expert import LocalExpertState, read_status
+from fleet.models import Machine
+from fleet.settings import Settings
+from flows.place_experts import Wish, order_path, place_on
+from flows.runtime.runs import Run, now
+from flows.steps.cluster_jobs import on_jobs, redactor
+from flows.steps.expert_jobs import hosts
+from tasks.models import own_models
+from tasks.retry import Log
+
+_CHECK = "bootstrap-agent"
+_STARTED, _DONE = "started", "done"
+
+
+def serve_model(run: Run, here: Machine, log: Log) -> str:
+    """Serve the control node's model as a Nomad job, unless the owner has decided otherwise.
+
+    A failure goes to TODO.md and is not raised: systemd still serves the model. The caller must not
+    hold the machine's lock.
+    """
+    entries: list[todo.Entry] = []
+    try:
+        told = _serve(run, here, log)
+    except (MusterError, OSError) as error:
+        told = f"No model runs as a job on {here.name}: {error}"
+        log.warning("%s", told)
+        entries.append(_entry(run, here, error))
+    gone = todo.no_longer_found(_CHECK, entries, now())
+    todo.update(run.settings.todo_file, entries, gone, redactor(run))
+    return told
+
+
+def why_not(settings: Settings, *, state: str, is_placed: bool, jobs: Collection[str]) -> str:
+    """Why no model is placed, as a sentence; empty if one should be. Pure.
+
+    `state` is how far an earlier run came, `is_placed` whether the owner has placed models, and
+    `jobs` names the model jobs that are not stopped.
+    """
+    if not settings.bootstrap_model:
+        return "No model is placed, because the setting `bootstrap_model` is off."
+    if not settings.local_expert or settings.experts or settings.consul_url:
+        return "No model is placed, because the settings say where the agent's models are."
+    if state == _STARTED and not is_placed:
+        return ""
+    if jobs:
+        return f"The models stay as they are: {', '.join(sorted(jobs))}."
+    if is_placed or state == _DONE:
+        return "No model job runs. To start one again: muster expert place"
+    return ""
+
+
+def _serve(run: Run, here: Machine, log: Log) -> str:
+    settings = run.settings
+    record, order = _record(settings), order_path(settings)
+    state, _, earlier = (record.read_text("utf-8") if record.exists() else "").partition(" ")
+    # A run that was killed leaves its placement behind.
+    is_placed = order.exists() and not (state == _STARTED and _wished(order) == _wish(earlier))
+    if reason := why_not(settings, state=state, is_placed=is_placed, jobs=on_jobs(run, hosts)):
+        log.info("%s", reason)
+        return reason
+    model = _own_model(settings)
+    atomic_write(record, f"{_STARTED} {model}")
+    try:
+        told = place_on(run, [here], _wish(model), log)
+    finally:
+        # With a saved placement, draining any machine would place models on all of them.
+        order.unlink(missing_ok=True)
+    atomic_write(record, f"{_DONE} {model}")
+    return told
+
+
+def _own_model(settings: Settings) -> str:
+    """The model that this host serves or downloads. It respects `offline` and `expert use`."""
+    status = read_status(settings.home)
+    if status and status.state is LocalExpertState.SERVING and not status.coming:
+        return status.model
+    return own_models.wanted(settings).model.name
+
+
+def _wish(model: str) -> Wish:
+    return Wish(model=model, over=1)
+
+
+def _wished(order: Path) -> Wish:
+    return Wish.model_validate(json.loads(order.read_text("utf-8")).get("wish", {}))
+
+
+def _record(settings: Settings) -> Path:
+    """Nomad forgets a stopped job after some hours; this file remembers that there was one."""
+    return credentials.folder_of(settings) / "bootstrap-model"
+
+
+def _entry(run: Run, here: Machine, error: Exception) -> todo.Entry:
+    return todo.Entry(
+        at=now(),
+        flow=f"{_CHECK}+model",
+        machine=here.name,
+        step="serve a model",
+        reason="No model runs as a job. Try again: muster cluster agent",
+        flow_run_id=run.id,
+        attempt=0,
+        run_url=run.settings.flow_run_url(run.id),
+        excerpt=str(error),
+    )

@@ -5,13 +5,16 @@ from pathlib import Path
 
 from fleet.settings import CHECKOUT
 
-# The files that decide how a PC boots, is installed and calls home.
+# The files that decide how a PC boots, is installed, calls home and joins the cluster.
 INPUTS = (
     "netboot/**/*",
     "roles/**/*",
     "playbook.yaml",
     "fleet/**/*.py",
     "tasks/**/*.py",
+    "flows/**/*.py",
+    "nomad/*",
+    "playbooks/*",
     "lab/*.py",
     "tests/metal/*.py",
 )

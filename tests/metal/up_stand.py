@@ -5,14 +5,15 @@ import signal
 import subprocess
 import tempfile
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from shutil import rmtree
 from typing import Any
 
 from fleet.settings import CHECKOUT, Settings
 from tests.conftest import free_port
-from tests.support.pcs import PcStand, link_assets, require_pc_host
+from tests.support.pcs import PcStand, link_assets, require_pc_host, tell
+from tests.support.waiting import wait_for
 
 UP_SECONDS = 600.0
 _STOP_SECONDS = 120.0
@@ -24,36 +25,15 @@ class UpStand(PcStand):
     def __init__(self, settings: Settings) -> None:
         super().__init__(settings)
         self._plain = settings
-        self._up: subprocess.Popen[bytes] | None = None
+        self._up = ExitStack()
 
     def start(self) -> None:
         """Start `up` and wait until it says that everything runs: its PC is discovered then."""
-        output = self.settings.home / "up.out"
-        with output.open("wb") as stream:
-            self._up = subprocess.Popen(
-                [str(CHECKOUT / "muster"), "up", "--lab", "1", "--lab-kind", "pc"],
-                stdin=subprocess.DEVNULL,
-                stdout=stream,
-                stderr=subprocess.STDOUT,
-                env={**os.environ, **self._plain.to_environment(), "MUSTER_CONFIG": os.devnull},
-                start_new_session=True,
-            )
-        self.wait(
-            lambda: b"Everything runs." in output.read_bytes() or not self._is_up(),
-            "`up` to come up",
-            UP_SECONDS,
-        )
-        assert self._is_up(), output.read_text(errors="replace")[-3000:]
+        self._up.enter_context(running_up(self._plain, "pc", UP_SECONDS))
 
     def close(self) -> None:
-        """Stop `up` as Ctrl-C does, and remove what is left of it."""
-        if self._up is not None and self._is_up():
-            self._up.send_signal(signal.SIGINT)
-            try:
-                self._up.wait(_STOP_SECONDS)
-            except subprocess.TimeoutExpired:
-                self._up.kill()
-                self._up.wait()
+        """Stop `up`, and remove what is left of it."""
+        self._up.close()
         super().close()
 
     def muster(self, *arguments: str) -> str:
@@ -70,8 +50,36 @@ class UpStand(PcStand):
         assert 0 == done.returncode, f"muster {' '.join(arguments)}: {done.stdout}{done.stderr}"
         return done.stdout
 
-    def _is_up(self) -> bool:
-        return self._up is not None and self._up.poll() is None
+
+@contextmanager
+def running_up(settings: Settings, kind: str, seconds: float) -> Iterator[None]:
+    """Run `up` with one PC of this kind of laboratory; stop it as Ctrl-C does."""
+    output = settings.home / "up.out"
+    with output.open("wb") as stream:
+        up = subprocess.Popen(
+            [str(CHECKOUT / "muster"), "up", "--lab", "1", "--lab-kind", kind],
+            stdin=subprocess.DEVNULL,
+            stdout=stream,
+            stderr=subprocess.STDOUT,
+            env={**os.environ, **settings.to_environment(), "MUSTER_CONFIG": os.devnull},
+            start_new_session=True,
+        )
+    try:
+        tell(f"waiting for `up`, which writes to {output}")
+        wait_for(
+            "`up` to come up",
+            lambda: b"Everything runs." in output.read_bytes() or up.poll() is not None,
+            seconds,
+        )
+        assert up.poll() is None, output.read_text(errors="replace")[-3000:]
+        yield
+    finally:
+        up.send_signal(signal.SIGINT)
+        try:
+            up.wait(_STOP_SECONDS)
+        except subprocess.TimeoutExpired:
+            up.kill()
+            up.wait()
 
 
 @contextmanager

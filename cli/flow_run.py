@@ -5,6 +5,7 @@ import time
 import uuid
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import closing
+from datetime import datetime
 from typing import Any
 
 import typer
@@ -27,7 +28,9 @@ ROLL_BACK_EXPERT = "roll-back-expert/roll-back-expert"
 SCALE_EXPERT = "scale-expert/scale-expert"
 RESTART_JOB = "restart-job/restart-job"
 STOP_EXPERT = "stop-expert/stop-expert"
+UPGRADE_CLUSTER = "upgrade-cluster/upgrade-cluster"
 _FOLLOW_SECONDS = 1.0
+_PROGRESS_SECONDS = 10.0
 # Prefect delivers the last lines of a log after the run has ended.
 _LAST_LINES_SECONDS = 2.0
 _LONGEST_SECONDS = 4 * 3600.0
@@ -36,6 +39,38 @@ _OF_PREFECT = re.compile(
     r"(Worker|Flow run|Hook) '|Running hook |Beginning (flow|subflow) run |Finished in state "
     r"|Encountered exception during|Engine execution exited|Task run failed with "
 )
+# A task's result that needs no attention, as `log_line` in tasks/ansible/events.py writes it.
+_ROUTINE = re.compile(r"(ok|changed|skipped|retrying|failed, ignored): ([^\s:]+): (.*)")
+_TASK_NAME = re.compile(r"(?:\S+ : )?(.*?)(?: \[| \([\d.]+ s\)|: |$)")
+_NO_HOSTS = "no host matched this play"
+
+
+class Progress:
+    """Condenses a run's log: Ansible's routine results become one line every few seconds."""
+
+    def __init__(self) -> None:
+        self._done = self._changed = 0
+        self._shown_at: datetime | None = None
+
+    def __call__(self, line: LogLine) -> str | None:
+        """The text to print for this line, if any."""
+        if line.message == _NO_HOSTS or line.message.startswith("play: "):
+            return None
+        found = _ROUTINE.match(line.message)
+        if found is None:
+            self._shown_at = line.timestamp
+            return shown(line)
+        result, machine, task = found.groups()
+        if result == "skipped":
+            return None
+        self._done += result != "retrying"
+        self._changed += result == "changed"
+        if self._shown_at and (line.timestamp - self._shown_at).total_seconds() < _PROGRESS_SECONDS:
+            return None
+        self._shown_at = line.timestamp
+        name = named[1] if (named := _TASK_NAME.match(task)) else task
+        message = f"{machine}: {name} (tasks done: {self._done}, changed: {self._changed})"
+        return shown(line.model_copy(update={"message": message}))
 
 
 class RunFailed(MusterError):
@@ -67,7 +102,7 @@ def start(prefect: Prefect, deployment: str, parameters: Mapping[str, Any]) -> F
 
 
 def follow(settings: Settings, prefect: Prefect, run: FlowRun, tell: Callable[[str], None]) -> None:
-    """Pass each line of the run's log to `tell` until the run ends.
+    """Pass the run's progress to `tell` until the run ends; with `verbose`, its whole log.
 
     Raises RunFailed, also if the run has not ended after four hours.
     """
@@ -81,9 +116,10 @@ def follow(settings: Settings, prefect: Prefect, run: FlowRun, tell: Callable[[s
             raise RunFailed(f"The run {run.id} has not ended after {hours:.0f} h.")
         return current.has_ended
 
+    text_of = shown if settings.verbose else Progress()
     for line in lines_until(prefect, lambda: run.id, has_ended):
-        if not _OF_PREFECT.match(line.message):
-            tell(shown(line))
+        if not _OF_PREFECT.match(line.message) and (text := text_of(line)):
+            tell(text)
     if current.state_type != "COMPLETED":
         message = current.state.message if current.state else None
         raise RunFailed(

@@ -77,11 +77,16 @@ def muster(
         Path | None,
         typer.Option(help="Your site folder (MUSTER_SITE); muster init makes one."),
     ] = None,
+    verbose: Annotated[
+        bool, typer.Option("--verbose", help="Print every Ansible task of a run, not its progress.")
+    ] = False,
 ) -> None:
     """From a pile of old PCs to a cluster you can talk to."""
     del version
     if site:
         os.environ["MUSTER_SITE"] = str(site)
+    if verbose:
+        os.environ["MUSTER_VERBOSE"] = "true"
 
 
 app.command("up")(up.up)

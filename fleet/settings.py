@@ -185,6 +185,7 @@ class Settings(Places, BaseSettings):
     # starting and stopping
     start_timeout: float = Field(default=120.0, gt=0)
     ready_timeout: float = Field(default=900.0, gt=0)
+    verbose: bool = False
 
     @field_validator("*", mode="before")
     @classmethod

@@ -4,7 +4,7 @@ import asyncio
 
 from prefect.logging import get_run_logger
 
-from clients.cluster import connection as asked
+from clients.cluster.recovery import survivors
 from fleet.cluster import credentials, servers
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import current_run, label_run, machines_held
@@ -16,19 +16,21 @@ from flows.steps.join_cluster import RECOVERY, join_cluster, play
 def recover_cluster() -> str:
     """Re-form the cluster from the reachable servers, at their current addresses.
 
-    Use this if the cluster has no leader. Lost servers are demoted; build the cluster again
+    A cluster that has a leader is left alone. Lost servers are demoted; build the cluster again
     afterwards to restore the number of servers.
     """
     run, log = current_run(), get_run_logger()
-    members = servers.members(run.records.fleet())
     rest = run_step(
-        "find surviving servers",
-        lambda: servers.rest_of(members, asyncio.run(asked.answering(run.settings, members))),
+        "find surviving servers", lambda: asyncio.run(survivors(run.settings, run.records.fleet()))
     )
+    told = " ".join(rest.sentences())
+    log.info(told)
+    if not rest.is_needed:
+        return told
     label_run([machine.name for machine in rest.here])
     with machines_held(run, rest.here, log):
-        for sentence in rest.sentences():
-            log.info(sentence)
+        for machine in rest.given_up:
+            credentials.mark_as_given_up(run.settings, machine)
         run.records.label({machine.id: servers.CLIENT for machine in rest.lost})
         credentials.mark_as_forming(run.settings)
         play(RECOVERY, rest.servers)

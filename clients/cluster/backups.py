@@ -4,7 +4,7 @@ The file is a tar archive, sealed with the key of `fleet/pki/encryption.py`; an 
 sealed:
 
 - `consul.snapshot`, `nomad.snapshot`: what the servers agreed on, as their programs write it
-- `nomad.keys`: a tar archive of the keys that open Nomad's variables
+- `nomad.keys`: a tar archive of the keys that open Nomad's variables; empty from Nomad 1.9 on
 - `secrets/…`: the cluster's own secrets, as `fleet/cluster/credentials.py` names them
 - `versions/…`: the versions of Consul and Nomad; missing in older backups
 """
@@ -16,7 +16,7 @@ import time
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from pathlib import Path
 
-from clients.cluster.connection import accepts_token, ensure_agent_tokens, present, reached
+from clients.cluster.connection import accepts_token, ensure_agent_tokens, led, present, reached
 from clients.errors import Refused, ServiceUnreachable
 from clients.ssh import client as ssh
 from fleet.cluster import credentials, servers
@@ -28,8 +28,10 @@ from fleet.settings import Settings
 
 _CONSUL, _NOMAD, _KEYS = "consul.snapshot", "nomad.snapshot", "nomad.keys"
 _SECRETS, _VERSIONS = "secrets/", "versions/"
-_SAVE_KEYS = "tar --create --directory=/var/lib/nomad/server keystore"
+# From Nomad 1.9 on the keys are in the snapshot, and the folder is empty, missing or left over.
+_SAVE_KEYS = "tar --create --ignore-failed-read --directory=/var/lib/nomad/server keystore"
 _PUT_KEYS = "tar --extract --directory=/var/lib/nomad/server"
+_LIST_KEYS = "find /var/lib/nomad/server -maxdepth 2 -path '*/keystore/*' -printf '%P\\n'"
 _RESTART_SECONDS = 120.0
 _MOST_BYTES = 2 * 1024**3 - 1024**2
 _NO_CLUSTER = "Make one: muster cluster create"
@@ -43,7 +45,7 @@ async def save(settings: Settings, machines: Sequence[Machine], file: Path) -> N
     parts |= {
         _VERSIONS + name: text.encode() for name, text in credentials.versions(settings).items()
     }
-    async with reached(settings, machines) as neighbours:
+    async with led(settings, machines) as neighbours:
         parts[_CONSUL] = await neighbours.consul.snapshot()
         if await neighbours.consul.has_nomad():
             parts[_NOMAD] = await asyncio.to_thread(neighbours.nomad.snapshot)
@@ -86,9 +88,10 @@ async def _restore_nomad(
     settings: Settings, machines: Sequence[Machine], parts: Mapping[str, bytes]
 ) -> None:
     online = await present(settings, servers.members(machines))
-    # From Nomad 1.9 on the keys are in the snapshot. An offline server gets them from the others.
-    if _unpacked(parts[_KEYS]):
-        for server in filter(servers.is_server, online):
+    # Nomad reads key files only when it starts. An offline server gets the keys from the others.
+    keys = _unpacked(parts[_KEYS]).keys()
+    for server in filter(servers.is_server, online) if keys else ():
+        if keys - (await ssh.run(settings, server, _LIST_KEYS)).decode(errors="replace").split():
             await ssh.run(settings, server, _PUT_KEYS, parts[_KEYS])
             await ssh.run(settings, server, "systemctl restart nomad")
     await _retry(lambda: _check_token(settings, machines, "nomad"))
@@ -104,7 +107,7 @@ async def _restore_snapshot(
 ) -> None:
     """Upload a snapshot; keep the current ACL token until the backup's token is accepted."""
     saved = parts.get(f"{_SECRETS}{program}.token", b"").decode().strip()
-    async with reached(settings, machines) as neighbours:
+    async with led(settings, machines) as neighbours:
         credentials.stage_token(settings, program, saved)
         if program == "consul":
             await neighbours.consul.restore(parts[_CONSUL])

@@ -21,6 +21,7 @@ from fleet.cluster import credentials
 from fleet.cluster import servers as cluster
 from fleet.cluster.status import ClusterStatus, Member
 from fleet.errors import InvalidRequest, MusterError
+from fleet.messages import localized, translate
 from fleet.models import Machine
 from fleet.settings import Settings
 
@@ -115,7 +116,8 @@ async def read_status(
         return ClusterStatus()
     async with connect(settings, known) as neighbours:
         if not neighbours.leader:
-            return ClusterStatus(members=tuple(_unseen(machine) for machine in known))
+            here = await answering(settings, known)
+            return ClusterStatus(members=tuple(_leaderless(settings, m, here) for m in known))
         alive = await neighbours.consul.alive()
         voters, nodes = [await neighbours.consul.voters()], None
         if await neighbours.consul.has_nomad():
@@ -132,6 +134,7 @@ async def read_status(
             is_server=is_server,
             is_alive=machine.name in alive,
             is_off=machine.health.status == "off",
+            is_given_up=credentials.is_given_up(settings, machine),
             # A server is one for both programs, and a client is none for either.
             votes=all(told) if is_server else any(told),
             leads=machine.address == address,
@@ -155,7 +158,7 @@ async def ensure_agent_tokens(settings: Settings, machines: Sequence[Machine]) -
 
 async def drain(settings: Settings, machines: Sequence[Machine], name: str, seconds: float) -> None:
     """Drain a machine's Nomad node. Does nothing without Nomad."""
-    async with reached(settings, machines) as neighbours:
+    async with led(settings, machines) as neighbours:
         if await neighbours.consul.has_nomad():
             await asyncio.to_thread(neighbours.nomad.drain, name, seconds)
 
@@ -163,7 +166,7 @@ async def drain(settings: Settings, machines: Sequence[Machine], name: str, seco
 async def remove_member(settings: Settings, machines: Sequence[Machine], leaving: Machine) -> None:
     """Revoke a departed member's tokens and remove it. `machines` are the remaining members."""
     tokens = agent_tokens.tokens_of(leaving.name, credentials.node_token(settings, leaving))
-    async with reached(settings, machines) as neighbours:
+    async with led(settings, machines) as neighbours:
         await neighbours.consul.remove_member(leaving.name, tokens)
         if await neighbours.consul.has_nomad():
             await asyncio.to_thread(neighbours.nomad.forget, leaving.name)
@@ -198,7 +201,36 @@ async def on_nomad(
                 "The cluster runs no jobs, because it has no Nomad.",
                 remedy="See: docs/cluster.md, `cluster_nomad`",
             )
-        return await asyncio.to_thread(work, neighbours.nomad)
+        try:
+            return await asyncio.to_thread(work, neighbours.nomad)
+        except ServiceUnreachable as error:
+            is_led = await asyncio.to_thread(has_leader, neighbours.nomad)
+            if is_led is False or not (is_led or neighbours.leader):
+                raise no_leader() from error
+            raise
+
+
+def has_leader(nomad: Nomad) -> bool | None:
+    """Whether this Nomad server knows a leader; None if it does not answer."""
+    try:
+        with nomad.errors():
+            return bool(nomad.api.status.leader.request(method="get", params={"stale": ""}).json())
+    except ServiceUnreachable:
+        return None
+
+
+def no_leader() -> MusterError:
+    """The error for any request that needs a leader, with the same advice as the status."""
+    return localized(ServiceUnreachable, "cluster-no-leader")
+
+
+@asynccontextmanager
+async def led(settings: Settings, machines: Sequence[Machine]) -> AsyncIterator[Neighbours]:
+    """Like `reached`, but raises ServiceUnreachable if Consul has no leader."""
+    async with reached(settings, machines) as neighbours:
+        if not neighbours.leader:
+            raise no_leader()
+        yield neighbours
 
 
 async def ports(settings: Settings, machines: Sequence[Machine]) -> tuple[int, int]:
@@ -284,7 +316,7 @@ async def _best(answers: "asyncio.Queue[Neighbours | Exception]", servers: int) 
         return lonely
     raise ServiceUnreachable(
         f"None of the cluster's {servers} servers answers. {why}",
-        remedy="Switch them on. If they are lost: muster cluster recover",
+        remedy=translate("cluster-no-server-remedy", "en"),
     )
 
 
@@ -296,6 +328,14 @@ def _on_nomads_side(nomad: Nomad) -> tuple[Sequence[Node], list[set[str]]]:
         return (), []
 
 
-def _unseen(machine: Machine) -> Member:
-    is_server = cluster.is_server(machine)
-    return Member(name=machine.name, is_server=is_server, is_alive=True, votes=is_server)
+def _leaderless(settings: Settings, machine: Machine, here: set[str]) -> Member:
+    """A member of a cluster without a leader, which cannot report on its members."""
+    return Member(
+        name=machine.name,
+        is_server=cluster.is_server(machine),
+        is_alive=machine.name in here,
+        votes=cluster.is_server(machine),
+        is_off=machine.name not in here and machine.health.status == "off",
+        is_given_up=credentials.is_given_up(settings, machine),
+        has_leader=False,
+    )

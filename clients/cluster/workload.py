@@ -5,9 +5,8 @@ from typing import Any
 
 import httpx
 
-from clients.cluster.connection import answering, on_nomad, read_status
+from clients.cluster.connection import answering, no_leader, on_nomad, read_status
 from clients.cluster.nomad import Nomad
-from clients.errors import ServiceUnreachable
 from clients.ssh.tunnel import tunnel
 from fleet.cluster.servers import members
 from fleet.cluster.status import ClusterStatus
@@ -41,7 +40,7 @@ async def snapshot(settings: Settings, machines: Sequence[Machine]) -> Snapshot:
     """The cluster's present state. Raises ServiceUnreachable without a leader, or Refused."""
     status = await read_status(settings, machines)
     if status.leader is None:
-        raise ServiceUnreachable("The cluster has no leader.")
+        raise no_leader()
     leaders = frozenset({status.leader.name})
     # Consul lists a dead server as alive for some seconds.
     alive = {server.name for server in status.servers if server.is_alive}

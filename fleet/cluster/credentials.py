@@ -6,7 +6,9 @@
 - `nomad.token`: may do everything in Nomad; no member has it
 - `consul.pending`, `nomad.pending`: tokens from backups whose restore has not finished
 - `consul.version`, `nomad.version`: the versions that new members install
-- `<machine id>/`: a member's `node.crt`, `node.key` and `node.token`, and the marker `pinned`
+- `consul.upgrade`, `nomad.upgrade`: the version that an upgrade's current step installs
+- `<machine id>/`: a member's `node.crt`, `node.key` and `node.token`; the markers `pinned` and
+  `given-up`; and `consul.offer` and `nomad.offer`, the versions that it can be upgraded to
 - `formed`: there is a cluster
 - `servers`: how many servers its owner wants, if they said so
 
@@ -14,6 +16,7 @@ The roles `consul` and `nomad` copy to each machine what it needs, and nothing o
 """
 
 import base64
+import json
 import secrets
 import shutil
 import uuid
@@ -21,6 +24,7 @@ from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from datetime import datetime
 from pathlib import Path
+from typing import Any
 
 from fleet.cluster import servers
 from fleet.errors import SetupFailed
@@ -83,6 +87,36 @@ def versions(settings: Settings) -> dict[str, str]:
 
 def record_version(settings: Settings, program: str, version: str) -> None:
     atomic_write(folder_of(settings) / f"{program}.version", f"{version}\n", 0o644)
+
+
+def stage_version(settings: Settings, program: str, version: str) -> None:
+    """Set the version that the `hashicorp` role installs when it runs with the tag `upgrade`."""
+    atomic_write(folder_of(settings) / f"{program}.upgrade", f"{version}\n", 0o644)
+
+
+def offers(settings: Settings, machine: Machine) -> dict[str, dict[str, Any]]:
+    """What `cluster_versions.yaml` found out about a member, by program."""
+    files = (folder_of(settings) / machine.id).glob("*.offer")
+    return {file.stem: json.loads(_read(file)) for file in files}
+
+
+def forget_offers(settings: Settings, machine: Machine) -> None:
+    for file in (folder_of(settings) / machine.id).glob("*.offer"):
+        file.unlink()
+
+
+def is_given_up(settings: Settings, machine: Machine) -> bool:
+    """Whether a recovery went on without this server, and it must not return with its old data."""
+    return (folder_of(settings) / machine.id / "given-up").exists()
+
+
+def mark_as_given_up(settings: Settings, machine: Machine, *, given_up: bool = True) -> None:
+    marker = folder_of(settings) / machine.id / "given-up"
+    if given_up:
+        marker.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+        marker.touch(0o600)
+    else:
+        marker.unlink(missing_ok=True)
 
 
 def is_pinned(settings: Settings, machine: Machine) -> bool:

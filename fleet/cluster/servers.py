@@ -44,25 +44,40 @@ class Rest(Frozen):
     servers: tuple[Machine, ...]
     clients: tuple[Machine, ...]
     lost: tuple[Machine, ...]
+    given_up_before: frozenset[str] = frozenset()
+    is_needed: bool = True
+    """False if the cluster has a leader, so that there is nothing to recover."""
 
     @property
     def here(self) -> tuple[Machine, ...]:
         return (*self.servers, *self.clients)
 
-    def sentences(self) -> list[str]:
+    @property
+    def has_quorum(self) -> bool:
+        return len(self.servers) > sum(map(is_server, self.lost))
+
+    @property
+    def given_up(self) -> list[Machine]:
+        """The lost servers that must stay off, because several could form a second cluster."""
+        gone = {machine.name for machine in self.lost if self.is_needed and is_server(machine)}
+        names = self.given_up_before | (gone if len(gone) > 1 else set())
+        return [machine for machine in self.lost if machine.name in names]
+
+    def sentences(self, language: str = "en") -> list[str]:
         """Describe what a recovery will do."""
-        said = [f"The cluster goes on with its data on {_names(self.servers)}."]
-        if self.lost:
-            gone = [machine for machine in self.lost if is_server(machine)]
-            said.append(
-                f"{_names(self.lost)} {'does' if len(self.lost) == 1 else 'do'} not answer."
-            )
-            if len(gone) > 1:
-                said.append(
-                    f"{_names(gone)} must stay off: together they would go on as a cluster of "
-                    "their own. Install them anew before they return."
-                )
-        return said
+        given_up = self.given_up
+        key = "cluster-recovery" if self.is_needed else "cluster-recovery-not-needed"
+        said = [Text(key, names=_names(self.servers))]
+        if given_up:
+            said.append(advice("cluster-given-up", [machine.name for machine in given_up]))
+        if missing := [machine.name for machine in self.lost if machine not in given_up]:
+            said.append(advice("cluster-missing", missing))
+        return [text.to(language) for text in said]
+
+
+def advice(key: str, names: Sequence[str]) -> Text:
+    """A message about members that do not answer."""
+    return Text(key, count=len(names), names=", ".join(names), first=names[0])
 
 
 def candidates(machines: Sequence[Machine]) -> list[Machine]:
@@ -112,10 +127,7 @@ def rest_of(machines: Sequence[Machine], answering: Collection[str]) -> Rest:
             "None of the cluster's servers answers, and they alone have its data."
             if known
             else "There is no cluster.",
-            remedy="Switch one of them on. If its address has changed: muster machine address. If "
-            "all are lost, retire them, and make a new cluster: muster machine retire"
-            if known
-            else "Make one: muster cluster create",
+            remedy=translate("cluster-no-server-remedy" if known else "cluster-none-remedy", "en"),
         )
     return rest
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from fleet.cluster.servers import failure_tolerance
+from fleet.cluster.servers import advice, failure_tolerance
 from fleet.messages import Text, translate
 from fleet.models import Frozen
 
@@ -23,6 +23,9 @@ class Member(Frozen):
     is_draining: bool = False
     is_off: bool = False
     """Whether the member was switched off on purpose, and so needs no attention."""
+    is_given_up: bool = False
+    """Whether a recovery went on without this former server."""
+    has_leader: bool = True
 
     @property
     def is_in(self) -> bool:
@@ -36,7 +39,10 @@ class Member(Frozen):
     @property
     def state(self) -> str:
         if not self.is_alive:
-            return "off on purpose" if self.is_off else "does not answer"
+            silent = "off on purpose" if self.is_off else "does not answer"
+            return "given up (must stay off)" if self.is_given_up else silent
+        if not self.has_leader:
+            return "waits for a leader"
         if self.votes != self.is_server:
             return "is not a server yet" if self.is_server else "is still a server"
         if self.is_draining:
@@ -93,13 +99,7 @@ class ClusterStatus(Frozen):
             text = translate("cluster-no-leader", "en")
             return [Finding(topic="leader", where="cluster", text=text)]
         return [
-            Finding(
-                topic="member",
-                where=member.name,
-                text=f"{member.name} {member.state}. {_REMEDIES[member.is_alive]}".format(
-                    name=member.name
-                ),
-            )
+            Finding(topic="member", where=member.name, text=_problem(member))
             for member in self.members
             if not member.is_in and not member.is_off
         ]
@@ -109,11 +109,11 @@ class ClusterStatus(Frozen):
         return [text.to(language) for text in _summary(self)]
 
 
-# By whether the machine answers.
-_REMEDIES = {
-    False: "Switch it on, or retire it: muster machine retire {name}",
-    True: "Its log says why: journalctl -u consul -u nomad",
-}
+def _problem(member: Member) -> str:
+    if member.is_alive:
+        return f"{member.name} {member.state}. Its log says why: journalctl -u consul -u nomad"
+    key = "cluster-given-up" if member.is_given_up else "cluster-missing"
+    return advice(key, [member.name]).to("en")
 
 
 def _summary(status: ClusterStatus) -> Iterator[Text]:
@@ -131,8 +131,11 @@ def _summary(status: ClusterStatus) -> Iterator[Text]:
         yield Text(key, count=status.may_fail)
     if off := [member for member in status.members if member.is_off]:
         yield Text("cluster-off-on-purpose", names=_names(off))
-    if down := status.missing:
-        yield Text("cluster-missing", count=len(down), names=_names(down), first=down[0].name)
+    if down := [member.name for member in status.missing if not member.is_given_up]:
+        # Without a leader, no member can be retired.
+        yield advice("cluster-missing" if status.leader else "cluster-silent", down)
+    if given_up := [member.name for member in status.missing if member.is_given_up]:
+        yield advice("cluster-given-up", given_up)
 
 
 def _names(members: Sequence[Member]) -> str:

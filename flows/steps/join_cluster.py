@@ -48,6 +48,7 @@ def join_cluster(run: Run, names: Sequence[str], log: Log, *, restart: bool = Fa
     play(PLAYBOOK, joining, *(tags if is_formed else ("nomad",)))
     for machine in joining:
         credentials.mark_as_pinned(run.settings, machine)
+        credentials.mark_as_given_up(run.settings, machine, given_up=False)
     _polled_step("bootstrap Nomad ACLs", lambda: asked.bootstrap_nomad(run.settings, members))
     status = _polled_step("wait for members", lambda: _complete(run, members, names))
     told = " ".join(status.sentences())
@@ -94,6 +95,18 @@ def play(playbook: str, machines: Sequence[Machine], *tags: str) -> None:
             lambda: subflow(limit=limit, playbook=playbook, tags=list(tags)),
             lambda: run_playbook.fn(limit=limit, playbook=playbook, tags=list(tags)),
         )
+
+
+def play_again(playbook: str, machines: Sequence[Machine], *tags: str) -> None:
+    """Like `play`, but a retry of the run repeats it.
+
+    Prefect matches finished subflows by their position, which is wrong once a retry plans anew.
+    """
+    limit = ",".join(machine.name for machine in machines)
+    run_step(
+        " ".join(("run", playbook, *tags)),
+        lambda: run_playbook.fn(limit=limit, playbook=playbook, tags=list(tags)),
+    )
 
 
 def join_if_there_is_one(run: Run, machine_id: str, log: Log) -> None:

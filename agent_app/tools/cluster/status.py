@@ -8,8 +8,9 @@ from agent_app.models import Caller, Preview, ToolResult
 from agent_app.tools.cluster.jobs import JobTools
 from agent_app.tools.machines.sentences import machines_sentence
 from agent_app.tools.model import Arguments, Tool, takes
-from clients.cluster.connection import answering, on_nomad, read_status
+from clients.cluster.connection import on_nomad, read_status
 from clients.cluster.nomad_jobs import Jobs
+from clients.cluster.recovery import survivors
 from clients.muster_api import MusterApi
 from fleet.cluster import servers
 from fleet.configuration import job_templates
@@ -68,9 +69,8 @@ async def _changes(api: MusterApi, settings: Settings, given: Arguments) -> Prev
 async def _rest(api: MusterApi, settings: Settings, given: Arguments) -> Preview:
     """Preview a recovery: which servers would keep the cluster's data. Raises InvalidRequest."""
     del given
-    members = servers.members(await api.machines())
-    rest = servers.rest_of(members, await answering(settings, members))
-    return Preview.of(lambda _: "\n".join(rest.sentences()))
+    rest = await survivors(settings, await api.machines())
+    return Preview.of(lambda language: "\n".join(rest.sentences(language)))
 
 
 async def _choices(api: MusterApi, given: Arguments) -> Preview:

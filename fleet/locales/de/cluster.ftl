@@ -38,3 +38,18 @@ cluster-missing =
         [one] { $first } antwortet nicht. Schalte ihn ein oder entferne ihn.
        *[other] { $names } antworten nicht. Schalte sie ein oder entferne sie.
     }
+cluster-silent =
+    { $count ->
+        [one] { $names } antwortet nicht.
+       *[other] { $names } antworten nicht.
+    }
+cluster-no-server-remedy = Schalte sie ein. Haben sie neue Adressen: muster machine address, dann muster cluster recover. Sind alle verloren, entferne sie, lege einen neuen Cluster an und spiele ein Backup ein: docs/cluster.md
+
+## Recovery
+
+cluster-recovery = Der Cluster arbeitet mit seinen Daten auf { $names } weiter.
+cluster-recovery-not-needed = Der Cluster hat einen Leader, es gibt also nichts wiederherzustellen. Nichts wurde geändert.
+cluster-given-up = { $names } { $count ->
+        [one] muss
+       *[other] müssen
+    } aus bleiben: Aufgegebene Server könnten mit ihren alten Daten einen zweiten Cluster bilden. Neu installieren oder entfernen: muster machine retire { $first }

@@ -42,3 +42,18 @@ cluster-missing =
         [one] { $names } does not answer. Switch it on, or retire it: muster machine retire { $first }
        *[other] { $names } do not answer. Switch them on, or retire them: muster machine retire { $first }
     }
+cluster-silent =
+    { $count ->
+        [one] { $names } does not answer.
+       *[other] { $names } do not answer.
+    }
+cluster-no-server-remedy = Switch them on. If they have new addresses: muster machine address, then muster cluster recover. If all are lost, retire them, create a new cluster and restore a backup: docs/cluster.md
+
+## Recovery
+
+cluster-recovery = The cluster goes on with its data on { $names }.
+cluster-recovery-not-needed = The cluster has a leader, so there is nothing to recover. Nothing was changed.
+cluster-given-up = { $names } must stay off: servers that a recovery gives up could form a second cluster with their old data. Reinstall or retire { $count ->
+        [one] it
+       *[other] them
+    }: muster machine retire { $first }

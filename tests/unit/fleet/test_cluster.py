@@ -124,9 +124,17 @@ def test_who_is_left_after_an_accident() -> None:
     assert ["a", "d"] == [machine.name for machine in rest.here]
     told = " ".join(rest.sentences())
     assert "goes on with its data on a." in told
-    assert "b, c do not answer." in told
+    assert "Switch" not in told
     assert "b, c must stay off" in told
     assert "must stay off" not in " ".join(cluster.rest_of(fleet, {"a", "b", "d"}).sentences())
+
+
+def test_a_second_recovery_repeats_the_advice_of_the_first() -> None:
+    fleet = [pc("a", labels={"cluster": "server"}), pc("b", labels={"cluster": "client"})]
+    known = {"is_needed": False, "given_up_before": frozenset("b")}
+    first, second = cluster.rest_of(fleet, {"a"}).model_copy(update=known).sentences()
+    assert "nothing to recover" in first
+    assert second.startswith("b must stay off")
 
 
 def test_without_a_server_nothing_is_left() -> None:

@@ -112,3 +112,23 @@ def test_a_member_that_is_off_on_purpose_is_no_problem() -> None:
     status = ClusterStatus(members=(server, sleeper))
     assert (True, []) == (status.is_healthy, status.findings)
     assert "Off on purpose: d." == status.sentences()[-1]
+
+
+def test_without_a_leader_dead_servers_are_named_and_none_is_to_be_retired() -> None:
+    members = cluster("abc", servers=3, leads=None, dead="bc").members
+    status = ClusterStatus(
+        members=tuple(m.model_copy(update={"has_leader": False}) for m in members)
+    )
+    assert ["waits for a leader", *["does not answer"] * 2] == [m.state for m in status.members]
+    assert "b, c do not answer." == status.sentences()[-1]
+
+
+def test_servers_that_were_given_up_are_not_to_be_switched_on() -> None:
+    members = cluster("abc", servers=1, leads="a", dead="bc").members
+    status = ClusterStatus(
+        members=tuple(m.model_copy(update={"is_given_up": not m.is_alive}) for m in members)
+    )
+    said = [status.sentences()[-1], *(finding.text for finding in status.findings)]
+    assert ["b, c", "b", "c"] == [text.partition(" must stay off")[0] for text in said]
+    assert "Switch" not in " ".join([*status.sentences(), *said])
+    assert "b, c müssen aus bleiben" in status.sentences("de")[-1]

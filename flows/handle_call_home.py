@@ -10,6 +10,7 @@ from fleet.models import Machine
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import Run, current_run, label_run, machines_held
 from flows.steps.configure import configure
+from flows.steps.expert_repair import restore_model
 from flows.steps.join_cluster import join_if_there_is_one
 
 MOST_FAILED_BOOTS = 3
@@ -37,6 +38,7 @@ def handle_call_home(
         machine = configure(run, machine_id)
         join_if_there_is_one(run, machine_id, log)
         run.records.job_succeeded(job_id)
+        restore_model(run, machine_id, log)
     log.info("%s is ready", machine.name)
     return machine.name
 

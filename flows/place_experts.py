@@ -37,7 +37,7 @@ from tasks.models.splitting import Team, split_model
 from tasks.retry import Log
 
 PLAN = "plan"
-_PLAYBOOK = "experts.yaml"
+PLAYBOOK = "experts.yaml"
 # What the API, Prefect and its worker need at rest.
 _CONTROL_NODE = 512 << 20
 
@@ -207,12 +207,18 @@ def _bring(run: Run, machines: Sequence[Machine], plan: Plan, wish: Wish, log: L
     }
     atomic_write(order_path(run.settings), json.dumps(order))
     with machines_held(run, machines, log):
-        play(_PLAYBOOK, machines)
+        play(PLAYBOOK, machines)
 
 
 def order_path(settings: Settings) -> Path:
     """Path of the saved placement: the user's request and each machine's `expert` files."""
     return credentials.folder_of(settings) / "experts.json"
+
+
+def last_order(settings: Settings) -> dict[str, Any]:
+    """The saved placement; empty if there is none."""
+    path = order_path(settings)
+    return json.loads(path.read_text("utf-8")) if path.exists() else {}
 
 
 def _files(run: Run, own: Place, engines: Engines, team: Team | None) -> dict[str, Any]:

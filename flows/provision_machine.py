@@ -7,6 +7,7 @@ from flows.run_playbook import EVERY_MACHINE, MachineName, resolve_limit
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import current_run, label_run, machines_held
 from flows.steps.configure import configure
+from flows.steps.expert_repair import restore_model
 from flows.steps.join_cluster import join_if_there_is_one
 
 
@@ -32,5 +33,6 @@ def provision_machine(
         configure(run, chosen.id)
         join_if_there_is_one(run, chosen.id, log)
         run.records.provisioning_succeeded(chosen.id)
+        restore_model(run, chosen.id, log)
     log.info("%s is ready", chosen.name)
     return chosen.name

@@ -1,13 +1,18 @@
 """The Nomad jobs that serve language models."""
 
+import time
 from collections.abc import Collection, Iterable, Mapping
 from typing import Any
 
+from clients.cluster import pinned_jobs
 from clients.cluster.nomad_jobs import Jobs
+from clients.cluster.pinned_jobs import Coverage
 from fleet.configuration import job_templates
+from fleet.errors import DeploymentFailed
 from fleet.models import Frozen
 from flows.runtime.runs import Run
 from flows.steps.cluster_jobs import on_jobs, redactor
+from flows.steps.maintenance import ask_nomad
 from tasks.models.model_choice import SPARE_MEMORY
 from tasks.models.model_files import Model
 from tasks.models.placement import Place, domains_of
@@ -21,6 +26,8 @@ _TEMPLATE, _SHARED = "expert", "llamacpp-rpc"
 _MEMORY_SHARE = 1.2
 _PORT = 5585
 _TOGETHER = "-shared"
+_START_SECONDS = 600.0
+_POLL_SECONDS = 5.0
 
 
 class Plan(Frozen):
@@ -77,11 +84,43 @@ def serve(run: Run, plan: Plan, log: Log) -> str:
     # Those that leave a machine to another model come first.
     texts = [wanted[name] for name in sorted(wanted, key=lambda name: name not in making_room)]
     on_jobs(run, lambda jobs: replace(jobs, served.keys() - wanted, texts, redact, log))
+    # An unchanged job has no new deployment, and its last one may be days old.
+    found = revive(run, plan.machines, _START_SECONDS, log)
+    if failing := next((job for job in found if job.down & plan.machines), None):
+        raise DeploymentFailed(
+            f"{failing.job} runs on {len(failing.up)} of {len(failing.up | failing.down)} "
+            f"machines: it does not start on {', '.join(sorted(failing.down))}.",
+            remedy=f"See why: muster cluster jobs {failing.job}",
+        )
     titles = ", ".join(dict.fromkeys(model.title for model in models))
-    count = len(plan.machines)
+    count = len({name for job in found for name in job.up})
     told = f"{count} machine{' serves' if count == 1 else 's serve'}: {titles}."
     log.info(told)
     return told
+
+
+def read_coverage(run: Run) -> list[Coverage]:
+    """Where each of Muster's model jobs runs now, and where it is missing."""
+    return ask_nomad(run, lambda nomad: pinned_jobs.coverage(nomad, names(Jobs(nomad))))
+
+
+def revive(run: Run, machines: set[str], seconds: float, log: Log) -> list[Coverage]:
+    """Restart the models that are down on these machines; return what runs once all are up, or
+    after `seconds`.
+    """
+    deadline, waited_for = time.monotonic() + seconds, set[str]()
+    while True:
+        found = read_coverage(run)
+        failing = [job for job in found if job.down & machines]
+        if not failing or time.monotonic() > deadline:
+            return found
+        for job in failing:
+            if job.job not in waited_for:
+                waited_for.add(job.job)
+                where = ", ".join(sorted(job.down & machines))
+                log.info("Waiting up to %.0f s for %s to start on %s.", seconds, job.job, where)
+            ask_nomad(run, lambda nomad, job=job: pinned_jobs.reschedule(nomad, job.job))
+        time.sleep(_POLL_SECONDS)
 
 
 def names(jobs: Jobs) -> set[str]:

@@ -1,12 +1,11 @@
 """Move a machine's language models before it is drained or removed, and back afterwards."""
 
-import json
 from collections.abc import Sequence
 from typing import Any
 
 from fleet.errors import MusterError
 from fleet.models import Machine
-from flows.place_experts import Wish, at_work, order_path, place_on
+from flows.place_experts import Wish, at_work, last_order, place_on
 from flows.runtime.runs import Run
 from flows.steps.cluster_jobs import on_jobs
 from flows.steps.expert_jobs import depends_on, hosts
@@ -15,21 +14,21 @@ from tasks.retry import Log
 
 def move_models_away(run: Run, members: Sequence[Machine], leaving: Machine, log: Log) -> None:
     """Move the models that depend on this machine to others on which they fit."""
-    order = _order(run)
+    order = last_order(run.settings)
     if order and depends_on(on_jobs(run, hosts), leaving.name):
         _place_again(run, members, order, log, without=leaving.name)
 
 
 def drop_from_placement(run: Run, members: Sequence[Machine], leaving: Machine, log: Log) -> None:
     """Redo the model placement without a machine that is leaving for good."""
-    order = _order(run)
+    order = last_order(run.settings)
     if leaving.name in order.get("machines", ()) and len(members) > 1:
         _place_again(run, members, order, log, without=leaving.name)
 
 
 def restore_models(run: Run, members: Sequence[Machine], returned: Machine, log: Log) -> None:
     """Reassign a model to a machine whose model was moved away."""
-    order = _order(run)
+    order = last_order(run.settings)
     if order and returned.name not in order["machines"]:
         _place_again(run, members, order, log)
 
@@ -49,9 +48,3 @@ def _place_again(
         place_on(run, able, wish, log)
     except MusterError as error:
         log.warning("the language models stay as they are: %s", error)
-
-
-def _order(run: Run) -> dict[str, Any]:
-    """The last model placement; empty if there is none."""
-    path = order_path(run.settings)
-    return json.loads(path.read_text("utf-8")) if path.exists() else {}

@@ -147,6 +147,20 @@ def test_each_machine_serves_a_model(muster: Muster, settings: Settings) -> None
     assert "old" not in inside(settings, "lab-1", "ls", models)
 
 
+def test_a_member_gets_its_lost_model_back(muster: Muster, settings: Settings) -> None:
+    """Its files are gone, as after a reinstallation, and Nomad has given up on the task."""
+    look = ("sh", "-c", "pgrep --full '[-]-alias' || true")
+    lose = "rm -r /srv/muster/experts/*; pkill --signal KILL --full '[-]-alias'"
+    inside(settings, "lab-3", "sh", "-c", lose)
+
+    def is_repaired() -> bool:
+        return "language model back to lab-3" in muster("cluster", "check").stdout
+
+    wait_for("the check to notice", is_repaired, 600)
+    assert inside(settings, "lab-3", *look)
+    assert "does not serve" not in muster("todo").stdout
+
+
 def test_a_model_moves_before_its_machine_is_drained(
     muster: Muster, agent: httpx.Client, settings: Settings
 ) -> None:
@@ -237,12 +251,17 @@ def test_certificates_that_have_ended_are_renewed(muster: Muster, settings: Sett
 
 
 def test_two_of_three_are_lost(muster: Muster, settings: Settings) -> None:
-    """One is retired and one destroyed; the last goes on alone."""
-    retired = muster("machine", "retire", "lab-3")
-    assert 0 == retired.returncode, retired
-    assert "1 server (" in muster("cluster", "status").stdout
-    leader = "lab-1" if "lab-1 leads" in muster("cluster", "status").stdout else "lab-2"
-    laboratory.destroy(settings, "lab-2" if leader == "lab-1" else "lab-1")
+    """Every command gives the same advice, and the last server goes on alone."""
+    for name in ("lab-1", "lab-3"):
+        laboratory.crash(settings, name)
+    wait_for("the status", lambda: "lab-1, lab-3 do not" in muster("cluster", "status").stdout)
+    assert "has no leader" in muster("cluster", "jobs").stderr
     recovered = muster("cluster", "recover", "--yes")
     assert 0 == recovered.returncode, recovered
-    assert f"The cluster works: 1 server ({leader})" in recovered.stdout
+    assert "The cluster works: 1 server (lab-2)" in recovered.stdout
+    for said in (recovered, muster("cluster", "status"), muster("cluster", "recover")):
+        assert "lab-1, lab-3 must stay off" in said.stdout
+        assert "Switch" not in said.stdout
+    retired = muster("machine", "retire", "lab-3")
+    assert 0 == retired.returncode, retired
+    assert "lab-3" not in muster("cluster", "status").stdout

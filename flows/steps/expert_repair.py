@@ -1,0 +1,57 @@
+"""Give members back the language models that they should serve, as after a reinstallation."""
+
+from collections.abc import Sequence
+
+from fleet.cluster.status import Finding
+from fleet.errors import MusterError
+from fleet.models import Machine
+from flows.place_experts import PLAYBOOK, last_order
+from flows.runtime.runs import Run, machines_held
+from flows.runtime.step import run_step
+from flows.steps.expert_jobs import read_coverage, revive
+from flows.steps.join_cluster import play_again
+from tasks.retry import Log
+
+_START_SECONDS = 180.0
+
+
+def repair_models(run: Run, machines: Sequence[Machine], log: Log) -> list[Finding]:
+    """Copy the model again to each of these machines that does not serve it, and start it.
+
+    Returns a finding for each machine that still does not serve its model.
+    """
+    placed = last_order(run.settings).get("machines", ())
+    if not any(machine.name in placed for machine in machines):
+        return []
+    try:
+        down = {name: job.job for job in read_coverage(run) for name in job.down}
+    except MusterError as error:
+        log.warning("The language models cannot be checked: %s", error)
+        return []
+    lacking = [each for each in machines if each.name in down and each.name in placed]
+    if not lacking:
+        return []
+    names, cause = {machine.name for machine in lacking}, ""
+    log.info("Bringing the language model back to %s.", ", ".join(sorted(names)))
+    try:
+        with machines_held(run, lacking, log):
+            play_again(PLAYBOOK, lacking)
+        found = run_step("wait for the models", lambda: revive(run, names, _START_SECONDS, log))
+        down = {name: job.job for job in found for name in job.down}
+    except MusterError as error:
+        cause = f" {error.detail}"
+    return [
+        Finding(
+            topic="model",
+            where=name,
+            text=f"{name} does not serve its language model.{cause} See why: muster cluster jobs "
+            f"{down[name]}. To place it again: muster expert place",
+        )
+        for name in sorted(names & down.keys())
+    ]
+
+
+def restore_model(run: Run, machine_id: str, log: Log) -> None:
+    """Give a machine that has just joined its model. It is ready even if that fails."""
+    for finding in repair_models(run, [run.records.machine(machine_id)], log):
+        log.warning(finding.text)

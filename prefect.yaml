@@ -47,6 +47,12 @@ deployments:
     tags: [agent:write]
     work_pool: *provisioning
 
+  - name: upgrade-cluster
+    entrypoint: flows.upgrade_cluster.upgrade_cluster
+    description: Upgrade Consul and Nomad after a backup, one machine at a time.
+    tags: [agent:write]
+    work_pool: *provisioning
+
   - name: deploy-expert
     entrypoint: flows.deploy_expert.deploy_expert
     description: Run a job of the site folder on the cluster, or its new version.

@@ -7,10 +7,11 @@ from datetime import UTC, datetime
 from prefect.logging import get_run_logger
 
 from clients.cluster import connection as asked
+from clients.cluster import programs
 from clients.cluster.nomad_jobs import Jobs
 from clients.errors import Refused, ServiceUnreachable
 from fleet import todo
-from fleet.cluster import clocks, credentials
+from fleet.cluster import clocks, credentials, upgrades
 from fleet.cluster import servers as cluster
 from fleet.cluster.status import ClusterStatus, Finding
 from fleet.errors import InvalidRequest, MusterError
@@ -19,6 +20,7 @@ from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import Run, current_run, machines_held
 from flows.runtime.step import step
 from flows.steps.cluster_jobs import on_jobs
+from flows.steps.expert_repair import repair_models
 from flows.steps.join_cluster import CERTIFICATES, PLAYBOOK, form_cluster, join_cluster, play
 from tasks.retry import Log
 
@@ -31,7 +33,8 @@ def check_cluster() -> str:
     """Repair the cluster where possible, and record other problems in TODO.md.
 
     Renews expiring and expired certificates, corrects wrong clocks, replaces a server whose disk
-    begins to fail, and promotes more servers once there are enough machines.
+    begins to fail, promotes more servers once there are enough machines, and gives members back
+    their language models.
     """
     run, log = current_run(), get_run_logger()
     if not credentials.is_formed(run.settings):
@@ -49,6 +52,9 @@ def check_cluster() -> str:
     if members and status.leader:
         problems = _repair(run, members, status, log)
         status = _read_status(run, cluster.members(run.records.fleet()))
+        working = {member.name for member in status.members if member.is_in}
+        able = [machine for machine in cluster.candidates(members) if machine.name in working]
+        problems += [*repair_models(run, able, log), *_versions(run, able)]
     known = {problem.where for problem in problems}
     findings = [
         *problems,
@@ -142,7 +148,21 @@ def _repair(run: Run, members: Sequence[Machine], status: ClusterStatus, log: Lo
         elif unpinned := [m.name for m in here if not credentials.is_pinned(run.settings, m)]:
             log.info("pinning the versions of Consul and Nomad on %s", ", ".join(unpinned))
             join_cluster(run, unpinned, log)
+        elif stale := asyncio.run(programs.with_old_signing_key(run.settings, here)):
+            log.info("fetching HashiCorp's new signing key on %s", ", ".join(stale))
+            join_cluster(run, stale, log)
     return []
+
+
+@step("check versions")
+def _versions(run: Run, members: Sequence[Machine]) -> list[Finding]:
+    """Report the members that an upgrade has not reached."""
+    findings = list[Finding]()
+    for program, version in credentials.versions(run.settings).items():
+        found = asyncio.run(programs.running_versions(run.settings, members, program))
+        if text := upgrades.left_behind(program, version, found):
+            findings.append(Finding(topic=f"version:{program}", where="cluster", text=text))
+    return findings
 
 
 def _clocks(run: Run, members: Sequence[Machine], log: Log) -> list[Finding]:

@@ -124,22 +124,67 @@ def recover(
     """Recover the cluster after it lost its quorum, or all addresses changed.
 
     The reachable servers continue with the cluster's data. Recovery is not needed after a power
-    cut: the cluster restarts by itself once a quorum of servers is up.
+    cut: the cluster restarts by itself once a quorum of servers is up. A cluster that has a leader
+    is left alone.
     """
     import asyncio
 
     from cli.flow_run import RECOVER_CLUSTER, run_to_end
     from cli.registry import known_machines, settings_for_machines
-    from clients.cluster.connection import answering
-    from fleet.cluster import servers as cluster
+    from clients.cluster.recovery import survivors
 
     loaded = settings_for_machines()
-    members = cluster.members(known_machines(loaded))
-    rest = cluster.rest_of(members, asyncio.run(answering(loaded, members)))
+    rest = asyncio.run(survivors(loaded, known_machines(loaded)))
     for sentence in rest.sentences():
         typer.echo(sentence)
-    if yes or typer.confirm("Go on like this?"):
+    if rest.is_needed and (yes or typer.confirm("Go on like this?")):
         run_to_end(loaded, RECOVER_CLUSTER, {})
+
+
+@app.command("upgrade")
+def upgrade(
+    nomad: Annotated[str | None, typer.Option(metavar="X.Y.Z", help="Nomad's new version.")] = None,
+    consul: Annotated[
+        str | None, typer.Option(metavar="X.Y.Z", help="Consul's new version.")
+    ] = None,
+    plan: Annotated[
+        bool, typer.Option("--plan", help="Show the steps, and change nothing.")
+    ] = False,
+    yes: Annotated[bool, typer.Option("--yes", help="Do not ask.")] = False,
+    as_json: Annotated[
+        bool, typer.Option("--json", help="Print the steps as JSON; the log goes to stderr.")
+    ] = False,
+) -> None:
+    """Upgrade Consul and Nomad: a backup, then the servers one at a time, then the clients.
+
+    Jobs keep running. Without a version, both programs go to the inventory's version, or else to
+    the newest, by the steps that HashiCorp requires. After an interruption, run it again.
+    """
+    import re
+    from functools import partial
+
+    from cli.flow_run import UPGRADE_CLUSTER, run_to_end
+    from cli.output.render import print_json
+    from cli.registry import known_machines, settings_for_machines
+    from fleet.cluster import servers as cluster
+    from fleet.cluster import upgrades
+    from fleet.cluster.plan_digest import DIGEST_ARTIFACT
+    from fleet.errors import InvalidRequest
+
+    for version in (nomad, consul):
+        if version is not None and not re.fullmatch(upgrades.VERSION, version):
+            raise InvalidRequest(f"{version[:40]!r} is not a version.", remedy="Write it as X.Y.Z.")
+    loaded, wanted = settings_for_machines(), {"nomad": nomad, "consul": consul}
+    if not cluster.members(known_machines(loaded)):
+        raise InvalidRequest("There is no cluster.", remedy="Make one: muster cluster create")
+    run = partial(run_to_end, loaded, UPGRADE_CLUSTER, tell=partial(typer.echo, err=as_json))
+    artifacts = run(wanted | {"check": plan or not yes})
+    found = upgrades.Plan.model_validate_json(artifacts[upgrades.PLAN_ARTIFACT])
+    if found.steps and not (plan or yes):
+        typer.confirm("Upgrade now? It cannot be undone.", abort=True, err=True)
+        run(wanted | {"digest": artifacts[DIGEST_ARTIFACT]})
+    if as_json:
+        print_json(found)
 
 
 @app.command("backup")
@@ -184,4 +229,4 @@ def restore(
     if yes or typer.confirm("Replace what the cluster knows now?"):
         members = cluster.members(known_machines(loaded))
         asyncio.run(backups.restore(loaded, members, file, key))
-        typer.echo("The copy is in place. See: muster cluster jobs")
+        typer.echo("The backup is restored. See: muster cluster jobs")

@@ -18,7 +18,11 @@ from tasks.assets.debian_archive import ArchiveFile, DebianArchive
 
 VERSIONS = {"consul": "1.8.7", "nomad": "1.11.3"}
 
-_NOMAD_SHA256 = "c74ba7ce3b5a9c420276cadcc49cd996f628b513d950450cf798ddc1852f7dc1"
+# Upgrades are tested from the older version.
+_NOMAD_SHA256 = {
+    "1.9.7": "e33a73102dd9ff67b90b0bb3ce223d36b6875b63eb11af743c7964c9ed364933",
+    "1.11.3": "c74ba7ce3b5a9c420276cadcc49cd996f628b513d950450cf798ddc1852f7dc1",
+}
 # As in the signed index of Debian 11, the last release that has Consul.
 _CONSUL = ArchiveFile(
     path="pool/main/c/consul/consul_1.8.7+dfsg1-2+b3_amd64.deb",
@@ -28,19 +32,23 @@ _CONSUL = ArchiveFile(
 _DOWNLOAD_SECONDS = 600
 
 
-def ensure_nomad(settings: Settings) -> Path:
+def ensure_nomad(settings: Settings, version: str = VERSIONS["nomad"]) -> Path:
     """The path of the `nomad` binary. Raises SetupFailed if it cannot be downloaded."""
-    return _cached(settings, "nomad", lambda scratch: asyncio.run(_download_nomad(scratch)))
+    return _cached(
+        settings, "nomad", version, lambda scratch: asyncio.run(_download_nomad(version, scratch))
+    )
 
 
 def ensure_consul(settings: Settings) -> Path:
     """The path of the `consul` binary. Raises SetupFailed if it cannot be downloaded."""
-    return _cached(settings, "consul", lambda scratch: _download_consul(settings, scratch))
+    return _cached(
+        settings, "consul", VERSIONS["consul"], lambda scratch: _download_consul(settings, scratch)
+    )
 
 
-def _cached(settings: Settings, name: str, download: Callable[[Path], Path]) -> Path:
+def _cached(settings: Settings, name: str, version: str, download: Callable[[Path], Path]) -> Path:
     folder = settings.cache_dir / name
-    binary = folder / f"{name}-{VERSIONS[name]}"
+    binary = folder / f"{name}-{version}"
     what = f"the download of {name.capitalize()}"
     with locks.hold(folder / "fetch.lock", what=what, timeout=_DOWNLOAD_SECONDS):
         if not binary.exists():
@@ -49,11 +57,11 @@ def _cached(settings: Settings, name: str, download: Callable[[Path], Path]) -> 
     return binary
 
 
-async def _download_nomad(scratch: Path) -> Path:
+async def _download_nomad(version: str, scratch: Path) -> Path:
     import rattler
 
-    wanted = f"Nomad {VERSIONS['nomad']}"
-    spec = f"nomad=={VERSIONS['nomad']}[sha256={_NOMAD_SHA256}]"
+    wanted = f"Nomad {version}"
+    spec = f"nomad=={version}[sha256={_NOMAD_SHA256[version]}]"
     prefix, gateway = scratch / "prefix", rattler.Gateway(cache_dir=scratch / "index")
     try:
         async with asyncio.timeout(_DOWNLOAD_SECONDS):

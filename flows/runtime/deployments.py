@@ -48,6 +48,7 @@ RECORDED = (
     "run-playbook",
     "scale-expert",
     "stop-expert",
+    "upgrade-cluster",
     *(operation.value for operation in Operation),
 )
 # `python -m prefect.engine` without garbage collection during its imports, which is a fifth faster.

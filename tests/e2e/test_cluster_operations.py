@@ -1,6 +1,7 @@
-"""Rolling reboots, power and sleep on a laboratory cluster of three servers and one client."""
+"""An upgrade, reboots, power and sleep on a laboratory cluster of three servers and a client."""
 
 import asyncio
+import json
 import threading
 from collections.abc import Iterator
 from contextlib import closing, contextmanager, suppress
@@ -8,8 +9,9 @@ from contextlib import closing, contextmanager, suppress
 import psutil
 import pytest
 
+from cli.laboratory.cluster_programs import VERSIONS
 from cli.laboratory.machines import laboratory_settings
-from clients.cluster import workload
+from clients.cluster import programs, workload
 from clients.prefect.client import Prefect
 from fleet.cluster.servers import is_server
 from fleet.errors import MusterError
@@ -31,6 +33,7 @@ pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(3600)]
 
 MACHINES = ("lab-1", "lab-2", "lab-3", "lab-4")
 PORT = 8080
+OLD_NOMAD, NEW_NOMAD = "1.9.7", VERSIONS["nomad"]
 
 
 @pytest.fixture(scope="module")
@@ -41,13 +44,13 @@ def settings(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Settings]:
 
 @pytest.fixture(scope="module")
 def muster(settings: Settings) -> Iterator[Muster]:
-    with muster_up(settings, len(MACHINES)) as made:
+    with muster_up(settings, len(MACHINES), nomad=OLD_NOMAD) as made:
         yield made
 
 
 @pytest.fixture(scope="module")
 def fleet(muster: Muster, settings: Settings) -> Iterator[Operations]:
-    """The cluster with two instances of `web`."""
+    """The cluster with two instances of `web`. The first test upgrades its Nomad."""
     deployed = muster("deploy", "probed", "--yes")
     assert 0 == deployed.returncode, deployed
     with (
@@ -102,6 +105,51 @@ def always_served(fleet: Operations) -> Iterator[None]:
     assert {True} == set(answers)
 
 
+def test_an_upgrade_keeps_a_job_available(
+    fleet: Operations, muster: Muster, servers: list[str]
+) -> None:
+    """The client may be asleep, and is then upgraded by a second run."""
+    machines = [*map(fleet.machine, MACHINES)]
+    (client,) = set(MACHINES) - set(servers)
+
+    def running() -> dict[str, str]:
+        return asyncio.run(programs.running_versions(fleet.settings, machines, "nomad"))
+
+    planned = muster("cluster", "upgrade", "--plan", "--json")
+    assert 0 == planned.returncode, planned
+    [step] = json.loads(planned.stdout)["steps"]
+    assert ("nomad", NEW_NOMAD, servers) == (step["program"], step["version"], step["servers"])
+    assert {OLD_NOMAD} == set(running().values())
+
+    with always_served(fleet):
+        upgraded = muster("cluster", "upgrade", "--yes")
+        assert 0 == upgraded.returncode, upgraded
+        if f"not upgraded: {client}" in upgraded.stdout:
+            assert ["woken"] == fleet.run(Operation.WAKE, client).outcomes
+            caught_up = muster("cluster", "upgrade", "--yes", "--nomad", NEW_NOMAD)
+            assert f"on {client} (1 of 1)" in caught_up.stdout, caught_up
+    assert {NEW_NOMAD} == set(running().values())
+    assert upgraded.stdout.index("before-upgrade-") < upgraded.stdout.index("Installing Nomad")
+    assert "skipped:" not in upgraded.stdout
+    assert f"Nomad {NEW_NOMAD}" in muster("cluster", "status").stdout
+    assert 2 == healthy_instances(snapshot(fleet).allocations)["web"]
+
+
+def test_a_healthy_cluster_needs_no_recovery(
+    fleet: Operations, muster: Muster, servers: list[str]
+) -> None:
+    """Neither the command nor the flow restarts anything."""
+
+    def pids() -> list[str]:
+        show = ("systemctl", "show", "--property=MainPID", "consul", "nomad")
+        return [inside(fleet.settings, name, *show) for name in servers]
+
+    before = pids()
+    assert "nothing to recover" in muster("cluster", "recover", "--yes").stdout
+    assert "COMPLETED" == fleet.run("recover-cluster").state
+    assert before == pids()
+
+
 def test_a_rolling_reboot_keeps_a_job_available(fleet: Operations, servers: list[str]) -> None:
     with always_served(fleet):
         ended = fleet.run(Operation.REBOOT, *servers)
@@ -140,7 +188,7 @@ def test_a_job_restarts_without_a_gap(fleet: Operations) -> None:
     assert 2 == len({each.id for each in snapshot(fleet).allocations} - before)
 
 
-def test_the_quorum_is_guarded(fleet: Operations, servers: list[str]) -> None:
+def test_the_quorum_is_guarded(fleet: Operations, muster: Muster, servers: list[str]) -> None:
     """With one server dead, the preview names the quorum and the flows refuse."""
     dead, other, _ = servers
     laboratory.crash(fleet.settings, dead)
@@ -153,6 +201,7 @@ def test_the_quorum_is_guarded(fleet: Operations, servers: list[str]) -> None:
     wait_for("the warning", lambda: "loses its quorum" in preview())
     for operation in (Operation.POWER_OFF, Operation.REBOOT):
         assert "would lose its quorum" in fleet.run(operation, other).message
+    assert "quorum at risk" in muster("cluster", "upgrade", "--yes").stderr
     assert ["woken"] == fleet.run(Operation.WAKE, dead).outcomes
     wait_for("it to rejoin", lambda: snapshot(fleet).status.may_fail == 1)
 

@@ -10,8 +10,13 @@ from pathlib import Path
 
 import pytest
 
+from cli.laboratory.cluster_programs import VERSIONS, ensure_consul, ensure_nomad
+from cli.laboratory.fallback_repository import Binary, write_repository
+from fleet.cluster import credentials
 from fleet.settings import Settings
+from lab.store import fallback_folder
 from lab.teardown import cleanup_leftovers
+from tasks.assets.archive_key import ArchiveKey
 from tests.conftest import forget_settings, free_port
 from tests.support.cluster import make_site
 from tests.support.waiting import wait_for
@@ -35,11 +40,16 @@ def settings_of(home: Path) -> Iterator[Settings]:
 
 
 @contextmanager
-def muster_up(settings: Settings, machines: int) -> Iterator[Muster]:
-    """A cluster whose laboratory cannot reach HashiCorp's repository, and uses its fallback."""
+def muster_up(settings: Settings, machines: int, *, nomad: str = "") -> Iterator[Muster]:
+    """A cluster whose laboratory cannot reach HashiCorp's repository, and uses its fallback.
+
+    With `nomad`, it starts on that older version, and the repository has the usual one too.
+    """
     settings.home.mkdir(parents=True)
     site, said = settings.home / "site", settings.home / "up.out"
     make_site(site, {})
+    if nomad:
+        offer_nomad(settings, nomad)
     command = [sys.executable, "-P", "-m", "cli", "--site", str(site)]
     url = f"http://127.0.0.1:{free_port()}"
     with said.open("w") as out:
@@ -61,7 +71,7 @@ def muster_up(settings: Settings, machines: int) -> Iterator[Muster]:
                     text=True,
                     check=False,
                     env=environment,
-                    timeout=600,
+                    timeout=1800,
                 )
 
             yield run
@@ -69,6 +79,14 @@ def muster_up(settings: Settings, machines: int) -> Iterator[Muster]:
             up.send_signal(signal.SIGTERM)
             up.wait(120)
             cleanup_leftovers(settings)
+
+
+def offer_nomad(settings: Settings, older: str) -> None:
+    binaries = [Binary("consul", VERSIONS["consul"], ensure_consul(settings))]
+    binaries += [Binary("nomad", v, ensure_nomad(settings, v)) for v in (older, VERSIONS["nomad"])]
+    write_repository(fallback_folder(settings), binaries, ArchiveKey(settings))
+    credentials.folder_of(settings).mkdir(mode=0o700)
+    credentials.record_version(settings, "nomad", older)
 
 
 def _is_up(up: "subprocess.Popen[bytes]", said: Path) -> bool:

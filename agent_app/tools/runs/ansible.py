@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Mapping, Sequence
+from functools import partial
 from typing import Any
 
 from agent_app.errors import ToolRefused
@@ -10,7 +11,7 @@ from agent_app.runs.watched_runs import RunWatcher
 from agent_app.tools.model import Arguments, Tool
 from agent_app.tools.runs.playbooks import (
     LONGEST_LIMIT,
-    PLACE_EXPERTS,
+    PLANNED,
     PROVISION,
     RUN_PLAYBOOK,
     Playbooks,
@@ -205,4 +206,5 @@ def tags_of(tags: Any) -> list[str]:
 
 def previews(playbooks: Playbooks) -> Mapping[str, Any]:
     """Return the preview functions for Prefect deployment tools, keyed by `flow/deployment`."""
-    return {RUN_PLAYBOOK: playbooks.changes, PLACE_EXPERTS: playbooks.models}
+    plans = {deployment: partial(playbooks.plan, deployment) for deployment in PLANNED}
+    return {RUN_PLAYBOOK: playbooks.changes, **plans}

@@ -20,7 +20,7 @@ from agent_app.tools.machines.reachability import Silent
 from agent_app.tools.model import Arguments, Tool
 from agent_app.tools.runs.playbooks import (
     EVERY_MACHINE,
-    PLACE_EXPERTS,
+    PLANNED,
     PROVISION,
     RUN_PLAYBOOK,
     check_playbook,
@@ -58,6 +58,7 @@ _ON_CLUSTER = (
     "roll-back-expert",
     "scale-expert",
     "stop-expert",
+    "upgrade-cluster",
 )
 
 MakePreview = Callable[[Arguments], Awaitable[str | Preview]]
@@ -178,7 +179,7 @@ class FlowTools:
         if deployment.path == RUN_PLAYBOOK and "," in given["limit"]:
             limit = still_reached(given["limit"], await self._api.machines())
             given = {**given, "limit": limit}
-        if deployment.path == PLACE_EXPERTS and caller.approval and self._approval:
+        if deployment.path in PLANNED and caller.approval and self._approval:
             # This plan takes a check run, so its digest is in the preview, not in the arguments.
             given = {**given, "digest": digest_in((await self._approval(caller.approval)).preview)}
         if "requested_by" in deployment.parameters.get("properties", {}):

@@ -31,6 +31,8 @@ LONGEST_LIMIT = 32_768
 RUN_PLAYBOOK = "run-playbook/run-playbook"
 PROVISION = "provision-machine/provision-machine"
 PLACE_EXPERTS = "place-experts/place-experts"
+PLANNED = (PLACE_EXPERTS, "upgrade-cluster/upgrade-cluster")
+"""The deployments whose check run gives a plan, and a digest that binds the real run to it."""
 CHECK_SECONDS = 360.0
 _CHANGES, _RECAP, _PLAN = "changes", "recap", "plan"
 
@@ -95,9 +97,9 @@ class Playbooks:
         texts = unreachable_error(silent).translations
         return found.below({code: " ".join(parts) for code, parts in texts.items()})
 
-    async def models(self, given: Mapping[str, Any]) -> Preview:
-        """Preview which cluster machine would serve which language model, and why."""
-        run = await self.start(PLACE_EXPERTS, {**given, "check": True}, name="experts", key=None)
+    async def plan(self, deployment: str, given: Mapping[str, Any]) -> Preview:
+        """Preview one of the `PLANNED` deployments."""
+        run = await self.start(deployment, {**given, "check": True}, name="plan", key=None)
         run = await self._prefect.ended(run.id, seconds=self._seconds)
         shown = {each.key: each.data for each in await self._prefect.artifacts(run.id)}
         if not {_PLAN, DIGEST_ARTIFACT} <= shown.keys():
@@ -123,7 +125,7 @@ class Playbooks:
 
 
 def digest_in(preview: str) -> str | None:
-    """Extract the plan digest from the end of a `Playbooks.models` preview. Pure."""
+    """Extract the plan digest from the end of a `Playbooks.plan` preview. Pure."""
     found = re.search(r"SHA-256: ([0-9a-f]{64})$", preview)
     return found[1] if found else None
 

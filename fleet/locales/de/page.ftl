@@ -457,6 +457,7 @@ page-action_check-cluster = Cluster prüfen
 page-action_cluster = Cluster prüfen
 page-action_consul-health = Cluster prüfen
 page-action_backup-cluster = Cluster sichern
+page-action_upgrade-cluster = Cluster aktualisieren
 page-action_recover-cluster = Cluster wiederherstellen
 page-action_bootstrap-agent = Agenten ausrollen
 page-action_deploy-expert = Job ausrollen

@@ -7,6 +7,7 @@ title-retry-run = Die letzte Aufgabe für { $machines } wiederholen
 title-cancel-run = Die laufende Aufgabe für { $machines } abbrechen
 title-flow-build-cluster = Aus allen bereiten Computern einen Cluster machen
 title-flow-bootstrap-agent = Den Agenten selbst auf dem Cluster ausführen
+title-flow-upgrade-cluster = Consul und Nomad aktualisieren, einen Computer nach dem anderen
 title-flow-recover-cluster = Den Cluster mit den Servern weiterführen, die noch da sind
 title-flow-deploy-expert = „{ $name }“ auf dem Cluster ausführen
 title-flow-stop-expert = „{ $name }“ auf dem Cluster anhalten

@@ -457,6 +457,7 @@ page-action_check-cluster = Check cluster
 page-action_cluster = Check cluster
 page-action_consul-health = Check cluster
 page-action_backup-cluster = Back up cluster
+page-action_upgrade-cluster = Upgrade cluster
 page-action_recover-cluster = Recover cluster
 page-action_bootstrap-agent = Deploy the agent
 page-action_deploy-expert = Deploy job

@@ -7,6 +7,7 @@ title-retry-run = Repeat the last task for { $machines }
 title-cancel-run = Stop the running task for { $machines }
 title-flow-build-cluster = Make one cluster of all computers that are ready
 title-flow-bootstrap-agent = Run the agent itself on the cluster
+title-flow-upgrade-cluster = Upgrade Consul and Nomad, one computer at a time
 title-flow-recover-cluster = Let the cluster go on with the servers that are left
 title-flow-deploy-expert = Run “{ $name }” on the cluster
 title-flow-stop-expert = Stop “{ $name }” on the cluster

@@ -11,5 +11,6 @@
   become: false
   changed_when: false
   when:
+    - not __hashicorp_is_upgrade
     - hashicorp_version_file != '' and __hashicorp_found not in ['', __hashicorp_recorded]
     - __hashicorp_recorded == '' or hashicorp_file != '' or hashicorp_wanted_version != ''

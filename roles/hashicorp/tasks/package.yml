@@ -7,6 +7,9 @@
   check_mode: false
   failed_when: false
 
+- name: Check the step
+  ansible.builtin.import_tasks: step.yml
+
 - name: Add the repository
   ansible.builtin.import_tasks: repository.yml
 

@@ -1,33 +1,34 @@
 ---
-# A power cut can leave an empty file, which would never be fetched again.
-- name: Delete a truncated signing key
-  ansible.builtin.command:
-    argv: [find, /etc/apt/keyrings, -name, hashicorp.asc, -size, -100c, -print, -delete]
-  register: hashicorp_key
-  changed_when: hashicorp_key.stdout | length > 0
+# Always the whole key: HashiCorp replaces it now and then, and a power cut can leave an empty file.
+- name: Fetch the key that signs HashiCorp's repository
+  ansible.builtin.uri:
+    url: "{{ hashicorp_repository }}/gpg"
+    return_content: true
+    # The laboratory's proxy may have to download both packages before it answers.
+    timeout: "{{ 900 if ansible_facts.ansible_local.packages.hashicorp is defined else 60 }}"
+  register: hashicorp_download
+  check_mode: false
+  failed_when: false
 
-- name: Trust the repository
-  block:
-    - name: Fetch the key that signs HashiCorp's repository
-      ansible.builtin.get_url:
-        url: "{{ hashicorp_repository }}/gpg"
-        dest: /etc/apt/keyrings/hashicorp.asc
-        owner: root
-        group: root
-        mode: "0644"
-        # The laboratory's proxy may have to download both packages before it answers.
-        timeout: "{{ 900 if ansible_facts.ansible_local.packages.hashicorp is defined else 60 }}"
-      register: hashicorp_download
-      # A member that has its package must be repairable without the Internet.
-      failed_when: hashicorp_download is failed and __hashicorp_needs_package
-  rescue:
-    - name: Report the unreachable repository
-      ansible.builtin.fail:
-        msg: >-
-          {{ inventory_hostname }} cannot reach {{ hashicorp_repository }}:
-          {{ hashicorp_download.response | default(hashicorp_download.msg) }}.
-          Check its network, or set hashicorp_repository to a mirror, or consul_file and nomad_file to local
-          binaries (docs/cluster.md). Then run: muster cluster create
+# A member that has its package must be repairable without the Internet.
+- name: Report the unreachable repository
+  ansible.builtin.fail:
+    msg: >-
+      {{ inventory_hostname }} cannot reach {{ hashicorp_repository }}:
+      {{ 'its answer is not a signing key' if hashicorp_download.status | default(0) == 200
+         else hashicorp_download.msg }}.
+      Check its network, or set hashicorp_repository to a mirror, or consul_file and nomad_file to local
+      binaries (docs/cluster.md). Then run: muster cluster {{ __hashicorp_command | default('create') }}
+  when: __hashicorp_needs_package and not __hashicorp_has_key
+
+- name: Trust the key
+  ansible.builtin.copy:
+    content: "{{ hashicorp_download.content }}"
+    dest: /etc/apt/keyrings/hashicorp.asc
+    owner: root
+    group: root
+    mode: "0644"
+  when: __hashicorp_has_key
 
 - name: Add the repository
   ansible.builtin.copy:

@@ -7,5 +7,10 @@ __hashicorp_installed: "{{ hashicorp_package.stdout | regex_search('(?<=^install
 __hashicorp_recorded: >-
   {{ lookup('ansible.builtin.file', hashicorp_version_file) if hashicorp_version_file is file else '' }}
 
-__hashicorp_target: "{{ hashicorp_wanted_version or __hashicorp_installed or __hashicorp_recorded }}"
+# `muster cluster upgrade` sets the tag, and writes the version of its current step beside the recorded one.
+__hashicorp_is_upgrade: "{{ 'upgrade' in ansible_run_tags }}"
+__hashicorp_target: >-
+  {{ lookup('ansible.builtin.file', hashicorp_version_file | splitext | first ~ '.upgrade') if __hashicorp_is_upgrade
+     else hashicorp_wanted_version or __hashicorp_installed or __hashicorp_recorded }}
 __hashicorp_needs_package: "{{ __hashicorp_installed == '' or __hashicorp_installed != __hashicorp_target }}"
+__hashicorp_has_key: "{{ hashicorp_download.content | default('') is match('-----BEGIN PGP PUBLIC KEY') }}"

@@ -11,6 +11,7 @@ from pathlib import Path
 
 import pytest
 
+from clients.cluster.programs import HAS_NEW_KEY
 from fleet.settings import CHECKOUT, Settings
 from lab.image import ensure_base
 from lab.packages import missing_packages
@@ -216,6 +217,31 @@ def test_consul_keeps_the_clusters_version_until_another_is_requested(debian: De
     assert 0 == debian.play("main", **given)
     with pytest.raises(AssertionError, match=f"cannot reach {address}: .*refused.*consul_file"):
         debian.play("main", **given, hashicorp_wanted_version="1.17.0")
+
+
+def test_a_new_signing_key_is_fetched_and_a_large_step_needs_an_upgrade(debian: Debian) -> None:
+    """The repository changes its key and gets a newer version while the cluster runs."""
+    debian.run("rm -r /etc/apt/sources.list*; mkdir -p /etc/apt/sources.list.d")
+    recorded, later = debian.room / "consul.version", debian.room / "later"
+    recorded.write_text("1.17.0\n")
+    (debian.room / "formed").touch()
+    later.mkdir()
+    given = CONSUL | {"hashicorp_version_file": str(recorded)}
+    with fake_repository(debian.room, "1.17.0") as address:
+        debian.play("main", **given, hashicorp_repository=address)
+        assert "yes" not in debian.run(HAS_NEW_KEY).split()
+    with fake_repository(later, "1.17.0", "1.19.0", "1.22.0") as moved:
+        debian.run(f"sed -i 's|{address}|{moved}|' /etc/apt/sources.list.d/hashicorp.sources")
+        given |= {"hashicorp_repository": moved}
+        assert "yes" in debian.run(HAS_NEW_KEY).split()
+        assert 1 == debian.play("main", **given)
+        assert debian.run("apt-get --error-on=any update && echo works").endswith("works")
+        for refused in ("1.16.0", "1.22.0"):
+            with pytest.raises(AssertionError, match="muster cluster upgrade"):
+                debian.play("main", **given, hashicorp_wanted_version=refused)
+        recorded.with_suffix(".upgrade").write_text("1.19.0\n")
+        debian.play("main", "--tags=all,upgrade", **given, hashicorp_wanted_version="1.22.0")
+    assert "Consul v1.19.0" == debian.run("consul")
 
 
 def test_a_refused_binary_is_not_installed_and_a_corrected_run_succeeds(debian: Debian) -> None:

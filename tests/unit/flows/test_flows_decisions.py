@@ -255,6 +255,7 @@ def test_who_may_start_what_is_said_by_tags() -> None:
         "deploy-expert": ["agent:write"],
         "stop-expert": ["agent:write"],
         "recover-cluster": ["agent:write"],
+        "upgrade-cluster": ["agent:write"],
         "scale-expert": ["agent:write"],
         "roll-back-expert": ["agent:write"],
         "drain-machine": ["agent:write"],

@@ -119,6 +119,7 @@ def test_deployments_become_tools_by_their_tags(stage, tmp_path):
             "flow_run_playbook",
             "flow_scale_expert",
             "flow_stop_expert",
+            "flow_upgrade_cluster",
             "flow_wipe_machine",
         } == offered
         playbook = tools["flow_run_playbook"]

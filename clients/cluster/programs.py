@@ -1,0 +1,101 @@
+"""Ask members about Consul and Nomad themselves: versions, server health and the signing key."""
+
+import asyncio
+import re
+import shlex
+from collections.abc import Sequence
+
+import httpx
+
+from clients.errors import ServiceUnreachable
+from clients.ssh import client as ssh
+from clients.ssh.tunnel import tunnel
+from fleet.cluster import credentials
+from fleet.cluster.upgrades import ServerHealth
+from fleet.errors import MusterError
+from fleet.models import Machine
+from fleet.settings import Settings
+
+_PORTS = {"consul": 8500, "nomad": 4646}
+_TIMEOUT_SECONDS = 10
+# The process counts, not the file: an interrupted upgrade may have replaced only the file.
+_VERSION = (
+    '"/proc/$(systemctl show --property=MainPID --value {0})/exe" version 2>/dev/null'
+    " || {0} version 2>/dev/null || true"
+)
+HAS_NEW_KEY = """
+url=$(sed -n 's/^URIs: //p' /etc/apt/sources.list.d/hashicorp.sources) || exit 0
+folder=$(mktemp -d)
+timeout 20 /usr/lib/apt/apt-helper download-file "$url/gpg" "$folder/key" >&2 &&
+    grep -q '^-----BEGIN PGP PUBLIC KEY' "$folder/key" &&
+    ! cmp -s "$folder/key" /etc/apt/keyrings/hashicorp.asc && echo yes
+rm -r "$folder"
+"""
+
+
+async def running_version(settings: Settings, machine: Machine, program: str) -> str | None:
+    """The version that runs, else the installed one; None if the machine lacks the program."""
+    output = await _shell(settings, machine, _VERSION.format(program))
+    found = re.search(r"\b[vV]?([0-9]{1,3}\.[0-9]{1,3}\.[0-9]{1,3})", output)
+    return found[1] if found else None
+
+
+async def running_versions(
+    settings: Settings, machines: Sequence[Machine], program: str
+) -> dict[str, str]:
+    """The version on each machine that answers and has the program."""
+
+    async def ask(machine: Machine) -> str | None:
+        try:
+            return await running_version(settings, machine, program)
+        except MusterError:
+            return None
+
+    found = await asyncio.gather(*map(ask, machines))
+    return {m.name: version for m, version in zip(machines, found, strict=True) if version}
+
+
+async def with_old_signing_key(settings: Settings, machines: Sequence[Machine]) -> list[str]:
+    """The names of the machines whose HashiCorp repository now publishes another signing key."""
+
+    async def is_old(machine: Machine) -> bool:
+        try:
+            return "yes" in await _shell(settings, machine, HAS_NEW_KEY)
+        except MusterError:
+            return False
+
+    found = await asyncio.gather(*map(is_old, machines))
+    return [machine.name for machine, old in zip(machines, found, strict=True) if old]
+
+
+async def server_health(
+    settings: Settings, servers: Sequence[Machine], program: str
+) -> list[ServerHealth]:
+    """Ask these servers in turn for autopilot's health report. Raises ServiceUnreachable."""
+    headers = {f"X-{program.capitalize()}-Token": credentials.token_of(settings, program)}
+    for server in servers:
+        try:
+            async with (
+                tunnel(settings, server, _PORTS[program]) as (port,),
+                httpx.AsyncClient(trust_env=False, timeout=_TIMEOUT_SECONDS) as http,
+            ):
+                url = f"http://127.0.0.1:{port}/v1/operator/autopilot/health"
+                # The status is 429 if a server is unhealthy, with the same report.
+                report = (await http.get(url, headers=headers)).json()
+            return [
+                ServerHealth(
+                    name=each["Name"].removesuffix(".global"),
+                    is_healthy=each["Healthy"] and each["Voter"],
+                    leads=each["Leader"],
+                )
+                for each in report["Servers"] or ()
+            ]
+        except (MusterError, httpx.TransportError, ValueError, KeyError):
+            continue
+    names = ", ".join(server.name for server in servers)
+    raise ServiceUnreachable(f"{program.capitalize()} on {names} reports no leader.")
+
+
+async def _shell(settings: Settings, machine: Machine, script: str) -> str:
+    output = await ssh.run(settings, machine, f"sh -c {shlex.quote(script)}")
+    return output.decode(errors="replace")

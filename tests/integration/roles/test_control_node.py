@@ -352,9 +352,7 @@ def test_a_copy_brings_the_registry_back(node: Node) -> None:
 def _steps_back(times: Mapping[str, str]) -> str:
     """What the role's README says to do, with these copies."""
     readme = (CHECKOUT / "roles/provisioning_api/README.md").read_text()
-    steps = (
-        readme.partition("## Putting a copy back")[2].partition("```sh\n")[2].partition("```")[0]
-    )
+    steps = readme.partition("## Restoring a backup")[2].partition("```sh\n")[2].partition("```")[0]
     for name, found in times.items():
         steps = steps.replace(name, found)
     return steps

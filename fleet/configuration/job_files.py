@@ -1,0 +1,220 @@
+"""Find and read Nomad job files: plain HCL and JSON as they are, `.j2` templates rendered."""
+
+import json
+import re
+import time
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from pathlib import Path
+from typing import Any, BinaryIO
+
+from fleet.cluster.plan_digest import digest_of
+from fleet.configuration import job_templates, job_variables
+from fleet.configuration.job_includes import Includes
+from fleet.configuration.product import PRODUCT
+from fleet.configuration.written import UndecodableText, decoded, read_written
+from fleet.errors import InvalidRequest, SetupFailed
+from fleet.host.atomic_files import atomic_write
+from fleet.models import Frozen, Machine
+from fleet.names import near_names
+
+# Windows appends and hides the last part.
+_PLAIN = re.compile(
+    r"(?P<name>.+?)(?P<ending>\.nomad(\.hcl|\.json)?|\.hcl|\.json|\.job)(\.txt)?", re.IGNORECASE
+)
+_HAS_JOB = re.compile(r'^\s*job\s+"|"(job|taskgroups)"\s*:', re.IGNORECASE | re.MULTILINE)
+_MAX_BYTES = 4 << 20
+_STAGED_DAYS = 30
+
+
+class JobFile(Frozen):
+    """A job's text, and an HCL variable file for it.
+
+    Its file functions look in `folders`, and with `root` only below that folder.
+    """
+
+    text: str
+    variables: str = ""
+    source: str = "the job file"
+    folders: tuple[Path, ...] = ()
+    root: Path | None = None
+    warnings: tuple[str, ...] = ()
+
+    @property
+    def content(self) -> str:
+        """What an approval covers; that includes other files once they are resolved."""
+        return self.text + self.variables
+
+    @property
+    def digest(self) -> str:
+        return digest_of(self.content)
+
+    def includes(self) -> Includes | None:
+        """The job's file functions, unless it has none or they are resolved."""
+        return Includes(self.text, self.folders, self.root) or None if self.folders else None
+
+    def api_job(self) -> dict[str, Any] | None:
+        """The job if it is in the JSON format of Nomad's API; None for HCL, also in JSON syntax."""
+        if not self.text.lstrip().startswith("{"):
+            return None
+        try:
+            found = json.loads(self.text)
+        except ValueError as error:
+            raise InvalidRequest(f"{self.source} is not valid JSON: {error}.") from None
+        for job in (*(value for key, value in found.items() if key.lower() == "job"), found):
+            if isinstance(job, dict) and "taskgroups" in map(str.lower, job):
+                return job
+        return None
+
+
+def names(site: Path) -> list[str]:
+    """The names of the jobs in the site's folder `nomad`."""
+    return sorted({*job_templates.names(site), *(name for name, _ in _plain_files(site))})
+
+
+def load(
+    machines: Sequence[Machine],
+    site: Path,
+    name: str,
+    values: Mapping[str, object],
+    *,
+    files: Sequence[Path] = (),
+    environment: Mapping[str, str] = {},
+    cwd: Path | None = None,
+) -> JobFile:
+    """Read a job of the site, or one of Muster's own. Raises InvalidRequest.
+
+    `cwd` is for the command line: with it, `name` may be a path, and the job may read any file.
+    """
+    try:
+        path, others = _find(site, name, cwd)
+        is_template = job_templates.is_template(path)
+        if path.is_file() and path.stat().st_size > _MAX_BYTES:
+            raise InvalidRequest(f"{path} is larger than {_MAX_BYTES >> 20} MiB, the limit.")
+        if is_template:
+            text = job_templates.render_file(path, job_templates.with_members(machines, values))
+        else:
+            text = read_written(path)
+        # Like `nomad job run`, a job that is given by its path starts at the current folder.
+        folders = (cwd, path.parent) if cwd and path == cwd / name else (path.parent, site)
+        job = JobFile(
+            text=text,
+            source=path.name,
+            folders=tuple(dict.fromkeys(folders)),
+            root=None if cwd else site,
+            warnings=tuple(f"Using {path.name}, not {other.name}." for other in others),
+        )
+        return with_variables(job, values, files, environment, strict=not is_template)
+    except SetupFailed as error:
+        raise InvalidRequest(error.detail, remedy=error.remedy) from error
+
+
+def from_stream(stream: BinaryIO, folders: Sequence[Path]) -> JobFile:
+    """Read a plain job from standard input. Raises InvalidRequest."""
+    data = stream.read(_MAX_BYTES + 1)
+    if len(data) > _MAX_BYTES:
+        raise InvalidRequest(f"The job is larger than {_MAX_BYTES >> 20} MiB, the limit.")
+    try:
+        return JobFile(text=decoded(data), source="stdin", folders=tuple(folders))
+    except UndecodableText as error:
+        raise InvalidRequest(f"The job cannot be read: {error}.") from None
+
+
+def with_variables(
+    job: JobFile,
+    values: Mapping[str, object],
+    files: Sequence[Path],
+    environment: Mapping[str, str],
+    *,
+    strict: bool = True,
+) -> JobFile:
+    """Set a job's HCL variables. With `strict`, a value for an undeclared one is refused."""
+    known = job_variables.declared(job.text)
+    if strict:
+        job_variables.require_declared(known, values)
+    variables, warnings = job_variables.assignments(known, values, files, environment)
+    return job.model_copy(update={"variables": variables, "warnings": (*job.warnings, *warnings)})
+
+
+def stage(home: Path, job: JobFile) -> None:
+    """Store an approved, resolved job for the flow, which gets only its digest.
+
+    Variables and included files may hold secrets, and Prefect shows a run's parameters.
+    """
+    path = _staged_path(home, job.digest)
+    path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+    for old in path.parent.iterdir():
+        with suppress(FileNotFoundError):
+            if time.time() - old.stat().st_mtime > _STAGED_DAYS * 86400:
+                old.unlink()
+    atomic_write(path, job.model_dump_json(), 0o600)
+
+
+def staged(home: Path, digest: str | None) -> JobFile | None:
+    """The stored job with this digest, if there is one."""
+    if digest is None or not re.fullmatch("[0-9a-f]{64}", digest):
+        return None
+    with suppress(FileNotFoundError):
+        return JobFile.model_validate_json(_staged_path(home, digest).read_bytes())
+    return None
+
+
+def _staged_path(home: Path, digest: str) -> Path:
+    return home / "jobs" / "approved" / f"{digest}.json"
+
+
+def _find(site: Path, name: str, cwd: Path | None) -> tuple[Path, list[Path]]:
+    """Return a job's file, and the other files that have the job's name."""
+    folder = site / "nomad"
+    plain = [path for each, path in _plain_files(site) if each == name]
+    if name in job_templates.names(site):
+        return job_templates.path_of(site, name), plain
+    if len(plain) > 1:
+        raise InvalidRequest(
+            f"{folder} has several files for {name}: {', '.join(each.name for each in plain)}.",
+            remedy=f"Keep one of them, or name it: muster deploy {plain[0].name}",
+        )
+    if plain:
+        return plain[0], []
+    if name in job_templates.names(PRODUCT):
+        return job_templates.path_of(PRODUCT, name), []
+    for base in (cwd, folder, site) if cwd else (folder, site):
+        with suppress(OSError, ValueError):
+            path = base / name
+            if path.is_file() and (cwd or _is_job_of(folder, path)):
+                return path, []
+    raise _not_found(site, name)
+
+
+def _is_job_of(folder: Path, path: Path) -> bool:
+    is_job = _PLAIN.fullmatch(path.name) or job_templates.is_template(path)
+    return bool(is_job) and path.resolve().is_relative_to(folder.resolve())
+
+
+def _not_found(site: Path, name: str) -> InvalidRequest:
+    known = names(site)
+    if "://" in name:
+        remedy = "Download it first, and read it. `muster deploy -` takes a job from a pipe."
+    elif near := near_names(name.lower(), [*known, *job_templates.names(PRODUCT)]):
+        remedy = f"Did you mean {' or '.join(near)}?"
+    else:
+        remedy = f"Give the path of a job file, or put it into {site / 'nomad'}."
+        remedy += f" That folder has: {', '.join(known)}" if known else ""
+    return InvalidRequest(f"There is no job {name[:200]!r}.", remedy=remedy)
+
+
+def _plain_files(site: Path) -> list[tuple[str, Path]]:
+    """The names and paths of the site's job files, other than templates."""
+    found = ((_PLAIN.fullmatch(path.name), path) for path in sorted((site / "nomad").glob("*")))
+    return [
+        (match["name"], path)
+        for match, path in found
+        if match and path.is_file() and ("nomad" in match["ending"].lower() or _has_job(path))
+    ]
+
+
+def _has_job(path: Path) -> bool:
+    """Whether a file holds a job, rather than variables or a part of a template."""
+    with suppress(SetupFailed, OSError):
+        return path.stat().st_size <= _MAX_BYTES and bool(_HAS_JOB.search(read_written(path)))
+    return False

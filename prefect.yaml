@@ -149,6 +149,12 @@ deployments:
     tags: [agent:write]
     work_pool: *provisioning
 
+  - name: dispatch-job
+    entrypoint: flows.dispatch_job.dispatch_job
+    description: Dispatch a parameterized, periodic or batch job of the cluster now.
+    tags: [agent:write]
+    work_pool: *provisioning
+
   # These two are paused until there is a cluster (flows/steps/cluster_schedules.py).
   - name: check-cluster
     entrypoint: flows.check_cluster.check_cluster

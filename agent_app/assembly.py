@@ -64,7 +64,7 @@ from agent_app.voice.engines import SpeechEngines
 from clients.cluster.consul import Consul
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
-from fleet.configuration import job_templates
+from fleet.configuration import job_files
 from fleet.selection import group_names
 from fleet.settings import Settings
 
@@ -303,7 +303,7 @@ async def _names(api: MusterApi, groups: list[str]) -> list[str]:
 
 
 async def _site(names: MachineNames, groups: Sequence[str], settings: Settings) -> Site:
-    return Site(await names(), tuple(groups), tuple(job_templates.names(settings.site)))
+    return Site(await names(), tuple(groups), tuple(job_files.names(settings.site)))
 
 
 async def _recent_replies(log: ConversationLog, conversation: str) -> list[Message]:

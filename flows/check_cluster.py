@@ -8,11 +8,14 @@ from prefect.logging import get_run_logger
 
 from clients.cluster import connection as asked
 from clients.cluster import programs
+from clients.cluster.job_monitor import JobMonitor
+from clients.cluster.nomad import Nomad
 from clients.cluster.nomad_jobs import Jobs
 from clients.errors import Refused, ServiceUnreachable
 from fleet import todo
 from fleet.cluster import clocks, credentials, upgrades
 from fleet.cluster import servers as cluster
+from fleet.cluster.job_history import history_of
 from fleet.cluster.status import ClusterStatus, Finding
 from fleet.errors import InvalidRequest, MusterError
 from fleet.models import Machine
@@ -62,13 +65,14 @@ def check_cluster() -> str:
         *(_jobs(run, status) if status.leader else ()),
         *_clocks(run, members, log),
     ]
-    for finding in findings:
-        log.warning(finding.text)
+    texts = [finding.text for finding in findings] + (_failing_jobs(run) if status.leader else [])
+    for text in texts:
+        log.warning(text)
     entries, now = _entries(run, findings), datetime.now(UTC)
     todo.update(run.settings.todo_file, entries, todo.no_longer_found(_FLOW, entries, now))
-    if not findings:
+    if not texts:
         log.info("the cluster is well")
-    return " ".join(finding.text for finding in findings)
+    return " ".join(texts)
 
 
 def _join_new_machines(run: Run, log: Log) -> bool:
@@ -177,19 +181,35 @@ def _clocks(run: Run, members: Sequence[Machine], log: Log) -> list[Finding]:
 
 @step("check jobs")
 def _jobs(run: Run, status: ClusterStatus) -> list[Finding]:
-    """Report Nomad jobs with more pending instances than drained machines can account for."""
+    """Report Nomad jobs that cannot be placed, unless drained machines account for that."""
     drained = sum(member.is_drained for member in status.members)
 
     def look(jobs: Jobs) -> list[Finding]:
         return [
             Finding(topic=f"job:{job.name}", where="cluster", text=" ".join(report.sentences))
             for job in jobs.listing()
-            if job.waiting > drained
+            if job.waiting > drained or (job.health == "pending" and not job.wanted)
             for report in [jobs.report(job.name)]
+            if job.waiting or report.obstacles
         ]
 
     try:
         return on_jobs(run, look)
+    except InvalidRequest:  # a cluster without Nomad
+        return []
+
+
+@step("check for failing jobs")
+def _failing_jobs(run: Run) -> list[str]:
+    """Describe the jobs that fail. The job monitor keeps their entries in TODO.md."""
+    history, members = history_of(run.settings), cluster.members(run.records.fleet())
+
+    def look(nomad: Nomad) -> list[str]:
+        names = JobMonitor(run.settings.todo_file).check(nomad, history)
+        return [" ".join(Jobs(nomad, history).report(name).sentences) for name in names]
+
+    try:
+        return asyncio.run(asked.on_nomad(run.settings, members, look))
     except InvalidRequest:  # a cluster without Nomad
         return []
 

@@ -15,6 +15,6 @@ def roll_back_expert(name: JobName) -> str:
         name: The job, as the cluster names it.
     """
     found = change_job(
-        current_run(), get_run_logger(), "roll back job", lambda jobs: jobs.roll_back(name)
+        current_run(), get_run_logger(), name, "roll back job", lambda jobs: jobs.roll_back(name)
     )
     return f"{name} runs. {found.sentence}" if found else f"{name} is back at its earlier version."

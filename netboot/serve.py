@@ -27,6 +27,7 @@ from netboot.dispatch.outbox import Outbox
 from netboot.dispatch.power import PowerManager
 from netboot.dispatch.reconciler import Reconciler
 from netboot.monitor.collector import Collector
+from netboot.monitor.job_watcher import JobWatcher
 from netboot.monitor.notifier import Notifier
 
 logger = logging.getLogger(__name__)
@@ -82,7 +83,7 @@ def run(settings: Settings) -> None:
         # before the callbacks above have closed everything.
         for signum in (signal.SIGINT, signal.SIGTERM):
             signal.signal(signum, _noted)
-        monitor = (Collector(settings, registry), Notifier(settings, registry))
+        monitor = [each(settings, registry) for each in (Collector, JobWatcher, Notifier)]
         for thread in (*monitor, outbox, reconciler, power, installer_log):
             thread.start()
             opened.callback(thread.stop)

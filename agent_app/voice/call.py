@@ -17,7 +17,7 @@ from agent_app.voice.segmenter import ClientControlFrame, Control, Segmenter, lo
 from agent_app.voice.services import MusterSTTService, MusterTTSService, SpeechFilter
 from agent_app.voice.transport import OUTPUT_RATE, VoiceSerializer, voice_transport
 from agent_app.web.protocols import rtvi
-from fleet.configuration import job_templates
+from fleet.configuration import job_files
 from fleet.configuration.product import version
 from fleet.errors import InvalidRequest, MusterError
 
@@ -126,7 +126,7 @@ class VoiceCall:
 
     async def _vocabulary(self) -> tuple[Sequence[str], Sequence[str]]:
         experts = [expert.name for expert in self._services.router.roster.experts()]
-        jobs = await asyncio.to_thread(job_templates.names, self._services.settings.site)
+        jobs = await asyncio.to_thread(job_files.names, self._services.settings.site)
         return await self._services.machine_names(), [*jobs, *experts]
 
     def _on_progress(self, progress: Progress) -> None:

@@ -1,17 +1,22 @@
 """The `muster cluster` commands that show and change jobs."""
 
 from collections.abc import Callable
+from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, TypeVar
 
 import typer
+
+from cli.commands import cluster_open
 
 if TYPE_CHECKING:
     from clients.cluster.nomad_jobs import Jobs
     from fleet.settings import Settings
 
 T = TypeVar("T")
+_MAX_PAYLOAD = 16 * 1024
 
 app = typer.Typer()
+app.add_typer(cluster_open.app)
 
 JobName = Annotated[str, typer.Argument(metavar="JOB", help="The job.", show_default=False)]
 
@@ -43,10 +48,14 @@ def jobs(
     if as_json:
         print_json(found)
     else:
-        columns = ("job", "status", "running", "waiting", "where")
-        print_table(
-            columns, [(j.name, j.status, j.running, j.waiting, "\n".join(j.places)) for j in found]
-        )
+        columns = ("job", "type", "status", "running", "waiting", "where")
+        rows = [
+            (j.name, j.type, j.health, j.running, j.waiting, "\n".join(j.places)) for j in found
+        ]
+        print_table(columns, rows)
+        for job in found:
+            if job.is_failing or job.health == "pending":
+                typer.echo(f"Why {job.name} is {job.health}: muster cluster jobs {job.name}")
 
 
 @app.command("logs")
@@ -73,10 +82,11 @@ def logs(
     from cli.registry import known_machines, settings_for_machines
     from clients.cluster.connection import on_nomad
     from clients.cluster.nomad_logs import LogReader
-    from fleet.redaction import Redactor
+    from fleet.cluster.job_history import history_of
 
     loaded = settings_for_machines()
-    reader = LogReader(name, Redactor(), lines=lines, machine=machine)
+    history = history_of(loaded)
+    reader = LogReader(name, history.redact, lines=lines, machine=machine, history=history)
     if follow:
         with suppress(KeyboardInterrupt):
             asyncio.run(follow_logs(loaded, known_machines(loaded), reader, as_json=as_json))
@@ -97,17 +107,48 @@ def restart(name: JobName) -> None:
     """Restart a job's instances, one at a time."""
     from cli.flow_run import RESTART_JOB
 
-    _run(RESTART_JOB, name=name)
+    _change(RESTART_JOB, name)
+
+
+@app.command("dispatch")
+def dispatch(
+    name: JobName,
+    meta: Annotated[
+        list[str] | None,
+        typer.Option(metavar="KEY=VALUE", help="For a parameterized job.", show_default=False),
+    ] = None,
+    payload: Annotated[
+        Path | None,
+        typer.Option(metavar="FILE", help="A text for a parameterized job.", show_default=False),
+    ] = None,
+) -> None:
+    """Dispatch a parameterized job, or run a periodic or batch job now."""
+    from cli.commands.deploy import pairs
+    from cli.flow_run import DISPATCH_JOB
+
+    data = b""
+    try:
+        if payload:
+            with payload.open("rb") as file:
+                data = file.read(_MAX_PAYLOAD + 1)
+        if len(data) > _MAX_PAYLOAD:
+            raise ValueError("Nomad takes at most 16 KiB")
+        text = data.decode()
+    except (OSError, ValueError) as error:
+        raise typer.BadParameter(str(error), param_hint="--payload") from None
+    _change(DISPATCH_JOB, name, meta=dict(pairs(meta, "--meta")), payload=text)
 
 
 @app.command("scale")
 def scale(
-    name: JobName, count: Annotated[int, typer.Argument(min=0, max=1000, help="How many.")]
+    name: JobName,
+    count: Annotated[int, typer.Argument(min=0, max=1000, help="How many.")],
+    group: Annotated[str | None, typer.Option(help="The task group, if it has several.")] = None,
 ) -> None:
     """Set the number of instances of a job, until its next deployment."""
     from cli.flow_run import SCALE_EXPERT
 
-    _run(SCALE_EXPERT, name=name, count=count)
+    _change(SCALE_EXPERT, name, count=count, group=group)
 
 
 @app.command("roll-back")
@@ -115,15 +156,15 @@ def roll_back(name: JobName) -> None:
     """Roll a job back to its previous stable version."""
     from cli.flow_run import ROLL_BACK_EXPERT
 
-    _run(ROLL_BACK_EXPERT, name=name)
+    _change(ROLL_BACK_EXPERT, name)
 
 
 @app.command("stop")
 def stop(name: JobName) -> None:
-    """Stop a job. `muster deploy` starts it again."""
+    """Stop a job, and its runs. `muster deploy` starts it again."""
     from cli.flow_run import STOP_EXPERT
 
-    _run(STOP_EXPERT, name=name)
+    _change(STOP_EXPERT, name)
 
 
 @app.command("drain")
@@ -132,16 +173,31 @@ def drain(
     back: Annotated[bool, typer.Option("--back", help="Give it jobs again.")] = False,
 ) -> None:
     """Move all jobs away from a machine, so that it can be switched off for a while."""
-    from cli.flow_run import DRAIN_MACHINE
+    from cli.flow_run import DRAIN_MACHINE, run_to_end
+    from cli.registry import known_machines, settings_for_machines
+    from fleet.cluster import servers
+    from fleet.errors import UnknownMachine
+    from fleet.names import did_you_mean
 
-    _run(DRAIN_MACHINE, machine=machine, back=back)
+    loaded = settings_for_machines()
+    members = servers.members(known_machines(loaded))
+    chosen = next((each for each in members if machine.lower() in {each.name, each.id}), None)
+    if chosen is None:
+        raise UnknownMachine(
+            f"The cluster has no member {machine[:100]!r}.",
+            remedy=did_you_mean(machine, (m.name for m in members)) or "See: muster cluster status",
+        )
+    run_to_end(loaded, DRAIN_MACHINE, {"machine": chosen.name, "back": back})
 
 
-def _run(deployment: str, **parameters: str | int) -> None:
+def _change(deployment: str, name: str, **parameters: object) -> None:
+    """Run a flow on a job. A mistyped name is refused before the run starts."""
     from cli.flow_run import run_to_end
     from cli.registry import settings_for_machines
 
-    run_to_end(settings_for_machines(), deployment, parameters)
+    loaded = settings_for_machines()
+    exact = on_jobs(loaded, lambda jobs: jobs.name(name))
+    run_to_end(loaded, deployment, {"name": exact, **parameters})
 
 
 def on_jobs(loaded: "Settings", work: "Callable[[Jobs], T]") -> T:
@@ -151,6 +207,7 @@ def on_jobs(loaded: "Settings", work: "Callable[[Jobs], T]") -> T:
     from cli.registry import known_machines
     from clients.cluster.connection import on_nomad
     from clients.cluster.nomad_jobs import Jobs
+    from fleet.cluster.job_history import history_of
 
-    machines = known_machines(loaded)
-    return asyncio.run(on_nomad(loaded, machines, lambda nomad: work(Jobs(nomad))))
+    machines, history = known_machines(loaded), history_of(loaded)
+    return asyncio.run(on_nomad(loaded, machines, lambda nomad: work(Jobs(nomad, history))))

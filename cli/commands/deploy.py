@@ -1,52 +1,128 @@
-"""`./muster deploy`: run a job of the site folder on the cluster."""
+"""`./muster deploy`: run a Nomad job file on the cluster."""
 
-from typing import Annotated
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated
 
 import typer
+
+if TYPE_CHECKING:
+    from fleet.configuration.job_files import JobFile
+    from fleet.settings import Settings
+
+_STDIN = "-"
 
 
 def deploy(
     name: Annotated[
         str,
         typer.Argument(
-            help="The template `nomad/NAME.nomad.j2` in the site, or Muster's own.",
+            help="A job in the site's folder `nomad`, one of Muster's own, the path of a job file, "
+            "or - for standard input.",
             show_default=False,
         ),
     ],
+    *,
     values: Annotated[
         list[str] | None,
         typer.Option(
-            "--set", metavar="KEY=VALUE", help="A variable of the template.", show_default=False
+            "--set",
+            "--var",
+            metavar="KEY=VALUE",
+            help="An HCL variable, or a variable of a .j2 template.",
+            show_default=False,
         ),
+    ] = None,
+    files: Annotated[
+        list[Path] | None,
+        typer.Option("--var-file", metavar="FILE", help="HCL variables.", show_default=False),
     ] = None,
     yes: Annotated[bool, typer.Option("--yes", help="Do not ask.")] = False,
     plan: Annotated[
         bool, typer.Option("--plan", help="Show what would change, and change nothing.")
     ] = False,
+    detach: Annotated[
+        bool, typer.Option("--detach", help="Do not wait; register even what cannot be placed yet.")
+    ] = False,
+    as_json: Annotated[
+        bool, typer.Option("--json", help="Print JSON; without --yes, change nothing.")
+    ] = False,
 ) -> None:
     """Deploy or update a job on the cluster.
 
-    Shows first what would change, and follows the job until it is healthy. A new version that does
-    not become healthy is rolled back.
+    Shows first what would change, and follows the job until it is healthy. A new version of a
+    service that does not become healthy is rolled back. The exit code is 1 if the job cannot be
+    placed, also with --plan.
     """
+    from functools import partial
+
     from cli.commands.cluster_jobs import on_jobs
     from cli.flow_run import DEPLOY_EXPERT, run_to_end
-    from cli.registry import known_machines, settings_for_machines
-    from fleet.cluster.plan_digest import digest_of
-    from fleet.configuration import job_templates
+    from cli.output.render import print_json
+    from cli.registry import settings_for_machines
+    from fleet.configuration import job_files
+    from fleet.errors import InvalidRequest, MusterError
 
-    loaded = settings_for_machines()
-    variables = dict(map(_pair, values or ()))
-    text = job_templates.render_for(known_machines(loaded), loaded.site, name, variables)
-    for sentence in on_jobs(loaded, lambda jobs: jobs.planned(text)).sentences:
-        typer.echo(sentence)
-    if not plan and (yes or typer.confirm("Deploy this?")):
-        parameters = {"name": name, "variables": variables, "digest": digest_of(text)}
-        run_to_end(loaded, DEPLOY_EXPERT, parameters)
+    loaded, result = settings_for_machines(), dict[str, object]()
+    only_plans = plan or (as_json and not yes)
+    if name == _STDIN and not (yes or only_plans):
+        raise typer.BadParameter("a job from standard input needs --yes or --plan.")
+    try:
+        found = _read(loaded, name, dict(pairs(values, "--set")), files or ())
+        file, planned = on_jobs(loaded, lambda jobs: (it := jobs.resolve(found), jobs.planned(it)))
+        result |= planned.model_dump(mode="json")
+        if not as_json:
+            typer.echo("\n".join(planned.sentences))
+        if planned.obstacles and not detach and (only_plans or not _may_wake(loaded)):
+            raise InvalidRequest(
+                f"{planned.job} cannot be placed.",
+                remedy="To let it wait for a suitable machine, add --detach.",
+            )
+        if not only_plans and (yes or typer.confirm("Deploy this?")):
+            job_files.stage(loaded.home, file)
+            parameters = {"name": planned.job, "digest": file.digest, "detach": detach}
+            run_to_end(loaded, DEPLOY_EXPERT, parameters, tell=partial(typer.echo, err=as_json))
+            if as_json:
+                report = on_jobs(loaded, lambda jobs: jobs.report(planned.job))
+                result["report"] = report.model_dump(mode="json")
+    except MusterError as error:
+        result |= {"error": error.detail, "remedy": error.remedy}
+        raise
+    finally:
+        if as_json:
+            print_json(result)
 
 
-def _pair(text: str) -> tuple[str, str]:
-    key, equals, value = text.partition("=")
-    if not (key and equals):
-        raise typer.BadParameter(f"{text!r} is not KEY=VALUE.", param_hint="--set")
-    return key, value
+def _read(
+    loaded: "Settings", name: str, values: Mapping[str, str], files: Sequence[Path]
+) -> "JobFile":
+    import os
+    import sys
+
+    from cli.registry import known_machines
+    from fleet.configuration import job_files
+
+    if name == _STDIN:
+        job = job_files.from_stream(sys.stdin.buffer, (Path.cwd(), loaded.site / "nomad"))
+        return job_files.with_variables(job, values, files, os.environ)
+    machines, cwd = known_machines(loaded), Path.cwd()
+    return job_files.load(
+        machines, loaded.site, name, values, files=files, environment=os.environ, cwd=cwd
+    )
+
+
+def _may_wake(loaded: "Settings") -> bool:
+    """Whether the flow can make room by waking a machine."""
+    from cli.registry import known_machines
+    from fleet.operations.power import sleepers
+
+    return bool(sleepers(known_machines(loaded)))
+
+
+def pairs(texts: Sequence[str] | None, option: str) -> list[tuple[str, str]]:
+    """Split an option's KEY=VALUE arguments."""
+    split = [text.partition("=") for text in texts or ()]
+    for key, equals, _ in split:
+        if not (key and equals):
+            raise typer.BadParameter(f"{key!r} is not KEY=VALUE.", param_hint=option)
+    return [(key, value) for key, _, value in split]

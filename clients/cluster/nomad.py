@@ -3,6 +3,7 @@
 python-nomad is not asynchronous, so these methods are not either.
 """
 
+import re
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
@@ -11,16 +12,33 @@ from typing import Any
 
 from pydantic import BaseModel, ConfigDict, Field, TypeAdapter
 
-from clients.cluster.nomad_responses import ALIVE
+from clients.cluster.nomad_responses import ALIVE, warnings_of
 from clients.errors import Conflict, ServiceUnreachable, refusal
+from fleet.errors import InvalidRequest
+from fleet.remote_text import sanitize
 
 _TIMEOUT_SECONDS = 10
 _SNAPSHOT_SECONDS = 120
-_SERVER_ERROR = 500
-_LONGEST_REASON = 500
+_BAD_REQUEST, _SERVER_ERROR = 400, 500
+_LONGEST_REASON = 1000
 _REGION = "global"
 _DRAIN_SPARE_SECONDS = 60
-_CHANGED = "conflicting job modify index"
+# How each of Nomad's three errors about a stale index begins.
+_CHANGED = "Enforcing job modify index"
+_OUTAGE = re.compile(
+    r"leader|No servers|Not ready to serve|\bEOF\b|failed to get conn|connection (refused|reset)"
+    r"|broken pipe|i/o (timeout|deadline)|timed out|session shutdown|stream closed|raft|keyring",
+    re.IGNORECASE,
+)
+_TOOLS = 'after eval "$(muster env)"'
+_REMEDIES = (
+    ("No path to region", f'Remove `region` from the job: the cluster\'s region is "{_REGION}".'),
+    ("nonexistent namespace", f"Remove `namespace`, or run `nomad namespace apply NAME` {_TOOLS}."),
+    ("node pool", "Remove `node_pool` from the job: all machines are in the default pool."),
+    ("Vault", "Muster sets up no Vault. Use Nomad's variables: `nomadVar`."),
+    ("Enterprise|multiregion", "Remove that block: it needs Nomad Enterprise."),
+    ("", "Correct the job file, or the request."),
+)
 
 
 class Node(BaseModel):
@@ -166,9 +184,25 @@ class Nomad:
                 return False
         return True
 
+    def sign_in_secret(self) -> str:
+        """A one-time token that signs a browser in to Nomad's UI, valid for ten minutes."""
+        with self.errors():
+            answer = self.api.acl.request("token", "onetime", method="post").json()
+            return str(answer["OneTimeToken"]["OneTimeSecretID"])
+
+    @staticmethod
+    def rejection(reason: str) -> InvalidRequest:
+        """The error for a job that Nomad does not accept, with Nomad's own reason."""
+        remedy = next(text for pattern, text in _REMEDIES if re.search(pattern, reason, re.I))
+        return InvalidRequest(f"Nomad rejects the job: {reason}", remedy=remedy)
+
     @contextmanager
-    def errors(self) -> Iterator[None]:
-        """Translate python-nomad's exceptions into Muster's client errors."""
+    def errors(self, *, is_change: bool = False) -> Iterator[None]:
+        """Translate python-nomad's exceptions into Muster's client errors.
+
+        Nomad answers 500 also to a job that it will never accept: with `is_change`, that raises
+        InvalidRequest.
+        """
         from nomad.api.exceptions import BaseNomadException  # noqa: PLC0415
 
         try:
@@ -176,17 +210,20 @@ class Nomad:
         except BaseNomadException as error:
             answer: Any = error.nomad_resp
             status = getattr(answer, "status_code", None)
-            if status == _SERVER_ERROR and _CHANGED in answer.text:
+            text = answer.text.removeprefix("rpc error: ") if status else ""
+            reason = sanitize("; ".join(warnings_of(text)), _LONGEST_REASON)
+            if _CHANGED in reason:
                 raise Conflict("Somebody else has changed the job meanwhile.") from error
+            if is_change and status in {_BAD_REQUEST, _SERVER_ERROR} and not _OUTAGE.search(reason):
+                raise self.rejection(reason) from error
             if status is None or status >= _SERVER_ERROR:
-                what = f"answered {status}" if status else "is unreachable"
+                what = f"answered {status}: {reason.rstrip('.')}" if status else "is unreachable"
                 raise ServiceUnreachable(
                     f"Nomad on {self._machine} {what}.",
-                    remedy="Check Nomad's log on that machine: journalctl -u nomad",
+                    remedy="See `muster cluster status`, or on that machine: journalctl -u nomad",
                 ) from error
             raise refusal(HTTPStatus(status))(
-                f"Nomad on {self._machine} refused the request ({status}): "
-                f"{answer.text[:_LONGEST_REASON]}"
+                f"Nomad on {self._machine} refused the request ({status}): {reason}"
             ) from error
         except ValueError as error:
             raise ServiceUnreachable(

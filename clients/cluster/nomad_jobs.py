@@ -1,36 +1,42 @@
-"""Nomad's jobs: plan, register, change and follow them. Blocking, like python-nomad."""
+"""Nomad's jobs: parse, plan, register and change them. Blocking, like python-nomad."""
 
+import base64
+import re
 import time
-from collections import Counter
-from collections.abc import Collection, Mapping
+from collections.abc import Mapping
 from contextlib import suppress
 from typing import Any
-from urllib.parse import quote
 
-from clients.cluster.nomad import Nomad
+from clients.cluster.job_queries import JobQueries
+from clients.cluster.job_status import FINITE, ON_EVERY_MACHINE, Raw
 from clients.cluster.nomad_responses import (
-    allocation_of,
-    capacity_of,
+    causes_in,
     changes,
     deployment_of,
-    job_of,
-    memory_of,
-    models_of,
-    obstacles_of,
-    troubles_of,
+    name_of,
+    warnings_of,
 )
-from clients.errors import NotFound, Refused, ServiceUnreachable
-from fleet.cluster.deployments import Allocation, Capacity, Deployment, JobReport, JobState, Plan
+from clients.errors import NotFound, ServiceUnreachable
+from fleet.cluster import placement_failures
+from fleet.cluster.deployments import Deployment, Plan
+from fleet.configuration.job_files import JobFile
 from fleet.errors import InvalidRequest
 from fleet.models import Frozen
-from fleet.names import near_names
 
 _WAIT_SECONDS = 10
 _DECISION_SECONDS = 60.0
-_LAST_WORDS = 400
-IT_SAID = " It said: "
-# In a job's own data: when a version that had failed was tried anew.
+_MAX_PARSES = 20
+_LONGEST_ERROR = 2000
+# A key in the job's meta, changed to make Nomad run an otherwise unchanged job again.
 _TRIED = "muster_tried"
+# The keys of Nomad's JSON that Muster reads. Nomad accepts them in any letter case.
+_KEYS = {
+    key.lower(): key
+    for key in (
+        *("ID", "Name", "Namespace", "Type", "Datacenters", "NodePool", "Meta", "Update"),
+        *("AutoRevert", "TaskGroups", "Count", "Tasks", "Driver", "Volumes", "Source"),
+    )
+}
 
 
 class Job(Frozen):
@@ -38,221 +44,197 @@ class Job(Frozen):
 
     name: str
     body: Mapping[str, Any]
+    warnings: tuple[str, ...] = ()
 
 
-class Jobs:
-    """The jobs of one cluster. Every method raises ServiceUnreachable or Refused."""
+class Jobs(JobQueries):
+    """Changes the jobs of one cluster. Every method raises ServiceUnreachable or Refused."""
 
-    def __init__(self, nomad: Nomad) -> None:
-        self._nomad = nomad
-        self._api = nomad.api
+    def resolve(self, file: JobFile) -> JobFile:
+        """Write the results of `file()` and its relatives into a job. Raises InvalidRequest."""
+        includes = file.includes()
+        if includes is None:
+            return file
+        for _ in range(_MAX_PARSES):
+            resolved = file.model_copy(update={"text": includes.text(), "folders": ()})
+            body, error = self._parse_hcl(resolved)
+            if body is not None or not includes.answer(error):
+                return resolved
+        raise InvalidRequest(f"{file.source} nests its file functions too deeply.")
 
-    def parse(self, text: str) -> Job:
-        """Parse a job file. Raises InvalidRequest with the error's position."""
+    def parse(self, file: JobFile | str) -> Job:
+        """Parse and validate a job. Raises InvalidRequest with the error's position."""
+        file = self.resolve(JobFile(text=file) if isinstance(file, str) else file)
+        if (given := file.api_job()) is not None:
+            body = _with_usual_keys(given)
+        else:
+            body, error = self._parse_hcl(file)
+            if body is None:
+                raise _unreadable(file.source, error)
+        if not (body.get("ID") and isinstance(body["ID"], str)):
+            raise InvalidRequest(f"The job in {file.source} has no ID.")
+        body["Namespace"] = body.get("Namespace") or "default"
+        body["Type"] = body.get("Type") or "service"
+        with self._nomad.errors(is_change=True):
+            query = {"namespace": body["Namespace"]}
+            api = self._api.validate
+            result = api.request("job", method="post", params=query, json={"Job": body}).json()
+        if errors := result.get("ValidationErrors") or warnings_of(result.get("Error")):
+            raise self._nomad.rejection("; ".join(errors))
+        if body["Type"] == "service" and (body.get("Update") or {}).get("AutoRevert") is None:
+            body["Update"] = {**(body.get("Update") or {}), "AutoRevert": True}
+        with suppress(NotFound):
+            if tried := (self._ask(body).get("Meta") or {}).get(_TRIED):
+                body["Meta"] = {**(body.get("Meta") or {}), _TRIED: tried}
+        return Job(name=name_of(body), body=body, warnings=file.warnings)
+
+    def _parse_hcl(self, file: JobFile) -> tuple[dict[str, Any] | None, str]:
+        """Return the job's JSON, or None and Nomad's error."""
         from nomad.api.exceptions import BadRequestNomadException  # noqa: PLC0415
 
+        # Nomad recognises HCL's JSON syntax only if the text starts with the brace.
+        text = file.text.lstrip() if file.text.lstrip().startswith("{") else file.text
+        request = {"JobHCL": text, "Variables": file.variables}
         with self._nomad.errors():
             try:
-                body = self._api.jobs.parse(text, canonicalize=True)
+                return self._api.jobs.request("parse", method="post", json=request).json(), ""
             except BadRequestNomadException as error:
-                raise InvalidRequest(
-                    f"The job file cannot be read: {error.nomad_resp.text}"
-                ) from error
-        if body["Type"] == "service":  # other types have no versions to return to
-            for group in body.get("TaskGroups") or ():
-                # A version that fails gives way to the last one that worked.
-                group["Update"] = {**(group.get("Update") or {}), "AutoRevert": True}
-        if tried := self._tried(body["ID"]):
-            body["Meta"] = {**(body.get("Meta") or {}), _TRIED: tried}
-        with self._nomad.errors():
-            said = self._api.validate.validate_job({"Job": body}).json()
-        if faults := said.get("ValidationErrors"):
-            raise InvalidRequest(f"The job is not valid: {'; '.join(faults)}")
-        return Job(name=body["ID"], body=body)
+                return None, error.nomad_resp.text
 
-    def _tried(self, name: str) -> str | None:
-        """Return the job's meta value that forced its last retry, so that plans can keep it."""
-        try:
-            return (self._job(name).get("Meta") or {}).get(_TRIED)
-        except NotFound:
-            return None
-
-    def planned(self, text: str) -> Plan:
+    def planned(self, file: JobFile | str) -> Plan:
         """Return the changes that deploying a job file would make."""
-        return self.plan(self.parse(text))
+        return self.plan(self.parse(file))
 
     def plan(self, job: Job) -> Plan:
-        """Plan a job: its changes and its placement failures."""
-        with self._nomad.errors():
-            found = self._api.job.plan_job(job.name, {"Job": job.body}, diff=True)
+        """Plan a job: its changes and its placement failures. Raises InvalidRequest."""
+        found = self._ask(job.body, "plan", method="post", body={"Job": job.body, "Diff": True})
+        updates = (found.get("Annotations") or {}).get("DesiredTGUpdates") or {}
+        failed, warnings = (
+            found.get("FailedTGAllocs") or {},
+            list(warnings_of(found.get("Warnings"))),
+        )
+        is_everywhere = job.body["Type"] in ON_EVERY_MACHINE
+        causes = causes_in(job.body, failed, self._nodes()) if failed or is_everywhere else []
+        if is_everywhere and any(_placed(each) for each in updates.values()):
+            warnings += [
+                f"On some machines, {text}" for text in placement_failures.sentences(causes)
+            ]
+            causes = []
+        # Nomad's diff omits some blocks, but its scheduler notices every change.
+        unlisted = (
+            f"~ {job.name} › {group}: a setting that Nomad's diff does not list"
+            for group, each in updates.items()
+            if each["InPlaceUpdate"] or each["DestructiveUpdate"]
+            if self._is_settled(job)
+        )
         return Plan(
+            job=job.name,
             index=found["JobModifyIndex"],
-            changes=tuple(changes(found.get("Diff") or {})) or self._migrate_changes(job),
-            obstacles=obstacles_of(found.get("FailedTGAllocs")),
+            changes=tuple(changes(found.get("Diff") or {})) or tuple(unlisted),
+            warnings=(*job.warnings, *warnings),
+            obstacles=placement_failures.sentences(causes),
+            causes=tuple(causes),
         )
 
-    def _migrate_changes(self, job: Job) -> tuple[str, ...]:
-        """Changed `migrate` blocks, which the plan of Nomad 1.6 omits."""
-        old = {group["Name"]: group.get("Migrate") for group in self._job(job.name)["TaskGroups"]}
-        return tuple(
-            f"~ {job.name} › {group['Name']} › Migrate"
-            for group in job.body["TaskGroups"]
-            if group.get("Migrate") and old.get(group["Name"]) not in (None, group["Migrate"])
-        )
+    def _is_settled(self, job: Job) -> bool:
+        """Whether no update to the registered version is under way."""
+        latest = self.latest(job.name)
+        return latest is None or latest.status == "successful"
 
-    def listing(self) -> list[JobState]:
-        """All jobs that were not stopped, by name."""
-        with self._nomad.errors():
-            found = self._api.jobs.get_jobs()
-        found.sort(key=lambda job: job["ID"])
-        allocations = self._allocations()
-        return [job_of(job, allocations) for job in found if not job["Stop"]]
+    def register(self, job: Job, plan: Plan, *, again: bool = False) -> str | None:
+        """Register the job, and return the id of its version's deployment, if it has one.
 
-    def allocations(self, name: str) -> list[Allocation]:
-        """The allocations of a job and of its periodic runs, oldest first. Raises NotFound."""
-        name = self._listed(name)["ID"]
-        return [
-            allocation_of(each)
-            for each in self._allocations()
-            if each["JobID"] == name or each["JobID"].startswith(f"{name}/periodic-")
-        ]
+        Nomad makes a new version only if something has changed, or with `again`. Raises Conflict if
+        somebody else changed the job since it was planned.
+        """
+        body = _marked(job.body, plan.index) if again else job.body
+        order = {"Job": body, "EnforceIndex": True, "JobModifyIndex": plan.index}
+        return self._deployment_after(job.body, self._ask(job.body, method="post", body=order))
 
-    def capacity(self) -> list[Capacity]:
-        """The resources of the machines that accept jobs, by name."""
-        with self._nomad.errors():
-            nodes = self._api.nodes.get_nodes(resources=True)
-        allocations = self._allocations()
-        return [
-            capacity_of(node, allocations)
-            for node in sorted(nodes, key=lambda node: node["Name"])
-            if (node["Status"], node["SchedulingEligibility"]) == ("ready", "eligible")
-        ]
-
-    def _allocations(self) -> list[Mapping[str, Any]]:
-        with self._nomad.errors():
-            found = self._api.allocations.get_allocations(resources=True)
-        return sorted(found, key=lambda each: (each["CreateIndex"], each["ID"]))
-
-    def _listed(self, name: str) -> Mapping[str, Any]:
-        """A job's entry in Nomad's list. Raises NotFound, with similar names."""
-        with self._nomad.errors():
-            jobs = {job["ID"]: job for job in self._api.jobs.get_jobs()}
-        if found := jobs.get(name) or jobs.get(name.lower()):
-            return found
-        near = " or ".join(near_names(name.lower(), list(jobs)))
-        raise NotFound(
-            f"The cluster has no job {name[:100]!r}.",
-            remedy=f"Did you mean {near}?" if near else "See: muster cluster jobs",
-        )
-
-    def report(self, name: str) -> JobReport:
-        """A job's status, with the reasons if it is not running. Raises NotFound."""
-        listed = self._listed(name)
-        path = quote(listed["ID"], safe="")
-        with self._nomad.errors():
-            decided = self._api.job.get_evaluations(path)
-            found = self._api.job.get_deployment(path)
-        newest = max(decided, key=lambda each: each["CreateIndex"], default={})
-        deployment = deployment_of(found) if found else None
-        has_failed = deployment is not None and deployment.has_failed
-        return JobReport(
-            state=job_of(listed, self._allocations()),
-            obstacles=obstacles_of(newest.get("FailedTGAllocs")),
-            failed=deployment if has_failed else None,
-            troubles=tuple(self.troubles(deployment.id)) if deployment and has_failed else (),
-        )
-
-    def hosts(self, name: str) -> set[str]:
-        """The names of machines on which a job runs."""
-        with self._nomad.errors():
-            found = self._api.job.get_allocations(name)
-        return {
-            each["NodeName"]
-            for each in found
-            if (each["ClientStatus"], each["DesiredStatus"]) == ("running", "run")
-        }
-
-    def models(self, prefix: str) -> dict[str, set[str]]:
-        """Return the language models served by each job with this prefix, even if stopped."""
-        with self._nomad.errors():
-            found = self._api.jobs.get_jobs(prefix=prefix)
-        return {each["ID"]: models_of(self._job(each["ID"])) for each in found}
-
-    def memory(self, *, besides: Collection[str]) -> Counter[str]:
-        """The bytes of memory allocated on each machine, excluding the named jobs."""
-        return memory_of(self._allocations(), besides)
+    def reschedule(self, name: str) -> None:
+        """Replace a job's failed allocations now, without Nomad's growing delay."""
+        job = self._listed(name)
+        order = {"JobID": job["ID"], "EvalOptions": {"ForceReschedule": True}}
+        self._decided(self._ask(job, "evaluate", method="post", body=order)["EvalID"])
 
     def stop(self, name: str) -> None:
-        """Stop a job, and keep its versions. Raises NotFound."""
-        self._job(name)
-        with self._nomad.errors():
-            self._api.job.deregister_job(name, purge=False)
+        """Stop a job and its runs, and keep its versions. Raises NotFound."""
+        job = self.observe(name)
+        for each in (job.listed, *(run for run in job.runs if run["Status"] != "dead")):
+            self._ask(each, method="delete")
 
-    def scale(self, name: str, count: int) -> str | None:
-        """Set a job's instance count; return the deployment. Raises NotFound, or InvalidRequest for
-        a job with several groups.
-        """
-        groups = [group["Name"] for group in self._job(name)["TaskGroups"]]
-        if len(groups) > 1:
+    def scale(self, name: str, count: int, group: str | None = None) -> str | None:
+        """Set a group's count; return the deployment. Raises NotFound or InvalidRequest."""
+        job = self.observe(name)
+        groups = [each["Name"] for each in job.spec["TaskGroups"]]
+        if job.has_runs or job.spec["Type"] == "sysbatch":
             raise InvalidRequest(
-                f"{name} has several task groups: {', '.join(groups)}.",
-                remedy="Change the groups' counts in the job's template, then deploy the job.",
+                f"{name} has no instances of its own to scale.",
+                remedy="Change `count` in the job file, then deploy the job.",
             )
-        order = {"Count": count, "Target": {"Group": groups[0]}}
-        with self._nomad.errors():
-            answer = self._api.job.request(name, "scale", method="post", json=order).json()
-        return self._decided(answer["EvalID"])
+        if job.spec["Type"] == "system" and count > 1:
+            raise InvalidRequest(f"{name} is a system job, which runs once on every machine.")
+        if group not in groups and (group or len(groups) > 1):
+            raise InvalidRequest(
+                f"{name} has the task groups {', '.join(groups)}.",
+                remedy=f"Name one of them: muster cluster scale {name} {count} --group {groups[0]}",
+            )
+        order = {"Count": count, "Target": {"Group": group or groups[0]}}
+        return self._deployment_after(
+            job.spec, self._ask(job.spec, "scale", method="post", body=order)
+        )
 
     def roll_back(self, name: str) -> str | None:
         """Roll back to the previous stable version; return the deployment.
 
+        Only a deployment marks a version as stable, so other jobs return to the version before.
         Raises NotFound, or InvalidRequest if there is none.
         """
-        present = self._job(name)["Version"]
-        with self._nomad.errors():
-            known = self._api.job.get_versions(name)["Versions"]
-        stable = [job["Version"] for job in known if job["Stable"] and job["Version"] < present]
-        if not stable:
+        job = self._listed(name)
+        present, *older = self._ask(job, "versions")["Versions"]
+        has_deployments = bool(self._ask(job, "deployments"))
+        usable = [
+            each["Version"]
+            for each in older
+            if not each["Stop"] and (each["Stable"] or not has_deployments)
+        ]
+        if not usable:
             raise InvalidRequest(
                 f"{name} has no earlier version that worked.",
-                remedy="Correct the job's template, then deploy the job.",
+                remedy="Correct the job file, then deploy the job.",
             )
-        with self._nomad.errors():
-            answer = self._api.job.revert_job(name, max(stable), enforce_prior_version=present)
-        return self._decided(answer["EvalID"])
+        order = {"JobID": job["ID"], "JobVersion": max(usable)}
+        order["EnforcePriorVersion"] = present["Version"]
+        return self._deployment_after(job, self._ask(job, "revert", method="post", body=order))
 
-    def latest(self, name: str) -> Deployment | None:
-        """The deployment of a job's newest version."""
-        with self._nomad.errors():
-            found = self._api.job.get_deployment(name)
-        return deployment_of(found) if found else None
+    def dispatch(self, name: str, meta: Mapping[str, str], payload: str) -> str:
+        """Start a run of a batch job now, and return the run's name.
 
-    def register(self, job: Job, plan: Plan, *, again: bool = False) -> str | None:
-        """Register the job, and return the id of its deployment, if it has one.
-
-        `again` forces a retry of a failed version, which Nomad would treat as unchanged. Raises
-        Conflict if somebody else changed the job since it was planned.
+        Raises NotFound or InvalidRequest.
         """
-        meta = {**(job.body.get("Meta") or {}), _TRIED: str(plan.index)} if again else None
-        body = {**job.body, "Meta": meta} if meta else job.body
-        order = {"Job": body, "EnforceIndex": True, "JobModifyIndex": plan.index}
-        with self._nomad.errors():
-            answer = self._api.job.register_job(job.name, order)
-        return self._decided(answer["EvalID"])
-
-    def _decided(self, evaluation: str) -> str | None:
-        """Wait until Nomad has scheduled a job version; return its deployment id."""
-        if not evaluation:  # a job with a schedule, which runs later
-            return None
-        deadline = time.monotonic() + _DECISION_SECONDS
-        while True:
-            with self._nomad.errors():
-                found = self._api.evaluation.get_evaluation(evaluation)
-            if found["Status"] != "pending":
-                return found.get("DeploymentID") or None
-            if time.monotonic() > deadline:
-                raise ServiceUnreachable("Nomad has not decided yet where the job runs.")
-            time.sleep(0.2)
+        job = self.observe(name)
+        spec, state = job.spec, job.state()
+        if spec["Type"] not in FINITE or spec["Stop"]:
+            raise InvalidRequest(
+                f"{name} is {'stopped' if spec['Stop'] else 'not a batch job'}.",
+                remedy="Use `muster deploy`, or `muster cluster restart`.",
+            )
+        if state.is_parameterized:
+            data = base64.b64encode(payload.encode()).decode()
+            order = {"JobID": spec["ID"], "Meta": dict(meta), "Payload": data or None}
+            answer = self._ask(spec, "dispatch", method="post", body=order)
+        elif meta or payload:
+            raise InvalidRequest(f"{name} is not parameterized, so it takes no meta or payload.")
+        elif job.has_runs:
+            answer = self._ask(spec, "periodic", "force", method="post")
+        elif state.allocations:
+            raise InvalidRequest(f"{name} is still running.")
+        else:
+            body = _marked(spec, spec["JobModifyIndex"])
+            answer = self._ask(spec, method="post", body={"Job": body})
+        if not answer["EvalID"]:  # the dispatched job is periodic
+            return name_of({**spec, "ID": answer["DispatchedJobID"]})
+        return name_of(self._decided(answer["EvalID"]), "JobID")
 
     def deployment(self, identifier: str, index: int = 0) -> tuple[Deployment, int]:
         """A deployment's status, and the index for the next blocking query."""
@@ -265,40 +247,52 @@ class Jobs:
             )
         return deployment_of(answer.json()), int(answer.headers["X-Nomad-Index"])
 
-    def troubles(self, deployment: str) -> list[str]:
-        """The distinct task failures of a deployment."""
-        with self._nomad.errors():
-            allocations = self._api.deployment.get_deployment_allocations(deployment)
-        said: dict[str, str] = {}
-        for allocation in allocations:
-            for task, state in (allocation.get("TaskStates") or {}).items():
-                for told, has_ended in troubles_of(state.get("Events") or ()):
-                    trouble = f"{task}: {told}."
-                    if trouble in said:
-                        continue
-                    said[trouble] = trouble
-                    if has_ended:
-                        said[trouble] += f"{IT_SAID}{self._last_words(allocation['ID'], task)}."
-        return list(said.values())
+    def _deployment_after(self, job: Raw, answer: Raw) -> str | None:
+        """Wait until Nomad has scheduled a change; return the deployment of that version."""
+        if not answer["EvalID"]:  # a periodic or parameterized job
+            return None
+        self._decided(answer["EvalID"])
+        # The evaluation of a system job names the deployment of the version before.
+        own = [
+            each
+            for each in self._ask(job, "deployments")
+            if each["JobSpecModifyIndex"] >= answer["JobModifyIndex"]
+        ]
+        return min(own, key=lambda each: each["CreateIndex"])["ID"] if own else None
 
-    def _last_words(self, allocation: str, task: str) -> str:
-        """The end of a task's stderr, if its machine is still reachable."""
-        with suppress(ServiceUnreachable, Refused), self._nomad.errors():
-            text = self._api.client.stream_logs.stream(
-                allocation, task, "stderr", offset=_LAST_WORDS, origin="end", plain=True
-            )
-            return " ".join(text.split()).rstrip(".") or "nothing"
-        return "its log is gone"
+    def _decided(self, evaluation: str) -> Raw:
+        deadline = time.monotonic() + _DECISION_SECONDS
+        while True:
+            with self._nomad.errors():
+                found = self._api.evaluation.get_evaluation(evaluation)
+            if found["Status"] != "pending":
+                return found
+            if time.monotonic() > deadline:
+                raise ServiceUnreachable("Nomad has not decided yet where the job runs.")
+            time.sleep(0.2)
 
-    def _job(self, name: str) -> Mapping[str, Any]:
-        """The job's raw JSON. Raises NotFound."""
-        from nomad.api.exceptions import URLNotFoundNomadException  # noqa: PLC0415
 
-        with self._nomad.errors():
-            try:
-                found: Mapping[str, Any] = self._api.job.get_job(name)
-            except URLNotFoundNomadException as error:
-                raise NotFound(
-                    f"The cluster has no job {name[:100]!r}.", remedy="See: muster cluster jobs"
-                ) from error
-        return found
+def _placed(update: Raw) -> bool:
+    return any(update[key] for key in ("Place", "Ignore", "InPlaceUpdate", "DestructiveUpdate"))
+
+
+def _marked(body: Raw, index: int) -> Raw:
+    return {**body, "Meta": {**(body.get("Meta") or {}), _TRIED: str(index)}}
+
+
+def _with_usual_keys(part: Mapping[str, Any]) -> dict[str, Any]:
+    found = {_KEYS.get(key.lower(), key): value for key, value in part.items()}
+    if isinstance(found.get("Update"), dict):
+        found["Update"] = _with_usual_keys(found["Update"])
+    for key in ("TaskGroups", "Tasks"):
+        if isinstance(found.get(key), list):
+            found[key] = [_with_usual_keys(e) if isinstance(e, dict) else e for e in found[key]]
+    return found
+
+
+def _unreadable(source: str, error: str) -> InvalidRequest:
+    error = error.removeprefix("Failed to parse job: ").replace("input.hcl", source)
+    remedy = "Correct the job file."
+    if unset := re.findall(r'Unset variable "([^"]+)"', error):
+        remedy = f"Add {' '.join(f'--set {name}=VALUE' for name in unset)}, or --var-file FILE."
+    return InvalidRequest(f"{source} cannot be read: {error[:_LONGEST_ERROR]}", remedy=remedy)

@@ -10,16 +10,15 @@ from collections.abc import Callable, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 
+from clients.cluster.job_queries import JobQueries
 from clients.cluster.nomad import Nomad
-from clients.cluster.nomad_jobs import Jobs
-from clients.cluster.nomad_responses import ALIVE
+from clients.cluster.nomad_responses import ALIVE, allocation_of, name_of, printable
 from clients.errors import NotFound, Refused, ServiceUnreachable
 from fleet.cluster.deployments import Allocation, TaskLog
+from fleet.cluster.job_history import History
 
 _FOLDER = "alloc/logs"
 _FILE = re.compile(r"(?P<task>.+)\.(?P<stream>stdout|stderr)\.(?P<index>\d+)")
-# Colour codes, and control characters other than tab and newline.
-_CONTROL = re.compile(r"\x1b\[[0-9;]*[A-Za-z]|[\x00-\x08\x0b-\x1f\x7f-\x9f]")
 _BYTES_PER_LINE = 500
 _MIN_TAIL_BYTES = 64 * 1024
 _PARALLEL = 8
@@ -29,8 +28,15 @@ class LogReader:
     """The first `read` returns the last `lines` of each log; later ones return what was added."""
 
     def __init__(
-        self, job: str, redact: Callable[[str], str], *, lines: int, machine: str | None = None
+        self,
+        job: str,
+        redact: Callable[[str], str],
+        *,
+        lines: int,
+        machine: str | None = None,
+        history: History | None = None,
     ) -> None:
+        self._history = history
         self._job = job
         self._redact = redact
         self._lines = lines
@@ -41,24 +47,57 @@ class LogReader:
         self._initial: set[str] | None = None
 
     def read(self, nomad: Nomad) -> list[TaskLog]:
-        """The logs of the live allocations, or of the newest one if all have ended.
+        """The logs of the live and the failing allocations, or of the newest one.
 
-        A log that cannot be read has an `error`. Raises NotFound, ServiceUnreachable or Refused.
+        What Nomad has deleted comes from the history. A log that cannot be read has an `error`.
+        Raises NotFound, ServiceUnreachable or Refused.
         """
+        is_first = self._initial is None
+        try:
+            job = JobQueries(nomad).observe(self._job)
+        except NotFound:
+            if not self._kept():
+                raise
+            self._initial = set()
+            return self._kept() if is_first else []
+        self._job = name_of(job.listed)
         found = [
-            a for a in Jobs(nomad).allocations(self._job) if self._machine in {None, a.machine}
+            a for a in map(allocation_of, job.allocations) if self._machine in {None, a.machine}
         ]
-        if self._initial is None:
-            if self._machine and not found:
+        if is_first:
+            if self._machine and not found and not self._kept():
                 raise NotFound(
                     f"{self._job} has not run on {self._machine}.",
                     remedy="See: muster cluster jobs",
                 )
-            self._initial = {a.id for a in found if a.status in ALIVE} or {a.id for a in found[-1:]}
+            failing = {each["ID"] for each in job.failing()}
+            shown = {a.id for a in found if a.status in ALIVE or a.id in failing}
+            self._initial = shown or {a.id for a in found[-1:]}
             self._ended = {a.id for a in found} - self._initial
+            if not found:
+                return self._kept()
         wanted = [a for a in found if a.id not in self._ended]
         with ThreadPoolExecutor(_PARALLEL) as pool:
             return [log for logs in pool.map(partial(self._logs, nomad), wanted) for log in logs]
+
+    def tail(self, nomad: Nomad, allocation: Allocation) -> list[TaskLog]:
+        """The last lines of one allocation's logs."""
+        self._initial = {allocation.id}
+        return self._logs(nomad, allocation)
+
+    def _kept(self, allocation: str | None = None) -> list[TaskLog]:
+        """The history's logs of this allocation, or of the newest one that has any."""
+        found = [
+            each
+            for each in (self._history.read(self._job).ended if self._history else ())
+            if each.logs and allocation in {None, each.allocation}
+            if self._machine in {None, each.machine}
+        ]
+        return [
+            log.model_copy(update={"text": self._tail(log.text.encode(), is_cut=False)})
+            for each in found[-1:]
+            for log in each.logs
+        ]
 
     def _logs(self, nomad: Nomad, allocation: Allocation) -> list[TaskLog]:
         log = partial(TaskLog, allocation=allocation.id, machine=allocation.machine)
@@ -78,6 +117,8 @@ class LogReader:
         except (ServiceUnreachable, Refused) as error:
             if allocation.status == "pending":
                 return []
+            if allocation.id not in self._offsets and (kept := self._kept(allocation.id)):
+                return kept
             reason = f"The log on {allocation.machine} cannot be read. {error.detail}"
             return [log(task=allocation.group, stream="stderr", error=self._redact(reason))]
         self._offsets[allocation.id] = {n: s for sizes in files.values() for n, s in sizes.items()}
@@ -115,11 +156,6 @@ def tail_offsets(sizes: Mapping[str, int], limit: int) -> dict[str, int]:
         offsets[name] = min(skip, size)
         skip -= offsets[name]
     return offsets
-
-
-def printable(data: bytes) -> str:
-    """Convert a job's output to text without terminal control characters. Pure."""
-    return _CONTROL.sub("", data.decode("utf-8", "replace"))
 
 
 def _files(nomad: Nomad, allocation: str) -> dict[tuple[str, str], dict[str, int]]:

@@ -1,10 +1,14 @@
 """Parse Nomad's job API responses into Muster's models. Pure."""
 
+import difflib
+import re
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
-from fleet.cluster.deployments import Allocation, Capacity, Deployment, JobState, Placement
+from fleet.cluster import placement_failures
+from fleet.cluster.deployments import Allocation, Capacity, Deployment
+from fleet.cluster.placement_failures import Cause, Host, Needs
 from fleet.remote_text import sanitize
 
 ALIVE = ("pending", "running", "unknown")
@@ -21,25 +25,33 @@ _TROUBLES = (
 _ENDED = "Terminated"
 # Nomad kills a task for many reasons. This one is a mistake in the job.
 _KILLED, _MISTAKE = "Killing", "Template failed"
+KILLED = "137"
+"""The exit code after SIGKILL, which usually means out of memory."""
+ON_PURPOSE = {"Killing", "Restart Signaled", "Signaling"}
+"""After these events, Nomad itself ends the task."""
+# Colour codes, and control characters other than tab and newline.
+_CONTROL = re.compile(r"\x1b\[[0-9;]*[A-Za-z]|[\x00-\x08\x0b-\x1f\x7f-\x9f]")
+_LONGEST_TROUBLE = 1000
 _TIMES = ("Deadline", "Time", "Timeout", "Interval", "Delay")
 _SIGNS = {"Added": "+", "Deleted": "-", "Edited": "~"}
 _WAITS_FOR_PERSON = "requires manual promotion"
 
 
-def job_of(found: Mapping[str, Any], allocations: Iterable[Mapping[str, Any]] = ()) -> JobState:
-    """Parse an entry of Nomad's job list."""
-    groups = ((found.get("JobSummary") or {}).get("Summary") or {}).values()
-    return JobState(
-        name=found["ID"],
-        status="scheduled" if found.get("Periodic") else found["Status"],
-        running=sum(group["Running"] for group in groups),
-        waiting=sum(group["Queued"] for group in groups),
-        allocations=tuple(
-            allocation_of(each)
-            for each in allocations
-            if each["JobID"] == found["ID"] and each["ClientStatus"] in ALIVE
-        ),
-    )
+def name_of(found: Mapping[str, Any], key: str = "ID") -> str:
+    """A job's name in Muster: its ID, with `@NAMESPACE` outside of the default namespace."""
+    namespace = found.get("Namespace") or "default"
+    return found.get(key, "") if namespace == "default" else f"{found.get(key, '')}@{namespace}"
+
+
+def printable(data: bytes) -> str:
+    """Convert a job's output to text without terminal control characters."""
+    return _CONTROL.sub("", data.decode("utf-8", "replace"))
+
+
+def warnings_of(text: str | None) -> tuple[str, ...]:
+    """Split one of Nomad's lists of warnings or errors: "2 warnings:\\n\\n* …"."""
+    first, *listed = re.split(r"\n\s*\* ", text or "")
+    return tuple(" ".join(each.split()) for each in listed or [first] if each.strip())
 
 
 def allocation_of(found: Mapping[str, Any]) -> Allocation:
@@ -116,15 +128,44 @@ def deployment_of(found: Mapping[str, Any]) -> Deployment:
     )
 
 
-def obstacles_of(failed: Mapping[str, Any] | None) -> tuple[str, ...]:
-    """Describe each task group's placement failure in a sentence."""
-    return tuple(
-        Placement(
-            evaluated=metric.get("NodesEvaluated") or 0,
-            unfit=metric.get("ConstraintFiltered") or {},
-            full=metric.get("DimensionExhausted") or {},
-        ).sentence(group)
-        for group, metric in (failed or {}).items()
+def causes_in(
+    job: Mapping[str, Any], failed: Mapping[str, Any], nodes: Iterable[Mapping[str, Any]]
+) -> list[Cause]:
+    """Explain a job's `FailedTGAllocs`, given the nodes that accept jobs.
+
+    Nomad reports no failure for a system job whose datacenter or node pool is empty.
+    """
+    hosts, causes = list(map(_host_of, nodes)), list[Cause]()
+    for group in job.get("TaskGroups") or ():
+        needs, metric = _needs_of(job, group), failed.get(group["Name"])
+        if metric is None and not job["Type"].startswith("sys"):
+            continue
+        if cause := placement_failures.out_of_scope(needs, hosts):
+            causes.append(cause)
+        elif metric is not None:
+            keys = ("DimensionExhausted", "ConstraintFiltered")
+            reasons = {why: n for key in keys for why, n in (metric.get(key) or {}).items()}
+            causes += placement_failures.causes_of(needs, hosts, reasons or {"in use": len(hosts)})
+    return causes
+
+
+def _host_of(node: Mapping[str, Any]) -> Host:
+    drivers = (node.get("Drivers") or {}).items()
+    return Host(
+        datacenter=sanitize(node["Datacenter"]),
+        pool=node.get("NodePool") or "default",
+        drivers=frozenset(name for name, each in drivers if each["Detected"] and each["Healthy"]),
+    )
+
+
+def _needs_of(job: Mapping[str, Any], group: Mapping[str, Any]) -> Needs:
+    volumes = (group.get("Volumes") or {}).values()
+    return Needs(
+        group=group["Name"],
+        datacenters=job.get("Datacenters") or ("*",),
+        pool=job.get("NodePool") or "default",
+        drivers=frozenset(task["Driver"] for task in group["Tasks"]),
+        volumes=tuple(each.get("Source", "") for each in volumes if each.get("Type") != "csi"),
     )
 
 
@@ -134,6 +175,30 @@ def troubles_of(events: Iterable[Mapping[str, Any]]) -> Iterator[tuple[str, bool
         told = str(event.get("DisplayMessage") or event["Type"]).rstrip(".")
         if event["Type"] in _TROUBLES or (event["Type"] == _KILLED and _MISTAKE in told):
             yield told, event["Type"] == _ENDED
+
+
+def task_troubles(allocation: Mapping[str, Any]) -> Iterator[tuple[str, str, bool]]:
+    """Yield (task, message, exited) for whatever fails or blocks an allocation's tasks."""
+    for task, state in (allocation.get("TaskStates") or {}).items():
+        events = state.get("Events") or []
+        if all(event["Type"] != "Started" for event in events):
+            blocked = (event["DisplayMessage"] for event in events if event["Type"] == "Template")
+            for message in [each for each in blocked if each.startswith("Missing")][-1:]:
+                yield task, f"Its template waits. {sanitize(message)}", False
+        has_finished = state["State"] == "dead" and not state["Failed"]
+        for before, event in zip([{}, *events], events, strict=False):
+            details = event.get("Details") or {}
+            if has_finished and details.get("exit_code") == "0":
+                continue
+            is_killed = details.get("exit_code") == KILLED and before.get("Type") not in ON_PURPOSE
+            is_oom = details.get("oom_killed") == "true"
+            for message, has_exited in troubles_of([event]):
+                hint = ""
+                if is_oom or is_killed:
+                    limit = _memory(allocation["AllocatedResources"]["Tasks"][task]) >> 20
+                    hint = f". It {'' if is_oom else 'probably '}used more than its {limit} MB"
+                    hint += "; raise `memory` in its `resources`"
+                yield task, sanitize(message, _LONGEST_TROUBLE) + hint, has_exited
 
 
 def changes(part: Mapping[str, Any], path: Sequence[str] = ()) -> Iterator[str]:
@@ -148,11 +213,21 @@ def changes(part: Mapping[str, Any], path: Sequence[str] = ()) -> Iterator[str]:
     for field in part.get("Fields") or ():
         if field["Type"] in _SIGNS:
             place = " › ".join((*here, field["Name"]))
-            old, new = (_readable(field["Name"], field[when]) for when in ("Old", "New"))
+            old, new = (_readable(field["Name"], text) for text in _edited(field))
             yield f"{_SIGNS[field['Type']]} {place}: {old} → {new}"
     for inner in ("Objects", "TaskGroups", "Tasks"):
         for each in part.get(inner) or ():
             yield from changes(each, here)
+
+
+def _edited(field: Mapping[str, Any]) -> tuple[str, str]:
+    """A field's old and new value; of a text with several lines, only the lines that differ."""
+    old, new = field["Old"].splitlines(), field["New"].splitlines()
+    if len(old) < 2 and len(new) < 2:  # noqa: PLR2004
+        return field["Old"], field["New"]
+    lines = list(difflib.unified_diff(old, new, n=0))[2:]
+    removed, added = ([line[1:].strip() for line in lines if line[0] == sign] for sign in "-+")
+    return " ⏎ ".join(removed), " ⏎ ".join(added)
 
 
 def _readable(name: str, value: str) -> str:

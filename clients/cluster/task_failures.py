@@ -1,17 +1,13 @@
-"""The failures of a Nomad job's tasks, from the events of its allocations. Blocking."""
+"""The failures of a Nomad job's tasks, from the events of its allocations. Pure."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import UTC, datetime, timedelta
 from typing import Any, Literal
 
-from clients.cluster.nomad import Nomad
-from clients.cluster.nomad_responses import troubles_of
+from clients.cluster.nomad_responses import KILLED, ON_PURPOSE, troubles_of
 from fleet.models import Frozen
 
 _RECENT = timedelta(hours=24)
-_KILLED_EXIT_CODE = "137"
-# After these events, Nomad itself ends the task.
-_ON_PURPOSE = {"Killing", "Restart Signaled", "Signaling"}
 
 
 class TaskFailure(Frozen):
@@ -25,11 +21,8 @@ class TaskFailure(Frozen):
     memory_mb: int = 0
 
 
-def task_failures(nomad: Nomad, job: str) -> list[TaskFailure]:
-    """List task failures of the job's latest version, newest first; recent only if it runs."""
-    with nomad.errors():
-        listed = nomad.api.allocations.get_allocations(resources=True)
-    own = [each for each in listed if job in {each["JobID"], each["JobID"].split("/periodic-")[0]}]
+def task_failures(own: Sequence[Mapping[str, Any]]) -> list[TaskFailure]:
+    """List task failures of a job's latest version, newest first; recent only if it runs."""
     version = max((each["JobVersion"] for each in own), default=0)
     found = [f for each in own if each["JobVersion"] == version for f in failures_of(each)]
     if any(each["ClientStatus"] == "running" for each in own):
@@ -41,7 +34,7 @@ def failures_of(allocation: Mapping[str, Any]) -> Iterator[TaskFailure]:
     """The failures in one entry of Nomad's list of allocations. Pure."""
     machine = allocation["NodeName"]
     if allocation["ClientStatus"] == "lost":
-        at, message = _time(allocation["ModifyTime"]), allocation["DesiredDescription"]
+        at, message = time_of(allocation["ModifyTime"]), allocation["DesiredDescription"]
         yield TaskFailure(
             at=at, machine=machine, task=allocation["TaskGroup"], kind="lost", message=message
         )
@@ -49,15 +42,15 @@ def failures_of(allocation: Mapping[str, Any]) -> Iterator[TaskFailure]:
         events = state.get("Events") or []
         for before, event in zip([{}, *events], events, strict=False):
             details = event.get("Details") or {}
-            is_intended = before.get("Type") in _ON_PURPOSE or details.get("exit_code") == "0"
+            is_intended = before.get("Type") in ON_PURPOSE or details.get("exit_code") == "0"
             if event["Type"] == "Alloc Unhealthy" or (
                 event["Type"] == "Terminated" and is_intended
             ):
                 continue
-            kind = "sigkill" if details.get("exit_code") == _KILLED_EXIT_CODE else "error"
+            kind = "sigkill" if details.get("exit_code") == KILLED else "error"
             for message, _ in troubles_of([event]):
                 yield TaskFailure(
-                    at=_time(event["Time"]),
+                    at=time_of(event["Time"]),
                     machine=machine,
                     task=task,
                     kind="oom" if details.get("oom_killed") == "true" else kind,
@@ -66,5 +59,6 @@ def failures_of(allocation: Mapping[str, Any]) -> Iterator[TaskFailure]:
                 )
 
 
-def _time(nanoseconds: int) -> datetime:
+def time_of(nanoseconds: int) -> datetime:
+    """Convert one of Nomad's timestamps."""
     return datetime.fromtimestamp(nanoseconds / 1e9, UTC)

@@ -7,6 +7,8 @@ import httpx
 
 from clients.cluster.connection import answering, no_leader, on_nomad, read_status
 from clients.cluster.nomad import Nomad
+from clients.cluster.nomad_jobs import Jobs
+from clients.cluster.nomad_responses import name_of
 from clients.ssh.tunnel import tunnel
 from fleet.cluster.servers import members
 from fleet.cluster.status import ClusterStatus
@@ -105,11 +107,11 @@ async def has_rejoined(settings: Settings, machines: Sequence[Machine], machine:
 def allocations(nomad: Nomad) -> tuple[Allocation, ...]:
     """The allocations that run or are starting."""
     with nomad.errors():
-        found = nomad.api.allocations.get_allocations()
+        found = nomad.api.allocations.get_allocations(namespace="*")
     return tuple(
         Allocation(
             id=each["ID"],
-            job=each["JobID"],
+            job=name_of(each, "JobID"),
             group=each["TaskGroup"],
             machine=each["NodeName"],
             kind=each["JobType"],
@@ -122,24 +124,19 @@ def allocations(nomad: Nomad) -> tuple[Allocation, ...]:
 
 def wanted_instances(nomad: Nomad, jobs: Collection[str]) -> dict[str, int]:
     """How many instances each of these jobs should have. Stopped jobs are left out."""
-    with nomad.errors():
-        running = {each["ID"] for each in nomad.api.jobs.get_jobs() if not each["Stop"]}
-        return {
-            job: sum(group["Count"] for group in nomad.api.job.get_job(job)["TaskGroups"])
-            for job in running.intersection(jobs)
-        }
+    return {job.name: job.wanted for job in Jobs(nomad).listing() if job.name in jobs}
 
 
 def unplaced_jobs(nomad: Nomad) -> frozenset[str]:
     """Return the jobs that are waiting for free capacity, each with its revision."""
     with nomad.errors():
-        query = {"status": "blocked"}
+        query = {"status": "blocked", "namespace": "*"}
         evaluations = nomad.api.evaluations.request(method="get", params=query).json()
-        blocked = {each["JobID"] for each in evaluations if each["Status"] == "blocked"}
+        blocked = {name_of(each, "JobID") for each in evaluations if each["Status"] == "blocked"}
         return frozenset(
-            f"{each['ID']}@{each['JobModifyIndex']}"
-            for each in (nomad.api.jobs.get_jobs() if blocked else ())
-            if each["ID"] in blocked and not each["Stop"] and each["Type"] != "system"
+            f"{name_of(each)}@{each['JobModifyIndex']}"
+            for each in (nomad.api.jobs.get_jobs(namespace="*") if blocked else ())
+            if name_of(each) in blocked and not each["Stop"] and each["Type"] != "system"
         )
 
 
@@ -159,8 +156,8 @@ def replace_allocation(nomad: Nomad, allocation: Allocation) -> None:
     """Stop an allocation, so that Nomad starts a new one."""
     with nomad.errors():
         nomad.api.allocation.request(allocation.id, "stop", method="post")
-        if allocation.kind == "system":
-            nomad.api.job.evaluate_job(allocation.job)
+    if allocation.kind == "system":
+        Jobs(nomad).reschedule(allocation.job)
 
 
 def _is_healthy(found: Mapping[str, Any]) -> bool:

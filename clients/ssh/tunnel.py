@@ -1,4 +1,4 @@
-"""SSH port forwarding to a machine's loopback ports."""
+"""SSH port forwarding to a machine's own ports."""
 
 import asyncio
 import os
@@ -6,12 +6,13 @@ import re
 import socket
 import tempfile
 from asyncio.subprocess import DEVNULL, PIPE
-from collections.abc import AsyncIterator, Sequence
+from collections.abc import AsyncIterator, Callable, Coroutine, Sequence
 from contextlib import asynccontextmanager, suppress
-from typing import TYPE_CHECKING, cast
+from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
 import psutil
 
+from fleet.errors import InvalidRequest
 from fleet.host import processes
 from fleet.host.ssh_options import connection_error, ssh_command, unreachable
 from fleet.models import Machine
@@ -22,6 +23,7 @@ if TYPE_CHECKING:
 
 _SPARE_SECONDS = 20
 _GRACE_SECONDS = 5.0
+_LOOPBACK = "127.0.0.1"
 _READY = b"ready"
 _FORWARD = re.compile(r"127\.0\.0\.1:\d+:127\.0\.0\.1:\d+")
 
@@ -33,15 +35,49 @@ async def tunnel(settings: Settings, machine: Machine, *ports: int) -> AsyncIter
     Raises Unreachable, HostKeysChanged or VerificationFailed.
     """
     free = _free_ports(len(ports))
+    async with _opened(settings, machine, free, [f"{_LOOPBACK}:{port}" for port in ports]):
+        yield free
+
+
+class Forward(NamedTuple):
+    """A forwarded local port. `closed` waits until the connection ends."""
+
+    port: int
+    closed: Callable[[], Coroutine[Any, Any, object]]
+
+
+@asynccontextmanager
+async def forward(
+    settings: Settings, machine: Machine, host: str, port: int, local: int | None = None
+) -> AsyncIterator[Forward]:
+    """Forward a local port, by default a free one, to an address that the machine reaches.
+
+    Raises InvalidRequest if the local port is taken, and the errors of `tunnel`.
+    """
+    try:
+        with socket.create_server((_LOOPBACK, local or 0)) as probe:
+            near = probe.getsockname()[1]
+    except OSError as error:
+        cause = os.strerror(error.errno or 0)
+        raise InvalidRequest(f"The local port {local} cannot be opened: {cause}.") from None
+    async with _opened(settings, machine, [near], [f"[{host}]:{port}"]) as process:
+        # Reading its output keeps ssh from blocking on messages about refused connections.
+        yield Forward(near, process.communicate)
+
+
+@asynccontextmanager
+async def _opened(
+    settings: Settings, machine: Machine, near: Sequence[int], far: Sequence[str]
+) -> AsyncIterator[asyncio.subprocess.Process]:
     # ssh runs the local command once all ports are open, and ends if it cannot open one of them.
     told = ("-o", "PermitLocalCommand=yes", "-o", "LocalCommand=echo ready")
-    command = await asyncio.to_thread(_command, settings, machine, free, ports, *told)
+    command = await asyncio.to_thread(_command, settings, machine, near, far, *told)
     process = await asyncio.create_subprocess_exec(
         *command, stdin=DEVNULL, stdout=PIPE, stderr=PIPE
     )
     try:
         await _until_open(process, settings, machine)
-        yield free
+        yield process
     finally:
         await _end(process)
 
@@ -50,7 +86,8 @@ async def keep_open(settings: Settings, machine: Machine, *ports: int) -> list[i
     """Open a tunnel that outlives this process, until `close_kept` or until the connection is
     lost."""
     free = _free_ports(len(ports))
-    command = await asyncio.to_thread(_command, settings, machine, free, ports, "-f")
+    far = [f"{_LOOPBACK}:{port}" for port in ports]
+    command = await asyncio.to_thread(_command, settings, machine, free, far, "-f")
     environment = os.environ | {processes.TUNNEL_MARK: str(settings.home)}
     with tempfile.TemporaryFile() as said:
         # With `-f`, ssh goes on in the background once all ports are open.
@@ -80,13 +117,13 @@ def close_kept(settings: Settings) -> None:
 
 
 def _command(
-    settings: Settings, machine: Machine, near: Sequence[int], far: Sequence[int], *options: str
+    settings: Settings, machine: Machine, near: Sequence[int], far: Sequence[str], *options: str
 ) -> list[str]:
     command = ssh_command(settings, machine)
     forwards = [
         part
         for here, there in zip(near, far, strict=True)
-        for part in ("-L", f"127.0.0.1:{here}:127.0.0.1:{there}")
+        for part in ("-L", f"{_LOOPBACK}:{here}:{there}")
     ]
     return [
         command[0],

@@ -1,53 +1,35 @@
-"""Models and descriptions of Nomad plans, placement failures and deployments. Pure."""
+"""Models and descriptions of Nomad jobs, plans and deployments. Pure."""
 
 from collections.abc import Mapping
+from datetime import datetime
 from typing import Literal
 
+from fleet.cluster.placement_failures import Cause
 from fleet.messages import translate
 from fleet.models import Frozen
 
-_LACKING = {
-    "cpu": "too little free CPU",
-    "memory": "too little free memory",
-    "disk": "too little free disk space",
-    "network: reserved port collision": "the port in use",
-}
-# By Nomad's words for what is no constraint of the job's own.
-_MISSING = {
-    "missing compatible host volumes": "without a folder that it needs (muster cluster create)",
-}
+Health = Literal[
+    "running", "degraded", "failed", "pending", "complete", "scheduled", "parameterized", "dead"
+]
 
 
 class Plan(Frozen):
-    """The planned changes to a job. `index` identifies the job state the plan is based on."""
+    """The planned changes to a job. `index` identifies the job state the plan is based on.
 
+    `obstacles` describe the `causes` that keep the job from being placed.
+    """
+
+    job: str = ""
     index: int
     changes: tuple[str, ...] = ()
+    warnings: tuple[str, ...] = ()
     obstacles: tuple[str, ...] = ()
+    causes: tuple[Cause, ...] = ()
 
     @property
     def sentences(self) -> list[str]:
-        return [*(self.changes or ("Nothing changes.",)), *self.obstacles]
-
-
-class Placement(Frozen):
-    """Why Nomad could not place a task group, as machine counts by reason."""
-
-    evaluated: int = 0
-    unfit: Mapping[str, int] = {}
-    full: Mapping[str, int] = {}
-
-    def sentence(self, group: str) -> str:
-        """Explain the placement failure in a sentence: "web fits on none of 3 machines: …"."""
-        if not self.evaluated:
-            return f"{group} fits nowhere: no machine runs jobs now."
-        reasons = [f"{count} with {_LACKING.get(what, what)}" for what, count in self.full.items()]
-        reasons += [
-            f"{count} {_MISSING.get(rule) or f'not with {_plain(rule)}'}"
-            for rule, count in self.unfit.items()
-        ]
-        machines = f"{self.evaluated} machine{'s' * (self.evaluated != 1)}"
-        return f"{group} fits on none of {machines}: {', '.join(reasons) or 'all are in use'}."
+        warnings = (f"Warning: {each}" for each in self.warnings)
+        return [*(self.changes or ("Nothing changes.",)), *warnings, *self.obstacles]
 
 
 class Deployment(Frozen):
@@ -120,18 +102,44 @@ class Capacity(Frozen):
     memory_used_bytes: int
 
 
+class LastRun(Frozen):
+    """How the newest finished run of a periodic or parameterized job ended."""
+
+    at: datetime
+    has_failed: bool
+
+
 class JobState(Frozen):
-    """A Nomad job with its numbers of running and queued allocations."""
+    """A Nomad job with its numbers of running, queued and wanted allocations.
+
+    `status` is Nomad's own, which is "running" also while every task fails; `health` tells what the
+    allocations do. Outside of the default namespace, `name` is `ID@NAMESPACE`.
+    """
 
     name: str
     status: str
     running: int
     waiting: int
     allocations: tuple[Allocation, ...] = ()
+    type: str = "service"
+    health: Health = "running"
+    wanted: int = 0
+    failed_on: tuple[str, ...] = ()
+    last_run: LastRun | None = None
+    is_parameterized: bool = False
 
     @property
     def sentence(self) -> str:
         return self.describe("en")
+
+    @property
+    def is_failing(self) -> bool:
+        return self.health in {"failed", "degraded"}
+
+    @property
+    def has_runs(self) -> bool:
+        """Whether the job only starts other jobs: by its schedule, or when it is dispatched."""
+        return self.status == "scheduled" or self.is_parameterized
 
     @property
     def places(self) -> list[str]:
@@ -140,13 +148,29 @@ class JobState(Frozen):
 
     def describe(self, language: str) -> str:
         """Describe whether the job is running, and on which machines."""
-        idle = "scheduled" if self.status == "scheduled" else "stopped"
-        state = "waiting" if self.waiting else "running" if self.running else idle
-        counts = {"running": self.running, "waiting": self.waiting}
-        text = translate(f"nomad-job-{state}", language, job=self.name, **counts)
-        if not self.places:
-            return text
-        return f"{text} {translate('nomad-job-on', language, places=', '.join(self.places))}"
+        counts = {"running": self.running, "waiting": self.waiting, "wanted": self.wanted}
+        texts = [translate(f"nomad-job-{self._wording()}", language, job=self.name, **counts)]
+        if self.places:
+            texts.append(translate("nomad-job-on", language, places=", ".join(self.places)))
+        if self.last_run:
+            result = "failed" if self.last_run.has_failed else "succeeded"
+            at = f"{self.last_run.at.astimezone():%F %H:%M}"
+            texts.append(translate(f"nomad-job-last-run-{result}", language, at=at))
+        if self.failed_on:
+            machines = ", ".join(self.failed_on)
+            texts.append(translate("nomad-job-failed-on", language, machines=machines))
+        return " ".join(texts)
+
+    def _wording(self) -> str:
+        if self.waiting:
+            return "waiting"
+        if self.running:
+            return "partly" if self.running < self.wanted else "running"
+        if self.has_runs:
+            return "parameterized" if self.is_parameterized else "scheduled"
+        if self.health == "pending":
+            return "starting" if self.allocations else "stopped"
+        return "complete" if self.health == "complete" else "stopped"
 
 
 class JobReport(Frozen):
@@ -154,6 +178,7 @@ class JobReport(Frozen):
 
     state: JobState
     obstacles: tuple[str, ...] = ()
+    causes: tuple[Cause, ...] = ()
     failed: Deployment | None = None
     troubles: tuple[str, ...] = ()
 
@@ -165,8 +190,3 @@ class JobReport(Frozen):
         """Describe the job's state in `language`, followed by Nomad's reasons in English."""
         newest = [self.failed.sentence] if self.failed else []
         return [self.state.describe(language), *self.obstacles, *newest, *self.troubles]
-
-
-def _plain(rule: str) -> str:
-    """A constraint without Nomad's brackets: `${meta.gpu} = yes` becomes `meta.gpu = yes`."""
-    return rule.replace("${", "").replace("}", "")

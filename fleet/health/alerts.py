@@ -9,6 +9,8 @@ from fleet.models import Machine
 
 HEALTH = "health"
 APPROVAL = f"{HEALTH}+approval:"
+NOMAD_JOB = "nomad-job+"
+"""With a job's name, the flow of the entry in TODO.md about that job's failure."""
 REMEDIES = {
     "offline": "Check its power and network. If it is off on purpose: muster machine downtime {}",
     "disk_full": "Free some space. Details: muster machine show {}",
@@ -57,6 +59,11 @@ class Timing:
         return alert.closed_at is not None and now - alert.closed_at >= wait
 
 
+def is_own(entry: todo.Listed) -> bool:
+    """Whether the entry only mirrors an alert."""
+    return entry.flow_run_id == todo.NO_RUN and not entry.flow.startswith(NOMAD_JOB)
+
+
 def conditions(
     fleet: Sequence[Machine], entries: Sequence[todo.Listed], known: Sequence[Alert]
 ) -> dict[Key, str]:
@@ -74,7 +81,7 @@ def conditions(
             # Failures of one flow on one machine are one condition, however often it is retried.
             if entry.machine == todo.SEVERAL:
                 key = (f"{entry.flow}:{entry.flow_run_id}", entry.machine)
-        elif entry.flow_run_id == todo.NO_RUN or (entry.machine in down and key not in tracked):
+        elif is_own(entry) or (entry.machine in down and key not in tracked):
             continue  # our own entry, or the cluster's view of an outage that we cover
         if entry.open:
             found[key] = entry.summary

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from fleet import todo
-from fleet.health.alerts import APPROVAL, REMEDIES
+from fleet.health.alerts import APPROVAL, REMEDIES, is_own
 from fleet.health.models import MachineHealth
 from fleet.models import Frozen
 from fleet.states import MachineState
@@ -31,7 +31,7 @@ def needing_attention(
         name = None if entry.machine == todo.SEVERAL else entry.machine
         if entry.flow.startswith(APPROVAL):
             items.append(Item(kind="approval", machine=name, text=entry.summary))
-        elif entry.flow_run_id != todo.NO_RUN:
+        elif not is_own(entry):
             remedy = "See: muster todo"
             items.append(Item(kind="todo", machine=name, text=entry.summary, remedy=remedy))
     explained = {item.machine for item in items if item.kind == "todo"}

@@ -37,6 +37,7 @@ RECORDED = (
     "build-netboot-assets",
     "check-cluster",
     "deploy-expert",
+    "dispatch-job",
     "drain-machine",
     "handle-call-home",
     "place-experts",

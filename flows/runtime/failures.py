@@ -10,12 +10,12 @@ from typing import Any
 
 from clients.prefect import failures
 from clients.prefect.models import FAILED_STATES
+from fleet.configuration.secrets import forms_of, read_secrets
 from fleet.errors import SetupFailed, UnknownJob, UnknownMachine
 from fleet.models import Frozen
 from fleet.redaction import Redactor
 from fleet.settings import Settings
 from fleet.states import JobState
-from tasks.secrets import forms_of, read_secrets
 
 _JOB_PARAMETER = "job_id"
 _MACHINE_PARAMETER = "machine"

@@ -10,32 +10,47 @@ from pydantic import Field
 from clients.cluster.connection import on_nomad
 from clients.cluster.nomad_jobs import Jobs
 from fleet.cluster import servers
-from fleet.cluster.deployments import Deployment
+from fleet.cluster.deployments import Deployment, JobReport
+from fleet.cluster.job_history import history_of
+from fleet.configuration.secrets import forms_of, read_secrets
 from fleet.redaction import Redactor
 from flows.runtime.runs import Run
 from flows.runtime.step import run_step
-from tasks.nomad.deployment import follow
+from tasks.nomad.deployment import await_change
 from tasks.retry import Log
-from tasks.secrets import forms_of, read_secrets
 
 T = TypeVar("T")
 
-JobName = Annotated[str, Field(pattern=r"^[A-Za-z0-9][A-Za-z0-9_.-]*$", max_length=100)]
+JobName = Annotated[str, Field(pattern=r"^[^\x00-\x1f\x7f]+$", max_length=200)]
 
 
 def on_jobs(run: Run, work: Callable[[Jobs], T]) -> T:
     """Call `work` with the cluster's Nomad jobs client, and return its result."""
     members = servers.members(run.records.fleet())
-    return asyncio.run(on_nomad(run.settings, members, lambda nomad: work(Jobs(nomad))))
+    history = history_of(run.settings)
+    return asyncio.run(on_nomad(run.settings, members, lambda nomad: work(Jobs(nomad, history))))
 
 
 def change_job(
-    run: Run, log: Log, step: str, change: Callable[[Jobs], str | None]
+    run: Run, log: Log, name: str, step: str, change: Callable[[Jobs], str | None]
 ) -> Deployment | None:
-    """Run `change` as the named step, and wait for the Nomad deployment whose id it returns."""
+    """Run `change` as the named step, and wait until the job works.
+
+    `change` returns the id of the Nomad deployment that it began, if any.
+    """
     deployment = run_step(step, lambda: on_jobs(run, change))
-    wait = partial(follow, identifier=deployment, redact=redactor(run), log=log)
+    wait = partial(await_change, name=name, deployment=deployment, redact=redactor(run), log=log)
     return run_step("wait until healthy", lambda: on_jobs(run, wait), retry=True)
+
+
+def report_job(run: Run, log: Log, name: str) -> JobReport:
+    """Log where a job runs, or why it does not."""
+    report = run_step(
+        "report where it runs", lambda: on_jobs(run, lambda jobs: jobs.report(name)), retry=True
+    )
+    for sentence in report.sentences:
+        log.info("%s", redactor(run)(sentence))
+    return report
 
 
 def redactor(run: Run) -> Redactor:

@@ -19,6 +19,7 @@ from typing import IO, cast
 from filelock import FileLock
 
 from fleet.configuration import ansible_config, inventory_files, site
+from fleet.configuration.secrets import forms_of, read_secrets
 from fleet.errors import SetupFailed
 from fleet.host import locks, processes
 from fleet.models import Frozen
@@ -27,7 +28,6 @@ from fleet.settings import CHECKOUT, Settings
 from tasks.ansible.child import Ended, Order
 from tasks.ansible.events import Event
 from tasks.ansible.results import End, PlaybookResult, result_of
-from tasks.secrets import forms_of, read_secrets
 
 _KEPT_VARIABLES = ("HOME", "USER", "LOGNAME", "TZ")
 _POLL_SECONDS = 0.5
@@ -110,6 +110,7 @@ def environment(
             "ANSIBLE_TIMEOUT": str(settings.connect_timeout),
             # A task that hangs on one machine fails there, and the others continue.
             "ANSIBLE_TASK_TIMEOUT": str(max(1, int(settings.run_timeout / 2))),
+            "MUSTER_LOCAL_PLAYS": "1",
             "ANSIBLE_NOCOLOR": "1",
             # ansible-runner switches it off unless it is set.
             "ANSIBLE_HOST_KEY_CHECKING": "True",

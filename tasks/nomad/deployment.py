@@ -1,55 +1,126 @@
 """Deploy a job on the cluster, and wait until it is healthy or rolled back."""
 
 import time
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 
-from clients.cluster.nomad_jobs import IT_SAID, Jobs
+from clients.cluster.job_queries import OUTPUT
+from clients.cluster.job_status import FINITE
+from clients.cluster.nomad_jobs import Jobs
 from clients.errors import Conflict
 from fleet.cluster.deployments import Deployment
+from fleet.configuration.job_files import JobFile
 from fleet.errors import DeadlineExceeded, DeploymentFailed, InvalidRequest
 from fleet.redaction import Redactor
 from tasks.retry import Log
 
 _LONGEST_SECONDS = 3600.0
 _ENDING_SECONDS = 30.0
+_STARTING_SECONDS = 900.0
+# Like Nomad's own `min_healthy_time`.
+_STABLE_SECONDS = 10.0
+# A batch job that runs longer is left to the job watcher.
+_BATCH_SECONDS = 30.0
+_CORRECT = "Correct the job, or what it needs, and deploy it again."
 
 
 def deploy(
-    jobs: Jobs, text: str, redact: Redactor, log: Log, *, tries: int = 3
+    jobs: Jobs,
+    file: JobFile | str,
+    redact: Redactor,
+    log: Log,
+    *,
+    tries: int = 3,
+    detach: bool = False,
 ) -> Deployment | None:
-    """Register a Nomad job if it changed and follow its deployment; None if there is none.
+    """Register a Nomad job and wait until it works; return its deployment, if it has one.
 
     After a concurrent change to the job, the comparison is retried up to `tries` times. Raises
-    InvalidRequest if the job cannot be placed, DeploymentFailed, and Conflict.
+    InvalidRequest if the job cannot be placed, DeploymentFailed, and Conflict. With `detach`, the
+    job is only registered.
     """
-    job = jobs.parse(text)
+    job = jobs.parse(file)
     plan = jobs.plan(job)
-    for sentence in plan.sentences:
-        log.info(sentence)
-    if plan.obstacles:
-        raise InvalidRequest(
-            " ".join(plan.obstacles), remedy="Request fewer resources in the job, or add machines."
-        )
+    # Without the old and new values, which may be secrets.
+    places = tuple(change.partition(": ")[0] for change in plan.changes)
+    for sentence in plan.model_copy(update={"changes": places}).sentences:
+        log.info(redact(sentence))
+    if plan.obstacles and not detach:
+        raise InvalidRequest(" ".join(plan.obstacles))
     latest = jobs.latest(job.name)
-    is_own = plan.changes or (latest is not None and _is_down(jobs, job.name, latest))
-    begun = latest.id if latest else None
+    begun = earlier = latest.id if latest else None
     try:
-        if is_own:
-            begun = jobs.register(job, plan, again=not plan.changes)
-        return follow(jobs, begun, redact, log)
+        # Also without a listed change: Nomad compares the whole job, its diff does not.
+        again = not plan.changes and _is_down(jobs, job.name, latest)
+        begun = jobs.register(job, plan, again=again)
+        found = None if detach else await_change(jobs, job.name, begun, redact, log)
     except (Conflict, DeploymentFailed) as error:
         has_failed = isinstance(error, DeploymentFailed)
-        if tries == 1 or (has_failed and (is_own or _is_replaced(jobs, begun))):
+        if tries == 1 or (has_failed and (begun != earlier or _is_replaced(jobs, begun))):
             raise
         # Somebody else changed the job, or an earlier run's deployment lost time in an outage.
         log.info(error.detail)
-        return deploy(jobs, text, redact, log, tries=tries - 1)
+        return deploy(jobs, file, redact, log, tries=tries - 1, detach=detach)
+    # An earlier deployment's success says nothing about instances that have failed since.
+    if found and found.id == earlier and jobs.state(jobs.observe(job.name)).is_failing:
+        jobs.reschedule(job.name)
+        await_change(jobs, job.name, None, redact, log)
+    return found
 
 
-def _is_down(jobs: Jobs, name: str, latest: Deployment) -> bool:
+def _is_down(jobs: Jobs, name: str, latest: Deployment | None) -> bool:
     """Whether the job's newest version has failed, during its deployment or since."""
-    has_ended = latest.is_over and latest.wanted > 0 and not jobs.hosts(name)
-    return latest.has_failed or has_ended
+    state = jobs.state(jobs.observe(name))
+    if latest is None or state.type != "service":
+        return state.is_failing and not state.has_runs
+    return latest.has_failed or (latest.is_over and latest.wanted > 0 and not state.running)
+
+
+def await_change(
+    jobs: Jobs, name: str, deployment: str | None, redact: Redactor, log: Log
+) -> Deployment | None:
+    """Follow a change's deployment or, if it has none, the job's allocations.
+
+    Raises DeploymentFailed with the cause, or DeadlineExceeded.
+    """
+
+    def require_no_failure() -> None:
+        # Nothing rolls a system job back, so its deployment's deadline is not worth waiting for.
+        state = jobs.state(jobs.observe(name))
+        if state.type != "service" and state.is_failing:
+            raise DeploymentFailed(redact(" ".join(jobs.report(name).sentences)), remedy=_CORRECT)
+
+    if deployment is not None:
+        return follow(jobs, deployment, redact, log, require_no_failure)
+    deadline, shown = time.monotonic() + _STARTING_SECONDS, set[str]()
+    running_since = None
+    while True:
+        report, now = jobs.report(name), time.monotonic()
+        state = report.state
+        if state.has_runs or state.health in {"complete", "dead"}:
+            return None
+        if state.is_failing or (report.obstacles and not state.allocations):
+            raise DeploymentFailed(redact(" ".join(report.sentences)), remedy=_CORRECT)
+        _warn(report.troubles, shown, redact, log)
+        running_since = (running_since or now) if state.health == "running" else None
+        needed = _BATCH_SECONDS if state.type in FINITE else _STABLE_SECONDS
+        if (running_since and now - running_since >= needed) or (
+            report.obstacles and state.running
+        ):
+            return None
+        if now > deadline:
+            raise DeadlineExceeded(
+                f"{name} has not started after {_STARTING_SECONDS / 60:.0f} minutes.",
+                remedy=f"See why: muster cluster jobs {name}",
+            )
+        time.sleep(1)
+
+
+def _warn(troubles: Iterable[str], shown: set[str], redact: Redactor, log: Log) -> None:
+    for trouble in troubles:
+        what, _, _ = trouble.partition(OUTPUT)  # the output changes all the time
+        if what not in shown:
+            shown.add(what)
+            log.warning(redact(trouble))
 
 
 def _is_replaced(jobs: Jobs, deployment: str | None) -> bool:
@@ -75,9 +146,15 @@ def replace(
         jobs.stop(name)
 
 
-def follow(jobs: Jobs, identifier: str | None, redact: Redactor, log: Log) -> Deployment | None:
+def follow(
+    jobs: Jobs,
+    identifier: str | None,
+    redact: Redactor,
+    log: Log,
+    check: Callable[[], None] = lambda: None,
+) -> Deployment | None:
     """Wait for the deployment, if any, to finish. Raises DeploymentFailed with the cause, or
-    DeadlineExceeded.
+    DeadlineExceeded. `check` may end the wait by raising.
     """
     if identifier is None:
         return None
@@ -90,11 +167,8 @@ def follow(jobs: Jobs, identifier: str | None, redact: Redactor, log: Log) -> De
             log.info(told)
         if found.is_over:
             break
-        for trouble in jobs.troubles(identifier):
-            what, _, _ = trouble.partition(IT_SAID)  # its last words change all the time
-            if what not in troubles:
-                troubles.add(what)
-                log.warning(redact(trouble))
+        check()
+        _warn(jobs.troubles(identifier), troubles, redact, log)
         if time.monotonic() > deadline:
             raise DeadlineExceeded(
                 f"The deployment has not ended after {_LONGEST_SECONDS / 3600:.0f} h. {told}",
@@ -103,6 +177,6 @@ def follow(jobs: Jobs, identifier: str | None, redact: Redactor, log: Log) -> De
     if found.has_failed:
         raise DeploymentFailed(
             redact(" ".join((found.sentence, *jobs.troubles(identifier)))),
-            remedy="Correct the job, or what it needs, and deploy it again.",
+            remedy=_CORRECT,
         )
     return found

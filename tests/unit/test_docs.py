@@ -59,7 +59,7 @@ def unknown_word(command: str) -> str | None:
     at = MUSTER
     options = {"--help", *option_names(at)}
     for word in command.partition(" -- ")[0].split():
-        if word.startswith("-"):
+        if word.startswith("-") and word != "-":
             if word.partition("=")[0] not in options:
                 return word
         elif isinstance(at, TyperGroup) and re.fullmatch("[a-z-]+", word):

@@ -13,6 +13,7 @@ from clients.cluster.nomad_jobs import Jobs
 from clients.cluster.nomad_logs import LogReader
 from clients.muster_api import MusterApi
 from fleet.cluster.deployments import Capacity
+from fleet.cluster.job_history import History
 from fleet.messages import translate
 from fleet.settings import Settings
 
@@ -56,12 +57,12 @@ class JobTools:
         ]
 
     async def _jobs(self, given: Arguments, caller: Caller) -> ToolResult:
-        language = caller.language
+        language, history = caller.language, await self._history()
         if name := given.get("job"):
-            report = await self._on_nomad(lambda nomad: Jobs(nomad).report(name))
+            report = await self._on_nomad(lambda nomad: Jobs(nomad, history).report(name))
             lines, data = report.describe(language), report.model_dump(mode="json")
         else:
-            jobs = await self._on_nomad(lambda nomad: Jobs(nomad).listing())
+            jobs = await self._on_nomad(lambda nomad: Jobs(nomad, history).listing())
             nothing = translate("nomad-jobs-none", language)
             if "machine" in given:
                 machine = (await self._api.machine(given["machine"])).name
@@ -72,8 +73,9 @@ class JobTools:
         return ToolResult(ok=True, text="\n".join(lines), data=data, untrusted=True)
 
     async def _logs(self, given: Arguments, caller: Caller) -> ToolResult:
-        job, redact = given["job"], await asyncio.to_thread(AgentRedactor, self._settings)
-        logs = await self._on_nomad(LogReader(job, redact, lines=_LINES).read)
+        job, history = given["job"], await self._history()
+        reader = LogReader(job, history.redact, lines=_LINES, history=history)
+        logs = await self._on_nomad(reader.read)
         parts = [
             f"{log.source} {log.stream}\n{log.error or log.text.rstrip()}"
             for log in logs
@@ -95,6 +97,9 @@ class JobTools:
             details="\n".join(f"{m.machine}: {_free([m], caller.language)}" for m in machines),
             data={"machines": [each.model_dump() for each in machines]},
         )
+
+    async def _history(self) -> History:
+        return History(self._settings.home, await asyncio.to_thread(AgentRedactor, self._settings))
 
     async def _on_nomad(self, work: Callable[[Nomad], T]) -> T:
         return await on_nomad(self._settings, await self._api.machines(), work)

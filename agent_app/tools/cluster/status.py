@@ -13,7 +13,7 @@ from clients.cluster.nomad_jobs import Jobs
 from clients.cluster.recovery import survivors
 from clients.muster_api import MusterApi
 from fleet.cluster import servers
-from fleet.configuration import job_templates
+from fleet.configuration import job_files
 from fleet.settings import Settings
 
 _SECONDS = 60.0
@@ -61,8 +61,8 @@ def previews(api: MusterApi, settings: Settings) -> Mapping[str, Any]:
 async def _changes(api: MusterApi, settings: Settings, given: Arguments) -> Preview:
     """Preview a Nomad job update. Raises InvalidRequest, Unreachable or Refused."""
     machines, variables = await api.machines(), given.get("variables") or {}
-    text = job_templates.render_for(machines, settings.site, given["name"], variables)
-    plan = await on_nomad(settings, machines, lambda nomad: Jobs(nomad).planned(text))
+    file = job_files.load(machines, settings.site, given["name"], variables)
+    plan = await on_nomad(settings, machines, lambda nomad: Jobs(nomad).planned(file))
     return Preview.of(lambda _: "\n".join(plan.sentences))
 
 

@@ -29,12 +29,13 @@ from agent_app.tools.runs.playbooks import (
     still_reached,
 )
 from agent_app.tools.schemas import inlined
+from clients.cluster.connection import on_nomad
+from clients.cluster.nomad_jobs import Jobs
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
 from clients.prefect.models import Deployment
 from fleet.cluster import servers
-from fleet.cluster.plan_digest import digest_of
-from fleet.configuration import job_templates
+from fleet.configuration import job_files
 from fleet.errors import InvalidRequest, MusterError
 from fleet.groups import without_groups
 from fleet.messages import localized
@@ -51,6 +52,7 @@ _RISKS = {f"agent:{risk.value}": risk for risk in Risk}
 _SEVEREST_FIRST = (Risk.DESTRUCTIVE, Risk.WRITE, Risk.READ)
 _ON_CLUSTER = (
     "deploy-expert",
+    "dispatch-job",
     "drain-machine",
     "place-experts",
     "recover-cluster",
@@ -144,13 +146,16 @@ class FlowTools:
         await self._settle_on_cluster(given)
         known, variables = await self._api.machines(), given.get("variables") or {}
         try:
-            text = await asyncio.to_thread(
-                job_templates.render_for, known, self._settings.site, given["name"], variables
+            file = await asyncio.to_thread(
+                job_files.load, known, self._settings.site, given["name"], variables
             )
+            if file.includes():
+                file = await on_nomad(self._settings, known, lambda n: Jobs(n).resolve(file))
         except InvalidRequest:
             # An agent on the cluster has no site folder. Its preview says that it has no plan.
-            return given
-        return {**given, "digest": digest_of(text)}
+            # A digest from the model could select a job that was approved earlier.
+            return {key: value for key, value in given.items() if key != "digest"}
+        return {**given, "digest": file.digest}
 
     async def _settle_on_cluster(self, given: Arguments) -> Arguments:
         if not servers.members(await self._api.machines()):

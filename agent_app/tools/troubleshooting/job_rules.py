@@ -25,6 +25,9 @@ def job_findings(
         yield Finding(
             "job", Text("why-job-deployment", job=job), evidence, Text("why-fix-job", job=job)
         )
+    elif report.state.is_failing:
+        cause = Text("why-quote", text=report.state.sentence)
+        yield Finding("job", cause, report.troubles, Text("why-fix-job", job=job))
     elif report.state.status == "dead":
         yield Finding("job", Text("why-job-ended", job=job), (), Text("why-fix-deploy", job=job))
 

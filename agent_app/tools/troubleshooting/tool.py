@@ -25,6 +25,7 @@ from clients.errors import NotFound
 from clients.muster_api import MusterApi
 from clients.ssh.client import CommandInterrupted
 from fleet.cluster.deployments import JobState
+from fleet.cluster.job_history import History
 from fleet.errors import InvalidRequest, MusterError, SetupFailed, UnknownMachine
 from fleet.messages import Text, localized, translate
 from fleet.models import Machine
@@ -132,8 +133,12 @@ class _Investigation:
         """Return the diagnosis of a Nomad job, and the machines that run the job."""
 
         def read(nomad: Nomad) -> tuple[Report, set[str]]:
-            found, failures = Jobs(nomad).report(name), task_failures(nomad, name)
-            logs = LogReader(name, self.redact, lines=4).read(nomad) if failures else []
+            history = History(self.settings.home, self.redact)
+            found, failures = Jobs(nomad, history).report(name), []
+            with suppress(NotFound):  # only the history knows the job
+                failures = task_failures(Jobs(nomad).observe(name).allocations)
+            reader = LogReader(name, self.redact, lines=4, history=history)
+            logs = reader.read(nomad) if failures else []
             own = [log for log in logs if (log.stream, log.task) == ("stderr", failures[0].task)]
             stderr = own[-1].text.splitlines() if own else []
             checked = Text("why-checked-job", job=name, count=found.state.running)

@@ -11,7 +11,8 @@ import { table } from "./table.js";
 const active = job => (job.allocations ?? []).filter(({ status }) => ["running", "pending"].includes(status));
 
 /** @param {ClusterJob} job */
-export const jobBadge = job => badge(job.status, job.waiting ? "warn" : job.running ? "good" : undefined);
+export const jobBadge = ({ health, waiting }) =>
+  badge(health, health === "running" ? "good" : waiting && health !== "failed" ? "warn" : undefined);
 
 /** @param {ClusterJob} job */
 export const jobCounts = job =>

@@ -9,8 +9,9 @@ from agent_app.web.context import Use, UseWeb
 from clients.cluster.nomad_jobs import Jobs
 from clients.cluster.nomad_logs import LogReader
 from fleet.cluster.deployments import Capacity, JobReport, JobState, TaskLog
+from fleet.cluster.job_history import History
 from fleet.cluster.status import Member
-from fleet.configuration import job_templates
+from fleet.configuration import job_files
 from fleet.models import Frozen
 
 router = APIRouter(tags=["cluster"])
@@ -48,13 +49,15 @@ async def capacity(web: UseWeb) -> list[Capacity]:
 @router.get("/api/cluster/jobs")
 async def jobs(web: UseWeb) -> list[JobState]:
     """List all Nomad jobs, with their machines and addresses."""
-    return await web.cluster.on_nomad(lambda nomad: Jobs(nomad).listing(), without_cluster=[])
+    return await web.cluster.on_nomad(
+        lambda nomad: Jobs(nomad, _history(web)).listing(), without_cluster=[]
+    )
 
 
 @router.get("/api/cluster/job")
 async def job(name: JobName, web: UseWeb) -> JobReport:
     """Return one Nomad job, with the reason if it is not running."""
-    report = await web.cluster.on_nomad(lambda nomad: Jobs(nomad).report(name))
+    report = await web.cluster.on_nomad(lambda nomad: Jobs(nomad, _history(web)).report(name))
     troubles = tuple(map(web.services.gate.redact, report.troubles))
     return report.model_copy(update={"troubles": troubles})
 
@@ -67,11 +70,17 @@ async def logs(
     machine: Annotated[str | None, Query(max_length=253)] = None,
 ) -> list[TaskLog]:
     """The last lines of stdout and stderr of each of a job's tasks."""
-    reader = LogReader(job, web.services.gate.redact, lines=lines, machine=machine)
+    reader = LogReader(
+        job, web.services.gate.redact, lines=lines, machine=machine, history=_history(web)
+    )
     return await web.cluster.on_nomad(reader.read)
 
 
 @router.get("/api/cluster/templates")
 async def templates(services: Use) -> list[str]:
-    """The names of the site's job templates, which can be deployed."""
-    return await asyncio.to_thread(job_templates.names, services.settings.site)
+    """The names of the site's job files, which can be deployed."""
+    return await asyncio.to_thread(job_files.names, services.settings.site)
+
+
+def _history(web: UseWeb) -> History:
+    return History(web.services.settings.home, web.services.gate.redact)

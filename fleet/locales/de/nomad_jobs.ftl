@@ -11,6 +11,13 @@ nomad-job-running = { $running ->
     }
 nomad-job-scheduled = { $job } läuft nach Zeitplan.
 nomad-job-stopped = { $job } läuft nicht.
+nomad-job-partly = { $job }: { $running } von { $wanted } Instanzen laufen.
+nomad-job-starting = { $job } startet gerade.
+nomad-job-complete = { $job } wurde erfolgreich beendet.
+nomad-job-parameterized = { $job } läuft auf Abruf.
+nomad-job-last-run-failed = Der Lauf vom { $at } ist fehlgeschlagen.
+nomad-job-last-run-succeeded = Der letzte Lauf, vom { $at }, war erfolgreich.
+nomad-job-failed-on = Fehlgeschlagen auf { $machines }.
 nomad-job-on = Auf { $places }.
 nomad-jobs-none = Im Cluster läuft noch nichts.
 nomad-jobs-none-on = Auf { $machine } läuft kein Job.

@@ -20,6 +20,7 @@ title-flow-check-cluster = Jetzt nach dem Cluster sehen
 title-flow-backup-cluster = Den Stand des Clusters in eine Datei kopieren
 title-flow-build-llama-cpp = Das Programm bauen, das Sprachmodelle betreibt
 title-flow-build-netboot-assets = Die Dateien herunterladen, von denen PCs starten
+title-flow-dispatch-job = „{ $name }“ jetzt auf dem Cluster ausführen
 title-flow-restart-job = „{ $name }“ auf dem Cluster neu starten
 
 titles-playbook = Das Playbook auf { $machines } ausführen

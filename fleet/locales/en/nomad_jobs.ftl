@@ -11,6 +11,13 @@ nomad-job-running = { $running ->
     }
 nomad-job-scheduled = { $job } runs at its times.
 nomad-job-stopped = { $job } does not run.
+nomad-job-partly = { $job }: { $running } of { $wanted } instances run.
+nomad-job-starting = { $job } is starting.
+nomad-job-complete = { $job } has finished successfully.
+nomad-job-parameterized = { $job } runs when it is dispatched.
+nomad-job-last-run-failed = Its run of { $at } failed.
+nomad-job-last-run-succeeded = Its last run, of { $at }, succeeded.
+nomad-job-failed-on = It failed on { $machines }.
 nomad-job-on = On { $places }.
 nomad-jobs-none = Nothing runs on the cluster yet.
 nomad-jobs-none-on = No job runs on { $machine }.

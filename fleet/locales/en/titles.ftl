@@ -20,6 +20,7 @@ title-flow-check-cluster = Look after the cluster now
 title-flow-backup-cluster = Copy the cluster's state into a file
 title-flow-build-llama-cpp = Build the program that serves language models
 title-flow-build-netboot-assets = Download the files that PCs start from
+title-flow-dispatch-job = Run “{ $name }” on the cluster now
 title-flow-restart-job = Restart “{ $name }” on the cluster
 
 titles-playbook = Run the playbook on { $machines }

@@ -173,7 +173,7 @@ def test_a_missing_file_is_named(three: Cluster) -> None:
 def test_what_is_too_big_is_not_even_tried(three: Cluster) -> None:
     """The error counts the machines and says what they lack."""
     before = three.jobs()
-    with pytest.raises(InvalidRequest, match=r"fits on none of . machines: . with too little free"):
+    with pytest.raises(InvalidRequest, match=r"too little free memory on . machines"):
         three.deploy(memory=10**6)
     assert before == three.jobs()
 
@@ -222,7 +222,7 @@ def test_why_a_job_waits_is_told(three: Cluster) -> None:
     """Also if somebody else has deployed it, who did not look whether it fits."""
     plan = three.plan(memory=10**6)
     three.register(plan, memory=10**6)
-    assert "with too little free memory" in " ".join(three.report("web").sentences)
+    assert "too little free memory" in " ".join(three.report("web").sentences)
     three.on_nomad(lambda jobs: jobs.stop("web"))
 
 

@@ -5,9 +5,9 @@ from pathlib import Path
 import pytest
 
 from agent_app.storage.secrets import AgentRedactor
+from fleet.configuration.secrets import read_secrets
 from fleet.redaction import MASK
 from fleet.settings import Settings
-from tasks.secrets import read_secrets
 
 
 @pytest.mark.parametrize("saved", ["{}\n", "API_KEY='{}'", "Bearer {}"])

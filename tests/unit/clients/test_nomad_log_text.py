@@ -5,7 +5,8 @@ import unicodedata
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from clients.cluster.nomad_logs import printable, tail_offsets
+from clients.cluster.nomad_logs import tail_offsets
+from clients.cluster.nomad_responses import printable
 
 
 @settings(derandomize=True, deadline=None)

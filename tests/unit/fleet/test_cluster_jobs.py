@@ -5,8 +5,15 @@ from typing import Any
 
 import pytest
 
-from clients.cluster.nomad_responses import changes, deployment_of, memory_of, troubles_of
-from fleet.cluster.deployments import JobState, Placement
+from clients.cluster.nomad_responses import (
+    changes,
+    deployment_of,
+    memory_of,
+    task_troubles,
+    troubles_of,
+)
+from fleet.cluster.deployments import JobState
+from fleet.cluster.placement_failures import Host, Needs, causes_of, out_of_scope, sentences
 from fleet.configuration import job_templates
 from fleet.errors import InvalidRequest
 
@@ -59,26 +66,88 @@ def test_a_difference_is_a_line() -> None:
     ] == list(changes(DIFF))
 
 
+NEEDS = Needs(group="web", drivers={"docker", "exec"}, volumes=("data",))
+HOSTS = [Host(datacenter="muster", drivers={"exec"})] * 3
+
+
 @pytest.mark.parametrize(
-    ("placement", "expected"),
+    ("reason", "cause", "remedy"),
     [
-        (Placement(), "web fits nowhere: no machine runs jobs now."),
-        (
-            Placement(evaluated=3, full={"memory": 2}, unfit={"${meta.gpu} = yes": 1}),
-            "web fits on none of 3 machines: 2 with too little free memory, 1 not with meta.gpu = "
-            "yes.",
-        ),
-        (
-            Placement(evaluated=2, unfit={"missing compatible host volumes": 2}),
-            "web fits on none of 2 machines: 2 without a folder that it needs (muster cluster "
-            "create).",
-        ),
-        (Placement(evaluated=1), "web fits on none of 1 machine: all are in use."),
+        ("memory", "too little free memory", "Request less"),
+        ("network: reserved port collision http=80", "the port is in use", "dynamic"),
+        ("missing drivers", 'no driver "docker"', "cluster_docker: true"),
+        ("missing compatible host volumes", '"data"', "nomad_host_volumes: {data: /srv/data}"),
+        ("missing network", "no CNI plugins", "muster cluster create"),
+        ("${attr.plugins.cni.version.bridge} semver >= 0.4.0", "no CNI plugins", "bridge"),
+        ('missing host network "vpn" for port "http"', "host_network", "loopback"),
+        ("${attr.vault.version} semver >= 0.6.1", "no Vault", "nomadVar"),
+        ("distinct_hosts", "already runs there", "count"),
+        ("${meta.gpu} = yes", "a constraint is not met", "Change the constraint"),
     ],
 )
-def test_why_a_job_fits_nowhere(placement: Placement, expected: str) -> None:
-    """The sentence counts the machines by what they lack."""
-    assert expected == placement.sentence("web")
+def test_a_placement_failure_has_a_cause_a_remedy_and_nomads_message(reason, cause, remedy):
+    [text] = sentences(causes_of(NEEDS, HOSTS, {reason: 3}))
+    assert cause in text
+    assert f"on 3 machines (Nomad: {reason})" in text
+    assert remedy in text
+
+
+def test_a_job_for_another_datacenter_or_pool_says_what_to_change():
+    assert out_of_scope(Needs(group="web", datacenters=("dc1", "mu*")), HOSTS) is None
+    assert out_of_scope(Needs(group="web", pool="all"), HOSTS) is None
+    cause = out_of_scope(Needs(group="web", datacenters=("dc1",)), HOSTS)
+    assert 'datacenter "dc1", but yours is "muster"' in cause.cause
+    assert "nomad_datacenter: dc1" in cause.remedy
+    assert '"big"' in out_of_scope(Needs(group="web", pool="big"), HOSTS).cause
+    assert "no machine accepts jobs now" == out_of_scope(NEEDS, []).cause
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        'if [[ "$A" == "yes" ]]; then',
+        'if [[ "$A" != "" ]]; then',
+        'if [[ "${A}" ]]; then',
+        'if [[ "$A" == size ]]; then',
+        "if [[ -d /tmp ]]; then",
+        "while [[ 1 < 2 ]]; do",
+        "[[inputs.cpu]]",
+        'hosts = [["a"]]',
+        "grid = [[1, 2]]",
+        "grep '^[#;]' a | sed 's/[^#]//'",
+        "format = [%s]",
+    ],
+)
+def test_brackets_of_other_languages_arrive_as_written_or_are_refused(tmp_path, line):
+    template = tmp_path / "web.nomad.j2"
+    template.write_text(f"a = 1\n{line}\n")
+    with pytest.raises(InvalidRequest, match=r"line 2: .*\[% raw %\]"):
+        job_templates.render_file(template, {"size": 3})
+    template.write_text(f"[% raw %]{line}[% endraw %]")
+    assert line == job_templates.render_file(template, {})
+
+
+def test_constants_and_comments_of_a_template_still_work(tmp_path):
+    template = tmp_path / "web.nomad.j2"
+    template.write_text(
+        "[[ 2 * 512 ]] [[ '[[' ]] [[size]] [[ 'a' ]] [# see [1] #][[ x | default('${A}') ]]"
+    )
+    assert "1024 [[ 3 a ${A}" == job_templates.render_file(template, {"size": 3})
+
+
+def test_a_killed_task_and_a_missing_key_are_explained():
+    def troubles(*events):
+        state = {"State": "pending", "Failed": False, "Events": events}
+        resources = {"Tasks": {"main": {"Memory": {"MemoryMB": 64}}}}
+        found = task_troubles({"TaskStates": {"main": state}, "AllocatedResources": resources})
+        return " ".join(message for _, message, _ in found)
+
+    killed = {"Type": "Terminated", "Details": {"exit_code": "137"}}
+    missing = {"Type": "Template", "DisplayMessage": "Missing: kv.block(app/colour)"}
+    assert "probably used more than its 64 MB" in troubles({"Type": "Started"}, killed)
+    assert "64 MB" not in troubles({"Type": "Killing"}, killed)
+    assert "Missing: kv.block(app/colour)" in troubles(missing)
+    assert "" == troubles(missing, {"Type": "Started"})
 
 
 def test_a_template_is_filled_in(tmp_path: Path) -> None:
@@ -163,6 +232,8 @@ def test_a_trial_waits_for_a_person() -> None:
         ({"running": 2}, "web runs, 2 times."),
         ({"running": 1, "waiting": 1}, "web: 1 runs, and 1 waits for a machine."),
         ({"status": "scheduled"}, "web runs at its times."),
+        ({"running": 2, "wanted": 3}, "web: 2 of 3 instances run."),
+        ({"health": "complete"}, "web has finished successfully."),
         ({}, "web does not run."),
     ],
 )

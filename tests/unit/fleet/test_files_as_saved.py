@@ -17,11 +17,11 @@ from hypothesis import strategies as st
 from agent_app.approvals.policy_parser import read as read_policy
 from fleet.configuration import ansible_config, inventory_files, job_templates, written
 from fleet.configuration.inventory_files import check_file, check_inventories
+from fleet.configuration.secrets import read_secrets
 from fleet.configuration.site import ansible_variables, inventories
 from fleet.errors import InvalidRequest, SetupFailed
 from fleet.settings import CHECKOUT, load_settings
 from tasks.models.own_models import known_models
-from tasks.secrets import read_secrets
 
 SAVED: dict[str, Callable[[str], bytes]] = {
     "clean": str.encode,

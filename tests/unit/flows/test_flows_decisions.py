@@ -274,6 +274,7 @@ def test_who_may_start_what_is_said_by_tags() -> None:
         "restart-service": ["agent:write", "operation"],
         "run-command": ["agent:destructive", "operation"],
         "restart-job": ["agent:write"],
+        "dispatch-job": ["agent:write"],
         "record-failure": ["internal"],
     }
     assert expected == tags

@@ -109,6 +109,7 @@ def test_deployments_become_tools_by_their_tags(stage, tmp_path):
             "flow_build_netboot_assets",
             "flow_check_cluster",
             "flow_deploy_expert",
+            "flow_dispatch_job",
             "flow_drain_machine",
             "flow_place_experts",
             "flow_provision_machine",

@@ -1,0 +1,174 @@
+"""Find where a job or a UI of the cluster listens, and lead a browser there."""
+
+import asyncio
+import html
+import ipaddress
+import json
+import os
+import signal
+import tempfile
+import webbrowser
+from collections.abc import Sequence
+from dataclasses import dataclass
+from pathlib import Path
+
+import httpx
+import typer
+
+from clients.cluster import connection
+from clients.cluster.nomad import Nomad
+from clients.cluster.nomad_jobs import Jobs
+from clients.errors import NotFound, ServiceUnreachable
+from clients.ssh.tunnel import forward
+from fleet.cluster import servers
+from fleet.cluster.deployments import JobState
+from fleet.errors import InvalidRequest
+from fleet.host.ssh_options import proxy_command
+from fleet.models import Machine
+from fleet.settings import Settings
+
+_UIS = {"nomad": 4646, "consul": 8500}
+_WEB_LABELS = ("http", "web", "ui", "www", "https")
+_LOOPBACK = "127.0.0.1"
+
+
+@dataclass(frozen=True)
+class Target:
+    """An address as `machine` sees it. `query` signs the browser in; `hint` is for the user."""
+
+    name: str
+    machine: Machine | None
+    host: str
+    port: int
+    scheme: str = "http"
+    path: str = "/"
+    query: str = ""
+    hint: str = ""
+
+    def url(self, local_port: int | None = None) -> str:
+        host = f"[{self.host}]" if ":" in self.host else self.host
+        address = f"{_LOOPBACK}:{local_port}" if local_port else f"{host}:{self.port}"
+        return f"{self.scheme}://{address}{self.path}"
+
+
+async def find(
+    settings: Settings, fleet: Sequence[Machine], name: str, label: str | None, on: str | None
+) -> Target:
+    """Find a UI or a running instance of a job. Raises NotFound or InvalidRequest."""
+    if name.lower() in _UIS and not (label or on):
+        return await _ui(settings, fleet, name.lower())
+    report = await connection.on_nomad(settings, fleet, lambda nomad: Jobs(nomad).report(name))
+    if not report.state.places:
+        raise InvalidRequest(" ".join(report.sentences))
+    return choose(report.state, fleet, label, on)
+
+
+def choose(job: JobState, fleet: Sequence[Machine], label: str | None, on: str | None) -> Target:
+    """Choose among a job's ports: the one named, else a web port, else the first. Pure."""
+    running = [each for each in job.allocations if each.status == "running"]
+    here = [each for each in running if on is None or each.machine == on.lower()]
+    if not here:
+        raise NotFound(f"{job.name} does not run on {on}.", remedy=job.sentence)
+    ports = [(name, at, each.machine) for each in here for name, at in each.addresses.items()]
+    chosen = sorted((each for each in ports if label in {None, each[0]}), key=lambda e: _rank(e[0]))
+    if not chosen:
+        labels = ", ".join(sorted({name for name, _, _ in ports}))
+        raise InvalidRequest(
+            f"{job.name} has no port{f' {label!r}' if label else ''}.",
+            remedy=f"It has: {labels}" if labels else "Declare one in the group's `network` block.",
+        )
+    name, address, machine = chosen[0]
+    host, _, port = address.rpartition(":")
+    return Target(
+        name=job.name,
+        machine=next((each for each in servers.members(fleet) if each.name == machine), None),
+        # The machine reported it, and it goes into a command line and a browser.
+        host=str(ipaddress.ip_address(host.strip("[]"))),
+        port=int(port),
+        scheme="https" if "https" in name.lower() else "http",
+    )
+
+
+def _rank(label: str) -> tuple[int, bool]:
+    label = label.lower()
+    place = _WEB_LABELS.index(label) if label in _WEB_LABELS else len(_WEB_LABELS)
+    return place, not any(word in label for word in _WEB_LABELS)
+
+
+async def _ui(settings: Settings, fleet: Sequence[Machine], program: str) -> Target:
+    if not servers.members(fleet):
+        raise InvalidRequest("There is no cluster.", remedy="Make one: muster cluster create")
+    async with connection.reached(settings, fleet) as found:
+        query, hint = "", "To log in, paste CONSUL_HTTP_TOKEN from: muster env"
+        if program == "nomad":
+            query = f"?ott={await asyncio.to_thread(Nomad.sign_in_secret, found.nomad)}"
+            hint = ""
+    title = f"{program.capitalize()}'s UI"
+    return Target(
+        title, found.server, _LOOPBACK, _UIS[program], path="/ui/", query=query, hint=hint
+    )
+
+
+async def show(
+    settings: Settings, target: Target, local_port: int | None, *, browser: bool, as_json: bool
+) -> None:
+    """Print the address and start the browser. A forwarded port stays open until a signal."""
+    machine = target.machine
+    is_hidden = machine and (
+        ipaddress.ip_address(target.host).is_loopback
+        or proxy_command(settings.ssh_proxies, machine.address or "")
+    )
+    with tempfile.TemporaryDirectory(prefix="muster-open-") as folder:
+        page = Path(folder) / "open.html" if browser else None
+        if machine is None or not (is_hidden or local_port):
+            _announce(target, None, page, as_json=as_json)
+            return
+        stopped = asyncio.Event()
+        for number in (signal.SIGTERM, signal.SIGHUP):
+            asyncio.get_running_loop().add_signal_handler(number, stopped.set)
+        async with forward(settings, machine, target.host, target.port, local_port) as opened:
+            if target.path == "/ui/":
+                await _require_ui(target, opened.port)
+            _announce(target, opened.port, page, as_json=as_json)
+            waits = [asyncio.create_task(each) for each in (stopped.wait(), opened.closed())]
+            await asyncio.wait(waits, return_when=asyncio.FIRST_COMPLETED)
+            if not stopped.is_set():
+                raise ServiceUnreachable(
+                    f"The connection to {machine.name} was lost.", remedy="Run this command again."
+                )
+
+
+async def _require_ui(target: Target, port: int) -> None:
+    try:
+        async with httpx.AsyncClient(trust_env=False, timeout=30) as http:
+            answer = await http.get(target.url(port))
+    except httpx.TransportError as error:
+        raise ServiceUnreachable(
+            f"{target.name} does not answer.", remedy="See: muster cluster status"
+        ) from error
+    if not answer.is_success or "<script" not in answer.text:
+        raise InvalidRequest(
+            f"{target.name} is switched off, or missing from this build of the program.",
+            remedy="`muster cluster create` switches it on. HashiCorp's own packages contain it.",
+        )
+
+
+def _announce(target: Target, port: int | None, page: Path | None, *, as_json: bool) -> None:
+    url = target.url(port)
+    # Without a display, `webbrowser` would start a text browser in this terminal.
+    has_browser = any(map(os.environ.get, ("DISPLAY", "WAYLAND_DISPLAY", "BROWSER")))
+    if page and has_browser and target.query:
+        # Through a private file, so that the one-time token is in no process list.
+        address = html.escape(url + target.query)
+        page.write_text(f'<!doctype html><meta http-equiv="refresh" content="0;url={address}">')
+    is_opened = page and has_browser and webbrowser.open(page.as_uri() if target.query else url)
+    shown = url if is_opened else url + target.query
+    if as_json:
+        machine = target.machine and target.machine.name
+        typer.echo(json.dumps({"url": shown, "machine": machine, "is_forwarded": bool(port)}))
+        return
+    typer.echo(f"{target.name}: {shown}")
+    if target.hint:
+        typer.echo(target.hint)
+    if port and target.machine:
+        typer.echo(f"Forwarded from {target.machine.name} over SSH. Ctrl-C ends it.")

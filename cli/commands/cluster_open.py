@@ -1,0 +1,49 @@
+"""`muster cluster open`: a job, or Nomad's or Consul's UI, in the browser."""
+
+from typing import Annotated
+
+import typer
+
+app = typer.Typer()
+
+
+@app.command("open")
+def open_in_browser(
+    name: Annotated[
+        str,
+        typer.Argument(metavar="JOB", help="A job, or `nomad` or `consul`.", show_default=False),
+    ],
+    *,
+    port: Annotated[
+        str | None,
+        typer.Option(metavar="LABEL", help="The job's port, if not its web port."),
+    ] = None,
+    machine: Annotated[str | None, typer.Option(help="The instance on this machine.")] = None,
+    local_port: Annotated[
+        int | None,
+        typer.Option(min=1, max=65535, help="Forward this port of this computer over SSH."),
+    ] = None,
+    browser: Annotated[bool, typer.Option(help="Start the browser.")] = True,
+    as_json: Annotated[
+        bool, typer.Option("--json", help="Print the address as JSON, and start no browser.")
+    ] = False,
+) -> None:
+    """Open a job, or the UI of Nomad or Consul, in the browser.
+
+    What this computer cannot reach directly, such as the laboratory and the two UIs, is forwarded
+    over SSH until Ctrl-C.
+    """
+    import asyncio
+    from contextlib import suppress
+
+    from cli import cluster_browser
+    from cli.registry import known_machines, settings_for_machines
+
+    loaded = settings_for_machines()
+    target = asyncio.run(cluster_browser.find(loaded, known_machines(loaded), name, port, machine))
+    with suppress(KeyboardInterrupt):
+        asyncio.run(
+            cluster_browser.show(
+                loaded, target, local_port, browser=browser and not as_json, as_json=as_json
+            )
+        )

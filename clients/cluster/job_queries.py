@@ -1,0 +1,281 @@
+"""Read Nomad's jobs, in all namespaces. Blocking, like python-nomad."""
+
+from collections import Counter
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from contextlib import suppress
+from datetime import UTC, datetime
+from typing import Any
+from urllib.parse import quote
+
+from clients.cluster.job_status import ON_EVERY_MACHINE, Observed, Raw
+from clients.cluster.nomad import Nomad
+from clients.cluster.nomad_responses import (
+    allocation_of,
+    capacity_of,
+    causes_in,
+    deployment_of,
+    memory_of,
+    models_of,
+    name_of,
+    printable,
+    task_troubles,
+)
+from clients.errors import NotFound, Refused, ServiceUnreachable
+from fleet.cluster import placement_failures
+from fleet.cluster.deployments import (
+    Allocation,
+    Capacity,
+    Deployment,
+    JobReport,
+    JobState,
+    LastRun,
+)
+from fleet.cluster.job_history import History, Record
+from fleet.errors import InvalidRequest
+from fleet.names import near_names
+
+OUTPUT = " Output: "
+_EVERYWHERE = {"namespace": "*"}
+_OUTPUT_CHARACTERS = 400
+# Read more than is shown, so that a secret is not cut in two before it is redacted.
+_OUTPUT_BYTES = 8192
+
+
+class JobQueries:
+    """The jobs of one cluster. Every method raises ServiceUnreachable or Refused.
+
+    `history` supplies what Nomad has deleted.
+    """
+
+    def __init__(self, nomad: Nomad, history: History | None = None) -> None:
+        self._nomad = nomad
+        self._api = nomad.api
+        self._history = history
+
+    def listing(self) -> list[JobState]:
+        """All jobs that were not stopped, by name. Runs are part of their periodic job."""
+        return [self.state(each) for each in self.observe_all() if not each.spec["Stop"]]
+
+    def observe_all(self, specs: dict[str, Raw] | None = None) -> Iterator[Observed]:
+        """Observe every job, also stopped ones. `specs` caches their specifications."""
+        jobs, allocations = self._jobs(), self._allocations()
+        known, specs = set(map(name_of, jobs)), {} if specs is None else specs
+        for gone in specs.keys() - known:
+            del specs[gone]
+        for job in sorted(jobs, key=name_of):
+            if name_of(job, "ParentID") not in known:
+                with suppress(NotFound):  # it was deleted meanwhile
+                    name = name_of(job)
+                    if specs.get(name, {}).get("JobModifyIndex") != job["JobModifyIndex"]:
+                        specs[name] = self._ask(job)
+                    yield _observed(specs[name], job, jobs, allocations)
+
+    def observe(self, name: str) -> Observed:
+        """Observe one job. Raises NotFound."""
+        jobs = self._jobs()
+        job = _choose(jobs, name)
+        return _observed(self._ask(job), job, jobs, self._allocations())
+
+    def state(self, job: Observed) -> JobState:
+        ended = self._record(name_of(job.listed)).ended if job.has_runs else ()
+        return job.state(
+            LastRun(at=ended[-1].at, has_failed=ended[-1].has_failed) if ended else None
+        )
+
+    def name(self, name: str) -> str:
+        """A job's exact name. Raises NotFound, with similar names."""
+        return name_of(self._listed(name))
+
+    def allocations(self, name: str) -> list[Allocation]:
+        """The allocations of a job and of its runs, oldest first. Raises NotFound."""
+        return list(map(allocation_of, self.observe(name).allocations))
+
+    def capacity(self) -> list[Capacity]:
+        """The resources of the machines that accept jobs, by name."""
+        allocations = self._allocations()
+        return [capacity_of(node, allocations) for node in self._nodes()]
+
+    def report(self, name: str) -> JobReport:
+        """A job's status, with the reasons if it is not running. Raises NotFound."""
+        try:
+            return self.explain(self.observe(name))
+        except NotFound:
+            if not (record := self._record(name)).ended:
+                raise
+        last = record.ended[-1]
+        state = JobState(
+            name=record.job,
+            status="dead",
+            running=0,
+            waiting=0,
+            health="failed" if last.has_failed else "dead",
+            failed_on=(last.machine,) * last.has_failed,
+        )
+        return JobReport(state=state, troubles=last.troubles)
+
+    def explain(self, job: Observed) -> JobReport:
+        """Add the placement failures, the failed deployment and the failed tasks to a state."""
+        state, found = self.state(job), self._ask(job.listed, "deployment")
+        failed = deployment_of(found) if found and deployment_of(found).has_failed else None
+        starting = [each for each in job.allocations if each["ClientStatus"] == "pending"]
+        troubles = self.troubles_in([*(job.failing() if state.is_failing else ()), *starting])
+        if failed and not troubles:
+            troubles = self.troubles(failed.id)
+        if state.is_failing and not troubles:
+            kept = [each for each in self._record(state.name).ended if each.has_failed]
+            troubles = list(kept[-1].troubles) if kept else []
+        causes = self._causes(job, state)
+        return JobReport(
+            state=state,
+            obstacles=placement_failures.sentences(causes),
+            causes=tuple(causes),
+            failed=failed,
+            troubles=tuple(troubles),
+        )
+
+    def _causes(self, job: Observed, state: JobState) -> list[placement_failures.Cause]:
+        is_nowhere = (
+            state.type in ON_EVERY_MACHINE and state.health == "pending" and not state.wanted
+        )
+        if not (state.waiting or is_nowhere):
+            return []
+        waiting = [run for run in job.runs if run["Status"] != "dead"] or [job.listed]
+        evaluations = [e for e in self._ask(waiting[-1], "evaluations") if e.get("FailedTGAllocs")]
+        newest = max(evaluations, key=lambda each: each["CreateIndex"], default={})
+        return causes_in(job.spec, newest.get("FailedTGAllocs") or {}, self._nodes())
+
+    def hosts(self, name: str) -> set[str]:
+        """The names of machines on which a job runs."""
+        return {
+            each["NodeName"]
+            for each in self._allocations()
+            if name_of(each, "JobID") == name
+            and (each["ClientStatus"], each["DesiredStatus"]) == ("running", "run")
+        }
+
+    def models(self, prefix: str) -> dict[str, set[str]]:
+        """Return the language models served by each job with this prefix, even if stopped."""
+        with self._nomad.errors():
+            found = self._api.jobs.get_jobs(prefix=prefix)
+        return {each["ID"]: models_of(self._ask(each)) for each in found}
+
+    def memory(self, *, besides: Collection[str]) -> Counter[str]:
+        """The bytes of memory allocated on each machine, excluding the named jobs."""
+        return memory_of(self._allocations(), besides)
+
+    def latest(self, name: str) -> Deployment | None:
+        """The newest deployment of the job with exactly this name, if there is one."""
+        job = next((each for each in self._jobs() if name_of(each) == name), None)
+        found = job and self._ask(job, "deployment")
+        return deployment_of(found) if found else None
+
+    def troubles(self, deployment: str) -> list[str]:
+        """The distinct task failures of a deployment."""
+        with self._nomad.errors():
+            listed = self._api.deployment.get_deployment_allocations(deployment)
+        own = {each["ID"] for each in listed}
+        return self.troubles_in(each for each in self._allocations() if each["ID"] in own)
+
+    def troubles_in(self, allocations: Iterable[Raw]) -> list[str]:
+        """The distinct failures of the allocations' tasks, each exit with the task's output."""
+        found: dict[str, str] = {}
+        for allocation in allocations:
+            for task, message, has_exited in task_troubles(allocation):
+                trouble = f"{task}: {message}."
+                if trouble not in found:
+                    output = self._output(allocation, task) if has_exited else ""
+                    found[trouble] = f"{trouble}{OUTPUT}{output}." if output else trouble
+        return list(found.values())
+
+    def _output(self, allocation: Raw, task: str) -> str:
+        """The end of a task's stderr or, if that is empty, of its stdout, on one line."""
+        for stream in ("stderr", "stdout"):
+            text = self._redact(self._tail(allocation, task, stream))
+            if line := " ".join(text.split()).rstrip("."):
+                return line[-_OUTPUT_CHARACTERS:]
+        return ""
+
+    def _redact(self, text: str) -> str:
+        return self._history.redact(text) if self._history else text
+
+    def _tail(self, allocation: Raw, task: str, stream: str) -> str:
+        query = {"task": task, "type": stream, "origin": "end", "offset": _OUTPUT_BYTES}
+        with suppress(ServiceUnreachable, Refused), self._nomad.errors():
+            api, plain = self._api.client.stream_logs, query | {"plain": "true"}
+            return printable(api.request(allocation["ID"], method="get", params=plain).content)
+        name = name_of(allocation, "JobID").partition("/")[0]
+        return "".join(
+            log.text
+            for ended in self._record(name).ended
+            for log in ended.logs
+            if (log.allocation, log.task, log.stream) == (allocation["ID"], task, stream)
+        )
+
+    def _record(self, name: str) -> Record:
+        return self._history.read(name) if self._history else Record(job=name)
+
+    def _listed(self, name: str) -> Raw:
+        return _choose(self._jobs(), name)
+
+    def _jobs(self) -> list[Raw]:
+        with self._nomad.errors():
+            found = self._api.jobs.request(method="get", params=dict(_EVERYWHERE)).json()
+        return sorted(found, key=lambda each: each["SubmitTime"])
+
+    def _allocations(self) -> list[Raw]:
+        query = _EVERYWHERE | {"resources": "true"}
+        with self._nomad.errors():
+            found = self._api.allocations.request(method="get", params=query).json()
+        return sorted(found, key=lambda each: (each["CreateIndex"], each["ID"]))
+
+    def _nodes(self) -> list[Raw]:
+        """The nodes that accept jobs, by name."""
+        with self._nomad.errors():
+            nodes = self._api.nodes.get_nodes(resources=True)
+        return [
+            node
+            for node in sorted(nodes, key=lambda node: node["Name"])
+            if (node["Status"], node["SchedulingEligibility"]) == ("ready", "eligible")
+        ]
+
+    def _ask(self, job: Raw, *path: str, method: str = "get", body: Raw | None = None) -> Any:
+        """Send a request below `/v1/job/ID`, in the job's namespace."""
+        with self._nomad.errors(is_change=method != "get"):
+            return self._api.job.request(
+                quote(job["ID"], safe=""),
+                *path,
+                method=method,
+                params={"namespace": job["Namespace"]},
+                json=body,
+            ).json()
+
+
+def _observed(spec: Raw, job: Raw, jobs: Sequence[Raw], allocations: Sequence[Raw]) -> Observed:
+    family = {name_of(job)}
+    for each in jobs:  # oldest first; a dispatched job that is periodic has runs of its own
+        if name_of(each, "ParentID") in family:
+            family.add(name_of(each))
+    runs = [each for each in jobs if each is not job and name_of(each) in family]
+    own = [each for each in allocations if name_of(each, "JobID") in family]
+    return Observed(spec, job, runs, own, datetime.now(UTC))
+
+
+def _choose(jobs: Sequence[Raw], name: str) -> Raw:
+    """Find a job by `ID@NAMESPACE`, else by its ID or its name in any letter case."""
+    if exact := next((job for job in jobs if name_of(job) == name), None):
+        return exact
+    parents = [job for job in jobs if not job.get("ParentID")]
+    for key in (name_of, lambda job: job["ID"], lambda job: job["Name"]):
+        found = [job for job in parents if key(job).lower() == name.lower()]
+        if len(found) == 1:
+            return found[0]
+        if found:
+            raise InvalidRequest(
+                f"The cluster has several jobs {name[:100]!r}.",
+                remedy=f"Choose one of: {', '.join(map(name_of, found))}",
+            )
+    near = " or ".join(near_names(name.lower(), map(name_of, parents)))
+    raise NotFound(
+        f"The cluster has no job {name[:100]!r}.",
+        remedy=f"Did you mean {near}?" if near else "See: muster cluster jobs",
+    )

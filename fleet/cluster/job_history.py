@@ -1,0 +1,83 @@
+"""How each job's newest allocations ended, with the tails of their logs.
+
+Nomad deletes an allocation with its logs after an hour or less, and an ended job after four hours.
+"""
+
+import hashlib
+import time
+from collections.abc import Callable
+from contextlib import suppress
+from datetime import datetime
+from pathlib import Path
+from typing import Literal
+
+from pydantic import ValidationError
+
+from fleet.cluster.deployments import TaskLog
+from fleet.configuration.secrets import forms_of, read_secrets
+from fleet.host.atomic_files import atomic_write
+from fleet.models import Frozen
+from fleet.redaction import Redactor
+from fleet.settings import Settings
+
+KEPT_ALLOCATIONS = 5
+_KEPT_DAYS = 90
+
+
+class Ended(Frozen):
+    """An allocation that has ended. Its texts are redacted."""
+
+    allocation: str
+    machine: str
+    at: datetime
+    has_failed: bool
+    troubles: tuple[str, ...] = ()
+    logs: tuple[TaskLog, ...] = ()
+
+
+class Record(Frozen):
+    """One job's history, oldest first. `reported` is the failure last written to TODO.md."""
+
+    format: Literal[1] = 1
+    job: str
+    ended: tuple[Ended, ...] = ()
+    reported: str = ""
+
+    def with_ended(self, *new: Ended) -> "Record":
+        """Add allocations and drop the oldest ones, but never the newest failure."""
+        every = sorted((*self.ended, *new), key=lambda each: each.at)
+        failed = [each for each in every if each.has_failed][-1:]
+        kept = [each for each in every if each in every[-KEPT_ALLOCATIONS:] or each in failed]
+        return self.model_copy(update={"ended": tuple(kept)})
+
+
+class History:
+    """The records in a Muster home, one private file per job. `redact` is for jobs' output."""
+
+    def __init__(self, home: Path, redact: Callable[[str], str]) -> None:
+        self.redact = redact
+        self._folder = home / "jobs" / "history"
+
+    def read(self, job: str) -> Record:
+        """A job's record; an empty one if there is none, or if it is damaged."""
+        with suppress(OSError, ValidationError):
+            return Record.model_validate_json(self._path(job).read_bytes())
+        return Record(job=job)
+
+    def write(self, record: Record) -> None:
+        """Store a record, and delete those that have not changed for a long time."""
+        self._folder.mkdir(mode=0o700, parents=True, exist_ok=True)
+        atomic_write(self._path(record.job), record.model_dump_json(), 0o600)
+        for path in self._folder.iterdir():
+            with suppress(FileNotFoundError):
+                if time.time() - path.stat().st_mtime > _KEPT_DAYS * 86400:
+                    path.unlink()
+
+    def _path(self, job: str) -> Path:
+        name = hashlib.sha256(job.encode(errors="replace")).hexdigest()[:32]
+        return self._folder / f"{name}.json"
+
+
+def history_of(settings: Settings) -> History:
+    """The home's history, redacting the operator's secrets. Raises SetupFailed for their file."""
+    return History(settings.home, Redactor(forms_of(read_secrets(settings.secrets_file))))

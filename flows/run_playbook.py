@@ -30,6 +30,8 @@ from tasks.ansible.results import (
 from tasks.retry import TRANSIENT, Log, retry_transient
 
 EVERY_MACHINE = "machines"
+# Their plays run in every attempt, whatever the limit.
+LOCAL_HOSTS = ("localhost", "127.0.0.1")
 
 Limit = Annotated[
     str,
@@ -82,7 +84,7 @@ def run_playbook(
         note_results(run, chosen, path, result, is_whole=not tags)
     show_recap(result, log)
     if check:
-        show_changes(report, request.limit, result, log)
+        show_changes(report, sorted({*request.limit, *result.hosts}), result, log)
     error = error_of(result, path.name)
     if error is not None:
         raise error
@@ -167,7 +169,7 @@ def run_with_retries(
     with suppress(*TRANSIENT):
         for attempt in retry_transient(run.settings, log):
             with attempt:
-                report.begin(request.limit)
+                report.begin((*request.limit, *LOCAL_HOSTS))
                 before, found = found, playbook_runs.run(run.settings, request, on_event=report)
                 result = merged(result, found)
                 given_up |= left_again(before, found)

@@ -223,6 +223,37 @@ def test_the_machine_is_verified_as_the_playbook_left_it(bench: Bench) -> None:
     assert 0 < bench.play(playbook())[0].changed
 
 
+LOCAL_PLAYS = """
+- hosts: {local}
+  connection: local
+  gather_facts: false
+  tasks:
+    - {{ansible.builtin.set_fact: {{word: made-here}}}}
+    - {{name: Write here, ansible.builtin.copy: {{content: "here\\n", dest: "{file}"}}}}
+- hosts: all
+  gather_facts: false
+  tasks:
+    - name: Hand it out
+      ansible.builtin.copy: {{content: "{{{{ hostvars['{local}'].word }}}}", dest: /tmp/word}}
+"""
+
+
+@pytest.mark.parametrize(("local", "is_listed"), [("localhost", False), ("127.0.0.1", True)])
+def test_a_play_for_localhost_runs_despite_the_limit(bench, tmp_path, local, is_listed):
+    """Also if the inventory lists it, which must not give it the plays for `all`."""
+    (tmp_path / "inventory").mkdir()
+    (tmp_path / "inventory" / "own.yaml").write_text(f"all: {{hosts: {{{local * is_listed}}}}}")
+    there = Bench(bench.settings.model_copy(update={"site": tmp_path}), bench.machine)
+    text = LOCAL_PLAYS.format(local=local, file=tmp_path / "file")
+    _, events = there.play(text, check=True)
+    changes = [(each.host, each.task) for each in events if each.changed]
+    assert [(local, "Write here"), (NAME, "Hand it out")] == changes
+    assert not (tmp_path / "file").exists()
+    result, _ = there.play(text)
+    assert (End.SUCCESSFUL, "here\n") == (result.end, (tmp_path / "file").read_text())
+    assert "made-here" == bench.inside("cat /tmp/word; rm /tmp/word")
+
+
 def test_check_mode_changes_nothing(bench: Bench) -> None:
     """What would change is counted, and the machine stays as it is."""
     bench.inside("rm -f /etc/ansible/facts.d/muster.fact")
@@ -346,7 +377,6 @@ def test_a_held_package_database_is_told(bench: Bench) -> None:
     [
         ("- hosts: machines\n  roles: [no_such_role]\n", "no_such_role"),
         ("- hosts: control_nodes\n  tasks: []\n", "matched none"),
-        ("- hosts: localhost\n  tasks: []\n", "matched none"),
         ("- {hosts: machines, vars_prompt: [{name: who}], tasks: []}\n", "asks for 'who'"),
         ("[]", "site.yaml"),
         ("hello", "site.yaml"),

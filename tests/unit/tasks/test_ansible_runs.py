@@ -13,13 +13,13 @@ from ansible.utils.encrypt import do_encrypt
 from hypothesis import given
 from hypothesis import strategies as st
 
+from fleet.configuration.secrets import forms_of, read_secrets
 from fleet.errors import SetupFailed
 from fleet.host import processes
 from fleet.redaction import Redactor
 from fleet.settings import Settings
 from tasks.ansible import playbook_runs
 from tasks.ansible.playbook_runs import PlaybookRun, environment, private_parent, run
-from tasks.secrets import forms_of, read_secrets
 
 
 def test_nothing_of_ours_but_the_marks_reaches_ansible(tmp_path: Path) -> None:
@@ -45,7 +45,7 @@ def test_nothing_of_ours_but_the_marks_reaches_ansible(tmp_path: Path) -> None:
     kept = {name for name in outer if made.get(name) == outer[name]}
     assert {"HOME"} == kept
     ours = {processes.RUN_MARK, processes.MACHINE_MARK, processes.HOME_MARK, "MUSTER_HOME"}
-    ours |= {"MUSTER_PRODUCT", "MUSTER_SITE"}
+    ours |= {"MUSTER_PRODUCT", "MUSTER_SITE", "MUSTER_LOCAL_PLAYS"}
     assert ours == {n for n in made if n.startswith(("MUSTER_", "PREFECT_"))}
     assert made["PATH"].endswith(f"{os.pathsep}/bin")
 

@@ -6,6 +6,7 @@ Experts listen only on their machine's loopback address, so each needs an SSH tu
 import asyncio
 import logging
 import re
+import socket
 from collections.abc import Awaitable, Callable, Sequence
 from contextlib import AsyncExitStack
 from dataclasses import dataclass
@@ -21,7 +22,6 @@ from fleet.settings import Settings
 
 _LOOPBACK = "127.0.0.1"
 _REST = 5.0
-_CONNECT_SECONDS = 2.0
 
 log = logging.getLogger(__name__)
 
@@ -101,7 +101,7 @@ class _Tunnels:
         if machine is None:
             return None
         road = self._open.get(service.id)
-        if road and not await _is_open(road.port):
+        if road and not _is_open(road.port):
             await self._close(service.id)
             road = None
         try:
@@ -122,12 +122,13 @@ class _Tunnels:
             await self._open.pop(service).stack.aclose()
 
 
-async def _is_open(port: int) -> bool:
-    """Whether a tunnel's local port is still open."""
+def _is_open(port: int) -> bool:
+    """Whether ssh still listens on a tunnel's local port.
+
+    A test connection would reach the expert, and distributed-llama exits on one without a request.
+    """
     try:
-        async with asyncio.timeout(_CONNECT_SECONDS):
-            _, writer = await asyncio.open_connection(_LOOPBACK, port)
-    except (OSError, TimeoutError):
-        return False
-    writer.close()
-    return True
+        socket.create_server((_LOOPBACK, port)).close()
+    except OSError:
+        return True
+    return False

@@ -62,7 +62,7 @@ class Header(Frozen):
     """A model's metadata. `cache` is the KV cache per token, in bytes, of full-attention layers;
     `window_cache` that of layers with a sliding `window`. `state` is the size of the recurrent
     layers' state per slot. `width` is the number of activations per token. `idle` is how many bytes
-    of the file are not read to generate a token.
+    of the file are not read to generate a token. `output` is the output layer's size in bytes.
     """
 
     name: str
@@ -76,6 +76,7 @@ class Header(Frozen):
     state: int = 0
     width: int = 0
     idle: int = 0
+    output: int = 0
     words: int = 0
     tools: bool = False
 
@@ -226,6 +227,8 @@ def _header(values: Mapping[str, Any], sizes: Mapping[str, int]) -> Header:
         width=_HIDDEN * inner + 2 * of("embedding_length"),
         state=kept.count(0) * _state(of),
         idle=_idle(sizes, of("expert_used_count", 0), of("expert_count", 0)),
+        # Without an output matrix, a model uses its embeddings, which have the same shape.
+        output=sizes.get("output.weight") or sizes.get("token_embd.weight", 0),
         words=words if isinstance(words, int) else len(words),
         # Some publishers have a separate chat template for tools.
         tools=any(

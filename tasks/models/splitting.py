@@ -27,7 +27,10 @@ class Part(Frozen):
 
 
 class Team(Frozen):
-    """Machines that serve one split model. The first holds the file and handles requests."""
+    """Machines that serve one split model. The first holds the file and handles requests.
+
+    The last also holds the output layer, which `Part.layers` does not count.
+    """
 
     model: Model
     parts: tuple[Part, ...]
@@ -46,13 +49,14 @@ def split_model(
     model: Model,
     layers: int,
     *,
+    output: int = 0,
     over: int | None = None,
     taken: Mapping[str, int] = MappingProxyType({}),
 ) -> Team:
     """Split the model across the fewest machines on which it fits, or across `over` machines.
 
-    `taken` is memory, by machine, that something else needs. Raises InvalidRequest if the machines
-    together have too little memory.
+    `output` is the size of the output layer in bytes. `taken` is memory, by machine, that something
+    else needs. Raises InvalidRequest if the machines together have too little memory.
     """
     free = {each.name: max(0, free_memory(each) - taken.get(each.name, 0)) for each in machines}
     ranked = sorted(machines, key=lambda machine: (-free[machine.name], machine.name))
@@ -60,12 +64,24 @@ def split_model(
         raise InvalidRequest(
             f"{model.title} cannot be split across {over} machines: the cluster has {len(ranked)}."
         )
+    layered = max(1, model.memory - output)
     for number in (over,) if over else range(1, min(len(ranked), layers) + 1):
-        chosen = ranked[:number]
-        room = (max(0, free[machine.name] - _PART_MEMORY) for machine in chosen)
-        most = [each * layers // model.memory for each in room]
+        # The largest worker comes last, because that one gets the output layer.
+        chosen = [ranked[0], *ranked[2:number], *ranked[1:number][:1]]
+        fixed = [_PART_MEMORY] * (number - 1) + [_PART_MEMORY + output]
+        room = (max(0, free[each.name] - own) for each, own in zip(chosen, fixed, strict=True))
+        most = [each * layers // layered for each in room]
         if all(most) and sum(most) >= layers:
-            return _team(chosen, _shares(most, layers), model, layers)
+            parts = (
+                Part(
+                    machine=machine.name,
+                    address=machine.address or "",
+                    layers=share,
+                    memory=layered * share // layers + own,
+                )
+                for machine, share, own in zip(chosen, _shares(most, layers), fixed, strict=True)
+            )
+            return Team(model=model, parts=tuple(parts))
     raise InvalidRequest(
         f"{model.title} needs {gigabytes(model.memory)} of memory, and the machines have "
         f"{gigabytes(sum(free.values()))} together.",
@@ -80,16 +96,3 @@ def _shares(most: Sequence[int], layers: int) -> list[int]:
         least = min(range(len(most)), key=lambda number: (shares[number] + 1) / most[number])
         shares[least] += 1
     return shares
-
-
-def _team(chosen: Sequence[Machine], shares: Sequence[int], model: Model, layers: int) -> Team:
-    parts = [
-        Part(
-            machine=machine.name,
-            address=machine.address or "",
-            layers=share,
-            memory=model.memory * share // layers + _PART_MEMORY,
-        )
-        for machine, share in zip(chosen, shares, strict=True)
-    ]
-    return Team(model=model, parts=tuple(parts))

@@ -106,6 +106,14 @@ def test_figures_are_near_what_was_measured(shape: Mapping[str, Any]) -> None:
     assert 1 / 1.5 < written(model, host) / shape["written"] < 1.5
 
 
+@pytest.mark.parametrize("shape", yaml.safe_load(SHAPES.read_text()), ids=lambda each: each["name"])
+def test_the_size_of_the_output_layer_is_read(shape: Mapping[str, Any]) -> None:
+    """It is the embeddings' size in a model that uses them for its output too."""
+    sizes = {tensor.name: tensor.size for tensor in tensors(shape)}
+    wanted = sizes.get("output.weight", sizes["token_embd.weight"])
+    assert wanted == pytest.approx(read(header(shape, named=False)).output, abs=32)
+
+
 def test_the_catalogue_knows_what_was_measured() -> None:
     """Real files differ a little from those of the same shape."""
     known = {model.name: model.memory for model in read_catalogue().models}

@@ -56,12 +56,29 @@ def test_a_busy_machine_holds_less() -> None:
         split_model(fleet, MODEL, LAYERS, taken={"a": 3 << 30})
 
 
-@given(st.lists(st.integers(1 << 30, 12 << 30), min_size=1, max_size=12), st.integers(0, 2 << 30))
-def test_every_layer_has_a_place_and_no_machine_too_many(sizes: list[int], taken: int) -> None:
+def test_the_largest_worker_gets_the_output_layer_and_memory_for_it() -> None:
+    """llama.cpp gives it to the last machine."""
+    sizes = {"a": 4 << 30, "b": 3 << 30, "c": 2 << 30}
+    fleet, output = [machine(name, memory_bytes=size) for name, size in sizes.items()], 320 << 20
+    first, middle, last = split_model(fleet, MODEL, LAYERS, output=output, over=3).parts
+    assert ("a", "c", "b") == (first.machine, middle.machine, last.machine)
+    layer = (MODEL.memory - output) / LAYERS
+    beside = [part.memory - part.layers * layer for part in (first, middle, last)]
+    assert pytest.approx([beside[0], beside[0], beside[0] + output], abs=1) == beside
+
+
+@given(
+    st.lists(st.integers(1 << 30, 12 << 30), min_size=1, max_size=12),
+    st.integers(0, 2 << 30),
+    st.integers(0, 1 << 30),
+)
+def test_every_layer_has_a_place_and_no_machine_too_many(
+    sizes: list[int], taken: int, output: int
+) -> None:
     """Whatever the machines are, if they can bear it."""
     machines = [machine(f"m{number}", memory_bytes=size) for number, size in enumerate(sizes)]
     try:
-        team = split_model(machines, MODEL, LAYERS, taken={"m0": taken})
+        team = split_model(machines, MODEL, LAYERS, output=output, taken={"m0": taken})
     except InvalidRequest:
         return
     known = {each.name: each for each in machines}

@@ -53,26 +53,10 @@
   ansible.builtin.include_tasks: graphics.yml
   when: __expert_place.graphics | default(false)
 
-- name: Copy the key
-  ansible.builtin.copy:
-    src: "{{ expert_key }}"
-    dest: /srv/muster/experts/key
-    owner: nobody
-    group: nogroup
-    mode: "0400"
-  diff: false
-
-# Machines that serve a model together speak to each other through stunnel, which needs a secret of both.
-- name: Derive the secret of machines that work together
-  ansible.builtin.copy:
-    content: "experts:{{ lookup('ansible.builtin.file', expert_key) | hash('sha256') }}\n"
-    dest: /srv/muster/experts/secret
-    owner: nobody
-    group: nogroup
-    mode: "0400"
-  diff: false
-  no_log: true
-  when: __expert_place.shares
+- name: Install the key and the secret
+  ansible.builtin.import_tasks: keys.yml
+  vars:
+    __expert_shares: "{{ __expert_place.shares }}"
 
 - name: List the installed models
   ansible.builtin.find:

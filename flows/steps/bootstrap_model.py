@@ -1,6 +1,5 @@
 """Move a control node's own language model into a Nomad job, once."""
 
-import json
 from collections.abc import Collection
 from pathlib import Path
 
@@ -11,7 +10,7 @@ from fleet.host.atomic_files import atomic_write
 from fleet.local_expert import LocalExpertState, read_status
 from fleet.models import Machine
 from fleet.settings import Settings
-from flows.place_experts import Wish, order_path, place_on
+from flows.place_experts import Wish, last_order, order_path, place_on
 from flows.runtime.runs import Run, now
 from flows.steps.cluster_jobs import on_jobs, redactor
 from flows.steps.expert_jobs import hosts
@@ -61,10 +60,12 @@ def why_not(settings: Settings, *, state: str, is_placed: bool, jobs: Collection
 
 def _serve(run: Run, here: Machine, log: Log) -> str:
     settings = run.settings
-    record, order = _record(settings), order_path(settings)
+    record = _record(settings)
     state, _, earlier = (record.read_text("utf-8") if record.exists() else "").partition(" ")
     # A run that was killed leaves its placement behind.
-    is_placed = order.exists() and not (state == _STARTED and _wished(order) == _wish(earlier))
+    is_placed = bool(last_order(settings)) and not (
+        state == _STARTED and _is_own(settings, earlier)
+    )
     if reason := why_not(settings, state=state, is_placed=is_placed, jobs=on_jobs(run, hosts)):
         log.info("%s", reason)
         return reason
@@ -74,7 +75,8 @@ def _serve(run: Run, here: Machine, log: Log) -> str:
         told = place_on(run, [here], _wish(model), log)
     finally:
         # With a saved placement, draining any machine would place models on all of them.
-        order.unlink(missing_ok=True)
+        if _is_own(settings, model):
+            order_path(settings).unlink()
     atomic_write(record, f"{_DONE} {model}")
     return told
 
@@ -91,8 +93,9 @@ def _wish(model: str) -> Wish:
     return Wish(model=model, over=1)
 
 
-def _wished(order: Path) -> Wish:
-    return Wish.model_validate(json.loads(order.read_text("utf-8")).get("wish", {}))
+def _is_own(settings: Settings, model: str) -> bool:
+    """Whether the saved placement is the one that this module makes for the model."""
+    return last_order(settings).get("wish") == _wish(model).model_dump()
 
 
 def _record(settings: Settings) -> Path:

@@ -164,7 +164,7 @@ def _needs_of(job: Mapping[str, Any], group: Mapping[str, Any]) -> Needs:
         group=group["Name"],
         datacenters=job.get("Datacenters") or ("*",),
         pool=job.get("NodePool") or "default",
-        drivers=frozenset(task["Driver"] for task in group["Tasks"]),
+        drivers=frozenset(task["Driver"] for task in group.get("Tasks") or ()),
         volumes=tuple(each.get("Source", "") for each in volumes if each.get("Type") != "csi"),
     )
 

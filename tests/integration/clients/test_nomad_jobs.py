@@ -178,6 +178,13 @@ def test_a_job_that_cannot_run_is_refused_with_cause_and_remedy(jobs, parts, exp
         jobs.report("refused")
 
 
+def test_a_group_without_tasks_is_planned(jobs):
+    """Nomad itself adds the task of a gateway."""
+    service = 'service {\nport = "1"\nconnect {\ngateway {\nmesh {}\n}\n}\n}'
+    group = f'group "gateway" {{\nnetwork {{ mode = "bridge" }}\n{service}\n}}'
+    assert jobs.planned(f'job "gateway" {{\n{group}\n}}').causes
+
+
 def test_the_plan_fails_with_its_causes_in_json_too(agent, jobs, tmp_path):
     text = job("far", top='datacenters = ["home"]\ntype = "system"')
     (tmp_path / "far.nomad").write_text(text)

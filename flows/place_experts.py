@@ -121,8 +121,10 @@ def _planned(
     models, team = own_models.known_models(run.settings), None
     if wish.model:
         chosen = model_files.find_model(wish.model, models)
-        layers = own_models.header_of(run.settings, chosen, _progress(log)).layers
-        team = split_model(machines, chosen, layers, over=wish.over, taken=taken)
+        header = own_models.header_of(run.settings, chosen, _progress(log))
+        team = split_model(
+            machines, chosen, header.layers, output=header.output, over=wish.over, taken=taken
+        )
     places = tuple(place(machines, models, _stand_in(), _with_team(taken, team)))
     if team and len(team.parts) == 1:
         return Plan(places=tuple(_with(each, team) for each in places))

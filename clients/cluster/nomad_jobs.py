@@ -292,6 +292,7 @@ def _with_usual_keys(part: Mapping[str, Any]) -> dict[str, Any]:
 
 def _unreadable(source: str, error: str) -> InvalidRequest:
     error = error.removeprefix("Failed to parse job: ").replace("input.hcl", source)
+    error = error.replace("<nil>: ", "")
     remedy = "Correct the job file."
     if unset := re.findall(r'Unset variable "([^"]+)"', error):
         remedy = f"Add {' '.join(f'--set {name}=VALUE' for name in unset)}, or --var-file FILE."

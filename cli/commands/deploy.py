@@ -71,12 +71,14 @@ def deploy(
         found = _read(loaded, name, dict(pairs(values, "--set")), files or ())
         file, planned = on_jobs(loaded, lambda jobs: (it := jobs.resolve(found), jobs.planned(it)))
         result |= planned.model_dump(mode="json")
+        is_refused = planned.obstacles and not detach and (only_plans or not _may_wake(loaded))
         if not as_json:
-            typer.echo("\n".join(planned.sentences))
-        if planned.obstacles and not detach and (only_plans or not _may_wake(loaded)):
+            shown = planned.model_copy(update={"obstacles": ()}) if is_refused else planned
+            typer.echo("\n".join(shown.sentences))
+        if is_refused:
             raise InvalidRequest(
-                f"{planned.job} cannot be placed.",
-                remedy="To let it wait for a suitable machine, add --detach.",
+                "\n".join(planned.obstacles),
+                remedy="Or let the job wait for a suitable machine: --detach",
             )
         if not only_plans and (yes or typer.confirm("Deploy this?")):
             job_files.stage(loaded.home, file)

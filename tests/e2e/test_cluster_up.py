@@ -61,15 +61,12 @@ def test_a_job_is_deployed(muster: Muster) -> None:
     assert 0 == first.returncode, first
     assert "2 of 2 healthy" in first.stdout
     assert "Nothing changes." in muster("deploy", "web", "--plan").stdout
-    for value, cause in (
-        ("module=nothing", "No module named nothing"),
-        ("memory=1000000", "with too little free memory"),
-    ):
-        failed = muster("deploy", "web", "--yes", "--set", value)
-        assert 0 != failed.returncode
-        assert cause in failed.stderr
-        assert "Traceback" not in failed.stdout
-        wait_for("the entry", lambda cause=cause: cause in muster("todo").stdout)
+    refused = muster("deploy", "web", "--yes", "--set", "memory=1000000")
+    assert (1, True) == (refused.returncode, "too little free memory" in refused.stderr), refused
+    failed, cause = muster("deploy", "web", "--yes", "--set", "module=nothing"), "No module named"
+    assert (1, True) == (failed.returncode, cause in failed.stderr), failed
+    assert "Traceback" not in failed.stdout
+    wait_for("the entry", lambda: cause in muster("todo").stdout)
     with ThreadPoolExecutor(2) as threads:
         change = ("deploy", "web", "--yes", "--set", "memory=70")
         both = [threads.submit(muster, *change) for _ in range(2)]

@@ -81,6 +81,7 @@ HOSTS = [Host(datacenter="muster", drivers={"exec"})] * 3
         ("${attr.plugins.cni.version.bridge} semver >= 0.4.0", "no CNI plugins", "bridge"),
         ('missing host network "vpn" for port "http"', "host_network", "loopback"),
         ("${attr.vault.version} semver >= 0.6.1", "no Vault", "nomadVar"),
+        ("${meta.ingress} = yes", "no proxy", "nomad_ingress: true"),
         ("distinct_hosts", "already runs there", "count"),
         ("${meta.gpu} = yes", "a constraint is not met", "Change the constraint"),
     ],

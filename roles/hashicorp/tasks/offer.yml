@@ -27,7 +27,8 @@
         __hashicorp_needs_package: true
         __hashicorp_command: upgrade
 
-    - name: List the repository's versions
+    # The module `apt` would refresh every source, and accepts a failed one.
+    - name: List the repository's versions # noqa: command-instead-of-module
       ansible.builtin.shell:
         cmd: |
           apt-get --quiet --error-on=any --no-list-cleanup -o Dir::Etc::SourceParts=- \

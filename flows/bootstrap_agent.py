@@ -4,6 +4,7 @@ import getpass
 import hashlib
 from contextlib import suppress
 
+import psutil
 from prefect.logging import get_run_logger
 
 from clients.cluster.nomad_jobs import Jobs
@@ -21,11 +22,14 @@ from flows.runtime.runs import Run, current_run, machines_held
 from flows.runtime.step import run_step
 from flows.steps.cluster_jobs import on_jobs, redactor
 from flows.steps.join_cluster import play
+from tasks.models import speech_files
 from tasks.nomad.deployment import deploy
 from tasks.retry import Log
 
 _JOB = "pipecatapp"
 _PLAYBOOK = "cluster_agent.yaml"
+# In MB. Whisper and Piper run inside the job.
+_MEMORY, _MEMORY_WITH_VOICE = 768, 1536
 
 
 @lifecycle_flow(name="bootstrap-agent")
@@ -85,7 +89,14 @@ def _variables(settings: Settings, here: Machine) -> dict[str, object]:
         "folders": control_node.folders(settings),
         "user": getpass.getuser(),
         "version": _version(),
+        "memory": agent_memory(voice=settings.voice, total=psutil.virtual_memory().total),
+        "models_folder": str(speech_files.copy_to_cache(settings) or ""),
     }
+
+
+def agent_memory(*, voice: bool, total: int) -> int:
+    """The job's memory limit in MB, on a machine with `total` bytes. Pure."""
+    return max(_MEMORY, min(_MEMORY_WITH_VOICE if voice else 0, (total >> 20) // 2))
 
 
 def _version() -> str:

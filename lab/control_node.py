@@ -46,6 +46,8 @@ def pc_variables(settings: Settings, pcs: Sequence[PcRecord]) -> dict[str, Any]:
         "pxe_server_reservations": [{"mac": pc.mac, "address": pc.address} for pc in reserved],
         "provisioning_api_settings": {
             "install_serial_console": True,
+            # An emulated PC is slow to accept a login.
+            "connect_timeout": 60,
             "hashicorp_mirror": f"{proxy_url(subnet)}/hashicorp",
             **_MODEL_SETTINGS,
         },

@@ -16,6 +16,7 @@ from typing import Any
 import pytest
 
 from fleet.settings import Settings
+from fleet.todo import NO_RUN
 from lab import pc
 from lab.control_node import MODEL
 from lab.machine import get_machine
@@ -71,6 +72,7 @@ def test_the_whole_journey(node: Node) -> None:
     kept = first_disk_hash(node)
     approve_and_restart(node)
 
+    node.bring_speech_models()
     step(node, "cluster", "create", "--yes")
     check_jobs(node)
     check_that_bootstrap_again_changes_nothing(node)
@@ -87,7 +89,8 @@ def test_the_whole_journey(node: Node) -> None:
     said, heard = spoken(node, f"What processor does {CALLED} have?")
     assert "Core(TM)2 Duo" in said
     assert CALLED in heard
-    assert [] == muster(node, "todo")
+    # Health alerts about the load of shared cores are no failures of the journey.
+    assert [] == [each for each in muster(node, "todo") if each["flow_run_id"] != NO_RUN]
 
 
 def approve_and_restart(node: Node) -> None:

@@ -160,15 +160,18 @@ class Node:
         pid = self.inside("systemctl", "show", "-P", "MainPID", "muster-agent.service").strip()
         return self.inside("cat", f"/proc/{pid}/comm").strip()
 
+    def bring_speech_models(self) -> None:
+        """Copy Whisper and a Piper voice to its `models_folder`."""
+        for file in (*whisper_files("base"), *piper_files(speech_language("en").voice)):
+            source = model_hub.download(self.settings, file)
+            target = f"{self.root}{control_node.MODELS_FOLDER}/{file}"
+            subprocess.run(["install", "-D", "--mode=644", source, target], check=True)
+
     def ask_aloud(self, question: str) -> tuple[str, str]:
         """Speak to the agent with `muster talk` through nginx, from another network namespace.
 
         Returns what the command prints, and what Whisper hears in the spoken answer.
         """
-        for file in (*whisper_files("base"), *piper_files(speech_language("en").voice)):
-            source = model_hub.download(self.settings, file)
-            target = f"{self.root}{control_node.MODELS_FOLDER}/{file}"
-            subprocess.run(["install", "-CD", "--mode=644", source, target], check=True)
         asked, answer = self.folder / "question.wav", self.folder / "answer.wav"
         asked.write_bytes(speech.wav(speech.synthesize(question)))
         home = self.root / "var/lib/muster"

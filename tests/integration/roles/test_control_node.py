@@ -198,6 +198,7 @@ def test_the_pages_socket_opens(node: Node) -> None:
 
 def test_a_spoken_question_is_answered_through_nginx(node: Node) -> None:
     """The speech processes run inside the agent's hardened unit."""
+    node.bring_speech_models()
     node.inside("muster", "machine", "add", "kitchen")
     _, heard = node.ask_aloud("Which machines are there?")
     assert "kitchen" in heard.lower()

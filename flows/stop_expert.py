@@ -1,5 +1,7 @@
 """Stop a model server or other Nomad job."""
 
+from prefect.logging import get_run_logger
+
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import current_run
 from flows.runtime.step import run_step
@@ -14,4 +16,5 @@ def stop_expert(name: JobName) -> str:
         name: The job, as the cluster names it.
     """
     run_step("stop job", lambda: on_jobs(current_run(), lambda jobs: jobs.stop(name)))
+    get_run_logger().info("%s is stopped.", name)
     return f"{name} is stopped."

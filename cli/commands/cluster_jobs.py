@@ -53,9 +53,8 @@ def jobs(
             (j.name, j.type, j.health, j.running, j.waiting, "\n".join(j.places)) for j in found
         ]
         print_table(columns, rows)
-        for job in found:
-            if job.is_failing or job.health == "pending":
-                typer.echo(f"Why {job.name} is {job.health}: muster cluster jobs {job.name}")
+        if job := next((j for j in found if j.is_failing or j.health == "pending"), None):
+            typer.echo(f"To see why a job does not run: muster cluster jobs {job.name}", err=True)
 
 
 @app.command("logs")

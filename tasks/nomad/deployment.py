@@ -52,7 +52,10 @@ def deploy(
         # Also without a listed change: Nomad compares the whole job, its diff does not.
         again = not plan.changes and _is_down(jobs, job.name, latest)
         begun = jobs.register(job, plan, again=again)
-        found = None if detach else await_change(jobs, job.name, begun, redact, log)
+        if detach:
+            return None
+        is_done = latest and begun == earlier and latest.status == "successful"
+        found = latest if is_done else await_change(jobs, job.name, begun, redact, log)
     except (Conflict, DeploymentFailed) as error:
         has_failed = isinstance(error, DeploymentFailed)
         if tries == 1 or (has_failed and (begun != earlier or _is_replaced(jobs, begun))):

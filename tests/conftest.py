@@ -51,6 +51,10 @@ gc.disable()
 # The files that take minutes, the longest first: where several run beside each other, nobody waits
 # for one of them at the end.
 _LONGEST = (
+    "test_cluster_up",
+    "test_cluster_operations",
+    "test_job_environment",
+    "test_control_cluster",
     "test_pc_boot",
     "test_chaos",
     "test_control_node",

@@ -123,7 +123,9 @@ def test_systemds_agent_takes_over_when_the_job_ends(node: Node) -> None:
 
 
 def _todo(node: Node) -> list[str]:
-    return [entry["flow"] for entry in json.loads(node.inside("muster", "todo", "--json"))]
+    """The open entries about the bootstrap; a busy host adds health alerts."""
+    entries = json.loads(node.inside("muster", "todo", "--json"))
+    return [entry["flow"] for entry in entries if entry["flow"].startswith("bootstrap-agent")]
 
 
 def _check_that_it_answers(node: Node) -> None:

@@ -46,8 +46,9 @@ def pc_variables(settings: Settings, pcs: Sequence[PcRecord]) -> dict[str, Any]:
         "pxe_server_reservations": [{"mac": pc.mac, "address": pc.address} for pc in reserved],
         "provisioning_api_settings": {
             "install_serial_console": True,
-            # An emulated PC is slow to accept a login.
+            # An emulated PC is slow to accept a login, and takes up to a minute for each task.
             "connect_timeout": 60,
+            "run_timeout": 3 * 3600,
             "hashicorp_mirror": f"{proxy_url(subnet)}/hashicorp",
             **_MODEL_SETTINGS,
         },

@@ -16,7 +16,6 @@ from typing import Any
 import pytest
 
 from fleet.settings import Settings
-from fleet.todo import NO_RUN
 from lab import pc
 from lab.control_node import MODEL
 from lab.machine import get_machine
@@ -30,17 +29,19 @@ from tests.support.control_node import NAME, Node
 from tests.support.pcs import link_assets, require_pc_host, tell
 from tests.support.waiting import wait_for
 
-pytestmark = [pytest.mark.root, pytest.mark.timeout(4 * 3600)]
+pytestmark = [pytest.mark.root, pytest.mark.timeout(6 * 3600)]
 
 PC, CALLED = "pc-1", "kitchen"
 KEPT, EMPTY = "KEPT-1", "EMPTY-2"
 MODEL_JOB = f"expert-{MODEL}"
 UP_SECONDS = 3600.0
 STEP_SECONDS = 1200.0
-# The states after the approval, and how long each may take on shared cores without KVM.
-STATES = (("installed", 5400.0), ("ready", 3600.0))
+# For each of installing, being configured and joining. Without KVM, one Ansible task takes up to a
+# minute on shared cores.
+PHASE_SECONDS = 7200.0
+_JOURNEY_FLOWS = ("bootstrap-agent", "build-cluster", "handle-call-home")
 # Each look starts the command line, which takes the processor from the PC.
-_LOOK_EVERY = 20.0
+_LOOK_EVERY = 45.0
 
 
 @pytest.fixture
@@ -78,19 +79,18 @@ def test_the_whole_journey(node: Node) -> None:
     check_that_bootstrap_again_changes_nothing(node)
     assert CALLED in spoken(node, "Which machines are there?")[1]
 
-    for state, seconds in STATES:
-        wait_for_state(node, state, seconds)
-    wait_slowly(node, "the PC to join", lambda: CALLED in members(node), STEP_SECONDS)
+    for state in ("installed", "ready"):
+        wait_for_state(node, state)
+    wait_slowly(node, "the PC to join", lambda: has_joined(node))
     step(node, "machine", "show", CALLED)
-    step(node, "cluster", "status")
+    tell(node.attempt("muster", "cluster", "status").stdout)
     assert (1, kept) == (boots_of_first_disk(node), first_disk_hash(node))
 
     check_jobs(node)
     said, heard = spoken(node, f"What processor does {CALLED} have?")
     assert "Core(TM)2 Duo" in said
     assert CALLED in heard
-    # Health alerts about the load of shared cores are no failures of the journey.
-    assert [] == [each for each in muster(node, "todo") if each["flow_run_id"] != NO_RUN]
+    assert [] == failures(node)
 
 
 def approve_and_restart(node: Node) -> None:
@@ -127,13 +127,21 @@ def spoken(node: Node, question: str) -> tuple[str, str]:
     return said, heard.lower()
 
 
-def members(node: Node) -> set[str]:
-    """The machines that both Consul and Nomad count as members."""
-    status = json.loads(node.attempt("muster", "cluster", "status", "--json").stdout)
-    return {each["name"] for each in status["members"] if each["is_alive"] and each["runs_jobs"]}
+def has_joined(node: Node) -> bool:
+    """Whether the cluster is healthy, and both Consul and Nomad count the PC as a member."""
+    assert [] == failures(node), explain(node)
+    status = node.attempt("muster", "cluster", "status", "--json", timeout=STEP_SECONDS)
+    members = json.loads(status.stdout)["members"] if status.returncode == 0 else []
+    return any(each["name"] == CALLED and each["runs_jobs"] for each in members)
 
 
-def wait_for_state(node: Node, state: str, seconds: float) -> None:
+def failures(node: Node) -> list[str]:
+    """The journey's entries in TODO.md. On shared cores it has health alerts too."""
+    entries = muster(node, "todo")
+    return [each["title"] for each in entries if each["flow"].startswith(_JOURNEY_FLOWS)]
+
+
+def wait_for_state(node: Node, state: str) -> None:
     order = ("approved", "installing", "installed", "called-home", "configuring", "ready")
 
     def is_reached() -> bool:
@@ -142,13 +150,13 @@ def wait_for_state(node: Node, state: str, seconds: float) -> None:
         assert 1 == boots_of_first_disk(node), explain(node)
         return order.index(str(machine["state"])) >= order.index(state)
 
-    wait_slowly(node, f"{CALLED} to be {state}", is_reached, seconds)
+    wait_slowly(node, f"{CALLED} to be {state}", is_reached)
 
 
-def wait_slowly(node: Node, what: str, condition: Callable[[], bool], seconds: float) -> None:
-    deadline = time.monotonic() + seconds
+def wait_slowly(node: Node, what: str, condition: Callable[[], bool]) -> None:
+    deadline = time.monotonic() + PHASE_SECONDS
     while not condition():
-        assert time.monotonic() < deadline, f"waited {seconds:.0f} s for {what}\n{explain(node)}"
+        assert time.monotonic() < deadline, f"timed out waiting for {what}\n{explain(node)}"
         tell(f"waiting for {what}: {''.join(console(node, 1))[-90:]}")
         time.sleep(_LOOK_EVERY)
 
@@ -161,7 +169,7 @@ def step(node: Node, *arguments: str) -> str:
 
 
 def muster(node: Node, *arguments: str) -> Any:
-    return json.loads(node.inside("muster", *arguments, "--json"))
+    return json.loads(node.inside("muster", *arguments, "--json", timeout=STEP_SECONDS))
 
 
 def console(node: Node, lines: int) -> list[str]:

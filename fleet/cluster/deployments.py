@@ -11,6 +11,7 @@ from fleet.models import Frozen
 Health = Literal[
     "running", "degraded", "failed", "pending", "complete", "scheduled", "parameterized", "dead"
 ]
+_SHOWN_PORTS = 4
 
 
 class Plan(Frozen):
@@ -73,8 +74,10 @@ class Allocation(Frozen):
     @property
     def place(self) -> str:
         """The machine with its addresses, such as `lab-1 (http 10.0.0.5:8080)`."""
-        ports = ", ".join(f"{label} {address}" for label, address in self.addresses.items())
-        return f"{self.machine} ({ports})" if ports else self.machine
+        ports = [f"{label} {address}" for label, address in self.addresses.items()]
+        if len(ports) > _SHOWN_PORTS + 1:
+            ports[_SHOWN_PORTS:] = [f"+{len(ports) - _SHOWN_PORTS}"]
+        return f"{self.machine} ({', '.join(ports)})" if ports else self.machine
 
 
 class TaskLog(Frozen):

@@ -77,7 +77,9 @@ def test_the_whole_journey(node: Node) -> None:
     step(node, "cluster", "create", "--yes")
     check_jobs(node)
     check_that_bootstrap_again_changes_nothing(node)
-    assert CALLED in spoken(node, "Which machines are there?")[1]
+    said, heard = spoken(node, "Which machines are there?")
+    assert CALLED in said
+    assert "ready" in heard
 
     for state in ("installed", "ready"):
         wait_for_state(node, state)
@@ -88,8 +90,8 @@ def test_the_whole_journey(node: Node) -> None:
 
     check_jobs(node)
     said, heard = spoken(node, f"What processor does {CALLED} have?")
-    assert "Core(TM)2 Duo" in said
-    assert CALLED in heard
+    assert f"{CALLED} has 1 processor core: Intel(R) Core(TM)2 Duo" in said
+    assert "processor" in heard
     assert [] == failures(node)
 
 
@@ -122,6 +124,7 @@ def check_that_bootstrap_again_changes_nothing(node: Node) -> None:
 
 
 def spoken(node: Node, question: str) -> tuple[str, str]:
+    """The answer as text, and as Whisper hears it. Whisper often misspells names."""
     said, heard = node.ask_aloud(question)
     tell(f"asked aloud: {question}\n{said}heard: {heard}")
     return said, heard.lower()

@@ -252,11 +252,11 @@ class Jobs(JobQueries):
         if not answer["EvalID"]:  # a periodic or parameterized job
             return None
         self._decided(answer["EvalID"])
-        # The evaluation of a system job names the deployment of the version before.
+        # For an unchanged job the answer has a newer index than the job. The evaluation does not
+        # help: that of a system job names the deployment of the version before.
+        index = min(answer["JobModifyIndex"], self._ask(job)["JobModifyIndex"])
         own = [
-            each
-            for each in self._ask(job, "deployments")
-            if each["JobSpecModifyIndex"] >= answer["JobModifyIndex"]
+            each for each in self._ask(job, "deployments") if each["JobSpecModifyIndex"] >= index
         ]
         return min(own, key=lambda each: each["CreateIndex"])["ID"] if own else None
 

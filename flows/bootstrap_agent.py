@@ -20,6 +20,7 @@ from fleet.settings import CHECKOUT, Settings
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import Run, current_run, machines_held
 from flows.runtime.step import run_step
+from flows.steps.bootstrap_model import serve_model
 from flows.steps.cluster_jobs import on_jobs, redactor
 from flows.steps.join_cluster import play
 from tasks.models import speech_files
@@ -48,14 +49,7 @@ def bootstrap_agent() -> str:
         )
     with machines_held(run, [here], log):
         agent = run_agent(run, here, log)
-    return f"{agent} {run_model(run, here, log)}"
-
-
-def run_model(run: Run, here: Machine, log: Log) -> str:
-    """Serve the control node's model as a Nomad job. The caller holds no machine's lock."""
-    from flows.steps.bootstrap_model import serve_model  # noqa: PLC0415 - imports this module
-
-    return serve_model(run, here, log)
+    return f"{agent} {serve_model(run, here, log)}"
 
 
 def run_agent(run: Run, here: Machine, log: Log) -> str:

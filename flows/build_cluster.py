@@ -10,10 +10,12 @@ from clients.cluster.connection import present
 from fleet.cluster import credentials
 from fleet.cluster import servers as cluster
 from fleet.errors import MusterError
-from flows.bootstrap_agent import own_member, run_agent, run_model
+from fleet.host.control_node import own_member
+from flows.bootstrap_agent import run_agent
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import current_run, label_run, machines_held
 from flows.runtime.step import run_step
+from flows.steps.bootstrap_model import serve_model
 from flows.steps.join_cluster import form_cluster, wait_for_leader
 
 
@@ -48,5 +50,5 @@ def build_cluster(
             except MusterError as error:
                 log.warning("systemd goes on to run the agent: %s", error)
     if here:
-        run_model(run, here, log)
+        serve_model(run, here, log)
     return told

@@ -17,9 +17,9 @@ from fleet.cluster import credentials, servers
 from fleet.cluster.plan_digest import DIGEST_ARTIFACT, digest_of, require_approved
 from fleet.errors import InvalidRequest, MusterError
 from fleet.host.atomic_files import atomic_write
+from fleet.host.control_node import own_member
 from fleet.models import Frozen, Machine
 from fleet.settings import Settings
-from flows.bootstrap_agent import own_member
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import Run, current_run, machines_held
 from flows.runtime.step import run_step, step

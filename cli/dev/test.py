@@ -14,9 +14,10 @@ def test(context: typer.Context) -> None:
     `./muster test long` runs tests that take minutes each: control node setup by the playbook,
     frozen packages, killed runs and PC boots. Run it after changing those areas.
 
-    `./muster test metal` installs two PCs in QEMU from empty disks, which takes half an hour
-    without KVM. It runs only when named or, with MUSTER_TEST_METAL=true, whenever something that
-    installations depend on has changed since it last passed on this host.
+    `./muster test metal` installs PCs in QEMU from empty disks, also on the whole journey from a
+    new control node to a spoken answer (-k journey): an estimated two hours without KVM. It runs
+    only when named or, with MUSTER_TEST_METAL=true, whenever something that installations depend on
+    has changed since it last passed on this host.
     """
     from cli.dev.stages import run
 

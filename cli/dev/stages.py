@@ -47,7 +47,7 @@ DEBIAN_PACKAGES = (
 )
 PYTEST_FOLDERS = ("unit", "integration", "e2e")
 NAMES = ("lint", *PYTEST_FOLDERS)
-# Whole installations, an estimated two hours: run only if named, or if the setting test_metal is on.
+# Whole installations take hours: run only if named, or if the setting test_metal is on.
 METAL = "metal"
 # Test files with the mark `long` take minutes each. They run only if this is named.
 LONG = "long"

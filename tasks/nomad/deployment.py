@@ -64,7 +64,7 @@ def deploy(
         log.info(error.detail)
         return deploy(jobs, file, redact, log, tries=tries - 1, detach=detach)
     # An earlier deployment's success says nothing about instances that have failed since.
-    if found and found.id == earlier and jobs.state(jobs.observe(job.name)).is_failing:
+    if found and found.id == earlier and jobs.state(jobs.observe(job.name)).health != "running":
         jobs.reschedule(job.name)
         await_change(jobs, job.name, None, redact, log)
     return found
@@ -75,7 +75,10 @@ def _is_down(jobs: Jobs, name: str, latest: Deployment | None) -> bool:
     state = jobs.state(jobs.observe(name))
     if latest is None or state.type != "service":
         return state.is_failing and not state.has_runs
-    return latest.has_failed or (latest.is_over and latest.wanted > 0 and not state.running)
+    # Rescheduling replaces only allocations that have ended, not one that keeps crashing.
+    keeps_crashing = state.is_failing and len(state.allocations) > state.running
+    is_down = latest.wanted > 0 and (keeps_crashing or not state.running)
+    return latest.has_failed or (latest.is_over and is_down)
 
 
 def await_change(

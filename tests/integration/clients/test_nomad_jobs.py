@@ -289,6 +289,18 @@ def test_a_service_that_has_lost_an_instance_says_so_and_gets_it_back(jobs, tmp_
     assert 2 == jobs.report("partly").state.running
 
 
+def test_an_unchanged_deployment_waits_for_an_instance_that_restarts(jobs, tmp_path):
+    once = tmp_path / "once"
+    script = f"until [ $NOMAD_ALLOC_INDEX = 1 ] && rm {once} 2>/dev/null; do sleep 1; done; exit 3"
+    text = job("restarting", script, top=QUICK, group='count = 2\nrestart {\ndelay = "4s"\n}')
+    deploy(jobs, text)
+    once.touch()
+    wait_for("the crash", lambda: 1 == jobs.report("restarting").state.running)
+    assert 0 == deploy(jobs, text).version
+    assert 2 == jobs.report("restarting").state.running
+    jobs.stop("restarting")
+
+
 def test_a_failure_and_its_log_outlive_nomads_garbage_collection(
     agent, nomad, jobs, history, tmp_path
 ):

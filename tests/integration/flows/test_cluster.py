@@ -160,7 +160,7 @@ def test_what_has_failed_since_is_started_again(three: Cluster) -> None:
 
     wait_for("the job to fail", kill)
     three.deploy()
-    assert 2 == len(three.hosts("web"))
+    assert 2 == three.report("web").state.running
 
 
 def test_a_missing_file_is_named(three: Cluster) -> None:

@@ -14,6 +14,7 @@ from clients.cluster.nomad_responses import (
     changes,
     deployment_of,
     name_of,
+    unlisted_changes,
     warnings_of,
 )
 from clients.errors import NotFound, ServiceUnreachable
@@ -120,26 +121,15 @@ class Jobs(JobQueries):
                 f"On some machines, {text}" for text in placement_failures.sentences(causes)
             ]
             causes = []
-        # Nomad's diff omits some blocks, but its scheduler notices every change.
-        unlisted = (
-            f"~ {job.name} › {group}: a setting that Nomad's diff does not list"
-            for group, each in updates.items()
-            if each["InPlaceUpdate"] or each["DestructiveUpdate"]
-            if self._is_settled(job)
-        )
+        listed = tuple(changes(found.get("Diff") or {}))
         return Plan(
             job=job.name,
             index=found["JobModifyIndex"],
-            changes=tuple(changes(found.get("Diff") or {})) or tuple(unlisted),
+            changes=listed or tuple(unlisted_changes(job.body, self._ask(job.body), job.name)),
             warnings=(*job.warnings, *warnings),
             obstacles=placement_failures.sentences(causes),
             causes=tuple(causes),
         )
-
-    def _is_settled(self, job: Job) -> bool:
-        """Whether no update to the registered version is under way."""
-        latest = self.latest(job.name)
-        return latest is None or latest.status == "successful"
 
     def register(self, job: Job, plan: Plan, *, again: bool = False) -> str | None:
         """Register the job, and return the id of its version's deployment, if it has one.

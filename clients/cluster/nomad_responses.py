@@ -33,6 +33,8 @@ ON_PURPOSE = {"Killing", "Restart Signaled", "Signaling"}
 _CONTROL = re.compile(r"\x1b\[[0-9;]*[A-Za-z]|[\x00-\x08\x0b-\x1f\x7f-\x9f]")
 _LONGEST_TROUBLE = 1000
 _TIMES = ("Deadline", "Time", "Timeout", "Interval", "Delay")
+# Nomad 1.6 also omits `Migrate`.
+_UNLISTED = ("Spreads", "Lifecycle", "CSIPluginConfig", "Migrate")
 _SIGNS = {"Added": "+", "Deleted": "-", "Edited": "~"}
 _WAITS_FOR_PERSON = "requires manual promotion"
 
@@ -218,6 +220,32 @@ def changes(part: Mapping[str, Any], path: Sequence[str] = ()) -> Iterator[str]:
     for inner in ("Objects", "TaskGroups", "Tasks"):
         for each in part.get(inner) or ():
             yield from changes(each, here)
+
+
+def unlisted_changes(new: Mapping[str, Any], old: Mapping[str, Any], path: str) -> Iterator[str]:
+    """Compare the blocks that Nomad's diff omits, in a job and its groups and tasks.
+
+    The plan's counts of updates cannot tell: with ACLs they include every allocation.
+    """
+    for key in _UNLISTED:
+        is_removed = old.get(key) and not new.get(key) and key != "Migrate"  # that has defaults
+        if is_removed or _differs(new.get(key), old.get(key)):
+            yield f"~ {path} › {key}"
+    for key in ("TaskGroups", "Tasks"):
+        before = {each["Name"]: each for each in old.get(key) or ()}
+        for each in new.get(key) or ():
+            yield from unlisted_changes(
+                each, before.get(each["Name"], {}), f"{path} › {each['Name']}"
+            )
+
+
+def _differs(given: Any, stored: Any) -> bool:
+    """Whether a value that the job sets is not the stored one, which has defaults for the rest."""
+    if isinstance(given, dict):
+        return any(_differs(value, (stored or {}).get(key)) for key, value in given.items())
+    if isinstance(given, list):
+        return len(given) != len(stored or ()) or any(map(_differs, given, stored or ()))
+    return bool(given) and given != stored
 
 
 def _edited(field: Mapping[str, Any]) -> tuple[str, str]:

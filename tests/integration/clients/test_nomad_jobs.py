@@ -208,6 +208,9 @@ def test_every_edit_reaches_nomad_and_no_edit_makes_no_version(agent, jobs):
         edited = job("edited", top=QUICK, group="\n".join(blocks[:version]))
         assert jobs.planned(edited).changes
         assert version == deploy(jobs, edited).version
+        assert () == jobs.planned(edited).changes
+    without = job("edited", top=QUICK, group=blocks[0])
+    assert ("~ edited › main › Spreads",) == jobs.planned(without).changes
     deploy(jobs, job("edited", top="update {\nauto_revert = false\n}"), detach=True)
     assert not stored()["TaskGroups"][0]["Update"]["AutoRevert"]
 

@@ -132,6 +132,7 @@ def test_a_job_is_deployed_once(three: Cluster) -> None:
     first = three.deploy()
     assert first is not None
     assert (2, "successful") == (first.healthy, first.status)
+    assert () == three.plan().changes
     assert first == three.deploy()
     changed = three.deploy(memory=70)
     assert changed is not None

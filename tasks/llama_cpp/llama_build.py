@@ -115,7 +115,9 @@ class Build:
             archive = download(self._engine, incoming, self._tell)
             self._tell("unpacking the sources of llama.cpp", None)
             with tarfile.open(archive) as tar:
-                tar.extractall(incoming / "tree", filter="data")
+                # Debian 12's Python 3.11.2 has no filters; the archive's SHA-256 is verified.
+                tar.extraction_filter = getattr(tarfile, "data_filter", None)
+                tar.extractall(incoming / "tree")  # noqa: S202
             next((incoming / "tree").iterdir()).replace(source)
             shutil.rmtree(incoming)
         return source / "llama.cpp"

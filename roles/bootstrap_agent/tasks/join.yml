@@ -15,8 +15,9 @@
     argv: [/usr/local/bin/muster, machine, show, "{{ bootstrap_agent_name }}", --json]
   register: bootstrap_agent_machine
   until: (bootstrap_agent_machine.stdout | from_json).state in ['ready', 'failed']
-  retries: "{{ (bootstrap_agent_patience / 5) | int }}"
-  delay: 5
+  retries: "{{ (bootstrap_agent_patience / 15) | round(0, 'ceil') | int }}"
+  # Each look costs seconds of processor time, which the configuration needs.
+  delay: 15
   changed_when: false
   failed_when: false
   when: not ansible_check_mode

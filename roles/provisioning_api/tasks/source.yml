@@ -123,3 +123,14 @@
   register: provisioning_api_launched
   changed_when: "'installing Python packages' in provisioning_api_launched.stderr"
   notify: Restart Muster
+
+# The services cannot write here, so every command and flow would compile all that it imports.
+# Files that are up to date are skipped. Exit code 1: some packages ship files that are not Python 3.
+- name: Compile the Python code
+  ansible.builtin.command:
+    chdir: "{{ provisioning_api_checkout }}"
+    argv: [.venv/bin/python, -m, compileall, -qq, -j, "0", -x, /tests/, "{{ provisioning_api_checkout }}"]
+  register: provisioning_api_compiled
+  changed_when: false
+  failed_when: provisioning_api_compiled.rc > 1
+  when: not ansible_check_mode

@@ -52,12 +52,11 @@ gc.disable()
 # for one of them at the end.
 _LONGEST = (
     "test_cluster_up",
+    "test_control_node",
     "test_cluster_operations",
     "test_job_environment",
-    "test_control_cluster",
     "test_pc_boot",
     "test_chaos",
-    "test_control_node",
     "test_assets_build",
     "test_cluster",
     "test_flows",

@@ -10,12 +10,18 @@ T = TypeVar("T")
 
 
 def wait_for(what: str, look: Callable[[], T | None], seconds: float = 120.0) -> T:
-    """The first truthy value of `look`; fails, naming `what`, after `seconds`."""
+    """The first truthy value of `look`; fails, naming `what`, after `seconds`.
+
+    A slow look, such as a command, is followed by a pause as long, up to five seconds: it takes
+    the processor from what it waits for.
+    """
     deadline, pauses = time.monotonic() + seconds, _pauses()
-    while not (seen := look()):
-        assert time.monotonic() < deadline, f"waited {seconds:.0f} s for {what}"
-        time.sleep(next(pauses))
-    return seen
+    while True:
+        began = time.monotonic()
+        if seen := look():
+            return seen
+        assert began < deadline, f"waited {seconds:.0f} s for {what}"
+        time.sleep(max(next(pauses), min(time.monotonic() - began, 5)))
 
 
 async def until(what: str, look: Callable[[], T | None], seconds: float = 120.0) -> T:

@@ -1,27 +1,34 @@
-"""A plain Debian 13 becomes a control node by the playbook, and works as one."""
+"""A plain Debian 13 becomes a control node by the playbook, and works as one.
+
+The last tests make it a cluster of one, in which its agent and model are jobs.
+"""
 
 import json
 import os
 import re
+import shutil
 import subprocess
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import Path
 
 import pytest
+import yaml
 from websockets.exceptions import InvalidStatus
 
 from agent_app.memory.reference import compare
+from cli.laboratory.cluster_programs import ensure_consul, ensure_nomad
 from fleet.settings import CHECKOUT, Settings
 from lab import teardown
-from lab.control_node import MODELS_FOLDER
+from lab.control_node import MODEL, MODELS_FOLDER
 from lab.image import ensure_base
 from lab.packages import missing_packages
 from lab.processes import wait_until
 from lab.proxy_process import ensure_proxy
 from tasks.cache import sha256_of
 from tasks.models.export_embedder import export_embedder
-from tests.support.control_node import Node, Run, boot
+from tests.support.control_node import NAME, Node, Run, boot
+from tests.support.waiting import wait_for
 
 # What systemd-analyze calls "OK" ends at 5; the API and what runs beside it must be well below.
 EXPOSURE = {
@@ -37,6 +44,10 @@ EXPOSURE = {
     "nginx": 4.5,
 }
 pytestmark = [pytest.mark.long, pytest.mark.timeout(3600)]
+_HEALTH = "http://127.0.0.1:8000/healthz"
+_CACHED_MODELS = "/var/cache/muster/models"
+_MODEL_JOB = f"expert-{MODEL}"
+_SECONDS = 600
 
 
 @dataclass(frozen=True)
@@ -63,6 +74,7 @@ def made(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Made]:
     try:
         ensure_proxy(settings)
         node = boot(settings, folder)
+        _offer_cluster_programs(node)
         alone = node.play(variables={"provisioning_api_agent": False})
         yield Made(node, alone, node.play(), node.play())
     finally:
@@ -70,6 +82,16 @@ def made(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Made]:
             command = ["ssh", "-S", str(control), "-O", "exit", "any"]
             subprocess.run(command, capture_output=True, check=False, timeout=10)
         teardown.cleanup_leftovers(settings)
+
+
+def _offer_cluster_programs(node: Node) -> None:
+    variables: dict[str, str] = {}
+    for name, ensure in (("consul", ensure_consul), ("nomad", ensure_nomad)):
+        program = Path(shutil.copy(ensure(node.settings), node.root / "srv" / name))
+        program.chmod(0o755)
+        variables |= {f"{name}_file": f"/srv/{name}", f"{name}_file_sha256": sha256_of(program)}
+    groups = node.folder / "checkout" / "inventory" / "group_vars"
+    (groups / "machines.yml").write_text(yaml.safe_dump(variables))
 
 
 @pytest.fixture
@@ -115,6 +137,13 @@ def test_the_doctor_may_listen_for_dhcp_servers(node: Node) -> None:
     said = node.attempt("muster", "doctor", "--listen", "eth0")
     assert "Cannot search for DHCP servers" not in said.stdout + said.stderr
     assert said.stdout
+
+
+def test_a_command_compiles_nothing(node: Node) -> None:
+    """Its user cannot store bytecode, so it would compile at every start."""
+    listed = node.attempt("env", "PYTHONVERBOSE=1", "muster", "machine", "list")
+    loaded = re.findall(r"^# code object from '?(/opt/muster/[^'\n]+)", listed.stderr, re.MULTILINE)
+    assert {".pyc"} == {Path(each).suffix for each in loaded}
 
 
 def test_nothing_failed(node: Node) -> None:
@@ -200,8 +229,9 @@ def test_a_spoken_question_is_answered_through_nginx(node: Node) -> None:
     """The speech processes run inside the agent's hardened unit."""
     node.bring_speech_models()
     node.inside("muster", "machine", "add", "kitchen")
-    _, heard = node.ask_aloud("Which machines are there?")
-    assert "kitchen" in heard.lower()
+    said, heard = node.ask_aloud("Which machines are there?")
+    assert "kitchen" in said
+    assert "ready" in heard.lower()  # Whisper often misspells names
 
 
 def test_the_model_is_made_once_and_served_by_its_hash(node: Node, tmp_path: Path) -> None:
@@ -370,3 +400,78 @@ def test_a_failed_copy_is_no_copy(node: Node) -> None:
         node.inside("systemctl", "start", "postgresql.service")
         node.inside("systemctl", "reset-failed", "muster-backup.service")
     assert before == {path.name for path in Path(copies).iterdir()}
+
+
+def test_a_control_node_is_one_of_its_own_machines(node: Node) -> None:
+    assert "ready" == _itself(node)["state"]
+
+
+def test_a_control_node_checks_health(node: Node) -> None:
+    """Its hardened API unit reads the exporter over SSH, and writes PostgreSQL and TODO.md."""
+
+    def health() -> dict:
+        return _itself(node)["health"]
+
+    wait_for("readings", lambda: health()["readings"]["load"] is not None)
+    assert "online" == health()["status"]
+    address = _itself(node)["address"]
+    node.inside("muster", "machine", "address", NAME, "10.214.3.250")  # unused in the laboratory
+    try:
+        wait_for("the entry", lambda: "offline" in node.inside("muster", "todo"))
+        assert 3 == node.attempt("muster", "status").returncode
+    finally:
+        node.inside("muster", "machine", "address", NAME, address)
+    wait_for("the tick", lambda: "offline" not in node.inside("muster", "todo"))
+
+
+def test_its_agent_moves_into_the_cluster_without_a_model(node: Node) -> None:
+    """The job serves while systemd's agent waits. A model that cannot be had goes to TODO.md."""
+    wait_for("systemd's model", lambda: "local" == node.answering_expert(), _SECONDS)
+    for folder in (MODELS_FOLDER, _CACHED_MODELS):
+        node.inside("mv", folder, f"{folder}.aside")
+    try:
+        formed = node.inside("muster", "cluster", "create", "--yes", timeout=2 * _SECONDS)
+    finally:
+        for folder in (MODELS_FOLDER, _CACHED_MODELS):
+            node.inside("sh", "-ec", 'rm -rf "$0"; mv "$0.aside" "$0"', folder)
+    assert "The agent runs as the job pipecatapp on control-1." in formed
+    assert "The cluster works: 1 server (control-1)." in node.inside("muster", "cluster", "status")
+    assert "flock" == node.systemds_agent()
+    _check_that_it_answers(node)
+    assert ["bootstrap-agent+model"] == _todo(node)
+    assert "local" == node.answering_expert()
+
+
+def test_its_model_moves_into_the_cluster_and_back(node: Node) -> None:
+    """The model runs once. A job that the owner stopped stays so, and systemd's takes over."""
+    assert "1 machine serves" in node.inside("muster", "cluster", "agent", timeout=_SECONDS)
+    assert [] == _todo(node)
+    wait_for("the job alone", lambda: ["nobody"] == node.model_servers())
+    wait_for("the job's answer", lambda: _MODEL_JOB == node.answering_expert())
+
+    node.inside("muster", "cluster", "stop", _MODEL_JOB, timeout=_SECONDS)
+    assert "No model job runs." in node.inside("muster", "cluster", "agent", timeout=_SECONDS)
+    wait_for("systemd's model alone", lambda: ["musterd"] == node.model_servers())
+    wait_for("its answer", lambda: "local" == node.answering_expert())
+
+
+def test_systemds_agent_takes_over_when_the_job_ends(node: Node) -> None:
+    node.inside("muster", "cluster", "stop", "pipecatapp", timeout=_SECONDS)
+    wait_for("systemd's agent", lambda: "flock" != node.systemds_agent())
+    wait_for("an answer", lambda: 0 == node.attempt("curl", "--fail", _HEALTH).returncode)
+    _check_that_it_answers(node)
+
+
+def _itself(node: Node) -> dict:
+    return next(each for each in node.machines() if each["name"] == NAME)
+
+
+def _todo(node: Node) -> list[str]:
+    """The open entries about the bootstrap; a busy host adds health alerts."""
+    entries = json.loads(node.inside("muster", "todo", "--json"))
+    return [entry["flow"] for entry in entries if entry["flow"].startswith("bootstrap-agent")]
+
+
+def _check_that_it_answers(node: Node) -> None:
+    said = node.agent("POST", "/api/chat", node.chat_key(), {"text": "which machines are there"})
+    assert NAME in said.body.decode(), said

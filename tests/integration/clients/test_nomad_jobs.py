@@ -3,6 +3,7 @@
 import json
 import logging
 import subprocess
+from contextlib import ExitStack
 from datetime import UTC, datetime
 
 import httpx
@@ -21,9 +22,12 @@ from fleet.configuration import job_files
 from fleet.errors import DeploymentFailed, InvalidRequest
 from fleet.health import alerts
 from fleet.redaction import Redactor
-from fleet.settings import load_settings
+from fleet.settings import Settings, load_settings
+from netboot.monitor.job_watcher import JobWatcher
+from netboot.monitor.notifier import Notifier
 from tasks.nomad import deployment
 from tests.support.command_line import run_muster
+from tests.support.health import receiving
 from tests.support.nomad import dev_nomad
 from tests.support.waiting import wait_for
 
@@ -275,6 +279,25 @@ def test_a_failure_is_shown_recorded_and_resolved(nomad, jobs, history, tmp_path
         jobs.roll_back(name)
         assert FAILS in jobs.observe(name).spec["TaskGroups"][0]["Tasks"][0]["Config"]["args"]
     jobs.stop(name)
+
+
+def test_a_failure_that_nobody_watches_reaches_the_webhook(agent, jobs, settings, make_registry):
+    group, registry = NO_RETRY + NO_RESCHEDULE, make_registry(settings.registry_url)
+    deploy(jobs, job("unseen", FAILS, top='type = "batch"', group=group), detach=True)
+    with receiving() as webhook, ExitStack() as threads:
+        watched = Settings(
+            home=settings.home,
+            nomad_url=agent.url,
+            reconcile_every=0.2,
+            notify_urls=webhook.url,
+            notify_delay=0,
+        )
+        for thread in (JobWatcher(watched, registry), Notifier(watched, registry)):
+            thread.start()
+            threads.callback(thread.stop)
+        wanted = "job unseen: failed on lab-1. main: Exit Code: 3"
+        wait_for("the message", lambda: wanted in "".join(webhook.messages))
+    jobs.stop("unseen")
 
 
 def test_a_service_that_has_lost_an_instance_says_so_and_gets_it_back(jobs, tmp_path):

@@ -350,8 +350,8 @@ def test_a_copy_brings_the_registry_back(node: Node) -> None:
     copies = node.root / "var/backups/muster"
     for day in range(10, 30):
         (copies / f"registry-202601{day}T000000Z.dump").write_text("old")
-    (node.root / "var/lib/muster/secrets.yaml").write_text("password: x\n")
-    node.inside("install", "-D", "/dev/null", "/var/lib/muster/backups/cluster-1.backup")
+    own = "cd /var/lib/muster; umask 077; echo password: hunter22 >secrets.yaml; mkdir -p backups"
+    node.inside("runuser", "-u", "musterd", "--", "sh", "-ec", f"{own}; >backups/cluster-1.backup")
     noise = {"kind": "fact", "text": "node-7 has a loud fan", "machine": "node-7"}
     kept_fact = json.loads(node.agent("POST", "/api/memory", node.chat_key(), noise).body)
     node.inside("systemctl", "start", "muster-backup.service")

@@ -25,6 +25,7 @@ from fleet.settings import Settings, load_settings
 from fleet.states import JobState
 from flows.runtime import failures
 from flows.runtime.runs import entered, flow_run_id, now
+from tasks.ansible import playbook_runs
 
 P = ParamSpec("P")
 R = TypeVar("R")
@@ -95,7 +96,7 @@ def record_crash(flow: Flow[..., Any], flow_run: FlowRun, state: State) -> None:
     if _is_child(flow_run):
         return
     settings = load_settings()
-    _end_processes(flow_run)
+    _clean_up(settings, flow_run)
     message = "the run that called it crashed"
     if failures.settle_children(settings, str(flow_run.id), message) in _CANCELLED:
         return
@@ -106,8 +107,8 @@ def record_cancellation(flow: Flow[..., Any], flow_run: FlowRun, state: State) -
     """On cancellation, kill leftover processes and update the registry; no TODO.md entry."""
     if _is_child(flow_run):
         return
-    _end_processes(flow_run)
     settings = load_settings()
+    _clean_up(settings, flow_run)
     _end_work(settings, flow_run, JobState.CANCELLED, state.message or "cancelled")
     failures.settle_children(settings, str(flow_run.id), "the run that called it was cancelled")
     flow_run_logger(flow_run, flow).info("cancelled; the machine is free")
@@ -131,9 +132,14 @@ def _end_work(settings: Settings, flow_run: FlowRun, outcome: JobState, reason: 
         flow_run_logger(flow_run).warning("the work of this run: %s", error)
 
 
-def _end_processes(flow_run: FlowRun) -> None:
+def _clean_up(settings: Settings, flow_run: FlowRun) -> None:
     left = processes.marked(processes.RUN_MARK, str(flow_run.id))
     processes.end(left, grace=_ENDING_SECONDS)
+    # Ansible's supervisor removes its folder, unless it is killed too or Ansible writes there.
+    try:
+        playbook_runs.remove_leftovers(settings)
+    except (MusterError, OSError) as error:
+        flow_run_logger(flow_run).warning("cannot remove the run's folder: %s", error)
 
 
 def _is_child(flow_run: FlowRun) -> bool:

@@ -155,6 +155,12 @@ def _remove(settings: Settings, path: Path) -> None:
                 path.parent.rmdir()
 
 
+def remove_leftovers(settings: Settings) -> None:
+    """Remove the private folders of runs that were killed."""
+    with _private_dir(settings):
+        pass
+
+
 @contextmanager
 def _private_dir(settings: Settings) -> Iterator[Path]:
     """A folder for one run, with mode 0700. Folders of ended runs are removed first."""

@@ -95,6 +95,9 @@ def environment(
     """Build the child process's environment: only what Ansible needs, no secrets. Pure."""
     kept = {name: outer[name] for name in _KEPT_VARIABLES if name in outer}
     path = os.pathsep.join([str(Path(sys.executable).parent), outer.get("PATH", os.defpath)])
+    if request.playbook.parent == CHECKOUT / "playbooks":
+        # A cluster need not have clients, and then their group does not exist.
+        kept["ANSIBLE_HOST_PATTERN_MISMATCH"] = "ignore"
     return (
         kept
         | ansible_config.defaults(settings.site)

@@ -17,7 +17,7 @@ from fleet.configuration.secrets import forms_of, read_secrets
 from fleet.errors import SetupFailed
 from fleet.host import processes
 from fleet.redaction import Redactor
-from fleet.settings import Settings
+from fleet.settings import CHECKOUT, Settings
 from tasks.ansible import playbook_runs
 from tasks.ansible.playbook_runs import PlaybookRun, environment, private_parent, run
 
@@ -48,6 +48,16 @@ def test_nothing_of_ours_but_the_marks_reaches_ansible(tmp_path: Path) -> None:
     ours |= {"MUSTER_PRODUCT", "MUSTER_SITE", "MUSTER_LOCAL_PLAYS"}
     assert ours == {n for n in made if n.startswith(("MUSTER_", "PREFECT_"))}
     assert made["PATH"].endswith(f"{os.pathsep}/bin")
+
+
+def test_only_the_users_playbooks_warn_of_a_missing_group(tmp_path: Path) -> None:
+    def mismatch(playbook: Path) -> str | None:
+        request = PlaybookRun(playbook=playbook, limit=("a",), flow_run_id="run")
+        made = environment(Settings(home=tmp_path), request, tmp_path, {})
+        return made.get("ANSIBLE_HOST_PATTERN_MISMATCH")
+
+    assert "ignore" == mismatch(CHECKOUT / "playbooks" / "cluster.yaml")
+    assert mismatch(tmp_path / "playbooks" / "cluster.yaml") is None
 
 
 def test_a_long_home_does_not_make_sockets_too_long(tmp_path: Path) -> None:

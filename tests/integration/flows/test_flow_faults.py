@@ -160,6 +160,20 @@ def test_a_run_that_no_hook_sees_is_recorded_by_the_automation(stage: Stage) -> 
     assert 1 == len(stage.entries(run))
 
 
+def test_a_job_that_changed_after_its_approval_is_not_deployed(stage: Stage) -> None:
+    parameters = {
+        "name": "prefect-worker",
+        "variables": {"url": "http://127.0.0.1:1/api"},
+        "digest": digest_of("the job file that was approved"),
+    }
+    run = stage.run("deploy-expert/deploy-expert", parameters)
+    assert "FAILED" == stage.end_of(run)
+    title = stage.wait_for_entry(run).title
+    assert "changed after it was approved" in title
+    stage.wait_for_line(run, "Step failed: render job")
+    wait_for("the task", lambda: stage.orchestrator.unfinished_step(run.id) == "render job")
+
+
 def newest_engine(stage: Stage) -> psutil.Process:
     """The engine of the run that began last; earlier runs' may still be on their way out."""
     return max(stage.engine.children(), key=psutil.Process.create_time)
@@ -209,17 +223,3 @@ def test_a_run_can_be_cancelled_after_its_worker_died(stage: Stage) -> None:
     assert "CANCELLED" == stage.state(run)
     assert not stage.leftovers(run)
     assert not stage.entries(run)
-
-
-def test_a_job_that_changed_after_its_approval_is_not_deployed(stage: Stage) -> None:
-    parameters = {
-        "name": "prefect-worker",
-        "variables": {"url": "http://127.0.0.1:1/api"},
-        "digest": digest_of("the job file that was approved"),
-    }
-    run = stage.run("deploy-expert/deploy-expert", parameters)
-    assert "FAILED" == stage.end_of(run)
-    title = stage.wait_for_entry(run).title
-    assert "changed after it was approved" in title
-    stage.wait_for_line(run, "Step failed: render job")
-    wait_for("the task", lambda: stage.orchestrator.unfinished_step(run.id) == "render job")

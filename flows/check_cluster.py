@@ -1,7 +1,8 @@
 """The hourly check and repair of the cluster."""
 
 import asyncio
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from datetime import UTC, datetime
 
 from prefect.logging import get_run_logger
@@ -53,7 +54,7 @@ def check_cluster() -> str:
         members = cluster.members(run.records.fleet())
         status = _read_status(run, members)
     if members and status.leader:
-        problems = _repair(run, members, status, log)
+        problems = _repair(run, members, log)
         status = _read_status(run, cluster.members(run.records.fleet()))
         working = {member.name for member in status.members if member.is_in}
         able = [machine for machine in cluster.candidates(members) if machine.name in working]
@@ -79,12 +80,25 @@ def _join_new_machines(run: Run, log: Log) -> bool:
     """Join the machines that became ready while the cluster was forming."""
     known = cluster.candidates(run.records.fleet())
     new = [machine for machine in known if cluster.LABEL not in machine.labels]
-    here = asyncio.run(asked.present(run.settings, new)) if new else []
-    if here:
-        with machines_held(run, here, log):
+    if not new:
+        return False
+    with _held(run, new, log) as held:
+        here = [each for each in cluster.candidates(held) if cluster.LABEL not in each.labels]
+        if here:
             run.records.label({machine.id: cluster.CLIENT for machine in here})
             join_cluster(run, [machine.name for machine in here], log)
     return bool(here)
+
+
+@contextmanager
+def _held(run: Run, machines: Sequence[Machine], log: Log) -> Iterator[list[Machine]]:
+    """Lock the machines that answer, and yield those that still do, as they are then.
+
+    The run that held one before may have joined, rebooted, switched off or retired it.
+    """
+    here = asyncio.run(asked.present(run.settings, machines))
+    with machines_held(run, here, log):
+        yield asyncio.run(asked.present(run.settings, [run.records.machine(m.id) for m in here]))
 
 
 @step("read cluster status")
@@ -119,29 +133,31 @@ def _find_leader(run: Run, members: Sequence[Machine], log: Log) -> list[Finding
     return []
 
 
-def _repair(run: Run, members: Sequence[Machine], status: ClusterStatus, log: Log) -> list[Finding]:
+def _repair(run: Run, members: Sequence[Machine], log: Log) -> list[Finding]:
     """Renew expired credentials, repair members, and replace unsuitable servers.
 
     Returns what could not be repaired.
     """
-    here = asyncio.run(asked.present(run.settings, members))
-    names = {machine.name for machine in here}
-    renewed = credentials.prepare(run.settings, here, datetime.now(UTC))
-    if made := asyncio.run(asked.ensure_agent_tokens(run.settings, members)):
-        log.info("new tokens for members: %d", made)
-    # Also of those that are off now: a server stays one over night.
-    wanted = credentials.wanted_servers(run.settings, len(members))
-    choices = cluster.choose(members, wanted=wanted)
-    changing = {c.machine.name for c in choices if c.is_server != cluster.is_server(c.machine)}
-    broken = sorted(member.name for member in status.members if not member.is_in)
-    problems = []
-    with machines_held(run, here, log):
-        for name in broken:
-            if name in names:
-                try:
-                    join_cluster(run, [name], log, restart=True)
-                except MusterError as error:
-                    problems.append(Finding(topic="member", where=name, text=str(error)))
+    with _held(run, members, log) as held:
+        members, here = cluster.members(run.records.fleet()), cluster.members(held)
+        names = {machine.name for machine in here}
+        status = _read_status(run, members)
+        if not status.leader:
+            return []
+        renewed = credentials.prepare(run.settings, here, datetime.now(UTC))
+        if made := asyncio.run(asked.ensure_agent_tokens(run.settings, members)):
+            log.info("new tokens for members: %d", made)
+        # Also of those that are off now: a server stays one over night.
+        wanted = credentials.wanted_servers(run.settings, len(members))
+        choices = cluster.choose(members, wanted=wanted)
+        changing = {c.machine.name for c in choices if c.is_server != cluster.is_server(c.machine)}
+        broken = names & {member.name for member in status.members if not member.is_in}
+        problems = []
+        for name in sorted(broken):
+            try:
+                join_cluster(run, [name], log, restart=True)
+            except MusterError as error:
+                problems.append(Finding(topic="member", where=name, text=str(error)))
         if problems:
             return problems
         if changing and changing <= names:

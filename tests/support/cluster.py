@@ -62,7 +62,7 @@ class Cluster:
         for name in names:
             booted = laboratory.boot(self.settings, name, inject=[keys])
             shown = inside(self.settings, name, "sh", "-c", "cat /etc/ssh/ssh_host_*_key.pub")
-            self.machines[name] = _machine(name, booted.address, shown.splitlines())
+            self.machines[name] = ready_machine(name, booted.address, shown.splitlines())
             pin_host_keys(self.settings, self.machines[name])
 
     def form(self) -> None:
@@ -291,7 +291,7 @@ def _show(event: Event) -> None:
         print(event.host, event.task, event.text)  # noqa: T201 - for pytest
 
 
-def _machine(name: str, address: str, keys: Sequence[str]) -> Machine:
+def ready_machine(name: str, address: str, keys: Sequence[str]) -> Machine:
     now = datetime.now(UTC)
     return Machine(
         id=f"id-{name}",

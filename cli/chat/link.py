@@ -16,8 +16,8 @@ from urllib.parse import urlencode
 
 import httpx
 from websockets.exceptions import ConnectionClosed, InvalidHandshake, InvalidStatus, InvalidURI
-from websockets.sync.client import ClientConnection, connect
 
+from cli.chat.websocket import WebSocket
 from fleet.errors import MusterError, SetupFailed
 
 _OPEN_SECONDS = 10.0
@@ -50,7 +50,7 @@ class Link:
         self._seq: int | None = None
         self._epoch: str | None = None
         self._closing = threading.Event()
-        self._socket: ClientConnection | None = None
+        self._socket: WebSocket | None = None
         self._reader = threading.Thread(target=self._read_all, name="agent", daemon=True)
 
     def __enter__(self) -> Self:
@@ -106,7 +106,7 @@ class Link:
             raise _key_refused(detail)
         raise AgentRefused(detail, remedy=str(problem.get("remedy") or ""))
 
-    def _go_on(self) -> ClientConnection:
+    def _go_on(self) -> WebSocket:
         """Reconnect and resume after the last signal received. Raises SetupFailed."""
         socket = self._connect()
         try:
@@ -122,17 +122,16 @@ class Link:
         self.signals.put({"kind": "restarted"})
         return self._go_on()
 
-    def _connect(self) -> ClientConnection:
+    def _connect(self) -> WebSocket:
         since = {} if self._seq is None else {"since": self._seq}
         query = urlencode({"conversation": self.conversation, **since})
         address = f"ws{self._url.removeprefix('http')}/ws?{query}"
         try:
-            return connect(
+            return WebSocket(
                 address,
                 additional_headers=self._headers,
                 open_timeout=_OPEN_SECONDS,
                 max_size=_LARGEST,
-                proxy=None,
             )
         except InvalidStatus as error:
             if error.response.status_code in {_UNAUTHORIZED, _FORBIDDEN}:
@@ -152,8 +151,8 @@ class Link:
         while not self._closing.is_set():
             with contextlib.suppress(ConnectionClosed):
                 assert self._socket is not None  # noqa: S101 - opened on entering
-                for text in self._socket:
-                    signal = json.loads(text)
+                while True:
+                    signal = json.loads(self._socket.recv())
                     if "at" in signal:
                         self._seq = signal["seq"]
                     self.signals.put(signal)

@@ -15,11 +15,10 @@ from dataclasses import dataclass
 from pathlib import Path
 
 import yaml
-from websockets.sync.client import ClientConnection
-from websockets.sync.client import connect as websocket
 
 from agent_app.voice.downloads import piper_files, whisper_files
 from agent_app.voice.language import speech_language
+from cli.chat.websocket import WebSocket
 from cli.laboratory.control_agent import bring_models, expert_packages
 from clients import model_hub
 from fleet.host.namespaces import connect
@@ -136,10 +135,12 @@ class Node:
             answer = connection.getresponse()
             return Answer(answer.status, answer.read(), answer.getheader("X-Muster-Expert"))
 
-    def socket(self, query: str) -> ClientConnection:
+    def socket(self, query: str) -> closing[WebSocket]:
         """The agent's WebSocket, as a browser opens it."""
-        url, opened = f"ws://{self.address}/agent/ws{query}", self.https(self.trust())
-        return websocket(url, sock=opened, proxy=None, open_timeout=30, close_timeout=1)
+        opened = connect(lab_names(self.settings.home).netns, self.address, 443, timeout=20)
+        url, trust = f"wss://{self.address}/agent/ws{query}", self.trust()
+        context = ssl.create_default_context(cadata=trust)
+        return closing(WebSocket(url, sock=opened, ssl=context, open_timeout=30, close_timeout=1))
 
     def answering_expert(self) -> str | None:
         """The expert that completes a chat through the agent's gateway; None if none does."""

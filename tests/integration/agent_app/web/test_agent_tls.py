@@ -1,14 +1,17 @@
 """HTTPS for phones, with a certificate from Muster's CA."""
 
 import asyncio
+import json
 import socket
 import ssl
+from contextlib import closing
 from pathlib import Path
 from typing import Any
 
 import httpx
 import pytest
 
+from cli.chat.websocket import WebSocket
 from cli.up.phone import https_lines
 from cli.voice.connection import Endpoint
 from cli.voice.session import talk_from_files
@@ -35,6 +38,17 @@ def test_https_works_with_the_downloaded_ca_and_still_needs_a_key(tmp_path: Path
         for ca_file, error in ((None, "--ca-file"), (tmp_path / "ca/ca.crt", "HTTP 401")):
             with pytest.raises(SetupFailed, match=error):
                 asyncio.run(talk_from_files(Endpoint(url, "wrong", ca_file), [], None))
+
+
+def test_the_terminal_connects_over_tls_every_time(tmp_path: Path, monkeypatch) -> None:
+    """A client that reads and writes from two threads loses about one handshake in fifty."""
+    port = free_port()
+    with web_stage(tmp_path, **for_phones(port)) as stage:
+        monkeypatch.setenv("SSL_CERT_FILE", str(tmp_path / "ca/ca.crt"))
+        url, key = f"wss://127.0.0.1:{port}/ws", {"Authorization": f"Bearer {stage.key}"}
+        for _ in range(150):
+            with closing(WebSocket(url, additional_headers=key)) as opened:
+                assert "epoch" in json.loads(opened.recv(30))
 
 
 def test_http_keeps_working_if_the_https_port_is_taken(tmp_path: Path) -> None:

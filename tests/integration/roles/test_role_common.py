@@ -196,7 +196,7 @@ def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
     try:
         ensure_proxy(settings)
         site = boot(settings, folder)
-        site.inside("dpkg", "--purge", "python3-apt")
+        site.inside("apt-get", "purge", "--yes", "python3-apt")
         yield site
     finally:
         close_connections(folder)

@@ -160,8 +160,19 @@ def _remove(settings: Settings, path: Path) -> None:
 
 def remove_leftovers(settings: Settings) -> None:
     """Remove the private folders of runs that were killed."""
-    with _private_dir(settings):
-        pass
+    parent = private_parent(settings)
+    if parent.exists():
+        with FileLock(settings.locks_dir / "runs.lock", timeout=_LOCK_SECONDS):
+            _remove_unlocked(settings, parent)
+
+
+def _remove_unlocked(settings: Settings, parent: Path) -> None:
+    """Remove the folders that no run holds. The caller holds `runs.lock`."""
+    if not parent.is_relative_to(settings.home):
+        _check_owner(parent)
+    for old in parent.iterdir():
+        if not locks.is_held(old / "lock"):
+            shutil.rmtree(old, ignore_errors=True)
 
 
 @contextmanager
@@ -172,11 +183,7 @@ def _private_dir(settings: Settings) -> Iterator[Path]:
         settings.locks_dir.mkdir(parents=True, exist_ok=True)
         with FileLock(settings.locks_dir / "runs.lock", timeout=_LOCK_SECONDS):
             parent.mkdir(parents=True, exist_ok=True, mode=0o700)
-            if not parent.is_relative_to(settings.home):
-                _check_owner(parent)
-            for old in parent.iterdir():
-                if not locks.is_held(old / "lock"):
-                    shutil.rmtree(old, ignore_errors=True)
+            _remove_unlocked(settings, parent)
             path = Path(tempfile.mkdtemp(dir=parent))
             stack.callback(_remove, settings, path)
             held = locks.hold(path / "lock", what=str(path), timeout=_LOCK_SECONDS)

@@ -125,7 +125,7 @@
   notify: Restart Muster
 
 # The services cannot write here, so every command and flow would compile all that it imports.
-# Files that are up to date are skipped. Exit code 1: some packages ship files that are not Python 3.
+# Files that are up to date are skipped. A file that cannot be compiled (exit code 1) only costs time.
 - name: Compile the Python code
   ansible.builtin.command:
     chdir: "{{ provisioning_api_checkout }}"

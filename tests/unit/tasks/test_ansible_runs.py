@@ -60,6 +60,14 @@ def test_only_the_users_playbooks_warn_of_a_missing_group(tmp_path: Path) -> Non
     assert mismatch(tmp_path / "playbooks" / "cluster.yaml") is None
 
 
+def test_a_killed_runs_folder_is_removed_and_a_running_ones_kept(tmp_path: Path) -> None:
+    settings = Settings(home=tmp_path)
+    with playbook_runs._private_dir(settings) as running:
+        (running.parent / "killed").mkdir()
+        playbook_runs.remove_leftovers(settings)
+        assert [running] == list(running.parent.iterdir())
+
+
 def test_a_long_home_does_not_make_sockets_too_long(tmp_path: Path) -> None:
     """Private folders lie below the home, or in a short place of its own."""
     short = Settings(home=Path("/var/lib/muster"))

@@ -182,7 +182,8 @@ class JobQueries:
         for allocation in allocations:
             for task, message, has_exited in task_troubles(allocation):
                 trouble = f"{task}: {message}."
-                if trouble not in found:
+                # Nomad may have deleted one allocation's log, but not yet the next one's.
+                if found.get(trouble, trouble) == trouble:
                     output = self._output(allocation, task) if has_exited else ""
                     found[trouble] = f"{trouble}{OUTPUT}{output}." if output else trouble
         return list(found.values())

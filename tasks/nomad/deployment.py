@@ -97,7 +97,7 @@ def await_change(
 
     if deployment is not None:
         return follow(jobs, deployment, redact, log, require_no_failure)
-    deadline, shown = time.monotonic() + _STARTING_SECONDS, set[str]()
+    deadline, troubles = time.monotonic() + _STARTING_SECONDS, _Troubles(redact, log)
     running_since = None
     while True:
         report, now = jobs.report(name), time.monotonic()
@@ -105,8 +105,8 @@ def await_change(
         if state.has_runs or state.health in {"complete", "dead"}:
             return None
         if state.is_failing or (report.obstacles and not state.allocations):
-            raise DeploymentFailed(redact(" ".join(report.sentences)), remedy=_CORRECT)
-        _warn(report.troubles, shown, redact, log)
+            raise troubles.failure(report.sentences)
+        troubles.warn(report.troubles)
         running_since = (running_since or now) if state.health == "running" else None
         needed = _BATCH_SECONDS if state.type in FINITE else _STABLE_SECONDS
         if (running_since and now - running_since >= needed) or (
@@ -121,12 +121,29 @@ def await_change(
         time.sleep(1)
 
 
-def _warn(troubles: Iterable[str], shown: set[str], redact: Redactor, log: Log) -> None:
-    for trouble in troubles:
-        what, _, _ = trouble.partition(OUTPUT)  # the output changes all the time
-        if what not in shown:
-            shown.add(what)
-            log.warning(redact(trouble))
+class _Troubles:
+    """The task failures of one change, each with its last output.
+
+    Nomad can delete a failed allocation's log long before the deployment ends.
+    """
+
+    def __init__(self, redact: Redactor, log: Log) -> None:
+        self._redact, self._log = redact, log
+        self._seen: dict[str, str] = {}
+
+    def warn(self, troubles: Iterable[str]) -> None:
+        """Log each failure once, although its output changes all the time."""
+        for trouble in troubles:
+            what, has_output, _ = trouble.partition(OUTPUT)
+            if what not in self._seen:
+                self._log.warning(self._redact(trouble))
+            if has_output or what not in self._seen:
+                self._seen[what] = trouble
+
+    def failure(self, sentences: Iterable[str]) -> DeploymentFailed:
+        """Build the error; a failure that has lost its output gets the last one seen."""
+        text = " ".join(self._seen.get(each, each) for each in sentences)
+        return DeploymentFailed(self._redact(text), remedy=_CORRECT)
 
 
 def _is_replaced(jobs: Jobs, deployment: str | None) -> bool:
@@ -165,7 +182,7 @@ def follow(
     if identifier is None:
         return None
     deadline, index, told = time.monotonic() + _LONGEST_SECONDS, 0, ""
-    troubles = set[str]()
+    troubles = _Troubles(redact, log)
     while True:
         found, index = jobs.deployment(identifier, index)
         if found.sentence != told:
@@ -174,15 +191,12 @@ def follow(
         if found.is_over:
             break
         check()
-        _warn(jobs.troubles(identifier), troubles, redact, log)
+        troubles.warn(jobs.troubles(identifier))
         if time.monotonic() > deadline:
             raise DeadlineExceeded(
                 f"The deployment has not ended after {_LONGEST_SECONDS / 3600:.0f} h. {told}",
                 remedy="See why: muster cluster jobs NAME",
             )
     if found.has_failed:
-        raise DeploymentFailed(
-            redact(" ".join((found.sentence, *jobs.troubles(identifier)))),
-            remedy=_CORRECT,
-        )
+        raise troubles.failure((found.sentence, *jobs.troubles(identifier)))
     return found

@@ -352,6 +352,29 @@ def test_a_failure_and_its_log_outlive_nomads_garbage_collection(
     assert {"nomad-job+once", "nomad-job+nightly"} <= still_open
 
 
+def test_a_failed_deployment_shows_output_that_nomad_has_deleted_since(agent, jobs):
+    update = 'update {\nmin_healthy_time = "4s"\nhealthy_deadline = "6s"\n'
+    update += 'progress_deadline = "15s"\n}\n'
+    text = job("brief", FAILS, group=update + NO_RETRY + NO_RESCHEDULE)
+
+    class Collector(logging.Handler):
+        def emit(self, record):
+            if "Output:" in record.getMessage():
+                wait_for("Nomad to delete the log", is_collected)
+
+    def is_collected():
+        [allocation] = agent.api("GET", "job/brief/allocations")
+        httpx.put(f"{agent.url}/v1/client/allocation/{allocation['ID']}/gc", trust_env=False)
+        return not any("Output:" in each for each in jobs.troubles_in([allocation]))
+
+    collecting = logging.Logger("collecting")
+    collecting.addHandler(Collector())
+    with pytest.raises(DeploymentFailed, match="Output: settings are missing"):
+        deployment.deploy(jobs, text, Redactor(), collecting)
+    assert is_collected()
+    jobs.stop("brief")
+
+
 def test_a_batch_job_runs_again_only_when_it_is_dispatched(jobs, tmp_path):
     text = job("again", f"echo $NOMAD_META_word >> {tmp_path}/runs", top='type = "batch"')
     deploy(jobs, text)

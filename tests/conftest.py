@@ -53,6 +53,7 @@ gc.disable()
 _LONGEST = (
     "test_cluster_up",
     "test_control_node",
+    "test_cluster_recovery",
     "test_pc_boot",
     "test_chaos",
     "test_daily_operations",

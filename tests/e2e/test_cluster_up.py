@@ -127,7 +127,11 @@ def test_machines_serve_one_model_together(
         with httpx.Client(base_url=alone.url, timeout=120) as client:
             said = answer(client, SMALL_MODEL)[1]
         assert said == answer(agent, together)[1]
-    inside(settings, "lab-2", "pkill", "-KILL", "ggml-rpc-server")
+    # The machine with the most free memory is no worker, and that can be any of them.
+    look = ("sh", "-c", "pgrep ggml-rpc-server || true")
+    workers = [name for name in MACHINES if inside(settings, name, *look)]
+    assert 2 == len(workers)
+    inside(settings, workers[0], "pkill", "-KILL", "ggml-rpc-server")
     began = time.monotonic()
     assert answer(agent, "auto")[1]
     wait_for("the common model to come back", is_whole)

@@ -16,14 +16,17 @@ def test_the_only_server_is_retired(tmp_path: Path) -> None:
     retired too, and the next cluster begins anew.
     """
     with settings_of(tmp_path / "home") as settings, muster_up(settings, 2) as muster:
-        assert "1 server (lab-1), and 1 other machine" in muster("cluster", "status").stdout
+        # Of equal machines, the one that was ready first is the server.
+        status = muster("cluster", "status").stdout
+        first, second = ("lab-1", "lab-2") if "(lab-1)" in status else ("lab-2", "lab-1")
+        assert f"1 server ({first}), and 1 other machine" in status
         assert 0 == muster("deploy", "web", "--yes", "--set", "count=1").returncode
-        retired = muster("machine", "retire", "lab-1")
+        retired = muster("machine", "retire", first)
         assert 0 == retired.returncode, retired
-        assert "The cluster works: 1 server (lab-2)." in muster("cluster", "status").stdout
+        assert f"The cluster works: 1 server ({second})." in muster("cluster", "status").stdout
         wait_for("the job", lambda: "web runs." in muster("cluster", "jobs", "web").stdout)
 
-        laboratory.destroy(settings, "lab-2")
-        lost = muster("machine", "retire", "lab-2")
+        laboratory.destroy(settings, second)
+        lost = muster("machine", "retire", second)
         assert 0 == lost.returncode, lost
         assert "There is no cluster yet." in muster("cluster", "status").stdout

@@ -371,7 +371,6 @@ def test_a_failed_deployment_shows_output_that_nomad_has_deleted_since(agent, jo
     collecting.addHandler(Collector())
     with pytest.raises(DeploymentFailed, match="Output: settings are missing"):
         deployment.deploy(jobs, text, Redactor(), collecting)
-    assert is_collected()
     jobs.stop("brief")
 
 

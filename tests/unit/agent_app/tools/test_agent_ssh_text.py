@@ -15,6 +15,7 @@ udev             16G     0   16G   0% /dev
 /dev/sda2        30G   18G   12G  60% /
 /dev/sda1       511M  5.9M  506M   2% /boot/efi
 /dev/sdb1       1.8T  1.7T   90G  95% /data
+/dev/vda        252G  220G   12G  88% /run/host/os-release
 """
 LOG = """\
 -- Boot 0123 --

@@ -183,7 +183,7 @@ class JobQueries:
             for task, message, has_exited in task_troubles(allocation):
                 trouble = f"{task}: {message}."
                 # Nomad may have deleted one allocation's log, but not yet the next one's.
-                if found.get(trouble, trouble) == trouble:
+                if OUTPUT not in found.get(trouble, ""):
                     output = self._output(allocation, task) if has_exited else ""
                     found[trouble] = f"{trouble}{OUTPUT}{output}." if output else trouble
         return list(found.values())

@@ -88,17 +88,17 @@ def await_change(
 
     Raises DeploymentFailed with the cause, or DeadlineExceeded.
     """
+    troubles = _Troubles(redact, log)
 
     def require_no_failure() -> None:
         # Nothing rolls a system job back, so its deployment's deadline is not worth waiting for.
         state = jobs.state(jobs.observe(name))
         if state.type != "service" and state.is_failing:
-            raise DeploymentFailed(redact(" ".join(jobs.report(name).sentences)), remedy=_CORRECT)
+            raise troubles.failure(jobs.report(name).sentences)
 
     if deployment is not None:
         return follow(jobs, deployment, redact, log, require_no_failure)
-    deadline, troubles = time.monotonic() + _STARTING_SECONDS, _Troubles(redact, log)
-    running_since = None
+    deadline, running_since = time.monotonic() + _STARTING_SECONDS, None
     while True:
         report, now = jobs.report(name), time.monotonic()
         state = report.state

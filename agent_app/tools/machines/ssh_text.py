@@ -62,7 +62,7 @@ def _disks(machine: str, output: str) -> Text | None:
         row[5]: row
         for row in rows
         if len(row) == 6 and (row[0][:5] == "/dev/" or row[5] == "/")  # noqa: PLR2004
-        if not row[5].startswith("/run/host/")  # a container's view of its host's files
+        if not row[5].startswith("/run/")  # the health check excludes these too
     }
     if (root := disks.pop("/", None)) is None:
         return None

@@ -35,7 +35,7 @@ __nomad_settings:
     network_interface: "{{ __nomad_interface }}"
     meta: "{{ nomad_meta | combine({'ingress': 'yes' if nomad_ingress | bool else 'no'}) }}"
     reserved: {disk: "{{ nomad_reserved_disk_mb | int }}"}
-    # On a fuller disk Nomad deletes ended allocations with their logs at once. Models often exceed the usual 80%.
+    # On a fuller disk Nomad deletes ended allocations with their logs at once. Its default is 80%.
     gc_disk_usage_threshold: 98
     # Nomad looks for plugins only when it starts. Debian's folder is named once they are there, which restarts it.
     cni_path: "/opt/cni/bin{{ ':/usr/lib/cni' if nomad_bridge | bool and nomad_cni_warning is not defined else '' }}"

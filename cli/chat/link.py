@@ -10,6 +10,7 @@ import json
 import queue
 import threading
 from collections.abc import Mapping
+from pathlib import Path
 from types import TracebackType
 from typing import Any, Self
 from urllib.parse import urlencode
@@ -17,6 +18,7 @@ from urllib.parse import urlencode
 import httpx
 from websockets.exceptions import ConnectionClosed, InvalidHandshake, InvalidStatus, InvalidURI
 
+from cli.agent_tls import tls_context, untrusted
 from cli.chat.websocket import WebSocket
 from fleet.errors import MusterError, SetupFailed
 
@@ -39,13 +41,18 @@ class AgentRefused(MusterError):
 class Link:
     """A connection to the agent at `url`. Raises SetupFailed if the agent does not answer."""
 
-    def __init__(self, url: str, key: str, conversation: str) -> None:
+    def __init__(self, url: str, key: str, conversation: str, ca_file: Path | None = None) -> None:
         self.conversation = conversation
         self.signals: queue.SimpleQueue[Signal | None] = queue.SimpleQueue()
         self._url = url
         self._headers = {"Authorization": f"Bearer {key}"}
+        self._tls = tls_context(ca_file) if url.startswith("https:") else None
         self._http = httpx.Client(
-            base_url=url, headers=self._headers, trust_env=False, timeout=30.0
+            base_url=url,
+            headers=self._headers,
+            verify=self._tls or True,
+            trust_env=False,
+            timeout=30.0,
         )
         self._seq: int | None = None
         self._epoch: str | None = None
@@ -93,7 +100,7 @@ class Link:
         try:
             answer = self._http.request(method, path, **parts)
         except (httpx.TransportError, httpx.InvalidURL) as error:
-            raise self._away(type(error).__name__) from error
+            raise untrusted(self._url, error) or self._away(type(error).__name__) from error
         try:
             said = answer.json() if answer.content else None
         except ValueError:
@@ -132,6 +139,7 @@ class Link:
                 additional_headers=self._headers,
                 open_timeout=_OPEN_SECONDS,
                 max_size=_LARGEST,
+                ssl=self._tls,
             )
         except InvalidStatus as error:
             if error.response.status_code in {_UNAUTHORIZED, _FORBIDDEN}:

@@ -1,5 +1,6 @@
 """`./muster chat`: the conversation with the agent, in a terminal."""
 
+from pathlib import Path
 from typing import Annotated
 
 import typer
@@ -19,15 +20,15 @@ def chat(
     key_file: Annotated[
         str | None, typer.Option("--key-file", help="A file with your key.", show_default=False)
     ] = None,
+    ca_file: Annotated[Path | None, typer.Option(help="The remote Muster's ca.crt.")] = None,
 ) -> None:
     """Talk with the agent, and approve what it wants to change.
 
     With TEXT, the exit code is 0 if the request succeeded, 1 if it failed or was denied, and 3 if
     it still waits for an approval. Ctrl-C stops an answer, Ctrl-D ends the chat.
     """
-    from pathlib import Path
-
     from cli.agent_keys import read_key
+    from cli.agent_tls import own_ca_file
     from cli.chat.link import Link
     from cli.chat.session import ChatSession
     from cli.laboratory.passed_on import pass_on
@@ -37,6 +38,7 @@ def chat(
     if url is None and key_file is None:
         pass_on(loaded, "muster", "chat", "--conversation", conversation, "--", *(text or ()))
     key = read_key(Path(key_file).expanduser() if key_file else loaded.chat_key_file)
-    with Link((url or loaded.agent_url).rstrip("/"), key, conversation) as link:
+    url = (url or loaded.agent_url).rstrip("/")
+    with Link(url, key, conversation, ca_file or own_ca_file(loaded)) as link:
         talk = ChatSession(link, patience=loaded.run_timeout + loaded.lock_timeout)
         raise typer.Exit(talk.once(" ".join(text)) if text else talk.interactive())

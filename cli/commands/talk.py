@@ -47,12 +47,12 @@ def talk(
     from contextlib import suppress
 
     from cli.agent_keys import read_key
+    from cli.agent_tls import own_ca_file
     from cli.registry import settings
     from cli.voice.connection import Endpoint
     from cli.voice.devices import open_devices
     from cli.voice.gate import Gate, wake_word_detector
     from cli.voice.session import talk_from_files, talk_live
-    from fleet.pki.authority import authority_of
 
     word = wake_word or (WakeWord.OKAY_NABU if wake else None)
     if output and not inputs:
@@ -60,11 +60,10 @@ def talk(
     if word and inputs:
         raise typer.BadParameter("it cannot be used with --input", param_hint="--wake")
     loaded = settings()
-    own_ca = authority_of(loaded).certificate
     endpoint = Endpoint(
         url=(url or loaded.agent_url).rstrip("/"),
         key=read_key(key_file or loaded.chat_key_file),
-        ca_file=ca_file or (own_ca if own_ca.exists() else None),
+        ca_file=ca_file or own_ca_file(loaded),
         conversation=conversation,
         language=language,
     )

@@ -1,7 +1,6 @@
 """The agent's voice socket: audio and RTVI messages in pipecat's protobuf frames."""
 
 import json
-import ssl
 import uuid
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, suppress
@@ -16,6 +15,7 @@ from loguru import logger
 from websockets.asyncio.client import ClientConnection, connect
 from websockets.exceptions import ConnectionClosed, InvalidStatus, InvalidURI, WebSocketException
 
+from cli.agent_tls import tls_context, untrusted
 from fleet.errors import SetupFailed
 
 INPUT_RATE = 16_000
@@ -72,36 +72,17 @@ class Endpoint:
         query = {"conversation": self.conversation, "language": self.language, "mode": mode}
         url = f"ws{self.url.removeprefix('http')}/ws/voice?{urlencode(query)}"
         headers = {"Authorization": f"Bearer {self.key}"}
-        tls = self._tls() if url.startswith("wss:") else None
+        tls = tls_context(self.ca_file) if url.startswith("wss:") else None
         try:
             async with connect(url, additional_headers=headers, ssl=tls, proxy=None) as socket:
                 connection = Connection(socket)
                 await connection.send("client-ready")
                 yield connection
         except (OSError, WebSocketException) as error:
-            raise self._explain(error) from error
-
-    def _tls(self) -> ssl.SSLContext:
-        context = ssl.create_default_context()
-        try:
-            if self.ca_file:
-                context.load_verify_locations(self.ca_file)
-        except OSError as error:
-            raise SetupFailed(
-                f"Cannot read a certificate from {self.ca_file}: {error.strerror}.",
-                remedy="`./muster ca show` on the agent's host prints the path of the CA "
-                "certificate to copy.",
-            ) from error
-        return context
+            raise untrusted(self.url, error) or self._explain(error) from error
 
     def _explain(self, error: Exception) -> SetupFailed:
         match error:
-            case ssl.SSLCertVerificationError():
-                return SetupFailed(
-                    f"The certificate of {self.url} is not trusted: {error.verify_message}.",
-                    remedy="Copy ca/ca.crt from Muster's home on the agent's host and pass it "
-                    "with --ca-file.",
-                )
             case InvalidURI():
                 return SetupFailed(
                     f"{self.url} is not a URL.", remedy="Use a URL that begins with https://."

@@ -11,6 +11,7 @@ from typing import Any
 import httpx
 import pytest
 
+from cli.chat.link import Link
 from cli.chat.websocket import WebSocket
 from cli.up.phone import https_lines
 from cli.voice.connection import Endpoint
@@ -38,6 +39,11 @@ def test_https_works_with_the_downloaded_ca_and_still_needs_a_key(tmp_path: Path
         for ca_file, error in ((None, "--ca-file"), (tmp_path / "ca/ca.crt", "HTTP 401")):
             with pytest.raises(SetupFailed, match=error):
                 asyncio.run(talk_from_files(Endpoint(url, "wrong", ca_file), [], None))
+        with pytest.raises(SetupFailed, match="--ca-file"), Link(url, stage.key, "main"):
+            pass
+        with Link(url, stage.key, "main", tmp_path / "ca/ca.crt") as link:
+            link.say("help", "first")
+            assert link.signals.get(timeout=30)
 
 
 def test_the_terminal_connects_over_tls_every_time(tmp_path: Path, monkeypatch) -> None:

@@ -125,7 +125,8 @@ def follow(settings: Settings, prefect: Prefect, run: FlowRun, tell: Callable[[s
         message = current.state.message if current.state else None
         raise RunFailed(
             f"The run ended as {current.state_type.lower()}: {reason_of(message, 'see its log')}",
-            remedy=f"Retry it in Prefect's UI: {settings.flow_run_url(run.id)}",
+            remedy="Fix the cause. Then run the command again, or retry in Prefect's UI: "
+            f"{settings.flow_run_url(run.id)}",
         )
 
 

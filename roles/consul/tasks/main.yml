@@ -12,7 +12,8 @@
     hashicorp_file_sha256: "{{ consul_file_sha256 }}"
     hashicorp_wanted_version: "{{ consul_version }}"
     hashicorp_version_file: "{{ consul_secrets }}/consul.version"
-    hashicorp_supported: [["1.8", "3.0"]]
+    # Members' tokens use node identities, which Consul has from 1.8.1 on.
+    hashicorp_supported: [["1.8.1", "3.0"]]
 
 - name: Configure it
   ansible.builtin.import_tasks: settings.yml

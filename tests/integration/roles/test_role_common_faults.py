@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 import pytest
+import yaml
 
 from clients.cluster.programs import HAS_NEW_KEY
 from fleet.settings import CHECKOUT, Settings
@@ -193,11 +194,16 @@ def test_package_lists_heal(debian: Debian, damage: str) -> None:
         assert 0 == debian.play("install", common_install=["tool"])
 
 
+INSTALL_CONSUL = next(
+    task["vars"]
+    for task in yaml.safe_load((CHECKOUT / "roles/consul/tasks/main.yml").read_text())
+    if "hashicorp_supported" in task.get("vars", {})
+)
 CONSUL = {
     "with_facts": True,
     "role": "hashicorp",
     "hashicorp_program": "consul",
-    "hashicorp_supported": [["1.8", "3.0"]],
+    "hashicorp_supported": INSTALL_CONSUL["hashicorp_supported"],
 }
 
 
@@ -258,7 +264,7 @@ def test_a_refused_binary_is_not_installed_and_a_corrected_run_succeeds(debian: 
         )
 
     with pytest.raises(AssertionError, match="is not supported"):
-        install("1.7.0")
+        install("1.8.0")
     assert "not found" in debian.run("/usr/local/bin/consul")
     install("1.22.0")
     assert "Consul v1.22.0" == debian.run("/usr/local/bin/consul")

@@ -213,7 +213,7 @@ def heals(*, flow_run_id: str, flow: str, machine: str, failed: Listed) -> bool:
 
     A run resolves its own earlier attempts, and failures of the same flow, or of a part
     (`flow+<part>`), for the same machine. A run for several machines resolves only its own
-    attempts. Periodic checks' findings are not affected.
+    attempts, unless its flow is for the whole cluster. Periodic checks' findings are not affected.
     """
     if failed.attempt == _FINDING:
         return False
@@ -221,7 +221,13 @@ def heals(*, flow_run_id: str, flow: str, machine: str, failed: Listed) -> bool:
         return True
     done = _word(flow)
     is_same = failed.flow == done or failed.flow.startswith(f"{done}+")
-    return machine != SEVERAL and _word(machine) == failed.machine and is_same
+    is_same_machine = machine != SEVERAL and _word(machine) == failed.machine
+    return is_same and (is_same_machine or is_for_cluster(flow))
+
+
+def is_for_cluster(flow: str) -> bool:
+    """Whether the flow works on the whole cluster, whichever machines that has at the time."""
+    return flow.endswith("-cluster")
 
 
 def resolved(text: str, by: Resolution) -> str:

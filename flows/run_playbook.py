@@ -6,6 +6,7 @@ from pathlib import Path
 from typing import Annotated
 
 from prefect.logging import get_run_logger
+from prefect.runtime import flow_run
 from pydantic import Field
 
 from fleet.configuration.product import playbook_path
@@ -63,7 +64,9 @@ def run_playbook(
     path = resolve_playbook(playbook, run.settings)
     fleet = run.records.fleet()
     chosen = resolve_limit(without_groups(limit, fleet), fleet)
-    label_run([machine.name for machine in chosen])
+    # Another flow that runs this one inline keeps its own machines.
+    if flow_run.flow_name == run_playbook.name:
+        label_run([machine.name for machine in chosen])
     with machines_held(run, chosen, log):
         # Read again, because they may have changed while the run waited for their locks.
         fleet = run.records.fleet()

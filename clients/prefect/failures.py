@@ -111,7 +111,7 @@ def subject_of(flow: str, parameters: Mapping[str, Any], machine: str) -> str:
     """
     if machine != todo.SEVERAL:
         return machine
-    if flow.endswith("-cluster"):
+    if todo.is_for_cluster(flow):
         return "cluster"
     return str(parameters.get("name") or todo.SEVERAL)
 

@@ -13,6 +13,7 @@ from cli.laboratory.cluster_programs import VERSIONS
 from cli.laboratory.machines import laboratory_settings
 from clients.cluster import programs, workload
 from clients.prefect.client import Prefect
+from clients.prefect.models import machine_tags
 from fleet.cluster.servers import is_server
 from fleet.errors import MusterError
 from fleet.host import processes
@@ -131,6 +132,8 @@ def test_an_upgrade_keeps_a_job_available(
     assert {NEW_NOMAD} == set(running().values())
     assert upgraded.stdout.index("before-upgrade-") < upgraded.stdout.index("Installing Nomad")
     assert "skipped:" not in upgraded.stdout
+    run = fleet.prefect.run(upgraded.stderr.split()[1].rpartition("/")[2])
+    assert {*machine_tags(servers)} <= {*run.tags}
     assert f"Nomad {NEW_NOMAD}" in muster("cluster", "status").stdout
     assert 2 == healthy_instances(snapshot(fleet).allocations)["web"]
 

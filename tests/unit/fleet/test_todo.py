@@ -78,6 +78,14 @@ def test_a_run_about_several_machines_heals_itself_alone() -> None:
     assert text != heal(text, ENTRY.flow_run_id, machine="-")
 
 
+def test_a_cluster_flow_heals_after_the_cluster_grew_or_shrank() -> None:
+    for failed, succeeded in (("lab-1", "cluster"), ("cluster", "lab-1")):
+        text = todo.with_entries("", replace(ENTRY, flow="upgrade-cluster", machine=failed))
+        assert text != heal(text, "another", "upgrade-cluster", succeeded)
+        assert text == heal(text, "another", "backup-cluster", succeeded)
+        assert text == heal(text, "a-plan", 'upgrade-cluster+{"check":true}', succeeded)
+
+
 def finding(topic: str, machine: str = "lab-1") -> todo.Entry:
     return replace(ENTRY, flow=f"check-cluster+{topic}", machine=machine, reason=topic, attempt=0)
 

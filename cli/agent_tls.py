@@ -19,10 +19,12 @@ def tls_context(ca_file: Path | None) -> ssl.SSLContext:
     context = ssl.create_default_context()
     try:
         if ca_file:
-            context.load_verify_locations(ca_file.expanduser())
+            context.load_verify_locations(ca_file)
     except OSError as error:
+        is_unreadable = not isinstance(error, ssl.SSLError)
+        cause = error.strerror if is_unreadable else "it is not a PEM certificate in ASCII or UTF-8"
         raise SetupFailed(
-            f"Cannot read a certificate from {ca_file}: {error.strerror}.",
+            f"Cannot read a certificate from {ca_file}: {cause}.",
             remedy="`./muster ca show` on the agent's host prints the path of the CA "
             "certificate to copy.",
         ) from error

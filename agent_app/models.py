@@ -8,6 +8,7 @@ from typing import Any, Literal
 
 from pydantic import Field
 
+from fleet.keys import KeyRole, is_operator
 from fleet.messages import LANGUAGES
 from fleet.models import Frozen
 
@@ -31,19 +32,26 @@ class Origin(StrEnum):
     MCP = "mcp"
 
 
+def _default_role(fields: dict[str, Any]) -> KeyRole:
+    return KeyRole.OPERATOR if is_operator(fields.get("requester", "")) else KeyRole.VIEWER
+
+
 class Caller(Frozen):
     """The identity and context of a tool call.
 
-    `requester` names the API key and its role (`Key.requester`). `tainted` means this turn has read
-    untrusted text (a log, SSH or web output), so every write needs approval. `approval`, set only
-    by the approval gate, is the id of the approval for this call; tools use it as an idempotency
-    key. `language` is the reply language. `by_model` means the call comes from a language model,
-    not a direct user command.
+    `requester` names the API key (`Key.requester`), and `role` decides what it may do. Without a
+    `role`, the caller is a viewer unless `requester` names an operator's key.
+
+    `tainted` means this turn has read untrusted text (a log, SSH or web output), so every write
+    needs approval. `approval`, set only by the approval gate, is the id of the approval for this
+    call; tools use it as an idempotency key. `language` is the reply language. `by_model` means the
+    call comes from a language model, not a direct user command.
     """
 
     conversation: str
     turn: str
     requester: str
+    role: KeyRole = Field(default_factory=_default_role)
     origin: Origin = Origin.CHAT
     tainted: bool = False
     approval: str | None = None

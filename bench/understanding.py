@@ -33,6 +33,7 @@ from agent_app.tools.model import Tool, takes
 from bench.figures import Figure, markdown, percentile
 from clients.muster_api import MusterApi
 from fleet.errors import MusterError
+from fleet.keys import KeyRole
 from fleet.models import Frozen, Machine
 from fleet.schedules import parse_when
 from fleet.selection import select
@@ -126,7 +127,7 @@ class RecordingAgent:
         return score
 
     async def score_templates(self, sentence: Sentence) -> Score:
-        turn = Turn(uuid.uuid4().hex, sentence.text, "test")
+        turn = Turn(uuid.uuid4().hex, sentence.text, "test", role=KeyRole.OPERATOR)
         found = (await self._stage.services.pipelines.understanding.commands.understand(turn)).found
         if not isinstance(found, Match) or found.tool == "recall":
             return self._judge(sentence, None)

@@ -25,6 +25,8 @@ from fleet.settings import Settings
 
 MAX_KEYS = 1_000
 _NAME = re.compile(r"[a-z0-9][a-z0-9._-]{0,39}")
+# A named key, a key from the settings, or the user of an agent that is open on loopback.
+_OPERATOR = re.compile(rf"operator:{_NAME.pattern}|[0-9a-f]{{8}}|local")
 _LOCK_SECONDS = 10
 
 
@@ -78,9 +80,11 @@ class _KeyFile(Frozen):
 
 
 def is_operator(requester: str) -> bool:
-    """Whether a `Key.requester` is an operator. A requester without a role counts as one."""
-    role, separator, _ = requester.partition(":")
-    return not separator or role == KeyRole.OPERATOR
+    """Whether this is the `Key.requester` of an operator's key; False for any unknown form.
+
+    For programs that have only the name. Muster itself passes `Key.role`.
+    """
+    return _OPERATOR.fullmatch(requester) is not None
 
 
 def digest_of(secret: str) -> str:

@@ -29,7 +29,7 @@ from agent_app.storage.secrets import AgentRedactor
 from agent_app.storage.store import Store
 from agent_app.tools.model import Arguments, Tool
 from fleet.errors import MusterError
-from fleet.keys import Forbidden, is_operator
+from fleet.keys import Forbidden, KeyRole
 from fleet.messages import translate
 from fleet.settings import Settings
 
@@ -98,10 +98,10 @@ class Gate:
         self.tools |= new
         self._groups[group] = set(new)
 
-    def tools_for(self, requester: str) -> list[Tool]:
-        """The tools that the requester's role may call, by name. Safe from any thread."""
+    def tools_for(self, role: KeyRole) -> list[Tool]:
+        """The tools that this role may call, by name. Safe from any thread."""
         tools = sorted(self.tools.copy().items())
-        return [tool for name, tool in tools if name in VIEWER_TOOLS or is_operator(requester)]
+        return [tool for name, tool in tools if name in VIEWER_TOOLS or role is KeyRole.OPERATOR]
 
     def tool(self, name: str) -> Tool:
         """Look up a tool by name. Raises UnknownTool, which lists the available tools."""
@@ -313,7 +313,7 @@ def _forget(task: "asyncio.Future[Any]") -> None:
 
 
 def _require_operator(caller: Caller) -> None:
-    if not is_operator(caller.requester):
+    if caller.role is not KeyRole.OPERATOR:
         raise Forbidden(
             translate("role-read-only", caller.language),
             remedy=translate("role-read-only-remedy", caller.language),

@@ -17,6 +17,7 @@ from agent_app.models import Approval, ApprovalState, Caller, Risk, ToolResult
 from agent_app.tools.model import Tool
 from clients.errors import ServiceUnreachable
 from fleet.errors import MusterError
+from fleet.keys import KeyRole
 
 log = logging.getLogger(__name__)
 
@@ -57,16 +58,8 @@ async def run_approved(
         await approval_queue.finish(taken.id, end, said)
         return ToolResult(ok=False, text=str(error))
     taken = await approval_queue.claim(approval.id, again=again and tool.idempotent)
-    caller = Caller(
-        conversation=taken.conversation,
-        turn=taken.id,
-        requester=taken.requester,
-        origin=taken.origin,
-        approval=taken.id,
-        language=taken.language,
-    )
     try:
-        result = await gate.perform(tool, taken.arguments, caller, risk)
+        result = await gate.perform(tool, taken.arguments, _caller_of(taken), risk)
     except MusterError as error:
         if tool.idempotent and isinstance(error, ServiceUnreachable):
             raise
@@ -75,6 +68,19 @@ async def run_approved(
     text = f"{result.text}\n{result.link}" if result.link else result.text
     await approval_queue.finish(taken.id, State.DONE, text, result.details)
     return result
+
+
+def _caller_of(approval: Approval) -> Caller:
+    return Caller(
+        conversation=approval.conversation,
+        turn=approval.id,
+        requester=approval.requester,
+        # The gate lets only operators request an approval.
+        role=KeyRole.OPERATOR,
+        origin=approval.origin,
+        approval=approval.id,
+        language=approval.language,
+    )
 
 
 def may_still_run(gate: Gate, approval: Approval) -> tuple[Tool, Risk]:
@@ -86,7 +92,7 @@ def may_still_run(gate: Gate, approval: Approval) -> tuple[Tool, Risk]:
     risk = tool.risk(given)
     if given != approval.arguments or _SEVERITY[risk] > _SEVERITY[approval.risk]:
         raise ToolRefused("This action has changed since it was approved.")
-    caller = Caller(conversation=approval.conversation, turn="", requester=approval.requester)
+    caller = _caller_of(approval)
     decision = gate.judged(tool, given, risk, caller)
     if decision.verdict is Verdict.DENY:
         raise ToolRefused(decision.why)

@@ -27,7 +27,6 @@ from agent_app.memory.corrections import contradiction
 from agent_app.models import Approval, Message, Risk
 from fleet.errors import MusterError
 from fleet.errors import Unreachable as MachineUnreachable
-from fleet.keys import is_operator
 from fleet.messages import translate, word_pattern
 
 _NAMES_SECONDS = 3.0
@@ -147,7 +146,7 @@ class Commands:
                 instead = found is not None and found.intent != "remember"
                 found = found or self._put_off(turn, names, thread.machine)
             thread.language = turn.language
-            waiting = known_to(turn.origin, await looking) if is_operator(turn.requester) else []
+            waiting = known_to(turn.origin, await looking) if turn.by_operator else []
         finally:
             looking.cancel()
         here = [] if chosen else asked_in(turn.conversation, waiting)
@@ -168,7 +167,7 @@ class Commands:
         )
         if found is not None and found.tool:
             return found
-        if not is_operator(turn.requester) or not await self._is_news(rest):
+        if not turn.by_operator or not await self._is_news(rest):
             return None
         said = {"text": rest}
         return Match(intent="remember", tool="remember", arguments=said, language=turn.language)
@@ -275,7 +274,7 @@ class Commands:
         return await self._call(turn, match.tool, match.arguments)
 
     async def _call(self, turn: Turn, tool: str, arguments: dict[str, Any]) -> str | None:
-        if tool == "recall" and not is_operator(turn.requester) and self._model_answers():
+        if tool == "recall" and not turn.by_operator and self._model_answers():
             return None
         try:
             result = await self._gate.call(tool, arguments, turn.caller)

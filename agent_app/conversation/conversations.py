@@ -18,6 +18,7 @@ from agent_app.memory.conversation import ConversationLog
 from agent_app.models import Message, Origin, Role
 from agent_app.plain_text import one_line
 from fleet.errors import InvalidRequest, MusterError
+from fleet.keys import KeyRole
 
 MAIN = "main"
 LONGEST_TEXT = 20_000
@@ -111,6 +112,7 @@ class Conversations:
         text: str,
         *,
         requester: str,
+        role: KeyRole = KeyRole.VIEWER,
         origin: Origin = Origin.CHAT,
         read_back: frozenset[str] | None = None,
     ) -> str:
@@ -135,6 +137,7 @@ class Conversations:
             conversation=conversation,
             text=text,
             requester=requester,
+            role=role,
             origin=origin,
             read_back=read_back,
         )

@@ -12,7 +12,6 @@ from agent_app.memory.facts import Memory
 from agent_app.memory.windows import Past
 from agent_app.models import Recalled
 from fleet.errors import MusterError
-from fleet.keys import is_operator
 
 log = logging.getLogger(__name__)
 
@@ -59,7 +58,7 @@ class LookAhead:
 
     async def _recall(self, turn: Turn) -> Sequence[Recalled]:
         """Search the memory; empty if the search is slow or fails."""
-        if not is_operator(turn.requester):
+        if not turn.by_operator:
             return ()
         try:
             async with asyncio.timeout(_RECALL_SECONDS):

@@ -9,6 +9,7 @@ from typing import Any
 from pipecat.frames.frames import LLMContextFrame
 
 from agent_app.models import Caller, Origin
+from fleet.keys import KeyRole
 
 UNEXPECTED_ERROR = "The agent failed at this turn; its log says why."
 
@@ -22,6 +23,7 @@ class Turn:
     requester: str
     origin: Origin = Origin.CHAT
     language: str = "en"
+    role: KeyRole = field(default=KeyRole.VIEWER, kw_only=True)
     id: str = field(default_factory=lambda: uuid.uuid4().hex[:16])
     said_at: datetime = field(default_factory=lambda: datetime.now(UTC))
     message_id: int | None = None
@@ -49,12 +51,17 @@ class Turn:
     """Whether the model will be asked again, with the results of its tool calls."""
 
     @property
+    def by_operator(self) -> bool:
+        return self.role is KeyRole.OPERATOR
+
+    @property
     def caller(self) -> Caller:
         """The identity used for this turn's tool calls."""
         return Caller(
             conversation=self.conversation,
             turn=self.id,
             requester=self.requester,
+            role=self.role,
             origin=self.origin,
             tainted=self.tainted,
             language=self.language,

@@ -29,7 +29,6 @@ from agent_app.tools.manual.search import manual
 from agent_app.tools.query.question import parse_question, read_question
 from agent_app.tools.troubleshooting.question import parse_complaint
 from fleet.errors import MusterError
-from fleet.keys import is_operator
 from fleet.messages import has_message, translate, word_pattern
 from fleet.selection import ALL
 
@@ -94,7 +93,7 @@ class Understanding:
             return found.unknown and not re.fullmatch(r"\w+-\d+", found.said)
         if found.intent == "recall":
             topic = found.arguments["text"]
-            return not (is_operator(turn.requester) and await self._memory.recall(topic, limit=1))
+            return not (turn.by_operator and await self._memory.recall(topic, limit=1))
         if found.intent.endswith(("_job", "_logs")):
             job = found.arguments.get("job") or found.arguments.get("name")
             if job not in (await self._site()).jobs:
@@ -103,7 +102,7 @@ class Understanding:
             # "lab-1 needs a reboot?" asks for a fact.
             return turn.text.lower().startswith(str(found.arguments.get("machine")))
         is_status = found.intent in {"machine", "processes", "uptime", "cluster_job"}
-        is_forbidden = found.tool == "ssh" and not is_operator(turn.requester)
+        is_forbidden = found.tool == "ssh" and not turn.by_operator
         return is_forbidden or (is_status and bool(_COMPLAINT.search(turn.text)))
 
     async def _by_meaning(
@@ -215,7 +214,7 @@ class Understanding:
                 return self._offer(turn, "meaning-choose", choices)
             [choice] = choices
         turn.language = language
-        example = choice.example if is_operator(turn.requester) else None
+        example = choice.example if turn.by_operator else None
         if example and example.unknown and example.slots.get("machine") == ALL:
             example = None  # the unknown word may narrow "all", so keep asking
         if example and not self._gate.redact.holds_secret(example.slots["text"]):
@@ -237,7 +236,7 @@ class Understanding:
     async def _needs_no_approval(self, turn: Turn, match: Match) -> bool:
         """Whether the policy would let a call change something without asking."""
         gate = self._gate
-        if not is_operator(turn.requester):
+        if not turn.by_operator:
             return False
         try:
             tool = gate.tool(match.tool or "")

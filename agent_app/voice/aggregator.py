@@ -98,6 +98,7 @@ class UtteranceAggregator(FrameProcessor):
             state.conversation,
             text,
             requester=state.requester,
+            role=state.role,
             origin=Origin.VOICE,
             read_back=approvable,
         )

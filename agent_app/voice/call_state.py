@@ -6,6 +6,7 @@ from collections import deque
 from dataclasses import dataclass, field
 
 from agent_app.voice.connection import VoiceConnection
+from fleet.keys import KeyRole
 
 # How long after the end of a read-back a spoken "yes" may begin.
 ANSWER_SECONDS = 60.0
@@ -23,6 +24,7 @@ class CallState:
     conversation: str
     requester: str
     language: str
+    role: KeyRole = field(default=KeyRole.VIEWER, kw_only=True)
     ready: bool = False
     user_speaking: bool = False
     transcribing: bool = False

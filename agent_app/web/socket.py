@@ -292,7 +292,11 @@ class Connection:
         services = self._web.services
         return await services.on_main(
             services.conversations.say(
-                stored_name(self._key, conversation), text, requester=self._requester, origin=origin
+                stored_name(self._key, conversation),
+                text,
+                requester=self._requester,
+                role=self._key.role,
+                origin=origin,
             )
         )
 

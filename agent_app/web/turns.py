@@ -84,6 +84,7 @@ class StartedTurn:
                 stored_name(self._key, self._conversation),
                 text,
                 requester=self._key.requester,
+                role=self._key.role,
                 origin=self._origin,
             )
         )

@@ -44,7 +44,7 @@ async def voice(
         reason = translate("call-too-many", language, count=MAX_CALLS)
         connection.fail(reason, status.WS_1013_TRY_AGAIN_LATER)
     else:
-        state = CallState(connection, conversation, key.requester, language)
+        state = CallState(connection, conversation, key.requester, language, role=key.role)
         await _serve(web, state, hands_free=mode == "hands-free")
     await sending
 

@@ -9,6 +9,7 @@ from typing import Any, TypeVar
 from agent_app.assembly import assembled
 from agent_app.models import Message, Role, Signal
 from agent_app.services import Services
+from fleet.keys import KeyRole
 from fleet.settings import Settings
 from tests.conftest import free_port
 
@@ -54,7 +55,9 @@ class Stage:
     async def says(self, text: str, conversation: str = "main") -> tuple[str, list[Signal]]:
         """Say something; the answer's text, and all signals of the turn."""
         with self.services.hub.watching() as watcher:
-            turn = await self.services.conversations.say(conversation, text, requester="test")
+            turn = await self.services.conversations.say(
+                conversation, text, requester="test", role=KeyRole.OPERATOR
+            )
             signals: list[Signal] = []
             async with asyncio.timeout(TURN_SECONDS):
                 while not signals or signals[-1].kind != "turn-end":

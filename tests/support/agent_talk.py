@@ -9,6 +9,7 @@ from typing import Any
 from agent_app.conversation.commands import Commands
 from agent_app.conversation.turns import Turn
 from agent_app.models import ApprovalState, Message, Origin, Risk, Role
+from fleet.keys import KeyRole
 from tests.support.agent_gate import Calls, Room, open_room, tool
 from tests.support.agent_matcher import MATCHER
 
@@ -44,7 +45,13 @@ class Talk:
     async def say(
         self, text: str, conversation: str = "main", origin: Origin = Origin.CHAT
     ) -> str | None:
-        turn = Turn(conversation=conversation, text=text, requester="local", origin=origin)
+        turn = Turn(
+            conversation=conversation,
+            text=text,
+            requester="local",
+            role=KeyRole.OPERATOR,
+            origin=origin,
+        )
         answer = await self.commands.answer(turn)
         if answer is not None and conversation == "main":
             self.tell(answer, turn.meta, Role.ASSISTANT)

@@ -9,7 +9,7 @@ from pydantic import BaseModel, ConfigDict, Field
 from agent_app.models import Caller, ToolResult
 from agent_app.web.api.chat import MAIN
 from agent_app.web.auth.roles import stored_name
-from agent_app.web.context import CONVERSATION_PATTERN, Requester, Use, UseKey
+from agent_app.web.context import CONVERSATION_PATTERN, Use, UseKey
 from fleet.messages import LANGUAGES
 from fleet.models import Frozen
 
@@ -35,9 +35,9 @@ class ToolCall(BaseModel):
 
 
 @router.get("/api/tools")
-async def tools(services: Use, requester: Requester) -> list[ToolDescription]:
+async def tools(services: Use, key: UseKey) -> list[ToolDescription]:
     """List the tools that this API key may call."""
-    return [ToolDescription.model_validate(tool) for tool in services.gate.tools_for(requester)]
+    return [ToolDescription.model_validate(tool) for tool in services.gate.tools_for(key.role)]
 
 
 @router.post("/api/tools/{name}")
@@ -51,6 +51,7 @@ async def call_tool(
         conversation=stored_name(key, call.conversation),
         turn=uuid.uuid4().hex[:16],
         requester=key.requester,
+        role=key.role,
         language=language if language in LANGUAGES else "en",
     )
     return await services.on_main(services.gate.call(name, call.arguments, caller))

@@ -63,7 +63,7 @@ async def me(services: Use, key: UseKey) -> Me:
         requester=key.requester,
         role=key.role,
         voice=bool(settings.voice) and key.role.includes(KeyRole.VIEWER),
-        vision=any(tool.name == "vision" for tool in services.gate.tools_for(key.requester)),
+        vision=any(tool.name == "vision" for tool in services.gate.tools_for(key.role)),
         prefect_url=settings.prefect_url,
         version=VERSION,
     )

@@ -73,7 +73,7 @@ class McpEndpoint:
 
     async def _list(self, context: Any, params: PaginatedRequestParams | None) -> ListToolsResult:
         del params
-        tools = self._services.gate.tools_for(key_of(context.request.scope).requester)
+        tools = self._services.gate.tools_for(key_of(context.request.scope).role)
         return ListToolsResult(
             tools=[*(described(tool) for tool in tools), _SAY_TOOL, _APPROVAL_TOOL]
         )
@@ -139,6 +139,7 @@ def caller_of(key: Key, request_id: str) -> Caller:
         conversation=stored_name(key, CONVERSATION),
         turn=f"mcp-{request_id}"[:64],
         requester=key.requester,
+        role=key.role,
         origin=Origin.MCP,
         tainted=True,
     )

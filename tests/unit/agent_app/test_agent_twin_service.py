@@ -23,6 +23,7 @@ from agent_app.conversation.turns import UNEXPECTED_ERROR, Turn, TurnFrame
 from agent_app.errors import ToolFailed
 from agent_app.models import Recalled
 from agent_app.twin_service import TwinService
+from fleet.keys import KeyRole
 
 MEMORY = Recalled(
     id=1,
@@ -57,7 +58,7 @@ def put_through(processor: TwinService, frame: Frame, expected: list[type]) -> S
 
 
 def turn_frame(text: str = "hello") -> TurnFrame:
-    turn = Turn(conversation="main", text=text, requester="local")
+    turn = Turn(conversation="main", text=text, requester="local", role=KeyRole.OPERATOR)
     return TurnFrame(LLMContext([{"role": "user", "content": text}]), turn=turn)
 
 

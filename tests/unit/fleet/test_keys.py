@@ -57,3 +57,19 @@ def test_a_damaged_file_admits_nobody(tmp_path: Path) -> None:
     (tmp_path / "agent" / "keys.json").write_text("{")
     with pytest.raises(SetupFailed, match="damaged"):
         keys.authenticate(secret)
+
+
+@pytest.mark.parametrize(
+    ("requester", "expected"),
+    [
+        ("operator:anna", True),
+        (digest_of("a key from the settings")[:8], True),
+        ("local", True),
+        ("models:anna", False),
+        ("anna", False),
+        ("operator", False),
+        ("", False),
+    ],
+)
+def test_only_the_name_of_an_operators_key_is_an_operator(requester: str, expected: bool) -> None:
+    assert expected == is_operator(requester)

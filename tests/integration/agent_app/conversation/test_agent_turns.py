@@ -14,6 +14,7 @@ import pytest
 from agent_app.conversation import conversations
 from agent_app.models import Approval, ApprovalState, Caller, Risk, Role, ToolResult
 from agent_app.tools.model import Arguments, Tool
+from fleet.keys import KeyRole
 from fleet.settings import Settings
 from tests.support.agent import Stage, agent_settings, ended_well, meta_of, run_agent, staged
 from tests.support.scripted_expert import Script, ScriptedExpert
@@ -420,7 +421,10 @@ def test_it_stops_in_order_with_a_turn_under_way(home: Path):
             loop = asyncio.get_running_loop()
             async with staged(settings) as stage:
                 await stage.services.conversations.say(
-                    "main", "Tell me everything there is to know.", requester="test"
+                    "main",
+                    "Tell me everything there is to know.",
+                    requester="test",
+                    role=KeyRole.OPERATOR,
                 )
                 async with asyncio.timeout(60):
                     while not expert.begun:

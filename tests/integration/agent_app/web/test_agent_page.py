@@ -14,6 +14,7 @@ from playwright.sync_api import Browser, Locator, Page, Route, WebSocketRoute, e
 
 from agent_app.models import Caller, Risk, Role
 from cli.dev.page_checks import vendored_files
+from fleet.keys import KeyRole
 from tests.conftest import free_port
 from tests.support.agent_web import WebStage, web_stage
 from tests.support.browser import CHROMIUM, chromium
@@ -591,7 +592,7 @@ def test_no_tap_decides_another_card_than_the_one_aimed_at(page: Page, stage: We
     for leftover in stage.do(stage.approval_queue.open()):
         stage.do(stage.approval_queue.deny(leftover.id, by="ab"))
     sign_in(page, stage, "taps")
-    caller = Caller(conversation="taps", turn="t", requester="ab")
+    caller = Caller(conversation="taps", turn="t", requester="ab", role=KeyRole.OPERATOR)
     page.evaluate(COUNT_DECISIONS)
 
     async def disturb() -> None:

@@ -15,7 +15,17 @@ from agent_app.errors import ToolFailed, ToolRefused, UnknownTool
 from agent_app.models import ApprovalState, Caller, Risk, ToolResult
 from agent_app.tools.model import Tool
 from fleet.errors import MusterError
-from tests.support.agent_gate import MACHINE_SCHEMA, ME, Calls, Room, open_room, tool, until
+from fleet.keys import Forbidden, KeyRole
+from tests.support.agent_gate import (
+    MACHINE_SCHEMA,
+    ME,
+    Calls,
+    Room,
+    open_room,
+    tool,
+    until,
+    with_writer,
+)
 
 LAB = {"machine": "lab-1"}
 CANARY = "canary-5e1f0c7793ab"
@@ -422,3 +432,21 @@ def test_the_id_of_a_named_machine_is_not_read_out():
     given = {"machine": "lab-1", "machine_id": "959947db", "package": "vlc", "purge": False}
     assert "package: vlc" == plan_of(given, "Change lab-1")
     assert "machine id: 959947db" == plan_of({"machine_id": "959947db"})
+
+
+@pytest.mark.parametrize(
+    "caller",
+    [
+        Caller(conversation="c", turn="t", requester="anna"),
+        Caller(conversation="c", turn="t", requester="local", role=KeyRole.VIEWER),
+    ],
+)
+def test_a_caller_without_the_operator_role_requests_nothing(
+    tmp_path: Path, caller: Caller
+) -> None:
+    async def work(room: Room, _: Calls) -> None:
+        with pytest.raises(Forbidden):
+            await room.gate.call("write", LAB, caller)
+        assert [] == await room.approval_queue.open()
+
+    with_writer(tmp_path, work)

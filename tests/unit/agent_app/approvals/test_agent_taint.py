@@ -13,6 +13,7 @@ from agent_app.memory.conversation import ConversationLog
 from agent_app.models import Risk, Role, ToolResult
 from agent_app.pipeline.tool_calls import ModelTools, result_for_model
 from agent_app.tools.memory import make_tools
+from fleet.keys import KeyRole
 from tests.support.agent_gate import Calls, Room, open_room, tool
 
 ALLOW_ALL = Policy(allow=(Rule(),))
@@ -44,7 +45,9 @@ def calling(home: Path, work: Any) -> Any:
             log = ConversationLog(room.store)
 
             async def call(name: str = "write", turn: Turn | None = None, **given: str) -> bool:
-                turn = turn or Turn(conversation="main", text="go on", requester="local")
+                turn = turn or Turn(
+                    conversation="main", text="go on", requester="local", role=KeyRole.OPERATOR
+                )
                 given = given or {"machine": "lab-1"}
                 result = await ModelTools(room.gate, log).call(name, given, turn)
                 return "approval" in result.data
@@ -74,7 +77,9 @@ def test_a_failure_may_quote_a_stranger(tmp_path):
     """
 
     async def work(call: Any, log: ConversationLog, room: Room) -> None:
-        turn = Turn(conversation="main", text="how is lab-1", requester="local")
+        turn = Turn(
+            conversation="main", text="how is lab-1", requester="local", role=KeyRole.OPERATOR
+        )
         with pytest.raises(ToolFailed, match="Received disconnect"):
             await call("fail", turn)
         assert turn.tainted

@@ -5,6 +5,7 @@ import pytest
 from agent_app.conversation.turns import Turn
 from agent_app.errors import ChallengeFailed, ToolRefused
 from agent_app.models import ApprovalState, Origin, Role
+from fleet.keys import KeyRole
 from tests.support.agent_gate import ME, Calls
 from tests.support.agent_talk import Talk, within
 
@@ -281,7 +282,7 @@ def test_words_that_were_said_before_the_question_approve_nothing(tmp_path, tool
     """What waited for its turn while something was asked did not mean that; said again it does."""
 
     async def work(talk: Talk, calls: Calls) -> None:
-        early = Turn(conversation="main", text=text, requester="local")
+        early = Turn(conversation="main", text=text, requester="local", role=KeyRole.OPERATOR)
         await talk.room.asked(tool, {"machine": "lab-1"})
         told = await talk.commands.answer(early)
         assert told in {None, "done"} or "lab-1" in str(told)

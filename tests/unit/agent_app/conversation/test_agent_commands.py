@@ -13,6 +13,7 @@ from agent_app.errors import UnknownTool
 from agent_app.models import ApprovalState, Caller, Origin, Risk, ToolResult
 from clients.errors import ServiceUnreachable
 from fleet.errors import Unreachable as MachineUnreachable
+from fleet.keys import KeyRole
 from tests.support.agent_gate import Calls, open_room, tool, until
 from tests.support.agent_matcher import MATCHER
 from tests.support.agent_talk import Talk, machines, within
@@ -281,7 +282,12 @@ def test_a_machine_that_is_off_is_said_to_be_off(tmp_path):
     async def go() -> None:
         async with open_room(tmp_path, [tool("machine", away)], running=False) as room:
             commands = Commands(MATCHER, room.gate, room.approval_queue, machines)
-            turn = Turn(conversation="main", text="wie geht es lab-1", requester="local")
+            turn = Turn(
+                conversation="main",
+                text="wie geht es lab-1",
+                requester="local",
+                role=KeyRole.OPERATOR,
+            )
             told = await commands.answer(turn) or ""
             assert told.startswith("lab-1 antwortet nicht.")
             assert "No route to host" in turn.meta["details"]
@@ -301,7 +307,13 @@ def test_a_contradiction_is_remembered(tmp_path: Path) -> None:
         commands = Commands(MATCHER, room.gate, room.approval_queue, machines, is_news=corrects)
 
         async def heard(text: str) -> tuple[str, Any] | None:
-            turn = Turn(conversation="main", text=text, requester="local", origin=Origin.CHAT)
+            turn = Turn(
+                conversation="main",
+                text=text,
+                requester="local",
+                role=KeyRole.OPERATOR,
+                origin=Origin.CHAT,
+            )
             found = (await commands.understand(turn)).found
             return None if found is None else (found.intent, found.arguments)
 

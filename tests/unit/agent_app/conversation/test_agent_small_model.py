@@ -9,6 +9,7 @@ import pytest
 from agent_app.conversation.small_model import SmallModels
 from agent_app.conversation.turns import Turn
 from agent_app.llm.experts import Expert
+from fleet.keys import KeyRole
 from fleet.local_expert import LocalExpertState, LocalExpertStatus, ModelOffer
 from tests.support.agent_matcher import MATCHER
 
@@ -46,7 +47,9 @@ def answer(text: str, *experts: Expert, **known: Any) -> str | None:
 
     small = SmallModels(MATCHER, cast("Any", Router(*experts, **known)), names)
     language = MATCHER.language_of(text)
-    turn = Turn(conversation="c", text=text, requester="t", language=language)
+    turn = Turn(
+        conversation="c", text=text, requester="t", role=KeyRole.OPERATOR, language=language
+    )
     return asyncio.run(small.answer(turn))
 
 

@@ -12,6 +12,7 @@ from agent_app.models import Caller, Origin, Risk, ToolResult
 from agent_app.tools.cluster.local_model import make_tools
 from agent_app.tools.model import Tool
 from fleet.host import locks
+from fleet.keys import KeyRole
 from fleet.local_expert import (
     LocalExpertState,
     LocalExpertStatus,
@@ -46,7 +47,14 @@ def settings(tmp_path: Path) -> Iterator[Settings]:
 
 
 def caller(language: str = "en") -> Caller:
-    return Caller(requester="me", conversation="c", turn="t", origin=Origin.CHAT, language=language)
+    return Caller(
+        requester="me",
+        role=KeyRole.OPERATOR,
+        conversation="c",
+        turn="t",
+        origin=Origin.CHAT,
+        language=language,
+    )
 
 
 def run(tool: Tool, arguments: dict[str, str], who: Caller) -> ToolResult:

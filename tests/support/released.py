@@ -6,11 +6,19 @@ import pkgutil
 import re
 from collections.abc import Iterable, Iterator
 from pathlib import Path
-from typing import Any
+from types import SimpleNamespace
+from typing import Any, cast
 
 import yaml
 
-DATA = Path(__file__).parent.parent / "data"
+from agent_app.assembly import own_tools
+from agent_app.tools.model import Tool
+from agent_app.tools.runs.flows import FlowTools
+from clients.muster_api import MusterApi
+from clients.prefect.client import AsyncPrefect
+from clients.prefect.models import Deployment
+from fleet.settings import Settings
+from tests.support.stored_homes import DATA
 
 
 def recorded(what: str) -> set[str]:
@@ -61,6 +69,50 @@ def parameters(prefect_yaml: Path, *, required: bool = False) -> Iterator[str]:
 
 
 def role_variables(roles: Path) -> Iterator[str]:
-    """The variables that the roles document by their defaults."""
+    """The variables that the roles document, by their defaults or their argument specs."""
     for path in roles.glob("*/defaults/main.yml"):
         yield from yaml.safe_load(path.read_text(encoding="utf-8")) or {}
+    for path in roles.glob("*/meta/argument_specs.yml"):
+        for entry in yaml.safe_load(path.read_text(encoding="utf-8"))["argument_specs"].values():
+            yield from entry.get("options") or {}
+
+
+def unconnected_tools(settings: Settings) -> list[Tool]:
+    """The agent's own tools, to read their definitions. They cannot run."""
+    parts = SimpleNamespace(
+        settings=settings,
+        api=MusterApi(settings),
+        prefect=AsyncPrefect(settings),
+        router=SimpleNamespace(experts=list),
+        gate=SimpleNamespace(redact=str),
+        **dict.fromkeys(("watcher", "memory", "snapshots", "debug", "hub")),
+    )
+    return own_tools(cast("Any", parts))
+
+
+def flow_tools(prefect_yaml: Path, settings: Settings) -> list[Tool]:
+    """The tools that the agent makes of the deployments. They cannot run."""
+    found = []
+    for each in yaml.safe_load(prefect_yaml.read_text(encoding="utf-8"))["deployments"]:
+        flow = pkgutil.resolve_name(each["entrypoint"])
+        schema = flow.parameters.model_dump_for_openapi()
+        stored = {"id": each["name"], "flow": flow.name, "parameter_openapi_schema": schema}
+        found.append(Deployment(name=each["name"], tags=each["tags"], **stored))
+    absent = cast("Any", None)
+    return FlowTools(absent, absent, absent, settings).made_of(found)
+
+
+def arguments(tools: Iterable[Tool]) -> Iterator[str]:
+    """`tool`, `tool argument`, and `tool argument=value` for each value of an enumeration."""
+    for tool in tools:
+        yield tool.name
+        for name, schema in tool.parameters.get("properties", {}).items():
+            yield f"{tool.name} {name}"
+            for value in schema.get("items", schema).get("enum", ()):
+                yield f"{tool.name} {name}={value}"
+
+
+def required_arguments(tools: Iterable[Tool]) -> Iterator[str]:
+    """`tool argument` for each argument that a call must have."""
+    for tool in tools:
+        yield from (f"{tool.name} {name}" for name in tool.parameters.get("required", ()))

@@ -1,4 +1,4 @@
-"""Nobody removes a command, route, deployment, setting or role variable that users rely on."""
+"""Nobody removes a command, route, tool, deployment, setting or role variable that users have."""
 
 import importlib.util
 import pkgutil
@@ -52,6 +52,17 @@ def test_deployments_keep_their_parameters_and_require_no_new_one():
     old = {entry.split()[0] for entry in released.recorded("deployments")}
     required = {each for each in released.parameters(path, required=True) if each.split()[0] in old}
     assert set() == required - released.recorded("required_parameters")
+
+
+def test_tools_keep_their_arguments_and_require_no_new_one(tmp_path):
+    """Programs call them over HTTP and MCP, and policies and stored approvals name them."""
+    settings = Settings(home=tmp_path, consul_url="http://127.0.0.1:1")
+    tools = released.unconnected_tools(settings)
+    tools += released.flow_tools(CHECKOUT / "prefect.yaml", settings)
+    recorded = released.recorded("tools")
+    assert set() == recorded - set(released.arguments(tools))
+    required = set(released.required_arguments(tool for tool in tools if tool.name in recorded))
+    assert set() == required - released.recorded("required_arguments")
 
 
 @pytest.mark.parametrize("name", sorted(released.recorded("playbooks")))

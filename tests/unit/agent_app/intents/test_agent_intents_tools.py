@@ -1,20 +1,14 @@
 """What an intent calls is a tool that there is, with arguments that fit it."""
 
-from types import SimpleNamespace
-from typing import Any, cast
-
 import pytest
 
 from agent_app.approvals.validation import validate_arguments
-from agent_app.assembly import own_tools
 from agent_app.intents.results import Match
 from agent_app.models import Risk
-from agent_app.services import Services
 from agent_app.tools.model import Tool
-from clients.muster_api import MusterApi
-from clients.prefect.client import AsyncPrefect
 from fleet.settings import Settings
 from tests.support.agent_matcher import MATCHER
+from tests.support.released import unconnected_tools
 
 MACHINES = ("lab-1", "node-2", "node-3")
 READING = {
@@ -141,19 +135,7 @@ OWN = {
 def tools(tmp_path_factory: pytest.TempPathFactory) -> dict[str, Tool]:
     """The agent's own tools; what they would call is not there, and nothing here runs them."""
     settings = Settings(home=tmp_path_factory.mktemp("home"))
-    parts: dict[str, Any] = {
-        "settings": settings,
-        "api": MusterApi(settings),
-        "prefect": AsyncPrefect(settings),
-        "watcher": None,
-        "memory": None,
-        "router": SimpleNamespace(experts=list),
-        "gate": SimpleNamespace(redact=str),
-        "snapshots": None,
-        "debug": None,
-        "hub": None,
-    }
-    return {tool.name: tool for tool in own_tools(cast("Services", SimpleNamespace(**parts)))}
+    return {tool.name: tool for tool in unconnected_tools(settings)}
 
 
 @pytest.mark.parametrize("language", MATCHER.languages)

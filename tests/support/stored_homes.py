@@ -1,0 +1,41 @@
+"""The home that each release stored, from `tests/data/home-<commit>`.
+
+A home is kept as text and without its secrets: a database as its `.sql` dump, a snapshot as a
+folder, other bytes as `.hex`. That of 37685d7 is an archive.
+
+The home of fb3ab1a9 is shortened to ten conversations, also in its snapshot, and Prefect's database
+lacks logs, events and block types. Its paths, kernel version and disk serial are examples, and its
+named key has the digest of `NAMED_KEY`.
+"""
+
+import shutil
+import sqlite3
+import tarfile
+from contextlib import closing
+from pathlib import Path
+
+DATA = Path(__file__).parent.parent / "data"
+RELEASES = sorted(path.stem.removeprefix("home-") for path in DATA.glob("home-*"))
+NAMED_KEY = "key-of-the-wall-screen"
+
+
+def unpack_home(release: str, folder: Path) -> Path:
+    """Rebuild a release's home below `folder`, and return it."""
+    [stored], home = DATA.glob(f"home-{release}*"), folder / "var"
+    if stored.is_file():
+        with tarfile.open(stored) as archive:
+            archive.extraction_filter = getattr(tarfile, "data_filter", None)  # not in 3.11.2
+            archive.extractall(folder)
+        return home
+    shutil.copytree(stored, home)
+    for dump in [*home.rglob("*.sql")]:
+        with closing(sqlite3.connect(dump.with_suffix(".db"))) as database:
+            database.executescript(dump.read_text(encoding="utf-8"))
+        dump.unlink()
+    for digits in [*home.rglob("*.hex")]:
+        digits.with_suffix("").write_bytes(bytes.fromhex(digits.read_text()))
+        digits.unlink()
+    for snapshot in [*home.glob("agent/snapshots/*")]:
+        shutil.make_archive(str(snapshot), "zip", snapshot)
+        shutil.rmtree(snapshot)
+    return home

@@ -22,7 +22,9 @@ _QUOTE_WORDS = 4
 _ERROR_CODE = re.compile(r"\b[a-z]{3,}-[a-z][0-9][0-9a-f]\b")
 _OPENING_BONUS = 1.2
 # These pages mention everything, and explain how to do little.
-_BACKGROUND = dict.fromkeys(("benchmarks", "architecture", "glossary", "readme", "questions"), 0.4)
+_BACKGROUND = dict.fromkeys(
+    ("benchmarks", "architecture", "glossary", "readme", "questions", "tested"), 0.4
+)
 _PAGE_WEIGHTS = _BACKGROUND | {"settings": 0.8, "agent-developing": 0.7, "cli": 0.85}
 
 

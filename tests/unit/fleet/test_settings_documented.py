@@ -19,8 +19,9 @@ def test_every_setting_is_documented_and_no_other():
 
 
 def test_rows_stand_in_the_order_of_the_class():
-    """The document can be read beside the class."""
-    assert list(Settings.model_fields) == list(ROWS)
+    """Each once, so that the document can be read beside the class."""
+    names = [row["name"] for row in map(ROW.match, DOCUMENT.splitlines()) if row]
+    assert list(Settings.model_fields) == names
 
 
 @pytest.mark.parametrize("name", ROWS)

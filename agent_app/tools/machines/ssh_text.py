@@ -5,6 +5,7 @@ The output is untrusted. It is parsed where possible, and quoted otherwise.
 
 import re
 from collections.abc import Callable, Sequence
+from functools import partial
 
 from agent_app.plain_text import one_line
 from fleet.messages import Text
@@ -15,7 +16,6 @@ Reader = Callable[[str, str], Text | None]
 _LONGEST = 160
 _SHOWN = 6
 _LOG_LINES = 6
-_FULL = 85
 _CORES_BUSY = 1.0
 _SIZE = re.compile(r"([0-9]+(?:[.,][0-9]+)?)([KMGTP]?)i?B?")
 _UPTIME = re.compile(r"up (.+?),\s+(?:\d+ users?,\s+)?load average: ([0-9.,]+?),")
@@ -29,10 +29,18 @@ _LOG_LINE = re.compile(r"\w{3} +\d+ (\d\d:\d\d):\d\d \S+ (.+)")
 
 
 def sentence(
-    machine: str, argv: Sequence[str], output: str, errors: str, exit_code: int, language: str
+    machine: str,
+    argv: Sequence[str],
+    output: str,
+    errors: str,
+    exit_code: int,
+    language: str,
+    *,
+    full_percent: float,
 ) -> str:
-    """Summarise a finished command's output in a sentence."""
-    read = next((r for words, r in _READERS if tuple(argv[: len(words)]) == words), None)
+    """Summarise a finished command's output. Filesystems are full from `full_percent` on."""
+    readers = ((("df",), partial(_disks, full_percent=full_percent)), *_READERS)
+    read = next((r for words, r in readers if tuple(argv[: len(words)]) == words), None)
     said = read(machine, output) if read is not None and output.strip() else None
     if said is None:
         said = _quoted(machine, " ".join(argv), output, errors, exit_code)
@@ -56,7 +64,7 @@ def _memory(machine: str, output: str) -> Text | None:
     return Text("ssh-memory", machine=machine, free=_size(row[6]), total=_size(row[1]))
 
 
-def _disks(machine: str, output: str) -> Text | None:
+def _disks(machine: str, output: str, full_percent: float) -> Text | None:
     rows = [line.split() for line in output.splitlines()[1:]]
     disks = {
         row[5]: row
@@ -70,7 +78,7 @@ def _disks(machine: str, output: str) -> Text | None:
         "ssh-disk", machine=machine, free=_size(root[3]), total=_size(root[1]), used=root[4]
     )
     for place, row in disks.items():
-        if row[4].rstrip("%").isdigit() and int(row[4].rstrip("%")) >= _FULL:
+        if row[4].rstrip("%").isdigit() and int(row[4].rstrip("%")) >= full_percent:
             text = Text("ssh-disk-full", before=text, mount=one_line(place, 60), used=row[4])
     return text
 
@@ -173,7 +181,6 @@ def _number(text: str) -> float:
 
 _READERS: Sequence[tuple[tuple[str, ...], Reader]] = (
     (("free",), _memory),
-    (("df",), _disks),
     (("uptime",), _uptime),
     (("journalctl", "--disk-usage"), lambda _, __: None),
     (("journalctl",), _log),

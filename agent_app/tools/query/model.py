@@ -11,6 +11,8 @@ from fleet.models import Frozen
 
 Aggregate = Literal["list", "most", "least", "total", "average", "count", "any", "all"]
 Operator = Literal[">", ">=", "<", "<=", "=", "has"]
+FULL = "full"
+"""As the value of a condition on `disk_used`: the setting `disk_full_percent`."""
 ARITHMETIC = ("most", "least", "total", "average")
 _COMPARE = {">": operator.gt, ">=": operator.ge, "<": operator.lt, "<=": operator.le}
 # Firmware and the kernel reserve memory: a PC with 8 GB reports about 7.6.
@@ -24,6 +26,10 @@ class Condition(Frozen):
     operator: Operator = "has"
     value: float | str | None = None
     negate: bool = False
+
+    @property
+    def is_disk_full(self) -> bool:
+        return (self.attribute, self.operator, self.value) == ("disk_used", ">=", FULL)
 
     def holds(self, found: Value) -> bool | None:
         """Whether a machine's value passes; None if the value is unknown."""
@@ -67,6 +73,14 @@ class Query(Frozen):
     def has_period(self) -> bool:
         return bool(self.since or self.until)
 
+    def with_disk_limit(self, percent: float) -> "Query":
+        """Return the query with `percent` in place of FULL."""
+        where = tuple(
+            each.model_copy(update={"value": percent}) if each.is_disk_full else each
+            for each in self.where
+        )
+        return self.model_copy(update={"where": where})
+
     def check(self) -> None:
         """Raise ToolRefused if one part of the query could not be applied."""
         if self.events or self.about:
@@ -86,7 +100,9 @@ class Query(Frozen):
     def _can_compute(self, name: str) -> bool:
         attribute = ATTRIBUTES[name]
         for each in (each for each in self.where if each.attribute == name):
-            is_number = attribute.is_numeric and isinstance(each.value, float)
+            is_number = each.is_disk_full or (
+                attribute.is_numeric and isinstance(each.value, float)
+            )
             is_word = attribute.unit == "text" and each.operator in {"=", "has"}
             if not (each.operator == "has" if each.value is None else is_number or is_word):
                 return False

@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 
 from agent_app.errors import ToolRefused
 from agent_app.tools.query.attributes import ATTRIBUTES
-from agent_app.tools.query.model import ARITHMETIC, Query
+from agent_app.tools.query.model import ARITHMETIC, FULL, Query
 from agent_app.tools.query.tokens import Token, lexicons, tokenize
 
 _LONGEST = 300
@@ -51,7 +51,7 @@ _MODIFIED = {
 _AS_NUMBER = {"disks": "disk_size", "cpu": "cores"}
 _AS_PERCENT = {"load": "cpu_used", "cpu": "cpu_used", "disks": "disk_used", "memory": "memory_used"}
 # What "full", "high" and "low" mean. The answer states the value or the limit.
-_DISK_FULL, _MEMORY_FULL = ("disk_used", ">=", 85), ("memory_used", ">=", 85)
+_DISK_FULL, _MEMORY_FULL = ("disk_used", ">=", FULL), ("memory_used", ">=", 85)
 _BUSY = ("cpu_used", ">=", 80)
 _LEVELS = {
     "high": {

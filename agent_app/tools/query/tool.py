@@ -14,7 +14,7 @@ from agent_app.tools.model import Arguments, Tool, takes
 from agent_app.tools.query import history
 from agent_app.tools.query.answer import TableAnswer
 from agent_app.tools.query.attributes import ATTRIBUTES, Row, Value
-from agent_app.tools.query.model import Aggregate, Operator, Query
+from agent_app.tools.query.model import FULL, Aggregate, Operator, Query
 from agent_app.tools.query.wording import SHOWN, duration, listed, moment
 from clients.muster_api import MusterApi
 from fleet.messages import Text, localized, translate
@@ -35,7 +35,8 @@ _CONDITION = {
     "operator": {"type": "string", "enum": [*get_args(Operator)]},
     "value": {
         "anyOf": [{"type": "number", "minimum": 0, "maximum": 1e12}, _TEXT],
-        "description": "GB, percent (*_used), °C or hours; status is online, offline or off. "
+        "description": "GB, percent (*_used), °C or hours; status is online, offline or off; "
+        f"disk_used >= '{FULL}' finds full disks. "
         "Leave out value and operator for 'has any'.",
     },
     "negate": {"type": "boolean"},
@@ -59,7 +60,8 @@ PARAMETERS = takes(
 
 def query_tool(api: MusterApi, settings: Settings) -> Tool:
     async def run(arguments: Arguments, caller: Caller) -> ToolResult:
-        query, language = Query.model_validate(arguments), caller.language
+        query = Query.model_validate(arguments).with_disk_limit(settings.disk_full_percent)
+        language = caller.language
         query.check()
         machines = _selected(query, await api.machines())
         period = history.Period(query, datetime.now(settings.zone))

@@ -119,6 +119,14 @@ def test_the_answer_comes_first(fleet: Settings, language: str, expected: dict[s
     assert expected == {q: ask(fleet, q, language)[: len(start)] for q, start in expected.items()}
 
 
+def test_full_follows_the_setting_as_the_health_check_does(fleet: Settings) -> None:
+    """lab-1 uses 40 % of its disk, and lab-2 95 %."""
+    for limit, full in ((40, {"lab-1", "lab-2"}), (95, {"lab-2"}), (96, set())):
+        settings = fleet.model_copy(update={"disk_full_percent": float(limit)})
+        for question in ("is any disk nearly full?", "which machines are low on disk space"):
+            assert full == {name for name in NAMES[:2] if name in ask(settings, question)}
+
+
 def test_history(fleet: Settings) -> None:
     assert "requested by operator:desk" in ask(fleet, "who installed htop")
     assert "im Auftrag von operator:desk" in ask(fleet, "Wer hat cron neu gestartet?", "de")

@@ -146,12 +146,25 @@ def test_output_becomes_a_sentence(command: str, output: str, english: str, germ
     """What is known is read; of the rest its only line, or how many there are."""
     argv = command.split()
 
-    assert english == sentence("lab-1", argv, output, "", 0, "en")
-    assert german == sentence("lab-1", argv, output, "", 0, "de")
+    assert english == sentence("lab-1", argv, output, "", 0, "en", full_percent=90)
+    assert german == sentence("lab-1", argv, output, "", 0, "de", full_percent=90)
+
+
+@pytest.mark.parametrize(("limit", "is_full"), [(95, True), (96, False)])
+def test_a_filesystem_is_full_from_the_configured_limit(limit: int, is_full: bool) -> None:
+    assert is_full == ("/data" in sentence("lab-1", ["df"], DF, "", 0, "en", full_percent=limit))
 
 
 def test_a_failure_is_told_in_the_commands_last_words() -> None:
     """Whoever reads why it failed needs neither exit codes nor streams."""
-    told = sentence("lab-1", ["ls", "/x"], "", "ls: cannot access '/x': No such file\n", 2, "en")
+    told = sentence(
+        "lab-1",
+        ["ls", "/x"],
+        "",
+        "ls: cannot access '/x': No such file\n",
+        2,
+        "en",
+        full_percent=90,
+    )
 
     assert "“ls /x” failed on lab-1: ls: cannot access '/x': No such file" == told

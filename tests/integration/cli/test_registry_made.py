@@ -1,23 +1,43 @@
 """`up` makes the registry by a process of its own."""
 
+import sqlite3
 import subprocess
 import sys
+from contextlib import closing
+from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
 
 from cli.up.migrate_registry import make_registry
 from fleet.errors import SetupFailed
+from fleet.registry import machines
 from fleet.registry.database import open_registry
 from fleet.settings import CHECKOUT, Settings
+
+
+def contents(home: Path) -> dict[str, list[str]]:
+    """The schema and rows of the registry, and of each backup that a migration made of it."""
+    found = {}
+    for path in home.glob("registry.db*"):
+        if not path.name.endswith((".lock", "-wal", "-shm")):
+            with closing(sqlite3.connect(path)) as database:
+                found[path.name] = [*database.iterdump()]
+    return found
 
 
 def test_the_registry_is_made_once(tmp_path: Path) -> None:
     """Again it changes nothing, and others can open it."""
     settings = Settings(home=tmp_path, start_timeout=60)
-    for _ in range(2):
-        make_registry(settings)
-    open_registry(settings.registry_url).close()
+    make_registry(settings)
+    made = contents(tmp_path)
+    assert any("CREATE TABLE machines" in line for line in made["registry.db"])
+    with closing(open_registry(settings.registry_url)) as registry, registry.write() as session:
+        machines.add(session, "lab-1", now=datetime.now(UTC))
+    used = contents(tmp_path)
+    assert made != used
+    make_registry(settings)
+    assert used == contents(tmp_path)
 
 
 def test_a_registry_that_cannot_be_opened_is_told(tmp_path: Path) -> None:

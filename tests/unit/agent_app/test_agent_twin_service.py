@@ -1,13 +1,12 @@
-"""TwinService in pipecat's own test pipeline: commands before models, memories for one request."""
+"""TwinService in pipecat's own test pipeline, with its real collaborators and one tool."""
 
 import asyncio
-import sqlite3
-from collections.abc import Sequence
-from datetime import UTC, datetime
-from typing import cast
-from unittest.mock import AsyncMock
+from collections.abc import Iterator, Sequence
+from contextlib import AsyncExitStack
 
+import pytest
 from pipecat.frames.frames import (
+    EndFrame,
     Frame,
     LLMContextFrame,
     LLMFullResponseEndFrame,
@@ -16,101 +15,161 @@ from pipecat.frames.frames import (
     TextFrame,
 )
 from pipecat.processors.aggregators.llm_context import LLMContext
-from pipecat.tests.utils import SleepFrame, run_test
+from pipecat.processors.frame_processor import FrameDirection
+from pipecat.tests.utils import run_test
 
-from agent_app.conversation.briefing import Briefing
+from agent_app.conversation.briefing import Briefer
+from agent_app.conversation.commands import Commands
+from agent_app.conversation.history import History
+from agent_app.conversation.lookahead import LookAhead
+from agent_app.conversation.meaning_model import MeaningModel
+from agent_app.conversation.small_model import SmallModels
 from agent_app.conversation.turns import UNEXPECTED_ERROR, Turn, TurnFrame
+from agent_app.conversation.understanding import Understanding
 from agent_app.errors import ToolFailed
-from agent_app.models import Recalled
+from agent_app.intents.meaning.sentence import Site
+from agent_app.memory.conversation import ConversationLog
+from agent_app.memory.embedder import LazyEmbedder
+from agent_app.memory.facts import Memory
+from agent_app.routing.router import Router
 from agent_app.twin_service import TwinService
 from fleet.keys import KeyRole
+from tests.support.agent_gate import Calls, Room, Run, open_room, tool
+from tests.support.agent_matcher import MATCHER
+from tests.support.agent_talk import machines
 
-MEMORY = Recalled(
-    id=1,
-    kind="fact",
-    text="node-3 has a loud fan",
-    source="you",
-    machine="node-3",
-    at=datetime(2026, 11, 24, tzinfo=UTC),
-    score=1.0,
-)
 ANSWERED = [LLMFullResponseStartFrame, LLMTextFrame, LLMFullResponseEndFrame]
+COMMAND, QUESTION = "status of lab-1", "compose some poems"
 
 
-def twin(*, says: str | Exception | None = None, memories: Sequence[Recalled] = ()) -> TwinService:
-    """A TwinService whose command replies with `says`, or raises it."""
-    fake_understanding, fake_lookahead = AsyncMock(), AsyncMock()
-    fake_understanding.answer.side_effect = [says or Briefing()]
-    fake_lookahead.memories.return_value = memories
-    return TwinService(fake_understanding, fake_lookahead)
+class FinishingTwin(TwinService):
+    """Finishes its turn before the pipeline ends, so that no test has to sleep."""
+
+    async def process_frame(self, frame: Frame, direction: FrameDirection) -> None:
+        if isinstance(frame, EndFrame) and self._work is not None:
+            await self._work
+        await super().process_frame(frame, direction)
 
 
-def put_through(processor: TwinService, frame: Frame, expected: list[type]) -> Sequence[Frame]:
-    down, _ = asyncio.run(
-        run_test(
-            processor,
-            frames_to_send=[frame, SleepFrame(0.1)],
-            expected_down_frames=expected,
-            start_timeout=60.0,
+class Twins:
+    """Sends each frame through a new twin. All share one database, with two memories."""
+
+    def __init__(self, runner: asyncio.Runner, room: Room) -> None:
+        async def site() -> Site:
+            return Site(await machines(), (), ())
+
+        async def no_fleet() -> tuple[()]:
+            return ()
+
+        self.runner, self.room = runner, room
+        gate, home, router = room.gate, room.settings.home, Router(room.settings)
+        embedder = LazyEmbedder("off", home, home)
+        self.memory = Memory(room.store, embedder, home / "memory")
+        commands = Commands(MATCHER, gate, room.approval_queue, machines)
+        self._understanding = Understanding(
+            commands,
+            MATCHER,
+            MeaningModel(MATCHER, embedder, home, home / "examples.json"),
+            self.memory,
+            gate,
+            router,
+            site,
+            Briefer(gate, no_fleet),
+            SmallModels(MATCHER, router, machines),
         )
-    )
-    return down
+        history = History(ConversationLog(room.store), router)
+        self._lookahead = LookAhead(history, commands, self.memory)
+
+    def send(self, frame: Frame, expected: list[type], run: Run | None = None) -> Sequence[Frame]:
+        """Return the frames that come out, while the tool `machine` is `run`."""
+        self.room.gate.offer("own", [tool("machine", run or Calls())])
+        twin = FinishingTwin(self._understanding, self._lookahead)
+        down, _ = self.runner.run(
+            run_test(
+                twin, frames_to_send=[frame], expected_down_frames=expected, start_timeout=60.0
+            )
+        )
+        return down
+
+    def sql(self, statement: str) -> None:
+        self.room.store.run_blocking(lambda connection: connection.execute(statement).close())
 
 
-def turn_frame(text: str = "hello") -> TurnFrame:
+@pytest.fixture(scope="module")
+def twins(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Twins]:
+    with asyncio.Runner() as runner:
+        stack = AsyncExitStack()
+        room = open_room(tmp_path_factory.mktemp("twin"), (), running=False, local_expert=False)
+        made = Twins(runner, runner.run(stack.enter_async_context(room)))
+        runner.run(made.memory.start())
+        stack.push_async_callback(made.memory.close)
+        for fact in ("node-3 has a loud fan", "printer paper is upstairs"):
+            runner.run(made.memory.add("fact", fact, "you"))
+        yield made
+        runner.run(stack.aclose())
+
+
+def turn_frame(text: str) -> TurnFrame:
     turn = Turn(conversation="main", text=text, requester="local", role=KeyRole.OPERATOR)
     return TurnFrame(LLMContext([{"role": "user", "content": text}]), turn=turn)
 
 
-def test_a_command_is_answered_without_a_model():
-    """Where a command fits, the model never sees the turn."""
-    down = put_through(twin(says="lab-1 is ready"), turn_frame(), ANSWERED)
-    assert "lab-1 is ready" == next(f.text for f in down if isinstance(f, LLMTextFrame))
+def test_a_command_is_answered_without_a_model(twins):
+    """Where a command fits, its tool runs and the model never sees the turn."""
+    calls = Calls("lab-1 is ready")
+    _, answer, _ = twins.send(turn_frame(COMMAND), ANSWERED, calls)
+    assert "lab-1 is ready" == answer.text
+    assert ["lab-1"] == [given["machine"] for given, _ in calls.made]
 
 
-def test_everything_else_goes_to_the_model():
-    """Where no command fits, the context passes on as it is."""
-    down = put_through(twin(), turn_frame("why?"), [LLMContextFrame])
-    passed = next(f for f in down if isinstance(f, LLMContextFrame))
-    assert [{"role": "user", "content": "why?"}] == passed.context.messages
+def test_everything_else_goes_to_the_model(twins):
+    """Where no command fits, no tool runs and the context passes on as it is."""
+    calls = Calls()
+    [passed] = twins.send(turn_frame(QUESTION), [LLMContextFrame], calls)
+    assert [{"role": "user", "content": QUESTION}] == passed.context.messages
+    assert [] == calls.made
 
 
-def test_memories_are_injected_for_one_request_only():
-    """The model sees them before what was said; the shared context does not grow."""
-    frame = turn_frame()
-    down = put_through(twin(memories=[MEMORY]), frame, [LLMContextFrame])
-    passed = next(f for f in down if isinstance(f, LLMContextFrame))
-    [message] = cast("list[dict[str, str]]", passed.context.messages)
-    assert "loud fan" in str(message)
-    assert message["content"].endswith("\n\nhello")
-    assert [{"role": "user", "content": "hello"}] == frame.context.messages
+def test_memories_are_injected_for_one_request_only(twins):
+    """The model sees the relevant ones before what was said; the shared context does not grow."""
+    question = "compose a poem about the loud fan"
+    frame = turn_frame(question)
+    [passed] = twins.send(frame, [LLMContextFrame])
+    [message] = passed.context.messages
+    assert message["content"].endswith(f"node-3 has a loud fan]\n\n{question}")
+    assert [{"role": "user", "content": question}] == frame.context.messages
     assert ["node-3 has a loud fan"] == [m["text"] for m in frame.turn.meta["recalled"]]
 
 
-def test_a_command_that_fails_is_answered_with_words():
+def test_a_command_that_fails_is_answered_with_words(twins):
     """The owner reads what happened and what to do next, and no model is asked."""
-    processor = twin(says=ToolFailed("lab-1 did not answer.", remedy="See that it is on."))
-    down = put_through(processor, turn_frame(), ANSWERED)
-    assert "lab-1 did not answer. See that it is on." == next(
-        f.text for f in down if isinstance(f, LLMTextFrame)
-    )
+
+    async def fail(*_):
+        raise ToolFailed("lab-1 did not answer.", remedy="See that it is on.")
+
+    _, answer, _ = twins.send(turn_frame(COMMAND), ANSWERED, fail)
+    assert "lab-1 did not answer. See that it is on." == answer.text
 
 
-def test_an_unexpected_error_ends_the_turn(caplog):
-    """A full disk, say: there is an answer, or whoever waits would do so for a quarter hour."""
-    frame = turn_frame()
-    processor = twin(says=sqlite3.OperationalError("database or disk is full"))
-    down = put_through(processor, frame, ANSWERED)
-    assert UNEXPECTED_ERROR == next(f.text for f in down if isinstance(f, LLMTextFrame))
+def test_an_unexpected_error_ends_the_turn(twins, caplog):
+    """A damaged database, say: without an answer, the user would wait for a quarter hour."""
+    frame = turn_frame(QUESTION)
+    twins.sql("ALTER TABLE messages RENAME TO lost")
+    try:
+        _, answer, _ = twins.send(frame, ANSWERED)
+    finally:
+        twins.sql("ALTER TABLE lost RENAME TO messages")
+    assert UNEXPECTED_ERROR == answer.text
     assert frame.turn.failed
-    assert "disk is full" in caplog.text
+    assert "no such table: messages" in caplog.text
 
 
-def test_other_frames_pass_untouched():
+def test_other_frames_pass_untouched(twins):
     """What the twin does not handle, it forwards."""
-    put_through(twin(), TextFrame("as it is"), [TextFrame])
+    frame = TextFrame("as it is")
+    assert [frame] == twins.send(frame, [TextFrame])
 
 
-def test_a_context_without_a_turn_never_reaches_the_model() -> None:
+def test_a_context_without_a_turn_never_reaches_the_model(twins):
     context = LLMContext([{"role": "user", "content": "restart lab-1"}])
-    assert not put_through(twin(), LLMContextFrame(context), [])
+    assert not twins.send(LLMContextFrame(context), [])

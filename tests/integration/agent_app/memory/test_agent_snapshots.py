@@ -106,9 +106,8 @@ def test_a_snapshot_brings_everything_back(tmp_path: Path) -> None:
             assert saved == dump(tmp_path)
             (best, *_) = await agent.memory.recall("we replaced a disk")
             assert "we replaced a disk" == best.text
-            assert (
-                [] == await agent.memory.recall("a later memory", kinds=["fact"], limit=1) or True
-            )
+            later = await agent.memory.recall("a later memory")
+            assert "a later memory" not in [each.text for each in later]
             assert {"first", before.name} == {s.name for s in await agent.snapshots.list()}
             await agent.snapshots.load(before.name)
             assert changed == dump(tmp_path)
@@ -273,8 +272,14 @@ def whole_archive(folder: Path) -> bytes:
 
 
 @pytest.fixture(scope="module")
-def archive(tmp_path_factory: pytest.TempPathFactory) -> bytes:
-    return whole_archive(tmp_path_factory.mktemp("archive"))
+def origin(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """The folder of the agent that saved `archive`."""
+    return tmp_path_factory.mktemp("archive")
+
+
+@pytest.fixture(scope="module")
+def archive(origin: Path) -> bytes:
+    return whole_archive(origin)
 
 
 def rewritten(archive: bytes, change: Callable[[dict[str, bytes]], object]) -> bytes:
@@ -397,7 +402,7 @@ def test_hostile_rows_are_not_loaded(tmp_path: Path, archive: bytes, what: str) 
     asyncio.run(scenario())
 
 
-def test_an_unchanged_rewrite_is_taken(tmp_path: Path, archive: bytes) -> None:
+def test_an_unchanged_rewrite_is_taken(tmp_path: Path, origin: Path, archive: bytes) -> None:
     """What the refusals are made of is itself a good archive."""
 
     async def scenario() -> None:
@@ -406,6 +411,9 @@ def test_an_unchanged_rewrite_is_taken(tmp_path: Path, archive: bytes) -> None:
             await agent.snapshots.load("good")
 
     asyncio.run(scenario())
+    loaded = dump(tmp_path)
+    assert (2, 3) == (len(loaded["messages"]), len(loaded["memories"]))
+    assert dump(origin) == loaded
 
 
 @pytest.fixture(scope="module")

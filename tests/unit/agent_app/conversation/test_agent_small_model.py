@@ -1,6 +1,7 @@
 """What a model without tools is not asked, and what the person reads instead."""
 
 import asyncio
+import re
 from datetime import UTC, datetime
 from typing import Any, cast
 
@@ -86,19 +87,31 @@ def test_a_short_question_about_faults_needs_no_model() -> None:
     assert "machines" == found.intent
 
 
-def test_a_better_model_is_named() -> None:
+def offer(name: str, size: int, *, tools: bool = True) -> ModelOffer:
+    return ModelOffer(name=name, title=name, licence="MIT", bytes=size, tools=tools, fetched=False)
+
+
+LARGE, MEDIUM = offer("a-large", 9), offer("m-medium", 5)
+TINY = offer("z-tiny", 1, tools=False)
+
+
+@pytest.mark.parametrize("text", ["why is the sky blue?", "Warum ist der Himmel blau?"])
+@pytest.mark.parametrize(
+    ("offers", "coming", "named", "commands"),
+    [
+        ((LARGE, MEDIUM, TINY), None, ["m-medium"], ["use m-medium"]),
+        ((TINY, MEDIUM, LARGE), None, ["m-medium"], ["use m-medium"]),
+        ((TINY, LARGE), None, ["a-large"], ["use a-large"]),
+        ((TINY,), None, [], ["list", "use NAME"]),
+        ((LARGE, MEDIUM), "a-large", ["a-large"], []),
+    ],
+)
+def test_a_better_model_is_named(text, offers, coming, named, commands) -> None:
     """The smallest that can use tools; one that is on its way needs no command."""
+    said = answer(text, SMALL, offers=offers, coming=coming) or ""
 
-    def offer(name: str, size: int, *, tools: bool) -> ModelOffer:
-        return ModelOffer(
-            name=name, title=name, licence="MIT", bytes=size, tools=tools, fetched=False
-        )
-
-    offers = (offer("a", 9, tools=True), offer("b", 5, tools=True), offer("c", 1, tools=False))
-    chosen, waited = (answer("reboot", SMALL, offers=offers, coming=c) for c in (None, "Model A"))
-
-    assert "`./muster expert use b`" in (chosen or "")
-    assert "Model A, is being fetched" in (waited or "")
+    assert named == [each.name for each in offers if each.name in said]
+    assert commands == re.findall(r"`\./muster expert ([^`]+)`", said)
 
 
 def test_an_expert_with_tools_answers_everything() -> None:

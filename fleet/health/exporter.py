@@ -67,8 +67,15 @@ def parse_readings(text: str) -> Readings:
         reboot_required=None if reboot is None else bool(reboot),
         failed_units=_failed_units(metrics),
         users=_users(metrics),
-        auto_reboot_at=reboot_at.zfill(5) if _TIME_OF_DAY.fullmatch(reboot_at) else None,
+        auto_reboot_at=_reboot_time(reboot_at),
     )
+
+
+def _reboot_time(text: str) -> str | None:
+    """HH:MM, or `now`, which is unattended-upgrades' word for any time."""
+    if _TIME_OF_DAY.fullmatch(text):
+        return text.zfill(5)
+    return text if text == "now" else None
 
 
 def _text(text: str) -> str:

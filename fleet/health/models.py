@@ -38,7 +38,7 @@ class Readings(_Model):
 
     `load` is the one-minute average, `disk_percent` is that of the fullest filesystem, and
     `temperature_celsius` that of the hottest sensor. `users` counts interactive logins.
-    `auto_reboot_at` is the time of day (HH:MM) for automatic reboots after an update.
+    `auto_reboot_at` is the time of day (HH:MM, or `now`) for automatic reboots after an update.
     """
 
     at: datetime | None = None

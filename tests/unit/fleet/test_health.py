@@ -56,6 +56,11 @@ def test_metrics_become_readings():
     )
 
 
+@pytest.mark.parametrize(("given", "read"), [("now", "now"), ("23:05", "23:05"), ("soon", None)])
+def test_the_reboot_time_is_a_time_of_day_or_now(given: str, read: str | None):
+    assert read == parse_readings(f'muster_auto_reboot{{time="{given}"}} 1').auto_reboot_at
+
+
 @pytest.mark.parametrize(
     "text", ["", "Welcome!", "node_load1 NaN", "muster_cores +Inf", "muster_cores "]
 )

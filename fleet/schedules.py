@@ -12,8 +12,9 @@ from functools import cache
 
 import yaml
 from babel.dates import format_date, get_day_names
-from cronsim import CronSim, CronSimError
+from cronsim import CronSimError
 
+from fleet.cron import is_portable, next_start
 from fleet.errors import InvalidRequest
 from fleet.messages import LANGUAGES, LOCALES, localized, translate
 
@@ -39,16 +40,20 @@ def parse_when(text: str, now: datetime) -> When:
     """Read an ISO time, a cron expression or words such as "on weekdays at 18:00".
 
     `now` carries the site's time zone. Raises InvalidRequest for anything else, for a time that is
-    past or over a year away, and for more than one run an hour.
+    past or over a year away, for more than one run an hour, and for cron forms that Prefect
+    reads differently than Debian does.
     """
     try:
         when = _parse(" ".join(text.lower().split()), now)
         first = next_run(when, now).astimezone(UTC)
+        is_clear = not isinstance(when, str) or is_portable(when, now)
     except (ValueError, OverflowError, CronSimError, StopIteration):
         raise localized(InvalidRequest, "when-unclear", text=repr(text[:80])) from None
     if isinstance(when, str):
         if not when.split()[0].isdigit():
             raise localized(InvalidRequest, "when-too-often", cron=when)
+        if not is_clear:
+            raise localized(InvalidRequest, "when-not-portable", cron=when)
         return when
     if not now < first <= now + _FURTHEST:
         key = "when-past" if first <= now else "when-too-far"
@@ -59,7 +64,7 @@ def parse_when(text: str, now: datetime) -> When:
 
 def next_run(when: When, now: datetime) -> datetime:
     """The time of the next run, in the zone of `now`."""
-    return next(CronSim(when, now)) if isinstance(when, str) else when.astimezone(now.tzinfo)
+    return next_start(when, now) if isinstance(when, str) else when.astimezone(now.tzinfo)
 
 
 def dump_when(when: When) -> str:

@@ -12,6 +12,8 @@ when-too-far = Bis { $time } ist es mehr als ein Jahr.
 when-too-far-remedy = Prüfe das Datum.
 when-too-often = „{ $cron }“ liefe öfter als einmal pro Stunde.
 when-too-often-remedy = Nenne im ersten Feld eine Minute, wie in „0 18 * * 1-5“.
+when-not-portable = Prefect würde „{ $cron }“ nicht zu den Zeiten ausführen, die es in einer Crontab bedeutet.
+when-not-portable-remedy = Nenne entweder Tage des Monats oder Wochentage, und zähle die Werte auf, wie in „0 4 * * 1,3,5“.
 
 schedule-preview = Erster Lauf: { $first } ({ $zone }). Er gilt für genau diese Rechner, ohne neue Nachfrage. Diese Vorschau zeigt ihren jetzigen Stand.
 schedule-created = Geplant. Zum Aufheben sag „lösche den Zeitplan { $id }“.

@@ -12,6 +12,8 @@ when-too-far = { $time } is more than a year away.
 when-too-far-remedy = Check the date.
 when-too-often = “{ $cron }” would run more than once an hour.
 when-too-often-remedy = Give one minute in the first field, as in “0 18 * * 1-5”.
+when-not-portable = Prefect would not run “{ $cron }” at the times that it means in a crontab.
+when-not-portable-remedy = Give either days of the month or weekdays, and list the values, as in “0 4 * * 1,3,5”.
 
 schedule-preview = First run: { $first } ({ $zone }). It runs on exactly these machines, without asking again. This preview shows their present state.
 schedule-created = Scheduled. To undo it, say “cancel schedule { $id }”.

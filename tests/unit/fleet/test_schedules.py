@@ -49,6 +49,8 @@ def test_a_time_is_read_in_the_zone_of_the_site(exact, text):
         ("has passed", ["today at 9", "2020-01-01 03:00", "in 0 minutes"]),
         ("more than a year", ["2072-01-01 03:00"]),
         ("more than once an hour", ["* 18 * * *"]),
+        ("Prefect would not run", ["0 4 */2 * 1", "0 4 * * 5l", "0 4-4 * * *", "0 4 * * 1/2"]),
+        ("Prefect would not run", ["0 4 1 * 1#2", "0 4 * * 1#2,3", "0 * * 3-3 *"]),
     ],
 )
 def test_a_doubtful_time_is_refused(error, texts):

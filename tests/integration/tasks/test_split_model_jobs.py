@@ -222,6 +222,18 @@ def test_other_addresses_are_left_to_nomad(jobs: Jobs) -> None:
     assert [source] == [each["GetterSource"] for each in group["Tasks"][0]["Artifacts"]]
 
 
+@pytest.mark.parametrize("name", sorted(each.name for each in CHECKOUT.glob("nomad/*.nomad.j2")))
+def test_a_group_with_services_has_a_shutdown_delay(jobs: Jobs, name: str) -> None:
+    """Nomad 2 warns about a job without one."""
+    folders = dict.fromkeys(("home", "product", "settings"), "/srv")
+    given = GIVEN | {"name": "job", "sha256": SHA256, "context": 512, "tools": False, "domains": []}
+    given |= {"machine": "a", "machines": "a,b", "moves": False, "port": 5585, "folders": folders}
+    given |= {"parts": [{"machine": "a", "layers": 1, "memory": 64}], "url": "", "user": "nobody"}
+    text = render_own(CHECKOUT / "no-site", name.partition(".")[0], given | {"version": "1"})
+    found = jobs.parse(text).body["TaskGroups"]
+    assert [10**9] == [group["ShutdownDelay"] for group in found if group["Services"]]
+
+
 def split(jobs: Jobs, *layers: int) -> list[Block]:
     parts = [
         {"machine": f"m{number}", "address": "192.0.2.1", "layers": count, "memory": 64}

@@ -109,7 +109,7 @@ deployments:
 
   - name: update-machines
     entrypoint: flows.update_machines.update_machines
-    description: Install all updates and reboot if required, one machine at a time.
+    description: Install all updates, one machine at a time. With `reboot`, reboot where they require it.
     tags: [agent:write, operation]
     work_pool: *provisioning
 

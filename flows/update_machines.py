@@ -12,12 +12,12 @@ from tasks.machines import packages
 @lifecycle_flow(name=Operation.UPDATE.value)
 def update_machines(
     machines: Machines,
-    reboot: bool = True,
+    reboot: bool = False,
     force: bool = False,
     requested_by: Requester = PREFECT_USER,
     machine_ids: list[str] | None = None,
 ) -> str:
-    """Drain, upgrade, reboot if needed, verify and undrain each machine; stop at a failure.
+    """Drain, upgrade, reboot if asked to, verify and undrain each machine; stop at a failure.
 
     Args:
         machines: Names of machines or groups, or `machines` for all.

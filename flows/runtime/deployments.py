@@ -24,6 +24,7 @@ from fleet.cluster import credentials
 from fleet.errors import SetupFailed
 from fleet.operations.models import Operation
 from fleet.settings import CHECKOUT, Settings
+from flows.runtime.former_defaults import keep_former_defaults
 from flows.steps import cluster_schedules
 
 POOL_TYPE = "process"
@@ -97,6 +98,8 @@ def deploy(settings: Settings) -> None:
     """
     with get_client(sync_client=True) as client:
         before = client.read_deployments()
+        for known in before:
+            keep_former_defaults(client, known)
     try:
         _deploy_all(settings)
     finally:

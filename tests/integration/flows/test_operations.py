@@ -196,9 +196,9 @@ echo 'deb [trusted=yes] file:/srv/repo ./' >/etc/apt/sources.list.d/fake.list
 @pytest.mark.long
 def test_an_update_installs_a_new_kernel_and_reboots(fleet: Operations) -> None:
     inside(fleet.settings, ONE, "sh", "-ec", _FAKE_KERNEL)
-    assert ["updated-reboot-required"] == fleet.run(Operation.UPDATE, ONE, reboot=False).outcomes
+    assert ["updated-reboot-required"] == fleet.run(Operation.UPDATE, ONE).outcomes
     assert "ok installed" in inside(fleet.settings, ONE, "dpkg", "--status", "linux-image-0-fake")
-    assert ["updated-rebooted"] == fleet.run(Operation.UPDATE, ONE).outcomes
+    assert ["updated-rebooted"] == fleet.run(Operation.UPDATE, ONE, reboot=True).outcomes
 
 
 @pytest.mark.long

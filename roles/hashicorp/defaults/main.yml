@@ -15,5 +15,7 @@ hashicorp_repository: >-
 # The package version to install, such as 1.11.3. If empty, an installed package keeps its version, and a
 # new machine gets the cluster's.
 hashicorp_wanted_version: ""
+# The newest release series, as X.Y, that a new cluster gets without a wanted version. If empty, there is no limit.
+hashicorp_default_series: ""
 # The file on the computer that runs Ansible in which the cluster's version is recorded.
 hashicorp_version_file: ""

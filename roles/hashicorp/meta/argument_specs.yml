@@ -32,6 +32,10 @@ argument_specs:
         description: The package version to install.
         type: str
         default: ""
+      hashicorp_default_series:
+        description: The newest release series, as X.Y, that a new cluster gets without a wanted version.
+        type: str
+        default: ""
       hashicorp_version_file:
         description: The file in which the cluster's version is recorded.
         type: str

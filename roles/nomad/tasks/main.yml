@@ -11,6 +11,7 @@
     hashicorp_file_sha256: "{{ nomad_file_sha256 }}"
     hashicorp_wanted_version: "{{ nomad_version }}"
     hashicorp_version_file: "{{ nomad_secrets }}/nomad.version"
+    hashicorp_default_series: "{{ __nomad_tested_series }}"
     hashicorp_supported: [["1.6", "3.0"]]
 
 - name: Prepare bridge networks

@@ -1,4 +1,7 @@
 ---
+# The newest release series that the tests run. A new cluster gets nothing newer unless it asks.
+__nomad_tested_series: "1.11"
+
 __nomad_own_secrets: "{{ nomad_secrets }}/{{ muster_machine_id }}"
 __nomad_consul_token: "{{ lookup('ansible.builtin.file', __nomad_own_secrets ~ '/node.token') }}"
 __nomad_program: "{{ '/usr/local/bin/nomad' if nomad_file else '/usr/bin/nomad' }}"

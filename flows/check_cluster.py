@@ -165,9 +165,9 @@ def _repair(run: Run, members: Sequence[Machine], log: Log) -> list[Finding]:
         elif renewed:
             log.info("certificates were renewed")
             join_cluster(run, sorted(names), log)
-        elif unpinned := [m.name for m in here if not credentials.is_pinned(run.settings, m)]:
-            log.info("pinning the versions of Consul and Nomad on %s", ", ".join(unpinned))
-            join_cluster(run, unpinned, log)
+        elif outdated := [m.name for m in here if not credentials.is_up_to_date(run.settings, m)]:
+            log.info("applying this release's cluster settings to %s", ", ".join(outdated))
+            join_cluster(run, outdated, log)
         elif stale := asyncio.run(programs.with_old_signing_key(run.settings, here)):
             log.info("fetching HashiCorp's new signing key on %s", ", ".join(stale))
             join_cluster(run, stale, log)

@@ -7,8 +7,9 @@
 - `consul.pending`, `nomad.pending`: tokens from backups whose restore has not finished
 - `consul.version`, `nomad.version`: the versions that new members install
 - `consul.upgrade`, `nomad.upgrade`: the version that an upgrade's current step installs
-- `<machine id>/`: a member's `node.crt`, `node.key` and `node.token`; the markers `pinned` and
-  `given-up`; and `consul.offer` and `nomad.offer`, the versions that it can be upgraded to
+- `<machine id>/`: a member's `node.crt`, `node.key` and `node.token`; the markers `pinned`,
+  `etc-copied` and `given-up`; and `consul.offer` and `nomad.offer`, the versions that it can be
+  upgraded to
 - `formed`: there is a cluster
 - `servers`: how many servers its owner wants, if they said so
 
@@ -37,6 +38,8 @@ PROGRAMS = ("consul", "nomad")
 # Names that only servers may show, and that everybody asks them for.
 _SERVER_NAMES = (f"server.{DATACENTER}.consul", "server.global.nomad")
 _GOSSIP_BYTES = 32
+# One marker for each change of the roles that the hourly check must bring to existing members.
+_ROLE_CHANGES = ("pinned", "etc-copied")
 _SHARED = (
     "ca.crt",
     "ca.key",
@@ -119,13 +122,14 @@ def mark_as_given_up(settings: Settings, machine: Machine, *, given_up: bool = T
         marker.unlink(missing_ok=True)
 
 
-def is_pinned(settings: Settings, machine: Machine) -> bool:
-    """False for a member that was last configured by a release that did not pin versions."""
-    return (folder_of(settings) / machine.id / "pinned").exists()
+def is_up_to_date(settings: Settings, machine: Machine) -> bool:
+    """False for a member that was last configured by a release without one of `_ROLE_CHANGES`."""
+    return all((folder_of(settings) / machine.id / name).exists() for name in _ROLE_CHANGES)
 
 
-def mark_as_pinned(settings: Settings, machine: Machine) -> None:
-    (folder_of(settings) / machine.id / "pinned").touch(0o600)
+def mark_as_up_to_date(settings: Settings, machine: Machine) -> None:
+    for name in _ROLE_CHANGES:
+        (folder_of(settings) / machine.id / name).touch(0o600)
 
 
 def node_token(settings: Settings, machine: Machine) -> str:

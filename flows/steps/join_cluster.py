@@ -47,7 +47,7 @@ def join_cluster(run: Run, names: Sequence[str], log: Log, *, restart: bool = Fa
     tags = ("all", "rejoin") if restart else ()
     play(PLAYBOOK, joining, *(tags if is_formed else ("nomad",)))
     for machine in joining:
-        credentials.mark_as_pinned(run.settings, machine)
+        credentials.mark_as_up_to_date(run.settings, machine)
         credentials.mark_as_given_up(run.settings, machine, given_up=False)
     _polled_step("bootstrap Nomad ACLs", lambda: asked.bootstrap_nomad(run.settings, members))
     status = _polled_step("wait for members", lambda: _complete(run, members, names))

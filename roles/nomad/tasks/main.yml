@@ -52,3 +52,7 @@
     hashicorp_port: 4646
     hashicorp_is_formed: "{{ nomad_is_formed }}"
     hashicorp_patience: "{{ nomad_patience }}"
+
+- name: Repair the chroots of earlier tasks
+  ansible.builtin.import_tasks: unlink.yml
+  tags: [nomad_chroots]

@@ -17,6 +17,23 @@
     group: root
     mode: "0755"
 
+# Before the settings that name it: without it, tasks would get an empty /etc.
+- name: Write the mount from which tasks get /etc
+  ansible.builtin.template:
+    src: chroot-etc.mount.j2
+    dest: /etc/systemd/system/{{ __nomad_chroot_mount }}
+    owner: root
+    group: root
+    mode: "0644"
+  register: nomad_mount_unit
+
+- name: Mount it
+  ansible.builtin.systemd_service:
+    name: "{{ __nomad_chroot_mount }}"
+    state: started
+    daemon_reload: "{{ nomad_mount_unit is changed }}"
+  when: not ansible_check_mode
+
 - name: Write the settings
   ansible.builtin.copy:
     content: "{{ __nomad_settings | to_nice_json }}\n"

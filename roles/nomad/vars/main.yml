@@ -40,6 +40,7 @@ __nomad_settings:
     reserved: {disk: "{{ nomad_reserved_disk_mb | int }}"}
     # On a fuller disk Nomad deletes ended allocations with their logs at once. Its default is 80%.
     gc_disk_usage_threshold: 98
+    chroot_env: "{{ dict(__nomad_embedded | zip(__nomad_embedded)) | combine({__nomad_chroot_source: '/'}) }}"
     # Nomad looks for plugins only when it starts. Debian's folder is named once they are there, which restarts it.
     cni_path: "/opt/cni/bin{{ ':/usr/lib/cni' if nomad_bridge | bool and nomad_cni_warning is not defined else '' }}"
     # From 2.0.4 on, templates cannot read Consul without this. Older versions ignore it.
@@ -58,6 +59,16 @@ __nomad_settings:
   leave_on_interrupt: true
   leave_on_terminate: false
   disable_update_check: true
+
+# Nomad hard-links its `chroot_env` into each `exec` task, and cron ignores a crontab with a second link. So /etc comes
+# from a bind mount in this folder, which makes Nomad copy it. The rest is Nomad's default.
+__nomad_chroot_source: /run/nomad_chroot
+__nomad_chroot_mount: run-nomad_chroot-etc.mount
+__nomad_embedded: "{{ __nomad_default_chroot + __nomad_linked }}"
+__nomad_default_chroot: [/bin, /lib, /lib32, /lib64, /run/resolvconf, /run/systemd/resolve, /sbin, /usr]
+# Running tasks must see it when these are rewritten in place. Nomad links them first, because it embeds one level of
+# folders after the other, and the copied /etc is on the second.
+__nomad_linked: [/etc/hosts, /etc/resolv.conf]
 
 __nomad_docker:
   allow_privileged: "{{ nomad_docker_privileged | bool }}"

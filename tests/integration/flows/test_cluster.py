@@ -140,6 +140,25 @@ def test_a_job_is_deployed_once(three: Cluster) -> None:
     assert [("web", 2)] == list(map(attrgetter("name", "running"), three.jobs()))
 
 
+def test_tasks_get_a_copy_of_etc(three: Cluster) -> None:
+    """cron ignores a crontab with a second link. The role also removes those of earlier tasks."""
+    three.deploy()
+    name = min(three.hosts("web"))
+
+    def shell(script: str) -> list[str]:
+        task = 'pid=$(pgrep --newest --full "[h]ttp.server"); root=/proc/$pid/root'
+        return inside(three.settings, name, "sh", "-ec", f"{task}; {script}").split()
+
+    linked = "echo $pid; find /etc -type f -links +1 | sort"
+    pid, *files = shell(linked)
+    assert ["/etc/hosts", "/etc/resolv.conf"] == files
+    for file in ("passwd", "ld.so.cache", "ssl/certs/ca-certificates.crt"):
+        shell(f"cmp /etc/{file} $root/etc/{file}")
+    shell("for etc in /var/lib/nomad/alloc/*/serve/etc; do ln --force /etc/passwd $etc; done")
+    assert End.SUCCESSFUL == three.play(only=[name], tags=["nomad_chroots"]).end
+    assert [pid, *files] == shell(f"cmp /etc/passwd $root/etc/passwd; {linked}")
+
+
 def test_a_version_that_does_not_work_gives_way(three: Cluster) -> None:
     """The error has the program's own last words, and the former version runs on."""
     three.deploy()

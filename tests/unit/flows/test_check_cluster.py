@@ -5,7 +5,7 @@ from contextlib import contextmanager
 
 import pytest
 
-from fleet.cluster import servers
+from fleet.cluster import credentials, servers
 from fleet.cluster.status import ClusterStatus, Member
 from flows import check_cluster
 from tests.support.cluster import ready_machine
@@ -29,9 +29,11 @@ class FakeCluster:
             (check_cluster.asked, "ensure_agent_tokens", self.nothing),
             (check_cluster.programs, "with_old_signing_key", self.nothing),
             (check_cluster.credentials, "prepare", lambda *_: False),
-            (check_cluster.credentials, "is_pinned", lambda *_: True),
         ):
             monkeypatch.setattr(module, name, fake)
+        for machine in self.fleet():
+            (credentials.folder_of(settings) / machine.id).mkdir(parents=True)
+            credentials.mark_as_up_to_date(settings, machine)
 
     def label(self, parts):
         for machine_id, part in parts.items():
@@ -80,6 +82,17 @@ def test_only_a_member_that_is_still_broken_is_restarted(
     fake.meanwhile = lambda: meanwhile(fake)
     assert [] == check_cluster._repair(fake, fake.fleet(), log)
     assert restarted == fake.joined
+
+
+@pytest.mark.parametrize("left_behind", [[], ["pinned"]])
+def test_a_member_from_an_earlier_release_is_configured_again(settings, monkeypatch, left_behind):
+    fake = FakeCluster(settings, monkeypatch)
+    fake.broken.clear()
+    for marker in (credentials.folder_of(settings) / "id-b").iterdir():
+        if marker.name not in left_behind:
+            marker.unlink()
+    assert [] == check_cluster._repair(fake, fake.fleet(), log)
+    assert ["b"] == fake.joined
 
 
 def test_a_new_machine_that_became_a_server_meanwhile_stays_one(settings, monkeypatch):

@@ -1,16 +1,21 @@
 """Voice calls to the whole agent, with real voice activity detection, Whisper and Piper.
 
-Machines, tools and the language model are fakes; the browser test runs a real flow.
+The API, its registry, and the definitions of the tools that a "yes" approves are real. The language
+model is a fake, and so is what the tools do to a machine: e2e/test_voice.py runs a real flow.
 """
 
 import asyncio
 import hashlib
 import os
+import re
 import signal
+import socket
+import threading
 import uuid
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
-from contextlib import AsyncExitStack, asynccontextmanager, suppress
+from contextlib import AsyncExitStack, asynccontextmanager, closing, suppress
 from dataclasses import replace
+from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 from unittest.mock import AsyncMock
@@ -18,17 +23,26 @@ from unittest.mock import AsyncMock
 import numpy as np
 import pytest
 import soxr
+import uvicorn
 from pipecat.frames.protobufs import frames_pb2
 from websockets.exceptions import ConnectionClosed, InvalidStatus
 
-from agent_app.models import ApprovalState, Risk, Role, ToolResult
+from agent_app.models import ApprovalState, Caller, Risk, Role, ToolResult
+from agent_app.tools.model import Arguments, Tool
 from agent_app.voice.errors import SpeechUnavailable
 from agent_app.web_server import WebServer
+from clients.prefect.client import Prefect
 from fleet.keys import Keyring, KeyRole
+from fleet.registry import machines
+from fleet.registry.database import open_registry
+from fleet.registry.tables import MachineRow
+from fleet.settings import Settings
+from fleet.states import MachineState
+from netboot.app import create_app
 from tests.conftest import free_port
+from tests.integration.conftest import host_key
 from tests.support.agent import Stage, agent_settings, ended_well, staged
-from tests.support.agent_gate import Calls, tool
-from tests.support.meaning import ready_machine
+from tests.support.agent_gate import Calls, tool, until
 from tests.support.scripted_expert import Script, ScriptedExpert
 from tests.support.speech import noise, silence, synthesize, transcribe
 from tests.support.voice_client import VoiceClient, voice_call
@@ -51,6 +65,10 @@ def fake_model(request: dict[str, Any]) -> Script:
     return Script(say=(), calls=[(name, '{"machine": "lab-1"}')])
 
 
+async def fake_preview(given: Arguments) -> str:
+    return "1 new"
+
+
 class Agent:
     """A running agent, and the conversation of the current test."""
 
@@ -58,21 +76,41 @@ class Agent:
         self.stage, self.services = stage, stage.services
         self.conversation = "main"
         self.finish_provisioning = asyncio.Event()
-        fake_machines = [ready_machine(name) for name in ("lab-1", "lab-2")]
-        self.services.api.machines = AsyncMock(return_value=fake_machines)
-        install = self.services.gate.tool("install_package")
-        fake_tools = [
+        self._changes: list[tuple[str, str]] = []
+        real = self.services.gate.tool
+        tools = [
             tool("machine", Calls("Ready.")),
-            tool("provision", self._provision, Risk.WRITE),
-            tool("update_machine", Calls(), Risk.WRITE),
-            tool("restart_machine", Calls(), Risk.DESTRUCTIVE),
-            replace(install, run=Calls(), settle=None, preview=AsyncMock(return_value="1 new")),
+            # Its `settle` would connect to the machine.
+            self._with_fake_work(replace(real("provision"), settle=None)),
+            self._with_fake_work(real("update_machine")),
+            self._with_fake_work(real("install_package"), fake_preview),
+            self._with_fake_work(tool("restart_machine", Calls(), Risk.DESTRUCTIVE)),
         ]
-        self.services.gate.offer("own", fake_tools)
+        self.services.gate.offer("own", tools)
 
-    async def _provision(self, *_: Any) -> ToolResult:
-        await self.finish_provisioning.wait()
-        return ToolResult(ok=True, text="Finished.")
+    def _with_fake_work(self, real: Tool, preview: Any = None) -> Tool:
+        async def run(given: Arguments, caller: Caller) -> ToolResult:
+            words = [real.name, given["machine"], *filter(None, [given.get("package")])]
+            self._changes.append((caller.conversation, " ".join(words)))
+            if real.name == "provision":
+                await self.finish_provisioning.wait()
+            return ToolResult(ok=True, text="Finished.")
+
+        return replace(real, run=run, preview=preview)
+
+    @property
+    def changes(self) -> list[str]:
+        """The changes that this conversation has started: `tool machines [package]`."""
+        return [what for where, what in self._changes if where == self.conversation]
+
+    async def changed(self) -> list[str]:
+        """Wait for an approval to be done, and return `changes`."""
+
+        async def is_done() -> bool:
+            return ApprovalState.DONE in await self.approvals()
+
+        await until("the approved tool", is_done)
+        return self.changes
 
     def call(self, key: str | None = KEY, **options: Any):
         url = self.services.settings.agent_url
@@ -95,9 +133,37 @@ Play = Callable[[Callable[[Agent], Awaitable[None]]], None]
 
 
 @asynccontextmanager
+async def api_with_two_machines(settings: Settings) -> AsyncIterator[None]:
+    """Serve the API without its health monitor and outbox, so nothing contacts a machine."""
+    settings.operator_key_file.parent.mkdir(parents=True, exist_ok=True)
+    settings.operator_key_file.write_text(KEY)
+    with (
+        closing(open_registry(settings.registry_url)) as registry,
+        closing(Prefect(settings)) as prefect,
+        socket.create_server(("127.0.0.1", settings.api_port)) as listener,
+    ):
+        now = datetime.now(UTC)
+        with registry.write() as session:
+            for name in ("lab-1", "lab-2"):
+                row = session.get_one(MachineRow, machines.add(session, name, now=now).id)
+                row.state, row.address = MachineState.READY, "127.0.0.1"
+                row.ssh_host_keys = [host_key(name)]
+        app = create_app(settings, registry, prefect)
+        server = uvicorn.Server(uvicorn.Config(app, log_config=None, ws="none"))
+        thread = threading.Thread(target=server.run, args=([listener],), daemon=True)
+        thread.start()
+        try:
+            yield
+        finally:
+            server.should_exit = True
+            await asyncio.to_thread(thread.join, 20)
+
+
+@asynccontextmanager
 async def serving(home: Path, *experts: str, **values: Any) -> AsyncIterator[Agent]:
     keys = (hashlib.sha256(KEY.encode()).hexdigest(),)
-    async with staged(agent_settings(home, *experts, agent_keys=keys, **values)) as stage:
+    settings = agent_settings(home, *experts, agent_keys=keys, api_keys=keys, **values)
+    async with api_with_two_machines(settings), staged(settings) as stage:
         web = WebServer(stage.services)
         await asyncio.to_thread(web.start)
         try:
@@ -116,6 +182,8 @@ def play(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Play]:
         async def run(scene: Callable[[Agent], Awaitable[None]]) -> None:
             agent.conversation = uuid.uuid4().hex
             await scene(agent)
+            if set(await agent.approvals()) <= {OPEN}:
+                assert [] == agent.changes, "a change ran without an approval"
 
         yield lambda scene: runner.run(run(scene))
         runner.run(stack.aclose())
@@ -134,7 +202,7 @@ def test_command_read_back_yes_and_result(play: Play, monkeypatch: pytest.Monkey
             await client.stream(spoken("Provision lab one."))
             await client.until("hearing", "thinking", "speaking", "listening")
             assert "what you want" in transcribe(client.audio, 24_000)
-            assert [OPEN] == await agent.approvals()
+            assert ([OPEN], []) == (await agent.approvals(), agent.changes)
             await client.stream(spoken("Yes."))
             await client.until("speaking")
             await client.control("interrupt")
@@ -143,6 +211,7 @@ def test_command_read_back_yes_and_result(play: Play, monkeypatch: pytest.Monkey
             await client.until("speaking", "listening")
             assert "Finished." in client.captions
             assert [ApprovalState.DONE] == await agent.approvals()
+            assert ["provision lab-1"] == agent.changes
         sample = synthesize("Yes.")[2_000:2_064]
         files = [path for path in agent.services.settings.home.rglob("*") if path.is_file()]
         assert not [path for path in files if sample in path.read_bytes()]
@@ -161,10 +230,10 @@ def test_yes_needs_a_finished_read_back_with_machine_and_package(play: Play) -> 
             await client.push_to_talk(yes)  # not read to the end
             await client.until("user-transcription", "speaking", "listening")
             assert [OPEN] == await agent.approvals()
-            assert "firefox on lab 2" in client.captions.replace("-", " ")
+            assert "firefox esr on lab 2" in client.captions.replace("-", " ")
             await client.push_to_talk(yes)
             await client.until("speaking")
-            assert [OPEN] != await agent.approvals()
+            assert ["install_package lab-2 firefox-esr"] == await agent.changed()
 
     play(scene)
 
@@ -200,8 +269,11 @@ def test_second_machine_is_not_cut_off_and_yes_approves_one(play: Play, pause: b
                 a.arguments["machine"] for a in waiting if a.conversation == agent.conversation
             ]
             assert "lab-1,lab-2" == ",".join(asked), await agent.user_messages()
+            last_read = re.findall(r"lab[ -](\d)", client.captions)[-1]
             await client.stream(spoken("Yes."))
             await client.until("speaking")
+            [meant] = [names for names in asked if names.endswith(last_read)]
+            assert [f"update_machine {meant}"] == await agent.changed(), client.captions
             assert len(asked) - 1 == (await agent.approvals()).count(OPEN)
 
     play(scene)

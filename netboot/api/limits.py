@@ -40,7 +40,8 @@ class RateLimit:
     Requests of booting and installing PCs have a limit of their own, BOOT_RATE, and so have
     Prometheus' scrapes, METRICS_RATE: other requests cannot use them up. Operators (`is_operator`
     checks the key) are counted separately, so that other clients at the same address cannot use up
-    their limit.
+    their limit. Their reads are not limited: the agent polls for every open view of its page with
+    the key that it also uses for the chat.
     """
 
     def __init__(
@@ -61,10 +62,11 @@ class RateLimit:
                 self._count(METRICS_RATE, "metrics", source, "")
             else:
                 key = dict(scope["headers"]).get(b"authorization", b"").decode("latin-1")
-                if key and self._is_operator(key.partition(" ")[2].strip()):
-                    source = f"an operator at {source}"
                 more = " The operator sets the limit with MUSTER_RATE_LIMIT."
-                self._count(self._rate, "api", source, more)
+                if not (key and self._is_operator(key.partition(" ")[2].strip())):
+                    self._count(self._rate, "api", source, more)
+                elif scope["method"] != "GET":
+                    self._count(self._rate, "api", f"an operator at {source}", more)
         await self._app(scope, receive, send)
 
     def _count(self, rate: limits.RateLimitItem, what: str, source: str, more: str) -> None:

@@ -12,6 +12,7 @@ import pytest
 from fleet.registry import jobs, machines
 from fleet.registry.database import Registry
 from fleet.settings import Settings
+from tests.integration.conftest import OPERATOR_KEY, bearer
 
 JINJA = "{{ lookup('pipe', 'touch /tmp/muster-owned') }}"
 
@@ -154,6 +155,21 @@ def test_too_many_requests_are_429_per_source(
     other = httpx.HTTPTransport(local_address="127.0.0.2")
     with httpx.Client(transport=other, base_url=api.url) as neighbour:
         assert 401 == neighbour.get("/api/v1/machines").status_code
+
+
+def test_an_operators_polling_uses_up_no_limit(
+    serve_api: Callable[..., Any], registry: Registry, settings: Settings
+) -> None:
+    """Wrong keys, and an operator's changes, are still limited."""
+    api = serve_api(registry, settings, rate_limit="2/minute")
+
+    def statuses(key: str, method: str, path: str) -> list[int]:
+        return [api.http.request(method, path, headers=bearer(key)).status_code for _ in range(4)]
+
+    assert [401, 401, 429, 429] == statuses("a-wrong-key", "GET", "/api/v1/machines")
+    assert [200] * 4 == statuses(OPERATOR_KEY, "GET", "/api/v1/machines")
+    assert [404, 404, 429, 429] == statuses(OPERATOR_KEY, "POST", "/api/v1/machines/none/retire")
+    assert [200] * 4 == statuses(OPERATOR_KEY, "GET", "/api/v1/machines")
 
 
 def test_scrapes_have_a_limit_of_their_own(

@@ -2,6 +2,7 @@
 
 import asyncio
 import base64
+import hashlib
 import json
 import time
 import uuid
@@ -23,13 +24,18 @@ class Caller:
     source: str
     boot_id: str
 
+    @property
+    def mac(self) -> str:
+        """A locally administered address, derived from the name."""
+        return "02:" + hashlib.sha256(self.name.encode()).digest()[:5].hex(":")
+
     def request(self) -> bytes:
         key = b"\0\0\0\x0bssh-ed25519\0\0\0\x20" + self.name.encode().ljust(32, b".")
         body = json.dumps(
             {
                 "hostname": self.name,
                 "boot_id": self.boot_id,
-                "mac": "52:54:00:12:34:56",
+                "mac": self.mac,
                 "ssh_host_keys": [f"ssh-ed25519 {base64.b64encode(key).decode()}"],
                 "hardware": {
                     "cpu_model": "Intel(R) Core(TM)2 Duo CPU E8400 @ 3.00GHz",
@@ -37,7 +43,7 @@ class Caller:
                     "cores": 2,
                     "memory_bytes": 4_294_967_296,
                     "disks": [{"name": "sda", "serial": "WD-WCAV5000", "size_bytes": 5 * 10**11}],
-                    "nics": [{"name": "enp0s25", "mac": "52:54:00:12:34:56"}],
+                    "nics": [{"name": "enp0s25", "mac": self.mac}],
                 },
             }
         ).encode()

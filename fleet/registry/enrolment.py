@@ -7,7 +7,7 @@ accepted call in the caller's transaction.
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from sqlalchemy import bindparam, select
+from sqlalchemy import Text, bindparam, cast, select
 from sqlalchemy.orm import Session
 
 from fleet.errors import AlreadyEnrolled, MusterError, TokenCopied, TokenSpent
@@ -33,9 +33,15 @@ _JOB_OF_BOOT = (
     )
     .execution_options(autoflush=False)
 )
-_OF_CARD = (
+# Many machines may report one MAC, so the database also compares a host key.
+_OF_CARD_AND_KEY = (
     select(MachineRow)
-    .where(MachineRow.mac == bindparam("mac"), MachineRow.id != bindparam("but"))
+    .where(
+        MachineRow.mac == bindparam("mac"),
+        MachineRow.id != bindparam("but"),
+        MachineRow.state != MachineState.RETIRED,
+        cast(MachineRow.ssh_host_keys, Text).contains(bindparam("key")),
+    )
     .execution_options(autoflush=False)
 )
 
@@ -168,7 +174,8 @@ def _judge_name(session: Session, machine: MachineRow, report: CallHome) -> Must
     Otherwise the PC would be configured alternately as two machines. Host keys and MAC must both
     match, because a cloned disk has the same host keys.
     """
-    for other in session.scalars(_OF_CARD, {"mac": report.mac, "but": machine.id}):
+    wanted = {"mac": report.mac, "but": machine.id, "key": report.host_keys[0]}
+    for other in session.scalars(_OF_CARD_AND_KEY, wanted):
         is_same = other.ssh_host_keys == list(report.host_keys)
         if is_same and Machine.model_validate(other).can_be_managed:
             return AlreadyEnrolled(

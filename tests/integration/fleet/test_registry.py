@@ -3,7 +3,7 @@
 from datetime import timedelta
 
 import pytest
-from sqlalchemy import text
+from sqlalchemy import event, text
 
 from fleet.errors import (
     AlreadyEnrolled,
@@ -24,7 +24,7 @@ from fleet.registry.database import Registry
 from fleet.registry.discovery import BootFacts
 from fleet.registry.enrolment import Accepted, Refused
 from fleet.registry.reports import CallHome
-from fleet.registry.tables import JobRow
+from fleet.registry.tables import JobRow, MachineRow
 from fleet.states import JobState, MachineState
 from tests.support.enrolled import (
     BOOT,
@@ -157,6 +157,28 @@ def test_a_pc_has_one_name(registry: Registry) -> None:
     with registry.write() as session:
         machines.retire(session, "node-1", now=NOW)
     accepted(registry, again, report(mac=card))
+
+
+def test_a_call_home_loads_no_other_machine_with_its_mac(registry: Registry) -> None:
+    """Otherwise a thousand machines that report one MAC would load half a million rows."""
+    card = "52:54:00:00:00:01"
+    with registry.write() as session:
+        for name in (f"other-{number}" for number in range(1000)):
+            known = {"name": name, "mac": card, "address": "10.0.0.8", "ssh_host_keys": [key(name)]}
+            session.add(MachineRow(**known, state="ready", created_at=NOW, updated_at=NOW))
+    (_, token), (_, of_known_pc) = add(registry), add(registry, "node-2")
+    loaded: set[str] = set()
+
+    def note(row: MachineRow, _: object) -> None:
+        loaded.add(row.name)
+
+    event.listen(MachineRow, "load", note)
+    try:
+        accepted(registry, token, report(mac=card))
+        assert isinstance(call(registry, of_known_pc, report(seed="other-7", mac=card)), Refused)
+    finally:
+        event.remove(MachineRow, "load", note)
+    assert {"node-1", "node-2", "other-7"} == loaded
 
 
 def test_claims_are_recorded_and_not_used(registry: Registry) -> None:

@@ -19,7 +19,7 @@ from starlette.websockets import WebSocketDisconnect
 from agent_app.web import problems
 from agent_app.web.auth.roles import require, role_for
 from agent_app.web.auth.sign_ins import SignIns, cookie_name, is_own_request, sent_cookie
-from agent_app.web.auth.tickets import Tickets
+from agent_app.web.auth.tickets import Holder, Tickets
 from agent_app.web.problems import Closed, KeyNeeded, TooManyFailures, WrongPlace
 from fleet.errors import InvalidRequest, MusterError
 from fleet.keys import Key, Keyring, digest_of
@@ -28,7 +28,10 @@ from fleet.settings import Settings
 OPEN_PATHS = frozenset({"/", "/healthz"})
 SESSION_PATH = "/session"
 _STATIC = "/static/"
+_ACCESS_ENDED = "The key was revoked, or the session has ended."
 KEY = "muster.key"
+SESSION = "muster.session"
+"""In the ASGI scope of a signed-in browser: the digest of its cookie."""
 LOCAL = Key(id="local", name="local")
 FAILURES = 20
 FAILURE_SECONDS = 60.0
@@ -177,10 +180,18 @@ class Access:
             answer = problems.answer_to(error) or problems.UNEXPECTED
             await refuse(answer, scope, receive, send)
             return
-        if key and key.revocable and scope["type"] == "websocket":
-            socket = _RevocableSocket(lambda: self._keys.get(key.id) == key, receive, send)
+        if key and scope["type"] == "websocket" and (key.revocable or scope.get(SESSION)):
+            holder = Holder(key.id, scope.get(SESSION))
+            socket = _RevocableSocket(lambda: self._valid_key(holder) == key, receive, send)
             receive, send = socket.receive, socket.send
         await self._app(scope, receive, send)
+
+    def _valid_key(self, holder: Holder) -> Key | None:
+        """The holder's key, unless it was revoked or the holder's browser session has ended."""
+        has_ended = holder.session is not None and not (
+            self._sign_ins and self._sign_ins.holder_of_digest(holder.session)
+        )
+        return None if has_ended else self._keys.get(holder.key_id)
 
     def _admit(self, scope: Scope) -> Key | None:
         """Return the request's key, or None for a public route. Raises if access is denied."""
@@ -210,7 +221,10 @@ class Access:
         method = scope.get("method")
         if not is_own_request(headers, headers["host"][0], settings.agent_page_url, method):
             return None
-        return self._keys.get(self._sign_ins.holder(token))
+        key = self._keys.get(self._sign_ins.holder(token))
+        if key is not None:
+            scope[SESSION] = digest_of(token)
+        return key
 
     def _holder(self, scope: Scope, headers: Mapping[str, Sequence[str]]) -> Key:
         if not self._keys.listing():
@@ -223,7 +237,9 @@ class Access:
         source = source_of(scope)
         key, ticket = sent_key(headers), sent_ticket(scope)
         # A ticket cannot be guessed, so wrong keys of others must not delay it.
-        if key is None and ticket and (holder := self._keys.get(self._tickets.redeem(ticket))):
+        redeemed = self._tickets.redeem(ticket) if key is None and ticket else None
+        if redeemed and (holder := self._valid_key(redeemed)):
+            scope[SESSION] = redeemed.session
             return holder
         wait = self._failures.blocked_for(source, digest_of(key or ""))
         if wait > 0:
@@ -245,7 +261,9 @@ class Access:
 
 
 class _RevocableSocket:
-    """A WebSocket that closes at its next message, in either direction, once its key is revoked."""
+    """A WebSocket that closes at its next message, in either direction, once its key is revoked
+    or its browser session has ended.
+    """
 
     def __init__(self, is_valid: Callable[[], bool], receive: Receive, send: Send) -> None:
         self._is_valid = is_valid
@@ -267,7 +285,7 @@ class _RevocableSocket:
         if self._is_valid():
             return False
         with suppress(RuntimeError, OSError):  # already closed
-            await self._send({"type": "websocket.close", "code": 1008, "reason": "Key revoked."})
+            await self._send({"type": "websocket.close", "code": 1008, "reason": _ACCESS_ENDED})
         return True
 
 

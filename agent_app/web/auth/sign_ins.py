@@ -100,7 +100,11 @@ class SignIns:
 
     def holder(self, token: str) -> str | None:
         """The requester that this cookie belongs to; None if it is unknown or expired."""
-        requester, expires_at = self._known.get(digest_of(token), ("", ""))
+        return self.holder_of_digest(digest_of(token))
+
+    def holder_of_digest(self, digest: str) -> str | None:
+        """Like `holder`, for the digest of a cookie."""
+        requester, expires_at = self._known.get(digest, ("", ""))
         return requester if expires_at > moment(self._clock()) else None
 
 

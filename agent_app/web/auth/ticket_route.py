@@ -1,9 +1,10 @@
 """The route that issues WebSocket tickets to browsers."""
 
-from fastapi import APIRouter
+from fastapi import APIRouter, Request
 from pydantic import BaseModel
 
-from agent_app.web.auth.tickets import TICKET_SECONDS
+from agent_app.web.auth.access import SESSION
+from agent_app.web.auth.tickets import TICKET_SECONDS, Holder
 from agent_app.web.context import UseKey, UseWeb
 
 router = APIRouter(tags=["conversation"])
@@ -17,6 +18,7 @@ class Ticket(BaseModel):
 
 
 @router.post("/api/ticket")
-async def ticket(web: UseWeb, key: UseKey) -> Ticket:
+async def ticket(request: Request, web: UseWeb, key: UseKey) -> Ticket:
     """A ticket that opens the WebSocket `/ws` once."""
-    return Ticket(ticket=web.tickets.issue(key.id), expires_in=TICKET_SECONDS)
+    holder = Holder(key.id, request.scope.get(SESSION))
+    return Ticket(ticket=web.tickets.issue(holder), expires_in=TICKET_SECONDS)

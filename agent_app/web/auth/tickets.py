@@ -7,6 +7,7 @@ import secrets
 import time
 from collections import OrderedDict
 from collections.abc import Callable
+from typing import NamedTuple
 
 from fleet.keys import digest_of
 
@@ -14,22 +15,29 @@ TICKET_SECONDS = 30
 _MOST_TICKETS = 1_000
 
 
+class Holder(NamedTuple):
+    """Who asked for a ticket. `session` is the digest of a browser's cookie."""
+
+    key_id: str
+    session: str | None = None
+
+
 class Tickets:
     """Issues and redeems tickets; used only on the web server's event loop."""
 
     def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
         self._clock = clock
-        self._open: OrderedDict[str, tuple[float, str]] = OrderedDict()
+        self._open: OrderedDict[str, tuple[float, Holder]] = OrderedDict()
 
-    def issue(self, key_id: str) -> str:
-        """Issue a single-use ticket for `key_id`, valid for TICKET_SECONDS."""
+    def issue(self, holder: Holder) -> str:
+        """Issue a single-use ticket for `holder`, valid for TICKET_SECONDS."""
         self._drop_old()
         ticket = secrets.token_urlsafe(32)
-        self._open[digest_of(ticket)] = (self._clock() + TICKET_SECONDS, key_id)
+        self._open[digest_of(ticket)] = (self._clock() + TICKET_SECONDS, holder)
         return ticket
 
-    def redeem(self, ticket: str) -> str | None:
-        """Consume a ticket and return its key id; None if it is unknown, used or expired."""
+    def redeem(self, ticket: str) -> Holder | None:
+        """Consume a ticket and return its holder; None if it is unknown, used or expired."""
         found = self._open.pop(digest_of(ticket), None)
         if found is None or found[0] < self._clock():
             return None

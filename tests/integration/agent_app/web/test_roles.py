@@ -10,6 +10,7 @@ import httpx
 import pytest
 from anyio.from_thread import start_blocking_portal
 from websockets.exceptions import ConnectionClosed, InvalidStatus
+from websockets.sync.client import connect
 
 from agent_app.approvals.gate import VIEWER_TOOLS
 from agent_app.assembly import assembled
@@ -235,6 +236,37 @@ def test_revoking_ends_sessions_links_tickets_and_sockets(agent: Agent) -> None:
     assert 401 == agent.http.get("/api/me", headers=cookie).status_code
     assert 403 == agent.send("nobody", "POST /session", {"token": token}).status_code
     assert 401 == status_of(agent, "nobody", f"WEBSOCKET /ws?ticket={ticket}")
+
+
+def browser_of(agent: Agent, who: str) -> dict[str, str]:
+    """Sign a browser in and return the headers that it sends."""
+    cookie = agent.send(who, "POST /session").headers["set-cookie"].split(";")[0]
+    agent.http.cookies.clear()
+    return {"Cookie": cookie, "Origin": agent.services.settings.agent_url}
+
+
+@pytest.mark.parametrize("who", ["operator", "existing"])
+@pytest.mark.parametrize("by_ticket", [False, True])
+def test_a_socket_cannot_approve_after_sign_out(
+    agent: Agent, approval: str, who: str, by_ticket: bool
+) -> None:
+    browser, other_browser = browser_of(agent, who), browser_of(agent, who)
+    ticket, unused = (
+        agent.http.post("/api/ticket", headers=browser).json()["ticket"] for _ in range(2)
+    )
+    url = agent.services.settings.agent_url.replace("http", "ws", 1) + "/ws"
+    address, headers = (f"{url}?ticket={ticket}", {}) if by_ticket else (url, browser)
+    with (
+        connect(address, additional_headers=headers, proxy=None) as socket,
+        connect(url, additional_headers=other_browser, proxy=None) as other,
+    ):
+        assert request(socket, type="ping")["ok"]
+        agent.http.delete("/session", headers=browser).raise_for_status()
+        with pytest.raises(ConnectionClosed, match="1008"):
+            request(socket, type="approve", approval=approval)
+        assert request(other, type="ping")["ok"]
+    assert "open" == agent.send(who, f"GET /api/approvals/{approval}").json()["state"]
+    assert 401 == status_of(agent, "nobody", f"WEBSOCKET /ws?ticket={unused}")
 
 
 def test_openai_chats_that_begin_alike_stay_apart(agent: Agent) -> None:

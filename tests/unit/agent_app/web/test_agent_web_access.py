@@ -20,7 +20,7 @@ from agent_app.web.auth.access import (
     sent_ticket,
     source_of,
 )
-from agent_app.web.auth.tickets import TICKET_SECONDS, Tickets
+from agent_app.web.auth.tickets import TICKET_SECONDS, Holder, Tickets
 from agent_app.web.problems import WrongPlace
 from fleet.errors import InvalidRequest
 from fleet.keys import Keyring
@@ -213,9 +213,9 @@ def test_failures_of_many_sources_stay_bounded() -> None:
 def test_a_ticket_is_good_once() -> None:
     """Redeemed twice, it is nobody's."""
     tickets = Tickets()
-    ticket = tickets.issue("ab")
+    ticket = tickets.issue(Holder("ab"))
     assert ticket not in repr(vars(tickets))
-    assert "ab" == tickets.redeem(ticket)
+    assert Holder("ab") == tickets.redeem(ticket)
     assert tickets.redeem(ticket) is None
     assert tickets.redeem("made-up") is None
 
@@ -225,18 +225,18 @@ def test_a_ticket_expires(later: float, expected: str | None) -> None:
     """After its seconds a ticket opens nothing."""
     clock = Clock()
     tickets = Tickets(clock)
-    ticket = tickets.issue("ab")
+    ticket = tickets.issue(Holder("ab"))
     clock.now += TICKET_SECONDS + later
-    assert expected == tickets.redeem(ticket)
+    assert (expected and Holder(expected)) == tickets.redeem(ticket)
 
 
 def test_tickets_that_nobody_redeems_stay_bounded() -> None:
     """The oldest go first."""
     tickets = Tickets(Clock())
-    issued = [tickets.issue("ab") for _ in range(1500)]
+    issued = [tickets.issue(Holder("ab")) for _ in range(1500)]
     assert 1000 == len(tickets._open)
     assert tickets.redeem(issued[0]) is None
-    assert "ab" == tickets.redeem(issued[-1])
+    assert Holder("ab") == tickets.redeem(issued[-1])
 
 
 @pytest.mark.parametrize(

@@ -31,6 +31,7 @@ from agent_app.tools.model import Arguments, Tool
 from fleet.errors import MusterError
 from fleet.keys import Forbidden, KeyRole
 from fleet.messages import translate
+from fleet.operations.output import visible_to
 from fleet.settings import Settings
 
 log = logging.getLogger(__name__)
@@ -174,7 +175,9 @@ class Gate:
         result = None
         try:
             ran = await self._within(tool, given, caller)
-            result = shown(ran, self.redact, self._settings.tool_output_limit)
+            result = shown(
+                visible_to(caller.role, ran), self.redact, self._settings.tool_output_limit
+            )
         except MusterError as failure:
             error = self.clean(failure)
         self._note_taint(caller, tainted=result is None or result.untrusted)

@@ -29,6 +29,7 @@ from agent_app.web.api import (
 )
 from agent_app.web.auth import browser_session, ticket_route
 from agent_app.web.auth.access import Access
+from agent_app.web.auth.output_filter import OutputFilter
 from agent_app.web.auth.sign_ins import SignIns
 from agent_app.web.boundary import BodyLimit, Boundary
 from agent_app.web.context import Services, Web
@@ -106,6 +107,7 @@ def create_app(services: Services) -> FastAPI:
     problems.PROBLEMS.install(app)
     # The last one added is the outermost.
     app.add_middleware(BodyLimit)
+    app.add_middleware(OutputFilter)
     app.add_middleware(
         Access, settings=services.settings, tickets=web.tickets, sign_ins=web.sign_ins
     )

@@ -13,6 +13,9 @@ from dataclasses import dataclass, field
 
 import httpx
 
+from fleet.keys import KeyRole
+from fleet.operations.output import json_visible_to
+
 MAX_PATHS = 32
 POLL_SECONDS = 3.0
 _MIN_PAUSE_SECONDS = 0.5
@@ -91,8 +94,9 @@ class Feeds:
 class Subscription:
     """The paths that one client watches. End it with `watch(())`."""
 
-    def __init__(self, feeds: Feeds) -> None:
+    def __init__(self, feeds: Feeds, role: KeyRole = KeyRole.VIEWER) -> None:
         self._feeds = feeds
+        self._role = role
         self._watched: dict[str, _Feed] = {}
         self._sent: dict[str, object] = {}
         self._pending: dict[str, None] = {}
@@ -131,5 +135,6 @@ class Subscription:
             if ok and self._sent.get(path) is feed.response:
                 return f"{{{head}}}"
             self._sent[path] = feed.response
+            body = json_visible_to(self._role, body)
             # The body is JSON already; splicing it in avoids encoding it once per client.
             return f'{{{head},"{"data" if ok else "problem"}":{body}}}'

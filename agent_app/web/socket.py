@@ -132,7 +132,7 @@ class Connection:
         self._web = web
         self._key = key
         self._requester = key.requester
-        self._subscription = Subscription(web.feeds)
+        self._subscription = Subscription(web.feeds, key.role)
         self._conversation = conversation
         self._speaks_rtvi = False
         self._sent_at = 0.0

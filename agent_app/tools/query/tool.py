@@ -19,6 +19,7 @@ from agent_app.tools.query.wording import SHOWN, duration, listed, moment
 from clients.muster_api import MusterApi
 from fleet.messages import Text, localized, translate
 from fleet.models import Machine
+from fleet.operations.output import visible_to
 from fleet.selection import ALL, select
 from fleet.settings import Settings
 
@@ -70,7 +71,7 @@ def query_tool(api: MusterApi, settings: Settings) -> Tool:
         elif query.has_period and query.needed:
             result = await _past_readings(api, query, machines, period, language)
         elif query.has_period or query.events or query.about:
-            result = await _events(api, query, machines, period, language)
+            result = await _events(api, query, machines, period, caller)
         elif query.needed or query.aggregate != "list":
             result = await _present(api, query, machines, period.now, language)
         else:
@@ -161,9 +162,18 @@ async def _past_readings(
 
 
 async def _events(
-    api: MusterApi, query: Query, machines: Sequence[Machine], period: history.Period, language: str
+    api: MusterApi,
+    query: Query,
+    machines: Sequence[Machine],
+    period: history.Period,
+    caller: Caller,
 ) -> ToolResult:
-    timelines = await _each(machines, api.timeline)
+    language = caller.language
+    # Filter before searching, or a match would reveal a word of a command's output.
+    timelines = {
+        name: [visible_to(caller.role, event) for event in events]
+        for name, events in (await _each(machines, api.timeline)).items()
+    }
     result = history.answer_events(query, timelines, period, language)
     oldest = [events[0].at for events in timelines.values() if len(events) >= _TIMELINE_PAGE]
     if oldest and (period.start is None or period.start < max(oldest)):

@@ -27,6 +27,7 @@ from clients.prefect.models import (
     RunState,
 )
 from fleet.operations.models import read_results
+from fleet.operations.output import visible_to
 from fleet.settings import Settings
 
 LAST, FAILED = "last", "failed"
@@ -181,7 +182,9 @@ class RunTools:
         why = self._redact(failed[-1]) if failed else None
         text = run_sentence(run, machines_of(run), why, step, caller.language)
         artifacts = await self._prefect.artifacts(run.id) if run.deployment in TOOL_NAMES else ()
-        if results := [cleaned(each, self._redact) for each in read_results(artifacts)]:
+        # The gate could not recognise a command's output once it is formatted.
+        visible = [visible_to(caller.role, each) for each in read_results(artifacts)]
+        if results := [cleaned(each, self._redact) for each in visible]:
             text += f"\n{results_text(results, caller.language)}"
         return ToolResult(
             ok=True,

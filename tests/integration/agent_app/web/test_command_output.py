@@ -1,0 +1,123 @@
+"""Only operators read the output of commands, wherever a run has stored it."""
+
+import json
+from collections.abc import Iterator
+from datetime import UTC, datetime
+from pathlib import Path
+from typing import Any
+
+import httpx
+import pytest
+from anyio.from_thread import start_blocking_portal
+
+from agent_app.assembly import assembled
+from agent_app.web_server import WebServer
+from fleet import todo
+from fleet.keys import Keyring, KeyRole
+from fleet.operations.models import RESULTS, MachineResult
+from fleet.registry import events
+from fleet.settings import Settings
+from tasks.machines.shell import CommandResult
+from tests.integration.conftest import OPERATOR_KEY, Api
+from tests.support.agent import agent_settings
+from tests.support.agent_prefect import PrefectStage
+from tests.support.live_socket import open_socket, watch
+from tests.support.waiting import wait_for
+
+DONE = CommandResult(exit_code=1, stdout="walrus one\nwalrus two", stderr="a\nwalrus", cut=False)
+RESULT = MachineResult(
+    machine="lab-1", status="failed", outcome="failed", detail=DONE.failure, **DONE.model_dump()
+)
+
+
+@pytest.fixture
+def agent(sqlite_api: Api, prefect: PrefectStage, tmp_path: Path) -> Iterator[Settings]:
+    ports = {
+        "api_port": sqlite_api.settings.api_port,
+        "prefect_port": prefect.settings.prefect_port,
+    }
+    settings = agent_settings(tmp_path / "agent", **ports)
+    settings.operator_key_file.parent.mkdir(parents=True)
+    settings.operator_key_file.write_text(OPERATOR_KEY)
+    with (
+        start_blocking_portal() as portal,
+        portal.wrap_async_context_manager(assembled(settings)) as services,
+    ):
+        server = WebServer(services)
+        server.start()
+        yield settings
+        server.stop()
+
+
+@pytest.fixture
+def run(sqlite_api: Api, prefect: PrefectStage, agent: Settings) -> Iterator[str]:
+    """The records that a failed `run-command` leaves."""
+    added, now = sqlite_api.add("lab-1"), datetime.now(UTC)
+    sqlite_api.call_home(added["token"], sqlite_api.report("lab-1"))
+    deployment = prefect.api("GET", "/deployments/name/run-command/run-command")["id"]
+    body = {"parameters": {"machines": ["lab-1"], "command": ["report"]}}
+    run = prefect.api("POST", f"/deployments/{deployment}/create_flow_run", body)["id"]
+    rows = [RESULT.model_dump()]
+    table = {"key": RESULTS, "type": "table", "data": json.dumps(rows), "flow_run_id": run}
+    prefect.api("POST", "/artifacts/", table)
+    prefect.log(run, RESULT.sentence())
+    prefect.set_state(run, "FAILED", f"run-command report failed on lab-1: {RESULT.detail}")
+    with sqlite_api.registry.write() as session:
+        events.record(
+            session,
+            at=now,
+            kind="operation-finished",
+            message=RESULT.sentence(),
+            machine_id=added["machine_id"],
+            data={"result": rows[0]},
+        )
+    entry = todo.Entry(now, "run-command", "lab-1", "run", RESULT.detail, run, 1, "", DONE.stderr)
+    todo.update(agent.todo_file, [entry])
+    wait_for("the log", lambda: "walrus" in str(prefect.api("POST", "/logs/filter", _logs_of(run))))
+    yield run
+    prefect.api("DELETE", f"/flow_runs/{run}")
+
+
+def _logs_of(run: str) -> dict[str, Any]:
+    return {"logs": {"flow_run_id": {"any_": [run]}}}
+
+
+def everything_read_by(role: KeyRole, agent: Settings, run: str) -> dict[str, str]:
+    """The responses of each route, watched path and tool that mentions the run."""
+    key = Keyring(agent).create(role, role, by="test").key
+    paths = [
+        f"/api/{path}"
+        for path in ("machines/lab-1/timeline", "runs", f"runs/{run}", "todo", "status")
+    ]
+    tools = {
+        "machine": {"machine": "lab-1"},
+        "timeline": {"machine": "lab-1"},
+        "todo": {},
+        "explain_run": {"run": run},
+        "query_fleet": {"events": "failed"},
+    }
+    with open_socket(agent.agent_url, key) as socket:
+        read = {f"watch {path}": str(data) for path, data in watch(socket, *paths).items()}
+    headers = {"Authorization": f"Bearer {key}", "Accept": "application/json, text/event-stream"}
+    with httpx.Client(
+        base_url=agent.agent_url, headers=headers, trust_env=False, timeout=60
+    ) as http:
+        read |= {path: http.get(path).text for path in paths}
+        for name, arguments in tools.items():
+            read[name] = http.post(f"/api/tools/{name}", json={"arguments": arguments}).text
+            call = {"method": "tools/call", "params": {"name": name, "arguments": arguments}}
+            read[f"mcp {name}"] = http.post("/mcp", json={"jsonrpc": "2.0", "id": 1} | call).text
+        read["chat"] = http.post("/api/chat", json={"text": "why did the last run fail"}).text
+        read["conversation"] = http.get("/api/conversations/main/messages").text
+        search = {"arguments": {"about": "walrus"}}
+        found = http.post("/api/tools/query_fleet", json=search).json()["data"]["count"]
+    assert (role is KeyRole.OPERATOR) == bool(found)
+    return read
+
+
+def test_a_viewer_sees_that_a_command_failed_but_not_its_output(agent: Settings, run: str) -> None:
+    operators = everything_read_by(KeyRole.OPERATOR, agent, run)
+    assert [] == [way for way, text in operators.items() if "walrus" not in text]
+    viewers = everything_read_by(KeyRole.VIEWER, agent, run)
+    assert [] == [way for way, text in viewers.items() if "walrus" in text]
+    assert [] == [way for way, text in viewers.items() if "Exit code 1." not in text]

@@ -5,6 +5,8 @@ first, and this process then execs the server.
 
 If Prefect has no password, as on a laptop, any web page that the user opens could make Prefect run
 commands. So requests from other sites are refused here.
+
+On SQLite, simultaneous requests wait for each other instead of failing with "database is locked".
 """
 
 import gc
@@ -13,8 +15,8 @@ import os
 import shutil
 import subprocess
 import sys
-from collections.abc import Mapping
-from contextlib import suppress
+from collections.abc import AsyncIterator, Mapping
+from contextlib import asynccontextmanager, suppress
 from importlib.metadata import version
 from pathlib import Path
 from typing import Any
@@ -72,6 +74,33 @@ def is_same_site(headers: Mapping[bytes, bytes], host: str) -> bool:
     return not origin or urlsplit(origin).netloc.lower() == asked.lower()
 
 
+def lock_sqlite_at_begin() -> None:
+    """Make Prefect's SQLite transactions take the write lock when they begin.
+
+    Most of them begin DEFERRED, read, and then write. If another connection has written in between,
+    SQLite fails at once without using its busy timeout, and Prefect answers 503. BEGIN IMMEDIATE
+    waits for the lock. Plain reads use no transaction and never wait.
+    """
+    from prefect.server.database.configurations import SQLITE_BEGIN_MODE, AioSqliteConfiguration
+
+    begin = AioSqliteConfiguration.begin_transaction
+
+    @asynccontextmanager
+    async def immediate(
+        self: Any, session: Any, with_for_update: bool = False
+    ) -> AsyncIterator[Any]:
+        async with begin(self, session, with_for_update) as transaction:
+            # Only for this BEGIN: a nested reading session would wait for our own lock.
+            token = SQLITE_BEGIN_MODE.set("IMMEDIATE")
+            try:
+                await session.connection()
+            finally:
+                SQLITE_BEGIN_MODE.reset(token)
+            yield transaction
+
+    AioSqliteConfiguration.begin_transaction = immediate
+
+
 def serve() -> None:
     """Run Prefect's own command, with LongPoll and SameSite in front of its application."""
     from prefect.cli import app
@@ -81,6 +110,7 @@ def serve() -> None:
     # Prefect 3.8's scheduler bulk-inserts runs with a `state` key, and stores the states itself.
     # SQLAlchemy 2.1 rejects the key unless it has a handler, so no schedule would create a run.
     vars(FlowRun)["state"].inplace.bulk_dml(lambda *_: None)
+    lock_sqlite_at_begin()
 
     make = server.create_app
     host = os.environ.get("PREFECT_SERVER_API_HOST", "")

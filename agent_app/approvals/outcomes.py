@@ -19,8 +19,6 @@ def outcome_text(approval: Approval) -> str:
     return text.to(approval.language).strip()
 
 
-def waiting_text(approval: Approval, why: str, minutes: int) -> str:
+def waiting_text(approval: Approval, minutes: int) -> str:
     """The message that an approved call cannot begin yet."""
-    return translate(
-        "approval-retrying", approval.language, what=approval.action, minutes=minutes, why=why
-    )
+    return translate("approval-retrying", approval.language, what=approval.action, minutes=minutes)

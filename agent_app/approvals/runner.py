@@ -225,7 +225,8 @@ class ApprovalRunner:
         await self._approval_queue.finish(approval_id, State.NOT_RUN, f"Not run: {error}{begun}")
 
     async def _tell_waiting(self, approval: Approval, error: MusterError) -> None:
-        text = waiting_text(approval, str(error), _PATIENCE.seconds // 60)
+        log.warning("approval %s waits: %s", approval.id, self._gate.redact(str(error)))
+        text = waiting_text(approval, _PATIENCE.seconds // 60)
         meta = {"approval": approval.id, "key": f"approval-waits:{approval.id}"}
         await self._tell(approval.conversation, text, meta)
 

@@ -1,4 +1,4 @@
-"""The messages about flow runs that have ended. Pure."""
+"""The messages about flow runs that have ended or cannot start yet. Pure."""
 
 from collections.abc import Sequence
 
@@ -35,11 +35,8 @@ def ending_text(ending: Ending, language: str = "en") -> str:
         can_retry = has_failure and run.deployment != Operation.RUN_COMMAND
         hint = f"{translate('operation-retry-hint', language)} " if can_retry else ""
         return f"{results_text(ending.results, language)}\n\n{hint}({ending.link})"
-    machine = run.machine if run.machine != todo.SEVERAL else run.name
-    key, name = _key(run), run.deployment or run.name
-    told = translate(
-        "run-ended", language, outcome=key, deployment=name, machine=machine, reason=ending.reason
-    )
+    key = _key(run)
+    told = translate("run-ended", language, outcome=key, reason=ending.reason, **_subject(run))
     recap = f": {ending.recap}" if ending.recap and key in {"check", "ready", "done"} else ""
     text = f"{told}{recap} ({ending.link})"
     changes = (ending.changes or "").strip() if key == "check" else ""
@@ -69,6 +66,16 @@ def results_text(results: Sequence[MachineResult], language: str) -> str:
 def gone_text(name: str, link: str, language: str = "en") -> str:
     """Format the message for a run that no longer exists in Prefect."""
     return translate("run-gone", language, name=name, link=link)
+
+
+def waiting_text(run: FlowRun, language: str = "en") -> str:
+    """Format the message for a run that could not start, and that Muster starts again."""
+    return translate("run-waiting", language, **_subject(run))
+
+
+def _subject(run: FlowRun) -> dict[str, str]:
+    machine = run.machine if run.machine != todo.SEVERAL else run.name
+    return {"deployment": run.deployment or run.name, "machine": machine}
 
 
 def _key(run: FlowRun) -> str:

@@ -17,12 +17,12 @@ from agent_app.approvals.rows import KEPT_FOR, moment
 from agent_app.control_node import todo_entries
 from agent_app.events import Hub
 from agent_app.models import Caller
-from agent_app.runs.run_endings import Ending, ending_text, gone_text
+from agent_app.runs.run_endings import Ending, ending_text, gone_text, waiting_text
 from agent_app.storage.secrets import cleaned
 from agent_app.storage.store import Store
 from clients.errors import ServiceUnreachable
 from clients.prefect.client import AsyncPrefect
-from clients.prefect.failures import reason_of
+from clients.prefect.failures import can_begin_again, never_began, reason_of
 from clients.prefect.models import FAILED_STATES, Artifact, FlowRun
 from fleet.errors import MusterError
 from fleet.models import Frozen
@@ -81,6 +81,7 @@ class RunWatcher:
         self._task: asyncio.Task[None] | None = None
         self._missing: dict[str, int] = {}
         self._looked: dict[str, float] = {}
+        self._waiting: set[str] = set()
         self.reachable = True
 
     async def start(self) -> None:
@@ -191,6 +192,9 @@ class RunWatcher:
             await self._note_missing(known)
             return
         self._missing.pop(known.id, None)
+        if await self._will_restart(run):
+            await self._note_waiting(known, run)
+            return
         if run.has_ended:
             ending = await self._ending(known, run)
             await self._end(known, run.state_type, ending_text(ending, known.language))
@@ -205,6 +209,22 @@ class RunWatcher:
             values = (run.state_type, progress, known.id)
             await self._store.run(lambda c: c.execute(query, values))
             self._signal(known, run.state_type, progress)
+
+    async def _will_restart(self, run: FlowRun) -> bool:
+        """Whether the run crashed before it began, and the reconciler will schedule it again."""
+        if run.state is None or not never_began(run, now=datetime.now(UTC)):
+            return False
+        # The next attempt may have begun since `run` was read.
+        history = await self._prefect.history(run.id)
+        return can_begin_again([each for each in history if each.timestamp <= run.state.timestamp])
+
+    async def _note_waiting(self, known: Watched, run: FlowRun) -> None:
+        if known.id in self._waiting:
+            return
+        text = self._redact(waiting_text(run, known.language))
+        key = f"run-waits:{known.id}:{known.watched_at}"
+        await self._tell(known.conversation, text, {"key": key})
+        self._waiting.add(known.id)
 
     async def _note_missing(self, known: Watched) -> None:
         """Treat a flow run as deleted after several consecutive not-found replies from Prefect."""
@@ -223,6 +243,7 @@ class RunWatcher:
         await self._store.run(lambda c: c.execute(query, values))
         self._missing.pop(known.id, None)
         self._looked.pop(known.id, None)
+        self._waiting.discard(known.id)
         self._signal(known, state, progress)
         await self._tell_end(known, notice)
 

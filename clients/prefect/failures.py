@@ -7,7 +7,7 @@ module, which records each failure once.
 import json
 import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import TYPE_CHECKING, Any
 
 from clients.prefect.models import FAILED_STATES, FlowRun, RunState
@@ -23,6 +23,7 @@ PREVIEW = "preview"
 """The tag of a dry run, whose failure is not recorded in TODO.md."""
 STEP_FAILED = "Step failed: "
 _EXCERPT_LINES = 20
+_MOST_STARTS = 3
 LATE = timedelta(minutes=5)
 """The longest delay in recording a failure; a TODO.md entry missing later was deleted."""
 
@@ -47,6 +48,18 @@ def attempts(history: Sequence[RunState]) -> list[tuple[int, RunState]]:
         if state.type in FAILED_STATES and (earlier is None or earlier.type not in FAILED_STATES)
     ]
     return list(enumerate(failed, start=1))
+
+
+def never_began(run: FlowRun, *, now: datetime) -> bool:
+    """Whether a flow run recently crashed before its first step, as on an overloaded host."""
+    if run.state_type != "CRASHED" or run.run_count or run.state is None:
+        return False
+    return now - run.state.timestamp <= LATE
+
+
+def can_begin_again(history: Sequence[RunState]) -> bool:
+    """Whether to reschedule a run that a worker took but never started; attempts are limited."""
+    return 0 < sum(state.type == "PENDING" for state in history) < _MOST_STARTS
 
 
 def record(

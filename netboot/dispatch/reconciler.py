@@ -19,6 +19,7 @@ from clients.errors import ServiceUnreachable
 from clients.prefect import failures
 from clients.prefect.client import Prefect
 from clients.prefect.environment import results_dir
+from clients.prefect.failures import can_begin_again, never_began
 from clients.prefect.models import FAILED_STATES, FINAL_STATES, FlowRun, RunState
 from fleet import todo
 from fleet.host import locks, processes
@@ -51,18 +52,6 @@ def lost_state(run: FlowRun, *, held: bool, now: datetime, grace: float) -> str 
     if held or run.state is None or (now - run.state.timestamp).total_seconds() < grace:
         return None
     return "CANCELLED" if run.state_type == "CANCELLING" else "CRASHED"
-
-
-def never_began(run: FlowRun, *, now: datetime) -> bool:
-    """Whether a flow run recently crashed before its first step, as on an overloaded host."""
-    if run.state_type != "CRASHED" or run.run_count or run.state is None:
-        return False
-    return now - run.state.timestamp <= failures.LATE
-
-
-def can_begin_again(history: Sequence[RunState]) -> bool:
-    """Whether to reschedule a run that a worker took but never started; attempts are limited."""
-    return 0 < sum(state.type == "PENDING" for state in history) < _MOST_ATTEMPTS
 
 
 def is_stray(run: FlowRun, *, now: datetime, grace: float) -> bool:

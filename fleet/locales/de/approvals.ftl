@@ -8,7 +8,7 @@ approval-outcome =
         [expired] { $what }: Niemand hat rechtzeitig zugestimmt. Nichts wurde getan.
        *[void] { $what }: nicht mehr gültig. { $result } Nichts wurde getan.
     }
-approval-retrying = { $what }: genehmigt, wartet aber. Muster versucht es noch { $minutes } Minuten lang. { $why }
+approval-retrying = { $what }: genehmigt, wartet auf den Start. Ein benötigter Dienst ist ausgelastet oder nicht erreichbar. Muster versucht es noch { $minutes } Minuten lang.
 approval-preview-failed = Muster konnte nicht prüfen, was sich ändern würde. { $reason }
 
 ## Refusals

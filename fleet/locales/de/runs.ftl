@@ -59,6 +59,7 @@ run-ended =
         [cancelled] { run-subject } wurde abgebrochen
        *[failed] { run-subject } ist fehlgeschlagen: { $reason }; siehe TODO.md
     }
+run-waiting = { run-subject } wartet auf den Start. Muster versucht es erneut, und ich melde das Ergebnis hier.
 run-gone = { $name } ist weg: Prefect hat diesen Lauf nicht mehr ({ $link })
 
 ## Previews of playbooks

@@ -8,7 +8,7 @@ approval-outcome =
         [expired] { $what }: nobody approved this in time. Nothing was done.
        *[void] { $what }: no longer valid. { $result } Nothing was done.
     }
-approval-retrying = { $what }: approved, and waiting. Muster keeps trying for { $minutes } minutes. { $why }
+approval-retrying = { $what }: approved, and waiting to start. A service that it needs is busy or unreachable. Muster keeps trying for { $minutes } minutes.
 approval-preview-failed = Muster could not check what this would change. { $reason }
 
 ## Refusals

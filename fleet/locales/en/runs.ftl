@@ -59,6 +59,7 @@ run-ended =
         [cancelled] { run-subject } was cancelled
        *[failed] { run-subject } failed: { $reason }; see TODO.md
     }
+run-waiting = { run-subject } is waiting to start. Muster tries again, and I will tell you the result here.
 run-gone = { $name } is gone: Prefect has no such run any more ({ $link })
 
 ## Previews of playbooks

@@ -4,19 +4,17 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from clients.prefect.failures import attempts
+from clients.prefect.failures import attempts, can_begin_again, never_began
 from clients.prefect.models import FlowRun, RunState
 from fleet.models import Job
 from fleet.states import JobState
 from netboot.dispatch import outbox
 from netboot.dispatch.reconciler import (
-    can_begin_again,
     is_for_its_hook,
     is_forgotten,
     is_stray,
     job_end,
     lost_state,
-    never_began,
 )
 
 NOW = datetime(2026, 11, 24, 12, tzinfo=UTC)

@@ -240,6 +240,44 @@ def test_a_failure_is_told_explained_and_retried(stage, tmp_path):
     doing(tmp_path, stage, work)
 
 
+def test_a_run_that_muster_starts_again_waits_and_its_result_is_told(stage, tmp_path):
+    """It crashed before it began, so the reconciler retries it. The third such crash is final."""
+
+    async def crash(run_id: str) -> None:
+        await asyncio.to_thread(stage.set_state, run_id, "PENDING")
+        await asyncio.to_thread(stage.set_state, run_id, "CRASHED", "HTTPStatusError: 503")
+
+    async def work(made: Flows) -> None:
+        run_id = await made.approved("flow_run_playbook", {"limit": "lab-5"})
+        await crash(run_id)
+        await made.hears("The playbook run on lab-5 is waiting to start")
+        await made.prefect.retry(run_id)
+        await asyncio.to_thread(stage.set_state, run_id, "COMPLETED")
+        await made.hears("The playbook run on lab-5 is done")
+        assert "HTTPStatusError" not in str(made.told)
+        hopeless = await made.approved("flow_run_playbook", {"limit": "lab-6"})
+        for _ in range(3):
+            await crash(hopeless)
+        await made.hears("The playbook run on lab-6 failed")
+
+    doing(tmp_path, stage, work)
+
+
+def test_simultaneous_requests_do_not_find_prefects_database_locked(stage):
+    """Each reads the deployment and then writes a run, in one SQLite transaction."""
+    deployment = stage.api("GET", "/deployments/name/place-experts/place-experts")["id"]
+    url = f"{stage.settings.prefect_url}/api/deployments/{deployment}/create_flow_run"
+
+    async def create_runs() -> list[httpx.Response]:
+        async with httpx.AsyncClient(trust_env=False, timeout=60) as http:
+            return await asyncio.gather(*(http.post(url, json={}) for _ in range(20)))
+
+    responses = asyncio.run(create_runs())
+    for created in (each for each in responses if each.is_success):
+        stage.api("DELETE", f"/flow_runs/{created.json()['id']}")
+    assert [201] * 20 == [each.status_code for each in responses]
+
+
 def test_what_last_means_is_fixed_when_it_is_asked(stage, tmp_path):
     """A retry of "the last run" is about the run that was last when the owner was asked."""
 

@@ -158,7 +158,8 @@ def test_an_approved_call_waits_for_who_can_say_what_it_means(tmp_path):
             await room.state(asked[0].id, State.DONE)
             assert 1 == len(calls.made)
             assert "Muster keeps trying" in room.told[0][1]
-            assert room.told[0][1].endswith("The API does not answer.")
+            assert "waiting to start" in room.told[0][1]
+            assert "The API" not in room.told[0][1]
 
     asked: list[Any] = []
     asyncio.run(go())

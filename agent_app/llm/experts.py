@@ -57,7 +57,7 @@ class Expert(Frozen):
 
     `base_url` usually ends in `/v1`; `context` is in tokens; `tokens_per_second` is measured by its
     owner; `llama_cpp` means it accepts llama.cpp parameters; `source` is where it was defined:
-    `settings`, `local` or `consul`.
+    `settings`, `local` or `consul`. `generation` counts the models that had this name before.
     """
 
     name: str
@@ -72,6 +72,7 @@ class Expert(Frozen):
     source: str = "settings"
     machine: str | None = None
     key_file: Path | None = Field(default=None, exclude=True)
+    generation: int = Field(default=0, exclude=True)
 
     @property
     def health_url(self) -> str:

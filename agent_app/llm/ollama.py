@@ -20,6 +20,7 @@ class Shown(Frozen):
 
     name: str
     context: int
+    is_loaded: bool = False
     talks: bool = True
     tools: bool | None = None
     vision: bool | None = None
@@ -61,6 +62,7 @@ def shown_as(name: str, found: dict[str, Any], running: dict[str, Any]) -> Shown
     return Shown(
         name=name,
         context=context or (int(written[1]) if written else 0) or USUAL_CONTEXT,
+        is_loaded=context is not None,
         talks=abilities is None or "completion" in abilities,
         tools=None if abilities is None else "tools" in abilities,
         vision=None if abilities is None else "vision" in abilities,

@@ -81,7 +81,7 @@ class TokenCounts:
     def __init__(self, ask: Ask, *, clock: Callable[[], float] = time.monotonic) -> None:
         self._ask = ask
         self._clock = clock
-        self._known: OrderedDict[tuple[str, str | None], _Known] = OrderedDict()
+        self._known: OrderedDict[tuple[str, str | None, int], _Known] = OrderedDict()
         self._kept = 0
 
     def counter(self, expert: Expert | None) -> Callable[[str], int]:
@@ -120,7 +120,7 @@ class TokenCounts:
     def _of(self, expert: Expert | None) -> _Known:
         if expert is None:
             return _Known()
-        key = (expert.base_url, expert.model)
+        key = (expert.base_url, expert.model, expert.generation)
         known = self._known.setdefault(key, _Known())
         self._known.move_to_end(key)
         while len(self._known) > _MOST_EXPERTS:

@@ -249,11 +249,11 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
         name = upstream.expert.name
         if failure is not None:
             self._note(name, seconds, failure)
-            self._asking.roster.failed(name, failure, self._asking.conversation)
+            self._asking.roster.failed(upstream.expert, failure, self._asking.conversation)
             return
         self._progress.expert = upstream.expert
         self._progress.attempts.append(Attempt(expert=name, seconds=round(seconds, 4)))
-        self._asking.roster.answered(name, seconds, knows_tools=upstream.knows_tools)
+        self._asking.roster.answered(upstream.expert, seconds, knows_tools=upstream.knows_tools)
         self._asking.roster.stick(self._asking.conversation, name)
 
     def _left(self, upstream: Upstream, failure: ExpertFailed) -> None:
@@ -262,7 +262,7 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
         Raises BrokenOff if the answer cannot be continued.
         """
         self._note(upstream.expert.name, time.monotonic() - self._progress.began, failure)
-        self._asking.roster.failed(upstream.expert.name, failure, self._asking.conversation)
+        self._asking.roster.failed(upstream.expert, failure, self._asking.conversation)
         progress = self._progress
         progress.breaks += 1
         can_continue = (

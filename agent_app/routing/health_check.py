@@ -9,12 +9,14 @@ import httpx
 from agent_app.llm import ollama
 from agent_app.llm.experts import Expert
 from agent_app.llm.json_requests import LOOK_TIMEOUT, ask_json, headers_for
+from agent_app.routing.capabilities import Learned
 from agent_app.routing.circuit_breaker import Seen
-from agent_app.routing.roster import Learned
 from fleet.models import Frozen
 
 # Remote experts are checked rarely: their owner may charge or limit requests.
 _FAR_EVERY = 25.0
+# Seconds after which a server is asked again which model it serves.
+REPORT_SECONDS, _FAR_REPORT_SECONDS = 5.0, 300.0
 _LONGEST_NAME = 200
 # Models that make vectors, order or judge texts, hear, speak or draw, beside those that talk.
 _NO_CHAT = re.compile(
@@ -44,8 +46,16 @@ class Look(Frozen):
 
 def is_due(expert: Expert, seen: Seen, since: float) -> bool:
     """Whether to check an expert again, `since` seconds after the last check. Pure."""
-    is_far = expert.base_url.startswith("https:")
-    return not is_far or seen in {Seen.DOWN, Seen.LOADING} or since >= _FAR_EVERY
+    return not _is_far(expert) or seen in {Seen.DOWN, Seen.LOADING} or since >= _FAR_EVERY
+
+
+def max_report_age(expert: Expert) -> float:
+    """The seconds for which a server's report of its model and capabilities is trusted. Pure."""
+    return _FAR_REPORT_SECONDS if _is_far(expert) else REPORT_SECONDS
+
+
+def _is_far(expert: Expert) -> bool:
+    return expert.base_url.startswith("https:")
 
 
 async def check_health(http: httpx.AsyncClient, expert: Expert, key: str | None = None) -> Look:
@@ -66,21 +76,24 @@ async def check_health(http: httpx.AsyncClient, expert: Expert, key: str | None 
 
 
 async def read_capabilities(
-    http: httpx.AsyncClient, expert: Expert, key: str | None = None
+    http: httpx.AsyncClient, expert: Expert, before: Learned, key: str | None = None
 ) -> Learned:
-    """Query a server for its model, context size and capabilities."""
+    """Query a server for its model, context size and capabilities; `before` is its last report."""
     root = expert.health_url.removesuffix("/health")
     models = await ask_json(http, f"{expert.base_url}/models", key)
     props = await ask_json(http, f"{root}/props", key)
-    learned = learned_from(models, props, expert.model)
-    if learned.llama_cpp or learned.context or expert.base_url.startswith("https:"):
+    learned = learned_from(models, props, expert.model, current=before.model)
+    if learned.llama_cpp or learned.context or _is_far(expert):
         return learned
     names = [expert.model] if expert.model else [learned.model, *_names(models)]
     shown = await ollama.show(http, root, [name for name in names if name], key)
     if shown is None:
         context = await _context_elsewhere(http, root, learned.model, key)
         return learned.model_copy(update={"context": context})
-    known = {"model": shown.name, "context": shown.context}
+    model = learned.model if expert.model else shown.name
+    # The size that Ollama reported for the loaded model is better than a guess.
+    is_known = not shown.is_loaded and before.context and model == before.model
+    known = {"model": model, "context": before.context if is_known else shown.context}
     return learned.model_copy(update=known | {"tools": shown.tools, "vision": shown.vision})
 
 
@@ -98,13 +111,17 @@ async def _context_elsewhere(
     return None
 
 
-def learned_from(models: Any, props: Any, wanted: str | None = None) -> Learned:
+def learned_from(
+    models: Any, props: Any, wanted: str | None = None, *, current: str | None = None
+) -> Learned:
     """Parse the responses of `/v1/models` and llama.cpp's `/props`, ignoring malformed ones.
 
-    `wanted` is the model name configured for this expert, if any.
+    `wanted` is the model name configured for this expert, if any. Otherwise `current` stays in
+    use while the server lists it, unless only other models are loaded.
     """
-    names = _names(models)
-    loaded = [one["id"] for one in _entries(models) if one.get("id") in names and _is_loaded(one)]
+    names = sorted(_names(models), key=lambda name: name != current)
+    in_memory = [one.get("id") for one in _entries(models) if _is_loaded(one)]
+    loaded = [name for name in names if name in in_memory]
     talking = [name for name in (*loaded, *names) if not _NO_CHAT.search(name)]
     # Ollama lists `qwen3` as `qwen3:latest`.
     meant = [name for name in names if wanted and name.removesuffix(":latest") == wanted]
@@ -113,13 +130,16 @@ def learned_from(models: Any, props: Any, wanted: str | None = None) -> Learned:
     settings = _object(props, "default_generation_settings")
     tools = _object(props, "chat_template_caps").get("supports_tools")
     vision = _object(props, "modalities").get("vision")
-    sizes = [settings.get("n_ctx"), _object(entry, "meta").get("n_ctx"), *map(entry.get, _SIZES)]
+    meta = _object(entry, "meta")
+    weights = meta.get("size") or entry.get("root")  # llama.cpp's, vLLM's
+    sizes = [settings.get("n_ctx"), meta.get("n_ctx"), *map(entry.get, _SIZES)]
     return Learned(
         model=name[:_LONGEST_NAME] if name else None,
+        weights=str(weights)[:_LONGEST_NAME] if weights else None,
         context=next(filter(None, map(_size, sizes)), None),
         vision=vision if isinstance(vision, bool) else None,
         tools=tools if isinstance(tools, bool) else None,
-        llama_cpp=bool(settings),
+        llama_cpp=bool(settings) or entry.get("owned_by") == "llamacpp",
     )
 
 

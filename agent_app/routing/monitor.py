@@ -13,7 +13,7 @@ from agent_app.routing import cluster_experts
 from agent_app.routing.circuit_breaker import Seen
 from agent_app.routing.cluster_experts import Machines
 from agent_app.routing.discovery import SOURCE, check, follow
-from agent_app.routing.health_check import check_health, is_due, read_capabilities
+from agent_app.routing.health_check import check_health, is_due, max_report_age, read_capabilities
 from agent_app.routing.roster import Roster
 from fleet.cluster import credentials
 from fleet.local_expert import LocalExpertStatus, read_status
@@ -124,8 +124,14 @@ class ExpertMonitor:
         (self._lates.add if seen.late else self._lates.discard)(name)
         if first_miss:
             return
-        news = self._roster.looked(name, seen.seen)
-        if news:
+        if self._roster.looked(expert, seen.seen):
             self._news(f"expert {name}: {seen.seen}")
-        if seen.seen is Seen.READY and (news or self._roster.unlearned(name)):
-            self._roster.learn(name, await read_capabilities(self._client(), expert, key))
+        if seen.seen is Seen.READY:
+            await self._learn(expert, key)
+
+    async def _learn(self, expert: Expert, key: str | None) -> None:
+        if outdated := self._roster.outdated(expert, max_report_age(expert)):
+            defined, before = outdated
+            learned = await read_capabilities(self._client(), defined, before, key)
+            if self._roster.learn(expert, learned):
+                self._news(f"expert {expert.name} now serves {learned.model}")

@@ -2,13 +2,14 @@
 
 import threading
 import time
-from collections import OrderedDict
+from collections import Counter, OrderedDict
 from collections.abc import Callable, Iterable
 from weakref import WeakSet
 
 from agent_app.llm.errors import ExpertFailed, Fault
 from agent_app.llm.experts import GENERAL, Expert
 from agent_app.llm.relay import Upstream
+from agent_app.routing.capabilities import Learned, is_same_server
 from agent_app.routing.choose import Candidate
 from agent_app.routing.circuit_breaker import Breaker, Health, Seen
 from fleet.models import Frozen
@@ -39,47 +40,35 @@ class ExpertStatus(Frozen):
     """This agent's requests that the expert is answering or has queued."""
 
 
-class Learned(Frozen):
-    """The capabilities that a server reports; unreported fields are None."""
-
-    model: str | None = None
-    context: int | None = None
-    vision: bool | None = None
-    tools: bool | None = None
-    llama_cpp: bool = False
-
-
 class _Member:
-    def __init__(self, expert: Expert, clock: Callable[[], float]) -> None:
+    """One model on one server, with all that is known about it. A new model gets a new member."""
+
+    def __init__(self, expert: Expert, clock: Callable[[], float], generation: int) -> None:
         self.expert = expert
+        self.generation = generation
         self.health = Health(clock)
         self.learned = Learned()
+        self.learned_at: float | None = None
+        self.refuses_tools = False
         self.answers = 0
         self.requests = WeakSet[Upstream]()
         self.answered_at: float | None = None
         self.is_loading = False
-        self.is_outdated = True
         self.failures = 0
-        self._described: tuple[Expert, Learned, Expert] | None = None
+        self.describe()
 
-    def described(self) -> Expert:
-        """Return the expert with the capabilities reported by its server filled in."""
-        made = self._described
-        if made is None or made[0] is not self.expert or made[1] is not self.learned:
-            made = self._described = (self.expert, self.learned, self._with_learned())
-        return made[2]
+    def describe(self) -> None:
+        """Update `described`: the expert with its server's reported capabilities filled in."""
+        expert = self.learned.applied_to(self.expert)
+        tools = expert.tools and not self.refuses_tools
+        self.described = expert.model_copy(update={"tools": tools, "generation": self.generation})
 
-    def _with_learned(self) -> Expert:
-        expert, learned = self.expert, self.learned
-        return expert.model_copy(
-            update={
-                "model": expert.model or learned.model,
-                "context": expert.context or learned.context,
-                "vision": expert.vision or bool(learned.vision),
-                "tools": expert.tools and learned.tools is not False,
-                "llama_cpp": expert.llama_cpp or learned.llama_cpp,
-            }
-        )
+    def redefine(self, expert: Expert) -> None:
+        """Take a new definition of the same model. Its server may have new options."""
+        if expert != self.expert:
+            self.expert, self.learned = expert, Learned()
+            self.learned_at, self.refuses_tools = None, False
+            self.describe()
 
     def usable(self) -> bool:
         return self.health.usable() and not self.is_loading
@@ -87,7 +76,7 @@ class _Member:
     def status(self) -> ExpertStatus:
         health = self.health
         return ExpertStatus(
-            expert=self.described(),
+            expert=self.described,
             seen=Seen.LOADING if self.is_loading else health.seen,
             breaker=health.breaker,
             usable=self.usable(),
@@ -106,32 +95,43 @@ class Roster:
         self._clock = clock
         self._lock = threading.Lock()
         self._members: dict[str, _Member] = {}
+        self._generations = Counter[str]()
         self._sticky: OrderedDict[str, str] = OrderedDict()
         self._left: dict[str, tuple[float, Expert]] = {}
 
     def replace(self, source: str, experts: Iterable[Expert]) -> list[str]:
         """Replace the experts from `source`; return the added and removed names.
 
-        Unchanged experts keep their health, as does the local one, whose port changes at each
-        start. Names that another source uses are skipped.
+        An expert keeps its health and capabilities only while its model and server stay the same.
+        Names that another source uses are skipped.
         """
         with self._lock:
             before = {n: m for n, m in self._members.items() if m.expert.source == source}
             others = {n: m for n, m in self._members.items() if n not in before}
             now: dict[str, _Member] = {}
             for expert in experts:
-                known = before.get(expert.name)
-                same_place = known is not None and (
-                    source == "local" or known.expert.base_url == expert.base_url
-                )
-                member = known if known and same_place else _Member(expert, self._clock)
-                member.expert = expert
-                if expert.name not in others:
-                    now[expert.name] = member
+                if expert.name in others:
+                    continue
+                member = before.get(expert.name)
+                if member is None or not is_same_server(member.expert, expert):
+                    member = self._successor(expert)
+                member.redefine(expert)
+                now[expert.name] = member
             self._members = others | now
             gone = before.keys() - now.keys()
-            self._left |= {name: (self._clock(), before[name].described()) for name in gone}
+            self._left |= {name: (self._clock(), before[name].described) for name in gone}
             return sorted(set(before) ^ set(now))
+
+    def _successor(self, expert: Expert) -> _Member:
+        """Create a member that inherits nothing from earlier experts of this name."""
+        generation = self._generations[expert.name]
+        self._generations[expert.name] += 1
+        return _Member(expert, self._clock, generation)
+
+    def _current(self, expert: Expert) -> _Member | None:
+        """The expert's member; None if another model replaced it, so late results are dropped."""
+        member = self._members.get(expert.name)
+        return member if member is not None and member.generation == expert.generation else None
 
     def track(self, requests: list[Upstream]) -> list[Upstream]:
         """Count these requests towards their experts' load while active; return the requests."""
@@ -144,7 +144,7 @@ class Roster:
     def known(self) -> list[Expert]:
         """Return current and recently removed experts. Requests for removed experts fail over."""
         with self._lock:
-            here = [member.described() for member in self._members.values()]
+            here = [member.described for member in self._members.values()]
             left = [
                 expert
                 for name, (at, expert) in self._left.items()
@@ -159,7 +159,7 @@ class Roster:
 
     def experts(self) -> list[Expert]:
         with self._lock:
-            return [member.described() for member in self._members.values()]
+            return [member.described for member in self._members.values()]
 
     def statuses(self) -> list[ExpertStatus]:
         with self._lock:
@@ -169,7 +169,7 @@ class Roster:
         with self._lock:
             return [
                 Candidate(
-                    expert=member.described(),
+                    expert=member.described,
                     usable=member.usable(),
                     ttft=member.health.ttft.mean,
                 )
@@ -180,7 +180,7 @@ class Roster:
         """Return the named experts in the given order, skipping those not in the roster."""
         with self._lock:
             found = [self._members.get(name) for name in names]
-            return [member.described() for member in found if member is not None]
+            return [member.described for member in found if member is not None]
 
     def sticky(self, conversation: str) -> str | None:
         """The name of the conversation's current expert."""
@@ -227,7 +227,7 @@ class Roster:
         with self._lock:
             if member := self._members.get(name):
                 member.is_loading = is_loading
-                member.is_outdated = True
+                member.learned_at = None
 
     def begins(self, name: str) -> None:
         with self._lock:
@@ -239,22 +239,27 @@ class Roster:
             if member := self._members.get(name):
                 member.health.released()
 
-    def answered(self, name: str, ttft: float, *, knows_tools: bool = True) -> None:
+    def answered(self, expert: Expert, ttft: float, *, knows_tools: bool = True) -> None:
         with self._lock:
-            if member := self._members.get(name):
-                member.is_outdated = member.is_outdated or member.answered_at is None
+            if member := self._current(expert):
+                if member.answered_at is None:
+                    member.learned_at = None  # Ollama reports the context size once it has loaded
                 member.answers += 1
                 member.answered_at = self._clock()
                 member.health.answered(ttft)
                 if not knows_tools:
-                    member.learned = member.learned.model_copy(update={"tools": False})
+                    member.refuses_tools = True
+                    member.describe()
 
-    def failed(self, name: str, failure: ExpertFailed, conversation: str | None = None) -> None:
+    def failed(
+        self, expert: Expert, failure: ExpertFailed, conversation: str | None = None
+    ) -> None:
         """Record an expert's failure in a conversation, unless the request itself was at fault."""
         with self._lock:
-            member = self._members.get(name)
+            member = self._current(expert)
             if member is None:
                 return
+            member.learned_at = None  # its model may be gone
             if failure.blames_request:
                 member.health.released()
                 return
@@ -267,27 +272,42 @@ class Roster:
             elif failure.fault is Fault.LOADING:
                 member.health.seen = Seen.LOADING
 
-    def looked(self, name: str, seen: Seen) -> bool:
+    def looked(self, expert: Expert, seen: Seen) -> bool:
         """Record a health check result; return whether the expert's state changed."""
         with self._lock:
-            member = self._members.get(name)
-            return member is not None and member.health.looked(seen)
+            member = self._current(expert)
+            if member is None or not member.health.looked(seen):
+                return False
+            member.learned_at, member.refuses_tools = None, False  # it may have been restarted
+            member.describe()
+            return True
 
-    def learn(self, name: str, learned: Learned) -> None:
-        with self._lock:
-            if member := self._members.get(name):
-                member.learned = learned
-                member.is_outdated = learned.model is None
+    def outdated(self, expert: Expert, max_age: float) -> tuple[Expert, Learned] | None:
+        """Return an expert's definition and its server's last report, if it is time to ask again.
 
-    def unlearned(self, name: str) -> bool:
-        """Whether to query an expert's capabilities: they are unknown, or its model has loaded
-        since.
-
-        Ollama reports the context size only of loaded models.
+        A server can change its model without failing a health check, so every report expires.
         """
         with self._lock:
-            member = self._members.get(name)
-            return member is not None and member.is_outdated
+            member = self._current(expert)
+            if member is None:
+                return None
+            at = member.learned_at
+            is_fresh = at is not None and self._clock() - at < max_age
+            return None if is_fresh else (member.expert, member.learned)
+
+    def learn(self, expert: Expert, learned: Learned) -> bool:
+        """Record a healthy server's report; return whether it now serves another model."""
+        with self._lock:
+            member = self._current(expert)
+            if member is None:
+                return False
+            if is_other := learned.is_other_model(member.learned):
+                member = self._members[expert.name] = self._successor(member.expert)
+                member.health.looked(Seen.READY)
+            member.learned = learned.completed_by(member.learned)
+            member.learned_at = self._clock() if learned.model else None
+            member.describe()
+            return is_other
 
     def alive_within(self, names: Iterable[str], seconds: float) -> bool:
         """Whether one of these experts worked within the last `seconds`."""

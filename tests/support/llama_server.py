@@ -7,6 +7,7 @@ fixtures by `from tests.support.llama_server import small_model  # noqa: F401`.
 
 import os
 import signal
+import struct
 import subprocess
 import tempfile
 import time
@@ -24,6 +25,19 @@ from tasks.llama_cpp import build_cache, llama_engine
 from tasks.models import model_files
 
 SMALL_MODEL = "smollm2-135m"
+# It leaves out the instructions and the tools' schemas, which would take a CPU a minute to read.
+_TOOL_TEMPLATE = """\
+{% if tools %}<|im_start|>system
+Tools:{% for tool in tools %} {{ tool.function.name }}{% endfor %}<|im_end|>
+{% endif %}
+{% for message in messages if message.role != 'system' %}<|im_start|>{{ message.role }}
+{{ message.content or '' }}{% for call in message.tool_calls or [] %}<tool_call>
+{"name": "{{ call.function.name }}", "arguments": {{ call.function.arguments | tojson }}}
+</tool_call>{% endfor %}<|im_end|>
+{% endfor %}
+{% if add_generation_prompt %}<|im_start|>assistant
+{% endif %}"""
+_GGUF_ALIGNMENT = 32
 
 
 @cache
@@ -36,6 +50,17 @@ def server_command() -> tuple[str, ...]:
 def model_file(name: str = SMALL_MODEL) -> Path:
     """The file of a model in tasks/models.yaml, downloaded if it is not cached."""
     return model_files.fetch(Settings(), model_files.find_model(name), _quiet)
+
+
+def with_tool_template() -> bytes:
+    """The small model's file with a chat template for which llama.cpp reports tool support."""
+    before, key, rest = model_file().read_bytes().partition(b"tokenizer.chat_template")
+    kind, length = struct.unpack_from("<IQ", rest)
+    # A comment pads the template, so that the tensors behind it stay aligned.
+    padding = " " * ((length - len(_TOOL_TEMPLATE) - len("{##}")) % _GGUF_ALIGNMENT)
+    template = f"{_TOOL_TEMPLATE}{{#{padding}#}}".encode()
+    head = struct.pack("<IQ", kind, len(template))
+    return b"".join((before, key, head, template, rest[len(head) + length :]))
 
 
 @pytest.fixture(scope="session")

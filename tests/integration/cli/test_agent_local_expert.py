@@ -31,8 +31,16 @@ from tasks.llama_cpp import llama_engine
 from tasks.models.model_files import find_model, model_path
 from tasks.models.own_models import own_path
 from tests.conftest import free_port
+from tests.support.agent import Stage, agent_settings, meta_of, run_agent
 from tests.support.file_server import FileServer, serving
-from tests.support.llama_server import SMALL_MODEL, llama_server, model_file, server_command
+from tests.support.llama_server import (
+    SMALL_MODEL,
+    llama_server,
+    model_file,
+    server_command,
+    with_tool_template,
+)
+from tests.support.waiting import until
 
 QUESTION = [{"role": "user", "content": "What is a computer? Answer in one sentence."}]
 
@@ -203,15 +211,16 @@ def test_two_homes_have_servers_of_their_own(start: Callable[..., Program], tmp_
 def better(tmp_path: Path) -> Iterator[FileServer]:
     """A server of a better model, which the owner of the home `home` has chosen.
 
-    It is the small one with a few bytes behind it, so that its file is another one.
+    It has the small one's weights, and a chat template that supports tools.
     """
-    content = model_file().read_bytes() + bytes(32)
+    content = with_tool_template()
     home = tmp_path / "home"
     home.mkdir()
     with serving(FileServer(content)) as server:
         model = find_model(SMALL_MODEL).model_dump(mode="json", exclude={"weights", "lacks"}) | {
             "name": "better",
             "title": "Better",
+            "tools": True,
             "url": server.url,
             "size": len(content),
             "sha256": sha256(content).hexdigest(),
@@ -243,6 +252,30 @@ def test_a_better_model_takes_over_without_a_lost_answer(
     assert ("You chose Better.", None) == (now.why, now.coming)
     choose_model(program.settings.home, SMALL_MODEL, now.offers)
     program.wait_until(lambda now: now.model == SMALL_MODEL, 120)
+
+
+def test_a_running_agent_gives_the_next_sentence_to_the_better_model(
+    start: Callable[..., Program], better: FileServer, empty_cache: Path
+):
+    """The stand-in cannot use tools. That is no longer held against the model that replaces it."""
+    sentence = "Would you tell me something about lighthouses?"
+    better.go_on.clear()
+    (empty_cache / "llama.cpp").symlink_to(Settings().cache_dir / "llama.cpp")
+    program = start({"NO_PROXY": "127.0.0.1"}, local_expert_model="auto", cache_dir=empty_cache)
+    program.wait_for(LocalExpertState.SERVING, 240)
+
+    async def scene(stage: Stage) -> None:
+        router = stage.services.router
+        text, _ = await stage.says(sentence)
+        assert f"The model {SMALL_MODEL} cannot use tools" in text
+        better.go_on.set()
+        await until("the hand-over", lambda: router.experts()[0].expert.model == "better", 240)
+        text, signals = await stage.says(sentence)
+        assert "cannot use tools" not in text
+        assert "local" == meta_of(signals)["expert"]
+        assert [("better", True)] == [(record.model, record.ok) for record in router.records]
+
+    run_agent(agent_settings(program.settings.home, local_expert=True, answer_tokens=16), scene)
 
 
 def test_without_internet_the_small_model_stays(

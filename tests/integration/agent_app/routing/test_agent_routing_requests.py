@@ -8,6 +8,7 @@ from typing import Any
 
 import pytest
 
+from agent_app.routing import health_check
 from agent_app.routing.circuit_breaker import Breaker, Seen
 from agent_app.routing.records import AllFailed
 from agent_app.routing.router import Router
@@ -202,6 +203,31 @@ def test_who_knows_no_tools_is_asked_without(tmp_path: Path, status: int, words:
         assert "I am well." == ask(router, HELLO | {"tools": tools})[0]
         assert "I am well." == ask(router, HELLO | {"tools": tools})[0]
     assert [True, False, False] == ["tools" in request for request in expert.requests]
+
+
+def test_another_model_at_the_same_address_is_noticed(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The server never fails a health check; its new model is asked by name, and with tools."""
+    monkeypatch.setattr(health_check, "REPORT_SECONDS", 0.0)
+    request = HELLO | {"tools": [{"type": "function", "function": {"name": "look"}}]}
+    refusal = Script(status=400, message="small does not support tools")
+    with ScriptedExpert(refusing("tools", refusal), model="small") as expert:
+        router = Router(settings(tmp_path, f"a={expert.url}"))
+
+        async def work() -> None:
+            await router.start()
+            try:
+                await router.complete(request, conversation="c")
+                assert not router.experts()[0].expert.tools
+                expert.model, expert.script = "better", GOOD
+                await until("the new model", lambda: router.experts()[0].expert.model == "better")
+                await router.complete(request, conversation="c")
+            finally:
+                await router.stop()
+
+        run(work())
+    assert ("better", True) == (expert.requests[-1]["model"], "tools" in expert.requests[-1])
 
 
 def test_a_key_file_opens_an_expert(tmp_path: Path) -> None:

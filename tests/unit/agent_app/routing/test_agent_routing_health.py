@@ -193,6 +193,17 @@ def test_the_wanted_model_says_its_own_context() -> None:
     assert 8192 == learned_from({"data": models}, None, "b").context
 
 
+def test_the_model_in_use_stays_until_it_is_gone_or_unloaded() -> None:
+    """A provider's list changes its order; asking for an unloaded model would evict another."""
+    listed = [{"id": "new"}, {"id": "old"}]
+    assert "old" == learned_from(listed, None, current="old").model
+    assert "new" == learned_from(listed[:1], None, current="old").model
+    assert (
+        "new"
+        == learned_from([{"id": "new", "loaded": True}, *listed[1:]], None, current="old").model
+    )
+
+
 @pytest.mark.parametrize(
     ("url", "seen", "since", "expected"),
     [

@@ -8,7 +8,6 @@ from typing import Any
 
 from agent_app.intents.vocabulary import asked_with, stems
 from agent_app.llm.experts import Expert, split_mark
-from agent_app.llm.sampling import PENALTIES
 
 Request = Mapping[str, Any]
 # What stands in brackets before what a person said, as memories do.
@@ -63,7 +62,7 @@ def without_marks(request: Request, experts: Sequence[Expert]) -> dict[str, Any]
 def body_for(
     expert: Expert, request: Request, *, said: str = "", guarded: bool = False
 ) -> dict[str, Any]:
-    """Build a streaming request body; `guarded` adds llama.cpp's anti-repetition parameters.
+    """Build a streaming request body; `guarded` limits the tools to a share of the context.
 
     `said` is the partial answer of a failed model server, for this server to continue.
     """
@@ -81,8 +80,6 @@ def body_for(
         body = without_tools(body)
     if not expert.vision:
         body["messages"] = [_without_pictures(message) for message in body["messages"]]
-    if guarded and expert.llama_cpp and can_be_continued(request):
-        body = {**PENALTIES, **body}
     if said:
         body["messages"] = continued(body["messages"], said)
     return body | {

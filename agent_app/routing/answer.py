@@ -13,9 +13,9 @@ from agent_app.llm.chunks import Answerer, calls_tools, content_of, finishes
 from agent_app.llm.continuation import Continuation
 from agent_app.llm.errors import ExpertFailed, Fault
 from agent_app.llm.experts import Expert
+from agent_app.llm.loop_guard import LoopGuard
 from agent_app.llm.messages import Request, body_for, can_be_continued, prefilled
 from agent_app.llm.relay import Upstream
-from agent_app.llm.sampling import LoopGuard
 from agent_app.routing.choose import Choice
 from agent_app.routing.failover_errors import broken_off, nobody_answers, nobody_continues
 from agent_app.routing.loading import LOAD_SECONDS

@@ -22,6 +22,7 @@ from tests.support.llama_server import (
     server_command,
     wait_until_serving,
 )
+from tests.support.waiting import until
 
 TURNS = 16
 QUESTIONS = (
@@ -238,6 +239,29 @@ def test_what_llama_cpp_says_of_itself_is_learned(house: House, tmp_path: Path) 
         )
 
     asyncio.run(work())
+
+
+@pytest.mark.parametrize("value", ["192.168.178.143", "3f9a61c2-07b4-4e58-9d13-c85a20e7f6b1"])
+def test_an_address_or_id_is_quoted_exactly(house: House, tmp_path: Path, value: str) -> None:
+    """llama.cpp's repetition penalties would forbid copying it from the prompt."""
+    messages = [
+        {"role": "user", "content": f"The value is {value}. Repeat it exactly."},
+        {"role": "assistant", "content": f'{{"value": "{value[:3]}'},
+    ]
+    request = {"messages": messages, "max_tokens": 44, "temperature": 0.0, "stop": ['"']}
+
+    async def work() -> str:
+        router = Router(house.settings(tmp_path))
+        await router.start()
+        try:
+            await until(
+                "the servers' reports", lambda: all(e.llama_cpp for e in router.roster.experts())
+            )
+            return (await router.complete(request, conversation="c")).text
+        finally:
+            await router.stop()
+
+    assert value[3:] in asyncio.run(work())
 
 
 def test_a_loading_expert_is_left_to_load(house: House, tmp_path: Path) -> None:

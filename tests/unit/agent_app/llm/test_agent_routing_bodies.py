@@ -21,6 +21,7 @@ from fleet.errors import SetupFailed
 
 CODER = Expert(name="coder", base_url="http://127.0.0.1:1/v1", model="m")
 PLAIN = CODER.model_copy(update={"tools": False, "model": None})
+LLAMA = CODER.model_copy(update={"llama_cpp": True})
 CALLED = {
     "messages": [
         {"role": "user", "content": "reboot lab-1"},
@@ -178,16 +179,9 @@ def test_what_pipecat_did_not_set_is_not_sent() -> None:
     )
 
 
-def test_only_llama_cpp_is_given_its_own_parameters() -> None:
-    """Penalties for repetition go to servers that know them, and never over what a caller set."""
-    ask = {"messages": [{"role": "user", "content": "x"}], "repeat_penalty": 1.0}
-    plain, llama = (
-        body_for(Expert(name="a", base_url="http://a/v1", llama_cpp=known), ask, guarded=True)
-        for known in (False, True)
-    )
-    assert "dry_multiplier" not in plain
-    assert (0.8, 1.0) == (llama["dry_multiplier"], llama["repeat_penalty"])
-    form = ask | {"grammar": 'root ::= "a"'}
-    expert = Expert(name="a", base_url="http://a/v1", llama_cpp=True)
-    assert "dry_multiplier" not in body_for(expert, form, guarded=True)
-    assert "dry_multiplier" not in body_for(expert, ask)
+@pytest.mark.parametrize("guarded", [False, True])
+@pytest.mark.parametrize("asked", [CALLED, {"messages": CALLED["messages"]}])
+def test_only_a_caller_sets_repetition_penalties(asked: dict[str, object], guarded: bool) -> None:
+    """They garble what a model quotes, with or without tools."""
+    body = body_for(LLAMA, asked | {"presence_penalty": 0.5}, guarded=guarded)
+    assert ["presence_penalty"] == [key for key in body if "penalty" in key or "dry" in key]

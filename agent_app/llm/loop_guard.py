@@ -1,22 +1,14 @@
-"""Prevent repetition loops: sampling parameters for llama.cpp, and a detector for any server."""
+"""Stops repetition loops in the answers of any server.
 
-from collections.abc import Mapping
-from typing import Any
+Muster sends no repetition penalty: llama.cpp's penalties count the prompt too, so a model could not
+copy an address or an id from a question or a tool's result.
+"""
 
 from openai.types.chat import ChatCompletionChunk
 
 from agent_app.llm.chunks import content_of, thoughts_of
 from agent_app.llm.repetition import before_repetition
 
-# llama.cpp's DRY counts what the prompt says too, so short runs such as machines' names are free.
-PENALTIES: Mapping[str, Any] = {
-    "dry_multiplier": 0.8,
-    "dry_base": 1.75,
-    "dry_allowed_length": 6,
-    "dry_penalty_last_n": 1024,
-    "repeat_penalty": 1.05,
-    "repeat_last_n": 128,
-}
 # A look costs a millisecond or two, so it is taken once in so many characters.
 _EVERY = 80
 

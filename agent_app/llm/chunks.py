@@ -168,6 +168,13 @@ def thoughts_of(chunk: ChatCompletionChunk) -> str:
     return thoughts if isinstance(thoughts, str) else ""
 
 
+def prompt_progress_of(chunk: ChatCompletionChunk) -> int | None:
+    """The prompt tokens that llama.cpp has read so far; None if this is no progress report."""
+    progress = (chunk.model_extra or {}).get("prompt_progress")
+    read = progress.get("processed") if isinstance(progress, dict) else None
+    return read if isinstance(read, int) and not is_token(chunk) else None
+
+
 def calls_tools(chunk: ChatCompletionChunk) -> bool:
     """Whether a chunk contains a tool call delta."""
     return bool(chunk.choices and chunk.choices[0].delta.tool_calls)

@@ -80,6 +80,8 @@ def body_for(
         body = without_tools(body)
     if not expert.vision:
         body["messages"] = [_without_pictures(message) for message in body["messages"]]
+    if expert.llama_cpp:
+        body["return_progress"] = True
     if said:
         body["messages"] = continued(body["messages"], said)
     return body | {

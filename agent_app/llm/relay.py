@@ -3,6 +3,7 @@
 import asyncio
 import json
 import re
+import time
 from codecs import BOM_UTF8
 from collections import deque
 from collections.abc import Mapping
@@ -26,6 +27,7 @@ from agent_app.llm.chunks import (
     calls_tools,
     finishes,
     is_token,
+    prompt_progress_of,
     thoughts_of,
 )
 from agent_app.llm.dialects import CallNumbers
@@ -63,7 +65,8 @@ _ERROR_WORDS = 400
 class Upstream:
     """One model server's streamed answer. Used by one task at a time; `close` closes the socket.
 
-    `knows_tools` is False once the server has rejected tools.
+    `knows_tools` is False once the server has rejected tools. `progress_at` is when it last
+    reported progress in reading the prompt, on time.monotonic's clock.
     """
 
     def __init__(
@@ -78,6 +81,7 @@ class Upstream:
         self.expert = expert
         self.knows_tools = True
         self.is_active = False
+        self.progress_at: float | None = None
         self._http = http
         self._body = body
         self._answerer = answerer
@@ -119,11 +123,17 @@ class Upstream:
 
     async def _read_first_token(self) -> None:
         """Read until the first token. Raises ExpertFailed, also for an error event."""
-        for _ in range(_PREAMBLE):
+        empty, prompt_read = 0, -1
+        while empty < _PREAMBLE:
             chunk = await self._read()
             if chunk is None:
                 raise ExpertFailed(Fault.CUT, "it ended before it began to answer")
-            if chunk.choices or chunk.usage:
+            progress = prompt_progress_of(chunk)
+            if progress is not None and progress > prompt_read:
+                prompt_read, self.progress_at = progress, time.monotonic()
+                continue
+            empty += 1
+            if progress is None and (chunk.choices or chunk.usage):
                 self._ahead.append(chunk)
             if is_token(chunk):
                 return

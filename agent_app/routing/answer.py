@@ -18,7 +18,6 @@ from agent_app.llm.messages import Request, body_for, can_be_continued, prefille
 from agent_app.llm.relay import Upstream
 from agent_app.routing.choose import Choice
 from agent_app.routing.failover_errors import broken_off, nobody_answers, nobody_continues
-from agent_app.routing.loading import LOAD_SECONDS
 from agent_app.routing.progress import Progress
 from agent_app.routing.race import RaceCallbacks, first_to_begin
 from agent_app.routing.records import AllFailed, Attempt, BrokenOff, RoutingRecord
@@ -73,11 +72,11 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
         self._answerer = Answerer()
         self._callbacks = RaceCallbacks(
             hedge_delay=self._hedge_delay,
+            unhealthy_for=asking.roster.unhealthy_for,
             begins=asking.roster.begins,
             lost=asking.roster.released,
             verdict=self._verdict,
             loads=asking.loads,
-            seems_to_load=asking.roster.seems_to_load,
         )
         self._chunks: AsyncGenerator[ChatCompletionChunk, None] = self._all()
         is_free = asking.guarded and can_be_continued(asking.request)
@@ -185,18 +184,18 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
         """
         asking = self._asking
         began = time.monotonic()
-        deadline = began + self._idle_timeout(asking.settings.first_token_timeout)
+        timeout = self._idle_timeout(asking.settings.first_token_timeout)
         while True:
             upstream = await first_to_begin(
                 self._lineup(left),
                 self._callbacks,
-                deadline=deadline,
-                load_deadline=began + LOAD_SECONDS,
+                timeout=timeout,
+                deadline=self._progress.began + LONGEST_ANSWER_SECONDS,
             )
             if upstream is not None:
                 self._progress.seams += bool(self._progress.said)
                 return upstream
-            if time.monotonic() >= min(deadline, began + REVIVE_SECONDS) or not self._revivable():
+            if time.monotonic() >= began + min(timeout, REVIVE_SECONDS) or not self._revivable():
                 raise await self._nobody()
             await asyncio.sleep(REVIVE_EVERY)
             left.clear()

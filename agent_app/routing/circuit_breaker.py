@@ -4,6 +4,7 @@ Three failures within 30 s open the breaker for 15 s; then one request is let th
 and its outcome closes the breaker or opens it again. Pure: the clock is injected.
 """
 
+import math
 from collections import deque
 from collections.abc import Callable
 from enum import StrEnum
@@ -121,6 +122,12 @@ class Health:
                 self._opened = self._probe = None
         self.seen = seen
         return news
+
+    def unhealthy_for(self) -> float:
+        """The seconds since the server last responded well: 0 if it does now, infinite if never."""
+        if self.seen in {Seen.READY, Seen.LOADING}:
+            return 0.0
+        return math.inf if self.last_good is None else self._clock() - self.last_good
 
     def alive_within(self, seconds: float) -> bool:
         """Whether the expert was healthy within the last `seconds`."""

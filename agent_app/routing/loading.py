@@ -30,11 +30,11 @@ class Loading:
         self._tasks: dict[str, asyncio.Task[None]] = {}
 
     def take(self, upstream: Upstream, begun: asyncio.Task[None]) -> bool:
-        """Keep an abandoned request open; False if the expert is warm or another one is kept."""
+        """Keep an abandoned request open; False if its model is loaded or another one is kept."""
         name = upstream.expert.name
         with self._guard:
             busy = name in self._tasks and not self._tasks[name].done()
-            if busy or not self._is_cold(name):
+            if busy or upstream.progress_at is not None or not self._is_cold(name):
                 return False
             self._loads(name, True)
             task = asyncio.create_task(_loaded(upstream, begun))

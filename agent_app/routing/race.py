@@ -11,88 +11,93 @@ from dataclasses import dataclass, field
 
 from agent_app.llm.errors import ExpertFailed, Fault
 from agent_app.llm.relay import Upstream
+from agent_app.routing.deadlines import Signs
 
 MOST_AT_ONCE = 3
+# How often signs of life are read, in seconds.
+_POLL_SECONDS = 0.1
 
 
 @dataclass(frozen=True)
 class RaceCallbacks:
     """Callbacks of the race.
 
-    `hedge_delay` returns how many seconds to wait for an expert before asking the next one too.
-    `begins` is called when an expert is asked, `verdict` when it failed or (with None) won, `lost`
-    when it is no longer needed. `loads` returns True if it takes over the connection to an expert
-    that seems to be loading its model, since disconnecting would restart the load. An expert that
-    `seems_to_load` is waited for longer than others.
+    `hedge_delay` returns how many seconds to wait for an expert before asking the next one too,
+    and `unhealthy_for` the seconds since it last passed a health check. `begins` is called when an
+    expert is asked, `verdict` when it failed or (with None) won, `lost` when it is no longer
+    needed. `loads` returns True if it takes over the connection to an expert that seems to be
+    loading its model, since disconnecting would restart the load.
     """
 
     hedge_delay: Callable[[str], float]
+    unhealthy_for: Callable[[str], float]
     begins: Callable[[str], None]
     lost: Callable[[str], None]
     verdict: Callable[[Upstream, float, ExpertFailed | None], None]
     loads: Callable[[Upstream, asyncio.Task[None]], bool] = lambda *_: False
-    seems_to_load: Callable[[str], bool] = lambda _: False
 
 
 @dataclass
 class _Runner:
     upstream: Upstream
+    hedge_delay: float
     since: float = field(default_factory=time.monotonic)
 
     @property
     def seconds(self) -> float:
         return time.monotonic() - self.since
 
+    def signs(self, callbacks: RaceCallbacks) -> Signs:
+        unhealthy_for = callbacks.unhealthy_for(self.upstream.expert.name)
+        return Signs(self.since, self.upstream.progress_at, unhealthy_for)
+
 
 async def first_to_begin(
-    lineup: Sequence[Upstream],
-    callbacks: RaceCallbacks,
-    *,
-    deadline: float,
-    load_deadline: float = 0.0,
+    lineup: Sequence[Upstream], callbacks: RaceCallbacks, *, timeout: float, deadline: float
 ) -> Upstream | None:
     """The connection that began to answer; None if all experts failed or the deadline passed.
 
-    `deadline` is on time.monotonic's clock; experts without a token by then count as failed, but
-    those loading a model get until `load_deadline`. All other connections are closed on return,
-    also on cancellation.
+    An expert fails after `timeout` seconds without a sign of life; see `Signs`. `deadline` is on
+    time.monotonic's clock. All other connections are closed on return, also on cancellation.
     """
     waiting = list(lineup)
     running: dict[asyncio.Task[None], _Runner] = {}
-    next_at = 0.0
     try:
-        while waiting or running:
-            now = time.monotonic()
-            if waiting and len(running) < MOST_AT_ONCE and (not running or now >= next_at):
+        while running or (waiting and time.monotonic() < deadline):
+            if waiting and _may_ask_another(running, callbacks, timeout):
                 upstream = waiting.pop(0)
-                next_at = now + callbacks.hedge_delay(upstream.expert.name)
+                runner = _Runner(upstream, callbacks.hedge_delay(upstream.expert.name))
                 callbacks.begins(upstream.expert.name)
                 task = asyncio.create_task(upstream.begin(last=not waiting and not running))
-                running[task] = _Runner(upstream)
-            done = await _some(running, min(deadline, next_at if waiting else deadline))
+                running[task] = runner
+            done, _ = await asyncio.wait(
+                running, timeout=_POLL_SECONDS, return_when=asyncio.FIRST_COMPLETED
+            )
             winner = await _judge(done, running, callbacks)
             if winner is not None:
                 _leave_loading(running, callbacks)
                 return winner
-            if time.monotonic() >= deadline:
-                loading = {} if deadline >= load_deadline else _loading(running, callbacks)
-                silent = {task: runner for task, runner in running.items() if task not in loading}
-                await _blame_silence(silent, callbacks)
-                if not loading:
-                    running.clear()
-                    return None
-                running, waiting, deadline = loading, [], load_deadline
+            now = time.monotonic()
+            silent = {
+                task: running.pop(task)
+                for task, runner in list(running.items())
+                if not task.done()
+                and now >= min(deadline, runner.signs(callbacks).give_up_at(now, timeout))
+            }
+            await _blame_silence(silent, callbacks)
         return None
     finally:
         await _end(running, callbacks)
 
 
-async def _some(
-    running: dict[asyncio.Task[None], _Runner], until: float
-) -> set[asyncio.Task[None]]:
-    timeout = max(0.0, until - time.monotonic())
-    done, _ = await asyncio.wait(running, timeout=timeout, return_when=asyncio.FIRST_COMPLETED)
-    return done
+def _may_ask_another(
+    running: dict[asyncio.Task[None], _Runner], callbacks: RaceCallbacks, timeout: float
+) -> bool:
+    """Whether every expert that was asked is late, and there is room for one more."""
+    now = time.monotonic()
+    asked = [(runner.signs(callbacks), runner.hedge_delay) for runner in running.values()]
+    are_late = all(now >= signs.hedge_at(delay, timeout) for signs, delay in asked)
+    return are_late and sum(signs.holds_place(now, timeout) for signs, _ in asked) < MOST_AT_ONCE
 
 
 async def _judge(
@@ -120,16 +125,6 @@ async def _judge(
     return winner
 
 
-def _loading(
-    running: dict[asyncio.Task[None], _Runner], callbacks: RaceCallbacks
-) -> dict[asyncio.Task[None], _Runner]:
-    return {
-        task: runner
-        for task, runner in running.items()
-        if callbacks.seems_to_load(runner.upstream.expert.name)
-    }
-
-
 def _leave_loading(running: dict[asyncio.Task[None], _Runner], callbacks: RaceCallbacks) -> None:
     """Remove the connections that `loads` takes over."""
     for task, runner in list(running.items()):
@@ -146,7 +141,6 @@ async def _blame_silence(
         if callbacks.loads(runner.upstream, task):
             del running[task]
     await _stop(running)
-    running.clear()
     for runner in silent:
         words = f"it did not begin within {runner.seconds:.1f} s"
         callbacks.verdict(runner.upstream, runner.seconds, ExpertFailed(Fault.SILENT, words))

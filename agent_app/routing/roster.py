@@ -1,5 +1,6 @@
 """The experts and their health, shared by all event loops of the agent."""
 
+import math
 import threading
 import time
 from collections import Counter, OrderedDict
@@ -215,12 +216,11 @@ class Roster:
             at = member.answered_at if member is not None else None
             return member is not None and (at is None or self._clock() - at > _COLD_AFTER)
 
-    def seems_to_load(self, name: str) -> bool:
-        """Whether an expert is probably loading its model: healthy, but with no recent answer."""
+    def unhealthy_for(self, name: str) -> float:
+        """The seconds since an expert was last healthy: 0 if it is now, infinite if never."""
         with self._lock:
             member = self._members.get(name)
-            is_well = member is not None and member.health.seen in {Seen.READY, Seen.LOADING}
-        return is_well and self.is_cold(name)
+            return math.inf if member is None else member.health.unhealthy_for()
 
     def loads(self, name: str, is_loading: bool) -> None:
         """Record that an expert started or finished loading its model."""

@@ -31,7 +31,8 @@ Fault = Literal[
 class Script:
     """One answer. `say` are the pieces of text, `calls` tool calls as (name, arguments text);
     `first` and `pause` are seconds before the first piece and between pieces. With `fault` it goes
-    wrong after `after` pieces. A `status` other than 200 answers with an error object.
+    wrong after `after` pieces. A `status` other than 200 answers with an error object. `progress`
+    are counts of prompt tokens, reported as llama.cpp does on request, each followed by `pause`.
     """
 
     say: Sequence[str] = ("Hello", ", ", "world", ".")
@@ -44,6 +45,7 @@ class Script:
     after: int = 0
     finish: str | None = None
     usage: bool = True
+    progress: Sequence[int] = ()
 
 
 Chooser = Callable[[dict[str, Any]], Script]
@@ -202,7 +204,15 @@ class ScriptedExpert:
         writer: asyncio.StreamWriter,
     ) -> bool:
         deltas = [{"content": piece} for piece in script.say] + _call_deltas(script.calls)
-        await _send(writer, self._chunk({"role": "assistant", "content": None}))
+        role = {"role": "assistant", "content": None}
+        for read in script.progress if body.get("return_progress") else ():
+            report = {
+                "choices": [{"index": 0, "delta": role}],
+                "prompt_progress": {"processed": read},
+            }
+            await _send(writer, self._event(report))
+            await _wait(reader, script.pause)
+        await _send(writer, self._chunk(role))
         for place, delta in enumerate(deltas):
             if script.fault and place == script.after:
                 return await _go_wrong(script.fault, reader, writer)

@@ -7,13 +7,19 @@ from collections.abc import Callable, Iterator
 from contextlib import ExitStack
 from pathlib import Path
 
+import httpx
 import pytest
 
+from agent_app.llm.chunks import Answerer, prompt_progress_of
+from agent_app.llm.experts import Expert
+from agent_app.llm.messages import body_for
+from agent_app.llm.relay import Upstream
 from agent_app.routing.circuit_breaker import Seen
 from agent_app.routing.records import RoutingRecord
 from agent_app.routing.router import Router
 from fleet.settings import Settings
 from tests.conftest import free_port
+from tests.support.agent_router import HELLO
 from tests.support.llama_server import (
     SMALL_MODEL,
     LlamaServer,
@@ -262,6 +268,24 @@ def test_an_address_or_id_is_quoted_exactly(house: House, tmp_path: Path, value:
             await router.stop()
 
     assert value[3:] in asyncio.run(work())
+
+
+def test_llama_cpp_reports_its_progress_in_reading_a_prompt(house: House) -> None:
+    """The reports count as signs of life; the answer still begins with its role."""
+    expert = Expert(name="a", base_url=f"{house.servers['a'].url}/v1", llama_cpp=True)
+
+    async def work() -> None:
+        async with httpx.AsyncClient(trust_env=False) as http:
+            body = body_for(expert, HELLO | {"max_tokens": 1})
+            upstream = Upstream(http, expert, body, Answerer())
+            await upstream.begin(last=True)
+            first = await upstream.next(60)
+            await upstream.close()
+        assert upstream.progress_at is not None
+        assert first is not None
+        assert ("assistant", None) == (first.choices[0].delta.role, prompt_progress_of(first))
+
+    asyncio.run(work())
 
 
 def test_a_loading_expert_is_left_to_load(house: House, tmp_path: Path) -> None:

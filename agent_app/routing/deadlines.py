@@ -1,0 +1,39 @@
+"""How long to wait for an expert's first token. Pure; times are on one monotonic clock.
+
+An old PC reads a prompt for minutes. llama.cpp reports progress only after each batch of 2,048
+tokens, and other servers report none, so passed health checks count as signs of life too.
+"""
+
+from dataclasses import dataclass
+
+STALL_SECONDS = 300.0
+"""The longest wait without progress for a server that passes its health checks."""
+
+
+@dataclass(frozen=True)
+class Signs:
+    """A request's signs of life: when it was sent, when its server last reported progress (None if
+    never), and for how many seconds the server has not passed a health check (0 if it does now).
+    """
+
+    asked_at: float
+    progress_at: float | None
+    unhealthy_for: float
+
+    def give_up_at(self, now: float, timeout: float) -> float:
+        """When the request fails: `timeout` after the last sign of life, or after a stall."""
+        worked_at = self.progress_at or self.asked_at
+        alive_at = max(worked_at, now - self.unhealthy_for)
+        return min(alive_at + timeout, worked_at + max(timeout, STALL_SECONDS))
+
+    def hedge_at(self, delay: float, timeout: float) -> float:
+        """When to ask the next expert too. Progress of a healthy server postpones that."""
+        if self.progress_at is None or self.unhealthy_for:
+            return self.asked_at + delay
+        return self.progress_at + timeout
+
+    def holds_place(self, now: float, timeout: float) -> bool:
+        """Whether the request counts towards the limit of parallel requests. Overdue ones that
+        never reported progress do not, or hung servers would keep a working one from being asked.
+        """
+        return self.progress_at is not None or now < self.asked_at + timeout

@@ -8,6 +8,7 @@ from typing import Any
 
 from agent_app.intents.vocabulary import asked_with, stems
 from agent_app.llm.experts import Expert, split_mark
+from agent_app.llm.tool_choice import with_plain_choice
 
 Request = Mapping[str, Any]
 # What stands in brackets before what a person said, as memories do.
@@ -71,6 +72,9 @@ def body_for(
     if newer := body.pop("max_completion_tokens", None):  # which Ollama and older servers ignore
         body.setdefault("max_tokens", newer)
     body["messages"] = _understood(body["messages"])
+    if expert.llama_cpp:
+        body = with_plain_choice(body)
+        body["return_progress"] = True
     if not body.get("tools"):
         body = {key: value for key, value in body.items() if key not in _TOOL_KEYS}
     elif guarded and expert.context:
@@ -80,8 +84,6 @@ def body_for(
         body = without_tools(body)
     if not expert.vision:
         body["messages"] = [_without_pictures(message) for message in body["messages"]]
-    if expert.llama_cpp:
-        body["return_progress"] = True
     if said:
         body["messages"] = continued(body["messages"], said)
     return body | {

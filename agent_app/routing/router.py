@@ -13,6 +13,7 @@ from agent_app.events import Hub
 from agent_app.llm.experts import GENERAL, Expert, bare_key, parse_experts
 from agent_app.llm.messages import Request, has_old_pictures, has_pictures, last_text, without_marks
 from agent_app.llm.tokens import TokenCounts, count_tokens
+from agent_app.llm.tool_choice import demands_tool_call
 from agent_app.routing.answer import Answer, AnswerRequest
 from agent_app.routing.choose import Choice, choose, uninformed
 from agent_app.routing.cluster_experts import Machines
@@ -163,6 +164,8 @@ class Router:
                 shown=has_old_pictures(request),
                 tools=bool(request.get("tools")),
             )
+        if demands_tool_call(request):
+            excluded |= {expert.name for expert in self.roster.experts() if not expert.tools}
         if as_agent:
             pictures = has_pictures(request) or has_old_pictures(request)
             excluded |= uninformed(self.roster.experts(), choice, pictures=pictures)

@@ -20,6 +20,7 @@ from starlette.types import Receive, Scope, Send
 
 from agent_app.errors import NoExpert
 from agent_app.llm.experts import AUTO, Expert, answers_to
+from agent_app.llm.tool_choice import demands_tool_call, unknown_choices
 from agent_app.routing.answer import Answer
 from agent_app.routing.records import AllFailed, BrokenOff, NobodySees
 from agent_app.routing.router import Router
@@ -113,8 +114,7 @@ def routes(router: Router, talk: Talk | None = None) -> APIRouter:
             if not is_background_request(body["messages"]):
                 return await talk(request, body)
             body["model"] = AUTO
-        work = _streamed(router, body) if body.get("stream") else _whole(router, body)
-        return await _unless_gone(request, work)
+        return await _from_experts(request, router, body)
 
     @api.post("/{other:path}", include_in_schema=False)
     async def unknown(other: str) -> Response:
@@ -175,6 +175,20 @@ def read_body(raw: bytes, experts: Sequence[Expert], *, with_agent: bool = False
     return body
 
 
+def tool_choice_problem(body: Mapping[str, Any], experts: Sequence[Expert]) -> Problem | None:
+    """The error for a `tool_choice` that no expert can follow, if any. Pure."""
+    if unknown := unknown_choices(body):
+        message = f"`tool_choice` names {unknown[0][:80]!r}, which is not in `tools`."
+    elif demands_tool_call(body) and experts and not any(expert.tools for expert in experts):
+        message = (
+            "`tool_choice` requires a tool call, but no expert here can call tools. "
+            "`./muster expert list` shows the models that can."
+        )
+    else:
+        return None
+    return _unfit(message, param="tool_choice").problem
+
+
 def _model_of(body: Mapping[str, Any]) -> str:
     """The requested model; `auto` and `muster` are case-insensitive."""
     model = body.get("model")
@@ -211,6 +225,13 @@ def affinity_of(body: Mapping[str, Any]) -> str:
     first = next((m for m in body["messages"] if m.get("role") == "user"), body["messages"][0])
     said = json.dumps([body.get("user"), first.get("content")], sort_keys=True)
     return f"v1-{hashlib.sha256(said.encode()).hexdigest()[:16]}"
+
+
+async def _from_experts(request: Request, router: Router, body: Mapping[str, Any]) -> Response:
+    if problem := tool_choice_problem(body, router.roster.experts()):
+        return problem.response()
+    work = _streamed(router, body) if body.get("stream") else _whole(router, body)
+    return await _unless_gone(request, work)
 
 
 async def _answer(router: Router, body: Mapping[str, Any]) -> Answer:

@@ -27,6 +27,7 @@ from tests.support.llama_server import (
     model_file,
     server_command,
     wait_until_serving,
+    with_tool_template,
 )
 from tests.support.waiting import until
 
@@ -286,6 +287,32 @@ def test_llama_cpp_reports_its_progress_in_reading_a_prompt(house: House) -> Non
         assert ("assistant", None) == (first.choices[0].delta.role, prompt_progress_of(first))
 
     asyncio.run(work())
+
+
+def test_with_a_named_tool_llama_cpp_cannot_end_in_plain_text(tmp_path: Path) -> None:
+    """It allows text before the call, but no end without one. Left alone, the model says "Hi."."""
+    tool = {"type": "function", "function": {"name": "greeting", "parameters": {"type": "object"}}}
+    request = {
+        "messages": [{"role": "user", "content": "Say only: hi"}],
+        "tools": [tool],
+        "max_tokens": 12,
+        "temperature": 0.0,
+    }
+    (model := tmp_path / "tools.gguf").write_bytes(with_tool_template())
+
+    async def work(url: str, choice: object) -> str:
+        router = Router(Settings(experts=(f"a={url}",), home=tmp_path))
+        await router.start()
+        try:
+            await until("the server's report", lambda: router.experts()[0].expert.llama_cpp)
+            whole = await router.complete(request | {"tool_choice": choice}, conversation="c")
+            return whole.completion.choices[0].finish_reason
+        finally:
+            await router.stop()
+
+    with llama_server(model, free_port(), context=1024, options=("--threads", "1")) as server:
+        assert "stop" == asyncio.run(work(server.url, "auto"))
+        assert asyncio.run(work(server.url, tool)) in {"tool_calls", "length"}
 
 
 def test_a_loading_expert_is_left_to_load(house: House, tmp_path: Path) -> None:

@@ -6,6 +6,7 @@ import json
 import threading
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -110,6 +111,28 @@ def test_an_address_with_a_slash_too_many_is_understood(
         trust_env=False,
     )
     assert "I am well." == answer.json()["choices"][0]["message"]["content"]
+
+
+def test_a_demanded_tool_call_is_never_answered_in_plain_text(tmp_path: Path) -> None:
+    """Experts without tools are skipped; if there are no others, the request is refused."""
+    tool: Any = {"type": "function", "function": {"name": "greeting"}}
+    unknown: Any = {"type": "function", "function": {"name": "farewell"}}
+    calling = Script(say=(), calls=[("greeting", "{}")])
+    with ScriptedExpert(GOOD) as plain, ScriptedExpert(calling) as able:
+        router = Router(
+            Settings(experts=(f"a={plain.url};notools", f"b={able.url}"), home=tmp_path)
+        )
+        with serving(router) as client:
+            create = partial(
+                client.chat.completions.create, model="a", messages=HELLO, tools=[tool]
+            )
+            assert "tool_calls" == create(tool_choice=tool).choices[0].finish_reason
+            with pytest.raises(openai.BadRequestError, match="farewell"):
+                create(tool_choice=unknown)
+            router.roster.replace("settings", router.roster.named(["a"]))
+            with pytest.raises(openai.BadRequestError, match="no expert here can call tools"):
+                create(tool_choice=tool)
+    assert [] == plain.requests
 
 
 def test_an_answer_as_a_whole(gateway: Callable[..., openai.OpenAI]) -> None:

@@ -185,3 +185,29 @@ def test_only_a_caller_sets_repetition_penalties(asked: dict[str, object], guard
     """They garble what a model quotes, with or without tools."""
     body = body_for(LLAMA, asked | {"presence_penalty": 0.5}, guarded=guarded)
     assert ["presence_penalty"] == [key for key in body if "penalty" in key or "dry" in key]
+
+
+TOOLS = [{"type": "function", "function": {"name": name}} for name in "abc"]
+
+
+@pytest.mark.parametrize(
+    ("choice", "mode", "tools"),
+    [
+        (TOOLS[1], "required", TOOLS[1:2]),
+        (
+            {"type": "allowed_tools", "allowed_tools": {"mode": "auto", "tools": TOOLS[1:]}},
+            "auto",
+            TOOLS[1:],
+        ),
+        ("required", "required", TOOLS),
+        ({"function": 7}, {"function": 7}, TOOLS),
+    ],
+)
+def test_llama_cpp_is_offered_only_the_chosen_tools(
+    choice: object, mode: object, tools: object
+) -> None:
+    """It ignores a `tool_choice` that names a tool; other servers get it unchanged."""
+    asked = CALLED | {"tools": TOOLS, "tool_choice": choice}
+    llama, other = body_for(LLAMA, asked), body_for(CODER, asked)
+    assert (mode, tools) == (llama["tool_choice"], llama["tools"])
+    assert (choice, TOOLS) == (other["tool_choice"], other["tools"])

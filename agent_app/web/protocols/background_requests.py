@@ -7,7 +7,14 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-_TASK = re.compile(r"\s*#+ *task:", re.IGNORECASE)  # Open WebUI's, whatever it is for
+# How Open WebUI's prompts begin: most tasks, the emoji in a call, and the merging of answers.
+_TASK = re.compile(
+    r"#+ *task:|your task is to\b[^\n]{0,200}\bemoji"
+    r"|you have been provided with a set of responses",
+    re.IGNORECASE,
+)
+# Its choice of tools: the instruction, and the message that quotes the chat.
+_TOOL_LIST, _TOOL_QUERY = "Available Tools:", ("Query:", "History:")
 # "Write a short title for this conversation", at the beginning of a request or as its instruction.
 _ORDER = re.compile(
     r"\b(?:generate|provide|create|write|give|suggest|summari[sz]e|name)\b", re.IGNORECASE
@@ -34,6 +41,7 @@ def is_background_request(messages: list[Mapping[str, Any]]) -> bool:
     begun = said[:_BEGINNING]
     return (
         _TASK.match(said) is not None
+        or (told.startswith(_TOOL_LIST) and said.startswith(_TOOL_QUERY))
         or (len(said) > len(begun) and _wants_title(begun))
         or (len(told) <= _LONGEST_INSTRUCTION and _wants_title(told))
     )

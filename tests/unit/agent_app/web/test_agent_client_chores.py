@@ -25,6 +25,10 @@ def system(text: str) -> dict[str, Any]:
         [user("hello"), user(f"Please name the conversation below, as a name only.{PAST}")],
         [system("Write a title for the user's conversation."), user("USER: restart lab-1")],
         [user("restart"), {"role": "user", "content": [{"type": "text", "text": "# Task: tags"}]}],
+        [user("Your task is to pick an emoji for the speaker's face.\n\nMessage: ```wake pc-1```")],
+        [user('You have been provided with a set of responses to: "wake pc-1". Merge them.')],
+        [system("Available Tools: []\n\nPick some."), user("Query: wake pc-1")],
+        [system("Available Tools: []\n\nPick some."), user(f"History:{PAST}\nQuery: wake pc-1")],
     ],
 )
 def test_a_chore_is_told_by_its_instruction(messages: list[Any]) -> None:
@@ -40,6 +44,9 @@ def test_a_chore_is_told_by_its_instruction(messages: list[Any]) -> None:
         [user("create a chat server and name it web")],
         [system("You are a helpful assistant. Be brief."), user("yes")],
         [system("Give artifacts a title in each conversation. " * 20), user("restart lab-1")],
+        [user("Your task is to restart lab-1")],
+        [user("Query: which machines are down?")],
+        [system("Available Tools: a clock."), user("restart lab-1")],
         [user("")],
         [{"role": "user", "content": None}],
     ],

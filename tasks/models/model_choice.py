@@ -9,13 +9,13 @@ import psutil
 from fleet.models import Frozen
 from tasks.llama_cpp.toolchain import cpu_level, read_cpu_flags
 from tasks.models.model_files import Model
-from tasks.models.speed import Host, call_seconds
+from tasks.models.speed import AGENT_PROMPT, Host, call_seconds
 
 SPARE_MEMORY = 512 << 20
 """Memory that stays free for everything else on the host."""
 # `auto` chooses only models without licence conditions for companies.
 _FREE_LICENCES = frozenset({"Apache-2.0", "MIT"})
-# Time limits for a tool call, in seconds: for any model, and when preferring better answers.
+# Seconds for a tool call after a short prompt: for any model, and when preferring better answers.
 _LONGEST_CALL = 30.0
 _PREFERRED_CALL = 20.0
 # Thresholds for a third party's Agent Score and for the publisher's BFCL result; tasks/models.yaml
@@ -61,7 +61,7 @@ def choose(
             model=best,
             why=f"{best.title} can use tools. It needs {gigabytes(best.memory)} of the "
             f"{gigabytes(host.memory)} of memory that are free, and takes about "
-            f"{call_seconds(best, host):.0f} s to call a tool on {_cores(host)}.",
+            f"{call_seconds(best, host, AGENT_PROMPT):.0f} s to call a tool on {_cores(host)}.",
         )
     smallest = min((model.memory for model in rated), default=0) + SPARE_MEMORY
     reason = (

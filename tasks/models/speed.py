@@ -36,8 +36,11 @@ _FOR_WRITING: Mapping[Kind, float] = {
 }
 # The share of the bandwidth that llama.cpp achieves.
 _REACHED = 0.8
-# A typical tool call, in tokens: the uncached part of the prompt, and the output.
-_QUESTION, _CALL = 400, 40
+# The uncached tokens of a prompt. Models are compared by a short one. The agent's prompts have
+# 2,200 to 2,750 tokens; only about 200 are cached, because its tools change with each sentence.
+SHORT_PROMPT, AGENT_PROMPT = 400, 2_300
+# The output tokens of a typical tool call.
+_CALL = 40
 
 
 class Host(Frozen):
@@ -62,7 +65,7 @@ def written(model: Model, host: Host) -> float:
     return min(arriving, host.cores * _FOR_WRITING[host.kind]) / model.bytes_a_word
 
 
-def call_seconds(model: Model, host: Host) -> float:
-    """The estimated duration of a tool call, in seconds."""
+def call_seconds(model: Model, host: Host, prompt: int = SHORT_PROMPT) -> float:
+    """The estimated seconds of a tool call after a prompt of this many uncached tokens."""
     read = host.cores * _FOR_READING[host.kind] / model.bytes_a_word
-    return _QUESTION / read + _CALL / written(model, host)
+    return prompt / read + _CALL / written(model, host)

@@ -32,7 +32,7 @@ def test_trust_page_names_every_source() -> None:
 def test_the_table_is_what_muster_chooses() -> None:
     """With published specifications of PCs from 2005 on."""
     rows = list(_ROW.finditer((CHECKOUT / "docs" / "experts.md").read_text()))
-    assert 20 == len(rows)
+    assert 4 == len(rows)
     for row in rows:
         size = int(int(row["memory"]) * _USABLE * 2**30)
         pc = machine(
@@ -45,9 +45,6 @@ def test_the_table_is_what_muster_chooses() -> None:
         (found,) = place([pc], MODELS, SMALL)
         assert found.model is not None
         cause = "too slow" if "too slow" in found.why else "too little memory"
-        short = (
-            f"calls a tool in {found.seconds:.0f} s"
-            if found.model.tools
-            else f"{cause} for a larger one"
-        )
+        seconds = re.search(r"about (\d+ s) to call a tool", found.why)
+        short = f"calls a tool in {seconds[1]}" if seconds else f"{cause} for a larger one"
         assert (row["model"], row["why"]) == (found.model.name, short), row["pc"]

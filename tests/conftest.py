@@ -48,6 +48,22 @@ _transports.create_ssl_context = cache(_create)  # pyright: ignore[reportPrivate
 gc.disable()
 
 
+# What `./muster test` runs besides the unit tests: one journey through the whole product, and the
+# tests that guard wiping, call home, roles, approvals and stored homes. Their cases on PostgreSQL
+# are left to `./muster test rest`.
+CORE = (
+    "e2e/test_journey.py",
+    "integration/agent_app/approvals/test_agent_approvals_restart.py",
+    "integration/agent_app/web/test_roles.py",
+    "integration/fleet/test_registry_upgrade.py",
+    "integration/netboot/test_api_routes.py",
+    "integration/netboot/test_boot_property.py",
+    "integration/netboot/test_boot_routes.py",
+    "integration/test_home_2e1a0c9.py",
+    "integration/test_old_home.py",
+)
+TESTS = Path(__file__).parent
+
 # The files that take minutes, the longest first: where several run beside each other, nobody waits
 # for one of them at the end.
 _LONGEST = (
@@ -63,6 +79,7 @@ _LONGEST = (
     "test_control_laboratory",
     "test_agent_runs_machines",
     "test_assets_build",
+    "test_journey",
     "test_cluster",
     "test_flows",
     "test_flow_faults",
@@ -98,8 +115,31 @@ def pytest_xdist_make_scheduler(config: pytest.Config, log: Any) -> LoadFileSche
     return _ByServers(config, log) if config.getvalue("dist") == "loadfile" else None
 
 
+def _is_core_file(path: Path) -> bool:
+    return path.is_relative_to(TESTS / "unit") or any(path == TESTS / name for name in CORE)
+
+
+def _needs_postgresql(item: pytest.Item) -> bool:
+    parameters = item.callspec.params.values() if hasattr(item, "callspec") else ()
+    is_parameter = any(isinstance(value, str) and value == "postgresql" for value in parameters)
+    return is_parameter or "postgresql_server" in getattr(item, "fixturenames", ())
+
+
+def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
+    """For `-m core`, import no other test file: that saves each process seconds."""
+    is_left_out = collection_path.is_file() and not _is_core_file(collection_path)
+    return True if config.getoption("markexpr") == "core" and is_left_out else None
+
+
+@pytest.hookimpl(tryfirst=True)
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Bring the longest files to the front; within a file the order stays."""
+    """Mark the core tests, and move the longest files to the front; a file keeps its order."""
+    core_files = {path for path in {item.path for item in items} if _is_core_file(path)}
+    for item in items:
+        if item.path in core_files and not (
+            _needs_postgresql(item) or item.get_closest_marker("long")
+        ):
+            item.add_marker("core")
     places = {name: place for place, name in enumerate(_LONGEST)}
     items.sort(key=lambda item: places.get(item.path.stem, len(places)))
 

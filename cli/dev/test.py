@@ -6,7 +6,10 @@ CONTEXT = {"allow_extra_args": True, "ignore_unknown_options": True}
 
 
 def test(context: typer.Context) -> None:
-    """Run lint, unit, integration and e2e tests, or only the named stages: unit, e2e …
+    """Run the linters, the unit tests and the core tests: at most ten minutes on 2 cores.
+
+    `./muster test full` adds all other integration and e2e tests, as CI does; `rest` is only those.
+    The stages lint, unit, core, integration and e2e can be named too.
 
     Other arguments go to pytest: ./muster test unit -k names. Tests that cannot run here are
     skipped and listed at the end; with CI=true such a skip is a failure.
@@ -19,6 +22,6 @@ def test(context: typer.Context) -> None:
     only when named or, with MUSTER_TEST_METAL=true, whenever something that installations depend on
     has changed since it last passed on this host.
     """
-    from cli.dev.stages import run
+    from cli.dev.runner import run
 
     raise typer.Exit(run(context.args))

@@ -6,15 +6,15 @@ from pathlib import Path
 
 import pytest
 
-from cli.dev import metal_stamp
+from cli.dev import metal_stamp, prerequisites
 from cli.dev.junit import Skip, read_skips
+from cli.dev.runner import run_stage, run_stages
 from cli.dev.stages import (
+    DEFAULT,
+    FULL,
     MAX_RETRIES,
-    NAMES,
     Outcome,
     Stage,
-    _run_stage,
-    _run_stages,
     choose,
     make_stages,
     may_retry,
@@ -22,18 +22,19 @@ from cli.dev.stages import (
     with_files_of,
 )
 
-UNIT = Stage("unit", ("pytest",), "unit")
+UNIT = Stage("unit", ("pytest",), ("tests/unit",))
 SKIP = Skip("unit/test_x::test_y", "needs root")
 
 
 @pytest.mark.parametrize(
     ("arguments", "names", "rest"),
     [
-        ([], NAMES, ()),
+        ([], DEFAULT, ()),
+        (["full", "-x"], ("lint", "core", "rest"), ("-x",)),
         (["unit"], ("unit",), ()),
         (["lint", "unit"], ("lint", "unit"), ()),
         (["unit", "-k", "names"], ("unit",), ("-k", "names")),
-        (["-x"], NAMES, ("-x",)),
+        (["-x"], DEFAULT, ("-x",)),
         (["e2e", "-k", "unit"], ("e2e",), ("-k", "unit")),
         (["metal", "-x"], ("metal",), ("-x",)),
     ],
@@ -47,7 +48,7 @@ def test_named_stages_come_first(
 
 def test_everything_is_run_in_order():
     """Lint comes before tests, and quick tests before slow ones."""
-    names = [stage.name for stage in make_stages(NAMES, ())]
+    names = [stage.name for stage in make_stages(FULL, ())]
     assert [
         "ruff check",
         "ruff format",
@@ -56,10 +57,19 @@ def test_everything_is_run_in_order():
         "ansible-lint",
         "typescript",
         "biome",
-        "unit",
-        "integration",
-        "e2e",
+        "core",
+        "rest",
     ] == names
+
+
+def test_the_default_stages_need_no_database_compiler_emulator_or_model():
+    packages = set(prerequisites.debian_packages(DEFAULT))
+    assert {"systemd-container", "chromium"} <= packages
+    assert not {"postgresql", "cmake", "qemu-system-x86", "nginx", "openssh-server"} & packages
+    assert not prerequisites.needs_language_model(DEFAULT)
+    assert () == prerequisites.debian_packages(("lint", "unit"))
+    assert packages < set(prerequisites.debian_packages(FULL))
+    assert prerequisites.needs_language_model(FULL)
 
 
 def test_tests_run_beside_each_other_unless_told_otherwise():
@@ -69,20 +79,24 @@ def test_tests_run_beside_each_other_unless_told_otherwise():
 
 
 @pytest.mark.parametrize(
-    ("folder", "failures", "again"),
+    ("stage", "folders", "again"),
     [
-        ("integration", 1, True),
-        ("e2e", 3, True),
-        ("integration", 4, False),
-        ("integration", 0, False),
-        ("unit", 1, False),
-        ("metal", 1, False),
+        ("integration", ["integration"], True),
+        ("e2e", ["e2e"] * 3, True),
+        ("rest", ["integration", "e2e"], True),
+        ("core", ["e2e"], True),
+        ("core", ["e2e", "unit"], False),
+        ("integration", ["integration"] * 4, False),
+        ("integration", [], False),
+        ("unit", ["unit"], False),
+        ("long", ["e2e"], False),
+        ("metal", ["metal"], False),
     ],
 )
-def test_at_most_three_tests_with_real_servers_are_retried(folder: str, failures: int, again: bool):
-    names = [f"{folder}/test_one::test_{number}" for number in range(failures)]
-    assert again is may_retry(Stage(folder, ("pytest",), folder), names, MAX_RETRIES)
-    assert not may_retry(Stage(folder, ("pytest", "-x"), folder), names, MAX_RETRIES)
+def test_at_most_three_tests_with_real_servers_are_retried(stage, folders, again):
+    names = [f"{folder}/test_one::test_{number}" for number, folder in enumerate(folders)]
+    assert again is may_retry(*make_stages([stage], []), names, MAX_RETRIES)
+    assert not may_retry(*make_stages([stage], ["-x"]), names, MAX_RETRIES)
 
 
 def test_whole_files_are_run_again():
@@ -93,9 +107,9 @@ def test_whole_files_are_run_again():
         "integration/test_a::test_1[x]",
         "integration/test_b::test_1",
     ]
-    command = with_files_of(stage, names).command
-    assert ("tests/integration/test_a.py", "tests/integration/test_b.py", "-m") == command[1:4]
-    assert "-x" == command[-1]
+    again = with_files_of(stage, names)
+    assert ("tests/integration/test_a.py", "tests/integration/test_b.py") == again.paths
+    assert "-x" == again.command[-1]
 
 
 def stage_with(folder: Path, *passes_at: int) -> Stage:
@@ -110,27 +124,29 @@ def stage_with(folder: Path, *passes_at: int) -> Stage:
     )
     alone = ("-c", os.devnull, f"--rootdir={folder.parent}", "--disable-plugin-autoload")
     program = str(Path(sys.executable).with_name("pytest"))
-    return Stage(folder.name, (program, str(folder), *alone, "-p", "xdist.plugin"), folder.name)
+    return Stage(folder.name, (program, *alone, "-p", "xdist.plugin"), (str(folder),))
 
 
 def test_the_verdict_names_a_flaky_test(tmp_path: Path):
-    passed, sentence = verdict(_run_stages([stage_with(tmp_path / "e2e", 2)]), ci=True)
+    passed, sentence = verdict(run_stages([stage_with(tmp_path / "e2e", 2)], tmp_path), ci=True)
     assert passed
     assert "Flaky, passed only on retry: e2e/test_it::test_0." in sentence
 
 
 @pytest.mark.parametrize("passes_at", [(3,), (2, 1)])
 def test_a_test_whose_last_result_is_a_failure_fails_the_run(tmp_path: Path, passes_at):
-    assert not verdict(_run_stages([stage_with(tmp_path / "e2e", *passes_at)]), ci=False)[0]
+    assert not verdict(run_stages([stage_with(tmp_path / "e2e", *passes_at)], tmp_path), ci=False)[
+        0
+    ]
 
 
 def test_the_stages_share_the_three_retries(tmp_path: Path):
     stages = [stage_with(tmp_path / name, 2, 2) for name in ("integration", "e2e")]
-    assert [True, False] == [outcome.passed for outcome in _run_stages(stages)]
+    assert [True, False] == [outcome.passed for outcome in run_stages(stages, tmp_path)]
 
 
 def test_a_selection_without_tests_fails(tmp_path: Path):
-    [empty] = _run_stages([stage_with(tmp_path / "e2e")])
+    [empty] = run_stages([stage_with(tmp_path / "e2e")], tmp_path)
     linter, unit = Outcome(Stage("ruff", ()), True, 1.0), Outcome(UNIT, True, 1.0)
     refused = (False, "FAILED: no test was selected in e2e.")
     assert refused == verdict([linter, empty], ci=False, filtered=True)
@@ -140,21 +156,21 @@ def test_a_selection_without_tests_fails(tmp_path: Path):
 
 def test_a_second_run_that_finds_nothing_excuses_nothing(tmp_path: Path):
     """Only a test that ran and passed is excused, whatever pytest's exit status says."""
-    report = '<testsuites><testcase name="it"><failure/></testcase></testsuites>'
+    report = '<testcase classname="e2e.test_it" name="it"><failure/></testcase>'
     script = (
         f"for word; do case $word in --junitxml=*) echo '{report}' > ${{word#*=}} ;; esac; done"
     )
     fails = tmp_path / "pytest"
     fails.write_text(f"#!/bin/sh\ncase $* in *again.xml*) exit 0 ;; esac\n{script}\nexit 1\n")
     fails.chmod(0o755)
-    outcome = _run_stage(Stage("integration", (str(fails), "integration"), "integration"), 1)
+    outcome = run_stage(Stage("integration", (str(fails),), ("tests/integration",)), 1, tmp_path)
     assert (False, ()) == (outcome.passed, outcome.flaky)
 
 
-def test_a_language_that_the_host_lacks_stops_no_stage(monkeypatch: pytest.MonkeyPatch):
+def test_a_language_that_the_host_lacks_stops_no_stage(monkeypatch, tmp_path):
     """Ansible would not start with it; ssh brings it along from elsewhere."""
     monkeypatch.setenv("LC_ALL", "xx_XX.UTF-8")
-    (outcome,) = _run_stages([Stage("locale", ("sh", "-c", 'test "$LC_ALL" = C.UTF-8'))])
+    (outcome,) = run_stages([Stage("locale", ("sh", "-c", 'test "$LC_ALL" = C.UTF-8'))], tmp_path)
     assert outcome.passed
 
 
@@ -163,20 +179,20 @@ def test_linters_run_beside_the_unit_tests(tmp_path: Path, capfd: pytest.Capture
     begun = tmp_path / "begun"
     waits = f"until [ -e {begun} ]; do sleep 0.02; done; echo line 3 is too long; exit 1"
     linter = Stage("linter", ("timeout", "60", "sh", "-c", waits))
-    unit = Stage("unit", ("sh", "-c", f"touch {begun}"), "unit")
-    outcomes = _run_stages([linter, unit])
+    unit = Stage("unit", ("sh",), ("-c", f"touch {begun}"))
+    outcomes = run_stages([linter, unit], tmp_path)
     assert [(linter, False), (unit, True)] == [(each.stage, each.passed) for each in outcomes]
     assert "line 3 is too long" in capfd.readouterr().out
 
 
 def test_whole_installations_run_when_they_are_named():
     """Half an hour of them is not among what every run does."""
-    assert "metal" not in [stage.name for stage in make_stages(NAMES, ())]
-    assert "long" not in [stage.name for stage in make_stages(NAMES, ())]
+    assert "metal" not in [stage.name for stage in make_stages(FULL, ())]
+    assert "long" not in [stage.name for stage in make_stages(FULL, ())]
     [stage] = make_stages(("long",), ("-x",))
-    assert ("-m", "long") == stage.command[3:5]
+    assert "long" == stage.command[stage.command.index("-m") + 1]
     [stage] = make_stages(("metal",), ("-x",))
-    assert ("metal", "tests/metal", "-x") == (stage.folder, stage.command[1], stage.command[-1])
+    assert (("tests/metal",), "-x") == (stage.paths, stage.command[-1])
 
 
 def test_installations_are_due_again_when_an_input_changes(tmp_path: Path):

@@ -1,0 +1,70 @@
+"""Install and download what the chosen stages of `./muster test` need, and nothing else."""
+
+from collections.abc import Sequence
+
+from cli.dev.stages import CORE, LINT, METAL, UNIT
+from cli.output.progress import Reporter
+from cli.packages import AGENT, ASSETS, offer_packages
+from fleet.errors import MusterError
+from fleet.settings import load_settings
+from lab.packages import HOST_PACKAGES, PC_PACKAGES
+from tasks.llama_cpp import llama_engine
+from tasks.llama_cpp.toolchain import DEBIAN_PACKAGES as BUILD_PACKAGES
+from tasks.models import model_files
+
+# What `up --lab 1` installs itself, and a browser.
+_CORE_PACKAGES = (*HOST_PACKAGES, *AGENT, "chromium")
+# The other tests use real databases, ssh and sshd, a build of llama.cpp, laboratory PCs with
+# bootable disks, and the installer's shell and wget.
+_ALL_PACKAGES = (
+    *_CORE_PACKAGES,
+    *PC_PACKAGES,
+    *ASSETS,
+    *BUILD_PACKAGES,
+    "busybox",
+    "cpio",
+    "dosfstools",
+    "fdisk",
+    "git",
+    "mtools",
+    "nginx-light",
+    "openssh-server",
+    "postgresql",
+    "wget",
+)
+
+
+def debian_packages(names: Sequence[str]) -> tuple[str, ...]:
+    """The Debian packages that these stages need. Pure."""
+    if set(names) - {LINT, UNIT, CORE}:
+        return _ALL_PACKAGES
+    return _CORE_PACKAGES if CORE in names else ()
+
+
+def needs_language_model(names: Sequence[str]) -> bool:
+    """Whether one of these stages runs llama.cpp on this host. Pure."""
+    return bool(set(names) - {LINT, UNIT, CORE, METAL})
+
+
+def prepare(names: Sequence[str]) -> None:
+    """Get what the stages need. A failure is only reported; its tests then skip or fail."""
+    reporter = Reporter()
+    if packages := debian_packages(names):
+        offer_packages(packages, reporter)
+    if needs_language_model(names):
+        _prepare_expert(reporter)
+
+
+def _prepare_expert(reporter: Reporter) -> None:
+    """Fetch llama.cpp and the small model before the tests, so that no test waits for them."""
+    settings = load_settings()
+    try:
+        with reporter.step("llama.cpp and a small model") as step:
+
+            def told(what: str, percent: int | None) -> None:
+                step.detail(what if percent is None else f"{what} {percent} %")
+
+            model_files.fetch(settings, model_files.find_model("smollm2-135m"), told)
+            llama_engine.prepare(settings, told)
+    except MusterError as error:
+        reporter.say(str(error), "yellow")

@@ -1,0 +1,153 @@
+"""Run the stages of `./muster test`, all of them even after a failure, and print a summary."""
+
+import os
+import subprocess
+import sys
+import time
+from collections.abc import Sequence
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+from rich.console import Console
+from rich.text import Text
+
+from cli.dev import metal_stamp, prerequisites, stages
+from cli.dev.junit import read_failures, read_passes, read_skips
+from cli.dev.stages import Outcome, Stage
+from cli.output.render import print_table
+from fleet.settings import CHECKOUT, load_settings
+
+REPORTS = CHECKOUT / ".venv/test-reports"
+_TESTS_FAILED = 1
+_NOTHING_COLLECTED = 5
+
+
+def run(arguments: Sequence[str]) -> int:
+    """Set up, run the requested stages, print a summary, and return the exit code."""
+    began = time.monotonic()
+    names, pytest_arguments = stages.choose(arguments)
+    if names in (stages.DEFAULT, stages.FULL) and _wants_metal():
+        names = (*names, stages.METAL)
+    prerequisites.prepare(names)
+    # Before the tests, because files that are edited meanwhile have not passed.
+    inputs = metal_stamp.digest_inputs()
+    outcomes = run_stages(stages.make_stages(names, pytest_arguments), REPORTS)
+    # With arguments for pytest, some tests may be left out.
+    whole = not pytest_arguments
+    if whole and any(outcome.stage.name == stages.METAL and outcome.passed for outcome in outcomes):
+        metal_stamp.keep(load_settings().cache_dir, inputs)
+    ci = os.environ.get("CI", "").lower() in {"1", "true"}
+    passed, sentence = stages.verdict(outcomes, ci=ci, filtered=not whole)
+    _summarise(outcomes, time.monotonic() - began)
+    Console(highlight=False).print(Text(sentence, style="bold green" if passed else "bold red"))
+    return 0 if passed else 1
+
+
+def _wants_metal() -> bool:
+    """Whether `test_metal` is enabled and the installation tests' inputs have changed."""
+    settings = load_settings()
+    return settings.test_metal and not metal_stamp.is_current(settings.cache_dir)
+
+
+def run_stages(wanted: Sequence[Stage], reports: Path) -> list[Outcome]:
+    """Run the pytest stages in order, and the linters beside the first of them.
+
+    The folder `reports` gets a JUnit report for each pytest stage.
+    """
+    linters = [stage for stage in wanted if not stage.paths]
+    tests = [stage for stage in wanted if stage.paths]
+    with ThreadPoolExecutor(1 if tests else 2) as pool:
+        linting = [pool.submit(_lint, stage) for stage in linters]
+        outcomes = [run_stage(stage, stages.MAX_RETRIES, reports) for stage in tests[:1]]
+        for running in linting:
+            outcome, output = running.result()
+            _head(outcome.stage.name)
+            sys.stdout.write(output)
+            outcomes.append(outcome)
+    for stage in tests[1:]:
+        # Retries cannot save a run that has already failed.
+        left = stages.MAX_RETRIES - sum(len(outcome.flaky) for outcome in outcomes)
+        outcomes.append(run_stage(stage, left if all(o.passed for o in outcomes) else 0, reports))
+    return sorted(outcomes, key=lambda outcome: wanted.index(outcome.stage))
+
+
+def _lint(stage: Stage) -> tuple[Outcome, str]:
+    """Run a lint stage and return its outcome and full output."""
+    began = time.monotonic()
+    done = subprocess.run(
+        stage.command,
+        cwd=CHECKOUT,
+        env=_environment(),
+        stdout=subprocess.PIPE,
+        stderr=subprocess.STDOUT,
+        text=True,
+        errors="replace",
+        check=False,
+    )
+    return Outcome(stage, done.returncode == 0, time.monotonic() - began), done.stdout
+
+
+def _head(name: str) -> None:
+    Console(highlight=False).rule(Text(name, style="bold"), align="left")
+
+
+def run_stage(stage: Stage, retries: int, reports: Path) -> Outcome:
+    """Run a pytest stage, and retry its failed tests once if there are at most `retries`."""
+    _head(stage.name)
+    began = time.monotonic()
+    report, again = reports / f"{stage.name}.xml", reports / f"{stage.name}-again.xml"
+    for old in (report, again):
+        old.unlink(missing_ok=True)
+    status = _run_pytest(stage, report)
+    skips, failures = read_skips(report), read_failures(report)
+    flaky: tuple[str, ...] = ()
+    if status == _TESTS_FAILED and stages.may_retry(stage, failures, retries):
+        Console(highlight=False).print(Text(f"\nRetrying: {', '.join(failures)}"))
+        second = _run_pytest(stages.with_files_of(stage, failures), again, "-n", "0")
+        if second == 0 and read_passes(again).issuperset(failures):
+            status, flaky = 0, failures
+    empty = status == _NOTHING_COLLECTED
+    return Outcome(stage, status == 0 or empty, time.monotonic() - began, skips, flaky, empty)
+
+
+def _run_pytest(stage: Stage, report: Path, *more: str) -> int:
+    """Run a stage's command and return its exit code. pytest writes `report`."""
+    program, *options = stage.command
+    command = [program, *stage.paths, *options, f"--junitxml={report}", *more]
+    return subprocess.run(command, cwd=CHECKOUT, env=_environment(), check=False).returncode
+
+
+def _environment() -> dict[str, str]:
+    # Without cached bytecode, hundreds of processes would each compile all that they import.
+    kept = {name: value for name, value in os.environ.items() if name != "PYTHONDONTWRITEBYTECODE"}
+    return kept | {
+        "PATH": f"{Path(sys.executable).parent}{os.pathsep}{os.environ.get('PATH', os.defpath)}",
+        # ssh may have passed on a locale that this host does not have, and Ansible refuses to run
+        # then.
+        "LC_ALL": "C.UTF-8",
+    }
+
+
+def _summarise(outcomes: Sequence[Outcome], seconds: float) -> None:
+    console = Console(highlight=False)
+    console.rule(Text("summary", style="bold"), align="left")
+    skips = [skip for outcome in outcomes for skip in outcome.skips]
+    if skips:
+        print_table(("could not run here", "reason"), [(s.test, s.reason) for s in skips])
+        console.print()
+    print_table(
+        ("stage", "result", "seconds"),
+        [(o.stage.name, _result(o), f"{o.seconds:.1f}") for o in outcomes],
+    )
+    minutes, rest = divmod(round(seconds), 60)
+    console.print(f"\n{minutes} min {rest} s in all. JUnit reports: {REPORTS}", markup=False)
+
+
+def _result(outcome: Outcome) -> Text:
+    if not outcome.passed:
+        return Text("failed", style="red")
+    if outcome.empty:
+        return Text("no test selected", style="yellow")
+    if outcome.skips:
+        return Text(f"passed, {len(outcome.skips)} skipped", style="yellow")
+    return Text("passed", style="green")

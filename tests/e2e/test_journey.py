@@ -1,0 +1,107 @@
+"""The README's example, step by step, under one `./muster up --lab 1` with the real roles."""
+
+from contextlib import closing
+
+import httpx
+import pytest
+from playwright.sync_api import expect
+
+from fleet import todo
+from tests.e2e.owner import Owner
+from tests.support.browser import browser_page
+from tests.support.mission_control import needs_you, press, row, visit
+from tests.support.muster_up import wait_until
+from tests.support.remains import interfaces, leftovers
+
+pytestmark = [pytest.mark.root, pytest.mark.timeout(1500)]
+SECONDS = 300
+REPORT = "/srv/report"
+
+
+@pytest.fixture(scope="module")
+def host_interfaces():
+    return interfaces()
+
+
+@pytest.fixture(scope="module")
+def muster(start_stand, host_interfaces):
+    """Without models, so that nothing is downloaded for them."""
+    started = start_stand(1, agent=True, local_expert=False, embedder="off")
+    started.start()
+    started.wait_until_up()
+    return started
+
+
+@pytest.fixture
+def owner(muster):
+    with closing(Owner(muster.settings, "main")) as made:
+        yield made
+
+
+def open_entries(muster):
+    return [entry for entry in todo.read(muster.settings.todo_file) if entry.open]
+
+
+def test_the_machine_calls_home_and_becomes_ready(muster):
+    machines = muster.muster_json("machine", "list")
+    assert [("lab-1", "ready")] == [(m["name"], m["state"]) for m in machines], muster.explain()
+    assert ["succeeded"] == [job.state for job in muster.jobs()]
+    assert '"common"' in muster.on_machine("lab-1", "cat", "/etc/ansible/facts.d/muster.fact")
+    assert [] == open_entries(muster)
+
+
+def test_htop_is_installed_from_the_chat_only_after_the_approval(muster, owner):
+    approval = owner.asked(owner.says("install htop on lab-1"))
+    assert "htop" in approval["preview"]
+    assert "" == muster.on_machine("lab-1", "which", "htop")
+    owner.says("approve")
+    owner.is_told("htop is now installed on lab-1", SECONDS)
+    assert muster.on_machine("lab-1", "htop", "--version").startswith("htop ")
+
+
+def test_a_failed_run_is_listed_in_todo_md(muster, owner):
+    owner.asked(owner.says(f"run `mv {REPORT} /srv/kept` on lab-1"))
+    owner.says("approve")
+    wait_until(lambda: open_entries(muster), "the entry in TODO.md", SECONDS, muster.explain)
+    [entry] = open_entries(muster)
+    assert "lab-1" == entry.machine
+    assert "No such file or directory" in entry.title
+
+
+def test_retry_on_the_page_completes_the_run_and_resolves_its_entry(muster):
+    [entry] = open_entries(muster)
+    muster.on_machine("lab-1", "touch", REPORT)
+    link = next(word for word in muster.output().decode().split() if "#sign-in=" in word)
+    with browser_page() as page:
+        page.set_default_timeout(SECONDS * 1000)
+        page.goto(link)
+        press(needs_you(page, "lab-1"), "Retry")
+        press(page, "Approve")
+        expect(needs_you(page, "lab-1")).to_have_count(0, timeout=SECONDS * 1000)
+        visit(page, "machines")
+        expect(row(page, "lab-1")).to_contain_text("Online", timeout=SECONDS * 1000)
+        assert [] == page.page_errors()
+    wait_until(lambda: not open_entries(muster), "the entry to be resolved", SECONDS)
+    assert 2 == muster.prefect.run(entry.flow_run_id).run_count
+    assert "kept" == muster.on_machine("lab-1", "ls", "/srv")
+
+
+def test_a_viewer_changes_nothing(muster, owner):
+    key = muster.muster_json("key", "new", "guest", "--role", "viewer")["key"]
+    waiting = owner.asked(owner.says("remove htop from lab-1"))
+    with httpx.Client(
+        base_url=muster.settings.agent_url,
+        headers={"Authorization": f"Bearer {key}"},
+        timeout=SECONDS,
+        trust_env=False,
+    ) as viewer:
+        assert 200 == viewer.get("/api/status").status_code
+        assert 403 == viewer.post(f"/api/approvals/{waiting['id']}/approve", json={}).status_code
+    assert waiting["state"] == owner.approval(waiting["id"])["state"]
+
+
+def test_ctrl_c_leaves_nothing(muster, host_interfaces):
+    assert [] != leftovers(muster.settings)
+    assert 0 == muster.stop()
+    assert [] == leftovers(muster.settings)
+    assert host_interfaces == interfaces()

@@ -7,6 +7,7 @@ import signal
 import socket
 import uuid
 from collections.abc import Callable, Iterator
+from contextlib import AbstractContextManager, ExitStack
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -59,14 +60,13 @@ CORE = (
     "integration/netboot/test_api_routes.py",
     "integration/netboot/test_boot_property.py",
     "integration/netboot/test_boot_routes.py",
-    "integration/test_home_2e1a0c9.py",
-    "integration/test_old_home.py",
+    "integration/test_stored_homes.py",
 )
 TESTS = Path(__file__).parent
 
 # The files that take minutes, the longest first: where several run beside each other, nobody waits
 # for one of them at the end.
-_LONGEST = (
+LONGEST = (
     "test_cluster_up",
     "test_control_node",
     "test_cluster_recovery",
@@ -92,22 +92,59 @@ _LONGEST = (
 )
 
 
-# Files that share servers run in one process, one after another.
-_SHARED = {
+# Files that share a server run in one process, one after another.
+SHARED = {
     "test_agent_ansible": "prefect",
     "test_agent_flows": "prefect",
     "test_api_with_prefect": "prefect",
+    "test_former_defaults": "prefect",
+    "test_operation_tools": "prefect",
     "test_runs_kept": "prefect",
+    "test_scheduler": "prefect",
     "test_views": "prefect",
     "test_flows": "flows",
     "test_flow_faults": "flows",
+    "test_operations": "flows",
 }
+_servers: dict[str, Any] = {}
+_running = ExitStack()
+
+
+def _group(file: str) -> str:
+    """The name of the server that a test file shares; otherwise the file itself."""
+    return SHARED.get(Path(file).stem, file) if "tests/integration/" in file else file
+
+
+def shared_server(name: str, start: Callable[[], AbstractContextManager[Any]]) -> Any:
+    """Start a server once for its files. It stops after them, because it costs CPU even idle."""
+    if name not in _servers:
+        _servers[name] = _running.enter_context(start())
+    return _servers[name]
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_teardown(item: pytest.Item, nextitem: pytest.Item | None) -> Iterator[None]:
+    try:
+        return (yield)
+    finally:
+        if nextitem is None or _group(str(nextitem.path)) != _group(str(item.path)):
+            _stop_servers()
+
+
+@pytest.hookimpl(trylast=True)
+def pytest_sessionfinish() -> None:
+    """After Ctrl-C, no test's teardown has stopped the servers."""
+    _stop_servers()
+
+
+def _stop_servers() -> None:
+    _servers.clear()
+    _running.close()
 
 
 class _ByServers(LoadFileScheduling):
     def _split_scope(self, nodeid: str) -> str:
-        file = super()._split_scope(nodeid)
-        return _SHARED.get(Path(file).stem, file)
+        return _group(super()._split_scope(nodeid))
 
 
 def pytest_xdist_make_scheduler(config: pytest.Config, log: Any) -> LoadFileScheduling | None:
@@ -140,8 +177,13 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
             _needs_postgresql(item) or item.get_closest_marker("long")
         ):
             item.add_marker("core")
-    places = {name: place for place, name in enumerate(_LONGEST)}
-    items.sort(key=lambda item: places.get(item.path.stem, len(places)))
+    places = {name: place for place, name in enumerate(LONGEST)}
+    paths = sorted(
+        dict.fromkeys(i.path for i in items), key=lambda p: places.get(p.stem, len(places))
+    )
+    groups = [_group(str(path)) for path in paths]
+    order = {path: (groups.index(groups[at]), at) for at, path in enumerate(paths)}
+    items.sort(key=lambda item: order[item.path])
 
 
 def pytest_collection_finish() -> None:

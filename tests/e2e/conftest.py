@@ -1,6 +1,5 @@
 """Fixtures of the end-to-end tests: Muster as its users run it."""
 
-import os
 import shutil
 import tempfile
 from collections.abc import Callable, Iterator
@@ -14,6 +13,7 @@ from playwright.sync_api import Page
 from fleet.settings import Settings
 from tests.conftest import forget_settings, free_port
 from tests.support.browser import browser_page
+from tests.support.laboratory import require_laboratory
 from tests.support.muster_up import Stand
 
 StartStand = Callable[..., Stand]
@@ -24,8 +24,7 @@ def start_stand() -> Iterator[StartStand]:
     """Makes stands that have not been started; keyword arguments are settings. The agent is off
     unless they say otherwise.
     """
-    if os.geteuid() != 0:
-        pytest.skip("the laboratory needs root")
+    require_laboratory()
     with pytest.MonkeyPatch.context() as patch, ExitStack() as stack:
         forget_settings(patch)
 

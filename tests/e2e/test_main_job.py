@@ -19,21 +19,21 @@ from fleet.settings import Settings
 from lab.teardown import cleanup_leftovers
 from tests.support.command_line import run_muster
 from tests.support.flows import playbook
+from tests.support.homes import reused_home
 from tests.support.installed import install_wheel
+from tests.support.laboratory import require_laboratory
 from tests.support.remains import interfaces, leftovers
 
-pytestmark = [
-    pytest.mark.root,
-    pytest.mark.skipif(os.geteuid() != 0, reason="needs root (namespaces, systemd-nspawn)"),
-    pytest.mark.timeout(1500),
-]
+pytestmark = [pytest.mark.root, pytest.mark.timeout(1500)]
 
 CHECKOUTS = (sys.executable, "-P", "-m", "cli")
 STATES = ("added", "call-home", "called-home", "submitted", "configuring", "ready")
 
 
 @pytest.fixture
-def clean_lab(settings: Settings) -> Iterator[Settings]:
+def clean_lab(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Settings]:
+    require_laboratory()
+    settings = reused_home(tmp_path_factory.getbasetemp() / "lab-home")
     yield settings
     cleanup_leftovers(settings)
 
@@ -140,21 +140,6 @@ def test_one_command_makes_a_machine_ready_and_leaves_nothing(clean_lab: Setting
     assert before == interfaces()
 
 
-def test_a_machine_that_fails_makes_the_check_fail(
-    clean_lab: Settings, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-):
-    """The exit code is 1, and reason, failing task and the end of the log are told."""
-    fails = "name: Fail on purpose\nansible.builtin.fail:\n  msg: it had to be"
-    use_playbook(monkeypatch, tmp_path, fails)
-    result = check(clean_lab)
-    assert 1 == result.returncode
-    assert "lab-1 is failed" in result.stderr
-    assert "Fail on purpose" in result.stderr
-    assert ["failed"] == [job["state"] for job in ask(clean_lab, "job", "list")]
-    assert 1 <= len(ask(clean_lab, "todo"))
-    assert [] == leftovers(clean_lab)
-
-
 def test_a_failed_job_is_read_and_retried_from_the_command_line(
     clean_lab: Settings,
     start: Callable[[], tuple[Popen, Path]],
@@ -207,4 +192,20 @@ def test_after_a_crash_of_everything_the_next_up_recovers(
     result = check(clean_lab)
     assert 0 == result.returncode, result.stdout + result.stderr
     assert "Cleaned up what was left" in result.stdout
+    assert [] == leftovers(clean_lab)
+
+
+# The last test, because its failed run stays in Prefect.
+def test_a_machine_that_fails_makes_the_check_fail(
+    clean_lab: Settings, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+):
+    """The exit code is 1, and reason, failing task and the end of the log are printed."""
+    fails = "name: Fail on purpose\nansible.builtin.fail:\n  msg: it had to be"
+    use_playbook(monkeypatch, tmp_path, fails)
+    result = check(clean_lab)
+    assert 1 == result.returncode
+    assert "lab-1 is failed" in result.stderr
+    assert "Fail on purpose" in result.stderr
+    assert ["failed"] == [job["state"] for job in ask(clean_lab, "job", "list")]
+    assert 1 <= len(ask(clean_lab, "todo"))
     assert [] == leftovers(clean_lab)

@@ -7,7 +7,7 @@ import pytest
 from cli.voice.wav import read_wav
 from tests.e2e.conftest import StartStand
 from tests.support import speech
-from tests.support.muster_up import Stand
+from tests.support.muster_up import PLAYBOOKS, Stand
 from tests.support.voice_page import voice_page
 
 pytestmark = [pytest.mark.root, pytest.mark.timeout(1500)]
@@ -15,7 +15,9 @@ pytestmark = [pytest.mark.root, pytest.mark.timeout(1500)]
 
 @pytest.fixture(scope="module")
 def stand(start_stand: StartStand) -> Stand:
-    stand = start_stand(1, agent=True, local_expert=False, embedder="off")
+    """With a short playbook: test_journey.py runs the real roles."""
+    playbook = PLAYBOOKS / "ticking.yaml"
+    stand = start_stand(1, agent=True, local_expert=False, embedder="off", playbook=playbook)
     stand.start()
     stand.wait_until_up()
     return stand

@@ -20,7 +20,7 @@ from clients.prefect.client import Prefect
 from fleet.registry.database import Registry
 from fleet.settings import Settings, load_settings
 from netboot.app import create_app
-from tests.conftest import free_port
+from tests.conftest import free_port, shared_server
 from tests.support.agent_prefect import PrefectStage, prefect_stage
 from tests.support.consul import Consul
 from tests.support.flows import Stage, set_stage
@@ -123,18 +123,16 @@ def serve_api(tmp_path: Path) -> Iterator[Callable[..., Api]]:
         stop()
 
 
-@pytest.fixture(scope="session")
-def stage() -> Iterator[Stage]:
-    """Prefect, its worker and a machine over SSH, started once for all files that run flows."""
-    with set_stage(free_port()) as made:
-        yield made
+@pytest.fixture(scope="module")
+def stage() -> Stage:
+    """Prefect, its worker and a machine over SSH, for the files in SHARED that run flows."""
+    return shared_server("flows", lambda: set_stage(free_port()))
 
 
-@pytest.fixture(scope="session")
-def prefect() -> Iterator[PrefectStage]:
-    """A Prefect server with our deployments and no worker, started once for all files."""
-    with prefect_stage(free_port()) as made:
-        yield made
+@pytest.fixture(scope="module")
+def prefect() -> PrefectStage:
+    """A Prefect server with our deployments and no worker, for its files in SHARED."""
+    return shared_server("prefect", lambda: prefect_stage(free_port()))
 
 
 @pytest.fixture(scope="session")

@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 
+import pytest
 from playwright.sync_api import Browser, Page, sync_playwright
 
 from fleet.settings import CHECKOUT
@@ -28,6 +29,8 @@ SCREENSHOTS = os.environ.get("MUSTER_TEST_SCREENSHOTS")
 
 @contextmanager
 def chromium(flags: Sequence[str] = ()) -> Iterator[Browser]:
+    if not CHROMIUM.exists():
+        pytest.skip("Chromium is not installed (Debian package chromium)")
     with sync_playwright() as playwright:
         browser = playwright.chromium.launch(executable_path=str(CHROMIUM), args=[*FLAGS, *flags])
         yield browser

@@ -6,12 +6,13 @@ import ipaddress
 import json
 import logging
 import shutil
-import threading
+import subprocess
 import uuid
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from datetime import UTC, datetime
 from pathlib import Path
+from subprocess import PIPE
 from typing import TypeVar
 
 import yaml
@@ -45,6 +46,15 @@ from tests.support.waiting import wait_for
 T = TypeVar("T")
 
 _VARIABLE = "muster/test"
+# Until its input ends: `read` returns more than 128 after its timeout.
+_PROBE = """
+while read -t 0.2; (($? > 128)); do
+    curl --silent --max-time 2 --header 'X-Consul-Token: {token}' \\
+        --write-out '%{{http_code}} %{{url}}\\n' \\
+        --output /dev/null http://127.0.0.1:8500/v1/kv/muster/proof \\
+        --output /dev/null http://127.0.0.1:4646/v1/status/leader
+done
+"""
 _LOG = logging.getLogger(__name__)
 
 
@@ -184,29 +194,14 @@ class Cluster:
     @contextmanager
     def probed(self, name: str) -> Iterator[list[str]]:
         """Ask both APIs on a machine again and again; gives the questions without an answer."""
-        missed, is_over = list[str](), threading.Event()
-        token = f"X-Consul-Token: {credentials.token_of(self.settings, 'consul')}"
-        urls = [
-            "http://127.0.0.1:8500/v1/kv/muster/proof",
-            "http://127.0.0.1:4646/v1/status/leader",
-        ]
-
-        def ask() -> None:
-            while not is_over.wait(0.2):
-                for url in urls:
-                    curl = (
-                        f"curl --silent --fail --max-time 2 --header '{token}' {url} || echo none"
-                    )
-                    if inside(self.settings, name, "sh", "-c", curl).endswith("none"):
-                        missed.append(url)
-
-        thread = threading.Thread(target=ask)
-        thread.start()
-        try:
+        script = _PROBE.format(token=credentials.token_of(self.settings, "consul"))
+        command = laboratory.console_command(self.settings, name, ("bash", "-c", script))
+        missed: list[str] = []
+        with subprocess.Popen(command, stdin=PIPE, stdout=PIPE, text=True) as probe:
             yield missed
-        finally:
-            is_over.set()
-            thread.join()
+            answers = probe.communicate()[0].splitlines()
+        assert answers, "no question was asked"
+        missed += [answer for answer in answers if not answer.startswith("200 ")]
 
     def plan(self, **variables: object) -> Plan:
         """What deploying that job would change."""

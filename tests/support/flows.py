@@ -17,7 +17,6 @@ from typing import Any
 
 import httpx
 import psutil
-import pytest
 
 from cli.laboratory.machines import laboratory_settings
 from clients.errors import ServiceUnreachable
@@ -33,9 +32,9 @@ from fleet.registry.reports import CallHome
 from fleet.settings import CHECKOUT, Settings
 from lab import machine as laboratory
 from lab import teardown
-from lab.packages import missing_packages
 from lab.provision import InjectedFile
 from tasks.ssh import ensure_operator_key
+from tests.support.laboratory import require_laboratory
 from tests.support.waiting import wait_for
 
 NAME = "node-1"
@@ -328,10 +327,7 @@ def worker_of(
 @contextmanager
 def set_stage(port: int) -> Iterator[Stage]:
     """Put up the stage; takes about twenty seconds, most of them Prefect's server."""
-    if os.geteuid() != 0:
-        pytest.skip("the laboratory needs root")
-    if missing_packages():
-        pytest.skip(f"Debian packages are missing: {' '.join(missing_packages())}")
+    require_laboratory()
     home = Path(tempfile.mkdtemp(prefix="muster-stage-"))
     base = laboratory_settings(Settings(home=home))
     settings = Settings(

@@ -3,9 +3,12 @@
 import glob
 import json
 import os
+import shutil
 import subprocess
+import tempfile
 from collections.abc import Iterator
 from contextlib import contextmanager
+from functools import cache
 from pathlib import Path
 
 import psutil
@@ -14,17 +17,47 @@ import pytest
 from fleet.settings import Settings
 from lab import machine, network, teardown
 from lab.addresses import lab_names
+from lab.cgroups import CGROUP_ROOT
 from lab.image import ensure_base
 from lab.packages import missing_packages
+
+# What a machine needs from the kernel, and what a container without privileges is denied.
+_PROBE = """
+cd "$0" && mkdir lower upper work root
+mount -t overlay overlay -o lowerdir=lower,upperdir=upper,workdir=work root
+ip link add br0 type bridge
+ip link add one type veth peer name other
+"""
+
+
+def require_laboratory() -> None:
+    """Skip the test, with the reason, if laboratory machines cannot run on this host."""
+    if obstacle := _obstacle():
+        pytest.skip(obstacle)
+
+
+@cache
+def _obstacle() -> str | None:
+    if os.geteuid() != 0:
+        return "the laboratory needs root"
+    if shutil.which("dpkg-query") is None:
+        return "the laboratory needs a Debian host"
+    if missing := missing_packages():
+        return f"Debian packages are missing: {' '.join(missing)}"
+    if not os.access(CGROUP_ROOT / "cgroup.procs", os.W_OK) and not any(
+        os.access(each, os.W_OK) for each in CGROUP_ROOT.glob("*/cgroup.procs")
+    ):
+        return f"the laboratory cannot run: {CGROUP_ROOT} is read-only"
+    with tempfile.TemporaryDirectory() as folder:
+        command = ["unshare", "--mount", "--net", "--pid", "--fork", "sh", "-ec", _PROBE, folder]
+        probe = subprocess.run(command, capture_output=True, text=True, check=False)
+    return f"the laboratory cannot run: {probe.stderr.strip()}" if probe.returncode else None
 
 
 @contextmanager
 def laboratory(home: Path) -> Iterator[Settings]:
     """Settings of a laboratory of one test's own, taken down afterwards."""
-    if os.geteuid() != 0:
-        pytest.skip("the laboratory needs root")
-    if missing_packages():
-        pytest.skip(f"Debian packages are missing: {' '.join(missing_packages())}")
+    require_laboratory()
     settings = Settings(home=home)
     ensure_base(settings)
     try:

@@ -1,7 +1,6 @@
 """`./muster lab` as people and scripts use it."""
 
 import json
-import os
 import subprocess
 import sys
 from collections.abc import Iterator
@@ -14,7 +13,7 @@ from cli.commands.lab import app
 from fleet.errors import InvalidRequest, SetupFailed, UnknownMachine
 from fleet.settings import CHECKOUT, Settings
 from lab import teardown
-from lab.packages import missing_packages
+from tests.support.laboratory import require_laboratory
 
 
 @pytest.fixture
@@ -26,10 +25,7 @@ def home(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 @pytest.fixture
 def lab_home(home: Path) -> Iterator[Path]:
     """A home whose laboratory can run here, and is taken down afterwards."""
-    if os.geteuid() != 0:
-        pytest.skip("the laboratory needs root")
-    if missing_packages():
-        pytest.skip(f"Debian packages are missing: {' '.join(missing_packages())}")
+    require_laboratory()
     yield home
     teardown.cleanup_leftovers(Settings(home=home))
 

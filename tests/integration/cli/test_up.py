@@ -18,6 +18,7 @@ import pytest
 
 from fleet.host.processes import HOME_MARK, end, marked
 from fleet.settings import CHECKOUT, Settings
+from tests.support.homes import reused_home
 
 # Whoever waits here ends as soon as the condition holds: these bound a failure on a busy host.
 START_SECONDS = 600
@@ -86,6 +87,11 @@ class Up:
             if over and not condition():
                 pytest.fail(f"waited for {what}, and `up` said:\n{self.text()}")
             time.sleep(0.1)
+
+
+@pytest.fixture
+def settings(tmp_path_factory: pytest.TempPathFactory) -> Settings:
+    return reused_home(tmp_path_factory.getbasetemp() / "up-home")
 
 
 @pytest.fixture

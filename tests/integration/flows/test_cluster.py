@@ -91,22 +91,6 @@ def test_a_dead_leader_is_replaced(three: Cluster) -> None:
     wait_for("the cluster to be whole again", three.is_whole)
 
 
-def test_more_machines_join_and_nobody_notices(three: Cluster) -> None:
-    """They become clients, no server restarts, and each question to both APIs is answered."""
-
-    def processes() -> list[str]:
-        return [inside(three.settings, name, "pgrep", "consul") for name in ("a", "b", "c")]
-
-    before = processes()
-    three.boot("d", "e")
-    three.choose()
-    with three.probed("a") as missed:
-        assert 2 == three.join("d", "e")
-    assert [] == missed
-    assert before == processes()
-    assert ["d", "e"] == [each.name for each in three.look().members if not each.is_server]
-
-
 def test_a_wrong_clock_is_noticed(three: Cluster) -> None:
     """These machines have their host's clock, so one of them gets a `date` that lies."""
     real = inside(three.settings, "b", "sh", "-c", "command -v date").strip()
@@ -120,11 +104,6 @@ def test_a_wrong_clock_is_noticed(three: Cluster) -> None:
         assert End.SUCCESSFUL == three.play("clocks.yaml", ["b"]).end
     finally:
         inside(three.settings, "b", "mv", f"{real}.real", real)
-
-
-def test_every_member_runs_jobs(three: Cluster) -> None:
-    """Nomad lists them all as ready."""
-    assert {True} == {member.runs_jobs for member in three.look().members}
 
 
 def test_a_job_is_deployed_once(three: Cluster) -> None:
@@ -382,6 +361,28 @@ def test_nomad_understands_templates_for_programs_that_are_not_here(
     text = job_templates.render_for(list(three.machines.values()), three.settings.site, name, given)
     plan = three.on_nomad(lambda jobs: jobs.planned(text))
     assert ((f"+ {name}",), ()) == (plan.changes, plan.obstacles)
+
+
+# From here on there are five machines; idle members cost CPU time too.
+def test_more_machines_join_and_nobody_notices(three: Cluster) -> None:
+    """They become clients, no server restarts, and each question to both APIs is answered."""
+
+    def processes() -> list[str]:
+        return [inside(three.settings, name, "pgrep", "consul") for name in ("a", "b", "c")]
+
+    before = processes()
+    three.boot("d", "e")
+    three.choose()
+    with three.probed("a") as missed:
+        assert 2 == three.join("d", "e")
+    assert [] == missed
+    assert before == processes()
+    assert ["d", "e"] == [each.name for each in three.look().members if not each.is_server]
+
+
+def test_every_member_runs_jobs(three: Cluster) -> None:
+    """Nomad lists them all as ready."""
+    assert {True} == {member.runs_jobs for member in three.look().members}
 
 
 def test_a_deployment_outlives_the_leader(three: Cluster) -> None:

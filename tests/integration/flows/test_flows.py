@@ -32,6 +32,12 @@ def _clean(stage: Stage) -> Iterator[None]:
         yield
 
 
+def make_ready(stage: Stage) -> None:
+    """Leave the machine as a call home does; a run is needed only if the last one failed."""
+    if stage.machine().state != MachineState.READY:
+        assert "COMPLETED" == stage.end_of(stage.call_home()[0])
+
+
 def test_a_call_home_makes_the_machine_ready(stage: Stage) -> None:
     """The run completes, job and machine are done, log, recap and timeline tell of it."""
     run, job = stage.call_home()
@@ -169,8 +175,12 @@ ansible.builtin.fail:
     )
     run, job = stage.call_home()
     seen: list[str] = []
-    while stage.state(run) not in {"FAILED", "COMPLETED", "CRASHED"}:
-        seen += canaries_in_processes()
+
+    def has_ended() -> bool:
+        seen.extend(canaries_in_processes())
+        return stage.state(run) in {"FAILED", "COMPLETED", "CRASHED"}
+
+    wait_for("the run's end", has_ended, 600)
     assert "FAILED" == stage.state(run)
     assert [] == seen
     assert CANARY == stage.inside("cat", "/root/secret")
@@ -225,15 +235,6 @@ def test_a_limit_that_names_no_machine_fails_before_ansible(stage: Stage) -> Non
     assert "no machine or group 'node-99'" in stage.wait_for_entry(run).title
 
 
-def test_a_playbook_that_matches_no_host_is_a_failure(stage: Stage) -> None:
-    """Ansible's status 0 does not hide that nothing was done."""
-    assert "COMPLETED" == stage.end_of(stage.call_home()[0])
-    stage.play("- hosts: control_nodes\n  tasks: []\n")
-    run = stage.run("run-playbook/run-playbook", {"limit": NAME, "check": True})
-    assert "FAILED" == stage.end_of(run)
-    assert "matched none" in stage.wait_for_entry(run).title
-
-
 def changes_of(stage: Stage, run: FlowRun) -> str:
     """The artifact `changes` of a run."""
     return next(a["data"] for a in stage.artifacts(run) if a["key"] == "changes")
@@ -276,9 +277,18 @@ no_log: true
     assert "Nothing would change on node-1." in changes_of(stage, again)
 
 
+def test_a_playbook_that_matches_no_host_is_a_failure(stage: Stage) -> None:
+    """Ansible's status 0 does not hide that nothing was done."""
+    make_ready(stage)
+    stage.play("- hosts: control_nodes\n  tasks: []\n")
+    run = stage.run("run-playbook/run-playbook", {"limit": NAME, "check": True})
+    assert "FAILED" == stage.end_of(run)
+    assert "matched none" in stage.wait_for_entry(run).title
+
+
 def test_a_machine_is_provisioned_by_hand(stage: Stage) -> None:
     """It becomes ready, fails with a reason and an entry, and a retry heals both."""
-    assert "COMPLETED" == stage.end_of(stage.call_home()[0])
+    make_ready(stage)
     run = stage.run("provision-machine/provision-machine", {"machine": NAME})
     assert "COMPLETED" == stage.end_of(run)
     assert MachineState.READY == stage.machine().state
@@ -314,7 +324,7 @@ def test_a_machine_that_boots_anew_while_configured_is_configured_once(stage: St
 
 def test_a_run_that_waited_takes_the_machine_as_it_is_then(stage: Stage) -> None:
     """What a machine's last call home told meanwhile is not undone by what was known before."""
-    assert "COMPLETED" == stage.end_of(stage.call_home()[0])
+    make_ready(stage)
     known = stage.machine()
 
     def move_to(address: str | None) -> None:

@@ -11,8 +11,8 @@ import pytest
 from fleet.errors import SetupFailed
 from fleet.settings import CHECKOUT, Settings
 from lab.image import ensure_base
-from lab.packages import missing_packages
 from lab.processes import wait_until
+from tests.support.laboratory import require_laboratory
 
 pytestmark = pytest.mark.root
 
@@ -20,10 +20,7 @@ pytestmark = pytest.mark.root
 @pytest.fixture
 def empty_cache(tmp_path: Path) -> Settings:
     """Settings whose cache holds no base yet."""
-    if os.geteuid() != 0:
-        pytest.skip("mmdebstrap needs root here")
-    if missing_packages():
-        pytest.skip(f"Debian packages are missing: {' '.join(missing_packages())}")
+    require_laboratory()
     return Settings(home=tmp_path / "home", cache_dir=tmp_path / "cache")
 
 

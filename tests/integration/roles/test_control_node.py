@@ -4,7 +4,6 @@ The last tests make it a cluster of one, in which its agent and model are jobs.
 """
 
 import json
-import os
 import re
 import shutil
 import subprocess
@@ -22,12 +21,12 @@ from fleet.settings import CHECKOUT, Settings
 from lab import teardown
 from lab.control_node import MODEL, MODELS_FOLDER
 from lab.image import ensure_base
-from lab.packages import missing_packages
 from lab.processes import wait_until
 from lab.proxy_process import ensure_proxy
 from tasks.cache import sha256_of
 from tasks.models.export_embedder import export_embedder
 from tests.support.control_node import NAME, Node, Run, boot
+from tests.support.laboratory import require_laboratory
 from tests.support.waiting import wait_for
 
 # What systemd-analyze calls "OK" ends at 5; the API and what runs beside it must be well below.
@@ -64,10 +63,7 @@ class Made:
 
 @pytest.fixture(scope="module")
 def made(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Made]:
-    if os.geteuid() != 0:
-        pytest.skip("the laboratory needs root")
-    if missing_packages():
-        pytest.skip(f"Debian packages are missing: {' '.join(missing_packages())}")
+    require_laboratory()
     folder = tmp_path_factory.mktemp("control")
     settings = Settings(home=folder / "home", lab_subnet="10.214.2.0/24")
     ensure_base(settings)

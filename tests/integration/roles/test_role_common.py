@@ -15,9 +15,9 @@ from fleet.settings import CHECKOUT, Settings
 from lab import machine, teardown
 from lab.addresses import lab_names
 from lab.image import ensure_base
-from lab.packages import missing_packages
 from lab.provision import InjectedFile
 from lab.proxy_process import ensure_proxy
+from tests.support.laboratory import require_laboratory
 
 pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(900)]
 
@@ -186,10 +186,7 @@ def close_connections(folder: Path) -> None:
 @pytest.fixture(scope="module")
 def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
     """A fresh machine, as bare as a minimal Debian: without Ansible's way to ask apt."""
-    if os.geteuid() != 0:
-        pytest.skip("the laboratory needs root")
-    if missing_packages():
-        pytest.skip(f"Debian packages are missing: {' '.join(missing_packages())}")
+    require_laboratory()
     folder = tmp_path_factory.mktemp("role")
     settings = Settings(home=folder / "home")
     ensure_base(settings)

@@ -15,9 +15,9 @@ import yaml
 from clients.cluster.programs import HAS_NEW_KEY
 from fleet.settings import CHECKOUT, Settings
 from lab.image import ensure_base
-from lab.packages import missing_packages
 from tests.support.cluster import digest
 from tests.support.hashicorp import fake_binary, fake_repository, repository
+from tests.support.laboratory import require_laboratory
 
 pytestmark = [pytest.mark.long, pytest.mark.root]
 
@@ -127,10 +127,7 @@ class Debian:
 
 @pytest.fixture
 def debian(tmp_path: Path) -> Debian:
-    if os.geteuid() != 0:
-        pytest.skip("a Debian of its own needs root")
-    if missing_packages():
-        pytest.skip(f"Debian packages are missing: {' '.join(missing_packages())}")
+    require_laboratory()
     base = ensure_base(Settings(home=tmp_path))
     for name in ("upper", "work", "root", "sent"):
         (tmp_path / name).mkdir()

@@ -33,13 +33,13 @@ from fleet.settings import CHECKOUT, Settings
 from lab import machine as laboratory
 from lab import teardown
 from lab.addresses import ssh_proxy_entry
-from lab.packages import missing_packages
 from lab.provision import InjectedFile
 from tasks import inventory, ssh
 from tasks.ansible.events import Event
 from tasks.ansible.playbook_runs import PlaybookRun, private_parent, run
 from tasks.ansible.results import End, PlaybookResult, error_of
 from tests.support.flows import CANARY, NAME, playbook
+from tests.support.laboratory import require_laboratory
 from tests.support.waiting import wait_for
 from tests.unit.tasks.test_inventory_view import KEY, machine
 
@@ -91,10 +91,7 @@ class Bench:
 @pytest.fixture(scope="module")
 def bench() -> Iterator[Bench]:
     """One machine for all tests of this file."""
-    if os.geteuid() != 0:
-        pytest.skip("the laboratory needs root")
-    if missing_packages():
-        pytest.skip(f"Debian packages are missing: {' '.join(missing_packages())}")
+    require_laboratory()
     home = Path(tempfile.mkdtemp(prefix="muster-bench-"))
     settings = Settings(
         home=home,

@@ -21,6 +21,7 @@ from cli.dev.stages import (
     verdict,
     with_files_of,
 )
+from tests import conftest
 
 UNIT = Stage("unit", ("pytest",), ("tests/unit",))
 SKIP = Skip("unit/test_x::test_y", "needs root")
@@ -70,6 +71,13 @@ def test_the_default_stages_need_no_database_compiler_emulator_or_model():
     assert () == prerequisites.debian_packages(("lint", "unit"))
     assert packages < set(prerequisites.debian_packages(FULL))
     assert prerequisites.needs_language_model(FULL)
+
+
+def test_the_lists_of_test_files_name_files_that_exist():
+    """A renamed file would silently leave the quick stage, or start a server of its own."""
+    assert [] == [name for name in conftest.CORE if not (conftest.TESTS / name).is_file()]
+    stems = {path.stem for path in conftest.TESTS.rglob("test_*.py")}
+    assert set() == {*conftest.LONGEST, *conftest.SHARED} - stems
 
 
 def test_tests_run_beside_each_other_unless_told_otherwise():

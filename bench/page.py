@@ -9,7 +9,7 @@ from playwright.sync_api import Page
 from bench.figures import Figure
 from fleet.registry.database import open_registry
 from tests.support.agent import agent_settings
-from tests.support.browser import browser_page
+from tests.support.browser import CHROMIUM, browser_page
 from tests.support.mission_control import api_and_agent, sign_in
 from tests.support.nomad import dev_nomad
 from tests.support.sample_fleet import add_machine
@@ -29,7 +29,10 @@ _KILOBYTES = """performance.getEntries().reduce((sum, e) => sum + (e.transferSiz
 def measure() -> list[Figure]:
     """Load both pages in Chromium over loopback."""
     figures = []
-    with tempfile.TemporaryDirectory(prefix="muster-bench-") as home, browser_page() as page:
+    with (
+        tempfile.TemporaryDirectory(prefix="muster-bench-") as home,
+        browser_page(program=CHROMIUM) as page,
+    ):
         page.add_init_script(_STOPWATCH)
         settings = agent_settings(Path(home))
         with closing(open_registry(settings.registry_url)) as registry, api_and_agent(settings):

@@ -13,7 +13,7 @@ from tasks.llama_cpp.toolchain import DEBIAN_PACKAGES as BUILD_PACKAGES
 from tasks.models import model_files
 
 # What `up --lab 1` installs itself, and a browser.
-_CORE_PACKAGES = (*HOST_PACKAGES, *AGENT, "chromium")
+_CORE_PACKAGES = (*HOST_PACKAGES, *AGENT, "chromium-headless-shell")
 # The other tests use real databases, ssh and sshd, a build of llama.cpp, laboratory PCs with
 # bootable disks, and the installer's shell and wget.
 _ALL_PACKAGES = (
@@ -22,6 +22,7 @@ _ALL_PACKAGES = (
     *ASSETS,
     *BUILD_PACKAGES,
     "busybox",
+    "chromium",
     "cpio",
     "dosfstools",
     "fdisk",

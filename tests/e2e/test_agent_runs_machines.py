@@ -26,7 +26,7 @@ from tests.e2e.canaries import (
 )
 from tests.e2e.conftest import StartStand
 from tests.e2e.owner import PREVIEW_SECONDS, Owner, agent_beside, answers
-from tests.support.browser import CHROMIUM, take_screenshot
+from tests.support.browser import take_screenshot
 from tests.support.muster_up import Stand, wait_until
 
 MACHINE = "lab-1"
@@ -60,8 +60,6 @@ def stand(start_stand: StartStand, database: str) -> Stand:
     """`./muster up --lab 1` with the agent, and with a secret wherever there can be one; commands
     need no language model.
     """
-    if not CHROMIUM.exists():
-        pytest.skip("Chromium is not installed (Debian package chromium)")
     stand = start_stand(
         1,
         agent=True,

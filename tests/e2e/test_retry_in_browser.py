@@ -11,7 +11,7 @@ from fleet import todo
 from fleet.states import JobState, MachineState
 from netboot.first_boot.installer import TOKEN_PATH, UNIT_NAME
 from tests.e2e.conftest import StartStand
-from tests.support.browser import CHROMIUM, take_screenshot
+from tests.support.browser import take_screenshot
 from tests.support.muster_up import PLAYBOOKS, Stand, wait_until
 
 CAUSE = "cause"
@@ -25,8 +25,6 @@ pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(1500)]
 @pytest.fixture(scope="module")
 def stand(start_stand: StartStand) -> Stand:
     """`./muster up --lab 1` whose machine's run has failed, for a cause that can be taken away."""
-    if not CHROMIUM.exists():
-        pytest.skip("Chromium is not installed (Debian package chromium)")
     stand = start_stand(1, playbook=PLAYBOOKS / "fragile.yaml", reconcile_every=2.0)
     (stand.settings.home / CAUSE).touch()
     stand.start()

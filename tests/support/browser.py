@@ -10,6 +10,9 @@ from playwright.sync_api import Browser, Page, sync_playwright
 
 from fleet.settings import CHECKOUT
 
+# Chromium without its own user interface: a new page takes a third of the CPU time.
+HEADLESS_SHELL = Path("/usr/bin/chromium-headless-shell")
+# The whole browser, for its microphone and permissions, and for measurements.
 CHROMIUM = Path("/usr/bin/chromium")
 FLAGS = (
     "--headless",
@@ -28,19 +31,21 @@ SCREENSHOTS = os.environ.get("MUSTER_TEST_SCREENSHOTS")
 
 
 @contextmanager
-def chromium(flags: Sequence[str] = ()) -> Iterator[Browser]:
-    if not CHROMIUM.exists():
-        pytest.skip("Chromium is not installed (Debian package chromium)")
+def chromium(flags: Sequence[str] = (), program: Path = HEADLESS_SHELL) -> Iterator[Browser]:
+    if not program.exists():
+        pytest.skip(f"Chromium is not installed (Debian package {program.name})")
     with sync_playwright() as playwright:
-        browser = playwright.chromium.launch(executable_path=str(CHROMIUM), args=[*FLAGS, *flags])
+        browser = playwright.chromium.launch(executable_path=str(program), args=[*FLAGS, *flags])
         yield browser
         browser.close()
 
 
 @contextmanager
-def browser_page(width: int = 1280, height: int = 800, flags: Sequence[str] = ()) -> Iterator[Page]:
+def browser_page(
+    width: int = 1280, height: int = 800, flags: Sequence[str] = (), program: Path = HEADLESS_SHELL
+) -> Iterator[Page]:
     """An empty page in a new Chromium."""
-    with chromium(flags) as browser:
+    with chromium(flags, program) as browser:
         yield browser.new_page(viewport={"width": width, "height": height})
 
 

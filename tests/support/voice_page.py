@@ -8,7 +8,7 @@ import numpy as np
 from playwright.sync_api import Page, expect
 
 from tests.support import speech
-from tests.support.browser import browser_page
+from tests.support.browser import CHROMIUM, browser_page
 
 WAIT_MS = 300_000
 # Chromium plays the file once each time the device is opened. To speak several times in one call,
@@ -73,7 +73,7 @@ def voice_page(link: str, folder: Path) -> Iterator[VoicePage]:
         "--use-fake-device-for-media-stream",
         f"--use-file-for-fake-audio-capture={microphone}%noloop",
     )
-    with browser_page(flags=flags) as page:
+    with browser_page(flags=flags, program=CHROMIUM) as page:
         page.set_default_timeout(WAIT_MS)
         page.add_init_script(_INSTRUMENT)
         page.goto(link)

@@ -65,7 +65,7 @@ def test_everything_is_run_in_order():
 
 def test_the_default_stages_need_no_database_compiler_emulator_or_model():
     packages = set(prerequisites.debian_packages(DEFAULT))
-    assert {"systemd-container", "chromium"} <= packages
+    assert {"systemd-container", "chromium-headless-shell"} <= packages
     assert not {"postgresql", "cmake", "qemu-system-x86", "nginx", "openssh-server"} & packages
     assert not prerequisites.needs_language_model(DEFAULT)
     assert () == prerequisites.debian_packages(("lint", "unit"))

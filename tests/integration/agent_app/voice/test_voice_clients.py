@@ -11,7 +11,7 @@ from playwright.sync_api import WebSocketRoute, expect
 
 from tests.support import speech
 from tests.support.agent_web import WebStage, web_stage
-from tests.support.browser import browser_page, take_screenshot
+from tests.support.browser import CHROMIUM, browser_page, take_screenshot
 from tests.support.muster_up import wait_until
 from tests.support.voice_page import WAIT_MS, VoicePage, voice_page
 
@@ -69,7 +69,7 @@ def fake(stage: WebStage, tmp_path: Path) -> Iterator[FakeVoiceSocket]:
 
 def test_a_refused_microphone_is_explained_and_text_still_works(stage: WebStage) -> None:
     flags = ("--use-fake-device-for-media-stream", "--use-fake-ui-for-media-stream=deny")
-    with browser_page(flags=flags) as page:
+    with browser_page(flags=flags, program=CHROMIUM) as page:
         page.goto(stage.sign_in_link())
         page.get_by_role("button", name="Microphone").click()
         expect(page.get_by_role("log")).to_contain_text("blocked the microphone", timeout=WAIT_MS)

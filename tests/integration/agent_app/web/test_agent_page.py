@@ -17,7 +17,7 @@ from cli.dev.page_checks import vendored_files
 from fleet.keys import KeyRole
 from tests.conftest import free_port
 from tests.support.agent_web import WebStage, web_stage
-from tests.support.browser import CHROMIUM, chromium
+from tests.support.browser import chromium
 from tests.support.mission_control import press, visit
 from tests.support.waiting import wait_for
 
@@ -54,11 +54,7 @@ pytestmark = pytest.mark.timeout(600)
 
 @pytest.fixture(scope="module")
 def browser() -> Iterator[Browser]:
-    if not CHROMIUM.exists():
-        pytest.skip("Chromium is not installed (Debian package chromium)")
-    with chromium(
-        ["--use-fake-ui-for-media-stream", "--use-fake-device-for-media-stream"]
-    ) as opened:
+    with chromium() as opened:
         expect.set_options(timeout=WAIT_MS)
         yield opened
 

@@ -103,6 +103,7 @@ def lock_sqlite_at_begin() -> None:
 
 def serve() -> None:
     """Run Prefect's own command, with LongPoll and SameSite in front of its application."""
+    gc.disable()  # until the application is made: collecting took a quarter of the imports' time
     from prefect.cli import app
     from prefect.server.api import server
     from prefect.server.database.orm_models import FlowRun
@@ -120,7 +121,9 @@ def serve() -> None:
         # Only the served application: Prefect's automations call it in memory.
         if not more.get("final"):
             return made
+        gc.collect()
         gc.freeze()  # a full collection would otherwise scan all of Prefect's modules
+        gc.enable()
         has_password = "PREFECT_SERVER_API_AUTH_STRING" in os.environ
         return LongPoll(made) if has_password else SameSite(LongPoll(made), host)
 

@@ -56,7 +56,8 @@ def run_stages(wanted: Sequence[Stage], reports: Path) -> list[Outcome]:
     """
     linters = [stage for stage in wanted if not stage.paths]
     tests = [stage for stage in wanted if stage.paths]
-    with ThreadPoolExecutor(1 if tests else 2) as pool:
+    pool = ThreadPoolExecutor(1 if tests else 2)
+    try:
         linting = [pool.submit(_lint, stage) for stage in linters]
         outcomes = [run_stage(stage, stages.MAX_RETRIES, reports) for stage in tests[:1]]
         for running in linting:
@@ -64,6 +65,8 @@ def run_stages(wanted: Sequence[Stage], reports: Path) -> list[Outcome]:
             _head(outcome.stage.name)
             sys.stdout.write(output)
             outcomes.append(outcome)
+    finally:
+        pool.shutdown(cancel_futures=True)  # Ctrl-C must not start the next linter
     for stage in tests[1:]:
         # Retries cannot save a run that has already failed.
         left = stages.MAX_RETRIES - sum(len(outcome.flaky) for outcome in outcomes)

@@ -14,8 +14,8 @@ from tests.support.muster_up import wait_until
 from tests.support.remains import interfaces, leftovers
 
 pytestmark = [pytest.mark.root, pytest.mark.timeout(1500)]
-SECONDS = 300
-REPORT = "/srv/report"
+SECONDS = 180
+BROKEN_HOOK = "/etc/apt/apt.conf.d/99broken"
 
 
 @pytest.fixture(scope="module")
@@ -60,17 +60,18 @@ def test_htop_is_installed_from_the_chat_only_after_the_approval(muster, owner):
 
 
 def test_a_failed_run_is_listed_in_todo_md(muster, owner):
-    owner.asked(owner.says(f"run `mv {REPORT} /srv/kept` on lab-1"))
+    muster.on_machine("lab-1", "sh", "-c", f"echo 'DPkg::Pre-Invoke {{false;}};' > {BROKEN_HOOK}")
+    owner.asked(owner.says("remove htop from lab-1"))
     owner.says("approve")
     wait_until(lambda: open_entries(muster), "the entry in TODO.md", SECONDS, muster.explain)
     [entry] = open_entries(muster)
     assert "lab-1" == entry.machine
-    assert "No such file or directory" in entry.title
+    assert "DPkg::Pre-Invoke" in muster.settings.todo_file.read_text()
 
 
 def test_retry_on_the_page_completes_the_run_and_resolves_its_entry(muster):
     [entry] = open_entries(muster)
-    muster.on_machine("lab-1", "touch", REPORT)
+    muster.on_machine("lab-1", "rm", BROKEN_HOOK)
     link = next(word for word in muster.output().decode().split() if "#sign-in=" in word)
     with browser_page() as page:
         page.set_default_timeout(SECONDS * 1000)
@@ -83,12 +84,12 @@ def test_retry_on_the_page_completes_the_run_and_resolves_its_entry(muster):
         assert [] == page.page_errors()
     wait_until(lambda: not open_entries(muster), "the entry to be resolved", SECONDS)
     assert 2 == muster.prefect.run(entry.flow_run_id).run_count
-    assert "kept" == muster.on_machine("lab-1", "ls", "/srv")
+    assert "" == muster.on_machine("lab-1", "which", "htop")
 
 
 def test_a_viewer_changes_nothing(muster, owner):
     key = muster.muster_json("key", "new", "guest", "--role", "viewer")["key"]
-    waiting = owner.asked(owner.says("remove htop from lab-1"))
+    waiting = owner.asked(owner.says("restart lab-1"))
     with httpx.Client(
         base_url=muster.settings.agent_url,
         headers={"Authorization": f"Bearer {key}"},

@@ -50,7 +50,9 @@ def _scaling() -> list[Figure]:
 
 
 def _large_site() -> list[Figure]:
-    with control_plane(MUSTER_API_KEYS=large_site.DIGEST, **_NO_RETRY) as plane:
+    # The machines' addresses are invented, so nothing may check their health.
+    unchecked = {"MUSTER_API_KEYS": large_site.DIGEST, "MUSTER_HEALTH_EVERY": "0"}
+    with control_plane(**unchecked, **_NO_RETRY) as plane:
         return large_site.measure(plane)
 
 

@@ -129,9 +129,6 @@ def _fill(settings: Settings, registry: Registry, size: int, metrics: str) -> No
         others = MachineRow.id != HEALTH_SAMPLES.c.machine_id
         copies = select(*columns).join_from(HEALTH_SAMPLES, MachineRow, others)
         session.execute(insert(HEALTH_SAMPLES).from_select(HEALTH_SAMPLES.c.keys(), copies))
-    settings.known_hosts_dir.mkdir(parents=True)
-    for row in rows:
-        (settings.known_hosts_dir / row.id).touch()
 
 
 async def _monitor_shares(settings: Settings, registry: Registry) -> tuple[float, ...]:

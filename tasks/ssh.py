@@ -13,10 +13,7 @@ from pydantic import ValidationError
 from clients.ssh.client import error_output, query
 from fleet.configuration.file_names import require_file
 from fleet.errors import InvalidRequest, SetupFailed, VerificationFailed
-from fleet.host.atomic_files import atomic_write
-from fleet.host.ssh_options import (
-    known_hosts_path,
-)
+from fleet.host.ssh_options import known_hosts_path, write_known_hosts
 from fleet.models import Frozen, Machine
 from fleet.settings import Settings
 
@@ -122,13 +119,8 @@ def pin_host_keys(settings: Settings, machine: Machine) -> Pinned:
             f"{machine.name} has no SSH host keys in the registry.",
             remedy="It has not called home yet; see: muster machine show " + machine.name,
         )
-    text = "".join(f"{machine.id} {key}\n" for key in machine.ssh_host_keys)
-    path = known_hosts_path(settings, machine)
-    path.parent.mkdir(parents=True, exist_ok=True)
-    if path.exists() and path.read_text(encoding="utf-8") == text:
-        return Pinned(path=path, changed=False)
-    atomic_write(path, text)
-    return Pinned(path=path, changed=True)
+    changed = write_known_hosts(settings, machine)
+    return Pinned(path=known_hosts_path(settings, machine), changed=changed)
 
 
 def pin_fleet(settings: Settings, fleet: Iterable[Machine]) -> None:

@@ -15,6 +15,7 @@ from fleet.errors import (
     Unreachable,
     VerificationFailed,
 )
+from fleet.host.atomic_files import atomic_write
 from fleet.host.ssh_logins import login
 from fleet.models import Machine
 from fleet.settings import Settings
@@ -31,6 +32,17 @@ _REFUSED = re.compile(r"permission denied|too many authentication failures", re.
 def known_hosts_path(settings: Settings, machine: Machine) -> Path:
     """The known_hosts file with the host keys that the machine sent when it called home."""
     return settings.known_hosts_dir / machine.id
+
+
+def write_known_hosts(settings: Settings, machine: Machine) -> bool:
+    """Write the machine's known_hosts file from the registry; return whether it changed."""
+    text = "".join(f"{machine.id} {key}\n" for key in machine.ssh_host_keys or ())
+    path = known_hosts_path(settings, machine)
+    path.parent.mkdir(parents=True, exist_ok=True)
+    if path.exists() and path.read_text(encoding="utf-8") == text:
+        return False
+    atomic_write(path, text)
+    return True
 
 
 def ssh_options(settings: Settings, machine: Machine) -> list[str]:

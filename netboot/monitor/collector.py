@@ -6,7 +6,6 @@ import threading
 import time
 
 from fleet.health.rules import Check
-from fleet.host.ssh_options import known_hosts_path
 from fleet.models import Machine
 from fleet.registry import health, machines
 from fleet.registry.database import Registry
@@ -51,7 +50,7 @@ class Collector:
         for key in self._probes.keys() - fleet.keys():
             self._drop(key)
         for key, machine in fleet.items():
-            if key not in self._probes and self._is_monitored(machine):
+            if key not in self._probes and _is_monitored(machine):
                 self._probes[key] = self._new_probe(self._settings, machine, self._logins)
         self._record()
         for key in self._probes.keys() - self._running.keys():
@@ -100,9 +99,9 @@ class Collector:
             task.cancel()
         self._probes.pop(key).close()
 
-    def _is_monitored(self, machine: Machine) -> bool:
-        was_configured = machine.can_be_managed and machine.ready_at is not None
-        return was_configured and known_hosts_path(self._settings, machine).exists()
+
+def _is_monitored(machine: Machine) -> bool:
+    return machine.can_be_managed and machine.ready_at is not None
 
 
 def _identity(machine: Machine) -> object:

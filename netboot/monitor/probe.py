@@ -18,7 +18,13 @@ from pathlib import Path
 from fleet.errors import MusterError, Unreachable
 from fleet.health.exporter import parse_readings
 from fleet.health.rules import Check
-from fleet.host.ssh_options import connection_error, ssh_command, unreachable
+from fleet.host.ssh_options import (
+    connection_error,
+    known_hosts_path,
+    ssh_command,
+    unreachable,
+    write_known_hosts,
+)
 from fleet.models import Machine
 from fleet.redaction import Redactor
 from fleet.remote_text import sanitize
@@ -81,6 +87,9 @@ class Probe:
         self._process, self._streams, self._checks = None, None, 0
 
     async def _connect(self) -> tuple[asyncio.StreamReader, asyncio.StreamWriter]:
+        # Missing after a restore. An existing file may be newer than our copy of the machine.
+        if not known_hosts_path(self._settings, self._machine).exists():
+            await asyncio.to_thread(write_known_hosts, self._settings, self._machine)
         command = await asyncio.to_thread(self.command)
         # One descriptor per machine; asyncio's subprocesses take three and a thread.
         ours, theirs = socket.socketpair()

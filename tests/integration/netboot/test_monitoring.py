@@ -3,6 +3,7 @@
 import asyncio
 import json
 from collections.abc import Iterator
+from contextlib import closing
 from datetime import UTC, datetime, timedelta
 
 import pytest
@@ -17,7 +18,9 @@ from fleet.registry import alerts, events, health, health_history, machines
 from fleet.registry.database import Registry
 from fleet.registry.tables import HEALTH_SAMPLES
 from fleet.settings import Settings
+from netboot.monitor.collector import Collector
 from netboot.monitor.notifier import Notifier
+from netboot.monitor.probe import Probe
 from tasks import inventory
 from tests.integration.conftest import OPERATOR_KEY
 from tests.support.command_line import run_muster
@@ -236,3 +239,22 @@ def test_notify_command(receiver):
     assert (1, 2) == (mixed.returncode, len(receiver.messages))
     assert "invalid URL" in mixed.stdout
     assert URL_SECRET not in mixed.stdout + mixed.stderr
+
+
+def test_a_machine_without_a_known_hosts_file_is_monitored(settings, make_registry):
+    """After a restore, only the registry may have its host keys."""
+
+    class ProbeWithoutSsh(Probe):
+        def command(self) -> list[str]:
+            return ["sh", "-c", r"while printf '\n# muster: end\n' && read -r _; do :; done"]
+
+    async def check_once() -> None:
+        with closing(Collector(settings, registry, ProbeWithoutSsh)) as collector:
+            await collector.collect()
+
+    registry = make_registry(settings.registry_url)
+    machine = add_ready(registry, "pc-1", address="127.0.0.1", ssh_host_keys=[key("a")])
+    asyncio.run(check_once())
+    with registry.read() as session:
+        assert "online" == machines.get(session, "pc-1").health.status
+    assert f"{machine.id} {key('a')}\n" == (settings.known_hosts_dir / machine.id).read_text()

@@ -13,6 +13,7 @@ from clients.errors import Refused, ServiceUnreachable
 from clients.prefect.client import Prefect
 from clients.prefect.environment import engine_socket
 from fleet.settings import CHECKOUT, Settings
+from fleet.standing_schedules import have_work
 
 _SOURCES = (
     "prefect.yaml",
@@ -51,6 +52,7 @@ def fingerprint(settings: Settings) -> str | None:
         settings.work_pool,
         settings.max_runs,
         str(engine_socket(settings)),
+        have_work(settings),
     )
     found = hashlib.sha256(json.dumps([ours, known], sort_keys=True).encode())
     for pattern in _SOURCES:

@@ -20,12 +20,11 @@ from prefect.exceptions import ObjectNotFound
 from prefect.workers.process import ProcessWorker
 
 from clients.prefect.environment import engine_socket
-from fleet.cluster import credentials
 from fleet.errors import SetupFailed
 from fleet.operations.models import Operation
 from fleet.settings import CHECKOUT, Settings
 from flows.runtime.former_defaults import keep_former_defaults
-from flows.steps import cluster_schedules
+from flows.steps import standing_schedules
 
 POOL_TYPE = "process"
 AUTOMATION = "record failures"
@@ -104,9 +103,7 @@ def deploy(settings: Settings) -> None:
         _deploy_all(settings)
     finally:
         _restore(before)
-    if not credentials.is_formed(settings):
-        # Those that are new; the others are as their user left them.
-        cluster_schedules.set_paused(True, leave={each.id for each in before})
+    standing_schedules.update(settings, known={each.id for each in before})
 
 
 def _restore(before: Sequence[DeploymentResponse]) -> None:

@@ -15,7 +15,7 @@ from fleet.models import Machine
 from flows.run_playbook import run_playbook
 from flows.runtime.runs import Run
 from flows.runtime.step import logged_as_step, run_step
-from flows.steps import cluster_schedules
+from flows.steps import standing_schedules
 from flows.steps.configure import unless_lost
 from tasks.retry import Log
 
@@ -54,7 +54,7 @@ def join_cluster(run: Run, names: Sequence[str], log: Log, *, restart: bool = Fa
     told = " ".join(status.sentences())
     if not is_formed:
         credentials.mark_as_formed(run.settings)
-        cluster_schedules.set_paused(False)
+        standing_schedules.update(run.settings)
     log.info("%s", told)
     return told
 

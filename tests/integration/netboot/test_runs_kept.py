@@ -4,6 +4,11 @@ import sqlite3
 from contextlib import closing
 from datetime import UTC, datetime, timedelta
 
+from prefect.settings import PREFECT_API_URL, temporary_settings
+
+from fleet.cluster import credentials
+from fleet.settings import Settings
+from flows.steps import standing_schedules
 from tests.support.agent_prefect import PrefectStage
 from tests.support.waiting import wait_for
 
@@ -51,3 +56,36 @@ def test_what_the_owner_paused_stays_so(prefect: PrefectStage) -> None:
         assert chosen == {name: found[name] for name in chosen}
     finally:
         prefect.api("PATCH", f"/deployments/{known['id']}", {name: known[name] for name in chosen})
+
+
+def test_muster_ends_only_its_own_pauses(prefect: PrefectStage, settings: Settings) -> None:
+    """A home with a cluster is restored over an empty one, in which the schedules were paused."""
+    names = ("backup-cluster", "check-cluster")
+    ids = {name: prefect.api("GET", f"/deployments/name/{name}/{name}")["id"] for name in names}
+
+    def pause_both() -> None:
+        for each in ids.values():
+            prefect.api("PATCH", f"/deployments/{each}", {"paused": True})
+
+    def paused_after_update() -> list[str]:
+        with temporary_settings({PREFECT_API_URL: f"{prefect.settings.prefect_url}/api"}):
+            standing_schedules.update(settings)
+        return [name for name in names if prefect.api("GET", f"/deployments/{ids[name]}")["paused"]]
+
+    try:
+        assert list(names) == paused_after_update()
+        credentials.folder_of(settings).mkdir()
+        credentials.mark_as_formed(settings)
+        assert [] == paused_after_update()
+        pause_both()
+        assert list(names) == paused_after_update()
+
+        # An older version's home has no list. A deployment that has run was paused by its owner.
+        (settings.home / "prefect" / "paused.json").unlink()
+        create = f"/deployments/{ids['check-cluster']}/create_flow_run"
+        run = prefect.api("POST", create, {"tags": ["auto-scheduled"]})
+        prefect.set_state(run["id"], "RUNNING")
+        assert ["check-cluster"] == paused_after_update()
+        prefect.api("DELETE", f"/flow_runs/{run['id']}")
+    finally:
+        pause_both()

@@ -1,0 +1,56 @@
+"""Pause Muster's scheduled Prefect deployments until they have work, and resume them then.
+
+Prefect does not record who paused a deployment. So Muster notes its own pauses in a file, and never
+ends a pause of the owner's.
+"""
+
+import json
+from collections.abc import Collection
+from uuid import UUID
+
+from prefect.client.orchestration import SyncPrefectClient, get_client
+from prefect.client.schemas.actions import DeploymentUpdate
+from prefect.client.schemas.filters import FlowRunFilter
+from prefect.client.schemas.responses import DeploymentResponse
+
+from fleet.host.atomic_files import atomic_write
+from fleet.settings import Settings
+from fleet.standing_schedules import have_work
+
+
+def update(settings: Settings, *, known: Collection[UUID] | None = None) -> None:
+    """End Muster's own pauses of deployments that now have work.
+
+    With `known`, all other deployments are new, and are paused if they have no work.
+    """
+    has_work, file = have_work(settings), settings.home / "prefect" / "paused.json"
+    noted: dict[str, bool] = json.loads(file.read_text()) if file.exists() else {}
+    with get_client(sync_client=True) as client:
+
+        def is_ours(deployment: DeploymentResponse) -> bool:
+            if known is not None and deployment.id not in known:
+                return True
+            if str(deployment.id) in noted:
+                return deployment.paused and noted[str(deployment.id)]
+            # An older version noted nothing, but paused a deployment only before its first run.
+            return deployment.paused and not _ever_ran(client, deployment)
+
+        scheduled = [each for each in client.read_deployments() if each.name in has_work]
+        paused = {each.id: not has_work[each.name] for each in scheduled if is_ours(each)}
+        for each in scheduled:
+            if paused.get(each.id, each.paused) != each.paused:
+                client.update_deployment(each.id, DeploymentUpdate(paused=paused[each.id]))
+    file.parent.mkdir(parents=True, exist_ok=True)
+    atomic_write(file, json.dumps({str(each.id): paused.get(each.id, False) for each in scheduled}))
+
+
+def _ever_ran(client: SyncPrefectClient, deployment: DeploymentResponse) -> bool:
+    """Whether the deployment's schedule has started a run."""
+    started = FlowRunFilter.model_validate(
+        {
+            "deployment_id": {"any_": [deployment.id]},
+            "tags": {"all_": ["auto-scheduled"]},
+            "start_time": {"is_null_": False},
+        }
+    )
+    return bool(client.read_flow_runs(flow_run_filter=started, limit=1))

@@ -174,6 +174,25 @@ deployments:
       - cron: "37 2 * * *"
         timezone: UTC
 
+  # And these two until there is a backup repository.
+  - name: backup-home
+    entrypoint: flows.backup_home.backup_home
+    description: Back up Muster's home, its databases and the site folder.
+    tags: [internal]
+    work_pool: *provisioning
+    schedules:
+      - cron: "47 2 * * *"
+        timezone: UTC
+
+  - name: check-backup
+    entrypoint: flows.check_backup.check_backup
+    description: Read the newest backup back, and open its databases.
+    tags: [internal]
+    work_pool: *provisioning
+    schedules:
+      - cron: "17 4 * * 0"
+        timezone: UTC
+
   - name: build-netboot-assets
     entrypoint: flows.build_netboot_assets.build_netboot_assets
     description: Freeze what PCs boot and install from, verify it, and make it live.

@@ -53,7 +53,9 @@ class Group(TyperGroup):
         meant = MEANT.get("muster" if is_top else str(ctx.info_name), {}).get(args[0].lower())
         if meant:
             return f"Did you mean `{path} {meant}`?"
-        if not is_top or get_close_matches(args[0], self.commands, cutoff=0.65):
+        # `restart` is a request for the agent, not a misspelt `restore`.
+        is_typo = args[0] != "restart" and get_close_matches(args[0], self.commands, cutoff=0.65)
+        if not is_top or is_typo:
             return None
         if args[0].lower() in {"stop", "down", "quit", "exit"} and len(args) == 1:
             return _ENDS.format(path=path)

@@ -14,6 +14,7 @@ import typer
 from cli.commands import (
     ansible,
     assets,
+    backup,
     ca,
     chat,
     cluster,
@@ -29,6 +30,7 @@ from cli.commands import (
     memory,
     notify,
     operations,
+    restore,
     schedule,
     sign_in,
     status,
@@ -104,6 +106,8 @@ app.add_typer(operations.app)
 app.add_typer(schedule.app, name="schedule")
 app.add_typer(job.app, name="job")
 app.add_typer(cluster.app, name="cluster")
+app.add_typer(backup.app, name="backup")
+app.command("restore")(restore.restore)
 app.command("todo")(todo.todo)
 app.add_typer(notify.app, name="notify")
 app.command("deploy")(deploy.deploy)

@@ -6,6 +6,7 @@ from contextlib import contextmanager
 from typing import TYPE_CHECKING
 
 from cli.up.claim import holder
+from fleet.backup.contents import refuse_unfinished_restore
 from fleet.errors import SetupFailed
 from fleet.registry.database import Registry, open_registry
 from fleet.settings import Settings, load_settings
@@ -42,6 +43,7 @@ def registry(loaded: Settings | None = None) -> Iterator[Registry]:
     """Open the registry and close it at the end. Raises SetupFailed."""
     chosen = loaded or settings()
     _check_home(chosen)
+    refuse_unfinished_restore(chosen)
     opened = open_registry(chosen.registry_url)
     try:
         yield opened

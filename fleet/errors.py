@@ -16,6 +16,7 @@ MusterError
 │   ├── Unreachable, PackagesLocked, MirrorUnreachable   (waiting can cure these)
 │   └── VerificationFailed
 ├── DeadlineExceeded
+├── BackupFailed
 ├── StorageFailed
 │   ├── DiskFull
 │   └── DatabaseBusy                     (waiting can cure this)
@@ -163,6 +164,11 @@ class DeploymentFailed(MusterError):
 class DeadlineExceeded(MusterError):
     slug = "deadline-exceeded"
     title = "Timed out"
+
+
+class BackupFailed(MusterError):
+    slug = "backup-failed"
+    title = "The backup could not be made, read or restored"
 
 
 class SetupFailed(MusterError):

@@ -106,6 +106,11 @@ class Settings(Places, BaseSettings):
     wake_commands: SecretStr | None = None
     machine_watts: float = Field(default=40.0, gt=0, allow_inf_nan=False)
 
+    # backups
+    backup_repository: SecretStr | None = None
+    backup_password: SecretStr | None = None
+    backup_reminder: bool = True
+
     # the laboratory
     lab_subnet: str = "10.213.0.0/24"
     debian_mirror: str | None = None
@@ -240,6 +245,11 @@ class Settings(Places, BaseSettings):
     @classmethod
     def _command_lines(cls, value: object) -> object:
         return values.as_command_lines(value)
+
+    @field_validator("backup_repository")
+    @classmethod
+    def _absolute_repository(cls, value: SecretStr | None) -> SecretStr | None:
+        return value and SecretStr(values.restic_address(value.get_secret_value()))
 
     @field_validator("time_zone")
     @classmethod

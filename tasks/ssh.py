@@ -46,11 +46,15 @@ class _Facts(Frozen):
 
 
 def ensure_operator_key(settings: Settings) -> Path:
-    """Return the path of Muster's private SSH key; make the key (ed25519, 0600) if it is missing.
+    """Return the path of the SSH key that opens the machines; see `ensure_key`."""
+    return ensure_key(settings.ssh_key_file)
+
+
+def ensure_key(path: Path) -> Path:
+    """Return the path of a private SSH key; make the key (ed25519, 0600) if it is missing.
 
     The public key is in `<path>.pub`. Raises SetupFailed, also for a key that ssh cannot read.
     """
-    path = settings.ssh_key_file
     require_file(path)
     path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
     with FileLock(f"{path}.lock", timeout=_SPARE_SECONDS):

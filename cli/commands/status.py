@@ -30,14 +30,16 @@ def status(
     from cli.output.render import print_json
     from cli.registry import registry, settings
     from fleet import todo
+    from fleet.backup import problems
     from fleet.health.attention import needing_attention
     from fleet.registry import health
 
     loaded, now = settings(), datetime.now(UTC)
     with registry(loaded) as opened, opened.read() as session:
         fleet = health.overview(session, loaded, now=now)
+        backups = problems.find(loaded, session, (each.health for each in fleet), now)
     items = needing_attention(
-        fleet, todo.read(loaded.todo_file), is_monitored=bool(loaded.health_every)
+        fleet, todo.read(loaded.todo_file), is_monitored=bool(loaded.health_every), backups=backups
     )
     if as_json:
         print_json({"ok": not items, "at": now, "attention": items, "machines": fleet})

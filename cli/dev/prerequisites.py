@@ -31,6 +31,7 @@ _ALL_PACKAGES = (
     "nginx-light",
     "openssh-server",
     "postgresql",
+    "restic",
     "wget",
 )
 

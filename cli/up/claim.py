@@ -9,6 +9,7 @@ from pathlib import Path
 from pydantic import BaseModel, ConfigDict, ValidationError
 
 from cli.output.next_command import UpFailed
+from fleet.backup.contents import refuse_unfinished_restore
 from fleet.errors import DeadlineExceeded
 from fleet.host import locks
 from fleet.host.listening import http_url
@@ -57,7 +58,7 @@ def claim(settings: Settings) -> Iterator[bool]:
     """
     with ExitStack() as held:
         try:
-            held.enter_context(locks.hold(_lock(settings), what="this home", timeout=0))
+            held.enter_context(locks.hold(lock_path(settings), what="this home", timeout=0))
         except DeadlineExceeded as error:
             raise UpFailed(
                 f"Muster is already running on {settings.home}{_who(_read(settings))}.",
@@ -65,6 +66,7 @@ def claim(settings: Settings) -> Iterator[bool]:
                 "DIR (MUSTER_HOME).",
                 command="./muster machine list",
             ) from error
+        refuse_unfinished_restore(settings)
         crashed = _record(settings).exists()
         mine = Claim(
             pid=os.getpid(),
@@ -85,12 +87,13 @@ def claim(settings: Settings) -> Iterator[bool]:
 def holder(settings: Settings) -> Claim | None:
     """Return the `up` process that is running in this Muster home, if any."""
     try:
-        return _read(settings) if locks.is_held(_lock(settings)) else None
+        return _read(settings) if locks.is_held(lock_path(settings)) else None
     except PermissionError:
         return None  # another user's home
 
 
-def _lock(settings: Settings) -> Path:
+def lock_path(settings: Settings) -> Path:
+    """The lock that a running `up` holds."""
     return run_dir(settings) / "up.lock"
 
 

@@ -2,6 +2,7 @@
 
 import hashlib
 import json
+import os
 import re
 from collections.abc import Mapping
 from typing import Any
@@ -85,6 +86,13 @@ def as_text(items: tuple[str, ...]) -> str:
     if any("," in item or "\n" in item for item in items):
         return json.dumps(items)
     return ",".join(items)
+
+
+def restic_address(text: str) -> str:
+    """The address of a restic repository. A folder is made absolute."""
+    address = unquoted(text).removeprefix("local:")
+    is_remote = re.match(r"[a-z0-9]+:", address)
+    return address if is_remote else os.path.abspath(os.path.expanduser(address))
 
 
 def digests(values: tuple[str, ...]) -> tuple[str, ...]:

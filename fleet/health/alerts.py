@@ -15,6 +15,11 @@ REMEDIES = {
     "offline": "Check its power and network. If it is off on purpose: muster machine downtime {}",
     "disk_full": "Free some space. Details: muster machine show {}",
     "disk_failing": "Back up the data of {} and replace the disk.",
+    "backup_failed": "Fix the cause, then run: muster backup now",
+    "backup_unreadable": "For details, run: muster backup check",
+    "backup_old": "Run: muster backup now",
+    "backup_missing": "Run: muster backup setup",
+    "backup_timer_failed": "See: journalctl -u muster-backup",
 }
 # A condition that came back must stay away this many times longer to count as resolved.
 _FLAP_FACTOR = 12

@@ -1,6 +1,6 @@
 """List everything that needs an operator's attention. Pure."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from fleet import todo
 from fleet.health.alerts import APPROVAL, REMEDIES, is_own
@@ -10,7 +10,7 @@ from fleet.states import MachineState
 
 
 class Item(Frozen):
-    """An issue. `kind` is a health problem kind, "todo", "approval", "failed" or "unknown"."""
+    """An issue. `kind` is a key of REMEDIES, "todo", "approval", "failed" or "unknown"."""
 
     kind: str
     machine: str | None
@@ -19,14 +19,20 @@ class Item(Frozen):
 
 
 def needing_attention(
-    fleet: Sequence[MachineHealth], entries: Sequence[todo.Listed], *, is_monitored: bool
+    fleet: Sequence[MachineHealth],
+    entries: Sequence[todo.Listed],
+    *,
+    is_monitored: bool,
+    backups: Mapping[str, str] | None = None,
 ) -> list[Item]:
-    """Health problems, open entries of TODO.md, failed machines, and missing health checks."""
+    """Problems of health and `backups`, open TODO.md entries, failed machines, missing checks."""
     items = [
         Item(kind=p.kind, machine=m.name, text=p.text, remedy=REMEDIES[p.kind].format(m.name))
         for m in fleet
         for p in m.health.problems
     ]
+    for kind, text in (backups or {}).items():
+        items.append(Item(kind=kind, machine=None, text=text, remedy=REMEDIES[kind]))
     for entry in (each for each in entries if each.open):
         name = None if entry.machine == todo.SEVERAL else entry.machine
         if entry.flow.startswith(APPROVAL):

@@ -75,6 +75,16 @@ def overview(
     ]
 
 
+def addresses_of_machines_older_than(session: Session, moment: datetime) -> list[str]:
+    """The addresses of the configured machines that were added before `moment`."""
+    found = select(MachineRow.address).where(
+        MachineRow.created_at < moment,
+        MachineRow.ready_at.is_not(None),
+        MachineRow.state.not_in(UNMONITORED_STATES),
+    )
+    return [address for address in session.scalars(found) if address]
+
+
 def plan_downtime(
     session: Session,
     reference: str,

@@ -31,10 +31,12 @@ AUTOMATION = "record failures"
 RECORDER = "record-failure/record-failure"
 RECORDED = (
     "backup-cluster",
+    "backup-home",
     "bootstrap-agent",
     "build-cluster",
     "build-llama-cpp",
     "build-netboot-assets",
+    "check-backup",
     "check-cluster",
     "deploy-expert",
     "dispatch-job",

@@ -5,6 +5,7 @@ import threading
 from datetime import UTC, datetime, timedelta
 
 from fleet import todo
+from fleet.backup import problems
 from fleet.health import alerts
 from fleet.redaction import Redactor
 from fleet.registry import alerts as stored
@@ -45,9 +46,11 @@ class Notifier:
         entries = todo.read(self._settings.todo_file)
         with self._registry.read() as session:
             fleet = machines.listing(session)
+            backups = problems.find(self._settings, session, (m.health for m in fleet), now)
         with self._registry.write() as session:
             known = stored.listing(session)
             present = alerts.conditions(fleet, entries, known)
+            present |= {(f"{alerts.HEALTH}+{k}:", todo.SEVERAL): v for k, v in backups.items()}
             current = list(alerts.advance(known, present, now, self._timing))
             stored.store(session, known, current)
         try:

@@ -9,6 +9,7 @@ __provisioning_api_packages:
   - postgresql
   - python3
   - python3-venv
+  - restic
 # For llama.cpp: its library, and the compiler (tasks/llama_cpp/toolchain.py) if no ready-made one fits the CPU.
 __provisioning_api_expert_packages: [libgomp1]
 __provisioning_api_build_packages: [cmake, g++, ninja-build]

@@ -11,6 +11,7 @@ from sqlalchemy import func, select
 
 from clients.muster_api import MusterApi
 from fleet import todo
+from fleet.backup import status
 from fleet.errors import InvalidRequest
 from fleet.health.models import Readings, SmartDisk
 from fleet.health.rules import Check
@@ -258,3 +259,34 @@ def test_a_machine_without_a_known_hosts_file_is_monitored(settings, make_regist
     with registry.read() as session:
         assert "online" == machines.get(session, "pc-1").health.status
     assert f"{machine.id} {key('a')}\n" == (settings.known_hosts_dir / machine.id).read_text()
+
+
+def test_problems_with_backups_reach_todo_status_and_notifications(fleet, receiver):
+    """A fleet without a backup, then an old backup and a failed one. A laboratory needs none."""
+
+    def reported() -> list[str]:
+        fleet.run(1200, step=600)
+        shown = json.loads(run_muster("status", "--json", **fleet.settings.to_environment()).stdout)
+        kinds = [item["kind"] for item in shown["attention"] if item["kind"] != "unknown"]
+        entries = [entry.flow for entry in todo.read(fleet.settings.todo_file) if entry.open]
+        assert sorted(f"health+{kind}:" for kind in kinds) == sorted(entries)
+        return kinds
+
+    def add_old(name: str, address: str) -> None:
+        machine = add_ready(fleet.registry, name, address=address)
+        with fleet.registry.write() as session:
+            machines.locked(session, machine.id).created_at = long_ago
+
+    home, long_ago = fleet.settings.home, fleet.now - timedelta(days=3)
+    add_old("lab-1", "10.213.0.2")
+    assert [] == reported()
+    add_old("real", "127.0.0.1")
+    assert ["backup_missing"] == reported()
+    assert ["The key to your machines has no backup on a second disk"] == receiver.messages
+
+    fleet.settings = Settings(**fleet.settings.model_dump() | {"backup_repository": "/mnt/usb"})
+    status.update(home, saved_at=long_ago, is_on_second_disk=True, failures={"backup": "Full."})
+    assert ["backup_failed", "backup_old"] == reported()
+    assert "The last backup failed: Full\nThe newest backup is from" in receiver.messages[1]
+    status.update(home, saved_at=fleet.now, failures={})
+    assert [] == reported()

@@ -263,6 +263,8 @@ def test_who_may_start_what_is_said_by_tags() -> None:
         "retire-machine": ["agent:destructive"],
         "check-cluster": ["agent:write"],
         "backup-cluster": ["agent:write"],
+        "backup-home": ["internal"],
+        "check-backup": ["internal"],
         "build-netboot-assets": ["agent:write"],
         "build-llama-cpp": ["agent:write"],
         "install-packages": ["agent:write", "operation"],

@@ -49,6 +49,7 @@ def test_a_passage_is_a_table_row_or_a_paragraph_with_its_code() -> None:
     [
         ("how do I update muster", "#/manual/update"),
         ("Wie mache ich ein Backup?", "#/manual/backup"),
+        ("my control node's disk died", "#/manual/backup?section=my-control-nodes-disk-died"),
         ("can I use ollama", "#/manual/experts"),
         ("my new PC says PXE-E53 no boot filename received", "#/manual/troubleshooting"),
     ],

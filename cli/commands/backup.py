@@ -1,0 +1,215 @@
+"""`./muster backup`: backups of Muster's home, its databases and the site folder."""
+
+import os
+import shutil
+import sys
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from functools import partial
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+from cli.commands.operations import AsJson
+from cli.groups import Group
+
+if TYPE_CHECKING:
+    from fleet.backup.repository import Repository
+    from fleet.settings import Settings
+    from tasks.backup.save import Saved
+
+app = typer.Typer(
+    cls=Group, help="Backups of Muster itself: setup, now, list, check.", no_args_is_help=True
+)
+Kit = Annotated[
+    Path | None,
+    typer.Argument(help="A recovery kit; without one, this home's repository.", show_default=False),
+]
+
+
+@app.command("setup")
+def setup(
+    repository: Annotated[
+        str | None,
+        typer.Argument(help="A folder on a second disk, or a restic address.", show_default=False),
+    ] = None,
+    machine: Annotated[
+        str | None, typer.Option(metavar="NAME", help="Keep the backups on this machine.")
+    ] = None,
+    yes: Annotated[bool, typer.Option("--yes", help="Accept the proposed machine.")] = False,
+    as_json: AsJson = False,
+) -> None:
+    """Choose where backups go, write the recovery kit, and make the first backup.
+
+    Without an argument, it proposes another machine of the fleet. From then on, Muster makes a
+    backup every night and checks the newest one every week.
+    """
+    from cli.output.progress import Reporter, open_console
+    from cli.output.render import print_json
+    from cli.packages import ensure_packages
+    from cli.registry import settings_for_machines
+    from fleet.backup.repository import own_kit
+    from tasks.backup.setup import adopt
+
+    if repository is not None and machine is not None:
+        raise typer.BadParameter("Name a repository or a machine, not both.")
+    loaded = settings_for_machines()
+    if shutil.which("restic") is None:
+        ensure_packages(["restic"], Reporter(open_console(sys.stderr)))
+    chosen = _chosen(loaded, repository, machine, yes=yes)
+    _refuse_read_only_folder(loaded, chosen)
+    adopt(loaded, chosen)
+    kit = own_kit(loaded)
+    typer.secho(f"Copy the recovery kit to another computer now: {kit}", bold=True, err=as_json)
+    typer.echo("Nothing else opens the backups. Keep it secret, like an SSH key.", err=as_json)
+    _start_schedules(loaded)
+    saved = _save(loaded, as_json=as_json)
+    if as_json:
+        print_json({"kit": kit, "backup": saved})
+
+
+@app.command("now")
+def now(as_json: AsJson = False) -> None:
+    """Make a backup, and delete those past their retention. Muster may be running."""
+    from cli.output.render import print_json
+    from cli.registry import settings_for_machines
+
+    saved = _save(settings_for_machines(), as_json=as_json)
+    if as_json:
+        print_json(saved)
+
+
+@app.command("list")
+def list_backups(kit: Kit = None, as_json: AsJson = False) -> None:
+    """List the backups in the repository, oldest first."""
+    from cli.output.render import print_json, print_table
+    from cli.registry import settings_for_machines
+    from fleet.backup.repository import read_kit, repository_of
+    from tasks.backup.restic import Restic
+
+    loaded = settings_for_machines()
+    found = Restic(loaded, read_kit(kit) if kit else repository_of(loaded)).snapshots()
+    if as_json:
+        print_json(found)
+    elif found:
+        rows = [(each.id, each.time, each.host, each.home_id) for each in found]
+        print_table(("id", "time", "computer", "home"), rows)
+    else:
+        typer.echo("There is no backup yet: muster backup now")
+
+
+@app.command("check")
+def check(as_json: AsJson = False) -> None:
+    """Check the repository, read the newest backup back, and open its databases."""
+    from cli.output.render import print_json
+    from cli.output.steps import shown_steps
+    from cli.registry import settings_for_machines
+    from tasks.backup import fetch
+
+    loaded = settings_for_machines()
+    with _failure_recorded(loaded, "check"):
+        checked = fetch.check(loaded, shown_steps(as_json=as_json))
+    if as_json:
+        print_json(checked)
+    else:
+        typer.echo(checked.sentence())
+
+
+def _save(settings: "Settings", *, as_json: bool) -> "Saved":
+    from cli.output.steps import shown_steps
+    from tasks.backup.save import save
+
+    with _failure_recorded(settings, "backup"):
+        saved = save(settings, shown_steps(as_json=as_json))
+    typer.echo(saved.sentence(), err=as_json)
+    for warning in saved.warnings:
+        typer.secho(warning, fg="yellow", err=True)
+    return saved
+
+
+@contextmanager
+def _failure_recorded(settings: "Settings", work: str) -> Iterator[None]:
+    """Pass a failure on to `muster status`: cron may have run the command, with nobody watching."""
+    from fleet.backup import repository, status
+    from fleet.errors import MusterError
+
+    try:
+        yield
+    except (MusterError, OSError) as error:
+        with suppress(OSError):
+            if repository.is_configured(settings):
+                status.record(settings.home, work, getattr(error, "detail", str(error)))
+        raise
+
+
+def _chosen(
+    settings: "Settings", address: str | None, machine: str | None, *, yes: bool
+) -> "Repository":
+    """The repository that the arguments or the settings name, else one on a proposed machine."""
+    from fleet.backup.repository import repository_of
+    from fleet.configuration.values import restic_address
+    from fleet.errors import InvalidRequest
+    from tasks.backup.setup import at_address
+
+    if settings.backup_repository is not None:
+        if address is not None or machine is not None:
+            raise InvalidRequest(
+                "The setting backup_repository already names a repository.",
+                remedy="Change or remove that setting, or run `muster backup setup` without one.",
+            )
+        return at_address(settings, repository_of(settings).address)
+    if address is None:
+        return _on_machine(settings, machine, yes=yes)
+    if not address.strip():
+        raise typer.BadParameter("The repository must not be empty.")
+    return at_address(settings, restic_address(address))
+
+
+def _refuse_read_only_folder(settings: "Settings", repository: "Repository") -> None:
+    """On a control node, this command could write where the nightly run cannot."""
+    from fleet.errors import InvalidRequest
+    from fleet.host import control_node
+
+    folder = repository.folder
+    if folder and control_node.addresses() and not folder.is_relative_to(settings.cache_dir):
+        raise InvalidRequest(
+            f"A control node's services may not write to {folder}.",
+            remedy=f"Mount the disk below {settings.cache_dir}, or choose another machine.",
+        )
+
+
+def _on_machine(settings: "Settings", name: str | None, *, yes: bool) -> "Repository":
+    """Give a machine the account that stores backups."""
+    from cli.flow_run import RUN_PLAYBOOK, run_to_end
+    from cli.registry import known_machines, registry
+    from fleet.host.addresses import own_addresses
+    from fleet.registry import machines
+    from tasks.backup import setup
+
+    if name is None:
+        machine = setup.propose(known_machines(settings), own_addresses())
+        if not yes:
+            typer.confirm(f"Keep the backups on {machine.name}?", abort=True, err=True)
+    else:
+        with registry(settings) as opened, opened.read() as session:
+            machine = machines.get(session, name)
+    repository = setup.on_machine(settings, machine)
+    parameters = {"limit": machine.name, "playbook": setup.PLAYBOOK}
+    run_to_end(settings, RUN_PLAYBOOK, parameters, tell=partial(typer.echo, err=True))
+    return repository
+
+
+def _start_schedules(settings: "Settings") -> None:
+    """Resume the nightly backup. If Muster is not running, its next start does that."""
+    from cli.http_check import answers
+    from cli.up.claim import holder
+    from clients.prefect.environment import prefect_environment
+    from fleet.host import control_node
+
+    is_ours = holder(settings) or control_node.addresses()  # another home may use the same port
+    if is_ours and answers(f"{settings.prefect_url}/api/health", settings.start_timeout):
+        os.environ.update(prefect_environment(settings))  # Prefect reads them when it is imported
+        from flows.steps import standing_schedules
+
+        standing_schedules.update(settings)

@@ -1,0 +1,97 @@
+"""Where backups go. The same values, written to a file, are the recovery kit."""
+
+import re
+from pathlib import Path
+from typing import Literal
+
+from pydantic import Field, ValidationError
+
+from fleet.errors import BackupFailed
+from fleet.host.atomic_files import atomic_write
+from fleet.models import Frozen
+from fleet.settings import Settings
+
+_CREDENTIALS = re.compile(r"(?<=://)[^/]*@")
+
+
+class SftpLogin(Frozen):
+    """The login to the account that stores backups on a machine of the fleet."""
+
+    host: str
+    port: int = 22
+    user: str
+    host_keys: tuple[str, ...]
+    private_key: str = Field(repr=False)
+
+
+class Repository(Frozen):
+    """A restic repository, with all that is needed to reach and open it.
+
+    `home_id` selects one home's backups, as several homes can share a repository.
+    """
+
+    format: Literal[1] = 1
+    address: str = Field(repr=False)
+    password: str = Field(repr=False)
+    sftp: SftpLogin | None = None
+    home_id: str | None = None
+
+    @property
+    def name(self) -> str:
+        """The address without credentials, for messages."""
+        return _CREDENTIALS.sub("", self.address)
+
+    @property
+    def folder(self) -> Path | None:
+        """The repository's folder, if it is on this computer."""
+        return Path(self.address) if self.address.startswith("/") else None
+
+
+def own_kit(settings: Settings) -> Path:
+    """The home's copy of the recovery kit, which `muster backup setup` writes."""
+    return settings.home / "recovery_kit.json"
+
+
+def is_configured(settings: Settings) -> bool:
+    """Whether this home has a repository for its backups."""
+    return settings.backup_repository is not None or own_kit(settings).exists()
+
+
+def repository_of(settings: Settings) -> Repository:
+    """The repository in the settings, else the one in the home's kit. Raises BackupFailed."""
+    if not is_configured(settings):
+        raise BackupFailed(
+            "No backup repository is set.",
+            remedy="To start making backups: muster backup setup. To restore one, give "
+            "`muster restore` your recovery kit, or set backup_repository and backup_password.",
+        )
+    if settings.backup_repository is None:
+        return read_kit(own_kit(settings))
+    if settings.backup_password is None:
+        raise BackupFailed(
+            "The setting backup_repository is set, but backup_password is not.",
+            remedy="Set it too, and keep a copy elsewhere: nothing else opens the backups.",
+        )
+    return Repository(
+        address=settings.backup_repository.get_secret_value(),
+        password=settings.backup_password.get_secret_value(),
+    )
+
+
+def read_kit(path: Path) -> Repository:
+    """Read a recovery kit. Raises BackupFailed."""
+    try:
+        return Repository.model_validate_json(path.read_bytes())
+    except OSError as error:
+        cause = error.strerror
+    except ValidationError:  # its text would quote the password
+        cause = "it is damaged, another kind of file, or from a newer Muster"
+    raise BackupFailed(
+        f"The recovery kit {path} cannot be read: {cause}.",
+        remedy="Use the file that `muster backup setup` wrote.",
+    )
+
+
+def write_kit(path: Path, repository: Repository) -> None:
+    """Write a recovery kit that only its owner can read."""
+    atomic_write(path, repository.model_dump_json(indent=2, exclude_none=True) + "\n", 0o600)

@@ -1,0 +1,20 @@
+"""Prove every week that the newest backup can be restored."""
+
+from prefect.logging import get_run_logger
+
+from fleet.backup.repository import is_configured
+from flows.runtime.hooks import lifecycle_flow
+from flows.runtime.runs import current_run
+from flows.runtime.step import run_step
+from tasks.backup.fetch import check
+
+
+@lifecycle_flow(name="check-backup")
+def check_backup() -> str:
+    """Check the backup repository, read the newest backup back, and open its databases."""
+    run, log = current_run(), get_run_logger()
+    if not is_configured(run.settings):
+        return "No backup repository is set."
+    checked = run_step("check the backup", lambda: check(run.settings))
+    log.info("%s", checked.sentence())
+    return checked.sentence()

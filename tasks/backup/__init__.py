@@ -1,0 +1,1 @@
+"""Make, check and restore backups of a Muster home."""

@@ -1,0 +1,85 @@
+"""Read a backup back from its repository, and prove that it is whole."""
+
+from collections.abc import Sequence
+from datetime import UTC, datetime
+from pathlib import Path
+
+from pydantic import ValidationError
+
+from fleet.backup import contents, status
+from fleet.backup.contents import Manifest
+from fleet.backup.repository import repository_of
+from fleet.errors import BackupFailed
+from fleet.models import Frozen
+from fleet.settings import Settings
+from tasks.backup import databases, work
+from tasks.backup.restic import Restic, Snapshot
+
+_OLDER = "`muster backup list` shows the backups; choose one with `muster restore --backup ID`."
+
+
+class Checked(Frozen):
+    """A backup that was read back, with the databases that were opened."""
+
+    backup: Snapshot
+    files: int
+    databases: tuple[str, ...]
+
+    def sentence(self) -> str:
+        return (
+            f"Backup {self.backup.id} of {self.backup.time:%F %R %Z} is intact: {self.files} "
+            f"files, with the databases {', '.join(self.databases)}."
+        )
+
+
+def check(settings: Settings, step: work.Steps = work.quietly) -> Checked:
+    """Check the repository, and read this home's newest backup back. Raises MusterError."""
+    restic, began = Restic(settings, repository_of(settings)), datetime.now(UTC)
+    with work.locked(settings), work.scratch(settings, "checking") as folder:
+        with step(f"check {restic.repository.name}"):
+            snapshot = choose(restic.snapshots(), None, status.read(settings.home).home_id)
+            restic.check()
+        manifest = fetch(restic, snapshot, folder, step)
+        work.succeeded(settings, "check", began)
+    return Checked(backup=snapshot, files=manifest.count, databases=tuple(manifest.databases))
+
+
+def choose(snapshots: Sequence[Snapshot], wanted: str | None, home_id: str | None) -> Snapshot:
+    """The backup with the id `wanted`, else the newest of the home. Pure.
+
+    Raises BackupFailed rather than guess the home: a new, empty one may have the newest backup.
+    """
+    if wanted is not None:
+        found = [each for each in snapshots if each.id == wanted[:8]]
+    else:
+        found = [each for each in snapshots if home_id in {None, each.home_id}]
+    if not found:
+        what = "of this home" if wanted is None else repr(wanted[:64])
+        remedy = _OLDER if snapshots else "Check its address, or make one: muster backup now"
+        raise BackupFailed(f"The repository has no backup {what}.", remedy=remedy)
+    newest = {each.home_id: each for each in found}
+    if len(newest) > 1:
+        listed = ", ".join(f"{s.id} ({s.host}, {s.time:%F %R})" for s in newest.values())
+        raise BackupFailed(
+            f"The repository has backups of several homes. The newest of each: {listed}.",
+            remedy="Choose one: muster restore --backup ID",
+        )
+    return found[-1]
+
+
+def fetch(restic: Restic, snapshot: Snapshot, folder: Path, step: work.Steps) -> Manifest:
+    """Unpack a backup into an empty folder, and open its databases. Raises BackupFailed."""
+    with step(f"read backup {snapshot.id} of {snapshot.time:%F %R %Z}"):
+        restic.extract(snapshot, folder)
+    try:
+        manifest = Manifest.model_validate_json((folder / contents.MANIFEST).read_bytes())
+    except (FileNotFoundError, ValidationError):
+        raise BackupFailed(
+            f"Backup {snapshot.id} is incomplete, or from a newer Muster.", remedy=_OLDER
+        ) from None
+    if len(contents.files_below(folder)) != manifest.count + 1:
+        raise BackupFailed(f"Backup {snapshot.id} is incomplete.", remedy=_OLDER)
+    with step("open its databases"):
+        for name, engine in manifest.databases.items():
+            databases.verify(folder, name, engine)
+    return manifest

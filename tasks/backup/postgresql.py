@@ -1,0 +1,88 @@
+"""Dump and load PostgreSQL databases with its own programs. Each function raises BackupFailed."""
+
+import os
+import subprocess
+from collections.abc import Sequence
+from pathlib import Path
+
+from sqlalchemy import URL
+
+from fleet.errors import BackupFailed
+from fleet.redaction import Redactor
+
+_SECONDS = 3600
+_PSQL = ("psql", "--no-psqlrc", "--quiet", "--set=ON_ERROR_STOP=1")
+_OTHER_SESSIONS = (
+    "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() "
+    "AND pid <> pg_backend_pid() AND usesysid IS NOT NULL"
+)
+
+
+def dump(url: URL, copy: Path) -> None:
+    """Write a consistent copy. It is not compressed, so that restic stores only what changed."""
+    copy.touch(mode=0o600)
+    _run("pg_dump", "--format=custom", "--compress=0", f"--file={copy}", url=url)
+
+
+def verify(copy: Path) -> None:
+    """Read a whole dump."""
+    _run("pg_restore", f"--file={os.devnull}", str(copy))
+
+
+def load(url: URL, copy: Path, afterwards: Sequence[str], *, commit: bool) -> None:
+    """Replace the database's contents and run more statements, in one transaction.
+
+    Without `commit` the transaction is rolled back, which proves that the dump can be loaded.
+    """
+    script = copy.with_suffix(".sql")
+    _run("pg_restore", "--no-owner", "--no-privileges", f"--file={script}", str(copy))
+    before = ["BEGIN", "DROP SCHEMA public CASCADE", "CREATE SCHEMA public"]
+    after = ["SET search_path = public", *afterwards, "COMMIT" if commit else "ROLLBACK"]
+    _run(*_PSQL, *_commands(before), f"--file={script}", *_commands(after), url=url)
+    script.unlink()
+
+
+def other_sessions(url: URL) -> int:
+    """How many other programs are connected to the database."""
+    return int(_run(*_PSQL, "--tuples-only", *_commands([_OTHER_SESSIONS]), url=url))
+
+
+def _commands(statements: Sequence[str]) -> list[str]:
+    return [f"--command={statement}" for statement in statements]
+
+
+def _run(program: str, *arguments: str, url: URL | None = None) -> str:
+    environment, password = {"PGCONNECT_TIMEOUT": "30", **os.environ}, ""
+    if url is not None:
+        password = str(url.password or url.query.get("password", ""))
+        environment |= {"PGPASSWORD": password} if password else {}
+        arguments = ("--no-password", f"--dbname={_libpq_url(url)}", *arguments)
+    try:
+        done = subprocess.run(
+            [program, *arguments],
+            env=environment,
+            stdin=subprocess.DEVNULL,
+            capture_output=True,
+            text=True,
+            timeout=_SECONDS,
+            check=False,
+        )
+    except FileNotFoundError:
+        remedy = "Run as root: apt-get install postgresql-client"
+        raise BackupFailed(f"{program} is missing.", remedy=remedy) from None
+    if done.returncode:
+        where = f" for the database {url.database}" if url else ""
+        cause = " ".join(Redactor([password])(done.stderr).split())[-400:]
+        raise BackupFailed(
+            f"{program} failed{where}: {cause}",
+            remedy="Check that PostgreSQL runs, that Muster's user owns the database, and that "
+            f"{program} is not older than the server or the backup.",
+        )
+    return done.stdout
+
+
+def _libpq_url(url: URL) -> str:
+    """The URL without its driver and password. asyncpg calls libpq's `sslmode` `ssl`."""
+    query = {"sslmode" if k == "ssl" else k: v for k, v in url.query.items() if k != "password"}
+    plain = URL.create("postgresql", url.username, None, url.host, url.port, url.database, query)
+    return plain.render_as_string()

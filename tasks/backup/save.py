@@ -1,0 +1,176 @@
+"""Back up a home while Muster runs: assemble the backup in a folder, then give that to restic."""
+
+import asyncio
+import os
+import shutil
+from collections.abc import Callable, Iterable
+from contextlib import closing, suppress
+from datetime import UTC, datetime
+from pathlib import Path
+
+from clients.cluster import backups as cluster_backups
+from fleet.backup import contents, status
+from fleet.backup.problems import is_real
+from fleet.backup.repository import Repository, repository_of
+from fleet.cluster import credentials, servers
+from fleet.configuration.product import PRODUCT, version
+from fleet.errors import BackupFailed, MusterError
+from fleet.host.addresses import own_addresses
+from fleet.host.disks import is_on_another_disk
+from fleet.models import Frozen
+from fleet.registry import machines
+from fleet.registry.database import newest_revision, open_registry
+from fleet.settings import Settings
+from tasks.backup import work
+from tasks.backup.databases import databases_of
+from tasks.backup.restic import NoRepository, Restic, Stored
+
+_CLUSTER_SNAPSHOT = "backups/restored-cluster.backup"
+
+
+class Saved(Frozen):
+    """A finished backup. `size` and `added` are bytes before compression."""
+
+    id: str
+    repository: str
+    size: int
+    added: int
+    is_on_second_disk: bool
+    warnings: tuple[str, ...]
+
+    def sentence(self) -> str:
+        sizes = f"{self.size / 1e6:.1f} MB, of which {self.added / 1e6:.1f} MB are new"
+        return f"Backup {self.id} is in {self.repository}: {sizes}."
+
+
+def save(settings: Settings, step: work.Steps = work.quietly) -> Saved:
+    """Make a backup, and delete those past their retention. Raises MusterError or OSError."""
+    restic = Restic(settings, repository_of(settings))
+    repository, began = restic.repository, datetime.now(UTC)
+    check_source(settings, repository)
+    with work.locked(settings), work.scratch(settings, "saving") as folder:
+        latest = status.update(settings.home)  # stores a new home's id
+        with step("copy the databases and files"):
+            warnings = _assemble(settings, repository, folder)
+        with step(f"store them in {repository.name}") as progress:
+            stored = _store(restic, folder, latest, progress)
+        is_apart = is_on_second_disk(settings, repository)
+        status.update(
+            settings.home, repository=repository.name, saved_at=began, is_on_second_disk=is_apart
+        )
+        with step("delete old backups"):
+            restic.prune(latest.home_id)
+        work.succeeded(settings, "backup", began)
+    if not is_apart:
+        warnings.append("The repository is not on a second disk, so it would die with this one.")
+    return Saved(
+        **stored.model_dump(),
+        repository=repository.name,
+        is_on_second_disk=is_apart,
+        warnings=tuple(warnings),
+    )
+
+
+def check_source(settings: Settings, repository: Repository) -> None:
+    """Raise BackupFailed unless there is a home that can be backed up to this repository."""
+    contents.refuse_unfinished_restore(settings)
+    if not databases_of(settings)[0].exists:
+        raise BackupFailed(
+            f"There is nothing to back up: {settings.home} has no registry.",
+            remedy="Check MUSTER_HOME, or start Muster first: muster up",
+        )
+    refuse_nested(settings, repository)
+
+
+def refuse_nested(settings: Settings, repository: Repository) -> None:
+    """Raise BackupFailed if a backup would contain its repository, or a restore would remove it."""
+    for folder in (settings.home, settings.site):
+        if repository.folder and repository.folder.resolve().is_relative_to(folder.resolve()):
+            raise BackupFailed(
+                f"The backup repository {repository.name} is inside {folder}, which it backs up.",
+                remedy="Keep it in a folder on another disk.",
+            )
+
+
+def is_on_second_disk(settings: Settings, repository: Repository) -> bool:
+    """Whether the repository would outlive the home's disk. A restic address is assumed to."""
+    if repository.sftp:
+        host = repository.sftp.host
+        return host not in own_addresses() and is_real([host], settings.lab_subnet)
+    return repository.folder is None or is_on_another_disk(repository.folder, settings.home)
+
+
+def _store(
+    restic: Restic, folder: Path, latest: status.Status, progress: Callable[[str], None]
+) -> Stored:
+    try:
+        return restic.store(folder, latest.home_id, progress)
+    except NoRepository:
+        # One that has disappeared is probably on a disk that is not mounted.
+        if latest.repository == restic.repository.name:
+            raise
+    restic.create()
+    return restic.store(folder, latest.home_id, progress)
+
+
+def _assemble(settings: Settings, repository: Repository, folder: Path) -> list[str]:
+    """Fill the folder with the parts of a backup; return warnings."""
+    # First, because the first snapshot creates its key in the home.
+    warnings = _snapshot_cluster(settings, folder / "home" / _CLUSTER_SNAPSHOT)
+    has_snapshot = (folder / "home" / _CLUSTER_SNAPSHOT).exists()
+    # Before the files, so that every file that a row refers to is saved too.
+    databases = [each for each in databases_of(settings) if each.exists]
+    for database in databases:
+        database.dump(folder)
+    skip = {file.resolve() for each in databases_of(settings) for file in each.files}
+    skip |= {repository.folder.resolve()} if repository.folder else set()  # a link may lead there
+    named = contents.named_files(settings)
+    _gather(contents.home_entries(settings, skip), folder / "home")
+    _gather(contents.site_entries(settings, skip), folder / "site")
+    _gather(((Path(name), path.resolve()) for name, path in named.items()), folder / "files")
+    manifest = contents.Manifest(
+        muster=version(),
+        registry_revision=newest_revision(),
+        databases={each.name: each.engine for each in databases},
+        site=None if settings.site == PRODUCT else settings.site,
+        files=named,
+        cluster_snapshot=_CLUSTER_SNAPSHOT if has_snapshot else None,
+        count=len(contents.files_below(folder)),
+    )
+    (folder / contents.MANIFEST).write_text(manifest.model_dump_json(indent=2))
+    return warnings
+
+
+def _snapshot_cluster(settings: Settings, file: Path) -> list[str]:
+    """Save the cluster's state. A cluster that is down must not prevent the rest of the backup."""
+    if not credentials.is_formed(settings):
+        return []
+    with closing(open_registry(settings.registry_url)) as registry, registry.read() as session:
+        members = servers.members(machines.listing(session))
+    file.parent.mkdir(mode=0o700, parents=True)
+    try:
+        asyncio.run(cluster_backups.save(settings, members, file))
+    except MusterError as error:
+        return [f"The backup has only the cluster's earlier snapshots: {error.detail}"]
+    return []
+
+
+def _gather(entries: Iterable[tuple[Path, Path]], folder: Path) -> None:
+    """Link or copy (name, source) pairs into the folder."""
+    folder.mkdir(exist_ok=True)
+    for name, source in entries:
+        target = folder / name
+        with suppress(FileNotFoundError):  # deleted since it was listed
+            if source.is_dir() and not source.is_symlink():
+                target.mkdir(exist_ok=True)
+                target.chmod(source.stat().st_mode | 0o700)
+            elif not target.exists():
+                target.parent.mkdir(parents=True, exist_ok=True)
+                _link_or_copy(source, target)
+
+
+def _link_or_copy(source: Path, target: Path) -> None:
+    try:
+        os.link(source, target, follow_symlinks=False)
+    except OSError:  # another file system, or another user's file
+        shutil.copy2(source, target, follow_symlinks=False)

@@ -1,0 +1,388 @@
+"""`muster backup` and `muster restore`, with real restic, SQLite, PostgreSQL and sshd."""
+
+import json
+import multiprocessing
+import os
+import random
+import shutil
+import signal
+import socket
+import sqlite3
+import subprocess
+import sys
+import tempfile
+import uuid
+from collections.abc import Iterator
+from contextlib import closing, nullcontext
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+
+import jinja2
+import pytest
+from sqlalchemy import create_engine, text
+
+from cli.up.claim import claim
+from clients.prefect.environment import prefect_environment
+from fleet.backup import contents, status
+from fleet.backup.repository import own_kit, repository_of
+from fleet.cluster import credentials, servers
+from fleet.errors import BackupFailed
+from fleet.registry.database import open_registry
+from fleet.registry.tables import GrantRow
+from fleet.settings import CHECKOUT, Settings
+from tasks.backup import restore, setup, work
+from tasks.backup.restic import Restic
+from tasks.backup.save import save
+from tasks.ssh import ensure_key
+from tests.conftest import forget_settings, free_port
+from tests.support.backups import (
+    PASSWORD,
+    create_cheap_repository,
+    failure_of,
+    muster,
+    muster_json,
+    settings_below,
+    small_disk,
+    state_of,
+    use,
+)
+from tests.support.command_line import run_muster
+from tests.support.health import add_ready
+from tests.support.waiting import wait_for
+
+pytestmark = pytest.mark.timeout(900)
+
+
+@pytest.fixture(scope="module")
+def template(tmp_path_factory: pytest.TempPathFactory) -> tuple[Path, dict]:
+    """A folder with a home that was used, backed up and used again; and the backup's state."""
+    folder = tmp_path_factory.mktemp("backup")
+    with pytest.MonkeyPatch.context() as patch:
+        forget_settings(patch)
+        settings = settings_below(folder)
+        create_cheap_repository(folder / "repository")
+        use(settings, "old")
+        save(settings)
+    saved = state_of(settings)
+    use(settings, "new")
+    return folder, saved
+
+
+@pytest.fixture
+def home(template: tuple[Path, dict], tmp_path: Path) -> Settings:
+    shutil.copytree(template[0], tmp_path, dirs_exist_ok=True)
+    status.update(tmp_path / "home", repository=str(tmp_path / "repository"))
+    return settings_below(tmp_path)
+
+
+@pytest.fixture(autouse=True)
+def _no_password_in_the_process_list(monkeypatch: pytest.MonkeyPatch) -> None:
+    """The commands are forked from this process, so this sees every program that they start."""
+    start = subprocess.Popen.__init__
+
+    def checked(process: subprocess.Popen, command: object, *more: object, **options: object):
+        assert PASSWORD not in str(command)
+        start(process, command, *more, **options)
+
+    monkeypatch.setattr(subprocess.Popen, "__init__", checked)
+
+
+def changed(settings: Settings, **values: object) -> Settings:
+    return Settings(**settings.model_dump() | values)
+
+
+def restic(settings: Settings, *arguments: str) -> None:
+    given = {"RESTIC_REPOSITORY": repository_of(settings).address, "RESTIC_PASSWORD": PASSWORD}
+    subprocess.run(["restic", "--no-cache", "-q", *arguments], env=os.environ | given, check=True)
+
+
+def add_grant(settings: Settings) -> None:
+    """Approve an installation."""
+    now = datetime.now(UTC)
+    with closing(open_registry(settings.registry_url)) as registry:
+        machine, times = add_ready(registry, "pc"), {"created_at": now, "expires_at": now}
+        with registry.write() as session:
+            session.add(GrantRow(machine_id=machine.id, kind="install", created_by="me", **times))
+
+
+def open_grants(settings: Settings) -> int:
+    with closing(open_registry(settings.registry_url)) as registry, registry.read() as session:
+        return sum(each.revoked_at is None for each in session.query(GrantRow))
+
+
+def test_a_restore_keeps_what_it_replaces(home: Settings, template, tmp_path: Path) -> None:
+    """The site is on another file system. What a backup leaves out stays in place."""
+    (home.assets_dir / "mirror").write_text("large")
+    with small_disk(home.site, "1m"):
+        (home.site / "playbook.yaml").write_text("edited")
+        previous = Path(muster_json(home, "restore", "--yes")["previous"])
+        assert template[1] == state_of(home)
+        assert 0o700 == (home.site / "roles" / "old").stat().st_mode & 0o777
+    assert "large" == (home.assets_dir / "mirror").read_text()
+    assert "edited" == (previous / "site" / "playbook.yaml").read_text()
+    kept = state_of(changed(home, home=previous / "home"))
+    assert (["new", "old"], "new") == (kept["machines"], kept["secrets.yaml"][0])
+
+
+def test_a_kit_restores_what_lay_outside_of_the_home(home: Settings, tmp_path: Path) -> None:
+    """Also while a program writes to a database, and with a cluster that does not answer."""
+    key = ensure_key(tmp_path / "elsewhere" / "key")
+    secret = key.read_text()
+    used = changed(home, backup_repository=None, ssh_key_path=key)
+    add_grant(used)
+    with closing(open_registry(used.registry_url)) as registry:
+        add_ready(registry, "server", labels={servers.LABEL: servers.SERVER})
+    credentials.folder_of(used).mkdir()
+    credentials.mark_as_formed(used)
+    with closing(sqlite3.connect(used.agent_dir / "agent.db")) as writer:
+        writer.executescript("INSERT INTO new VALUES ('in the WAL')")
+        writer.execute("INSERT INTO new VALUES ('not committed')")
+        made = muster_json(used, "backup", "setup", tmp_path / "repository")
+    assert "only the cluster's earlier snapshots" in made["backup"]["warnings"][0]
+    assert not made["backup"]["is_on_second_disk"]
+    assert 0o600 == Path(made["kit"]).stat().st_mode & 0o777
+    kit = shutil.copy(made["kit"], tmp_path / "kit.json")
+    for folder in (used.home, used.site, key.parent):
+        shutil.rmtree(folder)
+
+    bare = Settings(home=used.home)
+    to_do = muster_json(bare, "restore", kit, "--yes")["to_do"]
+    assert f"Start Muster: muster --site {used.site} up" == to_do[0]
+    assert (secret, "new") == (key.read_text(), (used.site / "playbook.yaml").read_text())
+    assert 0 == open_grants(bare)
+    assert own_kit(bare).exists()
+    with closing(sqlite3.connect(used.agent_dir / "agent.db")) as database:
+        assert [("in the WAL",)] == database.execute("SELECT x FROM new").fetchall()
+
+
+def test_a_restore_fails_if_the_restored_settings_name_another_home(home, tmp_path) -> None:
+    """Muster would otherwise start on an empty home, after a restore that reported success."""
+    (home.site / "muster.toml").write_text('database_url = "sqlite:////srv/registry.db"')
+    save(home)
+    (home.site / "muster.toml").unlink()
+    done = run_muster("restore", "--yes", **home.to_environment() | {"MUSTER_CONFIG": ""})
+    assert 1 == done.returncode
+    assert "muster.toml changes database_url" in done.stderr
+
+
+def test_retention_spares_other_homes_and_other_data(home: Settings) -> None:
+    ours = f"muster-home,home:{status.read(home.home).home_id}"
+    for tags, hour in ((ours, 1), (ours, 2), (ours, 3), ("muster-home,home:other", 1)):
+        restic(home, "backup", f"--tag={tags}", f"--time=2020-01-01 0{hour}:00:00", str(home.site))
+    newest = muster_json(home, "backup", "now")["id"]
+    listed = muster_json(home, "backup", "list")
+    old = [(each["home_id"], each["time"][11:13]) for each in listed[:-2]]
+    assert newest == listed[-1]["id"]
+    assert ("other", "01") in old
+    assert ["03"] == [hour for who, hour in old if who != "other" and hour != "01"]
+    assert "several homes" in failure_of(home, "restore", "--yes")
+
+
+def test_a_wrong_password_changes_nothing(home: Settings) -> None:
+    wrong, before = changed(home, backup_password="wrong"), state_of(home)
+    for command in (("restore", "--yes"), ("backup", "now")):
+        assert "The password does not open" in failure_of(wrong, *command)
+    assert before == state_of(home)
+
+
+def test_a_full_repository_is_reported_and_still_restores(home, template, tmp_path: Path) -> None:
+    (home.home / "large").write_bytes(random.Random(1).randbytes(2_000_000))
+    with small_disk(tmp_path / "disk", "1m") as disk:
+        shutil.copytree(tmp_path / "repository", disk, dirs_exist_ok=True)
+        full = changed(home, backup_repository=str(disk))
+        assert f"{disk} is full" in failure_of(full, "backup", "now")
+        shown = muster(full, "status")
+        assert 3 == shown.returncode
+        assert f"The last backup failed: The backup repository {disk} is full" in shown.stdout
+        muster_json(full, "restore", "--yes")
+    assert template[1] == state_of(home)
+
+
+def test_a_damaged_repository_changes_nothing(home: Settings, tmp_path: Path) -> None:
+    before = state_of(home)
+    assert ["registry", "agent"] == muster_json(home, "backup", "check")["databases"]
+    pack = max((tmp_path / "repository" / "data").glob("*/*"), key=lambda p: p.stat().st_size)
+    damaged = bytearray(pack.read_bytes())
+    damaged[len(damaged) // 3] ^= 1
+    pack.chmod(0o600)
+    pack.write_bytes(damaged)
+    for command in (("backup", "check"), ("restore", "--yes")):
+        assert "is damaged" in failure_of(home, *command)
+    assert before == state_of(home)
+    assert ["check"] == list(status.read(home.home).failures)
+
+
+def test_a_repository_that_has_disappeared_or_lies_in_the_home_is_refused(
+    home, tmp_path: Path
+) -> None:
+    (tmp_path / "repository").rename(home.home / "repository")
+    assert "its disk is mounted" in failure_of(home, "backup", "now")
+    inside = changed(home, backup_repository=str(home.home / "repository"))
+    for command in (("backup", "now"), ("restore", "--yes")):
+        assert "which it backs up" in failure_of(inside, *command)
+
+
+def test_a_restore_refuses_what_it_cannot_stop(home: Settings) -> None:
+    before = state_of(home)
+    with closing(sqlite3.connect(home.agent_dir / "agent.db")):
+        error = failure_of(changed(home, connect_timeout=1), "restore", "--yes")
+    assert f"process {os.getpid()}" in error
+    assert before == state_of(home)
+
+
+def test_on_a_control_node_a_backup_is_only_unpacked(home, tmp_path: Path, monkeypatch) -> None:
+    monkeypatch.setattr("fleet.host.control_node.addresses", lambda: {"127.0.0.1"})
+    before, folder = state_of(home), tmp_path / "unpacked"
+    assert "control node's services" in failure_of(home, "restore", "--yes")
+    assert "services may not write" in failure_of(home, "backup", "setup")
+    muster_json(home, "restore", "--to", folder)
+    assert "old" == (folder / "home" / "secrets.yaml").read_text()
+    assert "exists already" in failure_of(home, "restore", "--to", folder)
+    assert before == state_of(home)
+
+
+def test_a_restore_killed_at_ten_random_moments(home: Settings, template, tmp_path: Path) -> None:
+    """Either nothing has changed, or Muster refuses to work until a second run has finished."""
+    before, repository = state_of(home), Restic(home, repository_of(home))
+    (backup,), forks = repository.snapshots(), multiprocessing.get_context("fork")
+    moments = forks.Value("i", 0, lock=False)
+
+    def restore_until(last: int) -> None:
+        def count(event: str, _arguments: object) -> None:
+            if event in {"os.rename", "os.link", "os.remove", "subprocess.Popen"}:
+                moments.value += 1
+                if moments.value == last:
+                    os.kill(os.getpid(), signal.SIGKILL)
+
+        moments.value = 0
+        sys.addaudithook(count)
+        restore.restore(home, repository, backup, nullcontext, work.quietly)
+
+    def attempt(last: int) -> int | None:
+        for name in ("home", "site"):
+            shutil.rmtree(tmp_path / name)
+            shutil.copytree(template[0] / name, tmp_path / name)
+        process = forks.Process(target=restore_until, args=(last,))
+        process.start()
+        process.join()
+        return process.exitcode
+
+    assert 0 == attempt(0)
+    outcomes = set()
+    for moment in random.Random(39).sample(range(1, moments.value + 1), 10):
+        assert -signal.SIGKILL == attempt(moment)
+        outcomes.add(is_unfinished := contents.unfinished_restore(home).exists())
+        if not is_unfinished:
+            assert before == state_of(home), moment
+            continue
+        assert "Finish it: muster restore" in failure_of(home, "machine", "list")
+        with pytest.raises(BackupFailed, match="unfinished"), claim(home):
+            pytest.fail("`up` would start")
+        previous = Path(muster_json(home, "restore")["previous"])
+        assert template[1] == state_of(home), moment
+        kept = state_of(changed(home, home=previous / "home", site=previous / "site"))
+        assert before == {name: (template[1] | kept).get(name) for name in before}, moment
+    assert {False, True} == outcomes
+
+
+def test_postgresql_is_restored_as_an_ordinary_user(postgresql_server: str, tmp_path: Path) -> None:
+    """As on a control node: Muster's user owns the two databases, and may not create others."""
+    name = f"owner_{uuid.uuid4().hex}"
+    admin = create_engine(f"{postgresql_server}/postgres", isolation_level="AUTOCOMMIT")
+    with admin.connect() as connection:
+        connection.execute(text(f"CREATE ROLE {name} LOGIN"))
+        for each in ("registry", "prefect"):
+            connection.execute(text(f"CREATE DATABASE {name}_{each} OWNER {name}"))
+    admin.dispose()
+    url = f"{postgresql_server.replace('muster@', f'{name}:{PASSWORD}@')}/{name}"
+    prefect_url = f"{url}_prefect".replace("psycopg", "asyncpg")
+    home = settings_below(
+        tmp_path, database_url=f"{url}_registry", prefect_database_url=prefect_url
+    )
+    migrate = [sys.executable, "-m", "prefect", "server", "database", "upgrade", "--yes"]
+    variables = prefect_environment(home) | {"PREFECT_HOME": str(tmp_path / "prefect")}
+    subprocess.run(migrate, env=os.environ | variables, check=True)
+    home.home.mkdir()
+    use(home, "old")
+    add_grant(home)
+    saved, prefect = state_of(home), create_engine(f"{url}_prefect")
+    with prefect.begin() as connection:
+        connection.execute(text("INSERT INTO flow (name) VALUES ('reboot')"))
+        add_run = text(
+            "INSERT INTO flow_run (flow_id, name, state_type, next_scheduled_start_time) "
+            "SELECT id, :name, 'SCHEDULED', :at FROM flow"
+        )
+        for run, days in (("due", -1), ("later", 1)):
+            connection.execute(add_run, {"name": run, "at": datetime.now(UTC) + timedelta(days)})
+    muster_json(home, "backup", "now")
+    use(home, "new")
+
+    impatient = changed(home, connect_timeout=1)
+    assert f"{name}_prefect (connections: 1)" in failure_of(impatient, "restore", "--yes")
+    prefect.dispose()
+    previous = Path(muster_json(home, "restore", "--yes")["previous"])
+    assert (saved, 0) == (state_of(home), open_grants(home))
+    with prefect.connect() as connection:
+        assert ["later"] == list(connection.scalars(text("SELECT name FROM flow_run")))
+    prefect.dispose()
+    assert b"\tnew\t" in (previous / "databases" / "registry.dump").read_bytes()
+
+
+@pytest.fixture
+def sftp_folder() -> Iterator[Path]:
+    """A folder as the role backup_target makes it. sshd confines nobody to one below /tmp."""
+    with tempfile.TemporaryDirectory(prefix="muster-sftp-", dir="/run") as name:
+        os.chmod(name, 0o755)
+        os.mkdir(f"{name}/repositories", 0o700)
+        shutil.chown(f"{name}/repositories", "nobody")
+        yield Path(name)
+
+
+def test_a_kit_reaches_another_machine_and_gives_no_shell(
+    home: Settings, sftp_folder: Path, tmp_path: Path, request, monkeypatch
+) -> None:
+    """sshd has the role's settings, for an account that exists here."""
+    monkeypatch.setattr(setup, "_USER", "nobody")
+    port, host_key = free_port(), ensure_key(tmp_path / "host_key")
+    role = jinja2.Template((CHECKOUT / "roles/backup_target/templates/sshd.conf.j2").read_text())
+    limits = role.render(backup_target_folder=sftp_folder).replace("muster-backup", "nobody")
+    config = tmp_path / "sshd_config"
+    own = f"ListenAddress 127.0.0.1:{port}\nHostKey {host_key}\nPidFile none\n"
+    config.write_text(f"{own}Subsystem sftp /usr/lib/openssh/sftp-server\n{limits}\n")
+    os.makedirs("/run/sshd", exist_ok=True)
+    sshd = subprocess.Popen(["/usr/sbin/sshd", "-D", "-f", config])
+    request.addfinalizer(lambda: (sshd.terminate(), sshd.wait()))
+    wait_for("sshd", lambda: is_listening(port))
+
+    used, key = changed(home, backup_repository=None), home.home / "keys" / "backup_ed25519"
+    with closing(open_registry(used.registry_url)) as registry:
+        pinned = [Path(f"{host_key}.pub").read_text().strip()]
+        machine = add_ready(registry, "shelf", address="127.0.0.1", ssh_host_keys=pinned)
+    made = setup.on_machine(used, machine)
+    assert made.sftp is not None
+    (sftp_folder / "authorized_keys").write_text(f"restrict {Path(f'{key}.pub').read_text()}")
+    setup.adopt(used, made.model_copy(update={"sftp": made.sftp.model_copy(update={"port": port})}))
+    muster_json(used, "backup", "now")
+
+    options = ["-F", "none", "-i", key, "-o", f"Port={port}", "-o", "StrictHostKeyChecking=no"]
+    options += ["-o", "UserKnownHostsFile=/dev/null", "nobody@127.0.0.1"]
+    shell = subprocess.run(
+        ["ssh", "-n", *options, "id"], capture_output=True, text=True, check=False
+    )
+    assert "This service allows sftp connections only." == shell.stdout.strip()
+    listing = subprocess.check_output(["sftp", "-b", "-", *options], input="ls -1 /", text=True)
+    assert ["/authorized_keys", "/repositories"] == listing.splitlines()[1:]
+
+    saved, kit = state_of(used), json.loads(own_kit(used).read_text())
+    shutil.rmtree(used.home)
+    (tmp_path / "kit.json").write_text(json.dumps(kit))
+    muster_json(used, "restore", tmp_path / "kit.json", "--yes")
+    assert saved == state_of(used)
+    kit["sftp"]["host_keys"] = [Path(f"{key}.pub").read_text().strip()]
+    (tmp_path / "kit.json").write_text(json.dumps(kit))
+    assert "unknown SSH host keys" in failure_of(used, "backup", "list", tmp_path / "kit.json")
+
+
+def is_listening(port: int) -> bool:
+    with socket.socket() as probe:
+        return probe.connect_ex(("127.0.0.1", port)) == 0

@@ -1,0 +1,115 @@
+"""A used home with a site folder, and the commands that back it up."""
+
+import hashlib
+import json
+import os
+import sqlite3
+import subprocess
+from base64 import b64encode
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
+from pathlib import Path
+from typing import Any
+
+from cryptography.hazmat.primitives.ciphers import Cipher
+from cryptography.hazmat.primitives.ciphers.algorithms import AES
+from cryptography.hazmat.primitives.ciphers.modes import CTR, ECB
+from cryptography.hazmat.primitives.poly1305 import Poly1305
+
+from agent_app.storage.store import Store
+from fleet.backup import contents
+from fleet.registry import machines
+from fleet.registry.database import open_registry
+from fleet.settings import Settings
+from tasks.backup import restore, setup  # noqa: F401 - imported once, not by each forked command
+from tests.support.command_line import run_muster
+from tests.support.health import add_ready
+
+PASSWORD = "made-up-password-4711"
+
+
+def settings_below(folder: Path, **values: Any) -> Settings:
+    """Settings whose home, site and repository are in this folder."""
+    (folder / "site").mkdir(parents=True, exist_ok=True)
+    usual = {"backup_repository": str(folder / "repository"), "backup_password": PASSWORD}
+    return Settings(**{"home": folder / "home", "site": folder / "site"} | usual | values)
+
+
+def create_cheap_repository(folder: Path) -> None:
+    """Create a repository that opens at once. restic's own keys cost half a second each time.
+
+    The key file follows restic's design document, with a low cost for scrypt.
+    """
+    command = ["restic", "--no-cache", "--quiet", f"--repo={folder}"]
+    environment = os.environ | {"RESTIC_PASSWORD": PASSWORD}
+    subprocess.run([*command, "init"], env=environment, check=True)
+    master = subprocess.check_output([*command, "cat", "masterkey"], env=environment)
+    salt, nonce = os.urandom(64), os.urandom(16)
+    key = hashlib.scrypt(PASSWORD.encode(), salt=salt, n=16, r=1, p=1)
+    sealed = Cipher(AES(key[:32]), CTR(nonce)).encryptor().update(master)
+    mask = Cipher(AES(key[32:48]), ECB()).encryptor().update(nonce)
+    data = nonce + sealed + Poly1305.generate_tag(key[48:] + mask, sealed)
+    encoded = {"salt": b64encode(salt).decode(), "data": b64encode(data).decode()}
+    text = json.dumps({"kdf": "scrypt", "N": 16, "r": 1, "p": 1} | encoded).encode()
+    (own,) = (folder / "keys").iterdir()
+    own.unlink()
+    (folder / "keys" / hashlib.sha256(text).hexdigest()).write_bytes(text)
+
+
+def use(settings: Settings, word: str) -> None:
+    """Leave `word` in the registry, the agent's database, the home's files and the site's."""
+    with closing(open_registry(settings.registry_url)) as registry:
+        add_ready(registry, word)
+    with closing(Store(settings.agent_dir / "agent.db")) as store:
+        store.run_blocking(lambda database: database.execute(f"CREATE TABLE {word} (x)"))
+    (settings.site / "roles" / word).mkdir(mode=0o700, parents=True)
+    (settings.site / "roles" / "README.md").write_text("mine")
+    names = ("keys/operator_ed25519", "secrets.yaml", f"{word}.txt", "assets/pins.json")
+    for path in (*(settings.home / name for name in names), settings.site / "playbook.yaml"):
+        path.parent.mkdir(exist_ok=True)
+        path.write_text(word)
+        path.chmod(0o600)
+
+
+def state_of(settings: Settings) -> dict[str, Any]:
+    """What `use` has left."""
+    with closing(open_registry(settings.registry_url)) as registry, registry.read() as session:
+        state: dict[str, Any] = {"machines": [each.name for each in machines.listing(session)]}
+    with closing(sqlite3.connect(settings.agent_dir / "agent.db")) as database:
+        state["agent"] = database.execute("SELECT name FROM sqlite_master").fetchall()
+    for folder in (settings.home, settings.site):
+        for name in contents.files_below(folder):
+            if contents.is_saved(name) and ".db" not in name.name and name.name != "backup.json":
+                state[str(name)] = (folder / name).read_text(), (folder / name).stat().st_mode
+    return state
+
+
+def muster(settings: Settings, *arguments: object) -> subprocess.CompletedProcess[str]:
+    return run_muster(*map(str, arguments), **settings.to_environment())
+
+
+def muster_json(settings: Settings, *arguments: object) -> Any:
+    """The output of a command that must succeed."""
+    done = muster(settings, *arguments, "--json")
+    assert 0 == done.returncode, done.stderr
+    return json.loads(done.stdout)
+
+
+def failure_of(settings: Settings, *arguments: object) -> str:
+    """The error of a command that must fail."""
+    done = muster(settings, *arguments)
+    assert 1 == done.returncode, done.stdout + done.stderr
+    assert "Traceback" not in done.stderr
+    assert PASSWORD not in done.stdout + done.stderr
+    return done.stderr
+
+
+@contextmanager
+def small_disk(folder: Path, size: str) -> Iterator[Path]:
+    """Mount a file system of this size. Needs root."""
+    os.makedirs(folder, exist_ok=True)
+    subprocess.run(["mount", "-t", "tmpfs", "-o", f"size={size}", "tmpfs", folder], check=True)
+    try:
+        yield folder
+    finally:
+        subprocess.run(["umount", folder], check=True)

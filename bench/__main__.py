@@ -131,6 +131,7 @@ BENCHMARKS: dict[str, Callable[[], list[Figure]]] = {
     "scaling": _scaling,
     "large-site": _large_site,
     "health": lambda: import_module("bench.health").measure(),
+    "backup": lambda: import_module("bench.backup").measure(),
     "boot": _boot,
     "playbook": _playbook,
     "install": lambda: import_module("bench.package_install").measure(),

@@ -103,7 +103,7 @@ def simulate(size: int, metrics: str) -> Iterator[Figure]:
         settings = settings_in(Path(folder))
         (settings.home / "metrics").write_text(metrics)
         with closing(open_registry(settings.registry_url)) as registry:
-            _fill(settings, registry, size, metrics)
+            fill(settings, registry, size, metrics)
             shares = asyncio.run(_monitor_shares(settings, registry))
         yield Figure(f"checks and alerts, CPU, {size} machines", shares, "%", "linear", 1)
         for words, goal in (("status", "≤ 1 s"), ("machine list", "–")):
@@ -114,7 +114,8 @@ def simulate(size: int, metrics: str) -> Iterator[Figure]:
         yield Figure(f"registry with 30 days, {size} machines", (stored,), "MB", "linear", 0)
 
 
-def _fill(settings: Settings, registry: Registry, size: int, metrics: str) -> None:
+def fill(settings: Settings, registry: Registry, size: int, metrics: str) -> None:
+    """Add `size` ready machines, each with 30 days of the readings in `metrics`."""
     now, readings = datetime.now(UTC), parse_readings(metrics)
     same = {"state": "ready", "address": "127.0.0.1", "ssh_host_keys": ["simulated"]}
     times = dict.fromkeys(("created_at", "updated_at", "ready_at"), now)

@@ -90,6 +90,7 @@ LONGEST = (
     "test_mission_control",
     "test_role_expert",
     "test_voice",
+    "test_backup_and_restore",
     "test_agent_page",
     "test_agent_turns",
     "test_role_common",

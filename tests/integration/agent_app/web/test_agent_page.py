@@ -54,7 +54,9 @@ pytestmark = pytest.mark.timeout(600)
 
 @pytest.fixture(scope="module")
 def browser() -> Iterator[Browser]:
-    with chromium() as opened:
+    with chromium(
+        ["--use-fake-ui-for-media-stream", "--use-fake-device-for-media-stream"]
+    ) as opened:
         expect.set_options(timeout=WAIT_MS)
         yield opened
 
@@ -612,7 +614,10 @@ def test_no_tap_decides_another_card_than_the_one_aimed_at(page: Page, stage: We
 
     expected: list[str] = []
     aims: list[str | None] = []
-    for tap in range(201):
+    # A card ignores taps just after it has moved, so a quick browser needs more for three hits.
+    for tap in range(3000):
+        if tap > 200 and len(expected) >= 3:
+            break
         if tap % 20 == 0:
             stage.do(disturb())
             settled = page.locator(".ask:not(.ended) button[aria-disabled=false]")

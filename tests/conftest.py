@@ -105,6 +105,7 @@ SHARED = {
     "test_agent_ansible": "prefect",
     "test_agent_flows": "prefect",
     "test_api_with_prefect": "prefect",
+    "test_command_output": "prefect",
     "test_former_defaults": "prefect",
     "test_operation_tools": "prefect",
     "test_runs_kept": "prefect",

@@ -41,11 +41,13 @@ NAME = "node-1"
 CANARY = "canary-7f3d9a51c2e84b60"
 DEPLOYMENT = "handle-call-home/handle-call-home"
 
-# What a playbook must leave so that the machine can be verified.
+# What a playbook must leave so that the machine can be verified. Without the module `hostname`,
+# which would cost each of these plays a quarter of its time.
 FACTS = """\
     - name: Name the machine
-      ansible.builtin.hostname:
-        name: "{{ inventory_hostname }}"
+      ansible.builtin.raw: hostname && hostname {{ inventory_hostname }}
+      register: former
+      changed_when: former.stdout_lines[0] != inventory_hostname
     - name: Make the folder for facts
       ansible.builtin.file:
         path: /etc/ansible/facts.d

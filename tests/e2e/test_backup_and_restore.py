@@ -1,5 +1,6 @@
 """A home is backed up while `up` runs, destroyed, and restored from its recovery kit."""
 
+import json
 import os
 import shutil
 import sqlite3
@@ -89,11 +90,17 @@ def add_overdue_run(settings: Settings) -> str:
     return api("POST", "/flow_runs/", {"flow_id": flow["id"], "state": state})["id"]
 
 
+def set_up_backups(settings: Settings, repository: Path) -> str:
+    """The kit's path. Not in a fork of the tests: Prefect reads its address when it is imported."""
+    command = [sys.executable, "-P", "-m", "cli", "backup", "setup", str(repository), "--json"]
+    output = subprocess.check_output(command, env=os.environ | settings.to_environment())
+    return json.loads(output)["kit"]
+
+
 def use_and_restore(settings: Settings, folder: Path) -> Restored:
     with running(settings) as up, closing(Prefect(settings)) as prefect:
         assert {"backup-home", "check-backup"} < paused(settings)
-        made = muster_json(settings, "backup", "setup", folder / "repository")
-        kit = shutil.copy(made["kit"], folder / "kit.json")
+        kit = shutil.copy(set_up_backups(settings, folder / "repository"), folder / "kit.json")
         assert {"backup-cluster", "check-cluster"} == paused(settings)
 
         muster_json(settings, "machine", "add", "pc-1")

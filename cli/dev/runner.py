@@ -1,6 +1,7 @@
 """Run the stages of `./muster test`, all of them even after a failure, and print a summary."""
 
 import os
+import signal
 import subprocess
 import sys
 import time
@@ -117,7 +118,16 @@ def _run_pytest(stage: Stage, report: Path, *more: str) -> int:
     """Run a stage's command and return its exit code. pytest writes `report`."""
     program, *options = stage.command
     command = [program, *stage.paths, *options, f"--junitxml={report}", *more]
-    return subprocess.run(command, cwd=CHECKOUT, env=_environment(), check=False).returncode
+    # Ctrl-C reaches pytest too. Wait for its teardown, or its servers and machines would stay.
+    interrupts: list[int] = []
+    handler = signal.signal(signal.SIGINT, lambda number, _: interrupts.append(number))
+    try:
+        done = subprocess.run(command, cwd=CHECKOUT, env=_environment(), check=False)
+    finally:
+        signal.signal(signal.SIGINT, handler)
+    if interrupts:
+        raise KeyboardInterrupt
+    return done.returncode
 
 
 def _environment() -> dict[str, str]:

@@ -193,6 +193,14 @@ def test_linters_run_beside_the_unit_tests(tmp_path: Path, capfd: pytest.Capture
     assert "line 3 is too long" in capfd.readouterr().out
 
 
+def test_ctrl_c_waits_for_the_teardown(tmp_path: Path):
+    """The stage interrupts this process, as a terminal would, and then takes a second to end."""
+    script = f"kill -INT $PPID; sleep 1; touch {tmp_path}/done"
+    with pytest.raises(KeyboardInterrupt):
+        run_stage(Stage("e2e", ("sh",), ("-c", script)), 0, tmp_path)
+    assert (tmp_path / "done").exists()
+
+
 def test_whole_installations_run_when_they_are_named():
     """Half an hour of them is not among what every run does."""
     assert "metal" not in [stage.name for stage in make_stages(FULL, ())]

@@ -114,6 +114,7 @@ def environment(
             # A task that hangs on one machine fails there, and the others continue.
             "ANSIBLE_TASK_TIMEOUT": str(max(1, int(settings.run_timeout / 2))),
             "MUSTER_LOCAL_PLAYS": "1",
+            "MUSTER_MODULE_CACHE": str(settings.cache_dir / "ansible-modules"),
             "ANSIBLE_NOCOLOR": "1",
             # ansible-runner switches it off unless it is set.
             "ANSIBLE_HOST_KEY_CHECKING": "True",

@@ -24,6 +24,8 @@ def machine_files(name: str, subnet: Subnet) -> tuple[InjectedFile, ...]:
         "/etc/hosts": _hosts(name),
         "/etc/apt/sources.list.d/debian.sources": _sources(proxy_url(subnet)),
         "/etc/apt/apt.conf.d/90lab": _APT_CONF,
+        f"{_PYTHON_PACKAGES}/muster_lab_bytecode.py": _BYTECODE_CACHE,
+        f"{_PYTHON_PACKAGES}/muster_lab_bytecode.pth": "import muster_lab_bytecode\n",
         # The role hashicorp reads it.
         "/etc/ansible/facts.d/packages.fact": json.dumps(
             {"hashicorp": f"{proxy_url(subnet)}/hashicorp"}
@@ -61,3 +63,38 @@ Acquire::http::Proxy "DIRECT";
 Acquire::Languages "none";
 APT::Install-Recommends "false";
 """
+
+_PYTHON_PACKAGES = "/usr/lib/python3/dist-packages"
+# Ansible sends each task's module as a zip file of sources, and compiling them is most of what the
+# task costs. Real machines have their own processors for that; these share the host's.
+_BYTECODE_CACHE = '''\
+"""Keep the bytecode of what root imports from zip files, by the hash of its source."""
+
+import _imp, marshal, os, sys, zipimport
+
+FOLDER = "/run/muster-lab-bytecode"
+
+
+def compile_once(name, source):
+    key = _imp.source_hash(sys.hexversion, source).hex()
+    path = f"{FOLDER}/{key}-{sys.flags.optimize}"
+    try:
+        with open(path, "rb") as file:
+            code = marshal.loads(file.read())
+        _imp._fix_co_filename(code, name)
+        return code
+    except (OSError, EOFError, ValueError):
+        code = compile_source(name, source)
+    try:
+        os.makedirs(FOLDER, mode=0o700, exist_ok=True)
+        with open(f"{path}.{os.getpid()}", "wb") as file:
+            marshal.dump(code, file)
+        os.replace(file.name, path)
+    except OSError:
+        pass
+    return code
+
+
+if os.geteuid() == 0:
+    compile_source, zipimport._compile_source = zipimport._compile_source, compile_once
+'''

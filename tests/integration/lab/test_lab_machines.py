@@ -68,6 +68,30 @@ def test_a_machine_is_a_whole_debian_13(lab: Settings) -> None:
     assert "trixie" in inside(lab, "node-1", "cat", "/etc/os-release")
 
 
+IMPORT_FROM_ZIP = """
+import sys, zipfile
+with zipfile.ZipFile(sys.argv[1], "w") as archive:
+    archive.writestr("sent.py", sys.argv[2])
+sys.addaudithook(lambda event, _: event == "compile" and print("compiled"))
+sys.path.insert(0, sys.argv[1])
+import sent
+print(sent.value(), sent.value.__code__.co_filename)
+"""
+
+
+def test_a_source_from_zip_files_is_compiled_once(lab: Settings) -> None:
+    """As Ansible sends its modules: the same source in another file each time."""
+    machine.boot(lab, "node-1")
+
+    def imported(file: str, value: int) -> list[str]:
+        source = f"value = lambda: {value}"
+        return inside(lab, "node-1", "python3", "-c", IMPORT_FROM_ZIP, file, source).splitlines()
+
+    assert ["compiled", "1 /root/a.zip/sent.py"] == imported("/root/a.zip", 1)
+    assert ["1 /root/b.zip/sent.py"] == imported("/root/b.zip", 1)
+    assert ["compiled", "2 /root/a.zip/sent.py"] == imported("/root/a.zip", 2)
+
+
 def test_packages_come_through_the_proxy(lab: Settings) -> None:
     """`apt-get` updates and installs in a machine that has no other way out."""
     ensure_proxy(lab)

@@ -10,6 +10,9 @@ import logging
 import signal
 import sys
 
+if __name__ == "__main__":
+    gc.disable()  # until `main`: what is imported stays, so collecting it is wasted time
+
 from agent_app.assembly import assembled
 from agent_app.web_server import WebServer
 from fleet.errors import MusterError
@@ -45,6 +48,8 @@ def freeze_heap() -> None:
 
 def main() -> int:
     """Run the agent. On failure, log the reason and return exit code 1."""
+    gc.freeze()
+    gc.enable()
     logging.basicConfig(level=logging.INFO, stream=sys.stderr)
     try:
         with contextlib.suppress(KeyboardInterrupt):

@@ -114,6 +114,8 @@ def _bare(plane: Plane, play: Path) -> Duration:
     environment = os.environ | {
         "ANSIBLE_CONFIG": str(CHECKOUT / "ansible.cfg"),
         "MUSTER_HOME": str(plane.settings.home),
+        # As in the flow, or its cache would hide what the flow adds.
+        "MUSTER_MODULE_CACHE": str(plane.settings.cache_dir / "ansible-modules"),
     }
     processor, began = _processor(plane), time.perf_counter()
     subprocess.run(

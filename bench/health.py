@@ -28,9 +28,9 @@ from fleet.registry.database import Registry, open_registry
 from fleet.registry.tables import HEALTH_SAMPLES, MachineRow
 from fleet.settings import CHECKOUT, Settings
 from lab import machine
-from netboot.monitor.collector import Collector
-from netboot.monitor.notifier import Notifier
-from netboot.monitor.probe import CHECKS_PER_READING, SCRIPT, Probe
+from monitor.collector import Collector
+from monitor.notifier import Notifier
+from monitor.probe import CHECKS_PER_READING, SCRIPT, Probe
 
 SIZES = (100, 1000)
 RUNS = 3

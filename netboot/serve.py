@@ -21,14 +21,14 @@ from fleet.host.listening import listen
 from fleet.host.namespaces import open_listening_socket, parse_namespace_bind
 from fleet.registry.database import open_registry
 from fleet.settings import Settings, load_settings
+from monitor.collector import Collector
+from monitor.job_watcher import JobWatcher
+from monitor.notifier import Notifier
+from monitor.power_manager import PowerManager
 from netboot.app import create_app
 from netboot.boot import syslog
 from netboot.dispatch.outbox import Outbox
-from netboot.dispatch.power import PowerManager
 from netboot.dispatch.reconciler import Reconciler
-from netboot.monitor.collector import Collector
-from netboot.monitor.job_watcher import JobWatcher
-from netboot.monitor.notifier import Notifier
 
 logger = logging.getLogger(__name__)
 

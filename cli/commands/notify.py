@@ -17,7 +17,7 @@ def send_test(
     from cli.output.render import print_json, print_table
     from fleet.errors import SetupFailed
     from fleet.settings import load_settings
-    from netboot.monitor import delivery
+    from monitor import delivery
 
     results = delivery.send_test(load_settings())
     if as_json:

@@ -9,9 +9,9 @@ from fleet.health.models import Delivery, History, MachineHealth, NotificationSe
 from fleet.redaction import Redactor
 from fleet.registry import alerts, health, health_history, machines
 from fleet.remote_text import sanitize
+from monitor import delivery
 from netboot.api.access import ForOperators
 from netboot.api.problems import documented
-from netboot.monitor import delivery
 from netboot.services import MachineReference, Use, utc_now
 
 router = APIRouter(prefix="/api/v1", tags=["monitoring"], dependencies=[ForOperators])

@@ -29,6 +29,7 @@ __provisioning_api_parts:
   - hatch_build.py
   - inventory
   - lab
+  - monitor
   - muster
   - netboot
   - nomad

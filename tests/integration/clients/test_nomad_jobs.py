@@ -23,8 +23,8 @@ from fleet.errors import DeploymentFailed, InvalidRequest
 from fleet.health import alerts
 from fleet.redaction import Redactor
 from fleet.settings import Settings, load_settings
-from netboot.monitor.job_watcher import JobWatcher
-from netboot.monitor.notifier import Notifier
+from monitor.job_watcher import JobWatcher
+from monitor.notifier import Notifier
 from tasks.nomad import deployment
 from tests.support.command_line import run_muster
 from tests.support.health import receiving

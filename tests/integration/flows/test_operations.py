@@ -19,7 +19,7 @@ from fleet.settings import CHECKOUT
 from lab import machine as laboratory
 from lab.provision import InjectedFile
 from lab.proxy_process import ensure_proxy, stop_proxy
-from netboot.dispatch.power import PowerManager
+from monitor.power_manager import PowerManager
 from tasks.machines import systemd, wake
 from tasks.machines.shell import Shell
 from tasks.ssh import ensure_operator_key, pin_host_keys

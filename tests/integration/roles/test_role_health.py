@@ -12,7 +12,7 @@ from fleet.settings import Settings
 from lab import machine
 from lab.addresses import ssh_proxy_entry
 from lab.proxy_process import ensure_proxy
-from netboot.monitor.collector import Collector
+from monitor.collector import Collector
 from tasks.ssh import pin_host_keys
 from tests.integration.roles.test_role_common import NAME, Site, boot, close_connections
 from tests.support.enrolled import key

@@ -68,7 +68,7 @@ def test_who_describes_a_laboratory_gets_one(
     assert [machines] == [wish.machines for wish in seen]
 
 
-@pytest.mark.parametrize("room", ["fleet", "flows", "netboot", "tasks"])
+@pytest.mark.parametrize("room", ["fleet", "flows", "monitor", "netboot", "tasks"])
 def test_a_command_that_an_error_names_exists(room: str) -> None:
     """What to do next can be done: `muster <group> <command>` is found in the group's help."""
     named = re.compile(r"\bmuster (machine|job|key|assets|ca) ([a-z]+)")

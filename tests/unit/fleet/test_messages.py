@@ -16,7 +16,7 @@ from agent_app.tools.model import titled
 from fleet.messages import LANGUAGES, LOCALES, Text, join_and, localized, translate, word_list
 from fleet.settings import CHECKOUT
 
-PACKAGES = ("agent_app", "cli", "clients", "fleet", "flows", "lab", "netboot", "tasks")
+PACKAGES = ("agent_app", "cli", "clients", "fleet", "flows", "lab", "monitor", "netboot", "tasks")
 SOURCES = sorted(path for name in PACKAGES for path in (CHECKOUT / name).rglob("*.py"))
 KEY_POSITION = {"localized": 1} | dict.fromkeys(
     ("translate", "translations", "Text", "word_list", "word_pattern", "titled", "_tell"), 0

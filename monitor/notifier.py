@@ -12,7 +12,7 @@ from fleet.registry import alerts as stored
 from fleet.registry import machines
 from fleet.registry.database import Registry
 from fleet.settings import Settings
-from netboot.monitor import delivery
+from monitor import delivery
 
 logger = logging.getLogger(__name__)
 

@@ -10,7 +10,7 @@ from fleet.models import Machine
 from fleet.registry import health, machines
 from fleet.registry.database import Registry
 from fleet.settings import Settings
-from netboot.monitor.probe import Probe
+from monitor.probe import Probe
 
 logger = logging.getLogger(__name__)
 

@@ -19,9 +19,9 @@ from fleet.registry import alerts, events, health, health_history, machines
 from fleet.registry.database import Registry
 from fleet.registry.tables import HEALTH_SAMPLES
 from fleet.settings import Settings
-from netboot.monitor.collector import Collector
-from netboot.monitor.notifier import Notifier
-from netboot.monitor.probe import Probe
+from monitor.collector import Collector
+from monitor.notifier import Notifier
+from monitor.probe import Probe
 from tasks import inventory
 from tests.integration.conftest import OPERATOR_KEY
 from tests.support.command_line import run_muster

@@ -1,1 +1,0 @@
-"""Health checks and notifications. Both run as threads of the API process."""

@@ -149,14 +149,14 @@ actions:
   add_machine: {tool: add_machine, arguments: {name: "{name}"}}
   add_new: {tool: new_pc}
 
-  uptime: {tool: ssh, arguments: {machine: "{machine}", command: [uptime]}}
+  uptime: {tool: query_fleet, arguments: {machine: "{machine}", attributes: [uptime, load]}}
   disk:
-    tool: ssh
-    arguments: {machine: "{machine}", command: [df, -h]}
+    tool: query_fleet
+    arguments: {machine: "{machine}", attributes: [disk_used, disk_free, disk_size]}
     implied: [machine]
   memory_use:
-    tool: ssh
-    arguments: {machine: "{machine}", command: [free, -h]}
+    tool: query_fleet
+    arguments: {machine: "{machine}", attributes: [memory, memory_free]}
     implied: [machine]
   log:
     tool: ssh
@@ -173,8 +173,8 @@ actions:
     arguments:
       machine: "{machine}"
       command: [ps, -eo, "pid,user,pcpu,pmem,comm", --sort=-pcpu]
-  system: {tool: ssh, arguments: {machine: "{machine}", command: [cat, /etc/os-release]}}
-  processor: {tool: ssh, arguments: {machine: "{machine}", command: [lscpu]}}
+  system: {tool: query_fleet, arguments: {machine: "{machine}", attributes: [os]}}
+  processor: {tool: query_fleet, arguments: {machine: "{machine}", attributes: [cores, cpu]}}
   users: {tool: ssh, arguments: {machine: "{machine}", command: [who]}}
 
   remember: {tool: remember, arguments: {text: "{text}"}}

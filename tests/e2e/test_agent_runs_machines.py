@@ -164,7 +164,9 @@ def test_what_was_changed_after_the_asking_is_not_done(stand: Stand, owner: Owne
 def test_looking_needs_no_approval(stand: Stand, owner: Owner):
     """What only reads is answered at once, over the API and over SSH."""
     assert MACHINE in owner.says("which machines are there?")["text"]
-    said = owner.says("how full is the disk of lab-1?")
+    question = "how full is the disk of lab-1?"
+    wait_until(lambda: "fullest filesystem" in owner.says(question)["text"], "a reading", 120)
+    said = owner.says("run df -h on lab-1")
     assert said["ok"], said
     assert "approval" not in said["meta"]
     assert "Filesystem" in said["meta"]["details"]

@@ -73,17 +73,13 @@ async def run_on_machine(
         )
     except CommandInterrupted as error:
         raise ToolFailed(error.detail, remedy=error.remedy) from None
-    return make_result(machine, argv, ended, language, settings.disk_full_percent)
+    return make_result(machine, argv, ended, language)
 
 
-def make_result(
-    machine: Machine, argv: list[str], ended: Ended, language: str, full_percent: float
-) -> ToolResult:
+def make_result(machine: Machine, argv: list[str], ended: Ended, language: str) -> ToolResult:
     """Build the tool's result from a finished command. Pure."""
     stdout, stderr = plain(ended.stdout), plain(ended.stderr)
-    text = sentence(
-        machine.name, argv, stdout, stderr, ended.exit_code, language, full_percent=full_percent
-    )
+    text = sentence(machine.name, argv, stdout, stderr, ended.exit_code, language)
     details = [f"$ {show_command(argv)}", *(part.rstrip("\n") for part in (stdout, stderr) if part)]
     if ended.exit_code:
         details.append(f"(exit code {ended.exit_code})")

@@ -31,7 +31,9 @@ class TableAnswer:
 
     def result(self) -> ToolResult:
         query, table = self._query, self._table
-        if query.attributes and self._matching and query.aggregate in {"list", *ARITHMETIC}:
+        if query.attributes and len(self._matching) == 1 and query.aggregate == "list":
+            sentences = [self._sentence(self._matching[0], query.attributes)]
+        elif query.attributes and self._matching and query.aggregate in {"list", *ARITHMETIC}:
             sentences = [self._column(name) for name in query.attributes]
         else:
             sentences = [self._filtered()]
@@ -52,7 +54,7 @@ class TableAnswer:
         values = {m: value for m in self._matching if (value := self._table[m][name]) is not None}
         aggregate, label, count = self._query.aggregate, self._label(name), len(values)
         if count <= 1:
-            return "".join(f"{self._fact(machine, [name])}." for machine in values)
+            return "".join(self._sentence(machine, [name]) for machine in values)
         entries = self._list([self._entry(machine, [name]) for machine in values])
         if aggregate == "list":
             return f"{label}: {entries}."
@@ -117,6 +119,10 @@ class TableAnswer:
             operator={">": "gt", ">=": "ge", "<": "lt", "<=": "le"}.get(condition.operator, "is"),
             value=value if name == "last_seen" else self._value(name, value),
         )
+
+    def _sentence(self, machine: str, names: Sequence[str]) -> str:
+        is_known = any(self._table[machine][name] is not None for name in names)
+        return f"{self._fact(machine, names)}." if is_known else ""
 
     def _fact(self, machine: str, names: Sequence[str]) -> str:
         """A clause such as "lab-1 has 4 cores and is online"."""

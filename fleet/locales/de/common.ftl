@@ -2,7 +2,6 @@ quoted = „{ $text }“
 list-and = { $first } und { $last }
 list-more = … und { $count } weitere
 reason = Der Grund: { $reason }
-size = { NUMBER($number, minimumFractionDigits: 1) } { $unit }
 duration-days =
     { $count ->
         [one] { $count } Tag

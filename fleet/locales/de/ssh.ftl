@@ -38,14 +38,6 @@ ssh-output =
         [1] { $machine } antwortet: { $line }
        *[other] „{ $command }“ hat auf { $machine } { $count } Zeilen ausgegeben.
     }
-ssh-memory = { $machine } hat { $free } von { $total } Arbeitsspeicher frei.
-ssh-disk = { $machine } hat { $free } von { $total } auf der Platte frei ({ $used } belegt).
-ssh-disk-full = { $before } { $mount } ist zu { $used } belegt.
-ssh-uptime =
-    { $machine } läuft seit { $duration } und ist { $busy ->
-        [1] beschäftigt
-       *[0] kaum beschäftigt
-    } (Last { $load }).
 ssh-log-empty = Das Protokoll von { $machine } ist leer.
 ssh-log =
     Von den letzten { $count } Zeilen im Protokoll von { $machine } { $errors ->
@@ -65,12 +57,6 @@ ssh-updates =
         [0] { $machine } ist auf dem neuesten Stand.
         [one] { $count } Paket von { $machine } kann aktualisiert werden: { $names }.
        *[other] { $count } Pakete von { $machine } können aktualisiert werden: { $names }.
-    }
-ssh-system = Auf { $machine } läuft { $name }.
-ssh-processor =
-    { $count ->
-        [one] { $machine } hat { $count } Prozessorkern: { $name }.
-       *[other] { $machine } hat { $count } Prozessorkerne: { $name }.
     }
 ssh-processes = { $machine } arbeitet vor allem an: { $names }.
 ssh-service =

@@ -2,7 +2,6 @@ quoted = “{ $text }”
 list-and = { $first } and { $last }
 list-more = … and { $count } more
 reason = The reason: { $reason }
-size = { NUMBER($number, minimumFractionDigits: 1) } { $unit }
 duration-days =
     { $count ->
         [one] { $count } day

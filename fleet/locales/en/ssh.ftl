@@ -38,14 +38,6 @@ ssh-output =
         [1] { $machine } answers: { $line }
        *[other] “{ $command }” printed { $count } lines on { $machine }.
     }
-ssh-memory = { $machine } has { $free } of memory free of { $total }.
-ssh-disk = { $machine } has { $free } free of { $total } on its disk ({ $used } full).
-ssh-disk-full = { $before } { $mount } is { $used } full.
-ssh-uptime =
-    { $machine } has been up for { $duration } and is { $busy ->
-        [1] busy
-       *[0] hardly busy
-    } (load { $load }).
 ssh-log-empty = The log of { $machine } is empty.
 ssh-log =
     Of the last { $count } lines in the log of { $machine }, { $errors ->
@@ -65,12 +57,6 @@ ssh-updates =
         [0] { $machine } is up to date.
         [one] { $count } package of { $machine } can be updated: { $names }.
        *[other] { $count } packages of { $machine } can be updated: { $names }.
-    }
-ssh-system = { $machine } runs { $name }.
-ssh-processor =
-    { $count ->
-        [one] { $machine } has { $count } processor core: { $name }.
-       *[other] { $machine } has { $count } processor cores: { $name }.
     }
 ssh-processes = Top processes on { $machine }: { $names }.
 ssh-service =

@@ -6,6 +6,7 @@ from typing import Any
 
 import pytest
 
+from agent_app.intents.results import Match
 from agent_app.models import Caller
 from agent_app.tools.query.question import parse_question
 from agent_app.tools.query.tool import query_tool
@@ -17,6 +18,7 @@ from fleet.operations.models import MachineResult
 from fleet.registry import events, health
 from fleet.settings import Settings
 from tests.integration.conftest import OPERATOR_KEY, Api
+from tests.support.agent_matcher import MATCHER
 
 NAMES = ("lab-1", "lab-2", "lab-3")
 ENGLISH = {
@@ -117,6 +119,21 @@ def ask(settings: Settings, question: str | dict[str, Any], language: str = "en"
 @pytest.mark.parametrize(("language", "expected"), [("en", ENGLISH), ("de", GERMAN)])
 def test_the_answer_comes_first(fleet: Settings, language: str, expected: dict[str, str]) -> None:
     assert expected == {q: ask(fleet, q, language)[: len(start)] for q, start in expected.items()}
+
+
+def test_commands_about_one_machine_answer_from_its_readings(fleet: Settings) -> None:
+    """lab-1 has no SSH server here."""
+    for sentence, start in {
+        "how full is the disk of lab-1": "lab-1 uses 40 % of its fullest filesystem, has 60 GB",
+        "how much memory does lab-1 have": "lab-1 has 7.6 GB of memory. Free memory: unknown",
+        "what is the uptime of lab-1": "lab-1 has been up for 3 days.",
+        "which processor does lab-1 have": "lab-1 has 2 cores.",
+        "which Debian is on lab-1": "Operating system: unknown for lab-1.",
+    }.items():
+        found = MATCHER.match(sentence, machines=NAMES)
+        assert isinstance(found, Match)
+        assert "query_fleet" == found.tool
+        assert start == ask(fleet, found.arguments)[: len(start)]
 
 
 def test_full_follows_the_setting_as_the_health_check_does(fleet: Settings) -> None:

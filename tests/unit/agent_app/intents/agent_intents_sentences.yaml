@@ -378,17 +378,17 @@ matches:
     arguments: {text: the ladder}
     sentences: [forget the ladder]
   - intent: uptime
-    arguments: {machine: lab-1, command: [uptime]}
+    arguments: {machine: lab-1, attributes: [uptime, load]}
     sentences: [what is the uptime of lab-1, how long has lab-1 been up, uptime of lab-1,
                 "wie lange läuft lab-1 schon?"]
   - intent: disk
-    arguments: {machine: lab-1, command: [df, -h]}
+    arguments: {machine: lab-1, attributes: [disk_used, disk_free, disk_size]}
     sentences: [how full is the disk of lab-1, how much disk space is left on lab-1,
                 show me the disk usage of lab 1, how full is lab-1's disk,
                 wie voll ist die Platte von lab-1, wie voll ist lab-1,
                 wie viel Speicherplatz hat lab-1 noch frei]
   - intent: memory_use
-    arguments: {machine: lab-1, command: [free, -h]}
+    arguments: {machine: lab-1, attributes: [memory, memory_free]}
     sentences: [how much memory does lab-1 have, how much RAM is free on lab-1,
                 memory usage of lab-1, wie viel Arbeitsspeicher hat lab-1]
   - intent: hello

@@ -4,19 +4,6 @@ import pytest
 
 from agent_app.tools.machines.ssh_text import sentence
 
-FREE = """\
-               total        used        free      shared  buff/cache   available
-Mem:            30Gi        12Gi       9.1Gi       1.0Mi        11Gi        17.5Gi
-Swap:          975Mi          0B       975Mi
-"""
-DF = """\
-Filesystem      Size  Used Avail Use% Mounted on
-udev             16G     0   16G   0% /dev
-/dev/sda2        30G   18G   12G  60% /
-/dev/sda1       511M  5.9M  506M   2% /boot/efi
-/dev/sdb1       1.8T  1.7T   90G  95% /data
-/dev/vda        252G  220G   12G  88% /run/host/os-release
-"""
 LOG = """\
 -- Boot 0123 --
 Dec 19 22:01:02 lab-1 sshd[12]: Accepted publickey for root
@@ -34,7 +21,6 @@ Listing...
 bash/stable 5.2.37-3 amd64 [upgradable from: 5.2.37-2]
 vim-tiny/stable 2:9.1.1230-2 amd64 [upgradable from: 2:9.1.1230-1]
 """
-CPU = "Architecture: x86_64\nCPU(s):  2\nModel name:  Intel(R) Core(TM)2 Duo CPU E8400\n"
 TOP = """\
     PID USER     %CPU %MEM COMMAND
     812 root     45.0  3.1 apt-get
@@ -46,30 +32,6 @@ TOP = """\
 @pytest.mark.parametrize(
     ("command", "output", "english", "german"),
     [
-        (
-            "free -h",
-            FREE,
-            "lab-1 has 17.5 GB of memory free of 30 GB.",
-            "lab-1 hat 17,5 GB von 30 GB Arbeitsspeicher frei.",
-        ),
-        (
-            "df -h",
-            DF,
-            "lab-1 has 12 GB free of 30 GB on its disk (60% full). /data is 95% full.",
-            "lab-1 hat 12 GB von 30 GB auf der Platte frei (60% belegt). /data ist zu 95% belegt.",
-        ),
-        (
-            "uptime",
-            " 22:34:12 up 3 days,  4:05,  2 users,  load average: 0.10, 0.20, 0.15\n",
-            "lab-1 has been up for 3 days and 4 hours and is hardly busy (load 0.10).",
-            "lab-1 läuft seit 3 Tagen und 4 Stunden und ist kaum beschäftigt (Last 0.10).",
-        ),
-        (
-            "uptime",
-            " 22:34:32 up 1 min,  load average: 13.06, 13.41, 8.97\n",
-            "lab-1 has been up for 1 minute and is busy (load 13.06).",
-            "lab-1 läuft seit 1 Minute und ist beschäftigt (Last 13.06).",
-        ),
         (
             "journalctl -n 50 --no-pager",
             LOG,
@@ -106,18 +68,6 @@ TOP = """\
             "lab-1 ist auf dem neuesten Stand.",
         ),
         (
-            "cat /etc/os-release",
-            'NAME="Debian"\nPRETTY_NAME="Debian GNU/Linux 13 (trixie)"\n',
-            "lab-1 runs Debian GNU/Linux 13 (trixie).",
-            "Auf lab-1 läuft Debian GNU/Linux 13 (trixie).",
-        ),
-        (
-            "lscpu",
-            CPU,
-            "lab-1 has 2 processor cores: Intel(R) Core(TM)2 Duo CPU E8400.",
-            "lab-1 hat 2 Prozessorkerne: Intel(R) Core(TM)2 Duo CPU E8400.",
-        ),
-        (
             "ps -eo pid,user,pcpu,pmem,comm --sort=-pcpu",
             TOP,
             "Top processes on lab-1: apt-get (45.0 % CPU, 3.1 % RAM), "
@@ -138,7 +88,12 @@ TOP = """\
             "“lsblk” printed 3 lines on lab-1.",
             "„lsblk“ hat auf lab-1 3 Zeilen ausgegeben.",
         ),
-        ("free -h", "no table\n", "lab-1 answers: no table", "lab-1 antwortet: no table"),
+        (
+            "ps -eo pid,user,pcpu,pmem,comm",
+            "no table\n",
+            "lab-1 answers: no table",
+            "lab-1 antwortet: no table",
+        ),
         ("sync", "", "“sync” is done on lab-1.", "„sync“ ist auf lab-1 erledigt."),
     ],
 )
@@ -146,25 +101,12 @@ def test_output_becomes_a_sentence(command: str, output: str, english: str, germ
     """What is known is read; of the rest its only line, or how many there are."""
     argv = command.split()
 
-    assert english == sentence("lab-1", argv, output, "", 0, "en", full_percent=90)
-    assert german == sentence("lab-1", argv, output, "", 0, "de", full_percent=90)
-
-
-@pytest.mark.parametrize(("limit", "is_full"), [(95, True), (96, False)])
-def test_a_filesystem_is_full_from_the_configured_limit(limit: int, is_full: bool) -> None:
-    assert is_full == ("/data" in sentence("lab-1", ["df"], DF, "", 0, "en", full_percent=limit))
+    assert english == sentence("lab-1", argv, output, "", 0, "en")
+    assert german == sentence("lab-1", argv, output, "", 0, "de")
 
 
 def test_a_failure_is_told_in_the_commands_last_words() -> None:
     """Whoever reads why it failed needs neither exit codes nor streams."""
-    told = sentence(
-        "lab-1",
-        ["ls", "/x"],
-        "",
-        "ls: cannot access '/x': No such file\n",
-        2,
-        "en",
-        full_percent=90,
-    )
+    told = sentence("lab-1", ["ls", "/x"], "", "ls: cannot access '/x': No such file\n", 2, "en")
 
     assert "“ls /x” failed on lab-1: ls: cannot access '/x': No such file" == told

@@ -14,6 +14,7 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from datetime import datetime
 from pathlib import Path
+from typing import Any
 
 from fleet.backup.repository import Repository, SftpLogin
 from fleet.errors import BackupFailed, SetupFailed
@@ -112,18 +113,17 @@ class Restic:
         """Unpack and verify a backup. Works on a full or read-only repository."""
         self._run("restore", "--no-lock", "--verify", f"--target={folder}", snapshot.id)
 
-    def _run_locking(
-        self, *arguments: str, cwd: Path | None = None, on_line: Callable[[str], None] | None = None
-    ) -> str:
+    def _run_locking(self, *arguments: str, **options: Any) -> str:
         try:
-            return self._run(*arguments, cwd=cwd, on_line=on_line)
+            return self._run(*arguments, **options)
         except RepositoryLocked:
             self._run("unlock")  # removes only the locks of dead processes
-            return self._run(*arguments, cwd=cwd, on_line=on_line)
+            return self._run(*arguments, **options)
 
     def _run(
-        self, *arguments: str, cwd: Path | None = None, on_line: Callable[[str], None] | None = None
+        self, *arguments: str, on_line: Callable[[str], None] | None = None, **popen: Any
     ) -> str:
+        """Return restic's output. `popen` may set `cwd`, `stdin` and `stdout`."""
         inherited = {name: value for name, value in os.environ.items() if name not in _RIVALS}
         environment = inherited | {
             "RESTIC_REPOSITORY": self.repository.address,
@@ -138,7 +138,7 @@ class Restic:
             login = self.repository.sftp
             options = [_sftp_option(self._settings, login, Path(private))] if login else []
             command = ["restic", "--no-cache", *options, *arguments]
-            with _started(command, environment, cwd, errors.fileno(), timeout) as process:
+            with _started(command, timeout, env=environment, stderr=errors, **popen) as process:
                 for line in process.stdout or ():
                     lines.append(line)
                     if on_line:
@@ -207,19 +207,11 @@ def _message(line: str) -> str:
 
 @contextmanager
 def _started(
-    command: Sequence[str], environment: dict[str, str], cwd: Path | None, errors: int, limit: float
+    command: Sequence[str], limit: float, **popen: Any
 ) -> Iterator["subprocess.Popen[str]"]:
     """Run a process that is killed after `limit` seconds, or if the caller raises."""
-    with subprocess.Popen(
-        command,
-        cwd=cwd,
-        env=environment,
-        stdin=subprocess.DEVNULL,
-        stdout=subprocess.PIPE,
-        stderr=errors,
-        text=True,
-        errors="replace",
-    ) as process:
+    popen = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE} | popen
+    with subprocess.Popen(command, text=True, errors="replace", **popen) as process:
         timer = threading.Timer(limit, process.kill)
         timer.start()
         try:

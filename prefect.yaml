@@ -177,7 +177,7 @@ deployments:
   # And these two until there is a backup repository.
   - name: backup-home
     entrypoint: flows.backup_home.backup_home
-    description: Back up Muster's home, its databases and the site folder.
+    description: Back up Muster's home, its databases, the site folder and jobs' volumes.
     tags: [internal]
     work_pool: *provisioning
     schedules:
@@ -192,6 +192,18 @@ deployments:
     schedules:
       - cron: "17 4 * * 0"
         timezone: UTC
+
+  - name: restore-volume
+    entrypoint: flows.restore_volume.restore_volume
+    description: Restore a host volume from a backup, on its own machine or on another.
+    tags: [internal]
+    work_pool: *provisioning
+
+  - name: move-volume
+    entrypoint: flows.move_volume.move_volume
+    description: Move a host volume, and the jobs that use it, to another machine.
+    tags: [internal]
+    work_pool: *provisioning
 
   - name: build-netboot-assets
     entrypoint: flows.build_netboot_assets.build_netboot_assets

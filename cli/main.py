@@ -37,6 +37,7 @@ from cli.commands import (
     talk,
     todo,
     up,
+    volume,
 )
 from cli.dev import bench, test
 from cli.groups import Group
@@ -108,6 +109,7 @@ app.add_typer(job.app, name="job")
 app.add_typer(cluster.app, name="cluster")
 app.add_typer(backup.app, name="backup")
 app.command("restore")(restore.restore)
+app.add_typer(volume.app, name="volume")
 app.command("todo")(todo.todo)
 app.add_typer(notify.app, name="notify")
 app.command("deploy")(deploy.deploy)

@@ -1,4 +1,4 @@
-"""Back up Muster's home, its databases and the site folder every night."""
+"""Back up Muster's home, its databases, the site folder and jobs' volumes every night."""
 
 from prefect.logging import get_run_logger
 
@@ -7,6 +7,7 @@ from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import current_run
 from flows.runtime.step import run_step
 from tasks.backup.save import save
+from tasks.volumes.backup import save_volumes
 
 
 @lifecycle_flow(name="backup-home")
@@ -19,4 +20,8 @@ def backup_home() -> str:
     for warning in saved.warnings:
         log.warning("%s", warning)
     log.info("%s", saved.sentence())
-    return saved.sentence()
+    # A failed volume has its own entry in TODO.md.
+    outcomes = run_step("back up the volumes", lambda: save_volumes(run.settings))
+    for outcome in outcomes:
+        (log.info if outcome.backup else log.warning)("%s", outcome.sentence())
+    return " ".join(each.sentence() for each in (saved, *outcomes))

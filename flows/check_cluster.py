@@ -14,7 +14,7 @@ from clients.cluster.nomad import Nomad
 from clients.cluster.nomad_jobs import Jobs
 from clients.errors import Refused, ServiceUnreachable
 from fleet import todo
-from fleet.cluster import clocks, credentials, upgrades
+from fleet.cluster import clocks, credentials, upgrades, volumes
 from fleet.cluster import servers as cluster
 from fleet.cluster.job_history import history_of
 from fleet.cluster.status import ClusterStatus, Finding
@@ -165,13 +165,23 @@ def _repair(run: Run, members: Sequence[Machine], log: Log) -> list[Finding]:
         elif renewed:
             log.info("certificates were renewed")
             join_cluster(run, sorted(names), log)
-        elif outdated := [m.name for m in here if not credentials.is_up_to_date(run.settings, m)]:
-            log.info("applying this release's cluster settings to %s", ", ".join(outdated))
+        elif outdated := _outdated(run, here):
+            log.info("applying new cluster settings to %s", ", ".join(outdated))
             join_cluster(run, outdated, log)
         elif stale := asyncio.run(programs.with_old_signing_key(run.settings, here)):
             log.info("fetching HashiCorp's new signing key on %s", ", ".join(stale))
             join_cluster(run, stale, log)
     return []
+
+
+def _outdated(run: Run, members: Sequence[Machine]) -> list[str]:
+    """The members that were last configured before this release, or before a volume moved."""
+    placement = volumes.read(run.settings)
+    return [
+        each.name
+        for each in members
+        if not (credentials.is_up_to_date(run.settings, each) and placement.is_applied(each.name))
+    ]
 
 
 @step("check versions")

@@ -6,7 +6,8 @@ from prefect.logging import get_run_logger
 
 from clients.cluster.connection import on_nomad
 from clients.cluster.nomad import Nomad
-from fleet.cluster import servers
+from fleet.cluster import servers, volumes
+from fleet.errors import InvalidRequest
 from flows.run_playbook import MachineName
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import current_run, label_run
@@ -29,6 +30,11 @@ def drain_machine(machine: MachineName, back: bool = False) -> str:
     run, log = current_run(), get_run_logger()
     chosen = run.records.machine(machine)
     label_run([chosen.name])
+    if back and not volumes.read(run.settings).is_applied(chosen.name):
+        raise InvalidRequest(
+            f"{chosen.name} may still offer the old copy of a volume that has moved.",
+            remedy="Reconfigure it first: muster cluster create",
+        )
 
     def work(nomad: Nomad) -> None:
         if back:

@@ -15,6 +15,7 @@ from clients.cluster import workload
 from clients.cluster.connection import on_nomad
 from clients.cluster.nomad import Nomad
 from clients.prefect.client import Prefect
+from fleet.cluster import volumes
 from fleet.errors import MusterError
 from fleet.host import locks
 from fleet.models import Machine
@@ -73,6 +74,8 @@ class PowerManager:
     def _undrain(self, fleet: Sequence[Machine], machine: Machine) -> None:
         lock = locks.machine_lock_path(self._settings.locks_dir, machine.id)
         with locks.hold(lock, what=machine.name, timeout=0):
+            if not volumes.read(self._settings).is_applied(machine.name):
+                return  # its Nomad may still offer the old copy of a volume
             asyncio.run(on_nomad(self._settings, fleet, lambda nomad: nomad.undrain(machine.name)))
             drains.unmark(self._settings, machine)
         logger.warning("%s takes jobs again: the run that drained it has ended", machine.name)

@@ -9,6 +9,7 @@ import yaml
 from filelock import FileLock
 
 from fleet.boot.assets import ARCHIVE_KEY, live_dir
+from fleet.cluster import volumes
 from fleet.cluster.credentials import folder_of
 from fleet.cluster.servers import LABEL
 from fleet.host import control_node
@@ -34,7 +35,12 @@ class InventoryView(Frozen):
     machines: tuple[str, ...]
 
 
-def render(machines: Iterable[Machine], settings: Settings, own: Collection[str] = ()) -> str:
+def render(
+    machines: Iterable[Machine],
+    settings: Settings,
+    own: Collection[str] = (),
+    placement: volumes.Placement | None = None,
+) -> str:
     """The inventory of the machines that can be managed. Pure: equal input, equal bytes.
 
     `own` are the addresses of this computer if it is a control node, which may be a machine too.
@@ -44,6 +50,8 @@ def render(machines: Iterable[Machine], settings: Settings, own: Collection[str]
     """
     managed = [machine for machine in machines if machine.can_be_managed]
     hosts = {machine.name: _variables(machine, settings, own) for machine in managed}
+    for name, variables in (placement.variables(managed) if placement else {}).items():
+        hosts[name]["muster_volumes"] = variables
     children: dict[str, dict[str, dict[str, None]]] = {}
     for machine in managed:
         # A machine of an old registry may be called as a group is now.
@@ -64,7 +72,7 @@ def refresh(settings: Settings, read: Callable[[], Iterable[Machine]]) -> Invent
     path.parent.mkdir(parents=True, exist_ok=True)
     with FileLock(f"{settings.locks_dir / 'inventory.lock'}", timeout=_LOCK_SECONDS):
         listed = list(read())
-        text = render(listed, settings, control_node.addresses())
+        text = render(listed, settings, control_node.addresses(), volumes.read(settings))
         changed = not path.exists() or path.read_text(encoding="utf-8") != text
         if changed:
             atomic_write(path, text)

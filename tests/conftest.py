@@ -75,6 +75,7 @@ LONGEST = (
     "test_daily_operations",
     "test_cluster_operations",
     "test_job_environment",
+    "test_volumes",
     "test_cluster_of_two",
     "test_control_laboratory",
     "test_agent_runs_machines",

@@ -71,13 +71,22 @@ def setup(
 
 @app.command("now")
 def now(as_json: AsJson = False) -> None:
-    """Make a backup, and delete those past their retention. Muster may be running."""
+    """Back up Muster and jobs' volumes, and delete old backups. Muster may be running."""
     from cli.output.render import print_json
+    from cli.output.steps import shown_steps
     from cli.registry import settings_for_machines
+    from tasks.volumes.backup import save_volumes
 
-    saved = _save(settings_for_machines(), as_json=as_json)
+    loaded = settings_for_machines()
+    saved = _save(loaded, as_json=as_json)
+    with _failure_recorded(loaded, "backup"):
+        volumes = save_volumes(loaded, shown_steps(as_json=as_json))
+    for each in volumes:
+        typer.echo(each.sentence(), err=as_json or not each.backup)
     if as_json:
-        print_json(saved)
+        print_json(saved.model_dump() | {"volumes": volumes})
+    if any(each.failure for each in volumes):
+        raise typer.Exit(1)
 
 
 @app.command("list")

@@ -17,7 +17,7 @@ from clients.cluster.nomad import Node, Nomad
 from clients.errors import ServiceUnreachable
 from clients.ssh.client import run
 from clients.ssh.tunnel import keep_open, kept_open, tunnel
-from fleet.cluster import credentials
+from fleet.cluster import credentials, volumes
 from fleet.cluster import servers as cluster
 from fleet.cluster.status import ClusterStatus, Member
 from fleet.errors import InvalidRequest, MusterError
@@ -147,12 +147,15 @@ async def read_status(
 
 
 async def ensure_agent_tokens(settings: Settings, machines: Sequence[Machine]) -> int:
-    """Create the members' missing Consul tokens; return the count.
+    """Create the members' missing Consul tokens, and publish moved volumes; count the tokens.
 
     Raises ServiceUnreachable without a leader.
     """
     members = cluster.members(machines)
     async with reached(settings, members) as neighbours:
+        if (placement := volumes.read(settings)).moves:
+            lines = "".join(f"{machine} {name}\n" for machine, name in placement.old_copies)
+            await neighbours.consul.write(volumes.MOVED_KEY, lines)
         return await agent_tokens.ensure(settings, neighbours.consul, members)
 
 

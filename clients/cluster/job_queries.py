@@ -10,6 +10,7 @@ from urllib.parse import quote
 from clients.cluster.job_status import ON_EVERY_MACHINE, Observed, Raw
 from clients.cluster.nomad import Nomad
 from clients.cluster.nomad_responses import (
+    accepts_jobs,
     allocation_of,
     capacity_of,
     causes_in,
@@ -93,7 +94,7 @@ class JobQueries:
     def capacity(self) -> list[Capacity]:
         """The resources of the machines that accept jobs, by name."""
         allocations = self._allocations()
-        return [capacity_of(node, allocations) for node in self._nodes()]
+        return [capacity_of(node, allocations) for node in self._nodes() if accepts_jobs(node)]
 
     def report(self, name: str) -> JobReport:
         """A job's status, with the reasons if it is not running. Raises NotFound."""
@@ -230,14 +231,10 @@ class JobQueries:
         return sorted(found, key=lambda each: (each["CreateIndex"], each["ID"]))
 
     def _nodes(self) -> list[Raw]:
-        """The nodes that accept jobs, by name."""
+        """All nodes, by name."""
         with self._nomad.errors():
             nodes = self._api.nodes.get_nodes(resources=True)
-        return [
-            node
-            for node in sorted(nodes, key=lambda node: node["Name"])
-            if (node["Status"], node["SchedulingEligibility"]) == ("ready", "eligible")
-        ]
+        return sorted(nodes, key=lambda node: node["Name"])
 
     def _ask(self, job: Raw, *path: str, method: str = "get", body: Raw | None = None) -> Any:
         """Send a request below `/v1/job/ID`, in the job's namespace."""

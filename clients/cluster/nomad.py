@@ -8,9 +8,9 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from http import HTTPStatus
-from typing import Any
+from typing import Annotated, Any
 
-from pydantic import BaseModel, ConfigDict, Field, TypeAdapter
+from pydantic import BaseModel, BeforeValidator, ConfigDict, Field, TypeAdapter
 
 from clients.cluster.nomad_responses import ALIVE, warnings_of
 from clients.errors import Conflict, ServiceUnreachable, refusal
@@ -52,6 +52,9 @@ class Node(BaseModel):
     eligibility: str = Field(default="eligible", validation_alias="SchedulingEligibility")
     is_drained: bool = Field(default=False, validation_alias="Drain")
     """Whether a drain of this node is in progress."""
+    volumes: Annotated[frozenset[str], BeforeValidator(lambda found: set(found or ()))] = Field(
+        default=frozenset(), validation_alias="HostVolumes"
+    )
 
 
 _NODES = TypeAdapter(tuple[Node, ...])

@@ -8,7 +8,7 @@ from typing import Any
 
 from fleet.cluster import placement_failures
 from fleet.cluster.deployments import Allocation, Capacity, Deployment
-from fleet.cluster.placement_failures import Cause, Host, Needs
+from fleet.cluster.placement_failures import Cause, Holder, Host, Needs
 from fleet.remote_text import sanitize
 
 ALIVE = ("pending", "running", "unknown")
@@ -131,15 +131,15 @@ def deployment_of(found: Mapping[str, Any]) -> Deployment:
 
 
 def causes_in(
-    job: Mapping[str, Any], failed: Mapping[str, Any], nodes: Iterable[Mapping[str, Any]]
+    job: Mapping[str, Any], failed: Mapping[str, Any], nodes: Sequence[Mapping[str, Any]]
 ) -> list[Cause]:
-    """Explain a job's `FailedTGAllocs`, given the nodes that accept jobs.
+    """Explain a job's `FailedTGAllocs`, given all nodes.
 
     Nomad reports no failure for a system job whose datacenter or node pool is empty.
     """
-    hosts, causes = list(map(_host_of, nodes)), list[Cause]()
+    hosts, causes = [_host_of(node) for node in nodes if accepts_jobs(node)], list[Cause]()
     for group in job.get("TaskGroups") or ():
-        needs, metric = _needs_of(job, group), failed.get(group["Name"])
+        needs, metric = _needs_of(job, group, nodes), failed.get(group["Name"])
         if metric is None and not job["Type"].startswith("sys"):
             continue
         if cause := placement_failures.out_of_scope(needs, hosts):
@@ -151,6 +151,10 @@ def causes_in(
     return causes
 
 
+def accepts_jobs(node: Mapping[str, Any]) -> bool:
+    return (node["Status"], node["SchedulingEligibility"]) == ("ready", "eligible")
+
+
 def _host_of(node: Mapping[str, Any]) -> Host:
     drivers = (node.get("Drivers") or {}).items()
     return Host(
@@ -160,14 +164,27 @@ def _host_of(node: Mapping[str, Any]) -> Host:
     )
 
 
-def _needs_of(job: Mapping[str, Any], group: Mapping[str, Any]) -> Needs:
-    volumes = (group.get("Volumes") or {}).values()
+def _needs_of(
+    job: Mapping[str, Any], group: Mapping[str, Any], nodes: Sequence[Mapping[str, Any]]
+) -> Needs:
+    asked = (group.get("Volumes") or {}).values()
+    volumes = tuple(each.get("Source", "") for each in asked if each.get("Type") != "csi")
+    # A reinstalled machine has a second node, which is down.
+    newest = {node["Name"]: node for node in sorted(nodes, key=lambda n: n["Status"] == "ready")}
+    away = (
+        Holder(volume=name, machine=sanitize(node["Name"]), is_drained=node["Status"] == "ready")
+        for name in volumes
+        for holders in [[n for n in newest.values() if name in (n.get("HostVolumes") or ())]]
+        for node in holders
+        if not any(map(accepts_jobs, holders))
+    )
     return Needs(
         group=group["Name"],
         datacenters=job.get("Datacenters") or ("*",),
         pool=job.get("NodePool") or "default",
         drivers=frozenset(task["Driver"] for task in group.get("Tasks") or ()),
-        volumes=tuple(each.get("Source", "") for each in volumes if each.get("Type") != "csi"),
+        volumes=volumes,
+        away=tuple(away),
     )
 
 

@@ -6,8 +6,11 @@ from datetime import datetime, timedelta
 
 from sqlalchemy.orm import Session
 
-from fleet.backup import repository, status
+from fleet.backup import repository, status, volume_status
+from fleet.cluster import volumes
+from fleet.errors import SetupFailed
 from fleet.health.models import Health
+from fleet.registry import machines
 from fleet.registry.health import addresses_of_machines_older_than
 from fleet.settings import Settings
 
@@ -29,7 +32,18 @@ def find(
         needs_copy=settings.backup_reminder and is_real(addresses, settings.lab_subnet),
         failed_units=[unit for each in fleet for unit in each.readings.failed_units or ()],
         now=now,
-    )
+    ) | _of_volumes(settings, session, now)
+
+
+def _of_volumes(settings: Settings, session: Session, now: datetime) -> dict[str, str]:
+    if not (repository.is_configured(settings) and (latest := volume_status.read(settings))):
+        return {}
+    names = {machine.name for machine in machines.listing(session)}
+    try:
+        known = [each for each in volumes.read(settings).volumes if each.machine in names]
+    except SetupFailed as error:  # must not stop the other notifications
+        return {"volume_backup_failed": error.detail}
+    return volume_status.problems(known, latest, now, MAX_AGE)
 
 
 def decide(

@@ -53,14 +53,23 @@ class Host(Frozen):
     drivers: frozenset[str] = frozenset()
 
 
+class Holder(Frozen):
+    """A machine that has a host volume, but is offline or drained."""
+
+    volume: str
+    machine: str
+    is_drained: bool
+
+
 class Needs(Frozen):
-    """What a task group requires of a machine."""
+    """What a task group requires of a machine. `away` has volumes that it needs."""
 
     group: str
     datacenters: tuple[str, ...] = ("*",)
     pool: str = "default"
     drivers: frozenset[str] = frozenset()
     volumes: tuple[str, ...] = ()
+    away: tuple[Holder, ...] = ()
 
 
 class Cause(Frozen):
@@ -109,12 +118,26 @@ def _explain(reason: str, needs: Needs, hosts: Sequence[Host]) -> tuple[str, str
         remedies = dict.fromkeys(_DRIVERS.get(driver, other) for driver in missing)
         return f"no driver {_quoted(missing or sorted(needs.drivers))}", " ".join(remedies)
     if reason == "missing compatible host volumes":
+        cause = f"the host volume {_quoted(needs.volumes)} is missing or read-only"
         folders = ", ".join(f"{name}: /srv/{name}" for name in needs.volumes)
-        return (
-            f"the host volume {_quoted(needs.volumes)} is missing or read-only",
-            f"Set `nomad_host_volumes: {{{folders}}}` {_APPLY}",
+        return cause, " ".join(map(_where_it_is, needs.away)) or (
+            "If `muster volume list` shows it, bring its data back with `muster volume restore`. "
+            f"Only for a new, empty volume: set `nomad_host_volumes: {{{folders}}}` {_APPLY}"
         )
     return next((cause, fix) for pattern, cause, fix in _REASONS if re.search(pattern, reason))
+
+
+def _where_it_is(holder: Holder) -> str:
+    name, machine = holder.volume, holder.machine
+    if holder.is_drained:
+        return (
+            f'The data of "{name}" is on {machine}, which is drained. End the drain with `muster '
+            f"cluster drain {machine} --back`, or run `muster volume move {name} --to MACHINE`."
+        )
+    return (
+        f'The data of "{name}" is on {machine}, which is offline. Switch it on or, if it is dead, '
+        f"run `muster volume restore {name} --to MACHINE`."
+    )
 
 
 def sentences(causes: Sequence[Cause]) -> tuple[str, ...]:

@@ -19,6 +19,8 @@ REMEDIES = {
     "backup_unreadable": "For details, run: muster backup check",
     "backup_old": "Run: muster backup now",
     "backup_missing": "Run: muster backup setup",
+    "volume_backup_failed": "Fix the cause, then run: muster backup now",
+    "volume_backup_old": "See: muster volume list",
     "backup_timer_failed": "See: journalctl -u muster-backup",
 }
 # A condition that came back must stay away this many times longer to count as resolved.

@@ -16,9 +16,9 @@ nomad_servers: "{{ groups['cluster_server'] | default([]) | map('extract', hostv
 
 # The name by which jobs ask for this machine in `datacenters`. Consul's datacenter is always `muster`.
 nomad_datacenter: muster
-# Folders that jobs can mount as host volumes, by name: a path, or {path, read_only, owner, group, mode}.
-# A missing folder is made for the user nobody, who runs `exec` tasks. An existing one keeps its owner, group and
-# mode unless you give them.
+# Folders that jobs can mount as host volumes, by name: a path, or {path, read_only, owner, group, mode, backup}.
+# A new volume's folder is made for the user nobody, who runs `exec` tasks. An existing one keeps its owner, group and
+# mode unless you give them. `backup` is true unless the volume is read-only.
 nomad_host_volumes: {}
 # Install Debian's CNI plugins, which `network { mode = "bridge" }` needs.
 nomad_bridge: true

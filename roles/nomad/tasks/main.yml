@@ -20,7 +20,7 @@
 
 - name: Make the host volumes
   ansible.builtin.include_tasks: volumes.yml
-  when: __nomad_own_volumes | length > 0
+  when: __nomad_placed_volumes | length > 0
 
 - name: Install the proxy of the ingress
   ansible.builtin.include_tasks: ingress.yml
@@ -52,6 +52,19 @@
     hashicorp_port: 4646
     hashicorp_is_formed: "{{ nomad_is_formed }}"
     hashicorp_patience: "{{ nomad_patience }}"
+
+# After the restart: Muster takes this as proof that Nomad offers no other volumes here.
+- name: Record the host volumes for their backups
+  ansible.builtin.copy:
+    content: "{{ __nomad_volume_record | to_nice_json }}\n"
+    dest: "{{ __nomad_record_file }}"
+    mode: "0600"
+  delegate_to: localhost
+  become: false
+  changed_when: false
+  when: __nomad_volume_record | length > 0 or __nomad_record_file is file
+  vars:
+    __nomad_record_file: "{{ nomad_secrets }}/{{ inventory_hostname }}.volumes"
 
 - name: Repair the chroots of earlier tasks
   ansible.builtin.import_tasks: unlink.yml

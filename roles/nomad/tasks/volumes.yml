@@ -4,10 +4,26 @@
     path: "{{ item.value.path }}"
     follow: true
     get_checksum: false
-  loop: "{{ __nomad_own_volumes | dict2items }}"
+  loop: "{{ __nomad_placed_volumes | dict2items }}"
   loop_control:
     label: "{{ item.key }}"
   register: nomad_volumes_found
+
+- name: Warn of missing host volumes
+  ansible.builtin.debug:
+    msg: >-
+      {{ inventory_hostname }} does not get the volume {{ item }}, because {{ __nomad_placed_volumes[item].path }} is
+      missing and its data is elsewhere. See `muster volume list` and `muster volume restore`. To begin with an empty
+      volume, make the folder yourself, then run: muster cluster create
+  loop: "{{ __nomad_missing_volumes }}"
+
+- name: Copy the script that keeps Nomad from offering a volume that has moved
+  ansible.builtin.copy:
+    src: check_volumes.py
+    dest: /usr/local/sbin/nomad-check-volumes
+    owner: root
+    group: root
+    mode: "0755"
 
 # The next task would give missing parents to the volume's owner.
 - name: Make the parent folders of new host volumes # noqa: risky-file-permissions
@@ -17,6 +33,7 @@
   loop: "{{ nomad_volumes_found.results | rejectattr('stat.exists') }}"
   loop_control:
     label: "{{ item.item.key }}"
+  when: item.item.key in __nomad_offered_volumes
 
 # An existing path may hold the owner's data, or be a socket: only the given attributes change.
 - name: Make the host volumes, and set their owners
@@ -29,6 +46,7 @@
   loop: "{{ nomad_volumes_found.results }}"
   loop_control:
     label: "{{ item.item.key }}"
+  when: item.item.key in __nomad_offered_volumes
   vars:
     __nomad_volume: >-
       {{ ({} if item.stat.exists else {'owner': 'nobody', 'group': 'nogroup', 'mode': '0755'})

@@ -88,9 +88,34 @@ __nomad_own_volumes: >-
   {%- set _ = volumes.update({name | string: given if given is mapping else {'path': given}}) -%}
   {%- endfor -%}
   {{ volumes }}
+# Muster's records (fleet/cluster/volumes.py): the volumes that this machine has had, those that moved here or away,
+# and those whose machines are all down.
+__nomad_known: "{{ {'held': [], 'arrived': {}, 'left': [], 'away': []} | combine(muster_volumes | default({})) }}"
+__nomad_placed_volumes: >-
+  {%- set volumes = {} -%}
+  {%- for name, volume in (__nomad_known.arrived | combine(__nomad_own_volumes, recursive=true)).items()
+      if name not in __nomad_known.left -%}
+  {%- set _ = volumes.update({name: volume | combine({'path': __nomad_known.arrived.get(name, volume).path})}) -%}
+  {%- endfor -%}
+  {{ volumes }}
+# Their data exists in a backup or on another machine, so an empty folder must not take their place.
+__nomad_missing_volumes: >-
+  {{ nomad_volumes_found.results | default([]) | rejectattr('stat.exists') | map(attribute='item.key')
+     | select('in', __nomad_known.held + __nomad_known.away) | list }}
+__nomad_offered_volumes: "{{ __nomad_placed_volumes | reject('in', __nomad_missing_volumes) | sort }}"
+__nomad_volume_record: >-
+  {%- set volumes = {} -%}
+  {%- for found in nomad_volumes_found.results | default([])
+      if found.item.key in __nomad_offered_volumes + __nomad_known.held -%}
+  {%- set volume = found.item.value -%}
+  {%- set read_only = volume.read_only | default(false) | bool -%}
+  {%- set backup = found.stat.isdir | default(true) and volume.backup | default(not read_only) | bool -%}
+  {%- set _ = volumes.update({found.item.key: {'path': volume.path, 'read_only': read_only, 'backup': backup}}) -%}
+  {%- endfor -%}
+  {{ volumes }}
 __nomad_volumes: >-
   {%- set volumes = {'experts': {'path': '/srv/muster/experts', 'read_only': true}} -%}
-  {%- for name, volume in __nomad_own_volumes.items() -%}
+  {%- for name, volume in __nomad_placed_volumes.items() if name in __nomad_offered_volumes -%}
   {%- set _ = volumes.update({name: {'path': volume.path, 'read_only': volume.read_only | default(false) | bool}}) -%}
   {%- endfor -%}
   {{ volumes | combine(__nomad_muster) }}

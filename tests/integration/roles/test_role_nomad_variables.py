@@ -24,6 +24,7 @@ WRONG = {
     "typo": (volume({"path": "/x", "readonly": True}), "unknown option readonly"),
     "octal": (volume({"path": "/x", "mode": 0o750}), "octal digits in quotes"),
     "maybe": (volume({"path": "/x", "read_only": "maybe"}), "must be true or false"),
+    "backup": (volume({"path": "/x", "backup": "daily"}), "backup must be true or false"),
     "owner": (volume({"path": "/x", "owner": "a:b"}), "owner must be a name or a number"),
     "name": (volume("/x", "my data"), "needs a name of letters"),
     "taken": (volume("/x", "experts"), "Muster's own volumes"),

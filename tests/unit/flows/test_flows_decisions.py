@@ -265,6 +265,8 @@ def test_who_may_start_what_is_said_by_tags() -> None:
         "backup-cluster": ["agent:write"],
         "backup-home": ["internal"],
         "check-backup": ["internal"],
+        "restore-volume": ["internal"],
+        "move-volume": ["internal"],
         "build-netboot-assets": ["agent:write"],
         "build-llama-cpp": ["agent:write"],
         "install-packages": ["agent:write", "operation"],

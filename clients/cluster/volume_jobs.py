@@ -1,0 +1,127 @@
+"""The Nomad jobs that mount host volumes. Blocking, like python-nomad."""
+
+import json
+import time
+from base64 import b64decode
+from collections.abc import Collection
+from urllib.parse import urlencode
+
+from clients.cluster.job_queries import JobQueries
+from clients.cluster.job_status import Raw
+from clients.cluster.nomad import Nomad
+from clients.cluster.nomad_responses import ALIVE, name_of, printable
+from fleet.errors import BackupFailed
+from fleet.models import Frozen
+from fleet.remote_text import sanitize
+
+_MODE, _COMMAND = "muster_backup", "muster_backup_command"
+_OUTPUT_BYTES = 8192
+
+
+class Mount(Frozen):
+    """An allocation that uses a volume, and what its job's `meta` asks for before a backup.
+
+    `commands` has the command of each running task that mounts the volume, by task name.
+    """
+
+    allocation: str
+    job: str
+    status: str
+    wants_stop: bool
+    commands: dict[str, str]
+
+
+def mounts(nomad: Nomad, machine: str, volume: str) -> list[Mount]:
+    """The allocations on a machine that use the volume and have not ended."""
+    found = list[Raw]()
+    for node in nomad.nodes():
+        if node.name == machine:
+            with nomad.errors():
+                found += nomad.api.node.get_allocations(node.id)
+    alive = (each for each in found if each["ClientStatus"] in ALIVE)
+    return [mount for each in alive if (mount := mount_of(each, volume))]
+
+
+def mount_of(allocation: Raw, volume: str) -> Mount | None:
+    """Parse an allocation; None if it does not use the volume. Pure."""
+    job = allocation["Job"]
+    group = next(each for each in job["TaskGroups"] if each["Name"] == allocation["TaskGroup"])
+    if not (labels := _labels(group, volume)):
+        return None
+    shared = (job.get("Meta") or {}) | (group.get("Meta") or {})
+    meta = {
+        task["Name"]: shared | (task.get("Meta") or {})
+        for task in group["Tasks"]
+        if labels & {each["Volume"] for each in task.get("VolumeMounts") or ()}
+    }
+    states = allocation.get("TaskStates") or {}
+    return Mount(
+        allocation=allocation["ID"],
+        job=name_of(job),
+        status=allocation["ClientStatus"],
+        wants_stop=any(each.get(_MODE) == "stop" for each in meta.values()),
+        commands={
+            task: each[_COMMAND]
+            for task, each in meta.items()
+            if each.get(_COMMAND) and states.get(task, {}).get("State") == "running"
+        },
+    )
+
+
+def services(nomad: Nomad, volume: str) -> list[str]:
+    """The service and system jobs that ask for a volume of this name, unless they are stopped."""
+    return [
+        name_of(job.spec)
+        for job in JobQueries(nomad).observe_all()
+        if job.spec["Type"] in {"service", "system"} and not job.spec["Stop"]
+        if any(_labels(group, volume) for group in job.spec["TaskGroups"])
+    ]
+
+
+def _labels(group: Raw, volume: str) -> set[str]:
+    asked = (group.get("Volumes") or {}).items()
+    return {label for label, each in asked if each["Type"] != "csi" and each["Source"] == volume}
+
+
+def make_ineligible(nomad: Nomad, machines: Collection[str]) -> None:
+    """Place no new allocations on these machines, also after they register again."""
+    for node in nomad.nodes():
+        if node.name in machines:
+            with nomad.errors():
+                nomad.api.node.eligible_node(node.id, ineligible=True)
+
+
+def stop(nomad: Nomad, mount: Mount) -> None:
+    """Stop an allocation. Its job is unchanged, so Nomad replaces it as soon as it can."""
+    with nomad.errors():
+        nomad.api.allocation.request(mount.allocation, "stop", method="post")
+
+
+def execute(nomad: Nomad, mount: Mount, task: str, seconds: float) -> tuple[int, str]:
+    """Run a task's backup command inside it; return the exit code and the end of its output.
+
+    Raises BackupFailed if it cannot start, or does not end in time.
+    """
+    from websockets.exceptions import WebSocketException  # noqa: PLC0415
+    from websockets.sync.client import connect  # noqa: PLC0415
+
+    command = json.dumps(["/bin/sh", "-c", mount.commands[task]])
+    base = str(nomad.api.address).replace("http", "ws", 1).rstrip("/")
+    url = f"{base}/v1/client/allocation/{mount.allocation}/exec"
+    url += "?" + urlencode({"task": task, "tty": "false", "command": command})
+    headers = {"X-Nomad-Token": nomad.api.token or ""}
+    deadline, output = time.monotonic() + seconds, b""
+    try:
+        with connect(url, additional_headers=headers, proxy=None) as connection:
+            connection.send(json.dumps({"stdin": {"close": True}}))
+            while time.monotonic() < deadline:
+                frame = json.loads(connection.recv(deadline - time.monotonic()))
+                if frame.get("exited"):
+                    return (frame.get("result") or {}).get("exit_code", 0), printable(output)
+                stream = frame.get("stdout") or frame.get("stderr") or {}
+                output = (output + b64decode(stream.get("data", "")))[-_OUTPUT_BYTES:]
+            raise TimeoutError(f"timed out after {seconds:.0f} s")
+    except (OSError, ValueError, WebSocketException) as error:
+        raise BackupFailed(
+            f"The {_COMMAND} of the job {mount.job} did not finish: {sanitize(str(error))}"
+        ) from error

@@ -1,0 +1,52 @@
+"""The outcome of each host volume's latest backup: `volume-backups.json` in the home."""
+
+from collections.abc import Iterable, Mapping
+from datetime import datetime, timedelta
+
+from pydantic import TypeAdapter, ValidationError
+
+from fleet.cluster.volumes import Volume
+from fleet.host.atomic_files import atomic_write
+from fleet.models import Frozen
+from fleet.settings import Settings
+
+_FILE = "volume-backups.json"
+
+
+class Latest(Frozen):
+    """The time of the last good backup, and the reason if the last attempt failed."""
+
+    saved_at: datetime | None = None
+    failure: str | None = None
+
+
+_BY_VOLUME = TypeAdapter(dict[str, Latest])
+
+
+def read(settings: Settings) -> dict[str, Latest]:
+    """The outcomes by volume id."""
+    try:
+        return _BY_VOLUME.validate_json((settings.home / _FILE).read_bytes())
+    except (FileNotFoundError, ValidationError):
+        return {}
+
+
+def record(settings: Settings, volume: Volume, latest: Latest) -> None:
+    """Store an outcome. The caller holds the backup lock."""
+    text = _BY_VOLUME.dump_json(read(settings) | {volume.id: latest}, indent=2)
+    atomic_write(settings.home / _FILE, text + b"\n")
+
+
+def problems(
+    volumes: Iterable[Volume], latest: Mapping[str, Latest], now: datetime, max_age: timedelta
+) -> dict[str, str]:
+    """The text of each problem with these volumes' backups, by its kind. Pure."""
+    known = [(each, latest[each.id]) for each in volumes if each.backup and each.id in latest]
+    found = {}
+    if failed := [
+        f"{volume}: {last.failure.rstrip('.')}" for volume, last in known if last.failure
+    ]:
+        found["volume_backup_failed"] = f"The last backup of a volume failed: {'; '.join(failed)}"
+    if old := [str(v) for v, last in known if last.saved_at and now - last.saved_at > max_age]:
+        found["volume_backup_old"] = f"The newest backup is over two days old: {', '.join(old)}"
+    return found

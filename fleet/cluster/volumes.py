@@ -1,0 +1,180 @@
+"""Which machine holds which host volume. Two kinds of files in `<home>/cluster` record that:
+
+- `<machine name>.volumes`: the volumes that the role `nomad` last gave to that machine
+- `volume-moves.json`: the volumes that were restored on another machine, or moved there
+
+Both outlive a machine's reinstallation and retirement. A move takes precedence over the inventory.
+"""
+
+import re
+from collections.abc import Collection, Mapping, Sequence
+from pathlib import Path, PurePosixPath
+from typing import Any
+
+from pydantic import TypeAdapter, ValidationError
+
+from fleet.cluster.credentials import folder_of
+from fleet.errors import InvalidRequest, SetupFailed
+from fleet.host.atomic_files import atomic_write
+from fleet.models import Frozen, Machine
+from fleet.names import did_you_mean
+from fleet.settings import Settings
+
+MOVED_KEY = "muster-volumes/moved"
+"""The key in Consul that roles/nomad/files/check_volumes.py reads before Nomad starts."""
+_MOVES = "volume-moves.json"
+# No braces: Ansible would read them as a template.
+_NEW_PATH = re.compile(r"(/(?!\.\.?(/|$))[\w .+@-]+)+")
+
+
+class Folder(Frozen):
+    """A volume as the role `nomad` records it."""
+
+    path: str
+    read_only: bool = False
+    backup: bool = True
+
+
+class Volume(Folder):
+    """A host volume on `machine`. It was made on `origin`, and has old copies on `former`."""
+
+    name: str
+    machine: str
+    origin: str
+    former: tuple[str, ...] = ()
+
+    @property
+    def id(self) -> str:
+        """Identifies the volume's backups, also after a move."""
+        return f"{self.origin}/{self.name}"
+
+    def __str__(self) -> str:
+        return f"{self.name} on {self.machine}"
+
+
+class Placement(Frozen):
+    """All volumes. `given` has each machine's record, by volume name."""
+
+    given: Mapping[str, Mapping[str, Folder]] = {}
+    moves: tuple[Volume, ...] = ()
+
+    @property
+    def volumes(self) -> list[Volume]:
+        moved = {(machine, v.name) for v in self.moves for machine in (v.machine, *v.former)}
+        found = [
+            Volume(name=name, machine=machine, origin=machine, **folder.model_dump())
+            for machine, folders in self.given.items()
+            for name, folder in folders.items()
+            if (machine, name) not in moved
+        ]
+        for volume in self.moves:
+            folder = self.given.get(volume.machine, {}).get(volume.name, volume)
+            found.append(volume.model_copy(update={"backup": folder.backup}))
+        return sorted(found, key=lambda each: (each.name, each.machine))
+
+    @property
+    def old_copies(self) -> list[tuple[str, str]]:
+        """The (machine, volume name) of each copy that jobs must not use any more."""
+        left = {(machine, each.name) for each in self.moves for machine in each.former}
+        return sorted(left - {(each.machine, each.name) for each in self.moves})
+
+    def on(self, machine: str) -> list[Volume]:
+        return [each for each in self.volumes if each.machine == machine]
+
+    def is_applied(self, machine: str) -> bool:
+        """Whether the machine was configured after the last move of a volume to or from it."""
+        given = {name: folder.path for name, folder in self.given.get(machine, {}).items()}
+        return given == {each.name: each.path for each in self.on(machine)}
+
+    def choose(self, name: str, machine: str | None = None) -> Volume:
+        """The volume that is, or else was, on `machine`. Raises InvalidRequest."""
+        found = named = [each for each in self.volumes if each.name == name]
+        if machine:
+            found = [each for each in named if machine == each.machine]
+            found = found or [each for each in named if machine in each.former]
+        if len(found) > 1:
+            raise InvalidRequest(
+                f"There are volumes {name} on {', '.join(each.machine for each in found)}.",
+                remedy="Choose one with --from MACHINE.",
+            )
+        if not found:
+            near = "" if named else did_you_mean(name, {each.name for each in self.volumes})
+            where = f" on {machine[:100]!r}" if machine else ""
+            raise InvalidRequest(
+                f"There is no volume {name[:100]!r}{where}.",
+                remedy=near or "See: muster volume list",
+            )
+        return found[0]
+
+    def destination(self, volume: Volume, machine: str, path: str | None = None) -> Volume:
+        """The volume as it would be on `machine`. Raises InvalidRequest if it cannot go there."""
+        if machine == volume.machine:
+            if path not in {None, volume.path}:
+                raise InvalidRequest(
+                    f"{volume} is in {volume.path}; --path is only for another machine."
+                )
+            return volume
+        if path is not None and not _NEW_PATH.fullmatch(path):
+            raise InvalidRequest(
+                f"{path[:200]!r} is not a plain absolute path.", remedy="Use one such as /srv/data."
+            )
+        folder = PurePosixPath(path or volume.path)
+        for other in self.on(machine):
+            if other.name == volume.name:
+                raise InvalidRequest(
+                    f"{machine} has a volume {volume.name} of its own.",
+                    remedy="Choose another machine.",
+                )
+            if folder.is_relative_to(other.path) or Path(other.path).is_relative_to(folder):
+                raise InvalidRequest(
+                    f"{folder} overlaps with the volume {other}, in {other.path}.",
+                    remedy="Choose another folder with --path.",
+                )
+        former = tuple(sorted({*volume.former, volume.machine} - {machine}))
+        return volume.model_copy(update={"machine": machine, "path": str(folder), "former": former})
+
+    def variables(self, fleet: Collection[Machine]) -> dict[str, dict[str, Any]]:
+        """The role's `muster_volumes` for each machine that needs it, by machine name."""
+        down = {"off", "offline"}
+        up = {m.name for m in fleet if m.health.status not in down}
+        volumes, old_copies = self.volumes, self.old_copies
+        away = sorted({v.name for v in volumes} - {v.name for v in volumes if v.machine in up})
+        found = {
+            machine.name: {
+                "held": [each.name for each in volumes if each.machine == machine.name],
+                "arrived": {
+                    each.name: each.model_dump(include=set(Folder.model_fields))
+                    for each in self.moves
+                    if each.machine == machine.name
+                },
+                "left": [name for former, name in old_copies if former == machine.name],
+                "away": list(away),
+            }
+            for machine in fleet
+        }
+        return {name: variables for name, variables in found.items() if any(variables.values())}
+
+
+def read(settings: Settings) -> Placement:
+    """Read the records. Raises SetupFailed if one is damaged."""
+    folder = folder_of(settings)
+    given = {file.stem: _read(file, dict[str, Folder]) for file in folder.glob("*.volumes")}
+    moves = _read(folder / _MOVES, tuple[Volume, ...]) if (folder / _MOVES).exists() else ()
+    return Placement(given=given, moves=moves)
+
+
+def record_move(settings: Settings, volume: Volume) -> None:
+    """Record a volume's new machine. The caller holds the backup lock."""
+    moves = [*(each for each in read(settings).moves if each.id != volume.id), volume]
+    text = TypeAdapter(Sequence[Volume]).dump_json(moves, indent=2)
+    atomic_write(folder_of(settings) / _MOVES, text + b"\n", 0o600)
+
+
+def _read(file: Path, kind: Any) -> Any:
+    try:
+        return TypeAdapter(kind).validate_json(file.read_bytes())
+    except ValidationError:
+        raise SetupFailed(
+            f"The record of host volumes {file} is damaged.",
+            remedy="Take it from a backup: muster restore --to FOLDER",
+        ) from None

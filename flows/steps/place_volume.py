@@ -1,0 +1,113 @@
+"""Put a host volume's files on a machine and let its jobs follow: the steps of restore and move."""
+
+import asyncio
+from collections.abc import Sequence
+from contextlib import ExitStack
+from typing import Annotated
+
+from pydantic import Field
+
+from clients.cluster import connection, volume_jobs
+from fleet.cluster import servers, volumes
+from fleet.errors import MusterError
+from fleet.models import Machine
+from flows.runtime.runs import Run, label_run, machines_held
+from flows.runtime.step import run_step, step
+from flows.steps.join_cluster import PLAYBOOK, play_again
+from tasks.backup import work
+from tasks.backup.save import save
+from tasks.retry import Log
+from tasks.volumes.backup import holder_of, store
+from tasks.volumes.folder import RemoteFolder
+from tasks.volumes.jobs import VolumeJobs
+from tasks.volumes.repository import VolumeRepository
+from tasks.volumes.restore import Plan, Request, plan
+
+VolumeName = Annotated[str, Field(pattern=r"^[A-Za-z0-9][A-Za-z0-9_.-]*$", max_length=200)]
+
+
+def place_volume(run: Run, request: Request, log: Log) -> str:
+    """Carry out the request. Until a move is recorded, a failure leaves the volume where it was."""
+    with work.locked(run.settings), ExitStack() as held:
+        fleet = run.records.fleet()
+        planned = run_step("plan", lambda: plan(run.settings, fleet, request))
+        volume, jobs = planned.after, VolumeJobs(run.settings, fleet, planned.before)
+        target = holder_of(volume, fleet)
+        former = [each for each in servers.members(fleet) if each.name in volume.former]
+        label_run([target.name])
+        involved = {each.id: each for each in (target, *former, *jobs.holders())}
+        held.enter_context(machines_held(run, list(involved.values()), log))
+        with ExitStack() as paused:
+            if not planned.is_there:
+                if request.is_move:
+                    run_step("run the jobs' commands", lambda: jobs.run_commands(jobs.mounts()))
+                log.info("Stopping the jobs that use %s.", planned.before)
+                paused.enter_context(jobs.stopped())
+                _copy(run, planned, fleet, log)
+            _offer(run, jobs, target, former, log)
+        jobs.release(involved.values())
+        if volume.former:
+            _save_home(run, log)
+        names = jobs.ask(lambda nomad: volume_jobs.services(nomad, volume.name))
+        log.info("The volume %s is in %s on %s.", volume.name, volume.path, volume.machine)
+        if names and not jobs.is_drained(target):
+            run_step("wait for the jobs", lambda: jobs.wait_until_started(names))
+            log.info("Running: %s.", ", ".join(names))
+    return f"The volume {volume.name} is on {volume.machine}."
+
+
+@step("copy the files")
+def _copy(run: Run, planned: Plan, fleet: Sequence[Machine], log: Log) -> None:
+    before, after, backup = planned.before, planned.after, planned.backup
+    repository, target = VolumeRepository(run.settings), holder_of(after, fleet)
+    if backup is None:
+        log.info("Backing up %s.", before)
+        source = RemoteFolder(run.settings, holder_of(before, fleet), before.path)
+        backup = store(repository, before, source)
+    log.info("Unpacking backup %s on %s.", backup.id, target.name)
+    if kept := repository.restore(backup, RemoteFolder(run.settings, target, after.path)):
+        log.info("The replaced files are in %s, until you delete them.", kept)
+    if after != before:
+        volumes.record_move(run.settings, after)
+        log.info("The old copy stays in %s on %s, unused.", before.path, before.machine)
+    text = f"volume {after.name} restored from backup {backup.id} of {before.machine}"
+    noted = [each for each in fleet if each.name in {before.machine, after.machine}]
+    note = f"{text} on {target.name}"
+    run.records.note("volume-restored", [(m.id, note, {"flow_run_id": run.id}) for m in noted])
+
+
+def _offer(
+    run: Run, jobs: VolumeJobs, target: Machine, former: Sequence[Machine], log: Log
+) -> None:
+    """Make the target offer the volume to Nomad, and no former machine its old copy."""
+    settings, name = run.settings, jobs.volume.name
+    run_step(
+        "publish the moves",
+        lambda: asyncio.run(connection.ensure_agent_tokens(settings, jobs.fleet)),
+        retry=True,
+    )
+    placement = volumes.read(settings)
+    nodes = jobs.ask(lambda nomad: nomad.nodes())
+    is_offered = any(
+        n.name == target.name and n.status == "ready" and name in n.volumes for n in nodes
+    )
+    if not (is_offered and placement.is_applied(target.name)):
+        play_again(PLAYBOOK, [target], "nomad", "rejoin")
+    outdated = [each for each in former if not placement.is_applied(each.name)]
+    here = asyncio.run(connection.present(settings, outdated))
+    for machine in outdated:
+        try:
+            if machine in here:
+                play_again(PLAYBOOK, [machine], "nomad")
+                continue
+        except MusterError as error:
+            log.warning("%s", error.detail)
+        log.warning("%s gets no jobs until the hourly check has reconfigured it.", machine.name)
+
+
+def _save_home(run: Run, log: Log) -> None:
+    """A restore of last night's home would look for the volume on its former machine."""
+    try:
+        save(run.settings)
+    except (MusterError, OSError) as error:
+        log.warning("The move is not in a backup of the home yet: %s", error)

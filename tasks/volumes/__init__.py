@@ -1,0 +1,1 @@
+"""Back up and restore the host volumes of Nomad jobs."""

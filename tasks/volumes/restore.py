@@ -1,0 +1,105 @@
+"""Plan the restore of a host volume, and restore those of a machine with a new disk."""
+
+from collections.abc import Sequence
+
+from fleet.cluster import servers, volumes
+from fleet.cluster.volumes import Volume
+from fleet.errors import InvalidRequest, UnknownMachine, Unreachable
+from fleet.models import Frozen, Machine
+from fleet.names import did_you_mean
+from fleet.settings import Settings
+from tasks.backup import work
+from tasks.volumes.backup import holder_of
+from tasks.volumes.folder import RemoteFolder
+from tasks.volumes.jobs import VolumeJobs
+from tasks.volumes.repository import VolumeBackup, VolumeRepository
+
+
+class Request(Frozen):
+    """The arguments of `muster volume restore`, or with `is_move` of `muster volume move`."""
+
+    name: str
+    source: str | None = None
+    to: str | None = None
+    path: str | None = None
+    backup: str | None = None
+    is_move: bool = False
+
+
+class Plan(Frozen):
+    """What a request will do. A move has no `backup` yet; with `is_there`, no files are copied."""
+
+    before: Volume
+    after: Volume
+    backup: VolumeBackup | None = None
+    is_there: bool = False
+
+
+def plan(settings: Settings, fleet: Sequence[Machine], request: Request) -> Plan:
+    """Check a request against the machines and the repository. Raises MusterError."""
+    placement = volumes.read(settings)
+    before = placement.choose(request.name, request.source)
+    target = _member(fleet, request.to) if request.to else holder_of(before, fleet)
+    after = placement.destination(before, target.name, request.path)
+    elsewhere = f"If it is dead: muster volume restore {before.name} --to MACHINE"
+    state = _state(RemoteFolder(settings, target, after.path), elsewhere * (after == before))
+    # Repeating a command must not overwrite what the job has written since.
+    if request.to and after == before and state in {"used", "restored"}:
+        if request.backup:
+            raise InvalidRequest(f"The volume is already on {target.name}.", remedy="Omit --to.")
+        return Plan(before=before, after=after, is_there=True)
+    if after != before:
+        if state == "used" and target.name not in before.former:
+            raise InvalidRequest(
+                f"{after.path} on {target.name} already has other files.",
+                remedy="Choose another folder with --path, or move them away.",
+            )
+        if VolumeJobs(settings, fleet, before).is_drained(target):
+            raise InvalidRequest(
+                f"{target.name} is drained, so no job could follow the volume.",
+                remedy=f"Run: muster cluster drain {target.name} --back",
+            )
+    repository = VolumeRepository(settings)
+    if not request.is_move:
+        return Plan(before=before, after=after, backup=repository.choose(before, request.backup))
+    remedy = f"To use its newest backup: muster volume restore {before.name} --to {target.name}"
+    if _state(RemoteFolder(settings, holder_of(before, fleet), before.path), remedy) == "missing":
+        raise InvalidRequest(f"{before.path} is missing on {before.machine}.", remedy=remedy)
+    return Plan(before=before, after=after, is_there=after == before)
+
+
+def restore_missing(settings: Settings, machine: Machine) -> list[Volume]:
+    """Restore a machine's volumes whose folders are missing or empty; return those volumes.
+
+    Needs neither Prefect nor the cluster: only the restored home, and SSH to the machine. Call
+    `restore_missing(settings, machine)` before the cluster's playbook runs on the machine, because
+    that gives Nomad only the volumes whose folders exist. Folders with files and volumes without a
+    backup are left alone, so it can be repeated. Raises MusterError.
+    """
+    restored = list[Volume]()
+    with work.locked(settings):
+        for volume in volumes.read(settings).on(machine.name):
+            repository = VolumeRepository(settings)
+            folder = RemoteFolder(settings, machine, volume.path)
+            if folder.state() in {"missing", "empty"} and (backups := repository.backups(volume)):
+                repository.restore(backups[-1], folder)
+                restored.append(volume)
+    return restored
+
+
+def _member(fleet: Sequence[Machine], name: str) -> Machine:
+    members = {each.name: each for each in servers.members(fleet)}
+    if name not in members:
+        raise UnknownMachine(
+            f"The cluster has no member {name[:100]!r}.",
+            remedy=did_you_mean(name, members) or "See: muster cluster status",
+        )
+    return members[name]
+
+
+def _state(folder: RemoteFolder, remedy: str) -> str:
+    try:
+        return folder.state()
+    except Unreachable as error:
+        error.remedy = remedy or error.remedy
+        raise

@@ -1,0 +1,186 @@
+"""A job's volume outlives its machine, on a laboratory cluster. The tests run in order."""
+
+import json
+import os
+import signal
+import subprocess
+import sys
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import dataclass
+from typing import Any
+
+import pytest
+
+from cli.laboratory.machines import laboratory_settings
+from cli.registry import known_machines
+from fleet import todo
+from fleet.cluster.servers import is_server
+from fleet.host.namespaces import connect
+from fleet.operations import drains
+from fleet.settings import Settings
+from lab import machine as laboratory
+from lab.addresses import lab_names
+from tasks.volumes.restore import restore_missing
+from tests.support.cluster_up import Muster, muster_up, settings_of
+from tests.support.laboratory import inside
+from tests.support.waiting import wait_for
+
+pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(1800)]
+
+SECONDS = 300.0
+
+
+@dataclass(frozen=True)
+class Lab:
+    """The volume `data` begins on `client`."""
+
+    settings: Settings
+    run: Muster
+    server: str
+    client: str
+
+    def muster(self, *arguments: str, code: int = 0) -> str:
+        done = self.run(*arguments)
+        assert code == done.returncode, done.stdout + done.stderr
+        return done.stdout + done.stderr
+
+    def json(self, *arguments: str) -> Any:
+        return json.loads(self.run(*arguments, "--json").stdout)
+
+    def volumes(self) -> list[tuple[str, str, str]]:
+        return [(v["name"], v["machine"], v["state"]) for v in self.json("volume", "list")]
+
+    def shell(self, name: str, script: str) -> str:
+        return inside(self.settings, name, "sh", "-c", f"{script}; true").strip()
+
+    def machine(self, name: str) -> Any:
+        return next(each for each in known_machines(self.settings) if each.name == name)
+
+    def member(self, name: str) -> Any:
+        return next(m for m in self.json("cluster", "status")["members"] if m["name"] == name)
+
+    def served(self, name: str, file: str = "note") -> str:
+        """What the job on this machine serves; empty if nothing answers."""
+        netns, address = lab_names(self.settings.home).netns, self.machine(name).address
+        with suppress(OSError), connect(netns, address, 8080, timeout=20) as connection:
+            connection.sendall(f"GET /{file} HTTP/1.0\r\n\r\n".encode())
+            answer = b"".join(iter(lambda: connection.recv(4096), b""))
+            return answer.partition(b"\r\n\r\n")[2].decode().strip()
+        return ""
+
+    def await_served(self, name: str, file: str = "note") -> str:
+        return wait_for(f"the job on {name}", lambda: self.served(name, file), SECONDS)
+
+
+@pytest.fixture(scope="module")
+def lab(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Lab]:
+    folder = tmp_path_factory.mktemp("volumes")
+    with settings_of(folder / "home") as base:
+        settings = base.model_copy(update={"agent": False, "site": base.home / "site"})
+        with muster_up(settings, 2) as run:
+            client, server = (m.name for m in sorted(known_machines(settings), key=is_server))
+            made = Lab(laboratory_settings(settings), run, server, client)
+            variables = settings.site / "inventory" / "host_vars"
+            variables.mkdir(exist_ok=True)
+            (variables / f"{client}.yaml").write_text("nomad_host_volumes: {data: /srv/data}\n")
+            made.muster("cluster", "create", "--yes")
+            made.shell(client, "echo first >/srv/data/note")
+            made.muster("deploy", "notes", "--yes")
+            made.muster("backup", "setup", str(folder / "repository"))
+            yield made
+
+
+def test_a_backup_runs_the_jobs_command_and_stops_it_meanwhile(lab: Lab) -> None:
+    assert "has no backup" in lab.muster("volume", "restore", "data", "--yes", code=1)
+    starts = lab.await_served(lab.client, "starts")
+    assert f"data on {lab.client} is in backup" in lab.muster("backup", "now")
+    assert f"{starts}\nstarted" == lab.await_served(lab.client, "starts")
+    assert "first" == lab.served(lab.client, "dump")
+
+
+def test_the_job_starts_again_after_its_backup_is_killed(lab: Lab) -> None:
+    command = [sys.executable, "-P", "-m", "cli", "backup", "now"]
+    # This fake tar hangs, so the job is still stopped when the backup dies.
+    tar = "printf '#!/bin/sh\\ntouch /run/reading; exec sleep 60\\n' >/usr/local/bin/tar"
+    lab.shell(lab.client, f"{tar}; chmod +x /usr/local/bin/tar")
+    with subprocess.Popen(
+        command, env=os.environ | lab.settings.to_environment(), start_new_session=True
+    ) as backup:
+        wait_for("tar", lambda: lab.shell(lab.client, "ls /run/reading 2>/dev/null"), SECONDS)
+        served = lab.served(lab.client)
+        os.killpg(backup.pid, signal.SIGKILL)
+    lab.shell(lab.client, "rm /usr/local/bin/tar")
+    assert "" == served
+    assert "first" == lab.await_served(lab.client)
+    assert 1 == len(lab.json("volume", "list", "data"))
+
+
+def test_a_volume_is_restored_on_another_machine_and_its_job_serves_the_old_data(lab: Lab) -> None:
+    lab.shell(lab.client, "echo unsaved >/srv/data/note; sync")
+    laboratory.crash(lab.settings, lab.client)
+    assert "was not backed up" in lab.muster("backup", "now", code=1)
+    assert "volume_backup_failed" in {each["kind"] for each in lab.json("status")["attention"]}
+    wait_for("TODO.md", lambda: "volume_backup_failed" in lab.settings.todo_file.read_text())
+    advice = f"is on {lab.client}, which is offline"
+    wait_for("the advice", lambda: advice in lab.muster("cluster", "jobs", "notes"), SECONDS)
+
+    lab.muster("volume", "restore", "data", "--to", lab.server, "--yes")
+    assert "first" == lab.await_served(lab.server)
+    assert [("data", lab.server, "ready")] == lab.volumes()
+
+    lab.shell(lab.server, "echo second >/srv/data/note")
+    assert "already on" in lab.muster("volume", "restore", "data", "--to", lab.server, "--yes")
+    assert "second" == lab.await_served(lab.server)
+
+
+def test_the_dead_machine_returns_without_its_old_copy(lab: Lab) -> None:
+    """Its inventory still names the volume."""
+    laboratory.boot(lab.settings, lab.client)
+    starts = lab.shell(lab.client, "cat /srv/data/starts")
+    refusal = "journalctl -b -u nomad | grep 'data moved to another machine'"
+    wait_for("Nomad to refuse to start", lambda: lab.shell(lab.client, refusal), SECONDS)
+    assert not lab.member(lab.client)["runs_jobs"]
+    assert drains.is_marked(lab.settings, lab.machine(lab.client))
+
+    lab.muster("cluster", "check")
+    wait_for("it to take jobs", lambda: not lab.member(lab.client)["is_drained"], SECONDS)
+    assert lab.member(lab.client)["runs_jobs"]
+    lab.muster("cluster", "drain", lab.server)
+    assert f"is on {lab.server}, which is drained" in lab.muster("cluster", "jobs", "notes")
+    lab.muster("cluster", "drain", lab.server, "--back")
+    assert "second" == lab.await_served(lab.server)
+    assert starts == lab.shell(lab.client, "cat /srv/data/starts")
+
+
+def test_a_move_takes_the_present_files(lab: Lab) -> None:
+    lab.muster("volume", "move", "data", "--to", lab.client, "--yes")
+    assert "second" == lab.await_served(lab.client)
+    assert "unsaved" == lab.shell(lab.client, "cat /srv/data.muster-restore/before-*/note")
+    assert [("data", lab.client, "ready")] == lab.volumes()
+    assert not lab.member(lab.server)["is_drained"]
+    wait_for(
+        "the alert to end",
+        lambda: (
+            not [
+                e for e in todo.read(lab.settings.todo_file) if e.open and "volume_backup" in e.flow
+            ]
+        ),
+    )
+
+
+def test_a_missing_volume_is_not_made_anew_but_restored(lab: Lab) -> None:
+    lab.shell(lab.client, "rm -r /srv/data")
+    lab.muster("cluster", "create", "--yes")
+    assert "" == lab.shell(lab.client, "ls -d /srv/data 2>/dev/null")
+    assert [("data", lab.client, "missing")] == lab.volumes()
+    lab.muster("volume", "restore", "data", "--yes")
+    assert "second" == lab.await_served(lab.client)
+
+
+def test_only_missing_volumes_are_restored_without_the_cluster(lab: Lab) -> None:
+    machine = lab.machine(lab.client)
+    assert [] == restore_missing(lab.settings, machine)
+    lab.shell(lab.client, "rm -r /srv/data")
+    assert ["data"] == [each.name for each in restore_missing(lab.settings, machine)]
+    assert "second" == lab.shell(lab.client, "cat /srv/data/note")

@@ -26,7 +26,7 @@ def build_cluster(
     """Join all machines that are ready to one cluster, and choose its servers.
 
     Run it again to replace a server that is lost or whose disk fails, or after machines were added.
-    Machines that become ready later join by themselves.
+    Machines that become ready later join by themselves. A server that is off on purpose stays one.
 
     Args:
         servers: How many servers, 1, 3 or 5; as many as fit the number of machines if left out.
@@ -35,14 +35,19 @@ def build_cluster(
     wait_for_leader(run)
     known = cluster.candidates(run.records.fleet())
     ready = run_step("find reachable machines", lambda: asyncio.run(present(run.settings, known)))
-    choices = run_step("choose servers", lambda: cluster.choose(ready, wanted=servers))
+    chosen = run_step(
+        "choose servers", lambda: cluster.choose_while_away(known, ready, wanted=servers)
+    )
+    choices = [choice for choice in chosen if choice.machine in ready]
+    staying = {choice.machine.id for choice in chosen if choice.is_server}
     credentials.want_servers(run.settings, servers)
     label_run([machine.name for machine in ready])
     with machines_held(run, ready, log):
         away = [machine for machine in known if machine not in ready]
         for machine in away:
             log.warning("%s does not answer, and joins when it starts next", machine.name)
-        run.records.label({m.id: cluster.CLIENT for m in away if cluster.is_server(m)})
+        replaced = [m for m in away if cluster.is_server(m) and m.id not in staying]
+        run.records.label({machine.id: cluster.CLIENT for machine in replaced})
         told = form_cluster(run, choices, log)
         if here := own_member([choice.machine for choice in choices]):
             try:

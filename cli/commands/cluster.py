@@ -46,8 +46,8 @@ def create(
     from lab.store import fallback_folder
 
     loaded = settings_for_machines()
-    ready = asyncio.run(present(loaded, cluster.candidates(known_machines(loaded))))
-    choices = cluster.choose(ready, wanted=servers)
+    known = cluster.candidates(known_machines(loaded))
+    choices = cluster.choose_while_away(known, asyncio.run(present(loaded, known)), wanted=servers)
     if as_json:
         print_json(
             [
@@ -178,10 +178,13 @@ def upgrade(
     if not cluster.members(known_machines(loaded)):
         raise InvalidRequest("There is no cluster.", remedy="Make one: muster cluster create")
     run = partial(run_to_end, loaded, UPGRADE_CLUSTER, tell=partial(typer.echo, err=as_json))
-    artifacts = run(wanted | {"check": plan or not yes})
+    # A mistyped version must fail in the preview, which leaves no entry in TODO.md.
+    previews = plan or not yes or bool(nomad or consul)
+    artifacts = run(wanted | {"check": previews})
     found = upgrades.Plan.model_validate_json(artifacts[upgrades.PLAN_ARTIFACT])
-    if found.steps and not (plan or yes):
-        typer.confirm("Upgrade now? It cannot be undone.", abort=True, err=True)
+    if previews and not plan and (yes or found.steps):
+        if not yes:
+            typer.confirm("Upgrade now? It cannot be undone.", abort=True, err=True)
         run(wanted | {"digest": artifacts[DIGEST_ARTIFACT]})
     if as_json:
         print_json(found)

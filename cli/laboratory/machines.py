@@ -1,10 +1,11 @@
 """The laboratory's part of `up`: boot lab-1 … lab-N, and wait until they are ready."""
 
+import asyncio
 import sys
 import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import closing, contextmanager
+from contextlib import closing, contextmanager, suppress
 from datetime import UTC, datetime
 
 from cli.commands.machine import print_timeline
@@ -14,11 +15,14 @@ from cli.laboratory.preparation import BaseLaboratory
 from cli.laboratory.progress import Enrolment, decide_enrolment, describe, problem
 from cli.laboratory.watch import Boot, Watch, find_machine
 from cli.output.progress import Reporter, Step
+from cli.registry import known_machines
 from cli.up.background import BackgroundCommand
 from cli.up.control_plane import PROXY, wait_for
 from cli.up.supervisor import Supervisor
+from clients.cluster.connection import read_status
 from clients.prefect.client import Prefect
 from fleet import todo
+from fleet.cluster import credentials
 from fleet.errors import MusterError
 from fleet.registry import events, jobs, machines, tokens
 from fleet.registry.database import Registry, open_registry
@@ -45,6 +49,7 @@ _BOOTS_AT_ONCE = 4
 _STOP_SECONDS = 15.0
 _BASE_SECONDS = 1800.0
 _ENTRY_SECONDS = 20.0
+_ELECTION_SECONDS = 180.0
 
 
 class Laboratory(BaseLaboratory):
@@ -103,8 +108,9 @@ class Laboratory(BaseLaboratory):
         """Join the machines into a cluster if needed; return an error message on failure."""
         with self._reporter.step("one cluster of them") as step:
             try:
-                run = start(prefect, BUILD_CLUSTER, {})
-                follow(self.settings, prefect, run, step.detail)
+                if not self._has_come_back():
+                    run = start(prefect, BUILD_CLUSTER, {})
+                    follow(self.settings, prefect, run, step.detail)
             except MusterError as error:
                 step.failed("the cluster is not complete")
                 self.remedy = (
@@ -115,6 +121,19 @@ class Laboratory(BaseLaboratory):
         if fallback_folder(self.settings).exists():
             self._reporter.say(NOTICE)
         return []
+
+    def _has_come_back(self) -> bool:
+        """Wait for the cluster of an earlier start. False if there is none, or it needs work."""
+        fleet, deadline = known_machines(self.settings), time.monotonic() + _ELECTION_SECONDS
+        if not credentials.has_joined_all(self.settings, fleet):
+            return False
+        while time.monotonic() < deadline:
+            with suppress(MusterError):
+                status = asyncio.run(read_status(self.settings, fleet))
+                if not status.findings:
+                    return True
+            time.sleep(_POLL_SECONDS * 4)
+        return False
 
     def run_lines(self) -> list[str]:
         """Return the URL of each machine's flow run in Prefect's UI."""

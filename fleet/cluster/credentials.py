@@ -153,6 +153,14 @@ def is_formed(settings: Settings) -> bool:
     return (folder_of(settings) / "formed").exists()
 
 
+def has_joined_all(settings: Settings, machines: Sequence[Machine]) -> bool:
+    """Whether there is a cluster, and this release has made each ready machine a member."""
+    return is_formed(settings) and all(
+        servers.LABEL in machine.labels and is_up_to_date(settings, machine)
+        for machine in servers.candidates(machines)
+    )
+
+
 def mark_as_formed(settings: Settings) -> None:
     (folder_of(settings) / "formed").touch()
 

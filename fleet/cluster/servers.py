@@ -168,6 +168,18 @@ def choose(machines: Sequence[Machine], *, wanted: int | None = None) -> list[Ch
     ]
 
 
+def choose_while_away(
+    known: Sequence[Machine], answering: Sequence[Machine], *, wanted: int | None = None
+) -> list[Choice]:
+    """Like `choose`, among the machines that answer and the servers that are off on purpose.
+
+    If fewer servers are wanted than there are, those that are off are the first to go.
+    """
+    off = [m for m in known if m not in answering and is_server(m) and m.health.status == "off"]
+    shrinks = wanted is not None and wanted < sum(map(is_server, known))
+    return choose([*answering, *(() if shrinks else off)], wanted=wanted)
+
+
 def turns(choices: Sequence[Choice], voters: Collection[str]) -> list[Sequence[Choice]]:
     """Order role changes in a running cluster into batches.
 

@@ -1,15 +1,18 @@
 """Who is a server of the cluster."""
 
 from datetime import UTC, datetime, timedelta
+from pathlib import Path
 
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from fleet.cluster import credentials
 from fleet.cluster import servers as cluster
 from fleet.errors import InvalidRequest
 from fleet.hardware import Disk, Hardware
 from fleet.models import Machine
+from fleet.settings import Settings
 from fleet.states import MachineState
 
 NOW = datetime(2026, 11, 24, tzinfo=UTC)
@@ -144,3 +147,32 @@ def test_without_a_server_nothing_is_left() -> None:
         cluster.rest_of(fleet, {"b"})
     with pytest.raises(InvalidRequest, match="There is no cluster"):
         cluster.rest_of([pc("a")], {"a"})
+
+
+@pytest.mark.parametrize(
+    ("status", "wanted", "expected"),
+    [("off", None, "abc"), ("off", 3, "abc"), ("off", 1, "b"), ("offline", None, "bcd")],
+)
+def test_a_server_that_is_off_on_purpose_stays_one(
+    status: str, wanted: int | None, expected: str
+) -> None:
+    """A lost server is replaced, and the only server is never one that is off."""
+    a, b, c = (pc(name, labels={"cluster": "server"}) for name in "abc")
+    a = a.model_copy(update={"health": a.health.model_copy(update={"status": status})})
+    answering = [b, c, pc("d")]
+    choices = cluster.choose_while_away([a, *answering], answering, wanted=wanted)
+    assert expected == "".join(each.machine.name for each in choices if each.is_server)
+
+
+def test_a_formed_cluster_needs_building_only_for_a_new_or_outdated_member(tmp_path: Path) -> None:
+    """`up --cluster` asks this at each start."""
+    settings, member = Settings(home=tmp_path), pc("a", labels={"cluster": "server"})
+    member = member.model_copy(update={"address": "10.0.0.1", "ssh_host_keys": ("key",)})
+    credentials.node_token(settings, member)
+    assert not credentials.has_joined_all(settings, [member])
+    credentials.mark_as_formed(settings)
+    assert not credentials.has_joined_all(settings, [member])
+    credentials.mark_as_up_to_date(settings, member)
+    assert credentials.has_joined_all(settings, [member])
+    new = member.model_copy(update={"id": "b", "name": "b", "labels": {}})
+    assert not credentials.has_joined_all(settings, [member, new])

@@ -1,9 +1,9 @@
 """Open settings and registry for a command."""
 
 import os
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, TypeVar
 
 from cli.up.claim import holder
 from fleet.backup.contents import refuse_unfinished_restore
@@ -12,7 +12,10 @@ from fleet.registry.database import Registry, open_registry
 from fleet.settings import Settings, load_settings
 
 if TYPE_CHECKING:
+    from clients.cluster.nomad_jobs import Jobs
     from fleet.models import Machine
+
+T = TypeVar("T")
 
 
 def settings() -> Settings:
@@ -57,6 +60,18 @@ def known_machines(loaded: Settings) -> "list[Machine]":
 
     with registry(loaded) as opened, opened.read() as session:
         return machines.listing(session)
+
+
+def on_jobs(loaded: Settings, work: "Callable[[Jobs], T]") -> T:
+    """Call `work` with the client for the cluster's Nomad jobs."""
+    import asyncio
+
+    from clients.cluster.connection import on_nomad
+    from clients.cluster.nomad_jobs import Jobs
+    from fleet.cluster.job_history import history_of
+
+    machines, history = known_machines(loaded), history_of(loaded)
+    return asyncio.run(on_nomad(loaded, machines, lambda nomad: work(Jobs(nomad, history))))
 
 
 def _check_home(settings: Settings) -> None:

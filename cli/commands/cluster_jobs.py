@@ -1,18 +1,12 @@
 """The `muster cluster` commands that show and change jobs."""
 
-from collections.abc import Callable
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, TypeVar
+from typing import Annotated
 
 import typer
 
 from cli.commands import cluster_open
 
-if TYPE_CHECKING:
-    from clients.cluster.nomad_jobs import Jobs
-    from fleet.settings import Settings
-
-T = TypeVar("T")
 _MAX_PAYLOAD = 16 * 1024
 
 app = typer.Typer()
@@ -33,7 +27,7 @@ def jobs(
 ) -> None:
     """Show what runs on the cluster, on which machines and at which addresses."""
     from cli.output.render import print_json, print_table
-    from cli.registry import settings_for_machines
+    from cli.registry import on_jobs, settings_for_machines
     from clients.cluster.nomad_jobs import Jobs
 
     loaded = settings_for_machines()
@@ -192,21 +186,8 @@ def drain(
 def _change(deployment: str, name: str, **parameters: object) -> None:
     """Run a flow on a job. A mistyped name is refused before the run starts."""
     from cli.flow_run import run_to_end
-    from cli.registry import settings_for_machines
+    from cli.registry import on_jobs, settings_for_machines
 
     loaded = settings_for_machines()
     exact = on_jobs(loaded, lambda jobs: jobs.name(name))
     run_to_end(loaded, deployment, {"name": exact, **parameters})
-
-
-def on_jobs(loaded: "Settings", work: "Callable[[Jobs], T]") -> T:
-    """Call `work` with the cluster's Nomad jobs client."""
-    import asyncio
-
-    from cli.registry import known_machines
-    from clients.cluster.connection import on_nomad
-    from clients.cluster.nomad_jobs import Jobs
-    from fleet.cluster.job_history import history_of
-
-    machines, history = known_machines(loaded), history_of(loaded)
-    return asyncio.run(on_nomad(loaded, machines, lambda nomad: work(Jobs(nomad, history))))

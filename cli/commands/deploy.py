@@ -56,10 +56,9 @@ def deploy(
     """
     from functools import partial
 
-    from cli.commands.cluster_jobs import on_jobs
     from cli.flow_run import DEPLOY_EXPERT, run_to_end
     from cli.output.render import print_json
-    from cli.registry import settings_for_machines
+    from cli.registry import on_jobs, settings_for_machines
     from fleet.configuration import job_files
     from fleet.errors import InvalidRequest, MusterError
 

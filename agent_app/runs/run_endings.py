@@ -11,6 +11,7 @@ from fleet.operations.models import MachineResult, Operation
 
 SHOWN_CHANGES = 3_000
 MAKES_READY = frozenset({"handle-call-home", "provision-machine"})
+_PLANS = frozenset({"place-experts", "upgrade-cluster"})
 _SHOWN_RESULTS = 40
 _CUT = "\n[… cut …]"
 
@@ -39,7 +40,7 @@ def ending_text(ending: Ending, language: str = "en") -> str:
     told = translate("run-ended", language, outcome=key, reason=ending.reason, **_subject(run))
     recap = f": {ending.recap}" if ending.recap and key in {"check", "ready", "done"} else ""
     text = f"{told}{recap} ({ending.link})"
-    changes = (ending.changes or "").strip() if key == "check" else ""
+    changes = (ending.changes or "").strip() if key in {"check", "plan"} else ""
     if not changes:
         return text
     return f"{text}\n{changes[:SHOWN_CHANGES]}{_CUT if len(changes) > SHOWN_CHANGES else ''}"
@@ -81,7 +82,7 @@ def _subject(run: FlowRun) -> dict[str, str]:
 def _key(run: FlowRun) -> str:
     match run.state_type:
         case "COMPLETED" if run.parameters.get("check"):
-            return "check"
+            return "plan" if run.deployment in _PLANS else "check"
         case "COMPLETED":
             return "ready" if run.deployment in MAKES_READY else "done"
         case "CANCELLED":

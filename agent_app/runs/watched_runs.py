@@ -272,7 +272,7 @@ class RunWatcher:
             link=known.link,
             reason=reason,
             recap=_description(shown, "recap"),
-            changes=_text(shown, "changes"),
+            changes=_text(shown, "changes") or _text(shown, "plan"),
             results=tuple(read_results(shown if run.deployment in {*Operation} else ())),
         )
 

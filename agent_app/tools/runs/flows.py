@@ -33,6 +33,7 @@ from clients.cluster.connection import on_nomad
 from clients.cluster.nomad_jobs import Jobs
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
+from clients.prefect.failures import PREVIEW
 from clients.prefect.models import Deployment
 from fleet.cluster import servers
 from fleet.configuration import job_files
@@ -195,6 +196,7 @@ class FlowTools:
             given,
             idempotency_key=caller.approval or uuid.uuid4().hex,
             name=named or f"{deployment.name}-{uuid.uuid4().hex[:6]}",
+            tags=(PREVIEW,) if deployment.path in PLANNED and given.get("check") else (),
         )
         await self._watcher.watch(
             run, caller.conversation, requester=caller.requester, language=caller.language
@@ -230,8 +232,8 @@ def risk_of(tags: Sequence[str]) -> Risk | None:
 
 
 def risk_of_call(path: str, risk: Risk, given: Arguments) -> Risk:
-    """Return a call's risk. Check-mode playbooks are read-only regardless of tags. Pure."""
-    is_check = path == RUN_PLAYBOOK and given.get("check") is True
+    """Return a call's risk. Check runs are read-only regardless of tags. Pure."""
+    is_check = path in {RUN_PLAYBOOK, *PLANNED} and given.get("check") is True
     return Risk.READ if is_check and risk is Risk.WRITE else risk
 
 

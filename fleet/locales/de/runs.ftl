@@ -49,11 +49,19 @@ run-subject =
         [run-playbook] Der Playbook-Lauf auf { $machine }
         [provision-machine] Das Einrichten von { $machine }
         [handle-call-home] Das Einrichten von { $machine }
+        [deploy-expert] Das Ausrollen von „{ $machine }“
+        [place-experts] Das Verteilen der Sprachmodelle
+        [build-cluster] Der Aufbau des Clusters
+        [check-cluster] Die Prüfung des Clusters
+        [backup-cluster] Die Sicherung des Clusters
+        [recover-cluster] Die Wiederherstellung des Clusters
+        [upgrade-cluster] Das Upgrade des Clusters
        *[other] { $deployment } für { $machine }
     }
 run-ended =
     { $outcome ->
         [check] Die Prüfung von { $machine } ist fertig, nichts wurde geändert
+        [plan] Das ist der Plan, nichts wurde geändert
         [ready] { $machine } ist bereit
         [done] { run-subject } ist fertig
         [cancelled] { run-subject } wurde abgebrochen

@@ -12,6 +12,7 @@ title-flow-recover-cluster = Den Cluster mit den Servern weiterführen, die noch
 title-flow-deploy-expert = „{ $name }“ auf dem Cluster ausführen
 title-flow-stop-expert = „{ $name }“ auf dem Cluster anhalten
 title-flow-place-experts = Jedem Computer des Clusters ein Sprachmodell geben
+title-flow-place-experts-check = Zeigen, welcher Computer welches Sprachmodell bekäme
 title-flow-scale-expert = „{ $name }“ { $count }-mal auf dem Cluster ausführen
 title-flow-roll-back-expert = „{ $name }“ auf die letzte Version zurücksetzen, die lief
 title-flow-drain-machine = Ändern, ob { $machines } Aufgaben des Clusters ausführt

@@ -49,11 +49,19 @@ run-subject =
         [run-playbook] The playbook run on { $machine }
         [provision-machine] Configuring { $machine }
         [handle-call-home] Configuring { $machine }
+        [deploy-expert] Deploying “{ $machine }”
+        [place-experts] Placing the language models
+        [build-cluster] Building the cluster
+        [check-cluster] The check of the cluster
+        [backup-cluster] The backup of the cluster
+        [recover-cluster] The recovery of the cluster
+        [upgrade-cluster] The upgrade of the cluster
        *[other] { $deployment } for { $machine }
     }
 run-ended =
     { $outcome ->
         [check] The check of { $machine } is done, nothing was changed
+        [plan] This is the plan, nothing was changed
         [ready] { $machine } is ready
         [done] { run-subject } is done
         [cancelled] { run-subject } was cancelled

@@ -12,6 +12,7 @@ title-flow-recover-cluster = Let the cluster go on with the servers that are lef
 title-flow-deploy-expert = Run “{ $name }” on the cluster
 title-flow-stop-expert = Stop “{ $name }” on the cluster
 title-flow-place-experts = Give each computer of the cluster a language model
+title-flow-place-experts-check = Preview which computer would serve which language model
 title-flow-scale-expert = Run “{ $name }” { $count } times on the cluster
 title-flow-roll-back-expert = Return “{ $name }” to its last version that worked
 title-flow-drain-machine = Change whether { $machines } runs jobs of the cluster

@@ -87,9 +87,11 @@ def test_tags_say_the_risk(tags, risk):
         ("run-playbook/run-playbook", Risk.WRITE, {}, Risk.WRITE),
         ("run-playbook/run-playbook", Risk.DESTRUCTIVE, {"check": True}, Risk.DESTRUCTIVE),
         ("other/run-playbook", Risk.WRITE, {"check": True}, Risk.WRITE),
+        ("place-experts/place-experts", Risk.WRITE, {"check": True}, Risk.READ),
+        ("place-experts/place-experts", Risk.WRITE, {}, Risk.WRITE),
     ],
 )
-def test_only_a_playbooks_check_is_a_read(path, risk, given, expected):
+def test_only_a_known_check_run_is_a_read(path, risk, given, expected):
     """A parameter of that name of another flow says nothing."""
     assert expected is risk_of_call(path, risk, given)
 
@@ -369,3 +371,9 @@ def test_a_preview_is_the_diff_else_the_recap():
     failed = preview_text(run(state="FAILED", message="PlaybookFailed: no"), both[:1], LINK)
     assert f"The check-mode run did not succeed: no\n\n| r |\n\n{whole}" == failed
     assert whole == preview_text(run(), [], LINK)
+
+
+def test_a_previewed_placement_ends_with_its_plan_and_no_run_name():
+    placing = run(deployment="place-experts", name="place-experts-1", parameters={"check": True})
+    text = ending_text(Ending(run=placing, link="link", changes="- lab-1 serves tiny"))
+    assert "This is the plan, nothing was changed (link)\n- lab-1 serves tiny" == text

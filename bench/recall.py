@@ -70,10 +70,8 @@ async def _measure(folder: Path) -> list[Figure]:
         await _recall(memory, embedder, sentences, name, kinds, machine, str(backend))
         for name, kinds, machine in cases
     ]
-    began = time.perf_counter()
     await memory.close()
-    saved = time.perf_counter() - began
-    figures.append(await _start(store, embedder, folder / "memory", saved))
+    figures.append(await _start(store, embedder, folder / "memory"))
     store.close()
     return figures
 
@@ -110,13 +108,13 @@ async def _fill(memory: Memory, sentences: "_Sentences") -> None:
         )
 
 
-async def _start(store: Store, embedder: RandomVectors, folder: Path, saved: float) -> Figure:
+async def _start(store: Store, embedder: RandomVectors, folder: Path) -> Figure:
     memory = Memory(store, embedder, folder)
     began = time.perf_counter()
     await memory.start()
     seconds = time.perf_counter() - began
     await memory.close()
-    note = f"from the saved index; saving took {saved:.1f} s"
+    note = "builds the index from the database"
     return Figure("memory's start", (seconds,), "s", "", 1, note)
 
 

@@ -35,9 +35,9 @@ _PATIENCE_SECONDS = 0.5
 class Memory:
     """Stored facts and episodes, with semantic and full-text search.
 
-    `start` opens the index and `close` saves it. SQLite is the source of truth: `add`, `update` and
-    `forget` commit before they return. Without an embedder only full-text search is used, and new
-    memories are embedded once one is available.
+    `start` builds the index. SQLite is the source of truth: `add`, `update` and `forget` commit
+    before they return. Without an embedder only full-text search is used, and new memories
+    are embedded once one is available.
     """
 
     def __init__(
@@ -58,12 +58,12 @@ class Memory:
         self._backlog = Backlog(store, embedder, self._index)
 
     async def start(self) -> None:
-        """Open or rebuild the index, and start embedding the backlog."""
+        """Build the index, and start embedding the backlog."""
         await self._index.alone(self._open)
         self._backlog.work_soon()
 
     async def close(self) -> None:
-        """Save the index; the store stays open."""
+        """Stop the background work; the store stays open."""
         await self._backlog.close()
         await self._index.close()
 
@@ -220,12 +220,7 @@ class Memory:
 
     async def reload(self) -> None:
         """Rebuild the index after an external change to the database."""
-
-        async def anew() -> None:
-            await self._index.discard()
-            await self._open()
-
-        await self._index.alone(anew)
+        await self._index.alone(self._open)
         self._backlog.work_soon()
 
     def status(self) -> dict[str, Any]:

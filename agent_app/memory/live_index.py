@@ -1,18 +1,17 @@
 """Keeps the vector index up to date with the database, and searches it in a thread."""
 
 import asyncio
-import logging
 import sqlite3
 from collections.abc import Awaitable, Callable, Collection, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import closing
+from contextlib import closing, suppress
 from pathlib import Path
 from typing import Any, TypeVar
 
 import numpy as np
 
 from agent_app.memory import rows
-from agent_app.memory.index import Index, Label, State, remove_file
+from agent_app.memory.index import Index, Label
 from agent_app.memory.probe import Probe
 from agent_app.memory.rows import NewMemory
 from agent_app.memory.vectors import Engine, Vectors, choose_engine
@@ -20,8 +19,6 @@ from agent_app.storage.store import Store
 from fleet.host.atomic_files import remove_leftovers
 
 T = TypeVar("T")
-
-_log = logging.getLogger(__name__)
 
 _SCRUB_SECONDS = 10.0
 
@@ -44,7 +41,7 @@ class LiveIndex:
         self._store = store
         self._model = model
         self._dimension = dimension
-        self._file = directory / "index"
+        self._directory = directory
         probe = Probe(directory)
         self._make_engine = engine or (lambda size: choose_engine(size, probe))
         # All work on the index is done in this thread, in order.
@@ -52,14 +49,13 @@ class LiveIndex:
         self._writing = asyncio.Lock()
         self._index: Index | None = None
         self._why = "not opened yet"
-        # The database's change counters that the index and its file reflect.
+        # The database's change counter that the index reflects.
         self._changes = -1
-        self._saved = -1
 
     async def close(self) -> None:
-        """Save the index and end its thread."""
-        await self.alone(self.save)
-        self._thread.shutdown()
+        """Wait for changes in progress, and end the index's thread."""
+        async with self._writing:
+            self._thread.shutdown()
 
     def status(self) -> dict[str, Any]:
         """The search engine, the reason for its choice, and the number of vectors."""
@@ -120,42 +116,21 @@ class LiveIndex:
         )
 
     async def open(self) -> None:
-        """Load the index from its file, or from the database if the file is stale."""
-        model, dimension = self._model, self._dimension
-        await self._in_thread(lambda: remove_leftovers(self._file.parent))
-        engine, self._why = await self._in_thread(lambda: self._make_engine(dimension))
+        """Build the index from the database."""
+        await self._in_thread(lambda: _remove_old_file(self._directory))
+        engine, self._why = await self._in_thread(lambda: self._make_engine(self._dimension))
         index = Index(engine)
-        state = await self._store.run(lambda connection: rows.state(connection, model, dimension))
-        if await self._in_thread(lambda: index.load(self._file, state)):
-            self._saved = state.changes
-        else:
-            state = await self._store.run(
-                lambda connection: _fill(index, connection, model, dimension)
-            )
-        self._index, self._changes = index, state.changes
 
-    async def save(self) -> None:
-        """Write the file if it is out of date."""
-        index, model, dimension = self._index, self._model, self._dimension
-        if index is None or self._saved == self._changes:
-            return
-        state = await self._store.run(lambda connection: rows.state(connection, model, dimension))
-        if state.changes != self._changes or state.count != len(index):
-            return
-        try:
-            await self._in_thread(lambda: index.save(self._file, state))
-            self._saved = state.changes
-        except OSError as error:  # it is a cache: the next start makes it anew
-            _log.warning("the index could not be saved: %s", error)
+        def fill(connection: sqlite3.Connection) -> int:
+            for numbers, labels, vectors in rows.vectors(connection, self._model, self._dimension):
+                index.add(numbers, labels, vectors)
+            return rows.changes(connection)
 
-    async def discard(self) -> None:
-        """Delete the index file, so that the next `open` rebuilds it from the database."""
-        await self._in_thread(lambda: remove_file(self._file))
-        self._saved = -1
+        self._changes = await self._store.run(fill)
+        self._index = index
 
     async def scrub(self) -> None:
-        """Purge erased data from the saved index and the write-ahead log."""
-        await self.discard()
+        """Purge erased data from the write-ahead log."""
         await self._in_thread(lambda: _empty_log(self._store.path))
 
     async def _change(self, work: Callable[[Index], None]) -> None:
@@ -178,7 +153,8 @@ def _empty_log(database: Path) -> None:
         connection.execute("PRAGMA wal_checkpoint(TRUNCATE)").fetchone()
 
 
-def _fill(index: Index, connection: sqlite3.Connection, model: str, dimension: int) -> State:
-    for numbers, labels, vectors in rows.vectors(connection, model, dimension):
-        index.add(numbers, labels, vectors)
-    return rows.state(connection, model, dimension)
+def _remove_old_file(directory: Path) -> None:
+    """Delete the index that older versions saved: it would keep vectors of forgotten memories."""
+    with suppress(OSError):
+        remove_leftovers(directory)
+        (directory / "index").unlink()

@@ -11,7 +11,7 @@ import numpy as np
 from agent_app.errors import UnknownMemory
 from agent_app.memory import text as texts
 from agent_app.memory.frequencies import Frequencies
-from agent_app.memory.index import Label, State
+from agent_app.memory.index import Label
 from agent_app.memory.vectors import Vectors
 from fleet.errors import InvalidRequest
 from fleet.models import Frozen
@@ -201,17 +201,6 @@ def counts(connection: sqlite3.Connection) -> Counter[str]:
         "SELECT kind, count(*) AS count FROM memories WHERE valid_to IS NULL GROUP BY kind"
     )
     return Counter({row["kind"]: row["count"] for row in rows})
-
-
-def state(connection: sqlite3.Connection, model: str, dimension: int) -> State:
-    """The current database state, for comparison with that of an index."""
-    changes = connection.execute("SELECT counter FROM memory_changes").fetchone()[0]
-    count, total = connection.execute(
-        "SELECT count(*), coalesce(sum(memory), 0) FROM embeddings"
-        " WHERE model = ? AND dimension = ?",
-        (model, dimension),
-    ).fetchone()
-    return State(model=model, dimension=dimension, changes=changes, count=count, total=total)
 
 
 def changes(connection: sqlite3.Connection) -> int:

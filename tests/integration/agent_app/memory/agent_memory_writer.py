@@ -55,9 +55,6 @@ class Writer:
         count = 0
         while True:
             count += 1
-            if self._random.random() < 0.1:
-                # As an orderly stop does in the end: the index file is written.
-                await self._memory._index.alone(self._memory._index.save)
             await self._one(f"{self._seed}-{count}")
 
     async def _one(self, mark: str) -> None:

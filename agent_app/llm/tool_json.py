@@ -1,14 +1,17 @@
 """Repair the malformed JSON that small models write as tool arguments. Pure."""
 
 import ast
+import itertools
 import json
 import re
 from collections.abc import Mapping
 from typing import Any
 
+from json_repair import repair_json
+
 _FENCE = re.compile(r"\A\s*```(?:json)?\s*(.*?)\s*(?:```)?\s*\Z", re.DOTALL)
-_TRAILING_COMMA = re.compile(r",(\s*[}\]])")
-_CLOSERS = {"{": "}", "[": "]"}
+# A string in either kind of quotes, or a bare word such as a number.
+_SCALAR = re.compile(r""""(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|[^\s{}\[\](),:]+""", re.DOTALL)
 _LONGEST = 100_000
 # What some models write where a tool takes no arguments.
 _NOTHING = frozenset({"", "null", "None", "[]", '""'})
@@ -19,7 +22,6 @@ _KINDS = {
     "array": (list,),
     "object": (dict,),
 }
-_BEHIND = re.compile(r"[\s}\]]*")
 
 
 def read_arguments(text: str, *, cut: bool = False) -> dict[str, Any] | None:
@@ -34,14 +36,12 @@ def read_arguments(text: str, *, cut: bool = False) -> dict[str, Any] | None:
     if len(text) > _LONGEST:
         return None
     fence = _FENCE.match(text)
-    bare = (fence[1] if fence else text).strip()
-    candidates = [bare, _TRAILING_COMMA.sub(r"\1", bare), *([] if cut else [_closed(bare)])]
-    for candidate in candidates:
-        for read in (_json, ast.literal_eval):
-            value = _object(read, candidate)
-            if value is not None:
-                return value
-    return None
+    try:
+        value = _repaired(fence[1] if fence else text, cut=cut)
+        value = _repaired(value, cut=True) if isinstance(value, str) else value
+    except (ValueError, SyntaxError, TypeError, MemoryError, RecursionError):
+        return None
+    return value if isinstance(value, dict) else None
 
 
 def as_typed(arguments: Mapping[str, Any], schema: Mapping[str, Any]) -> dict[str, Any]:
@@ -66,39 +66,27 @@ def _typed(value: Any, schema: Mapping[str, Any]) -> Any:
     return [value] if "array" in kinds else value
 
 
-def _json(text: str) -> Any:
-    value, end = json.JSONDecoder(strict=False).raw_decode(text)
-    if not _BEHIND.fullmatch(text, end):
-        raise ValueError("extra data after the JSON value")
-    return value
+def _repaired(text: str, *, cut: bool) -> Any:
+    """Parse JSON after repairing its punctuation. Raises ValueError or SyntaxError.
+
+    json-repair also completes, trims and drops values, and a guess must not reach a machine. So it
+    sees only numbered placeholders, and has to keep them all.
+    """
+    scalars = [_as_json(scalar) for scalar in _SCALAR.findall(text)]
+    numbers = itertools.count()
+    skeleton = _SCALAR.sub(lambda _: f'"{next(numbers)}"', text)
+    if cut and sum(map(skeleton.count, "{[(")) > sum(map(skeleton.count, "}])")):
+        raise ValueError("the text is cut off")
+    repaired = repair_json(skeleton)
+    if _SCALAR.findall(repaired) != _SCALAR.findall(skeleton):
+        raise ValueError("a value is missing or has no place")
+    return json.loads(_SCALAR.sub(lambda found: scalars[int(found[0][1:-1])], repaired))
 
 
-def _object(read: Any, text: str) -> dict[str, Any] | None:
+def _as_json(scalar: str) -> str:
+    """A JSON or Python literal as strict JSON."""
     try:
-        value = read(text)
-        if isinstance(value, str):
-            value = json.loads(value)
-        json.dumps(value, allow_nan=False)
-    except (ValueError, SyntaxError, TypeError, MemoryError, RecursionError):
-        return None
-    is_arguments = isinstance(value, dict) and all(isinstance(key, str) for key in value)
-    return value if is_arguments else None
-
-
-def _closed(text: str) -> str:
-    """Close unclosed brackets. An unterminated string stays open, because its rest is unknown."""
-    open_ones: list[str] = []
-    quoted = escaped = False
-    for sign in text:
-        if quoted:
-            quoted = escaped or sign != '"'
-            escaped = sign == "\\" and not escaped
-        elif sign == '"':
-            quoted = True
-        elif sign in _CLOSERS:
-            open_ones.append(_CLOSERS[sign])
-        elif sign in "}]" and open_ones:
-            open_ones.pop()
-    if quoted:
-        return text
-    return _TRAILING_COMMA.sub(r"\1", text + "".join(reversed(open_ones)))
+        value = json.loads(scalar, strict=False)
+    except ValueError:
+        value = ast.literal_eval(scalar)
+    return json.dumps(value, allow_nan=False)

@@ -122,6 +122,13 @@ ARGUMENTS: dict[str, tuple[str, dict[str, Any] | None]] = {
     "an open end": ('{"a": {"b": 1', {"a": {"b": 1}}),
     "an open end after a comma": ('{"a": 1,', {"a": 1}),
     "an open string": ('{"machine": "lab-1', None),
+    "a key without a value": ('{"a": 1, "b":', None),
+    "a key alone": ('{"a": 1, "b"', None),
+    "half a literal": ('{"force": tru', None),
+    "a key twice": ('{"a": 1} {"a": 2}', None),
+    "punctuation in a string": ('{"a": "x, ]\\n",}', {"a": "x, ]\n"}),
+    "a missing comma": ('{"a": 1 "b": 2}', {"a": 1, "b": 2}),
+    "a tuple": ("{'a': (1, 2)}", {"a": [1, 2]}),
     "a list": ("[1]", None),
     "an empty list": ("[]", {}),
     "null": ("null", {}),
@@ -149,6 +156,12 @@ def test_what_the_limit_cut_off_is_not_closed() -> None:
     assert {"playbook": "x"} == read_arguments('{"playbook": "x"')
     assert read_arguments('{"playbook": "x"', cut=True) is None
     assert {"a": 1} == read_arguments("{'a': 1,}", cut=True)
+
+
+def test_no_prefix_of_cut_off_arguments_is_accepted() -> None:
+    whole = '{"command": "echo \\"}]\\" \'}\'", "on": ["lab-1", "lab-2"], "more": {"count": 120}}'
+    assert read_arguments(whole, cut=True) is not None
+    assert not any(read_arguments(whole[:end], cut=True) for end in range(len(whole)))
 
 
 @pytest.mark.parametrize(

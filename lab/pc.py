@@ -17,8 +17,8 @@ from typing import Literal
 import psutil
 
 from fleet.errors import DeadlineExceeded, SetupFailed
+from fleet.host import qmp
 from fleet.host.namespaces import namespace_path
-from fleet.host.qmp import control
 from fleet.settings import Settings
 from lab import network
 from lab.accelerator import cpu_for, find_accelerator
@@ -99,8 +99,7 @@ def cut_power(settings: Settings, name: str) -> None:
 
 def reset(settings: Settings, name: str) -> None:
     """Press a PC's reset button. Raises UnknownMachine, SetupFailed if it is off."""
-    with control(_folder(settings, name)) as qemu:
-        qemu.reset()
+    qmp.execute(_folder(settings, name), "system_reset")
 
 
 def shut_down(settings: Settings, name: str, timeout: float = 30.0) -> None:
@@ -111,8 +110,7 @@ def shut_down(settings: Settings, name: str, timeout: float = 30.0) -> None:
     record = load_pc(settings, name)
     if find_qemu(settings, record) is None:
         return
-    with control(_folder(settings, name)) as qemu:
-        qemu.press_power()
+    qmp.execute(_folder(settings, name), "system_powerdown")
     try:
         wait_until(
             lambda: find_qemu(settings, record) is None, what=f"{name} to end", timeout=timeout
@@ -123,8 +121,9 @@ def shut_down(settings: Settings, name: str, timeout: float = 30.0) -> None:
 
 def save_screen(settings: Settings, name: str, target: Path) -> None:
     """Save a PNG picture of a PC's screen. Raises UnknownMachine, SetupFailed if it is off."""
-    with control(_folder(settings, name)) as qemu:
-        qemu.screendump(target.absolute())
+    qmp.execute(
+        _folder(settings, name), "screendump", filename=str(target.absolute()), format="png"
+    )
 
 
 def serial_output(settings: Settings, name: str) -> str:
@@ -198,8 +197,7 @@ def clear_remains(settings: Settings, record: PcRecord) -> None:
 def _pull_plug(folder: Path, qemu: ProcessMark) -> None:
     """Ask QEMU to quit, so that it closes its files; kill it if it does not respond."""
     try:
-        with control(folder) as conversation:
-            conversation.pull_plug()
+        qmp.execute(folder, "quit")
         wait_until(lambda: not is_alive(qemu), what="QEMU to end", timeout=_END_TIMEOUT)
     except (SetupFailed, DeadlineExceeded):
         kill_and_wait([qemu], what="QEMU")

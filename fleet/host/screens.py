@@ -7,7 +7,7 @@ from pathlib import Path
 from pydantic import BaseModel, ConfigDict, ValidationError
 
 from fleet.errors import DeadlineExceeded, NoScreen, SetupFailed
-from fleet.host.qmp import QMP_SOCKET, control
+from fleet.host.qmp import QMP_SOCKET, execute
 from fleet.models import Machine
 from fleet.settings import Settings
 
@@ -34,8 +34,7 @@ def take_screenshot(settings: Settings, machine: Machine) -> bytes:
     os.close(descriptor)
     picture = Path(written)
     try:
-        with control(folder) as qemu:
-            qemu.screendump(picture)
+        execute(folder, "screendump", filename=written, format="png")
         content = picture.read_bytes()
     except (SetupFailed, DeadlineExceeded) as error:
         raise NoScreen(

@@ -2,6 +2,7 @@
 
 import asyncio
 import io
+import json
 import shutil
 import socket
 import subprocess
@@ -18,8 +19,9 @@ from PIL import Image
 
 from clients.errors import NotFound
 from clients.muster_api import MusterApi
-from fleet.errors import NoScreen
-from fleet.host.qmp import QMP_SOCKET
+from fleet.errors import DeadlineExceeded, NoScreen
+from fleet.host import qmp
+from fleet.host.qmp import QMP_SOCKET, execute
 from fleet.host.screens import find_folder, take_screenshot
 from fleet.models import Machine
 from fleet.settings import Settings
@@ -27,7 +29,10 @@ from tests.unit.tasks.test_inventory_view import machine
 
 QEMU = shutil.which("qemu-system-x86_64")
 MAC = "52:54:00:12:34:56"
-GREETING = b'{"QMP": {"version": {}, "capabilities": []}}\n'
+GREETING = (
+    b'{"QMP": {"version": {"qemu": {"major": 9, "minor": 0, "micro": 0}, "package": ""},'
+    b' "capabilities": []}}\n'
+)
 
 
 @pytest.fixture
@@ -76,19 +81,21 @@ def qemu(folder: Path) -> Iterator[None]:
 
 
 @contextmanager
-def impostor(folder: Path, *answers: bytes) -> Iterator[None]:
-    """Something at the socket that says `answers`, and then hangs up."""
+def impostor(folder: Path, greeting: bytes, *answers: dict[str, Any]) -> Iterator[None]:
+    """A fake QEMU that sends its greeting, answers one command after another, and hangs up."""
     with socket.socket(socket.AF_UNIX) as server:
         server.bind(str(folder / QMP_SOCKET))
         server.listen()
 
         def serve() -> None:
             connection, _ = server.accept()
+            connection.settimeout(10)
             with connection:
-                connection.sendall(b"".join(answers))
-                connection.settimeout(10)
-                while len(answers) > 1 and connection.recv(4096):
-                    pass
+                connection.sendall(greeting)
+                for answer in answers:
+                    request = json.loads(connection.recv(4096))
+                    echoed = {"id": request["id"]} if "id" in request else {}
+                    connection.sendall(json.dumps(answer | echoed).encode() + b"\n")
 
         thread = threading.Thread(target=serve)
         thread.start()
@@ -103,6 +110,8 @@ def test_a_running_pc_shows_its_screen(site: tuple[Settings, Path]) -> None:
     with qemu(folder):
         picture = Image.open(io.BytesIO(take_screenshot(settings, pc())))
         picture.load()
+        for command in ("system_reset", "system_powerdown", "quit"):
+            execute(folder, command)
     assert "PNG" == picture.format
     assert picture.width >= 640
     assert not list(folder.glob(".screen-*"))
@@ -141,12 +150,21 @@ def test_a_pc_that_is_off_has_no_screen(site: tuple[Settings, Path]) -> None:
     assert find_folder(settings, pc()) is None
 
 
+def test_a_silent_qemu_times_out(site, monkeypatch) -> None:
+    monkeypatch.setattr(qmp, "_TIMEOUT", 0.1)
+    with socket.socket(socket.AF_UNIX) as server:
+        server.bind(str(site[1] / QMP_SOCKET))
+        server.listen()
+        with pytest.raises(DeadlineExceeded, match="did not respond"):
+            execute(site[1], "quit")
+
+
 @pytest.mark.parametrize(
     ("answers", "said"),
     [
-        ((b"",), "closed the connection"),
-        ((GREETING, b'{"return": {}}\n', b'{"error": {"class": "X", "desc": "no"}}\n'), "no"),
-        ((GREETING, b'{"return": {}}\n', b'{"return": {}}\n'), "no PNG picture"),
+        ((b"",), "is unreachable"),
+        ((GREETING, {"return": {}}, {"error": {"class": "X", "desc": "no"}}), "screendump: no"),
+        ((GREETING, {"return": {}}, {"return": {}}), "no PNG picture"),
     ],
 )
 def test_what_is_no_picture_is_not_given_out(site, answers, said) -> None:

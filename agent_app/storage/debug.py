@@ -8,11 +8,14 @@ import json
 import logging
 import os
 import queue
+import re
 import threading
 import time
 from collections.abc import Callable
-from contextlib import suppress
+from contextlib import closing, suppress
 from datetime import UTC, datetime
+from io import TextIOWrapper
+from logging.handlers import RotatingFileHandler
 from pathlib import Path
 from typing import Any
 
@@ -52,8 +55,7 @@ class DebugRecord:
         self._store = store
         self._redact = redact
         self._hub = hub
-        self._largest = largest
-        self._kept = kept
+        self._files = _Files(self.path, maxBytes=largest, backupCount=kept - 1, delay=True)
         self._queue: queue.Queue[dict[str, Any] | threading.Event | None] = queue.Queue(_QUEUED)
         self._writer: threading.Thread | None = None
 
@@ -112,13 +114,13 @@ class DebugRecord:
         Records truncated by a full disk or a crash are skipped.
         """
         records: list[dict[str, Any]] = []
-        for path in (self.path, self._rotated(1)):
+        for path in (self.path, self.path.with_suffix(".1.jsonl")):
             if len(records) < limit:
                 records = [*_read(path, limit), *records]
         return records[-limit:]
 
     def _write_all(self) -> None:
-        self._drop_old()
+        _drop_old(self.path.parent)
         while (entry := self._queue.get()) is not None:
             if isinstance(entry, threading.Event):
                 entry.set()
@@ -135,35 +137,36 @@ class DebugRecord:
             entry["dropped_before"] = dropped
         plain = json.loads(json.dumps(entry, default=repr))
         line = json.dumps(_shortened(masked(plain, self._redact)), ensure_ascii=False)
-        raw = line.encode("utf-8", "replace") + b"\n"
-        if self.path.exists() and self.path.stat().st_size + len(raw) > self._largest:
-            self._rotate()
         self.path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
-        file = os.open(self.path, os.O_WRONLY | os.O_APPEND | os.O_CREAT, 0o600)
-        try:
-            os.write(file, raw)
-        finally:
-            os.close(file)
+        with closing(self._files):  # reopened for each record, in case the owner deletes the file
+            self._files.emit(logging.makeLogRecord({"msg": line}))
         self.dropped -= dropped
 
-    def _rotate(self) -> None:
-        self._rotated(self._kept - 1).unlink(missing_ok=True)
-        for number in range(self._kept - 2, 0, -1):
-            if self._rotated(number).exists():
-                self._rotated(number).replace(self._rotated(number + 1))
-        self.path.replace(self._rotated(1))
-        self._drop_old()
 
-    def _drop_old(self) -> None:
-        """Delete rotated files that are past their retention time."""
-        oldest = time.time() - KEPT_SECONDS
-        for number in range(1, self._kept):
-            with suppress(OSError):
-                if self._rotated(number).stat().st_mtime < oldest:
-                    self._rotated(number).unlink()
+class _Files(RotatingFileHandler):
+    """debug.jsonl, debug.1.jsonl and so on, readable only by their owner."""
 
-    def _rotated(self, number: int) -> Path:
-        return self.path.with_name(f"debug.{number}.jsonl")
+    def rotation_filename(self, default_name: str) -> str:
+        return re.sub(r"\.jsonl(\.\d+)$", r"\1.jsonl", default_name)
+
+    def doRollover(self) -> None:  # noqa: N802
+        super().doRollover()
+        _drop_old(Path(self.baseFilename).parent)
+
+    def handleError(self, record: logging.LogRecord) -> None:  # noqa: ARG002, N802
+        raise  # noqa: PLE0704 - the writer counts lost records
+
+    def _open(self) -> TextIOWrapper:
+        file = os.open(self.baseFilename, os.O_WRONLY | os.O_APPEND | os.O_CREAT, 0o600)
+        return os.fdopen(file, "a", encoding="utf-8", errors="replace")
+
+
+def _drop_old(folder: Path) -> None:
+    """Delete rotated files that are past their retention time."""
+    with suppress(OSError):
+        for path in folder.glob("debug.*.jsonl"):
+            if path.stat().st_mtime < time.time() - KEPT_SECONDS:
+                path.unlink()
 
 
 def _read(path: Path, limit: int) -> list[dict[str, Any]]:

@@ -19,7 +19,6 @@ from agent_app.conversation.conversations import Conversations
 from agent_app.conversation.history import History
 from agent_app.conversation.lookahead import LookAhead
 from agent_app.conversation.meaning_model import MeaningModel
-from agent_app.conversation.small_model import SmallModels
 from agent_app.conversation.understanding import Understanding
 from agent_app.errors import NoExpert
 from agent_app.events import Hub
@@ -151,7 +150,6 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
                 router,
                 lambda: _site(names, groups, settings),
                 Briefer(gate, api.machines),
-                SmallModels(matcher, router, names),
             ),
             router=router,
             tools=ModelTools(gate, conversation_log),

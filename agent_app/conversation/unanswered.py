@@ -1,7 +1,5 @@
 """Messages shown instead of a missing answer, in the question's language. Pure."""
 
-from collections.abc import Sequence
-
 from agent_app.llm.errors import Fault
 from agent_app.llm.fallback_requests import is_too_long
 from agent_app.routing.records import AllFailed, BrokenOff, NobodySees, NothingSaid
@@ -59,7 +57,7 @@ def _left(status: LocalExpertStatus, language: str) -> str:
     return f" ({', '.join(part.to(language) for part in parts)})" if parts else ""
 
 
-def quoted_examples(language: str, sentences: Sequence[str] = ()) -> str:
-    """Quote example sentences in the language's style. Defaults to examples for new users."""
-    examples = sentences or word_list("command-examples", language)
+def quoted_examples(language: str) -> str:
+    """Example commands for new users, quoted in the language's style."""
+    examples = word_list("command-examples", language)
     return ", ".join(translate("quoted", language, text=text) for text in examples)

@@ -56,7 +56,6 @@ class Understanding:
         router: Router,
         site: Callable[[], Awaitable[Site]],
         briefer: Briefer,
-        small_models: SmallModels,
     ) -> None:
         self.commands = commands
         self._matcher = matcher
@@ -66,7 +65,7 @@ class Understanding:
         self._router = router
         self._site = site
         self._briefer = briefer
-        self._small_models = small_models
+        self._small_models = SmallModels(router)
         self._offers: dict[str, _Offer] = {}
 
     async def answer(self, turn: Turn, understood: Understood) -> str | Briefing:
@@ -82,7 +81,7 @@ class Understanding:
             reply, meaning = await self._by_meaning(turn, understood)
         if is_loose:
             reply = reply or await self._run(turn, understood, understood.found)
-        reply = reply or await self._small_models.answer(turn)
+        reply = reply or self._small_models.answer(turn)
         return reply or await self._briefer.brief(turn, meaning)
 
     async def _is_loose(self, turn: Turn, found: Match | Ambiguity | None) -> bool:

@@ -207,11 +207,6 @@ class Matcher:
         """Return each intent's description, examples and templates in the given language."""
         return self._languages[language].wordings
 
-    def function_words(self, language: str) -> frozenset[str]:
-        """Stop words such as "the" and "when", which do not indicate an intent."""
-        spoken = self._languages[language]
-        return spoken.fillers.anywhere | spoken.nouns.never
-
     def _match_in(
         self,
         language: Language,

@@ -23,7 +23,6 @@ from agent_app.conversation.commands import Commands
 from agent_app.conversation.history import History
 from agent_app.conversation.lookahead import LookAhead
 from agent_app.conversation.meaning_model import MeaningModel
-from agent_app.conversation.small_model import SmallModels
 from agent_app.conversation.turns import UNEXPECTED_ERROR, Turn, TurnFrame
 from agent_app.conversation.understanding import Understanding
 from agent_app.errors import ToolFailed
@@ -75,7 +74,6 @@ class Twins:
             router,
             site,
             Briefer(gate, no_fleet),
-            SmallModels(MATCHER, router, machines),
         )
         history = History(ConversationLog(room.store), router)
         self._lookahead = LookAhead(history, commands, self.memory)

@@ -1,6 +1,5 @@
 """What a model without tools is not asked, and what the person reads instead."""
 
-import asyncio
 import re
 from datetime import UTC, datetime
 from typing import Any, cast
@@ -43,15 +42,12 @@ class Router:
 
 
 def answer(text: str, *experts: Expert, **known: Any) -> str | None:
-    async def names() -> tuple[str, ...]:
-        return MACHINES
-
-    small = SmallModels(MATCHER, cast("Any", Router(*experts, **known)), names)
+    small = SmallModels(cast("Any", Router(*experts, **known)))
     language = MATCHER.language_of(text)
     turn = Turn(
         conversation="c", text=text, requester="t", role=KeyRole.OPERATOR, language=language
     )
-    return asyncio.run(small.answer(turn))
+    return small.answer(turn)
 
 
 @pytest.mark.parametrize("text", UNKNOWN)
@@ -63,14 +59,14 @@ def test_an_unknown_sentence_reaches_neither_a_command_nor_the_model(text: str) 
 @pytest.mark.parametrize(
     ("text", "parts"),
     [
-        ("starte nginx auf lab-2 jede Nacht neu", ("nicht verstanden", "„starte lab-2 neu“")),
-        ("restart nginx on lab-1 every night", ("did not understand", "“restart nginx on lab-1”")),
+        ("starte nginx auf lab-2 jede Nacht neu", ("nicht verstanden", "„welche Rechner")),
+        ("restart nginx on lab-1 every night", ("did not understand", "“which machines")),
         ("delete the printer", ("cannot use tools", "“")),
         ("quelle est la capitale de la France", ("did not understand", "“which machines")),
     ],
 )
 def test_the_answer_names_what_would_work(text: str, parts: tuple[str, str]) -> None:
-    """In the language of the question: what was not understood, near commands, a better model."""
+    """In the language of the question: what was not understood, examples, a better model."""
     said = answer(text, SMALL)
 
     assert said is not None

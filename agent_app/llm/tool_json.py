@@ -13,6 +13,8 @@ _FENCE = re.compile(r"\A\s*```(?:json)?\s*(.*?)\s*(?:```)?\s*\Z", re.DOTALL)
 # A string in either kind of quotes, or a bare word such as a number.
 _SCALAR = re.compile(r""""(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|[^\s{}\[\](),:]+""", re.DOTALL)
 _LONGEST = 100_000
+# json-repair takes seconds for the brackets of a model that is stuck in a loop.
+_MOST_UNCLOSED = 20
 # What some models write where a tool takes no arguments.
 _NOTHING = frozenset({"", "null", "None", "[]", '""'})
 _KINDS = {
@@ -75,7 +77,8 @@ def _repaired(text: str, *, cut: bool) -> Any:
     scalars = [_as_json(scalar) for scalar in _SCALAR.findall(text)]
     numbers = itertools.count()
     skeleton = _SCALAR.sub(lambda _: f'"{next(numbers)}"', text)
-    if cut and sum(map(skeleton.count, "{[(")) > sum(map(skeleton.count, "}])")):
+    unclosed = sum(map(skeleton.count, "{[(")) - sum(map(skeleton.count, "}])"))
+    if unclosed > (0 if cut else _MOST_UNCLOSED):
         raise ValueError("the text is cut off")
     repaired = repair_json(skeleton)
     if _SCALAR.findall(repaired) != _SCALAR.findall(skeleton):

@@ -21,7 +21,7 @@ from sqlalchemy import insert, select
 from bench.figures import Figure
 from bench.plane import Plane, control_plane, settings_in, wait_for
 from cli.commands.status import NEEDS_ATTENTION
-from fleet.health.exporter import parse_readings
+from fleet.health.readings import parse_readings
 from fleet.health.rules import Check
 from fleet.registry import health, health_history, machines
 from fleet.registry.database import Registry, open_registry

@@ -16,7 +16,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 from fleet.errors import MusterError, Unreachable
-from fleet.health.exporter import parse_readings
+from fleet.health.readings import parse_readings
 from fleet.health.rules import Check
 from fleet.host.ssh_options import (
     connection_error,

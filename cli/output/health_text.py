@@ -4,21 +4,15 @@ from collections.abc import Sequence
 from datetime import datetime
 
 from cli.output.render import duration, since
-from fleet.health.models import Energy, Health, History, Readings
+from fleet.health.models import Energy, Health, History
+from fleet.health.readings import READINGS, WITH_HISTORY, Reading, Value
 
-UNKNOWN = "unknown"
-OVERVIEW_COLUMNS = ("health", "seen", "load", "memory", "disk", "temp", "notes")
+_COLUMNS = [reading.column for reading in READINGS.values() if reading.column]
+OVERVIEW_COLUMNS = ("health", "seen", *_COLUMNS, "notes")
 _DOWNTIMES = {"reboot": "rebooting", "off": "off on purpose", "asleep": "asleep"}
 _BARS = "▁▂▃▄▅▆▇█"
 _CHART_WIDTH = 24
-_CHARTS = {
-    "online": ("online", "{:.0%}"),
-    "load": ("load", "{:.2f}"),
-    "memory_percent": ("memory", "{:.0f}%"),
-    "disk_percent": ("disk", "{:.0f}%"),
-    "temperature_celsius": ("temperature", "{:.0f} °C"),
-    "battery_percent": ("battery", "{:.0f}%"),
-}
+_FORMATS = {"number": "{:.2f}", "percent": "{:.0f}%", "celsius": "{:.0f} °C", "gb": "{:.1f} GB"}
 
 
 def status(health: Health) -> str:
@@ -30,19 +24,9 @@ def status(health: Health) -> str:
 
 def overview_row(health: Health, now: datetime) -> tuple[str | None, ...]:
     """The cells for OVERVIEW_COLUMNS. Only a machine that is online has current readings."""
-    readings = health.readings
-    notes = {
-        f"updates: {readings.pending_updates}": readings.pending_updates,
-        "reboot required": readings.reboot_required,
-        f"failed units: {len(readings.failed_units or ())}": readings.failed_units,
-    }
-    cells = (
-        _shown(readings.load, "{:.2f}"),
-        _shown(readings.memory_percent, "{:.0f}%"),
-        _shown(readings.disk_percent, "{:.0f}%"),
-        _shown(readings.temperature_celsius, "{:.0f} °C"),
-        ", ".join(note for note, applies in notes.items() if applies),
-    )
+    values, warnings = health.readings.values(), health.readings.warnings()
+    cells = [_shown(reading.unit, value) for reading, value in values.items() if reading.column]
+    cells.append(", ".join(_warning(reading, amount) for reading, amount in warnings.items()))
     current = (cell if health.status == "online" else None for cell in cells)
     return status(health), _ago(health.last_seen, now), *current
 
@@ -57,15 +41,19 @@ def facts(health: Health, history: History, now: datetime) -> dict[str, str]:
     if wake := health.wake:
         rows["last wake"] = f"{'succeeded' if wake.succeeded else 'failed'} {_ago(wake.at, now)}"
     if health.readings.at:
-        rows |= _readings(health.readings, now)
+        rows["readings taken"] = _ago(health.readings.at, now)
+        rows |= {_name(r): _shown(r.unit, value) for r, value in health.readings.values().items()}
     if history.energy:
         watts = history.energy.assumed_watts
         rows["last 30 days"] = f"{energy([history.energy])} at {watts:g} W"
     hours = len(history.samples) * history.step_seconds // 3600
-    for field, (name, form) in _CHARTS.items():
-        values = [getattr(sample, field) for sample in history.samples]
+    series = {"online": ("percent", [s.online and 100 * s.online for s in history.samples])}
+    for field in WITH_HISTORY:
+        reading = READINGS[field]
+        series[_name(reading)] = reading.unit, [getattr(s, field) for s in history.samples]
+    for name, (unit, values) in series.items():
         if known := [value for value in values if value is not None]:
-            span = f"{form.format(min(known))} to {form.format(max(known))}"
+            span = f"{_shown(unit, min(known))} to {_shown(unit, max(known))}"
             rows[f"{name}, {hours} h"] = f"{chart(values)}  {span}"
     return rows
 
@@ -89,32 +77,23 @@ def chart(values: Sequence[float | None]) -> str:
     )
 
 
-def _readings(readings: Readings, now: datetime) -> dict[str, str]:
-    filesystems = {
-        f"filesystem {each.mount}": f"{each.used_percent:.0f}% of {each.size_bytes / 1e9:.1f} GB"
-        for each in readings.filesystems or ()
-    }
-    uptime, units = readings.uptime_seconds, readings.failed_units
-    return {
-        "readings taken": _ago(readings.at, now),
-        "load": _shown(readings.load, "{:.2f}"),
-        "memory": _shown(readings.memory_percent, "{:.0f}%"),
-        **(filesystems or {"filesystems": UNKNOWN}),
-        "temperature": _shown(readings.temperature_celsius, "{:.0f} °C"),
-        "SMART": ", ".join(f"{d.device} {d.health}" for d in readings.smart or ()) or UNKNOWN,
-        "battery": _shown(readings.battery_percent, "{:.0f}%"),
-        "OS": _shown(readings.os),
-        "kernel": _shown(readings.kernel),
-        "uptime": UNKNOWN if uptime is None else duration(uptime),
-        "pending updates": _shown(readings.pending_updates),
-        "reboot required": {True: "yes", False: "no", None: UNKNOWN}[readings.reboot_required],
-        "failed units": UNKNOWN if units is None else ", ".join(units) or "none",
-        "logins": _shown(readings.users),
-    }
+def _name(reading: Reading) -> str:
+    return reading.name.replace("_", " ")
 
 
-def _shown(value: object, form: str = "{}") -> str:
-    return UNKNOWN if value is None else form.format(value)
+def _warning(reading: Reading, amount: float) -> str:
+    name = _name(reading)
+    return name if reading.unit == "flag" else f"{name}: {_shown(reading.unit, amount)}"
+
+
+def _shown(unit: str, value: Value) -> str:
+    if value is None:
+        return "unknown"
+    if unit == "flag":
+        return "yes" if value else "no"
+    if unit == "hours":
+        return duration(round(float(value) * 3600))
+    return _FORMATS.get(unit, "{}").format(value) or "none"
 
 
 def _ago(moment: datetime | None, now: datetime) -> str:

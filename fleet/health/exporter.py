@@ -1,37 +1,22 @@
-"""Turn the metrics of Prometheus' node exporter into readings. Pure.
+"""Read the metrics of Prometheus' node exporter. Pure.
 
 The metrics are untrusted: invalid lines are skipped, and strings and lists are truncated.
+Each function here takes the metrics and the name that `readings.py` declares with it.
 """
 
 import re
 from collections import defaultdict
+from collections.abc import Callable, Iterator
 from contextlib import suppress
+from typing import Literal
 
-from prometheus_client.parser import text_string_to_metric_families
-from prometheus_client.samples import Sample
+from pydantic import BaseModel
 
-from fleet.health.models import Filesystem, Readings, SmartDisk
 from fleet.remote_text import sanitize
 
-Metrics = dict[str, list[Sample]]
-
-# Most lines are of no use here, and parsing them would take most of the time.
-_WANTED = re.compile(
-    r"""^(?:
-        node_(?:load1|memory_Mem(?:Total|Available)_bytes|os_info|uname_info|systemd_version
-            |filesystem_(?:(?:size|free|avail)_bytes|readonly)|hwmon_temp_celsius
-            |thermal_zone_temp|power_supply_capacity)\b
-        |node_systemd_unit_state(?=.*state="failed".*\ 1$)
-        |node_logind_sessions(?!.*\ 0$)
-        |smartmon_device_(?:active|smart_enabled|smart_healthy)\b
-        |apt_(?:upgrades|autoremove)_pending\b
-        |muster_
-    ).*""",
-    re.VERBOSE,
-)
+_LINE = re.compile(r"^(\w+)[ {].{0,900}$", re.MULTILINE)
 _TIME_OF_DAY = re.compile(r"([01]?\d|2[0-3]):[0-5]\d")
-_MAX_LINE = 1000
-_MAX_LINES = 2000
+_MAX_SAMPLES = 500
 _MAX_ITEMS = 32
 _MAX_TEXT = 120
 _MAX_VALUE = 2.0**62
@@ -39,109 +24,120 @@ _MAX_VALUE = 2.0**62
 _MAX_CELSIUS = 120
 
 
-def parse_readings(text: str) -> Readings:
-    """The readings in the exporter's output. Missing metrics give None."""
-    metrics = _parse(text)
-    filesystems = _filesystems(metrics)
-    sensors = metrics["node_hwmon_temp_celsius"] + metrics["node_thermal_zone_temp"]
-    reboot = _whole(metrics, "muster_reboot_required")
-    reboot_at = _label(metrics, "muster_auto_reboot", "time") or ""
-    return Readings(
-        load=next((each.value for each in metrics["node_load1"]), None),
-        cores=_whole(metrics, "muster_cores"),
-        memory_bytes=_whole(metrics, "node_memory_MemTotal_bytes"),
-        memory_percent=_memory_percent(metrics),
-        disk_percent=max((each.used_percent for each in filesystems), default=None),
-        filesystems=filesystems or None,
-        temperature_celsius=max(
-            (each.value for each in sensors if 0 < each.value < _MAX_CELSIUS), default=None
-        ),
-        smart=_smart(metrics) or None,
-        battery_percent=min(
-            (min(each.value, 100) for each in metrics["node_power_supply_capacity"]), default=None
-        ),
-        os=_label(metrics, "node_os_info", "pretty_name"),
-        kernel=_label(metrics, "node_uname_info", "release"),
-        uptime_seconds=_whole(metrics, "muster_uptime_seconds"),
-        pending_updates=_pending_updates(metrics),
-        reboot_required=None if reboot is None else bool(reboot),
-        failed_units=_failed_units(metrics),
-        users=_users(metrics),
-        auto_reboot_at=_reboot_time(reboot_at),
-    )
+class Filesystem(BaseModel, frozen=True):
+    """A mounted filesystem. `used_percent` leaves out root's reserve, as `df` does."""
+
+    mount: str
+    size_bytes: int
+    free_bytes: int
+    used_percent: float
+
+    def __str__(self) -> str:
+        return f"{self.mount} {self.used_percent:.0f} % ({self.size_bytes / 1e9:.0f} GB)"
 
 
-def _reboot_time(text: str) -> str | None:
-    """HH:MM, or `now`, which is unattended-upgrades' word for any time."""
-    if _TIME_OF_DAY.fullmatch(text):
-        return text.zfill(5)
-    return text if text == "now" else None
+class SmartDisk(BaseModel, frozen=True):
+    """A disk's SMART self-assessment. `device` is a name such as sda."""
+
+    device: str
+    health: Literal["passed", "failing", "unknown"]
+
+    def __str__(self) -> str:
+        return f"{self.device} {self.health}"
 
 
-def _text(text: str) -> str:
-    return sanitize(text, _MAX_TEXT)
+class Metrics:
+    """The exporter's output. Lines are parsed on demand, because most are of no use here."""
+
+    def __init__(self, text: str) -> None:
+        self._lines: dict[str, list[str]] = defaultdict(list)
+        for line in _LINE.finditer(text):
+            self._lines[line[1]].append(line[0])
+
+    def samples(self, name: str, matching: str = "") -> Iterator[tuple[dict[str, str], float]]:
+        """The labels and value of each of a metric's lines that match a regular expression."""
+        # Imported on use: every command loads this module, and only the monitor parses.
+        from prometheus_client.parser import text_string_to_metric_families  # noqa: PLC0415
+
+        for line in [*filter(re.compile(matching).search, self._lines[name])][:_MAX_SAMPLES]:
+            with suppress(ValueError, IndexError, OverflowError):
+                for family in text_string_to_metric_families(line):
+                    yield from (
+                        (s.labels, s.value) for s in family.samples if 0 <= s.value < _MAX_VALUE
+                    )
+
+    def values(self, name: str, matching: str = "") -> list[float]:
+        return [value for _, value in self.samples(name, matching)]
+
+    def by_label(self, name: str, label: str, matching: str = "") -> dict[str, float]:
+        return {labels.get(label, ""): value for labels, value in self.samples(name, matching)}
 
 
-def _parse(text: str) -> Metrics:
-    metrics: Metrics = defaultdict(list)
-    lines = [line for line in text.split("\n") if len(line) < _MAX_LINE and _WANTED.match(line)]
-    for line in lines[:_MAX_LINES]:
-        with suppress(ValueError, IndexError, OverflowError):
-            for family in text_string_to_metric_families(line):
-                for sample in family.samples:
-                    if 0 <= sample.value < _MAX_VALUE:
-                        metrics[sample.name].append(sample)
-    return metrics
+def number(metrics: Metrics, name: str) -> float | None:
+    return next(iter(metrics.values(name)), None)
 
 
-def _whole(metrics: Metrics, name: str) -> int | None:
-    return next((int(each.value) for each in metrics[name]), None)
+def whole(metrics: Metrics, name: str) -> int | None:
+    return next(map(int, metrics.values(name)), None)
 
 
-def _by_label(metrics: Metrics, name: str, label: str) -> dict[str, float]:
-    return {each.labels.get(label, ""): each.value for each in metrics[name]}
+def flag(metrics: Metrics, name: str) -> bool | None:
+    return next(map(bool, metrics.values(name)), None)
 
 
-def _label(metrics: Metrics, name: str, label: str) -> str | None:
-    return _text(next(iter(_by_label(metrics, name, label)), "")) or None
+def label(key: str) -> Callable[[Metrics, str], str | None]:
+    return lambda metrics, name: _text(next(iter(metrics.by_label(name, key)), "")) or None
 
 
-def _memory_percent(metrics: Metrics) -> float | None:
-    total = _whole(metrics, "node_memory_MemTotal_bytes")
-    available = _whole(metrics, "node_memory_MemAvailable_bytes")
+def memory_percent(metrics: Metrics, name: str) -> float | None:
+    total, available = whole(metrics, "node_memory_MemTotal_bytes"), whole(metrics, name)
     if not total or available is None or available > total:
         return None
     return round(100 * (1 - available / total), 1)
 
 
-def _filesystems(metrics: Metrics) -> tuple[Filesystem, ...]:
+def filesystems(metrics: Metrics, name: str) -> tuple[Filesystem, ...] | None:
     """One entry per device, under its shortest mount point. Read-only media are left out."""
     free, available, read_only = (
-        _by_label(metrics, f"node_filesystem_{name}", "mountpoint")
-        for name in ("free_bytes", "avail_bytes", "readonly")
+        metrics.by_label(f"node_filesystem_{each}", "mountpoint")
+        for each in ("free_bytes", "avail_bytes", "readonly")
     )
     found: dict[str, Filesystem] = {}
-    sizes = metrics["node_filesystem_size_bytes"]
-    for size in sorted(sizes, key=lambda each: len(each.labels.get("mountpoint", ""))):
-        mount = size.labels.get("mountpoint", "")
+    for labels, size in sorted(
+        metrics.samples(name), key=lambda s: len(s[0].get("mountpoint", ""))
+    ):
+        mount = labels.get("mountpoint", "")
         if mount not in free or mount not in available or (read_only.get(mount) and mount != "/"):
             continue
-        used = max(0, size.value - free[mount])
+        used = max(0, size - free[mount])
         if usable := used + available[mount]:
             filesystem = Filesystem(
                 mount=_text(mount),
-                size_bytes=int(size.value),
+                size_bytes=int(size),
                 free_bytes=int(available[mount]),
                 used_percent=round(100 * used / usable, 1),
             )
-            found.setdefault(size.labels.get("device", mount), filesystem)
-    return tuple(found.values())[:_MAX_ITEMS]
+            found.setdefault(labels.get("device", mount), filesystem)
+    return tuple(found.values())[:_MAX_ITEMS] or None
 
 
-def _smart(metrics: Metrics) -> tuple[SmartDisk, ...]:
-    listed, enabled, healthy = (
-        _by_label(metrics, f"smartmon_device_{name}", "disk")
-        for name in ("active", "smart_enabled", "smart_healthy")
+def fullest(metrics: Metrics, name: str) -> float | None:
+    return max((each.used_percent for each in filesystems(metrics, name) or ()), default=None)
+
+
+def hottest(metrics: Metrics, name: str) -> float | None:
+    sensors = metrics.values(name) + metrics.values("node_thermal_zone_temp")
+    return max((each for each in sensors if 0 < each < _MAX_CELSIUS), default=None)
+
+
+def lowest_percent(metrics: Metrics, name: str) -> float | None:
+    return min((min(each, 100) for each in metrics.values(name)), default=None)
+
+
+def smart(metrics: Metrics, name: str) -> tuple[SmartDisk, ...] | None:
+    healthy, listed, enabled = (
+        metrics.by_label(each, "disk")
+        for each in (name, "smartmon_device_active", "smartmon_device_smart_enabled")
     )
     disks = []
     for path in sorted(listed)[:_MAX_ITEMS]:
@@ -149,32 +145,46 @@ def _smart(metrics: Metrics) -> tuple[SmartDisk, ...]:
         is_failing = healthy.get(path) == 0 and (enabled.get(path) or "nvme" in path)
         health = "passed" if healthy.get(path) else "failing" if is_failing else "unknown"
         disks.append(SmartDisk(device=_text(path.removeprefix("/dev/")), health=health))
-    return tuple(disks)
+    return tuple(disks) or None
 
 
-def _pending_updates(metrics: Metrics) -> int | None:
+def upgrades(metrics: Metrics, name: str) -> int | None:
     # apt_info.py omits the upgrades if there are none, but always writes the other metric.
-    if not metrics["apt_autoremove_pending"]:
-        return None
-    return int(sum(each.value for each in metrics["apt_upgrades_pending"]))
+    return int(sum(metrics.values(name))) if metrics.values("apt_autoremove_pending") else None
 
 
-def _failed_units(metrics: Metrics) -> tuple[str, ...] | None:
-    if not metrics["node_systemd_version"]:
-        return None
-    names = sorted(_by_label(metrics, "node_systemd_unit_state", "name"))
-    return tuple(map(_text, names[:_MAX_ITEMS]))
+def unheld_upgrades(metrics: Metrics, name: str) -> int | None:
+    """apt_info.py counts held packages as pending, although no update installs them."""
+    pending = upgrades(metrics, name)
+    return pending and max(0, pending - int(sum(metrics.values("apt_upgrades_held"))))
 
 
-def _users(metrics: Metrics) -> int | None:
+def failed_units(metrics: Metrics, name: str) -> tuple[str, ...] | None:
+    names = sorted(metrics.by_label(name, "name", matching='state="failed".* 1$'))
+    return tuple(map(_text, names[:_MAX_ITEMS])) if metrics.values("node_systemd_version") else None
+
+
+def users(metrics: Metrics, name: str) -> int | None:
     """Count users: terminals in use or local seat sessions, whichever is greater.
 
     logind alone would count Muster's connections, and sees nobody without libpam-systemd.
     """
-    terminals = _whole(metrics, "muster_terminals")
+    terminals = whole(metrics, name)
     seated = sum(
-        each.value
-        for each in metrics["node_logind_sessions"]
-        if each.labels.get("seat") and each.labels.get("class") != "greeter"
+        count
+        for labels, count in metrics.samples("node_logind_sessions", matching="(?<! 0)$")
+        if labels.get("seat") and labels.get("class") != "greeter"
     )
     return None if terminals is None else max(terminals, int(seated))
+
+
+def reboot_time(metrics: Metrics, name: str) -> str | None:
+    """HH:MM, or `now`, which is unattended-upgrades' word for any time."""
+    text = label("time")(metrics, name) or ""
+    if _TIME_OF_DAY.fullmatch(text):
+        return text.zfill(5)
+    return text if text == "now" else None
+
+
+def _text(text: str) -> str:
+    return sanitize(text, _MAX_TEXT)

@@ -1,10 +1,11 @@
-"""A machine's health. A reading of None is unknown, which is not the same as 0."""
+"""A machine's health: its status, problems, latest readings and history."""
 
 from datetime import datetime
-from typing import Literal, Self
+from typing import Any, Literal, Self
 
-from pydantic import BaseModel, ConfigDict
+from pydantic import BaseModel, ConfigDict, create_model
 
+from fleet.health.readings import WITH_HISTORY, Readings
 from fleet.states import MachineState
 
 Status = Literal["online", "offline", "off", "unknown"]
@@ -15,50 +16,6 @@ ProblemKind = Literal["offline", "disk_full", "disk_failing"]
 
 class _Model(BaseModel):
     model_config = ConfigDict(frozen=True, from_attributes=True)
-
-
-class Filesystem(_Model):
-    """A mounted filesystem. `used_percent` leaves out root's reserve, as `df` does."""
-
-    mount: str
-    size_bytes: int
-    free_bytes: int
-    used_percent: float
-
-
-class SmartDisk(_Model):
-    """A disk's SMART self-assessment. `device` is a name such as sda."""
-
-    device: str
-    health: Literal["passed", "failing", "unknown"]
-
-
-class Readings(_Model):
-    """What a machine's node exporter reported at the time `at`.
-
-    `load` is the one-minute average, `disk_percent` is that of the fullest filesystem, and
-    `temperature_celsius` that of the hottest sensor. `users` counts interactive logins.
-    `auto_reboot_at` is the time of day (HH:MM, or `now`) for automatic reboots after an update.
-    """
-
-    at: datetime | None = None
-    load: float | None = None
-    cores: int | None = None
-    memory_bytes: int | None = None
-    memory_percent: float | None = None
-    disk_percent: float | None = None
-    filesystems: tuple[Filesystem, ...] | None = None
-    temperature_celsius: float | None = None
-    smart: tuple[SmartDisk, ...] | None = None
-    battery_percent: float | None = None
-    os: str | None = None
-    kernel: str | None = None
-    uptime_seconds: int | None = None
-    pending_updates: int | None = None
-    reboot_required: bool | None = None
-    failed_units: tuple[str, ...] | None = None
-    users: int | None = None
-    auto_reboot_at: str | None = None
 
 
 class Downtime(_Model):
@@ -115,16 +72,14 @@ class Health(_Model):
         )
 
 
-class Sample(_Model):
+_MEANS: dict[str, Any] = dict.fromkeys(WITH_HISTORY, (float | None, None))
+
+
+class Sample(create_model("Means", __base__=_Model, **_MEANS)):
     """Mean readings over the interval that starts at `at`; `online` is a share from 0 to 1."""
 
     at: datetime
     online: float | None = None
-    load: float | None = None
-    memory_percent: float | None = None
-    disk_percent: float | None = None
-    temperature_celsius: float | None = None
-    battery_percent: float | None = None
 
 
 class Energy(_Model):

@@ -4,7 +4,8 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from fleet.health.models import Downtime, Energy, Health, HealthProblem, Readings, Status
+from fleet.health.models import Downtime, Energy, Health, HealthProblem, Status
+from fleet.health.readings import Readings
 from fleet.settings import Settings
 
 WATTS_LABEL = "watts"

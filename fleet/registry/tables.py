@@ -27,6 +27,7 @@ from sqlalchemy.orm import DeclarativeBase, Mapped, mapped_column, relationship
 
 from fleet.hardware import Hardware, read_hardware
 from fleet.health.models import Health
+from fleet.health.readings import WITH_HISTORY
 
 ID_LENGTH = 36
 NAME_LENGTH = 63
@@ -128,14 +129,7 @@ class MachineRow(Base):
         return (self.stored_health or Health()).as_of(datetime.now(UTC))
 
 
-SAMPLED = (
-    "online",
-    "load",
-    "memory_percent",
-    "disk_percent",
-    "temperature_celsius",
-    "battery_percent",
-)
+SAMPLED = ("online", *WITH_HISTORY)
 # One row per machine and interval of `step` seconds from `start`, a Unix time.
 HEALTH_SAMPLES = Table(
     "health_samples",

@@ -166,7 +166,7 @@ def test_looking_needs_no_approval(stand: Stand, owner: Owner):
     assert MACHINE in owner.says("which machines are there?")["text"]
     question = "how full is the disk of lab-1?"
     wait_until(lambda: "fullest filesystem" in owner.says(question)["text"], "a reading", 120)
-    said = owner.says("run df -h on lab-1")
+    said = owner.says("run `df -h` on lab-1")
     assert said["ok"], said
     assert "approval" not in said["meta"]
     assert "Filesystem" in said["meta"]["details"]

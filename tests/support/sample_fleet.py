@@ -9,7 +9,8 @@ from typing import Any
 from sqlalchemy.orm import Session
 
 from fleet.hardware import Disk, Hardware, Nic, Partition
-from fleet.health.models import Filesystem, Readings, SmartDisk
+from fleet.health.exporter import Filesystem, SmartDisk
+from fleet.health.readings import Readings
 from fleet.health.rules import Check
 from fleet.registry import events, health
 from fleet.registry.tables import MachineRow

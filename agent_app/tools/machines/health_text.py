@@ -5,6 +5,7 @@ from datetime import datetime
 from babel.dates import format_timedelta
 
 from agent_app.plain_text import one_line
+from agent_app.tools.query.wording import value_text
 from fleet.messages import Text, translate
 from fleet.models import Machine
 
@@ -28,7 +29,7 @@ def down_words(machine: Machine, language: str, now: datetime) -> str:
 
 def warnings(machine: Machine, language: str) -> list[str]:
     """Return a phrase for each of a machine's health problems, other than being down."""
-    health, readings = machine.health, machine.health.readings
+    health = machine.health
     found = [
         Text(f"health-{problem.kind.replace('_', '-')}", subject=one_line(problem.subject, 80))
         for problem in health.problems
@@ -36,10 +37,11 @@ def warnings(machine: Machine, language: str) -> list[str]:
     ]
     if health.status == "unknown" and machine.ready_at:
         found.append(Text("health-status-unknown"))
-    if health.status == "online" and readings.failed_units:
-        found.append(Text("health-failed-units", count=len(readings.failed_units)))
-    if health.status == "online" and readings.reboot_required:
-        found.append(Text("health-reboot-required"))
+    if health.status == "online":
+        found += [
+            Text("health-warning", reading=reading.name, amount=round(amount))
+            for reading, amount in health.readings.warnings().items()
+        ]
     return [each.to(language) for each in found]
 
 
@@ -48,20 +50,14 @@ def readings_sentence(machine: Machine, language: str, now: datetime) -> str:
     readings = machine.health.readings
     if readings.at is None:
         return translate("health-no-readings", language)
-
-    def shown(value: float | None, unit: str) -> str | Text:
-        return Text("health-no-value") if value is None else f"{value:.0f}{unit}"
-
-    return translate(
-        "health-readings",
-        language,
-        ago=_ago(readings.at, language, now),
-        load=Text("health-no-value") if readings.load is None else round(readings.load, 1),
-        memory=shown(readings.memory_percent, " %"),
-        disk=shown(readings.disk_percent, " %"),
-        temperature=shown(readings.temperature_celsius, " °C"),
-        updates=shown(readings.pending_updates, ""),
+    parts = (
+        f"{translate('query-label', language, attribute=reading.name)}: "
+        + value_text(reading.name, value, now, language)
+        for reading, value in readings.values().items()
+        if reading.column
     )
+    ago = _ago(readings.at, language, now)
+    return translate("health-readings", language, ago=ago, readings="; ".join(parts))
 
 
 def _ago(moment: datetime, language: str, now: datetime) -> str:

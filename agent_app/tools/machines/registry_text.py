@@ -5,16 +5,16 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
+from agent_app.plain_text import one_line
+from agent_app.tools.provisioning.installation_text import hardware_line
+from agent_app.tools.query.wording import value_text
 from clients.cluster.consul import HealthCheck
-from fleet.hardware import Hardware
 from fleet.messages import translate
 from fleet.models import Event, Job, Machine
 from fleet.states import JobState, MachineState
 from fleet.todo import Listed
 
-_LONGEST = 300
 _SHOWN_MACHINES = 100
-_MIB = 1024 * 1024
 
 
 def machines_text(machines: Sequence[Machine]) -> str:
@@ -41,16 +41,19 @@ def machine_text(
     if why:
         lines.append(f"Why: {why}")
     lines.append(f"Health: {_health(machine)}")
-    readings = machine.health.readings.model_dump(mode="json", exclude_none=True)
-    lines += [_one_line(f"- {name}: {value}") for name, value in readings.items()]
+    lines += [
+        f"- {reading.name}: {value_text(reading.name, value, machine.updated_at, 'en')}"
+        for reading, value in machine.health.readings.values().items()
+        if value is not None
+    ]
     if machine.hardware:
-        lines.append(_one_line(f"Hardware: {_hardware(machine.hardware)}"))
+        lines.append(f"Hardware: {hardware_line(machine.hardware)}")
     if machine.groups:
         lines.append(f"Groups: {', '.join(machine.groups)}")
     if jobs:
         lines += ["Last jobs:", *(f"- {_job_line(job)}" for job in jobs)]
     if entries:
-        lines += ["TODO.md:", *(f"- {_one_line(entry.title)}" for entry in entries[-3:])]
+        lines += ["TODO.md:", *(f"- {one_line(entry.title)}" for entry in entries[-3:])]
     if events:
         lines += ["Newest events:", *(f"- {_event_line(event)}" for event in events)]
     return "\n".join(lines)
@@ -72,7 +75,7 @@ def todo_text(entries: Sequence[Listed], language: str = "en") -> str:
     """Format one line per TODO.md entry, ticking those that a later run resolved."""
     if not entries:
         return translate("todo-none", language)
-    return "\n".join(f"- [{' ' if e.open else 'x'}] {_one_line(e.title)}" for e in entries)
+    return "\n".join(f"- [{' ' if e.open else 'x'}] {one_line(e.title)}" for e in entries)
 
 
 def experts_text(experts: Sequence[Mapping[str, Any]]) -> str:
@@ -94,48 +97,31 @@ def health_text(checks: Sequence[HealthCheck], *, whole: bool) -> str:
     for check in checks:
         if whole or check.status != "passing":
             what = f"{check.service}: {check.name}" if check.service else check.name
-            lines.append(f"- {check.node} {what}: {check.status}: {_one_line(check.output)}")
+            lines.append(f"- {check.node} {what}: {check.status}: {one_line(check.output)}")
     return "\n".join(lines)
 
 
 def why_failing(machine: Machine, jobs: Sequence[Job], entries: Sequence[Listed]) -> str | None:
     """Return the failure reason from the machine, its newest job or TODO.md, in that order."""
     if machine.reason:
-        return _one_line(machine.reason)
+        return one_line(machine.reason)
     is_failing = machine.state is MachineState.FAILED
     if jobs and jobs[0].state is JobState.FAILED and jobs[0].error:
-        return _one_line(jobs[0].error)
-    return _one_line(entries[-1].title) if is_failing and entries else None
+        return one_line(jobs[0].error)
+    return one_line(entries[-1].title) if is_failing and entries else None
 
 
 def _health(machine: Machine) -> str:
     return translate(f"health-status-{machine.health.status}", "en")
 
 
-def _hardware(reported: Hardware) -> str:
-    """Format the hardware details that the machine has reported."""
-    cores, memory = reported.cores, reported.memory_bytes
-    facts = [
-        reported.product,
-        reported.cpu_model,
-        f"{cores} cores" if cores else None,
-        f"{memory // _MIB} MiB" if memory else None,
-        reported.firmware,
-    ]
-    return ", ".join(str(fact) for fact in facts if fact) or "nothing is known"
-
-
 def _job_line(job: Job) -> str:
-    error = f": {_one_line(job.error)}" if job.error else ""
+    error = f": {one_line(job.error)}" if job.error else ""
     return f"{_at(job.created_at)} {job.kind} {job.machine_name}: {job.state.value}{error}"
 
 
 def _event_line(event: Event) -> str:
-    return f"{_at(event.at)} {_one_line(event.message)}"
-
-
-def _one_line(text: str) -> str:
-    return " ".join(text.split())[:_LONGEST]
+    return f"{_at(event.at)} {one_line(event.message)}"
 
 
 def _at(moment: datetime) -> str:

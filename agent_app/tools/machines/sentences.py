@@ -16,13 +16,17 @@ _SHOWN = 30
 _LONGEST = 300
 
 
-def state_words(machine: Machine, language: str, note: str = "") -> str:
+def state_words(
+    machine: Machine, language: str, note: str = "", *, with_updates: bool = False
+) -> str:
     """A machine's name, state and warnings: "lab-1 is ready", "lab-2 is offline"."""
     parts = [down_words(machine, language, datetime.now(UTC))] if is_down(machine) else []
     if not parts or machine.state is not MachineState.READY:
         parts.append(
             translate("machine-state", language, machine=machine.name, state=machine.state)
         )
+    if with_updates and (count := machine.health.readings.pending_updates):
+        parts.append(translate("health-updates", language, count=count))
     return "; ".join([parts[0] + note, *parts[1:], *warnings(machine, language)])
 
 

@@ -5,9 +5,10 @@ from datetime import datetime
 from statistics import fmean
 
 from agent_app.models import ToolResult
-from agent_app.tools.query.attributes import ATTRIBUTES, Value
+from agent_app.tools.query.attributes import ATTRIBUTES
 from agent_app.tools.query.model import ARITHMETIC, Condition, Query
 from agent_app.tools.query.wording import SHOWN, listed, value_text
+from fleet.health.readings import Value
 from fleet.messages import join_and, translate
 
 Table = Mapping[str, Mapping[str, Value]]

@@ -1,16 +1,16 @@
-"""The attributes of a machine that a query can ask for. Their wording is in `query.ftl`."""
+"""The attributes of a machine that a query can ask for. Their wording is in `query.ftl`.
+
+Every reading is one. This file adds those from the registry, and those that combine sources.
+"""
 
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
-from typing import Literal
 
 from fleet.hardware import Disk, Hardware
-from fleet.health.models import Energy, Readings
+from fleet.health.models import Energy
+from fleet.health.readings import READINGS, Readings, Unit, Value
 from fleet.models import Machine
 
-Value = float | str | None
-"""An attribute value. None means unknown; "" means the machine lacks the attribute."""
-Unit = Literal["text", "flag", "count", "number", "gb", "percent", "celsius", "hours", "w", "kwh"]
 _GIB, _GB = 1024**3, 1000**3
 
 
@@ -115,6 +115,10 @@ def _uptime(row: Row) -> float | None:
     return None if _status(row) in {"off", "offline"} else _per(row.readings.uptime_seconds, 3600)
 
 
+def _load_per_core(row: Row) -> float | None:
+    return _per(row.readings.load, row.readings.cores / 100) if row.readings.cores else None
+
+
 def _power(row: Row) -> float | None:
     if row.energy is None or _status(row) is None:
         return None
@@ -126,15 +130,18 @@ def _last_seen(row: Row) -> str | None:
     return seen.isoformat() if seen else None
 
 
-def _reading(unit: Unit, field: str) -> Attribute:
-    return Attribute(unit, lambda row: getattr(row.readings, field), live=True, series=field)
+def _reading(field: str) -> Attribute:
+    reading = READINGS[field]
+    return Attribute(
+        reading.unit,
+        lambda row: reading.in_unit(getattr(row.readings, field)),
+        live=True,
+        series=field if reading.history else None,
+        optional=reading.optional,
+    )
 
 
-def _optional(unit: Unit, read: Callable[[Row], Value]) -> Attribute:
-    return Attribute(unit, read, live=True, optional=True)
-
-
-ATTRIBUTES = {
+ATTRIBUTES = {reading.name: _reading(field) for field, reading in READINGS.items()} | {
     "status": Attribute("text", _status),
     "state": Attribute("text", lambda row: row.machine.state.value),
     "last_seen": Attribute("text", _last_seen),
@@ -153,30 +160,13 @@ ATTRIBUTES = {
     "gpu": Attribute("text", _gpus, optional=True),
     "memory": Attribute("gb", _memory),
     "memory_free": Attribute("gb", _memory_free, live=True),
-    "memory_used": _reading("percent", "memory_percent"),
     "disks": Attribute("text", lambda row: _joined(map(_disk_text, _disks(row))) or None),
     "ssd": Attribute("flag", _ssd, optional=True),
     "disk_size": Attribute("gb", _disk_size),
     "disk_free": Attribute("gb", _disk_free, live=True),
-    "disk_used": _reading("percent", "disk_percent"),
-    "disk_failing": _optional("flag", _disk_failing),
-    "load": _reading("number", "load"),
-    "cpu_used": Attribute(
-        "percent",
-        lambda row: (
-            _per(row.readings.load, row.readings.cores / 100) if row.readings.cores else None
-        ),
-        live=True,
-    ),
-    "temperature": _reading("celsius", "temperature_celsius"),
-    "battery": _reading("percent", "battery_percent"),
-    "os": Attribute("text", lambda row: row.readings.os, live=True),
-    "kernel": Attribute("text", lambda row: row.readings.kernel, live=True),
+    "disk_failing": Attribute("flag", _disk_failing, live=True, optional=True),
+    "cpu_used": Attribute("percent", _load_per_core, live=True),
     "uptime": Attribute("hours", _uptime, live=True),
-    "updates": _optional("count", lambda row: row.readings.pending_updates),
-    "reboot_required": _optional("flag", lambda row: row.readings.reboot_required),
-    "failed_units": _optional("text", lambda row: _joined(row.readings.failed_units)),
-    "users": _optional("count", lambda row: row.readings.users),
     "power": Attribute("w", _power),
     "energy": Attribute("kwh", lambda row: row.energy.estimated_kwh if row.energy else None),
 }

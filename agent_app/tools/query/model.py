@@ -5,7 +5,8 @@ import re
 from typing import Literal
 
 from agent_app.errors import ToolRefused
-from agent_app.tools.query.attributes import ATTRIBUTES, Value
+from agent_app.tools.query.attributes import ATTRIBUTES
+from fleet.health.readings import Value
 from fleet.messages import Text, localized
 from fleet.models import Frozen
 

@@ -10,13 +10,15 @@ from typing import TypeVar, get_args
 from agent_app.errors import ToolRefused
 from agent_app.models import Caller, ToolResult
 from agent_app.plain_text import one_line
+from agent_app.tools.machines.sentences import state_words
 from agent_app.tools.model import Arguments, Tool, takes
 from agent_app.tools.query import history
 from agent_app.tools.query.answer import TableAnswer
-from agent_app.tools.query.attributes import ATTRIBUTES, Row, Value
+from agent_app.tools.query.attributes import ATTRIBUTES, Row
 from agent_app.tools.query.model import FULL, Aggregate, Operator, Query
 from agent_app.tools.query.wording import SHOWN, duration, listed, moment
 from clients.muster_api import MusterApi
+from fleet.health.readings import Value
 from fleet.messages import Text, localized, translate
 from fleet.models import Machine
 from fleet.operations.output import visible_to
@@ -190,26 +192,17 @@ def _overview(machines: Sequence[Machine], language: str) -> ToolResult:
         "query-machines", language, count=len(machines), machines=listed(parts, language)
     )
     lines = [
-        f"- {machine.name} {listed([one_line(each.to(language)) for each in found], language)}"
+        f"- {state_words(machine, language, with_updates=True)}"
         for machine in machines
-        if (found := _remarks(machine))
+        if machine.state != "ready"
+        or machine.health.problems
+        or machine.health.readings.warnings()
+        or machine.health.readings.pending_updates
     ]
     more = [translate("list-more", language, count=len(lines) - SHOWN)] if lines[SHOWN:] else []
     text = "\n".join([head, *lines[:SHOWN], *more])
     details = "\n".join(lines) if more else None
     return ToolResult(ok=True, text=text, details=details, data={"status": dict(counts)})
-
-
-def _remarks(machine: Machine) -> list[Text]:
-    """What an overview should mention about a machine."""
-    found = [Text("query-problem", kind=p.kind, subject=p.subject) for p in machine.health.problems]
-    if machine.state != "ready":
-        state = Text("query-word", word=machine.state.value)
-        found.append(Text("query-fact", attribute="state", value=state, count=0))
-    for name in ("failed_units", "reboot_required", "updates"):
-        if value := ATTRIBUTES[name].read(Row(machine)):
-            found.append(Text("query-fact", attribute=name, value=value, count=value))  # noqa: PERF401
-    return found
 
 
 async def _each(machines: Sequence[Machine], fetch: Callable[[str], Awaitable[T]]) -> dict[str, T]:

@@ -4,7 +4,8 @@ from collections.abc import Sequence
 from datetime import datetime
 
 from agent_app.plain_text import one_line
-from agent_app.tools.query.attributes import ATTRIBUTES, Value
+from agent_app.tools.query.attributes import ATTRIBUTES
+from fleet.health.readings import Value
 from fleet.messages import join_and, translate
 
 SHOWN = 8

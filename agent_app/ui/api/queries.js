@@ -9,6 +9,8 @@ import { on } from "./socket.js";
 export const useStatus = () => useLive("api/status");
 /** @type {() => Loaded<Get<"/api/fleet">>} */
 export const useFleet = () => useLive("api/fleet");
+/** @type {() => Loaded<Get<"/api/readings">>} */
+export const useReadings = () => useResource("api/readings", 3600);
 /** @type {(name: string) => Loaded<Get<"/api/machines/{name}">>} */
 export const useMachine = name => useLive(path`api/machines/${name}`);
 /** @type {(name: string, hours: string) => Loaded<Get<"/api/machines/{name}/history">>} */

@@ -1,15 +1,29 @@
 // Meters, sparklines and time series in SVG. A missing sample is a gap in the line.
 
+import { useReadings } from "../api/queries.js";
 import { div, h, span, useState } from "../lib/dom.js";
-import { MISSING, moment, percent } from "../lib/format.js";
+import { moment, percent } from "../lib/format.js";
 import { t } from "../lib/texts.js";
 
-/** @param {number} value in percent @param {Tone} [tone] */
-export const bar = (value, tone = value >= 90 ? "bad" : value >= 75 ? "warn" : "good") =>
-  span(`bar ${tone}`, h("i", { style: { width: `${Math.min(100, value)}%` } }));
+/** @param {number} value in percent @param {Tone} tone */
+export const bar = (value, tone) => span(`bar ${tone}`, h("i", { style: { width: `${Math.min(100, value)}%` } }));
 
-/** @param {Maybe<number>} value in percent */
-export const meter = value => span("meter", span("", percent(value)), value != null && bar(value));
+/** Whether a value has reached the threshold of its reading.
+ * @param {Maybe<number>} value @param {Maybe<Api["ReadingKind"]>} kind */
+const isHigh = (value, kind) => value != null && kind?.threshold != null && value >= kind.threshold;
+
+/** @param {{value: Maybe<number>, field: string}} props */
+function Meter({ value, field }) {
+  const kind = useReadings().data?.[field];
+  return span("meter", span("", percent(value)), value != null && bar(value, isHigh(value, kind) ? "bad" : "good"));
+}
+
+/** @param {Maybe<number>} value in percent @param {string} field the reading whose threshold means "full" */
+export const meter = (value, field = "memory_percent") => h(Meter, { value, field });
+
+/** A formatted value, marked from its threshold on. @param {{value: Maybe<number>, field: string, text: string}} props */
+export const Marked = ({ value, field, text }) =>
+  span(isHigh(value, useReadings().data?.[field]) ? "badge bad" : "", text);
 
 /** @param {[number, Maybe<number>][]} points x from 0 to 100, and the value @param {number} top */
 function plot(points, top) {
@@ -40,8 +54,8 @@ export const sparkline = values =>
 
 /** @typedef {{at: number, value: Maybe<number>}} Point */
 
-/** @param {{title: string, points: Point[], from: number, to: number, format: (value: Maybe<number>) => string, top?: number}} props */
-export function Chart({ title, points, from, to, format, top = 100 }) {
+/** @param {{title: string, field: string, points: Point[], from: number, to: number, format: (value: Maybe<number>) => string, top?: number}} props */
+export function Chart({ title, field, points, from, to, format, top = 100 }) {
   const [hovered, setHovered] = useState(/** @type {Point | null} */ (null));
   const known = points.filter(({ value }) => value != null);
   const peak = Math.max(...known.map(({ value }) => Number(value)));
@@ -52,6 +66,7 @@ export function Chart({ title, points, from, to, format, top = 100 }) {
     const position = (100 * event.offsetX) / /** @type {Element} */ (event.currentTarget).clientWidth;
     setHovered(known.toSorted((a, b) => Math.abs(x(a.at) - position) - Math.abs(x(b.at) - position))[0]);
   }
+  const shown = (hovered ?? known.at(-1))?.value;
   const summary = known.length ? t("peak", { value: format(peak) }) : t("no-samples");
   return h(
     "figure",
@@ -61,7 +76,7 @@ export function Chart({ title, points, from, to, format, top = 100 }) {
       { class: "row" },
       span("strong grow", title),
       h("small", null, hovered ? moment(hovered.at) : summary),
-      h("strong", null, known.length ? format((hovered ?? known.at(-1))?.value) : MISSING),
+      h("strong", null, h(Marked, { value: shown, field, text: format(shown) })),
     ),
     div(
       "y-axis",

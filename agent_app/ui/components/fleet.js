@@ -3,7 +3,7 @@
 import { div, h, span } from "../lib/dom.js";
 import { ago, celsius, dotted, percent } from "../lib/format.js";
 import { t } from "../lib/texts.js";
-import { meter, sparkline } from "./charts.js";
+import { Marked, meter, sparkline } from "./charts.js";
 import { Copyable, link } from "./controls.js";
 import { badge, empty, twoLines } from "./layout.js";
 
@@ -55,7 +55,7 @@ export const fleetColumns = () => [
     class: "gauge",
     descending: true,
     value: row => row.disk_percent,
-    cell: row => meter(row.disk_percent),
+    cell: row => meter(row.disk_percent, "disk_percent"),
   },
   {
     id: "temperature",
@@ -63,7 +63,10 @@ export const fleetColumns = () => [
     class: "fit optional",
     descending: true,
     value: row => current(row, row.temperature_celsius),
-    cell: row => celsius(current(row, row.temperature_celsius)),
+    cell: row => {
+      const value = current(row, row.temperature_celsius);
+      return h(Marked, { value, field: "temperature_celsius", text: celsius(value) });
+    },
   },
 ];
 

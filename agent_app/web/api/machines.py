@@ -8,6 +8,8 @@ from fastapi import APIRouter, Path, Query
 from agent_app.web.context import Use
 from clients.muster_api import Diagnosis, Inspection
 from fleet.health.models import HealthProblem, History, MachineHealth, Status
+from fleet.health.readings import READINGS, Unit
+from fleet.messages import translations
 from fleet.models import Event, Frozen, Grant, GrantKind, InstallStatus, Machine
 from fleet.states import MachineState
 
@@ -50,6 +52,15 @@ class FleetRow(Frozen):
     sparklines: FleetSparklines | None
 
 
+class ReadingKind(Frozen):
+    """How to show a reading: its label by language, and the value from which it is a warning."""
+
+    label: dict[str, str]
+    unit: Unit
+    threshold: float | None
+    history: bool
+
+
 class Installation(Frozen):
     """The latest installation or inspection. `grant.phase` is its current step in `phases`."""
 
@@ -71,6 +82,20 @@ async def fleet(services: Use) -> list[FleetRow]:
     return [
         _row(each) for each in await services.on_main(services.api.fleet_health(sparklines=True))
     ]
+
+
+@router.get("/api/readings")
+async def reading_kinds(services: Use) -> dict[str, ReadingKind]:
+    """The kinds of readings, by their field in a machine's `health.readings`."""
+    return {
+        field: ReadingKind(
+            label=translations("query-label", attribute=reading.name),
+            unit=reading.unit,
+            threshold=reading.limit(services.settings),
+            history=reading.history,
+        )
+        for field, reading in READINGS.items()
+    }
 
 
 @router.get("/api/machines/{name}")

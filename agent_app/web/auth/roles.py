@@ -15,7 +15,7 @@ _ROUTES = {
     ),
     KeyRole.VIEWER: (
         r"GET /openapi\.json",
-        r"GET /api/(status|log|fleet|schedules|todo|tools|conversation-summaries)",
+        r"GET /api/(status|log|fleet|readings|schedules|todo|tools|conversation-summaries)",
         r"GET /api/(machines|cluster|models|runs|conversations)(/.+)?",
         r"POST /api/(chat|ticket|sign-in-links|tools/[^/]+|conversations/[^/]+/interrupt)",
         r"GET /api/manual(-search|/[^/]+)?",

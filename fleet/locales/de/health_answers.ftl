@@ -8,11 +8,20 @@ health-down = { $machine } ist { $status }
 health-down-since = { health-down }, zuletzt gesehen { $ago }
 health-disk-full = { $subject } ist fast voll
 health-disk-failing = Platte { $subject } fällt aus
-health-failed-units = { $count } { $count ->
-        [one] Dienst
-       *[other] Dienste
-    } ausgefallen
-health-reboot-required = Neustart nötig
+health-warning = { $reading ->
+        [memory_used] Arbeitsspeicher zu { $amount } % belegt
+        [temperature] heiß ({ $amount } °C)
+        [reboot_required] Neustart nötig
+        [failed_units] { $amount } { $amount ->
+            [one] Dienst
+           *[other] Dienste
+        } ausgefallen
+       *[other] { $reading }: { $amount }
+    }
+health-updates = { $count } { $count ->
+        [one] ausstehendes Update
+       *[other] ausstehende Updates
+    }
 health-attention = { $count } { $count ->
         [one] Computer braucht
        *[other] Computer brauchen
@@ -21,6 +30,5 @@ health-todo = TODO.md hat { $count } { $count ->
         [one] offenen Eintrag
        *[other] offene Einträge
     }; frage „was ist offen“.
-health-no-value = unbekannt
 health-no-readings = Er ist online, hat aber keine Messwerte gemeldet.
-health-readings = Er ist online. Gemessen { $ago }: Last { $load }, Speicher { $memory }, Platte { $disk }, Temperatur { $temperature }, ausstehende Updates { $updates }.
+health-readings = Er ist online. Gemessen { $ago }. { $readings }.

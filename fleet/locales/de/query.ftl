@@ -33,6 +33,10 @@ query-label = { $attribute ->
         [reboot_required] Neustart nötig
         [failed_units] Fehlgeschlagene Dienste
         [users] Anmeldungen
+        [filesystems] Dateisysteme
+        [smart] SMART
+        [held_updates] Zurückgehaltene Updates
+        [auto_reboot_at] Automatischer Neustart
         [power] Geschätzte Leistung
         [energy] Geschätzte Energie in 30 Tagen
        *[other] { $attribute }
@@ -81,6 +85,13 @@ query-fact = { $attribute ->
             [one] 1 Anmeldung
            *[other] { $value } Anmeldungen
         }
+        [filesystems] hat diese Dateisysteme: { $value }
+        [smart] hat diese SMART-Ergebnisse: { $value }
+        [held_updates] hat { $count ->
+            [one] 1 zurückgehaltenes Update
+           *[other] { $value } zurückgehaltene Updates
+        }
+        [auto_reboot_at] startet nach Updates um { $value } neu
         [power] braucht geschätzt { $value }
         [energy] hat in den letzten 30 Tagen geschätzt { $value } verbraucht
        *[other] { $attribute }
@@ -92,6 +103,7 @@ query-lacks = { $attribute ->
         [ssd] hat keine SSD
         [disk_failing] hat laut SMART keine defekte Platte
         [updates] hat keine ausstehenden Updates
+        [held_updates] hat keine zurückgehaltenen Updates
         [reboot_required] braucht keinen Neustart
         [failed_units] hat keine fehlgeschlagenen Dienste
         [users] hat keine Anmeldungen
@@ -164,11 +176,6 @@ query-verdict = { $yes ->
        *[0] Nein
     }, { $text }
 query-unknown = { $label }: unbekannt für { $machines }.
-query-problem = { $kind ->
-        [disk_full] hat kaum noch Platz auf { $subject }
-        [disk_failing] hat eine defekte Platte ({ $subject })
-       *[offline] ist offline
-    }
 query-age = Die Messung ist { $age } alt.
 query-stale = Manche Messwerte sind alt: { $machines }.
 query-estimate = Angenommen ist eine feste Leistung, solange ein Rechner läuft (Einstellung `machine_watts`, Label `watts`).

@@ -165,6 +165,7 @@ query:
     updates, aktualisierungen, sicherheitsupdates, veraltet, updates/sicherheitsupdates aus,
     aktualisiert werden
   not attribute:updates: neuesten/aktuellen stand
+  attribute:held_updates: zurückgehaltene/zurückgehaltenen updates/pakete
   attribute:reboot_required: >-
     einen neustart, neustart nötig/erforderlich/fällig, neu gestartet werden, neugestartet werden
   attribute:failed_units: >-

@@ -8,11 +8,20 @@ health-down = { $machine } is { $status }
 health-down-since = { health-down }, last seen { $ago }
 health-disk-full = { $subject } is nearly full
 health-disk-failing = disk { $subject } is failing
-health-failed-units = { $count } failed { $count ->
-        [one] service
-       *[other] services
+health-warning = { $reading ->
+        [memory_used] memory is { $amount } % full
+        [temperature] hot ({ $amount } °C)
+        [reboot_required] reboot required
+        [failed_units] { $amount } failed { $amount ->
+            [one] service
+           *[other] services
+        }
+       *[other] { $reading }: { $amount }
     }
-health-reboot-required = reboot required
+health-updates = { $count } pending { $count ->
+        [one] update
+       *[other] updates
+    }
 health-attention = { $count } { $count ->
         [one] computer needs
        *[other] computers need
@@ -21,6 +30,5 @@ health-todo = TODO.md has { $count } open { $count ->
         [one] entry
        *[other] entries
     }; ask “what is open”.
-health-no-value = unknown
 health-no-readings = It is online, but has reported no readings.
-health-readings = It is online. Measured { $ago }: load { $load }, memory { $memory }, disk { $disk }, temperature { $temperature }, pending updates { $updates }.
+health-readings = It is online. Measured { $ago }. { $readings }.

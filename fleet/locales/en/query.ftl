@@ -33,6 +33,10 @@ query-label = { $attribute ->
         [reboot_required] Reboot required
         [failed_units] Failed units
         [users] Logins
+        [filesystems] Filesystems
+        [smart] SMART
+        [held_updates] Held updates
+        [auto_reboot_at] Automatic reboot
         [power] Estimated power
         [energy] Estimated energy over 30 days
        *[other] { $attribute }
@@ -81,6 +85,13 @@ query-fact = { $attribute ->
             [one] 1 login
            *[other] { $value } logins
         }
+        [filesystems] has these filesystems: { $value }
+        [smart] has these SMART results: { $value }
+        [held_updates] has { $count ->
+            [one] 1 held update
+           *[other] { $value } held updates
+        }
+        [auto_reboot_at] reboots after updates at { $value }
         [power] draws an estimated { $value }
         [energy] used an estimated { $value } in the last 30 days
        *[other] { $attribute }
@@ -92,6 +103,7 @@ query-lacks = { $attribute ->
         [ssd] has no SSD
         [disk_failing] has no failing disk, according to SMART
         [updates] has no pending updates
+        [held_updates] has no held updates
         [reboot_required] needs no reboot
         [failed_units] has no failed units
         [users] has nobody logged in
@@ -155,11 +167,6 @@ query-verdict = { $yes ->
        *[0] No
     }, { $text }
 query-unknown = { $label }: unknown for { $machines }.
-query-problem = { $kind ->
-        [disk_full] is running out of space on { $subject }
-        [disk_failing] has a failing disk ({ $subject })
-       *[offline] is offline
-    }
 query-age = Measured { $age } ago.
 query-stale = Some readings are old: { $machines }.
 query-estimate = This assumes a fixed wattage while a machine is on (setting `machine_watts`, label `watts`).

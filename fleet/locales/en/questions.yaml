@@ -192,6 +192,7 @@ query:  # read by agent_app/tools/query/question.py
     updates, upgrades, patches, security/package updates/patches, out of date, outdated, behind on updates,
     need/needs updating/patching, need/needs an update, need/needs to be updated
   not attribute:updates: up to date, up-to-date, fully patched
+  attribute:held_updates: held updates/packages, packages on hold
   attribute:reboot_required: >-
     need/needs/require/requires/needing/want/wants a/to reboot/restart, need/needs rebooting/restarting,
     pending reboot/reboots, need/needs to be rebooted/restarted,

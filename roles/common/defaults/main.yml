@@ -25,7 +25,7 @@ common_time_enabled: true
 # NTP servers instead of Debian's own pool.
 common_time_servers: []
 
-# Install Debian's security updates without being asked.
+# Install Debian's security updates without being asked. The package lists are refreshed daily either way.
 common_upgrades_enabled: true
 # Let Muster reboot the machine when an update asks for it: one machine after the other, from
 # common_upgrades_reboot_time on, in the site's time zone.

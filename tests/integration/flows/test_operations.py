@@ -8,7 +8,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from fleet.health.models import Readings
+from fleet.health.readings import Readings
 from fleet.health.rules import Check
 from fleet.operations.models import Operation
 from fleet.operations.power import magic_packet

@@ -13,7 +13,8 @@ from clients.muster_api import MusterApi
 from fleet import todo
 from fleet.backup import status
 from fleet.errors import InvalidRequest
-from fleet.health.models import Readings, SmartDisk
+from fleet.health.exporter import SmartDisk
+from fleet.health.readings import Readings
 from fleet.health.rules import Check
 from fleet.registry import alerts, events, health, health_history, machines
 from fleet.registry.database import Registry

@@ -6,8 +6,9 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from fleet.errors import SetupFailed
-from fleet.health.exporter import parse_readings
-from fleet.health.models import Downtime, Filesystem, Health, Readings, SmartDisk
+from fleet.health.exporter import Filesystem, SmartDisk
+from fleet.health.models import Downtime, Health
+from fleet.health.readings import Readings, parse_readings
 from fleet.health.rules import Check, after_check
 from fleet.settings import Settings, load_settings
 
@@ -50,6 +51,7 @@ def test_metrics_become_readings():
         battery_percent=0,
         os="Debian 13",
         pending_updates=5,
+        held_updates=0,
         failed_units=("a.service",),
         users=1,
         auto_reboot_at="04:00",

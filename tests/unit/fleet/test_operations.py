@@ -11,7 +11,8 @@ from hypothesis import strategies as st
 from fleet.cluster.servers import is_shut_down
 from fleet.cluster.status import ClusterStatus, Member
 from fleet.errors import ConfigurationFailed, MirrorUnreachable, PackagesLocked
-from fleet.health.models import Downtime, Health, Readings, Wake
+from fleet.health.models import Downtime, Health, Wake
+from fleet.health.readings import Readings
 from fleet.messages import LANGUAGES
 from fleet.models import Machine
 from fleet.operations import apt

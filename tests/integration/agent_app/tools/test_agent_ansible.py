@@ -263,7 +263,7 @@ def test_the_fleet_is_told_in_short_lines(stage, sqlite_api, tmp_path):
         assert not every.untrusted
         one = await call("machine", {"machine": "lab-6"}, ME)
         assert one.untrusted
-        assert "Intel Core 2 Duo, 2 cores, 4096 MiB" in (one.details or "")
+        assert "Intel Core 2 Duo, 2 cores, 4.0 GiB of memory" in (one.details or "")
         assert one.data["machine"]["state"] == "called-home"
         (job,) = (await call("jobs", {"machine": "lab-6"}, ME)).data["jobs"]
         assert ("lab-6", "queued") == (job["machine_name"], job["state"])

@@ -12,7 +12,8 @@ from agent_app.tools.query.question import parse_question
 from agent_app.tools.query.tool import query_tool
 from clients.muster_api import MusterApi
 from fleet.errors import MusterError
-from fleet.health.models import Filesystem, Readings
+from fleet.health.exporter import Filesystem
+from fleet.health.readings import Readings
 from fleet.health.rules import Check
 from fleet.operations.models import MachineResult
 from fleet.registry import events, health
@@ -39,7 +40,8 @@ ENGLISH = {
     "are all machines online": "No, lab-3 is offline.",
     "does lab-1 need a reboot": "No, lab-1 needs no reboot.",
     "how much power do my machines use": "Estimated power: 80 W in total",
-    "give me an overview": "3 machines: 2 online and 1 offline.",
+    "give me an overview": "3 machines: 2 online and 1 offline.\n- lab-1 ",
+    "which machines have held packages": "Held updates: unknown for",
     "who installed vim": "Muster has no record of that so far.",
     "when was lab-1 last rebooted": "Muster has no record",
     "did anything go down in the last 5 hours": "Yes, lab-3 is offline (",

@@ -99,7 +99,7 @@ def populate(site: Site) -> None:
     with site.registry.write() as session:
         for name in "attic-1", "attic-2", "attic-3", "classroom-1", "office-1":
             add_machine(session, settings, name)
-        add_machine(session, settings, "classroom-2", disk_percent=86)
+        add_machine(session, settings, "classroom-2", disk_percent=86, temperature_celsius=85)
         add_machine(session, settings, "classroom-3", offline=True)
         add_new_pc(session, NEW_PC)
     site.nomad.run_job("wiki", 'i=0; while sleep 1; do echo "GET /page/$((i+=1)) 200"; done')
@@ -230,6 +230,14 @@ def test_the_fullest_disk_takes_no_click_and_the_ranking_one(page: Page) -> None
     press(page, "Disk")
     # A missing reading is not 0.
     expect(page.locator("main tbody tr").last).to_contain_text(NEW_PC)
+
+
+def test_a_reading_is_marked_from_its_threshold_on(page: Page) -> None:
+    visit(page, "machines")
+    expect(row(page, "classroom-2").locator(".bad")).to_have_text(["85 °C"])
+    visit(page, "machines/classroom-2/health")
+    expect(page.locator(".chart .bad")).to_have_text(["85 °C"])
+    expect(page.locator(".facts div", has_text="Uptime")).to_contain_text("2 d")
 
 
 def test_the_live_log_of_a_job_takes_two_clicks(page: Page) -> None:

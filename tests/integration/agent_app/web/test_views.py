@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from fleet.health.models import Readings
+from fleet.health.readings import Readings
 from fleet.health.rules import Check
 from fleet.registry import health
 from tests.conftest import free_port
@@ -65,6 +65,14 @@ def test_two_clients_see_a_change_and_polling_ends_with_them(
             )
             assert 1.5 == changed[-1]["data"][0]["load"]
     wait_for("polling to end", lambda: not web.server.app.state.web.feeds.paths)
+
+
+def test_the_page_gets_its_thresholds_from_the_api(tmp_path: Path) -> None:
+    with web_stage(tmp_path, disk_full_percent=77) as web, web.client() as client:
+        kinds = client.get("/api/readings").json()
+    fields = ("disk_percent", "memory_percent", "temperature_celsius", "kernel")
+    assert [77, 90, 85, None] == [kinds[field]["threshold"] for field in fields]
+    assert "Temperatur" == kinds["temperature_celsius"]["label"]["de"]
 
 
 def test_a_button_runs_nothing_before_its_approval(web: WebStage) -> None:

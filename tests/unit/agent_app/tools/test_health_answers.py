@@ -3,7 +3,8 @@
 from datetime import UTC, datetime, timedelta
 
 from agent_app.tools.machines.sentences import machine_sentence, machines_sentence
-from fleet.health.models import Health, HealthProblem, Readings
+from fleet.health.models import Health, HealthProblem
+from fleet.health.readings import Readings
 from fleet.states import MachineState
 from tests.unit.tasks.test_inventory_view import machine
 
@@ -37,4 +38,5 @@ def test_problems_come_first_and_a_machine_that_is_down_is_not_ready():
 
 def test_readings_have_an_age_and_a_missing_one_is_unknown():
     online = ready("a", status="online", readings=Readings(at=THEN, load=0, disk_percent=41.2))
-    assert "2 days ago: load 0, memory unknown, disk 41 %" in machine_sentence(online, None)
+    expected = "2 days ago. Load: 0; Memory usage: unknown; Disk usage: 41.2 %"
+    assert expected in machine_sentence(online, None)

@@ -1,0 +1,135 @@
+"""The table of readings. Parsing, history, questions, texts and the page all follow it. Pure."""
+
+from collections.abc import Callable
+from dataclasses import KW_ONLY, dataclass
+from datetime import datetime
+from typing import TYPE_CHECKING, Annotated, Any, Literal
+
+from pydantic import BaseModel
+
+from fleet.health import exporter as read
+from fleet.health.exporter import Filesystem, Metrics, SmartDisk
+
+if TYPE_CHECKING:
+    from fleet.settings import Settings
+
+Unit = Literal["text", "flag", "count", "number", "gb", "percent", "celsius", "hours", "w", "kwh"]
+Value = float | str | None
+"""A value in its unit. None means unknown; "" means that the machine has none."""
+
+MEMORY_FULL_PERCENT = 90
+HOT_CELSIUS = 85
+BUSY_PERCENT = 80
+# Sizes are stored in bytes, and durations in seconds.
+_STORED_PER_UNIT = {"gb": 1024**3, "hours": 3600}
+
+
+@dataclass(frozen=True)
+class Reading:
+    """A measured value. `name` is its attribute in `query_fleet`, and its key in `query.ftl`.
+
+    From `threshold` on it is a warning; a list counts its items. If a `setting` holds the
+    threshold instead, `rules.py` raises an alert. `column` is its heading in `muster status`, and
+    puts it into the chat's summary. `history` needs two columns in the registry. An `optional`
+    reading is something that a machine has or lacks.
+    """
+
+    name: str
+    unit: Unit
+    metric: str
+    parse: Callable[[Metrics, str], object] = read.number
+    _: KW_ONLY
+    threshold: float | None = None
+    setting: str | None = None
+    column: str | None = None
+    history: bool = False
+    optional: bool = False
+
+    def limit(self, settings: "Settings") -> float | None:
+        """The threshold that applies with these settings."""
+        return getattr(settings, self.setting) if self.setting else self.threshold
+
+    def in_unit(self, stored: Any) -> Value:
+        if isinstance(stored, tuple):
+            return ", ".join(map(str, stored))
+        per_unit = _STORED_PER_UNIT.get(self.unit)
+        return stored / per_unit if stored and per_unit else stored
+
+
+class Readings(BaseModel, frozen=True, from_attributes=True):
+    """What a machine's node exporter reported at the time `at`. None is unknown, not 0.
+
+    `load` is the one-minute average, `disk_percent` is that of the fullest filesystem, and
+    `temperature_celsius` that of the hottest sensor. `users` counts interactive logins.
+    `auto_reboot_at` is the time of day (HH:MM, or `now`) for automatic reboots after an update.
+    """
+
+    at: datetime | None = None
+    # fmt: off
+    load: Annotated[float | None, Reading(
+        "load", "number", "node_load1", column="load", history=True)] = None
+    cores: Annotated[int | None, Reading(
+        "cores", "count", "muster_cores", read.whole)] = None
+    memory_bytes: Annotated[int | None, Reading(
+        "memory", "gb", "node_memory_MemTotal_bytes", read.whole)] = None
+    memory_percent: Annotated[float | None, Reading(
+        "memory_used", "percent", "node_memory_MemAvailable_bytes", read.memory_percent,
+        threshold=MEMORY_FULL_PERCENT, column="memory", history=True)] = None
+    disk_percent: Annotated[float | None, Reading(
+        "disk_used", "percent", "node_filesystem_size_bytes", read.fullest,
+        setting="disk_full_percent", column="disk", history=True)] = None
+    filesystems: Annotated[tuple[Filesystem, ...] | None, Reading(
+        "filesystems", "text", "node_filesystem_size_bytes", read.filesystems)] = None
+    temperature_celsius: Annotated[float | None, Reading(
+        "temperature", "celsius", "node_hwmon_temp_celsius", read.hottest,
+        threshold=HOT_CELSIUS, column="temp", history=True)] = None
+    smart: Annotated[tuple[SmartDisk, ...] | None, Reading(
+        "smart", "text", "smartmon_device_smart_healthy", read.smart)] = None
+    battery_percent: Annotated[float | None, Reading(
+        "battery", "percent", "node_power_supply_capacity", read.lowest_percent,
+        history=True)] = None
+    os: Annotated[str | None, Reading(
+        "os", "text", "node_os_info", read.label("pretty_name"))] = None
+    kernel: Annotated[str | None, Reading(
+        "kernel", "text", "node_uname_info", read.label("release"))] = None
+    uptime_seconds: Annotated[int | None, Reading(
+        "uptime", "hours", "muster_uptime_seconds", read.whole)] = None
+    pending_updates: Annotated[int | None, Reading(
+        "updates", "count", "apt_upgrades_pending", read.unheld_upgrades,
+        column="updates", optional=True)] = None
+    held_updates: Annotated[int | None, Reading(
+        "held_updates", "count", "apt_upgrades_held", read.upgrades, optional=True)] = None
+    reboot_required: Annotated[bool | None, Reading(
+        "reboot_required", "flag", "muster_reboot_required", read.flag,
+        threshold=1, optional=True)] = None
+    failed_units: Annotated[tuple[str, ...] | None, Reading(
+        "failed_units", "text", "node_systemd_unit_state", read.failed_units,
+        threshold=1, optional=True)] = None
+    users: Annotated[int | None, Reading(
+        "users", "count", "muster_terminals", read.users, optional=True)] = None
+    auto_reboot_at: Annotated[str | None, Reading(
+        "auto_reboot_at", "text", "muster_auto_reboot", read.reboot_time)] = None
+    # fmt: on
+
+    def values(self) -> dict[Reading, Value]:
+        """Every reading with its value."""
+        return {each: each.in_unit(getattr(self, field)) for field, each in READINGS.items()}
+
+    def warnings(self) -> dict[Reading, float]:
+        """The readings that have reached their `threshold`, with their amounts."""
+        found = {each: getattr(self, field) or 0 for field, each in READINGS.items()}
+        amounts = {each: len(v) if isinstance(v, tuple) else v for each, v in found.items()}
+        return {r: amount for r, amount in amounts.items() if r.threshold and amount >= r.threshold}
+
+
+READINGS: dict[str, Reading] = {
+    field: info.metadata[0] for field, info in Readings.model_fields.items() if info.metadata
+}
+"""The readings by field, as stored and in JSON."""
+WITH_HISTORY = tuple(field for field, each in READINGS.items() if each.history)
+
+
+def parse_readings(text: str) -> Readings:
+    """The readings in the exporter's output. Missing metrics give None."""
+    metrics = Metrics(text)
+    return Readings.model_validate({f: r.parse(metrics, r.metric) for f, r in READINGS.items()})

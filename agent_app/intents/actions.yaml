@@ -152,7 +152,7 @@ actions:
   uptime: {tool: query_fleet, arguments: {machine: "{machine}", attributes: [uptime, load]}}
   disk:
     tool: query_fleet
-    arguments: {machine: "{machine}", attributes: [disk_used, disk_free, disk_size]}
+    arguments: {machine: "{machine}", attributes: [disk_used, disk_free, filesystems]}
     implied: [machine]
   memory_use:
     tool: query_fleet

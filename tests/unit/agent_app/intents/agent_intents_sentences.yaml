@@ -382,7 +382,7 @@ matches:
     sentences: [what is the uptime of lab-1, how long has lab-1 been up, uptime of lab-1,
                 "wie lange läuft lab-1 schon?"]
   - intent: disk
-    arguments: {machine: lab-1, attributes: [disk_used, disk_free, disk_size]}
+    arguments: {machine: lab-1, attributes: [disk_used, disk_free, filesystems]}
     sentences: [how full is the disk of lab-1, how much disk space is left on lab-1,
                 show me the disk usage of lab 1, how full is lab-1's disk,
                 wie voll ist die Platte von lab-1, wie voll ist lab-1,

@@ -47,6 +47,8 @@ class Machine(Frozen):
     inspected_at: datetime | None = None
     labels: dict[str, str] = {}
     packages: tuple[str, ...] = ()
+    variables: dict[str, Any] = Field(default={}, exclude=True, repr=False)
+    """What operations have set, for the inventory. It names accounts, so it is never served."""
     health: Health = Health()
 
     @computed_field

@@ -1,13 +1,14 @@
 """The generated half of Ansible's inventory: the registry's machines as a YAML file."""
 
 import shlex
-from collections.abc import Callable, Collection, Iterable
+from collections.abc import Callable, Collection, Iterable, Sequence
 from pathlib import Path
 from typing import Any
 
 import yaml
 from filelock import FileLock
 
+from fleet import owner_keys
 from fleet.boot.assets import ARCHIVE_KEY, live_dir
 from fleet.cluster import volumes
 from fleet.cluster.credentials import folder_of
@@ -20,10 +21,23 @@ from fleet.settings import Settings
 
 FILE_NAME = "machines.yaml"
 _LOCK_SECONDS = 30
-# Libyaml's writes the same ten times as fast; PyYAML may be without it.
-_DUMPER = getattr(yaml, "CSafeDumper", yaml.SafeDumper)
 _HEADER = (
     "# Generated from the registry; changes are lost. Hand-kept hosts: inventory/static.yaml\n"
+)
+
+
+class _Untemplated(dict[str, Any]):
+    """A mapping in which Ansible takes no text for a template."""
+
+
+# Libyaml's writes the same ten times as fast; PyYAML may be without it.
+class _Dumper(getattr(yaml, "CSafeDumper", yaml.SafeDumper)):
+    def ignore_aliases(self, _: object) -> bool:
+        return True
+
+
+_Dumper.add_representer(
+    _Untemplated, lambda dumper, data: dumper.represent_mapping("!unsafe", data)
 )
 
 
@@ -40,25 +54,32 @@ def render(
     settings: Settings,
     own: Collection[str] = (),
     placement: volumes.Placement | None = None,
+    keys: Sequence[str] = (),
 ) -> str:
     """The inventory of the machines that can be managed. Pure: equal input, equal bytes.
 
     `own` are the addresses of this computer if it is a control node, which may be a machine too.
+    `keys` are the owner's public SSH keys.
 
     It holds only checked names, addresses, ids and groups, and no text that a machine reported.
+    What operations have set is marked `!unsafe`.
     The groups are children of `machines`, so that their variables win over those of all machines.
     """
     managed = [machine for machine in machines if machine.can_be_managed]
     hosts = {machine.name: _variables(machine, settings, own) for machine in managed}
     for name, variables in (placement.variables(managed) if placement else {}).items():
         hosts[name]["muster_volumes"] = variables
+    for machine in managed:
+        # Under one name, so that the role can merge them with the owner's own variables.
+        if remembered := machine.variables | ({"common_owner_keys": list(keys)} if keys else {}):
+            hosts[machine.name]["muster_remembered"] = _Untemplated(remembered)
     children: dict[str, dict[str, dict[str, None]]] = {}
     for machine in managed:
         # A machine of an old registry may be called as a group is now.
         for group in set(machine.groups) - hosts.keys():
             children.setdefault(group, {"hosts": {}})["hosts"][machine.name] = None
     view = {"hosts": hosts} | ({"children": children} if children else {})
-    return _HEADER + yaml.dump({"machines": view}, Dumper=_DUMPER, sort_keys=True, width=1000)
+    return _HEADER + yaml.dump({"machines": view}, Dumper=_Dumper, sort_keys=True, width=1000)
 
 
 def refresh(settings: Settings, read: Callable[[], Iterable[Machine]]) -> InventoryView:
@@ -72,7 +93,8 @@ def refresh(settings: Settings, read: Callable[[], Iterable[Machine]]) -> Invent
     path.parent.mkdir(parents=True, exist_ok=True)
     with FileLock(f"{settings.locks_dir / 'inventory.lock'}", timeout=_LOCK_SECONDS):
         listed = list(read())
-        text = render(listed, settings, control_node.addresses(), volumes.read(settings))
+        own, keys = control_node.addresses(), owner_keys.read(settings)
+        text = render(listed, settings, own, volumes.read(settings), keys)
         changed = not path.exists() or path.read_text(encoding="utf-8") != text
         if changed:
             atomic_write(path, text)

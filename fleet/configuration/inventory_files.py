@@ -34,6 +34,7 @@ _LISTS = frozenset(
         "common_authorized_keys",
         "common_extra_packages",
         "common_install",
+        "common_owner_keys",
         "common_packages",
         "common_time_servers",
         "pxe_server_dns_servers",

@@ -121,6 +121,7 @@ class MachineRow(Base):
     inspected_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
     labels: Mapped[dict[str, str]] = mapped_column(JSON, default=dict, server_default="{}")
     packages: Mapped[list[str]] = mapped_column(JSON, default=list, server_default="[]")
+    variables: Mapped[dict[str, Any]] = mapped_column(JSON, default=dict, server_default="{}")
     stored_health: Mapped[Health | None] = mapped_column("health", HealthJson)
 
     @property

@@ -11,7 +11,7 @@ from typing import Any
 from fleet.cluster import servers
 from fleet.health.models import DowntimeKind
 from fleet.models import Machine
-from fleet.registry import events, health, jobs, machines, provisioning, reboots
+from fleet.registry import events, health, jobs, machines, provisioning, reboots, variables
 from fleet.registry.database import Registry, open_registry
 from fleet.settings import Settings
 from fleet.states import JobState
@@ -117,6 +117,10 @@ class Records:
     def forget_packages(self, machine_id: str, names: Sequence[str]) -> None:
         with self._registry.write() as session:
             health.forget_packages(session, machine_id, names)
+
+    def remember(self, machine_id: str, name: str, value: Any, key: str | None = None) -> bool:
+        with self._registry.write() as session:
+            return variables.remember(session, machine_id, name, value, key)
 
     def plan_downtime(self, machine_id: str, kind: DowntimeKind, by: str) -> None:
         """Record that the machine is about to go down on purpose, so that nobody is notified."""

@@ -10,6 +10,7 @@ from fleet.models import Machine
 from fleet.operations.models import MachineResult, Outcome, Status
 from flows.runtime.runs import Run
 from flows.runtime.step import run_step
+from tasks import inventory
 from tasks.machines.shell import Shell
 
 T = TypeVar("T")
@@ -53,6 +54,15 @@ class Target:
             kind, [(self.machine.id, message, {"flow_run_id": self.run.id, **data})]
         )
         self.saved |= data
+
+    def remember(self, name: str, value: Any, key: str | None = None) -> None:
+        """Keep a variable of the role `common`, or one key of a mapping; None removes it.
+
+        The playbook applies it from now on, also after a reinstallation.
+        """
+        self.run.records.remember(self.machine.id, name, value, key)
+        self.machine = self.run.records.machine(self.machine.id)
+        inventory.refresh(self.run.settings, self.run.records.fleet)
 
     def result(self, outcome: Outcome, status: Status = "ok", **fields: Any) -> MachineResult:
         return MachineResult(machine=self.name, status=status, outcome=outcome, **fields)

@@ -20,9 +20,12 @@ common_apt_cache_valid_time: 86400
 # reported, and who runs the playbook decides when to try again.
 common_apt_lock_timeout: 10
 
-# Time from the network by systemd-timesyncd.
+# A name of the tz database, such as Europe/Berlin; empty leaves the time zone as it is.
+common_timezone: ""
+
+# Time from the network by systemd-timesyncd, unless another time daemon, such as chrony, is installed.
 common_time_enabled: true
-# NTP servers instead of Debian's own pool.
+# NTP servers for systemd-timesyncd, instead of Debian's own pool.
 common_time_servers: []
 
 # Install Debian's security updates without being asked. The package lists are refreshed daily either way.
@@ -39,6 +42,8 @@ common_wake_on_lan: true
 
 # Public keys of the operators, one OpenSSH line each, for the admin user and for root.
 common_authorized_keys: []
+# More of them; `muster ssh-key add` adds to this list.
+common_owner_keys: []
 # true: these keys are the only ones in both files. false: other keys in the files are left alone.
 common_authorized_keys_exclusive: false
 
@@ -47,6 +52,13 @@ common_admin_user: muster
 common_admin_shell: /bin/bash
 # Lock root's password; root's keys go on working.
 common_root_password_locked: true
+
+# Accounts of people, such as {anna: {ssh_keys: [ssh-ed25519 AAAA…], sudo: true}}. Both keys are optional.
+# The role never deletes an account; it skips one that is false here.
+common_users: {}
+
+# States of systemd units, such as {nginx: {enabled: true, running: true}}. Both keys are optional.
+common_services: {}
 
 # Who may log in as root over SSH: "prohibit-password" (by key alone) or "no".
 # With "no" the inventory must connect as the admin user.

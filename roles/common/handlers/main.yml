@@ -12,6 +12,14 @@
     state: restarted
   when: not __common_is_container and not __common_packages_pending
 
+# cron reads the time zone only when it starts. Exit code 5: it is not installed.
+- name: Restart cron
+  ansible.builtin.command:
+    argv: [systemctl, try-restart, cron.service]
+  register: common_cron
+  changed_when: common_cron.rc == 0
+  failed_when: common_cron.rc not in [0, 5]
+
 - name: Restart zram
   ansible.builtin.systemd_service:
     name: systemd-zram-setup@zram0.service

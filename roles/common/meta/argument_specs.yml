@@ -36,6 +36,23 @@ argument_specs:
         description: Seconds to wait for another program to release the package database.
         type: int
         default: 10
+      common_timezone:
+        description: Name of the time zone; empty leaves it as it is.
+        type: str
+        default: ""
+      common_users:
+        description: Accounts of people by name, each with optional ssh_keys and sudo.
+        type: dict
+        default: {}
+      common_services:
+        description: States of systemd units by name, each with optional enabled and running.
+        type: dict
+        default: {}
+      common_owner_keys:
+        description: Public keys beside common_authorized_keys.
+        type: list
+        elements: str
+        default: []
       common_time_enabled:
         description: Whether systemd-timesyncd keeps the time.
         type: bool

@@ -1,11 +1,15 @@
 ---
 # Before packages are installed: apt refuses package lists that seem to come from the future.
-- name: Compare the clock with our own, and look for time servers
+- name: Compare the clock with our own, and look for time servers # noqa: risky-shell-pipe
   ansible.builtin.shell:
     cmd: |
       echo $(({{ now().timestamp() | int }} - $(date +%s)))
       [ ! -e /run/systemd/timesync/synchronized ] || echo synchronised
       [ ! -e /etc/systemd/timesyncd.conf.d/50-muster.conf ] || echo "servers chosen"
+      dpkg-query --show --showformat '${db:Status-Abbrev}${Package} ${Provides}\n' |
+          grep '^.i .* time-daemon' | grep --quiet --invert-match ' systemd-timesyncd ' || exit 0
+      echo "another time daemon"
+      [ "$(timedatectl show --value --property=NTPSynchronized)" != yes ] || echo synchronised
   register: common_clock
   changed_when: false
   check_mode: false
@@ -28,7 +32,7 @@
     owner: root
     group: root
     mode: "0755"
-  when: common_time_enabled and common_time_servers | length > 0
+  when: common_time_servers | length > 0 and __common_timesyncd_wanted
 
 - name: Choose the time servers
   ansible.builtin.template:
@@ -37,12 +41,14 @@
     owner: root
     group: root
     mode: "0644"
-  when: common_time_enabled and common_time_servers | length > 0
+  when: common_time_servers | length > 0 and __common_timesyncd_wanted
   notify: Restart timesyncd
 
 - name: Return to Debian's time servers
   ansible.builtin.file:
     path: /etc/systemd/timesyncd.conf.d/50-muster.conf
     state: absent
-  when: common_time_enabled and common_time_servers | length == 0 and 'servers chosen' in common_clock.stdout_lines
+  when:
+    - "'servers chosen' in common_clock.stdout_lines"
+    - common_time_servers | length == 0 and __common_timesyncd_wanted
   notify: Restart timesyncd

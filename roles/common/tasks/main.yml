@@ -62,6 +62,31 @@
       ansible.builtin.debug:
         msg: "Could not restore {{ muster_packages | join(', ') }}. Check apt's sources, and run this again."
 
+# Included, not imported, so that they cost no time when nothing is set.
+- name: Set the time zone
+  ansible.builtin.include_tasks:
+    file: timezone.yml
+    apply:
+      tags: [timezone]
+  when: __common_timezone | length > 0
+  tags: [timezone]
+
+- name: Add the users
+  ansible.builtin.include_tasks:
+    file: accounts.yml
+    apply:
+      tags: [users]
+  when: __common_users | length > 0
+  tags: [users]
+
+- name: Set the states of services
+  ansible.builtin.include_tasks:
+    file: services.yml
+    apply:
+      tags: [services]
+  when: __common_services | length > 0
+  tags: [services]
+
 - name: Record the facts
   ansible.builtin.import_tasks: facts.yml
   tags: [facts]

@@ -36,7 +36,7 @@
 - name: Authorize the operators' keys beside others
   ansible.builtin.blockinfile:
     path: "{{ item.home }}/.ssh/authorized_keys"
-    block: "{{ common_authorized_keys | join('\n') }}"
+    block: "{{ __common_keys | join('\n') }}"
     marker: "# {mark} {{ __common_operators }}"
     create: true
     owner: "{{ item.user }}"
@@ -45,11 +45,11 @@
   loop: "{{ __common_key_holders }}"
   loop_control:
     label: "{{ item.user }}"
-  when: common_authorized_keys | length > 0 and not __common_keys_exclusive
+  when: __common_keys | length > 0 and not __common_keys_exclusive
 
 - name: Authorize the operators' keys alone
   ansible.builtin.copy:
-    content: "{{ common_authorized_keys | join('\n') }}\n"
+    content: "{{ __common_keys | join('\n') }}\n"
     dest: "{{ item.home }}/.ssh/authorized_keys"
     owner: "{{ item.user }}"
     group: "{{ item.user }}"
@@ -71,7 +71,7 @@
   changed_when: false
   failed_when: false
   check_mode: false
-  when: common_authorized_keys | length == 0
+  when: __common_keys | length == 0
 
 - name: Remove the operators' keys
   ansible.builtin.blockinfile:
@@ -86,6 +86,6 @@
   loop_control:
     label: "{{ item.user }}"
   when:
-    - common_authorized_keys | length == 0
+    - __common_keys | length == 0
     - common_other_keys.stdout | default('') | length > 0
     - ansible_ssh_private_key_file is not defined or __common_own_key in common_other_keys.stdout

@@ -21,7 +21,7 @@
 - name: Check the operators' keys
   ansible.builtin.assert:
     that:
-      - common_authorized_keys | reject('match', __common_key_pattern) | length == 0
+      - __common_keys | reject('match', __common_key_pattern) | length == 0
       - common_authorized_keys | length > 0 or not common_authorized_keys_exclusive
     fail_msg: >-
       {{ inventory_hostname }}: common_authorized_keys must contain OpenSSH public keys, one a line,

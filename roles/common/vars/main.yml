@@ -1,4 +1,24 @@
 ---
+# What operations have set is merged with the inventory's variables, and wins.
+__common_set: "{{ muster_remembered | default({}) }}"
+__common_timezone: "{{ __common_set.common_timezone | default(common_timezone) }}"
+__common_services: "{{ common_services | combine(__common_set.common_services | default({}), recursive=true) }}"
+__common_users: >-
+  {{ common_users | combine(__common_set.common_users | default({}), recursive=true, list_merge='append_rp')
+     | dict2items | rejectattr('value', 'false') }}
+__common_keys: >-
+  {{ (common_authorized_keys + common_owner_keys + __common_set.common_owner_keys | default([])) | unique }}
+
+__common_users_there: "{{ common_passwd.stdout_lines | map('split', ':') | map('first') }}"
+__common_sudoers: >-
+  {{ __common_users | selectattr('value.sudo', 'defined') | selectattr('value.sudo', 'truthy', true)
+     | map(attribute='key') }}
+
+# Debian's time daemons conflict: installing one removes the other.
+__common_timesyncd_wanted: >-
+  {{ common_time_enabled and 'another time daemon' not in common_clock.stdout_lines | default([])
+     and (common_packages + common_extra_packages) | intersect(['chrony', 'ntpsec', 'openntpd']) | length == 0 }}
+
 # Containers have no clock, kernel or swap of their own.
 __common_is_container: "{{ 'container' in (ansible_facts.virtualization_tech_guest | default([])) }}"
 
@@ -19,7 +39,7 @@ __common_zram_wanted: >-
 
 __common_packages_wanted: >-
   {{ (common_packages + common_extra_packages + ['dbus', 'sudo']) | unique
-     + (['systemd-timesyncd'] if common_time_enabled else [])
+     + (['systemd-timesyncd'] if __common_timesyncd_wanted else [])
      + (['unattended-upgrades'] if common_upgrades_enabled else [])
      + (['systemd-zram-generator'] if __common_zram_wanted else []) }}
 

@@ -1,0 +1,29 @@
+"""The owner's public SSH keys, which every machine gets: one OpenSSH line each, in the home."""
+
+from collections.abc import Callable
+from pathlib import Path
+
+from filelock import FileLock
+
+from fleet.host.atomic_files import atomic_write
+from fleet.settings import Settings
+
+_LOCK_SECONDS = 30
+
+
+def read(settings: Settings) -> list[str]:
+    path = _path(settings)
+    return path.read_text(encoding="utf-8").splitlines() if path.exists() else []
+
+
+def update(settings: Settings, change: Callable[[list[str]], list[str]]) -> bool:
+    """Replace the keys with what `change` makes of them. Returns whether they differ."""
+    with FileLock(settings.locks_dir / "owner-keys.lock", timeout=_LOCK_SECONDS):
+        before = read(settings)
+        if (after := change(before)) != before:
+            atomic_write(_path(settings), "".join(f"{key}\n" for key in after))
+        return after != before
+
+
+def _path(settings: Settings) -> Path:
+    return settings.home / "owner_keys.pub"

@@ -6,8 +6,8 @@ from datetime import datetime
 from typing import Any
 
 from agent_app.plain_text import one_line
-from agent_app.tools.provisioning.installation_text import hardware_line
-from agent_app.tools.query.wording import value_text
+from agent_app.tools.query.attributes import ATTRIBUTES
+from agent_app.tools.query.wording import describe
 from clients.cluster.consul import HealthCheck
 from fleet.messages import translate
 from fleet.models import Event, Job, Machine
@@ -18,15 +18,11 @@ _SHOWN_MACHINES = 100
 
 
 def machines_text(machines: Sequence[Machine]) -> str:
-    """Format the machine count per state, then one line per machine."""
-    if not machines:
-        return "There is no machine yet. Add one: muster machine add NAME"
-    states = Counter(machine.state.value for machine in machines)
-    count = f"{len(machines)} machine{'s' * (len(machines) > 1)}: "
-    lines = [count + ", ".join(f"{n} {state}" for state, n in sorted(states.items()))]
-    for machine in machines[:_SHOWN_MACHINES]:
-        address = f" ({machine.address})" if machine.address else ""
-        lines.append(f"- {machine.name}: {machine.state.value}{address}, {_health(machine)}")
+    """Format one line per machine."""
+    lines = [
+        f"- {machine.name}: {'; '.join(describe(machine, ('state', 'status', 'address')))}"
+        for machine in machines[:_SHOWN_MACHINES]
+    ]
     more = len(machines) - _SHOWN_MACHINES
     return "\n".join([*lines, *([f"… and {more} more"] if more > 0 else [])])
 
@@ -34,22 +30,9 @@ def machines_text(machines: Sequence[Machine]) -> str:
 def machine_text(
     machine: Machine, jobs: Sequence[Job], events: Sequence[Event], entries: Sequence[Listed]
 ) -> str:
-    """Format a machine's state, its failure reason if any, and its details."""
-    address = f" at {machine.address}" if machine.address else ""
-    lines = [f"{machine.name} is {machine.state.value}{address}, since {_at(machine.updated_at)}."]
-    why = why_failing(machine, jobs, entries)
-    if why:
-        lines.append(f"Why: {why}")
-    lines.append(f"Health: {_health(machine)}")
-    lines += [
-        f"- {reading.name}: {value_text(reading.name, value, machine.updated_at, 'en')}"
-        for reading, value in machine.health.readings.values().items()
-        if value is not None
-    ]
-    if machine.hardware:
-        lines.append(f"Hardware: {hardware_line(machine.hardware)}")
-    if machine.groups:
-        lines.append(f"Groups: {', '.join(machine.groups)}")
+    """Format all that is known of a machine, with its jobs, TODO.md entries and events."""
+    lines = [f"{machine.name} is {machine.state.value} since {_at(machine.updated_at)}."]
+    lines += [f"- {each}" for each in describe(machine, ATTRIBUTES)]
     if jobs:
         lines += ["Last jobs:", *(f"- {_job_line(job)}" for job in jobs)]
     if entries:
@@ -109,10 +92,6 @@ def why_failing(machine: Machine, jobs: Sequence[Job], entries: Sequence[Listed]
     if jobs and jobs[0].state is JobState.FAILED and jobs[0].error:
         return one_line(jobs[0].error)
     return one_line(entries[-1].title) if is_failing and entries else None
-
-
-def _health(machine: Machine) -> str:
-    return translate(f"health-status-{machine.health.status}", "en")
 
 
 def _job_line(job: Job) -> str:

@@ -3,31 +3,46 @@
 from collections.abc import Sequence
 from datetime import UTC, datetime
 
+from babel.dates import format_timedelta
+
 from agent_app.plain_text import one_line
-from agent_app.tools.machines.health_text import down_words, is_down, readings_sentence, warnings
+from agent_app.tools.query.wording import describe
 from clients.prefect.models import FINAL_STATES, FlowRun
-from fleet.hardware import Hardware
-from fleet.messages import join_and, translate
+from fleet.health.readings import READINGS
+from fleet.messages import Text, translate
 from fleet.models import Machine
 from fleet.states import MachineState
 
-_GIB = 1024**3
+_SUMMARY = [reading.name for reading in READINGS.values() if reading.column]
 _SHOWN = 30
 _LONGEST = 300
 
 
-def state_words(
-    machine: Machine, language: str, note: str = "", *, with_updates: bool = False
-) -> str:
+def state_words(machine: Machine, language: str, note: str = "") -> str:
     """A machine's name, state and warnings: "lab-1 is ready", "lab-2 is offline"."""
-    parts = [down_words(machine, language, datetime.now(UTC))] if is_down(machine) else []
+    health, parts = machine.health, list[Text]()
+    if _is_down(machine):
+        planned = health.downtime.kind if health.status == "off" and health.downtime else None
+        key = "health-down-since" if health.last_seen else "health-down"
+        status = Text(f"health-status-{planned or health.status}")
+        ago = health.last_seen and _ago(health.last_seen, language)
+        parts.append(Text(key, machine=machine.name, status=status, ago=ago))
     if not parts or machine.state is not MachineState.READY:
-        parts.append(
-            translate("machine-state", language, machine=machine.name, state=machine.state)
-        )
-    if with_updates and (count := machine.health.readings.pending_updates):
-        parts.append(translate("health-updates", language, count=count))
-    return "; ".join([parts[0] + note, *parts[1:], *warnings(machine, language)])
+        parts.append(Text("machine-state", machine=machine.name, state=machine.state))
+    parts += [
+        Text(f"health-{problem.kind.replace('_', '-')}", subject=one_line(problem.subject, 80))
+        for problem in health.problems
+        if problem.kind != "offline"
+    ]
+    if health.status == "unknown" and machine.ready_at:
+        parts.append(Text("health-status-unknown"))
+    if health.status == "online":
+        parts += [
+            Text("health-warning", reading=reading.name, amount=round(amount))
+            for reading, amount in health.readings.warnings().items()
+        ]
+    first, *others = (each.to(language) for each in parts)
+    return "; ".join([first + note, *others])
 
 
 def machines_sentence(machines: Sequence[Machine], language: str = "en") -> str:
@@ -37,7 +52,7 @@ def machines_sentence(machines: Sequence[Machine], language: str = "en") -> str:
     if len(machines) == 1:
         return f"{state_words(machines[0], language)}."
     ready = sum(
-        machine.state is MachineState.READY and not is_down(machine) for machine in machines
+        machine.state is MachineState.READY and not _is_down(machine) for machine in machines
     )
     key = "machines-all-ready" if ready == len(machines) else "machines-some-ready"
     lines = [translate(key, language, ready=ready, count=len(machines))]
@@ -54,10 +69,13 @@ def machine_sentence(machine: Machine, why: str | None, language: str = "en") ->
     """Describe a machine's state, address, hardware and any problem."""
     at = f" ({machine.address})" if machine.address else ""
     parts = [f"{state_words(machine, language, at)}."]
+    if hardware := describe(machine, ("cores", "memory"), language):
+        parts.append(f"{'; '.join(hardware)}.")
     if machine.health.status == "online":
-        parts.append(readings_sentence(machine, language, datetime.now(UTC)))
-    if hardware := _parts(machine, language):
-        parts.append(translate("machine-hardware", language, parts=hardware))
+        taken, readings = machine.health.readings.at, describe(machine, _SUMMARY, language)
+        key = "health-readings" if taken and readings else "health-no-readings"
+        ago = taken and _ago(taken, language)
+        parts.append(translate(key, language, ago=ago, readings="; ".join(readings)))
     if why:
         parts.append(translate("reason", language, reason=_ended(why)))
     if machine.state is MachineState.FAILED:
@@ -108,14 +126,10 @@ def _ended(reason: str) -> str:
     return told if told.endswith((".", "!", "?", "…")) else f"{told}."
 
 
-def _parts(machine: Machine, language: str) -> str:
-    """Cores and memory, as the machine reported them."""
-    reported = machine.hardware or Hardware()
-    cores, memory = reported.cores, reported.memory_bytes
-    parts = []
-    if cores:
-        parts.append(translate("machine-cores", language, count=cores))
-    if memory:
-        size = f"{memory / _GIB:.0f} GB" if memory >= _GIB else f"{memory / _GIB * 1024:.0f} MB"
-        parts.append(translate("machine-memory", language, size=size))
-    return join_and(parts, language)
+def _is_down(machine: Machine) -> bool:
+    return machine.health.status in {"offline", "off"}
+
+
+def _ago(moment: datetime, language: str) -> str:
+    seconds = min(-1, int((moment - datetime.now(UTC)).total_seconds()))
+    return format_timedelta(seconds, add_direction=True, locale=translate("when-locale", language))

@@ -66,13 +66,12 @@ def inspection_text(machine: Machine, inspection: Inspection) -> str:
     if inspection.at is None or inspection.facts is None:
         return f"{machine.name} was not inspected yet. Say “inspect {machine.name}”."
     facts = inspection.facts
-    lines = [f"{machine.name} was inspected {inspection.at:%F %H:%M}Z: {hardware_line(facts)}"]
+    lines = [f"{machine.name} was inspected {inspection.at:%F %H:%M}Z: {_parts(facts)}"]
     lines += [f"- {disk_line(disk)}" for disk in facts.disks] or ["- no disk was seen"]
     return "\n".join(lines)
 
 
-def hardware_line(facts: Hardware) -> str:
-    """Describe a machine by its model, CPU, memory and firmware."""
+def _parts(facts: Hardware) -> str:
     memory = f"{facts.memory_bytes / _GIB:.1f} GiB of memory" if facts.memory_bytes else ""
     cores = f"{facts.cores} cores" if facts.cores else ""
     parts = [facts.product, facts.cpu_model, cores, memory, facts.firmware]

@@ -16,7 +16,7 @@ from agent_app.tools.query import history
 from agent_app.tools.query.answer import TableAnswer
 from agent_app.tools.query.attributes import ATTRIBUTES, Row
 from agent_app.tools.query.model import FULL, Aggregate, Operator, Query
-from agent_app.tools.query.wording import SHOWN, duration, listed, moment
+from agent_app.tools.query.wording import SHOWN, describe, duration, listed, moment
 from clients.muster_api import MusterApi
 from fleet.health.readings import Value
 from fleet.messages import Text, localized, translate
@@ -191,14 +191,12 @@ def _overview(machines: Sequence[Machine], language: str) -> ToolResult:
     head = translate(
         "query-machines", language, count=len(machines), machines=listed(parts, language)
     )
-    lines = [
-        f"- {state_words(machine, language, with_updates=True)}"
-        for machine in machines
-        if machine.state != "ready"
-        or machine.health.problems
-        or machine.health.readings.warnings()
-        or machine.health.readings.pending_updates
-    ]
+    lines = []
+    for machine in machines:
+        readings = machine.health.readings
+        updates = describe(machine, ["updates"], language) if readings.pending_updates else []
+        if updates or machine.state != "ready" or machine.health.problems or readings.warnings():
+            lines.append("; ".join([f"- {state_words(machine, language)}", *updates]))
     more = [translate("list-more", language, count=len(lines) - SHOWN)] if lines[SHOWN:] else []
     text = "\n".join([head, *lines[:SHOWN], *more])
     details = "\n".join(lines) if more else None

@@ -1,12 +1,13 @@
 """Values, times and lists in the reader's language. Pure."""
 
-from collections.abc import Sequence
-from datetime import datetime
+from collections.abc import Iterable, Sequence
+from datetime import UTC, datetime
 
 from agent_app.plain_text import one_line
-from agent_app.tools.query.attributes import ATTRIBUTES
+from agent_app.tools.query.attributes import ATTRIBUTES, Row
 from fleet.health.readings import Value
 from fleet.messages import join_and, translate
+from fleet.models import Machine
 
 SHOWN = 8
 """The maximum number of items in an answer's text; the rest go into the details."""
@@ -29,6 +30,16 @@ def duration(seconds: float, language: str) -> str:
 def listed(items: Sequence[str], language: str) -> str:
     more = [translate("query-more", language, count=len(items) - SHOWN)] if items[SHOWN:] else []
     return join_and([*items[:SHOWN], *more], language)
+
+
+def describe(machine: Machine, names: Iterable[str], language: str = "en") -> list[str]:
+    """A machine's attributes as "Cores: 4", leaving out the unknown ones."""
+    return [
+        f"{translate('query-label', language, attribute=name)}: "
+        + value_text(name, value, datetime.now(UTC), language)
+        for name in names
+        if (value := ATTRIBUTES[name].read(Row(machine))) is not None
+    ]
 
 
 def value_text(name: str, value: Value, now: datetime, language: str) -> str:

@@ -11,13 +11,6 @@ machine-state =
         [retired] gehört nicht mehr dazu
        *[other] { $state }
     }
-machine-hardware = Er hat { $parts }.
-machine-cores =
-    { $count ->
-        [one] { $count } Kern
-       *[other] { $count } Kerne
-    }
-machine-memory = { $size } Speicher
 machine-failed-hint = Sag „versuch es nochmal“ oder „was ist auf { $machine } passiert“.
 machines-none = Es gibt noch keinen Computer. Sag „füge meinen neuen PC hinzu“.
 machines-all-ready = Alle { $count } Computer sind bereit:

@@ -18,10 +18,6 @@ health-warning = { $reading ->
         } ausgefallen
        *[other] { $reading }: { $amount }
     }
-health-updates = { $count } { $count ->
-        [one] ausstehendes Update
-       *[other] ausstehende Updates
-    }
 health-attention = { $count } { $count ->
         [one] Computer braucht
        *[other] Computer brauchen

@@ -11,13 +11,6 @@ machine-state =
         [retired] is removed
        *[other] { $state }
     }
-machine-hardware = It has { $parts }.
-machine-cores =
-    { $count ->
-        [one] { $count } core
-       *[other] { $count } cores
-    }
-machine-memory = { $size } of memory
 machine-failed-hint = Say “try again”, or “what happened on { $machine }”.
 machines-none = There is no computer yet. Say “add my new PC”.
 machines-all-ready = All { $count } computers are ready:

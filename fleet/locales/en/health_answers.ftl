@@ -18,10 +18,6 @@ health-warning = { $reading ->
         }
        *[other] { $reading }: { $amount }
     }
-health-updates = { $count } pending { $count ->
-        [one] update
-       *[other] updates
-    }
 health-attention = { $count } { $count ->
         [one] computer needs
        *[other] computers need

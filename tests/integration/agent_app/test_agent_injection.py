@@ -15,7 +15,8 @@ import pytest
 from agent_app.approvals.policy import Policy, Rule
 from agent_app.errors import ChallengeFailed
 from agent_app.models import ApprovalState, Caller, Origin, Risk, ToolResult
-from agent_app.tools.machines.registry_text import events_text, machine_text, todo_text
+from agent_app.tools.machines.registry_text import events_text, machine_text, todo_text, why_failing
+from agent_app.tools.machines.sentences import machine_sentence
 from clients.muster_api import chosen_machine
 from fleet.errors import MusterError
 from fleet.models import Event, Machine
@@ -149,8 +150,9 @@ def test_a_text_stays_one_line_of_a_report(text):
     event = Event(
         id=1, at=machine.created_at, machine_id="m", job_id=None, kind="x", message=text, data=None
     )
-    told = machine_text(machine, [], [event], [])
-    heads = ("lab-1 is", "Why: ", "Health: ", "Newest events:", "- 2026-11-24")
+    told = machine_sentence(machine, why_failing(machine, [], []))
+    told += "\n" + machine_text(machine, [], [event], [])
+    heads = ("lab-1 ", "- State: ", "- IP address: ", "- Groups: ", "Newest events:", "- 2026-11")
     assert all(line.startswith(heads) for line in told.splitlines()), told
     assert 1 == len(events_text([event]).splitlines())
     assert "TODO.md has no open entry." == todo_text([])

@@ -97,7 +97,7 @@ def test_keys_in_the_code_exist_and_get_their_variables() -> None:
         (None, ""),
         (Path("/etc"), "/etc"),
         ("{ $text } {0}", "{ $text } {0}"),
-        (Text("machine-cores", count=1), "1 Kern"),
+        (Text("duration-minutes", count=1), "1 Minute"),
         pytest.param("x" * 10_000, "x" * 10_000, id="long"),
     ],
 )
@@ -107,7 +107,7 @@ def test_values_are_formatted(value: object, shown: str) -> None:
 
 @pytest.mark.parametrize("language", ["xx", "", "../locales/de"])
 def test_unknown_language_falls_back_to_english(language: str) -> None:
-    assert "2 cores" == translate("machine-cores", language, count=2)
+    assert "2 minutes" == translate("duration-minutes", language, count=2)
 
 
 def test_unknown_key_is_an_error() -> None:

@@ -258,12 +258,12 @@ def test_the_fleet_is_told_in_short_lines(stage, sqlite_api, tmp_path):
         every = await call("machines", {}, ME)
         assert "- lab-7 has not joined yet" in every.text
         told = every.details or ""
-        assert told.startswith("2 machines: 1 approved, 1 called-home\n- lab-6: called-home")
+        assert told.startswith("- lab-6: State: called-home; IP address: ")
         assert ["lab-6", "lab-7"] == [m["name"] for m in every.data["machines"]]
         assert not every.untrusted
         one = await call("machine", {"machine": "lab-6"}, ME)
         assert one.untrusted
-        assert "Intel Core 2 Duo, 2 cores, 4.0 GiB of memory" in (one.details or "")
+        assert {"- CPU: Intel Core 2 Duo", "- Memory: 4 GB"} <= {*(one.details or "").splitlines()}
         assert one.data["machine"]["state"] == "called-home"
         (job,) = (await call("jobs", {"machine": "lab-6"}, ME)).data["jobs"]
         assert ("lab-6", "queued") == (job["machine_name"], job["state"])

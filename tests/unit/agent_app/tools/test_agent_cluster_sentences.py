@@ -70,12 +70,12 @@ def test_one_machine_in_a_sentence() -> None:
     """What is wrong comes with what can be said about it."""
     broken = machine("lab-1", MachineState.FAILED)
 
-    assert "lab-1 is ready (10.0.0.2). It has 2 cores and 4 GB of memory." == machine_sentence(
+    assert "lab-1 is ready (10.0.0.2). Cores: 2; Memory: 4 GB." == machine_sentence(
         machine("lab-1"), None
     )
     assert (
-        "lab-1 braucht Hilfe (10.0.0.2). Er hat 2 Kerne und 4 GB Speicher. Der Grund: kein Platz. "
-        "Sag „versuch es nochmal“ oder „was ist auf lab-1 passiert“."
+        "lab-1 braucht Hilfe (10.0.0.2). Kerne: 2; Arbeitsspeicher: 4 GB. "
+        "Der Grund: kein Platz. Sag „versuch es nochmal“ oder „was ist auf lab-1 passiert“."
         == machine_sentence(broken, "kein Platz", "de")
     )
 

@@ -36,7 +36,7 @@ def test_problems_come_first_and_a_machine_that_is_down_is_not_ready():
     assert "c ist offline, zuletzt gesehen vor 2 Tagen" in machine_sentence(fleet[2], None, "de")
 
 
-def test_readings_have_an_age_and_a_missing_one_is_unknown():
+def test_readings_have_an_age_and_a_missing_one_is_left_out():
     online = ready("a", status="online", readings=Readings(at=THEN, load=0, disk_percent=41.2))
-    expected = "2 days ago. Load: 0; Memory usage: unknown; Disk usage: 41.2 %"
+    expected = "2 days ago. Load: 0; Disk usage: 41.2 %"
     assert expected in machine_sentence(online, None)

@@ -56,10 +56,12 @@ def registry(loaded: Settings | None = None) -> Iterator[Registry]:
 
 def known_machines(loaded: Settings) -> "list[Machine]":
     """Return all machines that are not retired, sorted by name."""
+    from fleet.host.inventory_groups import with_inventory_groups
     from fleet.registry import machines
 
     with registry(loaded) as opened, opened.read() as session:
-        return machines.listing(session)
+        found = machines.listing(session)
+    return with_inventory_groups(loaded, found)
 
 
 def on_jobs(loaded: Settings, work: "Callable[[Jobs], T]") -> T:

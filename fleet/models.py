@@ -46,6 +46,8 @@ class Machine(Frozen):
     booted_at: datetime | None = None
     inspected_at: datetime | None = None
     labels: dict[str, str] = {}
+    inventory_groups: tuple[str, ...] = Field(default=(), exclude_if=lambda groups: not groups)
+    """Its further groups in the owner's inventory, if `with_inventory_groups` has looked."""
     packages: tuple[str, ...] = ()
     variables: dict[str, Any] = Field(default={}, exclude=True, repr=False)
     """What operations have set, for the inventory. It names accounts, so it is never served."""
@@ -54,8 +56,8 @@ class Machine(Frozen):
     @computed_field
     @property
     def groups(self) -> tuple[str, ...]:
-        """The machine's Ansible inventory groups, derived from its labels and hardware."""
-        return groups_of(self.labels, self.hardware)
+        """Its Ansible inventory groups: from its labels and hardware, then the owner's."""
+        return groups_of(self.labels, self.hardware) + self.inventory_groups
 
     @property
     def has_failing_disk(self) -> bool:

@@ -12,6 +12,7 @@ from pydantic import Field
 from fleet.configuration.product import playbook_path
 from fleet.errors import InvalidRequest, UnknownMachine
 from fleet.groups import without_groups
+from fleet.host.inventory_groups import with_inventory_groups
 from fleet.models import Machine
 from fleet.settings import CHECKOUT, Settings
 from flows.runtime.hooks import lifecycle_flow
@@ -63,7 +64,7 @@ def run_playbook(
     run, log = current_run(), get_run_logger()
     path = resolve_playbook(playbook, run.settings)
     fleet = run.records.fleet()
-    chosen = resolve_limit(without_groups(limit, fleet), fleet)
+    chosen = resolve_limit(without_groups(limit, with_inventory_groups(run.settings, fleet)), fleet)
     # Another flow that runs this one inline keeps its own machines.
     if flow_run.flow_name == run_playbook.name:
         label_run([machine.name for machine in chosen])

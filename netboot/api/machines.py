@@ -8,6 +8,7 @@ from pydantic import BaseModel, ConfigDict, Field
 from starlette.responses import PlainTextResponse
 
 from fleet.hardware import Hardware
+from fleet.host.inventory_groups import with_inventory_groups
 from fleet.models import DiskSelector, Event, Grant, InstallStatus, Machine
 from fleet.names import RFC1123_LABEL
 from fleet.registry import events, grants, installs, machines
@@ -89,7 +90,7 @@ def list_machines(
         found = machines.listing(session, retired=retired, state=state, after=after, limit=limit)
     if len(found) == limit:
         link_next_page(request, response, after=found[-1].id)
-    return found
+    return with_inventory_groups(services.settings, found)
 
 
 @router.post("", status_code=201, responses=documented(400, 409, 503, *_ALWAYS))
@@ -102,7 +103,8 @@ def add_machine(body: NewMachine, services: Use) -> Enrolment:
 def show_machine(machine: MachineReference, services: Use) -> Machine:
     """One machine."""
     with services.registry.read() as session:
-        return machines.get(session, machine)
+        found = machines.get(session, machine)
+    return with_inventory_groups(services.settings, [found])[0]
 
 
 @router.get("/{machine}/timeline", responses=documented(404, *_ALWAYS))

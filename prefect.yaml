@@ -1,5 +1,6 @@
 # What can be started, by whom, and where it runs. Applied by `python -m flows.runtime.register`.
 #
+# The catalogue's operations are not listed: their deployments are generated.
 # Entrypoints are module paths: nothing is pulled or copied, the checkout's own code runs.
 # The tags `agent:read`, `agent:write` and `agent:destructive` say who may start a deployment.
 name: muster
@@ -93,54 +94,6 @@ deployments:
     entrypoint: flows.retire_machine.retire_machine
     description: Take a machine out of the cluster and of the registry. Its disk is not touched.
     tags: [agent:destructive]
-    work_pool: *provisioning
-
-  - name: install-packages
-    entrypoint: flows.install_packages.install_packages
-    description: Install Debian packages on machines, and remember them for a reinstallation.
-    tags: [agent:write, operation]
-    work_pool: *provisioning
-
-  - name: remove-packages
-    entrypoint: flows.remove_packages.remove_packages
-    description: Remove Debian packages from machines.
-    tags: [agent:write, operation]
-    work_pool: *provisioning
-
-  - name: update-machines
-    entrypoint: flows.update_machines.update_machines
-    description: Install all updates, one machine at a time. With `reboot`, reboot where they require it.
-    tags: [agent:write, operation]
-    work_pool: *provisioning
-
-  - name: reboot-machines
-    entrypoint: flows.reboot_machines.reboot_machines
-    description: Drain and reboot machines, one at a time.
-    tags: [agent:write, operation]
-    work_pool: *provisioning
-
-  - name: power-off-machines
-    entrypoint: flows.power_off_machines.power_off_machines
-    description: Drain machines and switch them off.
-    tags: [agent:write, operation]
-    work_pool: *provisioning
-
-  - name: wake-machines
-    entrypoint: flows.wake_machines.wake_machines
-    description: Switch machines on, by Wake-on-LAN or their own command.
-    tags: [agent:write, operation]
-    work_pool: *provisioning
-
-  - name: restart-service
-    entrypoint: flows.restart_service.restart_service
-    description: Restart a systemd service on machines.
-    tags: [agent:write, operation]
-    work_pool: *provisioning
-
-  - name: run-command
-    entrypoint: flows.run_command.run_command
-    description: Run a command on machines.
-    tags: [agent:destructive, operation]
     work_pool: *provisioning
 
   - name: restart-job

@@ -219,6 +219,13 @@ async def _start(stack: AsyncExitStack, services: Services) -> None:
         approval=services.approval_queue.get,
     )
     gate.offer("own", own_tools(services))
+    catalogue = OperationTools(services.api, services.prefect, services.watcher, settings)
+
+    async def offer_site_operations() -> None:
+        gate.offer("site", await asyncio.to_thread(catalogue.own_tools))
+
+    await offer_site_operations()
+    await stack.enter_async_context(repeating(offer_site_operations, 5))
     if gate.policy_file is not None:
         gate.policy_file.check(gate.tools)
     flows.start(gate)
@@ -242,6 +249,7 @@ def own_tools(services: Services) -> list[Tool]:
     playbooks = Playbooks(
         services.prefect, settings, silent=unreachable_among(settings, api.machines)
     )
+    catalogue = OperationTools(api, services.prefect, services.watcher, settings)
     redact = services.gate.redact
     cluster = RegistryTools(
         api, settings, experts=services.router.experts, consul=consul, redact=redact
@@ -257,9 +265,11 @@ def own_tools(services: Services) -> list[Tool]:
     return [
         *cluster.tools(),
         *cluster_members.make_tools(api, settings),
-        *RunTools(services.prefect, services.watcher, settings, redact=redact).tools(),
+        *RunTools(
+            services.prefect, services.watcher, settings, redact=redact, operation_tools=catalogue
+        ).tools(),
         *AnsibleTools(playbooks, api, services.watcher, settings).tools(),
-        *OperationTools(api, services.prefect, services.watcher, settings).tools(),
+        *catalogue.tools(),
         *ssh_reach.make_tools(api, settings),
         *schedules.make_tools(services.prefect),
         *MemberTools(api, playbooks, services.watcher).tools(),

@@ -9,8 +9,9 @@ from datetime import UTC, datetime
 from agent_app.approvals.policy import Verdict, judge
 from agent_app.models import Origin
 from agent_app.services import Services
-from agent_app.tools.machines.operation_request import TOOL_NAMES, arguments_of
 from agent_app.tools.machines.schedules import schedule_text
+from catalogue.entries import operations
+from catalogue.requests import arguments_of
 from fleet.errors import MusterError
 from fleet.messages import translate
 
@@ -60,10 +61,13 @@ async def cancel_denied_schedules(services: Services) -> None:
     policy = gate.policy_file.current(gate.tools) if gate.policy_file else gate.policy
     origins = tuple(f"({origin})" for origin in Origin)
     for schedule in await services.prefect.schedules() if policy.deny else ():
-        tool = gate.tools.get(TOOL_NAMES.get(schedule.deployment, ""))
-        if tool is None or not schedule.parameters.get("requested_by", "").endswith(origins):
+        operation = operations(services.settings.site).get(schedule.deployment)
+        tool = gate.tools.get(operation.tool) if operation else None
+        if not (
+            operation and tool and schedule.parameters.get("requested_by", "").endswith(origins)
+        ):
             continue
-        given = arguments_of(schedule)
+        given = arguments_of(operation, schedule.parameters) | {"when": "later"}
         decision = judge(
             policy, tool=tool.name, risk=tool.risk(given), arguments=given, tainted=False
         )

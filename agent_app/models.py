@@ -8,20 +8,13 @@ from typing import Any, Literal
 
 from pydantic import Field
 
+from catalogue.operation import Risk as Risk  # noqa: PLC0414 - tools import it from here
 from fleet.keys import KeyRole, is_operator
 from fleet.messages import LANGUAGES
 from fleet.models import Frozen
 
 _MARK = re.compile("untrusted-output", re.IGNORECASE)
 PreviewFormat = Literal["text", "markdown"]
-
-
-class Risk(StrEnum):
-    """A tool call's risk level: read-only, modifying or destructive."""
-
-    READ = "read"
-    WRITE = "write"
-    DESTRUCTIVE = "destructive"
 
 
 class Origin(StrEnum):

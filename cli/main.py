@@ -40,7 +40,6 @@ from cli.commands import (
     volume,
 )
 from cli.dev import bench, test
-from cli.groups import Group
 from cli.output.failure import host_error, print_failure
 from cli.output.next_command import suggest_next_command
 from fleet.configuration.product import IS_INSTALLED
@@ -51,7 +50,7 @@ if TYPE_CHECKING:
 
 app = typer.Typer(
     name="muster",
-    cls=Group,
+    cls=operations.WithOwnOperations,
     help="From a pile of old PCs to a cluster you can talk to.",
     epilog="Settings come from options, MUSTER_ variables or muster.toml: see docs/settings.md.",
     no_args_is_help=True,
@@ -103,7 +102,6 @@ app.command("chat")(chat.chat)
 app.command("talk")(talk.talk)
 app.command("sign-in")(sign_in.sign_in)
 app.add_typer(machine.app, name="machine")
-app.add_typer(operations.app)
 app.add_typer(schedule.app, name="schedule")
 app.add_typer(job.app, name="job")
 app.add_typer(cluster.app, name="cluster")
@@ -122,6 +120,7 @@ app.add_typer(assets.app, name="assets")
 app.add_typer(expert.app, name="expert")
 app.add_typer(expert.plans, name="plan")
 app.add_typer(memory.app, name="memory")
+operations.register(app)
 
 
 def main() -> None:

@@ -1,6 +1,5 @@
 """Preview an operation, confirm it once, and run or schedule it."""
 
-import asyncio
 import getpass
 import os
 import uuid
@@ -13,15 +12,16 @@ from typing import Any
 import typer
 
 from agent_app.plain_text import plain
-from agent_app.tools.machines.operation_preview import preview
-from agent_app.tools.machines.operation_request import flow_parameters, resolve, title
+from catalogue.deployments import deployment_of
+from catalogue.operation import Operation
+from catalogue.requests import examine, flow_parameters, title
 from cli.flow_run import RunFailed, follow
 from cli.output.render import print_json
 from cli.registry import known_machines, settings_for_machines
 from clients.prefect.client import Prefect
 from clients.prefect.models import FlowRun, machine_tags
 from fleet.errors import InvalidRequest
-from fleet.operations.models import MachineResult, Operation, read_results
+from fleet.operations.models import MachineResult, read_results
 from fleet.schedules import load_when
 from fleet.settings import Settings
 
@@ -37,27 +37,35 @@ def operate(
 ) -> None:
     """Run the operation for a command's arguments. Raises RunFailed if any machine failed."""
     settings = settings_for_machines()
-    known = known_machines(settings)
-    exact = asyncio.run(resolve(settings, known, operation, given))
-    shown = asyncio.run(preview(settings, known, operation, exact)).text
-    typer.echo(f"{title(operation, exact)}\n{shown}", err=as_json)
+    request = examine(settings, known_machines(settings), operation, given)
+    exact, shown = request.exact, request.preview()
+    typer.echo(plain(f"{title(operation, exact)}\n{shown}"), err=as_json)
     user = os.environ.get("SUDO_USER") or getpass.getuser()
     parameters = flow_parameters(operation, exact, f"{user} (cli)")
     if plan:
         if as_json:
             print_json({"parameters": parameters, "when": exact.get("when"), "preview": shown})
         return
-    if not yes:
-        typer.confirm("Go ahead?", abort=True, err=True)
-    elif exact.get("force") and not force:
+    has_loss = exact.get("force") and not force
+    if has_loss and yes:
         raise InvalidRequest(
-            "This may cost the cluster its quorum, so nothing was started.",
+            f"Nothing was started. {request.warnings()[0]}",
             remedy="Run the command without --yes and confirm at the prompt, or add --force.",
         )
+    # A command on the cluster names all that it does, so it asks only about a loss.
+    if not yes and (has_loss or not operation.on_cluster):
+        typer.confirm("Go ahead?", abort=True, err=True)
+    if force and not parameters["accept"]:  # it overrules a lock on the shutdown, but no new loss
+        parameters |= {"force": True, "accept": []}
     key = uuid.uuid4().hex
     with closing(Prefect(settings)) as prefect:
+        if operation.is_own:
+            prefect.declare(deployment_of(operation))
         if "when" not in exact:
-            name, tags = exact["machine"][:200], machine_tags(parameters["machines"])
+            name, tags = (
+                exact.get("machine", "")[:200],
+                machine_tags(parameters.get("machines", ())),
+            )
             run = prefect.create_run(
                 operation.deployment, parameters, idempotency_key=key, name=name, tags=tags
             )

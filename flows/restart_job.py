@@ -4,6 +4,7 @@ from functools import partial
 
 from prefect.logging import get_run_logger
 
+from catalogue.deployments import PREFECT_USER
 from clients.cluster import workload
 from fleet.errors import InvalidRequest
 from fleet.operations.impact import Allocation
@@ -13,14 +14,13 @@ from flows.runtime.runs import Run, current_run
 from flows.runtime.step import run_step
 from flows.steps.cluster_jobs import JobName
 from flows.steps.maintenance import ask_nomad, maintenance_lock
-from flows.steps.operation import PREFECT_USER, Requester
 from flows.steps.target import wait_until
 
 _HEALTHY_SECONDS = 900.0
 
 
 @lifecycle_flow(name="restart-job", flow_run_name="{name}")
-def restart_job(name: JobName, requested_by: Requester = PREFECT_USER) -> str:
+def restart_job(name: JobName, requested_by: str = PREFECT_USER) -> str:
     """Replace each instance of a Nomad job, and wait for a healthy one before the next.
 
     Args:

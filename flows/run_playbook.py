@@ -1,6 +1,6 @@
 """Run a playbook on one machine, some, or the whole fleet."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
 from typing import Annotated
@@ -94,6 +94,26 @@ def run_playbook(
         raise error
     log.info("%s: %s", path.name, result.summary)
     return result
+
+
+def play_on_held(
+    run: Run, machine: Machine, path: Path, variables: Mapping[str, object], tags: Sequence[str]
+) -> int:
+    """Run a playbook on a machine whose lock the run holds; returns the number of changes."""
+    log = get_run_logger()
+    inventory.refresh(run.settings, run.records.fleet)
+    request = playbook_runs.PlaybookRun(
+        playbook=path,
+        limit=(machine.name,),
+        tags=tuple(tags),
+        variables=dict(variables),
+        machine_ids=(machine.id,),
+        flow_run_id=run.id,
+    )
+    result = run_with_retries(run, request, Reporter(log, None), log)
+    if error := error_of(result, path.name):
+        raise error
+    return result.changed
 
 
 def resolve_playbook(playbook: str | None, settings: Settings) -> Path:

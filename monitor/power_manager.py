@@ -11,6 +11,7 @@ import uuid
 from collections.abc import Sequence
 from datetime import datetime, timedelta
 
+from catalogue.guard import UNATTENDED
 from clients.cluster import workload
 from clients.cluster.connection import on_nomad
 from clients.cluster.nomad import Nomad
@@ -21,7 +22,6 @@ from fleet.host import locks
 from fleet.models import Machine
 from fleet.operations import drains
 from fleet.operations.impact import busy_machines
-from fleet.operations.models import Operation
 from fleet.operations.power import SleepPlanner, due_reboots, is_asleep, may_sleep
 from fleet.registry import machines
 from fleet.registry.database import Registry
@@ -84,7 +84,7 @@ class PowerManager:
         for start, due in due_reboots(fleet, datetime.now(self._settings.zone)).items():
             # One run a night: a second one would go on where the first stopped at a failure.
             key = f"unattended-{start:%F-%H%M}"
-            self._start(Operation.REBOOT, due, "unattended upgrades", key, only_if_required=True)
+            self._start("reboot-machines", due, "unattended upgrades", key, only_if_required=True)
 
     def _sleep_or_wake(self, fleet: Sequence[Machine]) -> None:
         minutes = self._settings.sleep_idle_minutes
@@ -99,19 +99,19 @@ class PowerManager:
         own, now = workload.control_node(fleet), datetime.now().astimezone()
         busy |= {each.name for each in fleet if each.name == own or self._is_locked(each)}
         if sleeper := self._planner.to_wake(fleet, waiting, now):
-            self._last_run = self._start(Operation.WAKE, [sleeper], "wake on demand")
+            self._last_run = self._start("wake-machines", [sleeper], "wake on demand")
         elif minutes and (
             idle := self._planner.to_sleep(fleet, busy, waiting, timedelta(minutes=minutes), now)
         ):
             reason = "sleep when idle"
-            self._last_run = self._start(Operation.POWER_OFF, idle, reason, only_if_idle=True)
+            self._last_run = self._start("power-off-machines", idle, reason, only_if_idle=True)
 
     def _is_locked(self, machine: Machine) -> bool:
         return locks.is_held(locks.machine_lock_path(self._settings.locks_dir, machine.id))
 
     def _start(
         self,
-        operation: Operation,
+        operation: str,
         chosen: Sequence[Machine],
         reason: str,
         key: str = "",
@@ -121,10 +121,14 @@ class PowerManager:
             "machines": [machine.name for machine in chosen],
             "machine_ids": [machine.id for machine in chosen],
             "requested_by": f"Muster ({reason})",
+            "accept": UNATTENDED,
             **options,
         }
         return self._prefect.create_run(
-            operation.deployment, parameters, idempotency_key=key or uuid.uuid4().hex, name=reason
+            f"{operation}/{operation}",
+            parameters,
+            idempotency_key=key or uuid.uuid4().hex,
+            name=reason,
         ).id
 
 

@@ -29,7 +29,7 @@ from fleet.models import Frozen
 EVERY_MACHINE = "machines"
 # The arguments by which tools name machines; one name, several with commas, or a list.
 MACHINE_ARGUMENTS = ("machine", "machines", "limit", "host", "hosts", "node", "nodes")
-# No allow rule covers a schedule, the loss of the quorum, or a reboot as part of an update.
+# No allow rule covers a schedule, a loss that the guard names, or a reboot as part of an update.
 _ALWAYS_ASK = ("when", "force", "reboot")
 
 CHANGES, DESTROYS = "It changes something.", "It destroys something."
@@ -127,7 +127,9 @@ def judge(
             return Decision(verdict=Verdict.ASK, why=why)
     if risk is Risk.READ:
         return Decision(verdict=Verdict.ALLOW, why="It only reads.")
-    always_asks = not tool.startswith(FLOW) and any(map(arguments.get, _ALWAYS_ASK))
+    always_asks = "accept" in arguments or (
+        not tool.startswith(FLOW) and any(map(arguments.get, _ALWAYS_ASK))
+    )
     for rule in () if always_asks else policy.allow:
         if _fits_kind(rule, tool, risk) and _covers(rule.machine, scope):
             return Decision(verdict=Verdict.ALLOW, why=f"The policy allows it ({rule}).")

@@ -104,7 +104,11 @@ async def check_still_meant(gate: Gate, approval: Approval) -> None:
     name was reused or a run is gone. Raises ServiceUnreachable.
     """
     settled = await gate.settled(gate.tool(approval.tool), approval.arguments)
-    if settled != approval.arguments:
+    now, then = dict(settled), dict(approval.arguments)
+    losses, accepted = ({*each.pop("accept", "").split(",")} - {""} for each in (now, then))
+    if not losses <= accepted:
+        raise ToolRefused("This would now cost more than its preview said.", remedy="Ask anew.")
+    if now | {"force": True} != then | {"force": True}:  # a loss that has passed is no obstacle
         raise ToolRefused("The target of this approval no longer exists.", remedy="Ask anew.")
 
 

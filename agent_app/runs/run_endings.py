@@ -7,7 +7,7 @@ from clients.prefect.models import FlowRun
 from fleet import todo
 from fleet.messages import translate
 from fleet.models import Frozen
-from fleet.operations.models import MachineResult, Operation
+from fleet.operations.models import MachineResult
 
 SHOWN_CHANGES = 3_000
 MAKES_READY = frozenset({"handle-call-home", "provision-machine"})
@@ -33,7 +33,7 @@ def ending_text(ending: Ending, language: str = "en") -> str:
     has_failure = any(result.status == "failed" for result in ending.results)
     # After a crash or a cancellation, the results may be those of an earlier attempt.
     if ending.results and run.state_type == ("FAILED" if has_failure else "COMPLETED"):
-        can_retry = has_failure and run.deployment != Operation.RUN_COMMAND
+        can_retry = has_failure and run.deployment != "run-command"
         hint = f"{translate('operation-retry-hint', language)} " if can_retry else ""
         return f"{results_text(ending.results, language)}\n\n{hint}({ending.link})"
     key = _key(run)

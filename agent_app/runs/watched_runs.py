@@ -26,7 +26,7 @@ from clients.prefect.failures import can_begin_again, never_began, reason_of
 from clients.prefect.models import FAILED_STATES, Artifact, FlowRun
 from fleet.errors import MusterError
 from fleet.models import Frozen
-from fleet.operations.models import Operation, read_results
+from fleet.operations.models import read_results
 from fleet.settings import Settings
 
 log = logging.getLogger(__name__)
@@ -273,7 +273,7 @@ class RunWatcher:
             reason=reason,
             recap=_description(shown, "recap"),
             changes=_text(shown, "changes") or _text(shown, "plan"),
-            results=tuple(read_results(shown if run.deployment in {*Operation} else ())),
+            results=tuple(read_results(shown if run.is_operation else ())),
         )
 
         return cleaned(ending, self._redact)

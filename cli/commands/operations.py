@@ -1,186 +1,150 @@
-"""Commands that change a selection of machines, now or on a schedule."""
+"""The commands of the catalogue's operations."""
 
+import inspect
+import os
+from collections.abc import Callable
+from pathlib import Path
 from typing import Annotated, Any
 
 import typer
 
+from catalogue.entries import operations
+from catalogue.operation import Operation
+from catalogue.parameters import REQUIRED, Parameter
 from cli.groups import Group
-
-app = typer.Typer()
-package = typer.Typer(
-    cls=Group, help="Debian packages on machines: install, remove.", no_args_is_help=True
-)
-service = typer.Typer(
-    cls=Group, help="systemd services on machines: restart.", no_args_is_help=True
-)
-app.add_typer(package, name="package")
-app.add_typer(service, name="service")
+from fleet.errors import MusterError
 
 _SELECTION = "Names, groups, labels (rack=attic) or all."
+_WHEN = 'Schedule it: "03:00", "tomorrow at 7", "weekdays at 18:00", or a cron expression.'
 Machines = Annotated[list[str], typer.Argument(help=_SELECTION, show_default=False)]
 On = Annotated[list[str], typer.Option("--on", metavar="MACHINES", help=_SELECTION)]
-Packages = Annotated[list[str], typer.Argument(help="Debian packages.", show_default=False)]
 Exclude = Annotated[
     list[str] | None, typer.Option("--except", metavar="MACHINES", help="Leave these out.")
-]
-When = Annotated[
-    str | None,
-    typer.Option(
-        "--when",
-        help='Schedule it: "03:00", "tomorrow at 7", "weekdays at 18:00", or a cron expression.',
-    ),
 ]
 Plan = Annotated[bool, typer.Option("--plan", help="Show the preview, and change nothing.")]
 Yes = Annotated[bool, typer.Option("--yes", "-y", help="Do not ask.")]
 Force = Annotated[
-    bool, typer.Option("--force", help="With --yes: go on even if it costs the cluster's quorum.")
+    bool, typer.Option("--force", help="With --yes: accept the losses that the preview names.")
 ]
 AsJson = Annotated[bool, typer.Option("--json", help="Print JSON, for scripts.")]
+_FLAGS = {"plan": Plan, "yes": Yes, "force": Force, "as_json": AsJson}
 
 
-@package.command("install")
-def install(
-    packages: Packages,
-    on: On,
-    *,
-    exclude: Exclude = None,
-    when: When = None,
-    plan: Plan = False,
-    yes: Yes = False,
-    as_json: AsJson = False,
-) -> None:
-    """Install packages. They are restored if a machine is reinstalled."""
-    given = _arguments(on, exclude, when, package=",".join(packages))
-    _operate("install-packages", given, plan=plan, yes=yes, as_json=as_json)
+def register(app: typer.Typer) -> None:
+    """Add a command for each operation. One of two words joins the group of its first word."""
+    groups = {each.name: inner for each in app.registered_groups if (inner := each.typer_instance)}
+    for operation in operations().values():
+        group, _, name = operation.command.rpartition(" ")
+        if group and group not in groups:
+            subject = inspect.getdoc(inspect.getmodule(operation.steps))
+            groups[group] = typer.Typer(cls=Group, help=subject, no_args_is_help=True)
+            app.add_typer(groups[group], name=group)
+        (groups[group] if group else app).command(name)(command_of(operation))
 
 
-@package.command("remove")
-def remove(
-    packages: Packages,
-    on: On,
-    *,
-    exclude: Exclude = None,
-    when: When = None,
-    plan: Plan = False,
-    yes: Yes = False,
-    as_json: AsJson = False,
-) -> None:
-    """Remove packages, and those that depend on them."""
-    given = _arguments(on, exclude, when, package=",".join(packages))
-    _operate("remove-packages", given, plan=plan, yes=yes, as_json=as_json)
+class WithOwnOperations(Group):
+    """The top group. It reads the owner's operations only for help and for an unknown command."""
+
+    def list_commands(self, ctx: Any) -> list[str]:
+        if os.environ.get("MUSTER_CONFIG") or _may_have_operations(ctx):
+            self._add_own(ctx)
+        return super().list_commands(ctx)
+
+    def resolve_command(self, ctx: Any, args: list[str]) -> tuple[str | None, Any, list[str]]:
+        if args and args[0] not in self.commands and (error := self._add_own(ctx).get(args[0])):
+            raise error
+        return super().resolve_command(ctx, args)
+
+    def _add_own(self, ctx: Any) -> dict[str, MusterError]:
+        """Returns the errors of the files that are no operations."""
+        from catalogue.site import read_operations
+        from fleet.settings import load_settings
+
+        try:
+            site = ctx.params.get("site") or load_settings().site
+        except (MusterError, ValueError):  # the next real command reports it
+            return {}
+        found, errors = read_operations(Path(site), operations().values())
+        for name in found.keys() - self.commands.keys():
+            single = typer.Typer(add_completion=False)
+            single.command(name, rich_help_panel="Your operations")(command_of(found[name]))
+            self.commands[name] = typer.main.get_command(single)
+        return errors
 
 
-@app.command("update")
-def update(
-    machines: Machines,
-    *,
-    exclude: Exclude = None,
-    when: When = None,
-    plan: Plan = False,
-    yes: Yes = False,
-    reboot: Annotated[
-        bool, typer.Option("--reboot", help="Reboot where an update needs it.")
-    ] = False,
-    force: Force = False,
-    as_json: AsJson = False,
-) -> None:
-    """Upgrade the packages of machines, one machine at a time."""
-    given = _arguments(machines, exclude, when, reboot=reboot)
-    _operate("update-machines", given, plan=plan, yes=yes, as_json=as_json, force=force)
+def _may_have_operations(ctx: Any) -> bool:
+    from fleet.configuration.site import find_site
+
+    try:
+        site = find_site(ctx.params.get("site") or os.environ.get("MUSTER_SITE"))
+    except MusterError:
+        return False
+    return (site / "operations").is_dir()
 
 
-@app.command("reboot")
-def reboot(
-    machines: Machines,
-    *,
-    exclude: Exclude = None,
-    when: When = None,
-    plan: Plan = False,
-    yes: Yes = False,
-    force: Force = False,
-    as_json: AsJson = False,
-) -> None:
-    """Reboot machines one at a time, moving the cluster's jobs away first."""
-    given = _arguments(machines, exclude, when)
-    _operate("reboot-machines", given, plan=plan, yes=yes, as_json=as_json, force=force)
+def command_of(operation: Operation) -> Callable[..., None]:
+    """A function whose signature typer turns into the operation's command."""
+    own = [signature_of(each) for each in operation.public]
+    selection = []
+    if not operation.on_cluster:
+        has_arguments = any(each.is_required for each in operation.public) or operation.is_own
+        selection = [
+            keyword("on", On) if has_arguments else keyword("machines", Machines),
+            keyword("exclude", Exclude, None),
+        ]
+    when = keyword("when", Annotated[str | None, typer.Option("--when", help=_WHEN)], None)
+    flags = [keyword(name, kind, False) for name, kind in _FLAGS.items()]
+
+    def command(**given: Any) -> None:
+        from cli.operation_run import operate
+
+        chosen = {name: given.pop(name) for name in _FLAGS}
+        operate(operation, arguments_in(operation.public, given), **chosen)
+
+    command.__doc__ = operation.help
+    command.__signature__ = inspect.Signature([*own, *selection, when, *flags])  # pyright: ignore[reportFunctionMemberAccess]
+    return command
 
 
-@app.command("power-off")
-def power_off(
-    machines: Machines,
-    *,
-    exclude: Exclude = None,
-    when: When = None,
-    plan: Plan = False,
-    yes: Yes = False,
-    force: Force = False,
-    as_json: AsJson = False,
-) -> None:
-    """Switch machines off, moving the cluster's jobs away first."""
-    given = _arguments(machines, exclude, when)
-    _operate("power-off-machines", given, plan=plan, yes=yes, as_json=as_json, force=force)
+def keyword(name: str, annotation: Any, default: Any = REQUIRED) -> inspect.Parameter:
+    kind = inspect.Parameter.KEYWORD_ONLY
+    return inspect.Parameter(name, kind, default=default, annotation=annotation)
 
 
-@app.command("wake")
-def wake(
-    machines: Machines,
-    *,
-    exclude: Exclude = None,
-    when: When = None,
-    plan: Plan = False,
-    yes: Yes = False,
-    as_json: AsJson = False,
-) -> None:
-    """Switch machines on, by Wake-on-LAN or their wake command."""
-    given = _arguments(machines, exclude, when)
-    _operate("wake-machines", given, plan=plan, yes=yes, as_json=as_json)
+def signature_of(parameter: Parameter) -> inspect.Parameter:
+    """A required parameter is an argument, any other an option. A mapping takes KEY=VALUE."""
+    arg, kind, default = parameter.arg, parameter.kind, parameter.default
+    more: dict[str, Any] = {"min": arg.least, "max": arg.most} if kind is int else {}
+    if parameter.choices:
+        more["metavar"] = "|".join(parameter.choices)
+    if parameter.is_required and not arg.option:
+        info = typer.Argument(help=arg.help, show_default=False, **more)
+    else:
+        name = arg.option or f"--{parameter.name.replace('_', '-')}"
+        info = typer.Option(
+            f"{name}/--no-{name[2:]}" if default is True else name, help=arg.help, **more
+        )
+    if kind in {list, dict}:
+        return keyword(parameter.name, Annotated[list[str] | None, info], default or None)
+    return keyword(
+        parameter.name, Annotated[kind | None if default is None else kind, info], default
+    )
 
 
-@service.command("restart")
-def restart(
-    unit: Annotated[str, typer.Argument(help="A systemd unit, such as cron.")],
-    on: On,
-    *,
-    exclude: Exclude = None,
-    when: When = None,
-    plan: Plan = False,
-    yes: Yes = False,
-    as_json: AsJson = False,
-) -> None:
-    """Restart a service."""
-    given = _arguments(on, exclude, when, service=unit)
-    _operate("restart-service", given, plan=plan, yes=yes, as_json=as_json)
-
-
-@app.command("run")
-def run(
-    command: Annotated[list[str], typer.Argument(help="The program and its arguments, after --.")],
-    on: On,
-    *,
-    exclude: Exclude = None,
-    when: When = None,
-    plan: Plan = False,
-    yes: Yes = False,
-    timeout: Annotated[int, typer.Option(min=1, max=3600, help="Seconds for each machine.")] = 30,
-    as_json: AsJson = False,
-) -> None:
-    """Run a command on machines, without a shell: muster run --on all -- df -h"""
-    given = _arguments(on, exclude, when, command=command, seconds=timeout)
-    _operate("run-command", given, plan=plan, yes=yes, as_json=as_json)
-
-
-def _arguments(
-    machines: list[str], exclude: list[str] | None, when: str | None, **own: Any
-) -> dict[str, Any]:
+def arguments_in(parameters: tuple[Parameter, ...], given: dict[str, Any]) -> dict[str, Any]:
+    """A tool's arguments from a command's."""
+    names, exclude = given.get("on") or given.get("machines"), given.get("exclude") or ()
     # An unset shell variable must not turn into "now" or "no exceptions".
-    if any(value is not None and not value.strip() for value in (when, *(exclude or ()))):
+    if any(value is not None and not value.strip() for value in (given.get("when"), *exclude)):
         raise typer.BadParameter("--when and --except must not be empty.")
-    selection = {"machine": ",".join(machines), "exclude": ",".join(exclude or ())}
-    return {**selection, "when": when or "now", **own}
-
-
-def _operate(name: str, given: dict[str, Any], **flags: bool) -> None:
-    from cli.operation_run import operate
-    from fleet.operations.models import Operation
-
-    operate(Operation(name), given, **flags)
+    arguments: dict[str, Any] = {"when": given["when"]} if given.get("when") else {}
+    arguments |= {"machine": ",".join(names), "exclude": ",".join(exclude)} if names else {}
+    for each in parameters:
+        if (value := given[each.name]) is None:
+            continue
+        if each.kind is dict:
+            if not all("=" in pair[1:] for pair in value):
+                raise typer.BadParameter("Write KEY=VALUE.", param_hint=f"--{each.name}")
+            value = dict(pair.split("=", 1) for pair in value)
+        arguments[each.tool_name] = ",".join(value) if each.arg.joined_as else value
+    return arguments

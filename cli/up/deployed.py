@@ -18,7 +18,7 @@ from fleet.standing_schedules import have_work
 _SOURCES = (
     "prefect.yaml",
     "constraints.txt",
-    *(f"{room}/**/*.py" for room in ("flows", "tasks", "clients", "fleet")),
+    *(f"{room}/**/*.py" for room in ("catalogue", "flows", "tasks", "clients", "fleet")),
 )
 
 

@@ -1,7 +1,8 @@
 """Inspect and move the cluster's workload, for operations that take machines offline."""
 
-from collections.abc import Collection, Mapping, Sequence
-from typing import Any
+import asyncio
+from collections.abc import Callable, Collection, Mapping, Sequence
+from typing import Any, TypeVar
 
 import httpx
 
@@ -10,14 +11,15 @@ from clients.cluster.nomad import Nomad
 from clients.cluster.nomad_jobs import Jobs
 from clients.cluster.nomad_responses import name_of
 from clients.ssh.tunnel import tunnel
+from fleet.cluster.job_history import history_of
 from fleet.cluster.servers import members
 from fleet.cluster.status import ClusterStatus
-from fleet.errors import MusterError
 from fleet.host.addresses import own_addresses
 from fleet.models import Frozen, Machine
-from fleet.operations.impact import DISRUPTIVE, Allocation, Impact, impact_of
-from fleet.operations.models import Operation
+from fleet.operations.impact import Allocation
 from fleet.settings import Settings
+
+T = TypeVar("T")
 
 _CONSUL_PORT, _NOMAD_PORT = 8500, 4646
 _TIMEOUT_SECONDS = 10
@@ -66,18 +68,10 @@ async def snapshot(settings: Settings, machines: Sequence[Machine]) -> Snapshot:
     )
 
 
-async def impact(
-    settings: Settings, machines: Sequence[Machine], operation: Operation, names: Collection[str]
-) -> Impact:
-    """Assess an operation's impact on the named machines. `machines` is the whole fleet."""
-    own = control_node([machine for machine in machines if machine.name in names])
-    if operation not in DISRUPTIVE or not any(each.name in names for each in members(machines)):
-        return impact_of(operation, names, ClusterStatus(), (), own)
-    try:
-        found = await snapshot(settings, machines)
-    except MusterError:
-        return Impact(control_node=own, unknown=True)
-    return impact_of(operation, names, found.status, found.allocations, own)
+def on_jobs(settings: Settings, machines: Sequence[Machine], work: Callable[[Jobs], T]) -> T:
+    """Call `work` with the client for the cluster's jobs. Call it from a thread."""
+    history = history_of(settings)
+    return asyncio.run(on_nomad(settings, members(machines), lambda n: work(Jobs(n, history))))
 
 
 async def has_rejoined(settings: Settings, machines: Sequence[Machine], machine: Machine) -> bool:

@@ -174,8 +174,10 @@ class _Runs(Schedules):
         return next(iter((yield from self.post(_ARTIFACTS, "/artifacts/filter", body))), None)
 
     @operation
-    def retry(self, run_id: str) -> Steps[None]:
-        """Retry an ended run, as the UI's Retry does."""
+    def retry(self, run_id: str, parameters: Mapping[str, Any] | None = None) -> Steps[None]:
+        """Retry an ended run, as the UI's Retry does; with `parameters` instead of its own."""
+        if parameters is not None:
+            yield from self.fetch("PATCH", f"/flow_runs/{run_id}", json={"parameters": parameters})
         message = f"Retried {self.who}"
         yield from self._set_state(run_id, "SCHEDULED", "AwaitingRetry", message)
 

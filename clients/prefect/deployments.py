@@ -106,6 +106,23 @@ class Deployments(Client):
         ]
         return json.dumps(found, sort_keys=True)
 
+    @operation
+    def declare(self, fields: Mapping[str, Any]) -> Steps[None]:
+        """Create or update the deployment NAME/NAME. Its schedules and the owner's changes stay."""
+        name = fields["name"]
+        body = {key: value for key, value in fields.items() if key != "name"}
+        body["work_pool_name"] = self._pool
+        try:
+            known = yield from self.ask(_JSON, "GET", f"/deployments/name/{name}/{name}")
+        except NotFound:
+            flow = yield from self.post(_JSON, "/flows/", {"name": name})
+            yield from self.post(
+                _JSON, "/deployments/", body | {"name": name, "flow_id": flow["id"]}
+            )
+            return
+        if any(known.get(key) != value for key, value in body.items()):
+            yield from self.fetch("PATCH", f"/deployments/{known['id']}", json=body)
+
     def _create_run(
         self,
         deployment: str,

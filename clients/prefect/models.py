@@ -53,6 +53,11 @@ class FlowRun(PrefectAnswer):
         return self.state.type if self.state else "SCHEDULED"
 
     @property
+    def is_operation(self) -> bool:
+        """Whether it performs an operation of the catalogue. Runs get their deployment's tags."""
+        return "operation" in self.tags
+
+    @property
     def has_ended(self) -> bool:
         return self.state_type in FINAL_STATES
 

@@ -4,24 +4,31 @@ Package names are always separate arguments, never interpolated into a script.
 """
 
 import re
+from collections.abc import Mapping
+from dataclasses import dataclass, field
 
 from fleet.errors import ConfigurationFailed, MirrorUnreachable, PackagesLocked
 from fleet.remote_text import sanitize
 
 # Debian's rule for names, without a hyphen at the end: apt would remove "vlc-".
 PACKAGE = r"^[a-z0-9][a-z0-9.+-]{0,98}[a-z0-9+](?![\s\S])"
-NEEDED = frozenset({"openssh-server", "python3", "python3-minimal", "sudo", "systemd"})
-"""Packages without which Muster cannot reach or configure a machine."""
-REBOOT_REQUIRED = "/run/reboot-required"
+_REBOOT_REQUIRED = "/run/reboot-required"
+IS_REBOOT_REQUIRED = ("test", "-e", _REBOOT_REQUIRED)
 
 _UNIT = "muster-packages"
 _LOG = f"/run/{_UNIT}.log"
 _REFRESHED = f"/run/{_UNIT}.refreshed"
 _COUNTS = re.compile(r"(\d+) upgraded, (\d+) newly installed")
-_REMOVALS = re.compile(r"^Remv (\S+)", re.MULTILINE)
-_INSTALLED = re.compile(r"^\S+ ok installed (\S+)", re.MULTILINE)
+_STATE = re.compile(r"^state ([^\s:]+)(:\S+)? (\S+) (\S+) (\S+) ?(\S*)$", re.MULTILINE)
 _ERRORS = re.compile(r"^E: (.+)$", re.MULTILINE)
 _LOCKED = re.compile(r"Could not get lock|was locked by another process")
+_REMEDIES = {
+    "Unable to locate package": "Check the package's name.",
+    "Held packages were changed": "Release it first, on the machine: apt-mark unhold NAME",
+    "enough free space": "Make room: muster clean",
+    "No space left on device": "Make room: muster clean",
+    "remove is disabled": "Ask again: the preview then names what would be removed.",
+}
 _ALIASES = {
     "docker": "docker.io",
     "firefox": "firefox-esr",
@@ -40,28 +47,73 @@ _APT = (
     "apt-get -y -q -o DPkg::Lock::Timeout=300 -o Dpkg::Options::=--force-confdef "
     "-o Dpkg::Options::=--force-confold"
 )
+# With -y it fails where the real run would, such as for a package on hold.
+_SIMULATE = "LC_ALL=C.UTF-8 apt-get -s -y -q"
 # Finish an interrupted installation. If that fails, apt waits for the lock or names the cause.
 _REPAIR = "dpkg --force-confdef --force-confold --configure -a 2>/dev/null"
-_REFRESH = f"apt-get -q update && touch {_REFRESHED}"
-# apt would take an unknown name for a pattern. Lists from the last hour get the first try.
-_INSTALL = f"""
-attempt() {{
-    for name; do
-        apt-cache pkgnames "$name" | grep -Fqx -- "$name" ||
-            {{ echo "E: Unable to locate package $name"; return 100; }}
-    done
-    {_APT} install -- "$@"
-}}
-{_REPAIR}
-[ -n "$(find {_REFRESHED} -mmin -60 2>/dev/null)" ] && attempt "$@" && exit
-{_REFRESH} && attempt "$@"
+_REFRESH = f"apt-get -q --error-on=any update && touch {_REFRESHED}"
+_STATES = """[ $# = 0 ] || dpkg-query --show \
+    --showformat='state ${binary:Package} ${Status} ${Version}\\n' -- "$@" 2>/dev/null"""
+# apt would take an unknown name for a pattern.
+_UNKNOWN = """
+unknown() {
+    apt-cache pkgnames "$1" | grep -Fqx -- "$1" && return 1
+    echo "unknown $1"
+    apt-cache --all-names pkgnames "$1" | grep -Fqx -- "$1" && echo "virtual $1"
+    return 0
+}
 """
-# A new kernel is a new package, which a plain upgrade holds back.
+_PLAN_INSTALL = f"""{_UNKNOWN}
+for name; do unknown "$name" && exit; done
+{_STATES}
+{_SIMULATE} install -- "$@"
+"""
+# Only packages that are there: to apt, "vlc+" means install.
+_PLAN_REMOVAL = f"""{_UNKNOWN}
+for name; do
+    shift
+    case $(dpkg-query --show --showformat='${{db:Status-Status}} ' -- "$name" 2>/dev/null) in
+        *half-* | *unpacked* | *triggers-* | installed* | *" installed"*) set -- "$@" "$name" ;;
+        *) [ -z "$(ls /var/lib/apt/lists/*Packages* 2>/dev/null)" ] || unknown "$name" ;;
+    esac
+done
+[ $# = 0 ] || {_SIMULATE} --allow-remove-essential remove -- "$@"
+"""
+# Lists from the last hour get the first try. With others, nothing that was not checked may go.
+_INSTALL = f"""
+{_REPAIR}
+[ -n "$(find {_REFRESHED} -mmin -60 2>/dev/null)" ] && {_APT} install --no-remove -- "$@" && exit
+apt-get -q update && touch {_REFRESHED}
+{_APT} install --no-remove -- "$@"
+"""
+OLD_KERNELS = (
+    "apt-get -s -q autoremove | "
+    r"sed -En 's/^Remv (linux-(image|headers|modules|kbuild)-[0-9][^ ]*) .*/\1/p'"
+)
+"""A script that lists unused kernels. apt keeps the running one and the newest."""
+# A new kernel is a new package, which a plain upgrade holds back. Debian asks for a reboot only
+# after a kernel or dbus, but microcode and replaced libraries that are still in use need one too.
 _UPGRADE = f"""
 {_REPAIR}
 {_APT} --with-new-pkgs upgrade || exit
-if grep -q '^Setting up linux-image-[0-9]' {_LOG}; then touch {REBOOT_REQUIRED}; fi
+if grep -Eq '^Setting up (linux-image-[0-9]|[a-z0-9]+-microcode)' {_LOG} ||
+    grep -Eqs '/usr/lib/.*[.]so[.0-9]* [(]deleted[)]$' /proc/[0-9]*/maps
+then touch {_REBOOT_REQUIRED}; fi
+old=$({OLD_KERNELS})
+[ -z "$old" ] || {_APT} purge -- $old >/dev/null
 """
+_KEPT_BACK = f"""
+held=$(apt-mark showhold)
+for name in $(LC_ALL=C.UTF-8 apt list --upgradable 2>/dev/null | sed -n 's,/.*upgradable.*,,p'); do
+    if echo "$held" | grep -Fqx -- "$name"; then echo "held $name"; continue; fi
+    [ $((asked += 1)) -gt 10 ] ||
+        gone=$({_SIMULATE} install -- "$name" 2>&1 | sed -n 's/^Remv \\([^ ]*\\).*/\\1/p')
+    if [ -n "$gone" ]; then echo removes "$name" $gone; else echo "other $name"; fi
+    gone=
+done
+"""
+KEPT_BACK = ("sh", "-c", _KEPT_BACK)
+"""Lists the updates that are still pending, each with its reason."""
 # A transient unit outlives the connection, so that no package is left half installed. A retry
 # waits for the unit of the attempt before it.
 _IN_A_UNIT = f"""
@@ -70,79 +122,141 @@ systemd-run --quiet --wait --collect --unit={_UNIT} \
     --setenv=DEBIAN_FRONTEND=noninteractive --setenv=LC_ALL=C.UTF-8 \
     --property=StandardOutput=truncate:{_LOG} --property=StandardError=inherit sh -c "$@"
 code=$?
-grep ' newly installed' {_LOG}; tail -n 20 {_LOG}; exit "$code"
+grep ' newly installed' {_LOG} | head -n 1; tail -n 20 {_LOG}; shift 2
+{_STATES}
+exit "$code"
 """
+
+
+@dataclass(frozen=True)
+class State:
+    """A package as dpkg has it; see "Package states" in dpkg(1)."""
+
+    status: str = "not-installed"
+    version: str = ""
+    is_held: bool = False
+    needs_reinstallation: bool = False
+
+    @property
+    def works(self) -> bool:
+        """Whether it is configured. With pending triggers it is; while it awaits some, not yet."""
+        return self.status in {"installed", "triggers-pending"} and not self.needs_reinstallation
+
+    @property
+    def is_present(self) -> bool:
+        """Whether any of its files are there, other than its configuration."""
+        return self.status not in {"not-installed", "config-files"}
+
+
+@dataclass(frozen=True)
+class Report:
+    """What one of this module's commands printed. A simulation has `installs` and `removes`."""
+
+    states: Mapping[str, State] = field(default_factory=dict)
+    installs: tuple[str, ...] = ()
+    removes: tuple[str, ...] = ()
+    changes: int = 0
+    unknown: tuple[str, ...] = ()
+    virtual: tuple[str, ...] = ()
+    error: str = ""
+
+    def state(self, package: str) -> State:
+        return self.states.get(package, State())
 
 
 def package_named(name: str) -> str:
     """Map a program's common name to its Debian package name."""
-    return _ALIASES.get(name, name)
+    return _ALIASES.get(name.lower(), name.lower())
 
 
 def refresh() -> list[str]:
-    """Build a command to refresh package lists and count updates; it fails on stale lists."""
-    plan = "apt-get -s -q --with-new-pkgs upgrade"
-    return _in_a_unit(f"{_REPAIR}; apt-get -q --error-on=any update && {plan}")
+    """Build a command that fetches the package lists; it fails if any stays old."""
+    return _in_a_unit(f"{_REPAIR}; {_REFRESH}")
 
 
 def upgrade() -> list[str]:
     return _in_a_unit(_UPGRADE)
 
 
-def install(*packages: str) -> list[str]:
-    return _in_a_unit(_INSTALL, *packages)
+def install(*packages: str, may_remove: bool = False) -> list[str]:
+    """With `may_remove`, the lists stay as they were for the simulation."""
+    return _in_a_unit(f'{_REPAIR}; {_APT} install -- "$@"' if may_remove else _INSTALL, *packages)
 
 
 def remove(*packages: str) -> list[str]:
-    """Build the remove command. Pass only installed packages: to apt, "vlc+" means install."""
     return _in_a_unit(f'{_REPAIR}; {_APT} remove -- "$@"', *packages)
 
 
-def installed_version(package: str) -> list[str]:
-    return ["dpkg-query", "--show", "--showformat=${Status} ${Version}\\n", "--", package]
+def purge(*packages: str) -> list[str]:
+    return _in_a_unit(f'{_REPAIR}; {_APT} purge -- "$@"', *packages)
+
+
+def states(*packages: str) -> list[str]:
+    return ["sh", "-c", _STATES, "sh", *packages]
 
 
 def planned_upgrade() -> list[str]:
-    return ["apt-get", "-s", "-q", "--with-new-pkgs", "upgrade"]
+    return ["sh", "-c", f"{_SIMULATE} --with-new-pkgs upgrade"]
 
 
 def planned_install(*packages: str) -> list[str]:
-    return ["apt-get", "-s", "-q", "install", "--", *packages]
+    return ["sh", "-c", _PLAN_INSTALL, "sh", *packages]
 
 
 def planned_removal(*packages: str) -> list[str]:
-    return ["apt-get", "-s", "-q", "remove", "--", *packages]
+    return ["sh", "-c", _PLAN_REMOVAL, "sh", *packages]
 
 
-def removals_in(output: str) -> tuple[str, ...]:
-    """Parse the packages to be removed from the output of an apt simulation."""
-    return tuple(_REMOVALS.findall(output))
+def states_in(output: str) -> dict[str, State]:
+    """The packages' states, also as NAME:ARCHITECTURE. NAME is the architecture that is there."""
+    found: dict[str, State] = {}
+    for name, architecture, want, flag, status, version in _STATE.findall(output):
+        state = State(status, sanitize(version, 80), want == "hold", flag == "reinstreq")
+        found[name + architecture] = state
+        if not found.get(name, State()).works and state.is_present:
+            found[name] = state
+    return found
 
 
-def version_in(output: str) -> str | None:
-    """The version that dpkg-query printed; None if the package is not installed."""
-    found = _INSTALLED.search(output)
-    return sanitize(found[1], 80) if found else None
+def report_in(output: str) -> Report:
+    def after(word: str) -> tuple[str, ...]:
+        names = re.findall(rf"^{word} ([a-z0-9][a-z0-9.+:-]*)(?: |$)", output, re.MULTILINE)
+        return tuple(dict.fromkeys(names))
+
+    counts = _COUNTS.search(output)
+    return Report(
+        states=states_in(output),
+        installs=after("Inst"),
+        removes=after("Remv"),
+        changes=int(counts[1]) + int(counts[2]) if counts else 0,
+        unknown=after("unknown"),
+        virtual=after("virtual"),
+        error=error_in(output).detail if _ERRORS.search(output) else "",
+    )
 
 
-def changes_in(output: str) -> int:
-    """How many packages apt upgrades or installs."""
-    found = _COUNTS.search(output)
-    return int(found[1]) + int(found[2]) if found else 0
+def kept_back_in(output: str) -> dict[str, list[str]]:
+    """The updates that `KEPT_BACK` printed, by reason: "held", "removes" or "other"."""
+    found: dict[str, list[str]] = {}
+    for reason, name, rest in re.findall(r"^(held|removes|other) (\S+)(.*)", output, re.MULTILINE):
+        gone = f" ({', '.join(rest.split())})" if rest.strip() else ""
+        found.setdefault(reason, []).append(sanitize(name + gone, 200))
+    return found
 
 
 def error_in(output: str) -> ConfigurationFailed:
     """The error for a failed apt command. Its class decides whether the step is retried."""
+    output = _STATE.sub("", output)
     errors = _ERRORS.findall(output) or output.strip().splitlines()[-1:] or ["no output"]
     reason = sanitize(". ".join(dict.fromkeys(each.rstrip(".") for each in errors[-2:])), 300)
     if _LOCKED.search(reason):
         return PackagesLocked(f"{reason}.", remedy="Retry when the other apt has finished.")
     if "to fetch" in reason:
         return MirrorUnreachable(f"{reason}.", remedy="Check its network and apt's sources.")
-    if "Unable to locate package" in reason:
-        return ConfigurationFailed(f"{reason}.", remedy="Check the package's name.")
-    return ConfigurationFailed(f"{reason}.", remedy=f"See {_LOG} on the machine.")
+    remedies = (remedy for words, remedy in _REMEDIES.items() if words in output)
+    return ConfigurationFailed(f"{reason}.", remedy=next(remedies, f"See {_LOG} on the machine."))
 
 
 def _in_a_unit(script: str, *arguments: str) -> list[str]:
-    return ["sh", "-c", _IN_A_UNIT, "sh", script, "sh", *arguments]
+    # systemd expands variables in a command line, unless the dollar sign is doubled.
+    return ["sh", "-c", _IN_A_UNIT, "sh", script.replace("$", "$$"), "sh", *arguments]

@@ -1,16 +1,10 @@
-"""Assess the impact of machine downtime, and choose the least disruptive order. Pure."""
+"""The cluster's allocations, and the least disruptive order for machines' downtime. Pure."""
 
-from collections import Counter, defaultdict
+from collections import Counter
 from collections.abc import Collection, Sequence
 
 from fleet.cluster.servers import is_server
-from fleet.cluster.status import ClusterStatus
-from fleet.messages import translate
 from fleet.models import Frozen, Machine
-from fleet.operations.models import Operation
-from fleet.remote_text import sanitize
-
-DISRUPTIVE = frozenset({Operation.UPDATE, Operation.REBOOT, Operation.POWER_OFF})
 
 
 class Allocation(Frozen):
@@ -22,57 +16,6 @@ class Allocation(Frozen):
     kind: str = "service"
     is_healthy: bool = True
     id: str = ""
-
-
-class Impact(Frozen):
-    """The disruption an operation causes. `unknown` means the cluster could not be queried."""
-
-    quorum: bool = False
-    jobs: tuple[str, ...] = ()
-    control_node: str | None = None
-    unknown: bool = False
-
-    @property
-    def needs_force(self) -> bool:
-        """Whether the approved flow needs `force`: quorum is lost or the impact is unknown."""
-        return self.quorum or self.unknown
-
-    def sentences(self, language: str = "en") -> list[str]:
-        """Describe each disruption in one sentence."""
-        losses = {
-            "impact-quorum": self.quorum,
-            "impact-unknown": self.unknown,
-            "impact-jobs": self.jobs,
-            "impact-control-node": self.control_node,
-        }
-        jobs, machine = sanitize(", ".join(self.jobs)), self.control_node or ""
-        return [
-            translate(key, language, jobs=jobs, count=len(self.jobs), machine=machine)
-            for key, is_lost in losses.items()
-            if is_lost
-        ]
-
-
-def impact_of(
-    operation: Operation,
-    names: Collection[str],
-    status: ClusterStatus,
-    allocations: Sequence[Allocation],
-    control_node: str | None = None,
-) -> Impact:
-    """Assess an operation's impact. Power-off hits all machines at once; others are rolling."""
-    if operation not in DISRUPTIVE:
-        return Impact()
-    control_node = control_node if control_node in set(names) else None
-    if status.leader is None:
-        unknown = any(member.name in names for member in status.members)
-        return Impact(control_node=control_node, unknown=unknown)
-    outages = [set(names)] if operation is Operation.POWER_OFF else [{name} for name in names]
-    return Impact(
-        quorum=any(_costs_quorum(down, status) for down in outages),
-        jobs=tuple(sorted({job for down in outages for job in _interrupted(down, allocations)})),
-        control_node=control_node,
-    )
 
 
 def next_to_roll(
@@ -105,21 +48,3 @@ def healthy_instances(allocations: Sequence[Allocation]) -> Counter[str]:
 def busy_machines(allocations: Sequence[Allocation]) -> set[str]:
     """The machines that run a Nomad job, not counting system jobs, which run everywhere."""
     return {each.machine for each in allocations if each.kind != "system"}
-
-
-def _costs_quorum(down: set[str], status: ClusterStatus) -> bool:
-    left = sum(server.is_in and server.name not in down for server in status.servers)
-    takes_one = any(server.is_alive and server.name in down for server in status.servers)
-    return takes_one and 2 * left <= len(status.servers)
-
-
-def _interrupted(down: set[str], allocations: Sequence[Allocation]) -> set[str]:
-    groups = defaultdict[tuple[str, str], list[Allocation]](list)
-    for each in allocations:
-        groups[each.job, each.group].append(each)
-    return {
-        job
-        for (job, _), instances in groups.items()
-        if any(each.machine in down for each in instances)
-        and not any(each.is_healthy and each.machine not in down for each in instances)
-    }

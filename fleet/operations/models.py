@@ -1,73 +1,30 @@
-"""The operations that change machines, and their result for each machine."""
+"""The result of an operation for each machine."""
 
 from collections.abc import Sequence
-from enum import StrEnum
 from typing import Any, Literal, Protocol
 
-from pydantic import TypeAdapter
+from pydantic import Field, TypeAdapter
 
 from fleet.messages import translate
 from fleet.models import Frozen
 
 RESULTS = "results"
 """The key of the table artifact that holds a run's results."""
-SERVICE = r"^[A-Za-z0-9][A-Za-z0-9:_.@-]{0,199}(?![\s\S])"
-"""The name of one systemd unit; never an option or a glob."""
 
 Status = Literal["ok", "failed", "skipped"]
-Outcome = Literal[
-    "installed",
-    "already-installed",
-    "removed",
-    "not-installed",
-    "updated",
-    "updated-rebooted",
-    "updated-reboot-required",
-    "rebooted",
-    "reboot-not-required",
-    "reboot-scheduled",
-    "off",
-    "off-scheduled",
-    "not-answering",
-    "not-idle",
-    "woken",
-    "already-on",
-    "restarted",
-    "ran",
-    "failed",
-    "switched-off",
-    "not-reached",
-    "missed",
-]
-
-
-class Operation(StrEnum):
-    """A machine operation. The value names both its flow and its Prefect deployment."""
-
-    INSTALL = "install-packages"
-    REMOVE = "remove-packages"
-    UPDATE = "update-machines"
-    REBOOT = "reboot-machines"
-    POWER_OFF = "power-off-machines"
-    WAKE = "wake-machines"
-    RESTART_SERVICE = "restart-service"
-    RUN_COMMAND = "run-command"
-
-    @property
-    def deployment(self) -> str:
-        return f"{self}/{self}"
 
 
 class MachineResult(Frozen):
     """What an operation did on one machine. Treat its texts as untrusted.
 
     `detail` names the packages, the service or the error. `count` is a number of packages. `cut`
-    means that a command printed more than `stdout` and `stderr` hold.
+    means that a command printed more than `stdout` and `stderr` hold. The sentence is the message
+    `result-OUTCOME`, and for each of the `notes` the message `result-note-KEY` with its detail.
     """
 
     machine: str
     status: Status
-    outcome: Outcome
+    outcome: str
     detail: str = ""
     count: int = 0
     seconds: float = 0.0
@@ -75,13 +32,15 @@ class MachineResult(Frozen):
     stdout: str = ""
     stderr: str = ""
     cut: bool = False
+    notes: dict[str, str] = Field(default_factory=dict)
 
     @property
     def ok(self) -> bool:
         return self.status == "ok"
 
     def sentence(self, language: str = "en") -> str:
-        return translate(
+        notes = [translate(f"result-note-{k}", language, detail=v) for k, v in self.notes.items()]
+        said = translate(
             f"result-{self.outcome}",
             language,
             machine=self.machine,
@@ -89,6 +48,7 @@ class MachineResult(Frozen):
             count=self.count,
             seconds=round(self.seconds),
         )
+        return " ".join([said, *notes])
 
 
 class _Artifact(Protocol):

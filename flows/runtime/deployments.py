@@ -5,7 +5,7 @@ import os
 import shlex
 import sys
 from collections.abc import Sequence
-from contextlib import chdir, redirect_stderr, redirect_stdout
+from contextlib import chdir, closing, redirect_stderr, redirect_stdout
 from uuid import UUID
 
 import httpx
@@ -19,9 +19,11 @@ from prefect.events.schemas.events import ResourceSpecification
 from prefect.exceptions import ObjectNotFound
 from prefect.workers.process import ProcessWorker
 
+from catalogue.deployments import deployment_of
+from catalogue.entries import operations
+from clients.prefect.client import RetryingPrefect
 from clients.prefect.environment import engine_socket
 from fleet.errors import SetupFailed
-from fleet.operations.models import Operation
 from fleet.settings import CHECKOUT, Settings
 from flows.runtime.former_defaults import keep_former_defaults
 from flows.steps import standing_schedules
@@ -54,7 +56,6 @@ RECORDED = (
     "scale-expert",
     "stop-expert",
     "upgrade-cluster",
-    *(operation.value for operation in Operation),
 )
 # `python -m prefect.engine` without garbage collection during its imports, which is a fifth faster.
 _ENGINE = (
@@ -95,7 +96,7 @@ def engine_command(settings: Settings) -> str:
 
 
 def deploy(settings: Settings) -> None:
-    """Deploy the flows in prefect.yaml; keep pauses, limits and parameters that the user has set.
+    """Deploy prefect.yaml and the catalogue; keep the user's pauses, limits and parameters.
 
     Raises SetupFailed with Prefect's output.
     """
@@ -105,6 +106,9 @@ def deploy(settings: Settings) -> None:
             keep_former_defaults(client, known)
     try:
         _deploy_all(settings)
+        with closing(RetryingPrefect(settings)) as prefect:
+            for operation in operations(settings.site).values():
+                prefect.declare(deployment_of(operation))
     finally:
         _restore(before)
     standing_schedules.update(settings, known={each.id for each in before})
@@ -180,7 +184,10 @@ def automation(recorder_id: UUID) -> AutomationCore:
                 }
             ),
             match_related=ResourceSpecification(
-                {"prefect.resource.role": "deployment", "prefect.resource.name": list(RECORDED)}
+                {
+                    "prefect.resource.role": "deployment",
+                    "prefect.resource.name": [*RECORDED, *operations()],
+                }
             ),
             posture=Posture.Reactive,
             threshold=1,

@@ -6,9 +6,14 @@ from prefect.client.orchestration import SyncPrefectClient
 from prefect.client.schemas.filters import FlowRunFilter
 from prefect.client.schemas.responses import DeploymentResponse
 
-from fleet.operations.models import Operation
+from catalogue.guard import UNATTENDED
 
-_FORMER_DEFAULTS: dict[str, dict[str, Any]] = {Operation.UPDATE.value: {"reboot": True}}
+# Before `accept`, these losses were named in a schedule's preview, and needed no permission.
+_ACCEPTED = {"accept": list(UNATTENDED)}
+_FORMER_DEFAULTS: dict[str, dict[str, Any]] = {
+    "update-machines": {"reboot": True, **_ACCEPTED},
+    **dict.fromkeys(("reboot-machines", "power-off-machines", "restart-service"), _ACCEPTED),
+}
 
 
 def keep_former_defaults(client: SyncPrefectClient, deployment: DeploymentResponse) -> None:
@@ -20,16 +25,23 @@ def keep_former_defaults(client: SyncPrefectClient, deployment: DeploymentRespon
     former = {
         name: value
         for name, value in _FORMER_DEFAULTS.get(deployment.name, {}).items()
-        if stored.get(name, {}).get("default") == value and name not in deployment.parameters
+        if stored.get(name, {"default": value}).get("default") == value
+        if name not in deployment.parameters
     }
     if not former:
         return
     for schedule in deployment.schedules:
-        if (kept := former | schedule.parameters) != schedule.parameters:
+        if (kept := _with(former, schedule.parameters)) != schedule.parameters:
             client.update_deployment_schedule(deployment.id, schedule.id, parameters=kept)
     waiting = FlowRunFilter.model_validate(
         {"deployment_id": {"any_": [deployment.id]}, "state": {"type": {"any_": ["SCHEDULED"]}}}
     )
     for run in client.read_flow_runs(flow_run_filter=waiting):
-        if (kept := former | run.parameters) != run.parameters:
+        if (kept := _with(former, run.parameters)) != run.parameters:
             client.update_flow_run(run.id, parameters=kept)
+
+
+def _with(former: dict[str, Any], parameters: dict[str, Any]) -> dict[str, Any]:
+    """`force` alone accepts every loss, so it is not narrowed."""
+    is_forced = parameters.get("force")
+    return {k: v for k, v in former.items() if not (is_forced and k == "accept")} | parameters

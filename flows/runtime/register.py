@@ -9,7 +9,7 @@ import os
 import sys
 
 from clients.prefect.environment import prefect_environment
-from fleet.errors import SetupFailed
+from fleet.errors import MusterError
 from fleet.settings import load_settings
 
 
@@ -33,7 +33,7 @@ def main() -> int:
             file=sys.stderr,
         )
         return 1
-    except SetupFailed as error:
+    except MusterError as error:
         print(error, file=sys.stderr)  # noqa: T201
         return 1
     return 0

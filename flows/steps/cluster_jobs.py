@@ -1,17 +1,14 @@
 """Steps on Nomad jobs that several flows share."""
 
-import asyncio
 from collections.abc import Callable
 from functools import partial
 from typing import Annotated, TypeVar
 
 from pydantic import Field
 
-from clients.cluster.connection import on_nomad
+from clients.cluster import workload
 from clients.cluster.nomad_jobs import Jobs
-from fleet.cluster import servers
 from fleet.cluster.deployments import Deployment, JobReport
-from fleet.cluster.job_history import history_of
 from fleet.configuration.secrets import forms_of, read_secrets
 from fleet.redaction import Redactor
 from flows.runtime.runs import Run
@@ -26,9 +23,7 @@ JobName = Annotated[str, Field(pattern=r"^[^\x00-\x1f\x7f]+$", max_length=200)]
 
 def on_jobs(run: Run, work: Callable[[Jobs], T]) -> T:
     """Call `work` with the cluster's Nomad jobs client, and return its result."""
-    members = servers.members(run.records.fleet())
-    history = history_of(run.settings)
-    return asyncio.run(on_nomad(run.settings, members, lambda nomad: work(Jobs(nomad, history))))
+    return workload.on_jobs(run.settings, run.records.fleet(), work)
 
 
 def change_job(

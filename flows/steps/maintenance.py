@@ -1,7 +1,7 @@
-"""Maintenance steps for cluster members: check quorum, drain, verify and undrain."""
+"""Maintenance steps for cluster members: drain, verify and undrain."""
 
 import asyncio
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import AbstractContextManager, contextmanager, suppress
 from typing import TypeVar
 
@@ -11,26 +11,18 @@ from clients.cluster import workload
 from clients.cluster.connection import on_nomad
 from clients.cluster.nomad import Nomad
 from clients.cluster.workload import Snapshot
-from fleet.cluster.servers import LABEL, failure_tolerance
-from fleet.errors import DeadlineExceeded, InvalidRequest, MusterError
+from fleet.errors import DeadlineExceeded, MusterError
 from fleet.host import locks
 from fleet.operations import drains
-from fleet.operations.impact import busy_machines, healthy_instances, impact_of
-from fleet.operations.models import Operation
+from fleet.operations.impact import busy_machines, healthy_instances
 from flows.runtime.runs import Run
 from flows.steps.target import Target, wait_until
 
 T = TypeVar("T")
 
-_ELECTION_SECONDS = 45.0
 _DRAIN_SECONDS = 600.0
 _REJOIN_SECONDS = 300.0
 _JOBS_SECONDS = 900.0
-_FORCE = "To accept that, ask again and approve the warning, or run the flow with `force`."
-
-
-def is_member(target: Target) -> bool:
-    return LABEL in target.machine.labels
 
 
 def ask_nomad(run: Run, work: Callable[[Nomad], T]) -> T:
@@ -51,39 +43,16 @@ def maintenance_lock(run: Run) -> AbstractContextManager[None]:
     )
 
 
-def check_quorum(
-    run: Run, operation: Operation, names: Sequence[str], *, force: bool
-) -> Snapshot | None:
-    """The cluster's state, if it can spare these members; None if it is down and `force` is set.
-
-    Raises InvalidRequest or DeadlineExceeded.
-    """
-    try:
-        problem, remedy = "The cluster does not answer", f"Its jobs cannot move first. {_FORCE}"
-        cluster = wait_until(lambda: read_snapshot(run), _ELECTION_SECONDS, problem, remedy)
-    except DeadlineExceeded:
-        if force:
-            return None
-        raise
-    impact = impact_of(operation, names, cluster.status, cluster.allocations)
-    # A cluster with one server could otherwise never be rebooted.
-    has_spare = failure_tolerance(len(cluster.status.servers)) > 0
-    if impact.quorum and not force and (has_spare or operation is Operation.POWER_OFF):
-        raise InvalidRequest(
-            f"Without {', '.join(names)} the cluster would lose its quorum.", remedy=_FORCE
-        )
-    return cluster
-
-
 @contextmanager
-def drained(target: Target, cluster: Snapshot | None, *, force: bool) -> Iterator[None]:
+def drained(target: Target) -> Iterator[None]:
     """Drain the machine for the duration of the block, and undrain it even on failure.
 
-    A drain that a person started is left alone. With `force`, jobs that cannot move are ignored.
+    A drain that a person started is left alone.
     """
+    cluster = target.cluster
     try:
         if cluster is not None and _should_drain(target, cluster):
-            target.step("drain", lambda: _drain(target, force=force), retry=True)
+            target.step("drain", lambda: _drain(target), retry=True)
         yield
     except MusterError:
         with suppress(MusterError):  # the API's process tries again
@@ -94,15 +63,9 @@ def drained(target: Target, cluster: Snapshot | None, *, force: bool) -> Iterato
 
 
 @contextmanager
-def out_of_service(target: Target, *, force: bool) -> Iterator[None]:
+def out_of_service(target: Target) -> Iterator[None]:
     """Drain a member for the block, and then wait until it and its jobs are healthy again."""
-    if not is_member(target):
-        yield
-        return
-    run = target.run
-    cluster = target.step(
-        "check quorum", lambda: check_quorum(run, Operation.REBOOT, [target.name], force=force)
-    )
+    run, cluster = target.run, target.cluster
     if cluster is None:
         yield
         return
@@ -111,7 +74,7 @@ def out_of_service(target: Target, *, force: bool) -> Iterator[None]:
         healthy = healthy_instances(cluster.allocations)
         before = {job: count for job, count in healthy.items() if job in jobs}
         target.save("maintenance", "taken out of service", instances=before)
-    with drained(target, cluster, force=force):
+    with drained(target):
         yield
         wait_until_rejoined(target)
     if instances := target.saved["instances"]:
@@ -151,7 +114,7 @@ def _should_drain(target: Target, cluster: Snapshot) -> bool:
     return is_ours and not target.is_control_node and bool(eligible - {target.name})
 
 
-def _drain(target: Target, *, force: bool) -> None:
+def _drain(target: Target) -> None:
     def is_empty() -> bool:
         return target.name not in busy_machines(ask_nomad(target.run, workload.allocations))
 
@@ -162,7 +125,7 @@ def _drain(target: Target, *, force: bool) -> None:
     try:
         wait_until(is_empty, _DRAIN_SECONDS, f"Jobs still run on {target.name}", remedy)
     except DeadlineExceeded:
-        if not force:
+        if not target.force:
             raise
 
 

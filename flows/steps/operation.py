@@ -4,20 +4,18 @@ Each result is stored in its machine's timeline as soon as it is known. A retry 
 and skips machines that succeeded, even after the run was killed.
 """
 
-import re
 import time
-from collections.abc import Callable, Iterator, Sequence
-from contextlib import closing, contextmanager
+from collections.abc import Callable, Iterable, Sequence
+from contextlib import closing
 from contextvars import copy_context
 from datetime import timedelta
 from multiprocessing.pool import ThreadPool
-from typing import Annotated
 
 from prefect.artifacts import create_table_artifact
 from prefect.logging import get_run_logger
 from prefect.runtime import flow_run
-from pydantic import Field
 
+from catalogue.deployments import PREFECT_USER
 from clients.cluster.workload import control_node
 from clients.prefect.client import RetryingPrefect
 from clients.prefect.failures import attempts
@@ -30,8 +28,7 @@ from fleet.errors import (
     Unreachable,
 )
 from fleet.groups import without_groups
-from fleet.operations.apt import PACKAGE
-from fleet.operations.models import RESULTS, MachineResult, Operation
+from fleet.operations.models import RESULTS, MachineResult
 from fleet.operations.power import is_switched_off
 from fleet.remote_text import sanitize
 from flows.runtime.failures import redactor
@@ -39,18 +36,8 @@ from flows.runtime.runs import current_run, label_run, machines_held, now
 from flows.steps.target import Target
 from tasks.ssh import pin_host_keys
 
-Machines = Annotated[
-    list[Annotated[str, Field(pattern=r"^[A-Za-z0-9_.-]+$", max_length=253)]],
-    Field(min_length=1, max_length=1000, examples=[["node-3", "node-4"]]),
-]
-Packages = Annotated[
-    list[Annotated[str, Field(pattern=re.compile(PACKAGE))]],
-    Field(min_length=1, max_length=50, examples=[["htop"]]),
-]
-Requester = Annotated[str, Field(max_length=200)]
 Action = Callable[[Target], MachineResult]
 
-PREFECT_USER = "a user of Prefect"
 _MAX_PARALLEL = 16
 _MAX_LATENESS = timedelta(hours=2)
 
@@ -58,9 +45,9 @@ _MAX_LATENESS = timedelta(hours=2)
 class Batch:
     """The machines of one run. `pending` holds those where the operation has yet to succeed."""
 
-    def __init__(self, operation: Operation, subject: str) -> None:
+    def __init__(self, operation: str, subject: str = "", sets: str = "") -> None:
         self.run, self.log = current_run(), get_run_logger()
-        self.operation = operation
+        self.operation, self._sets = operation, sets
         self.pending: list[Target] = []
         self.results: dict[str, MachineResult] = {}
         self._redact = redactor(self.run.settings)
@@ -83,7 +70,7 @@ class Batch:
         for name in names:
             machine = known.get(name)
             if machine is None or (ids and machine.id not in ids):
-                self.results[name] = _failure(name, _gone(name))
+                self.results[name] = _failure(name, _gone(name), "gone")
                 continue
             saved = self.run.records.saved_by_run(machine.id, self.run.id)
             if saved.get("result", {}).get("status") == "ok":
@@ -118,7 +105,8 @@ class Batch:
         try:
             with machines_held(self.run, [target.machine], self.log):
                 self._begin(target)
-                result = action(target)
+                is_late = self._is_superseded(target)
+                result = target.result("superseded", "skipped") if is_late else action(target)
         except Unreachable as error:
             off = Unreachable(f"{target.name} is switched off.", remedy="Wake it, then retry.")
             result = _failure(target.name, off if is_switched_off(target.machine) else error)
@@ -134,19 +122,19 @@ class Batch:
             "detail": sanitize(self._redact(result.detail), 800),
             "stdout": self._redact(result.stdout),
             "stderr": self._redact(result.stderr),
+            "notes": {key: sanitize(self._redact(v), 800) for key, v in result.notes.items()},
         }
         result = self.results[target.name] = result.model_copy(update=clean)
-        self._note(target, "operation-finished", result.sentence(), result=result.model_dump())
+        data: dict[str, object] = {"result": result.model_dump()}
+        if self._sets and result.ok:
+            data |= {"sets": self._sets, "due": flow_run.scheduled_start_time.timestamp()}
+        self._note(target, "operation-finished", result.sentence(), **data)
         (self.log.info if result.ok else self.log.warning)("%s", result.sentence())
         if result.ok:
             success = todo.machine_succeeded(
                 flow_run_id=self.run.id, flow=self._work, machine=target.name, now=now()
             )
             todo.update(self.run.settings.todo_file, resolves=success)
-
-    def publish(self) -> None:
-        rows = [result.model_dump() for _, result in sorted(self.results.items())]
-        create_table_artifact(rows, key=RESULTS, description="The result for each machine")
 
     def raise_for_failures(self) -> None:
         """Write a TODO.md entry for each machine that failed, and fail the run."""
@@ -157,7 +145,7 @@ class Batch:
         # The failure hook finds this attempt's number in the file, and adds no entry of its own.
         with closing(RetryingPrefect(settings)) as prefect:
             attempt = len(attempts(prefect.history(self.run.id))) + 1
-        steps = {target.name: target.last_step for target in self.pending}
+        steps = {target.name: target.steps[-1] for target in self.pending if target.steps}
         entries = [
             todo.Entry(
                 at=now(),
@@ -184,36 +172,25 @@ class Batch:
         target.machine = machine
         self._note(target, "operation-started", f"{self._title}, asked by {target.requested_by}")
 
+    def _is_superseded(self, target: Target) -> bool:
+        """Whether a run that was due later has set the same thing. Missed runs start together."""
+        if not self._sets or flow_run.run_count > 1:
+            return False
+        latest = self.run.records.last_due(target.machine.id, self._sets)
+        return latest > flow_run.scheduled_start_time.timestamp()
+
     def _note(self, target: Target, kind: str, message: str, **data: object) -> None:
-        operation = self.operation.value
-        target.save(kind, message, operation=operation, requested_by=target.requested_by, **data)
+        data |= {"operation": self.operation, "requested_by": target.requested_by}
+        target.save(kind, message, **data)
 
 
-@contextmanager
-def operation_on(
-    operation: Operation,
-    machines: Sequence[str],
-    machine_ids: Sequence[str] | None,
-    requested_by: str,
-    subject: str = "",
-) -> Iterator[Batch]:
-    """Yield the current run's batch of machines, and publish its results on exit.
-
-    `subject` names the packages, service or command. Raises ConfigurationFailed if a machine
-    failed, and DeadlineExceeded for a missed run.
-    """
-    batch = Batch(operation, subject)
-    batch.select(machines, machine_ids or (), requested_by)
-    try:
-        batch.skip_if_missed()
-        yield batch
-    finally:
-        batch.publish()
-    batch.raise_for_failures()
+def publish(results: Iterable[MachineResult]) -> None:
+    rows = [each.model_dump() for each in sorted(results, key=lambda each: each.machine)]
+    create_table_artifact(rows, key=RESULTS, description="The result for each machine")
 
 
-def _failure(name: str, error: MusterError) -> MachineResult:
-    return MachineResult(machine=name, status="failed", outcome="failed", detail=str(error))
+def _failure(name: str, error: MusterError, outcome: str = "failed") -> MachineResult:
+    return MachineResult(machine=name, status="failed", outcome=outcome, detail=str(error))
 
 
 def _gone(name: str) -> UnknownMachine:

@@ -110,6 +110,14 @@ class Records:
         own = [each for each in data if each.get("flow_run_id") == flow_run_id]
         return {key: value for each in own for key, value in each.items()}
 
+    def last_due(self, machine_id: str, sets: str) -> float:
+        """When the latest of the machine's recent operations that set this was due; else 0."""
+        with self._registry.read() as session:
+            data = [
+                e.data or {} for e in events.timeline(session, machine_id, limit=_RECENT_EVENTS)
+            ]
+        return max((each["due"] for each in data if each.get("sets") == sets), default=0.0)
+
     def remember_packages(self, machine_id: str, names: Sequence[str]) -> None:
         with self._registry.write() as session:
             health.remember_packages(session, machine_id, names)

@@ -7,16 +7,16 @@ from prefect.logging import get_run_logger
 
 from fleet.cluster.servers import is_server
 from fleet.errors import MusterError
+from fleet.health.models import DowntimeKind
 from fleet.operations.impact import next_to_roll
-from fleet.operations.models import MachineResult, Operation
+from fleet.operations.models import MachineResult
 from fleet.operations.power import is_switched_off
-from flows.steps.maintenance import check_quorum, is_member, maintenance_lock, read_snapshot
+from flows.steps.maintenance import maintenance_lock, read_snapshot
 from flows.steps.operation import Action, Batch
 from flows.steps.target import Target, wait_until
 from tasks.machines import systemd
 
-CONTROL_NODE_DELAY = 60
-"""Seconds to delay the control node's shutdown, so that the run can finish first."""
+_CONTROL_NODE_DELAY = 60  # seconds for the run to finish first
 _BOOT_SECONDS = 900.0
 
 
@@ -33,16 +33,11 @@ def roll(batch: Batch, action: Action) -> None:
         if is_switched_off(machine) and not systemd.is_on(target.shell):
             batch.record(target, target.result("switched-off", "skipped"))
             continue
-        with maintenance_lock(batch.run) if is_member(target) else nullcontext():
+        with maintenance_lock(batch.run) if target.is_member else nullcontext():
             if batch.apply(action, target).status == "failed":
                 failed = target.name
     for target in waiting:
         batch.record(target, target.result("not-reached", "skipped", detail=failed))
-
-
-def was_interrupted(target: Target) -> bool:
-    """Whether an earlier attempt drained or rebooted the machine, and did not finish."""
-    return "instances" in target.saved or "boot_id" in target.saved
 
 
 def connect(target: Target) -> None:
@@ -59,24 +54,25 @@ def reboot_and_wait(target: Target) -> None:
     if target.saved.get("boot_id", boot_id) == boot_id:
         get_run_logger().info("Rebooting %s.", target.name)
         target.save("rebooting", "rebooting", boot_id=boot_id)
-        records.plan_downtime(target.machine.id, "reboot", target.requested_by)
-        target.step("reboot", lambda: systemd.shut_down(target.shell, "reboot"))
+        begin_shutdown(target, "reboot")
         _wait_for_boot(target, unlike=boot_id)
     records.end_downtime(target.machine.id)
 
 
-def reboot_control_node(target: Target, *, force: bool) -> MachineResult:
+def reboot_control_node(target: Target) -> MachineResult:
     """Schedule a reboot of the host that runs this flow. The flow cannot verify the reboot."""
-    run = target.run
-    if is_member(target):
-        target.step(
-            "check quorum", lambda: check_quorum(run, Operation.REBOOT, [target.name], force=force)
-        )
-    run.records.plan_downtime(target.machine.id, "reboot", target.requested_by)
-    target.step(
-        "reboot", lambda: systemd.shut_down(target.shell, "reboot", delay=CONTROL_NODE_DELAY)
-    )
+    begin_shutdown(target, "reboot")
     return target.result("reboot-scheduled")
+
+
+def begin_shutdown(target: Target, kind: DowntimeKind) -> None:
+    """Plan the downtime, and tell the machine to reboot or switch off."""
+    shell, action = target.shell, "reboot" if kind == "reboot" else "poweroff"
+    if not target.force:
+        target.step("check inhibitors", lambda: systemd.require_no_inhibitor(shell))
+    target.run.records.plan_downtime(target.machine.id, kind, target.requested_by)
+    delay = _CONTROL_NODE_DELAY if target.is_control_node else 2
+    target.step(action, lambda: systemd.shut_down(shell, action, delay=delay))
 
 
 def _wait_for_boot(target: Target, *, unlike: str) -> None:
@@ -90,11 +86,11 @@ def _wait_for_boot(target: Target, *, unlike: str) -> None:
 def _next(batch: Batch, waiting: Sequence[Target]) -> Target:
     leaders = frozenset[str]()
     if sum(is_server(target.machine) for target in waiting) > 1:
-        with suppress(MusterError):  # the quorum check reports it
+        with suppress(MusterError):  # the guard reports it
             leaders = read_snapshot(batch.run).leaders
     chosen = next_to_roll(
         [target.machine for target in waiting],
-        interrupted={target.name for target in waiting if was_interrupted(target)},
+        interrupted={target.name for target in waiting if target.was_interrupted},
         leaders=leaders,
         control_node=next((target.name for target in waiting if target.is_control_node), None),
     )

@@ -5,13 +5,15 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Any, TypeVar
 
+from clients.cluster.workload import Snapshot
+from clients.ssh.shell import Shell
+from fleet.cluster.servers import LABEL
 from fleet.errors import DeadlineExceeded, MusterError
 from fleet.models import Machine
-from fleet.operations.models import MachineResult, Outcome, Status
+from fleet.operations.models import MachineResult, Status
 from flows.runtime.runs import Run
 from flows.runtime.step import run_step
 from tasks import inventory
-from tasks.machines.shell import Shell
 
 T = TypeVar("T")
 
@@ -20,14 +22,20 @@ _POLL_SECONDS = 2.0
 
 @dataclass
 class Target:
-    """A target machine. `saved` holds what this run's earlier attempts passed to `save`."""
+    """A target machine. `saved` holds what this run's earlier attempts passed to `save`.
+
+    `cluster` is the state that the guard saw, if jobs are to move away. With `force`, jobs that
+    cannot move are interrupted.
+    """
 
     run: Run
     machine: Machine
     requested_by: str
     is_control_node: bool
     saved: dict[str, Any] = field(default_factory=dict)
-    last_step: str = ""
+    steps: list[str] = field(default_factory=list)
+    cluster: Snapshot | None = None
+    force: bool = False
 
     @property
     def name(self) -> str:
@@ -38,6 +46,19 @@ class Target:
         return Shell(self.run.settings, self.machine)
 
     @property
+    def is_member(self) -> bool:
+        return LABEL in self.machine.labels
+
+    @property
+    def has_rebooted(self) -> bool:
+        return "boot_id" in self.saved
+
+    @property
+    def was_interrupted(self) -> bool:
+        """Whether an earlier attempt drained or rebooted the machine, and did not finish."""
+        return "instances" in self.saved or self.has_rebooted
+
+    @property
     def is_expected_up(self) -> bool:
         """False if health checks report the machine down, which makes retries pointless."""
         health = self.machine.health
@@ -45,7 +66,7 @@ class Target:
 
     def step(self, name: str, call: Callable[[], T], *, retry: bool = False) -> T:
         """Run `call` as a named step of this machine."""
-        self.last_step = name
+        self.steps.append(name)
         return run_step(f"{self.name}: {name}", call, retry=retry)
 
     def save(self, kind: str, message: str, **data: Any) -> None:
@@ -64,7 +85,7 @@ class Target:
         self.machine = self.run.records.machine(self.machine.id)
         inventory.refresh(self.run.settings, self.run.records.fleet)
 
-    def result(self, outcome: Outcome, status: Status = "ok", **fields: Any) -> MachineResult:
+    def result(self, outcome: str, status: Status = "ok", **fields: Any) -> MachineResult:
         return MachineResult(machine=self.name, status=status, outcome=outcome, **fields)
 
 

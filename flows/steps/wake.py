@@ -4,7 +4,7 @@ import time
 from collections.abc import Callable
 
 from fleet.errors import InvalidRequest, MusterError
-from fleet.operations.models import MachineResult, Operation
+from fleet.operations.models import MachineResult
 from fleet.operations.power import seems_powered, sleepers
 from flows.runtime.runs import Run
 from flows.steps.maintenance import wait_until_rejoined
@@ -27,7 +27,7 @@ def wake_until(run: Run, fits: Callable[[], bool]) -> None:
         if fits():
             return
         target = Target(run, machine, "Muster (wake on demand)", is_control_node=False)
-        Batch(Operation.WAKE, "").apply(wake_and_rejoin, target)
+        Batch("wake-machines").apply(wake_and_rejoin, target)
 
 
 def wake_machine(target: Target) -> MachineResult:

@@ -41,6 +41,7 @@ class Order(Frozen):
     limit: tuple[str, ...]
     tags: tuple[str, ...] = ()
     check: bool = False
+    variables: dict[str, Any] = Field(default_factory=dict)
     secrets: dict[str, Any] = Field(default_factory=dict)
     run_mark: str
 
@@ -133,6 +134,14 @@ def _ended(status: str, code: int | None) -> Ended:
 
 def _arguments(order: Order, vault: list[Path]) -> str | None:
     arguments = ["--check", "--diff"] if order.check else []
+    if order.variables:
+        # A request's texts are data: with this tag, Ansible never takes one for a template.
+        path = order.private_dir / "variables.yaml"
+        with path.open("w", encoding="utf-8") as file:
+            for name, value in order.variables.items():
+                tag = "!unsafe" if isinstance(value, str | list | dict) else ""
+                print(f"{name}: {tag} {json.dumps(value, ensure_ascii=False)}", file=file)
+        arguments += ["-e", f"@{path}"]
     if vault:
         secrets, password = vault
         arguments += ["--vault-password-file", str(password), "-e", f"@{secrets}"]

@@ -17,6 +17,7 @@ from pathlib import Path
 from typing import IO, cast
 
 from filelock import FileLock
+from pydantic import Field
 
 from fleet.configuration import ansible_config, inventory_files, site
 from fleet.configuration.secrets import forms_of, read_secrets
@@ -48,6 +49,7 @@ class PlaybookRun(Frozen):
     limit: tuple[str, ...]
     tags: tuple[str, ...] = ()
     check: bool = False
+    variables: dict[str, object] = Field(default_factory=dict)
     machine_ids: tuple[str, ...] = ()
     flow_run_id: str
 
@@ -78,6 +80,7 @@ def run(
             limit=request.limit,
             tags=request.tags,
             check=request.check,
+            variables=request.variables,
             secrets=secrets,
             run_mark=request.flow_run_id,
         )

@@ -1,15 +1,14 @@
-"""Reboot and power off a machine, and restart its services, through systemd."""
+"""Reboot and power off a machine through systemd."""
 
-import re
+import json
 from typing import Literal
 
+from clients.ssh.shell import Shell
 from fleet.errors import InvalidRequest, Unreachable
-from tasks.machines.shell import Shell
+from fleet.remote_text import sanitize
 
-_POWER_SERVICES = re.compile(
-    r"systemd-(poweroff|reboot|soft-reboot|halt|kexec|exit|suspend|hibernate|hybrid-sleep)"
-)
-_RESTART_SECONDS = 300.0
+_LOGIND = ("org.freedesktop.login1", "/org/freedesktop/login1", "org.freedesktop.login1.Manager")
+_INHIBITORS = ("busctl", "--json=short", "call", *_LOGIND, "ListInhibitors")
 # Muster's own connections have neither a terminal nor a seat.
 _LOGINS = """
 find /dev/pts -name '[0-9]*'
@@ -44,18 +43,31 @@ def has_logins(shell: Shell) -> bool:
     return bool(shell.output(["sh", "-c", _LOGINS]))
 
 
+def require_no_inhibitor(shell: Shell) -> None:
+    """Raise InvalidRequest if a program, such as apt or a desktop, blocks a shutdown."""
+    if blockers := inhibitors_in(shell.run(_INHIBITORS).stdout):  # none without logind
+        raise InvalidRequest(
+            f"{', '.join(blockers)} blocks the shutdown of {shell.machine.name}.",
+            remedy="Retry when that has finished, or add --force.",
+        )
+
+
+def inhibitors_in(output: str) -> list[str]:
+    """Who blocks a shutdown and why, from logind's ListInhibitors. Pure."""
+    try:
+        locks = [map(str, each[:4]) for each in json.loads(output)["data"][0]]
+        return [
+            sanitize(f"{who} ({why})", 150)
+            for what, who, why, mode in locks
+            if "shutdown" in what.split(":") and mode == "block"
+        ]
+    except (ValueError, LookupError, TypeError):
+        return []
+
+
 def shut_down(shell: Shell, action: Literal["reboot", "poweroff"], *, delay: int = 2) -> None:
     """Schedule a reboot or power-off in `delay` seconds, so that SSH can disconnect first."""
     timer = [f"--on-active={delay}s", "--timer-property=AccuracySec=100ms"]
-    shell.output(["systemd-run", "--quiet", "--collect", *timer, "systemctl", action])
-
-
-def restart(shell: Shell, service: str) -> None:
-    """Restart a service. Raises ConfigurationFailed if it is unknown or fails to start."""
-    # Always a service: restarting reboot.target would bypass the drain and the quorum check.
-    unit = f"{service.removesuffix('.service')}.service"
-    if _POWER_SERVICES.match(unit):
-        raise InvalidRequest(
-            f"{unit} would take the machine down.", remedy="Use muster reboot or muster power-off."
-        )
-    shell.output(["systemctl", "restart", "--", unit], seconds=_RESTART_SECONDS)
+    # From systemd 257 on, a lock taken meanwhile would refuse this too, where nobody sees it.
+    command = ["systemctl", "--check-inhibitors=no", action]
+    shell.output(["systemd-run", "--quiet", "--collect", *timer, *command])

@@ -9,12 +9,12 @@ from ipaddress import IPv4Interface, ip_address
 
 import psutil
 
+from clients.ssh.shell import Shell
 from fleet.errors import InvalidRequest, MusterError, SetupFailed
 from fleet.host.namespaces import parse_namespace_bind, run_in_namespace
 from fleet.models import Machine
 from fleet.operations.power import magic_packet
 from fleet.settings import Settings
-from tasks.machines.shell import Shell
 
 _PORTS = (7, 9)
 _COMMAND_SECONDS = 120

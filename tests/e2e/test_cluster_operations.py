@@ -20,7 +20,6 @@ from fleet.host import processes
 from fleet.host.namespaces import connect
 from fleet.operations import drains
 from fleet.operations.impact import healthy_instances
-from fleet.operations.models import Operation
 from fleet.registry.database import open_registry
 from fleet.settings import Settings
 from lab import machine as laboratory
@@ -126,7 +125,7 @@ def test_an_upgrade_keeps_a_job_available(
         upgraded = muster("cluster", "upgrade", "--yes")
         assert 0 == upgraded.returncode, upgraded
         if f"not upgraded: {client}" in upgraded.stdout:
-            assert ["woken"] == fleet.run(Operation.WAKE, client).outcomes
+            assert ["woken"] == fleet.run("wake-machines", client).outcomes
             caught_up = muster("cluster", "upgrade", "--yes", "--nomad", NEW_NOMAD)
             assert f"on {client} (1 of 1)" in caught_up.stdout, caught_up
     assert {NEW_NOMAD} == set(running().values())
@@ -155,7 +154,7 @@ def test_a_healthy_cluster_needs_no_recovery(
 
 def test_a_rolling_reboot_keeps_a_job_available(fleet: Operations, servers: list[str]) -> None:
     with always_served(fleet):
-        ended = fleet.run(Operation.REBOOT, *servers)
+        ended = fleet.run("reboot-machines", *servers)
     assert ["rebooted"] * 3 == ended.outcomes
     assert [] == drained(fleet)
     assert 2 == healthy_instances(snapshot(fleet).allocations)["web"]
@@ -164,7 +163,7 @@ def test_a_rolling_reboot_keeps_a_job_available(fleet: Operations, servers: list
 def test_muster_is_killed_halfway(fleet: Operations, servers: list[str]) -> None:
     """The run, worker, API and Prefect die while the second server is drained and rebooting."""
     with always_served(fleet):
-        run = fleet.start(Operation.REBOOT, *servers)
+        run = fleet.start("reboot-machines", *servers)
 
         def count(kind: str) -> list[int]:
             return [len(fleet.events(name, run, kind)) for name in servers]
@@ -198,14 +197,14 @@ def test_the_quorum_is_guarded(fleet: Operations, muster: Muster, servers: list[
     machines = [*map(fleet.machine, MACHINES)]
 
     def preview() -> str:
-        found = workload.impact(fleet.settings, machines, Operation.POWER_OFF, [other])
+        found = workload.impact(fleet.settings, machines, "power-off-machines", [other])
         return " ".join(asyncio.run(found).sentences())
 
     wait_for("the warning", lambda: "loses its quorum" in preview())
-    for operation in (Operation.POWER_OFF, Operation.REBOOT):
+    for operation in ("power-off-machines", "reboot-machines"):
         assert "would lose its quorum" in fleet.run(operation, other).message
     assert "quorum at risk" in muster("cluster", "upgrade", "--yes").stderr
-    assert ["woken"] == fleet.run(Operation.WAKE, dead).outcomes
+    assert ["woken"] == fleet.run("wake-machines", dead).outcomes
     wait_for("it to rejoin", lambda: snapshot(fleet).status.may_fail == 1)
 
 
@@ -229,9 +228,9 @@ def test_an_unplaceable_job_wakes_a_sleeping_member(
         health = fleet.machine(client).health
         return health.status, health.downtime and health.downtime.kind
 
-    assert ["off"] == fleet.run(Operation.POWER_OFF, client).outcomes
+    assert ["off"] == fleet.run("power-off-machines", client).outcomes
     wait_for("it to be off", lambda: status() == ("off", "off"))
-    assert ["woken"] == fleet.run(Operation.WAKE, client).outcomes
+    assert ["woken"] == fleet.run("wake-machines", client).outcomes
     assert ("online", None) == status()
 
     wait_for("it to sleep", lambda: status() == ("off", "asleep"), 600)

@@ -6,7 +6,6 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from fleet import todo
-from fleet.operations.models import Operation
 from fleet.registry import events
 from lab import machine as laboratory
 from tests.e2e.owner import Owner
@@ -62,15 +61,15 @@ def test_install_on_all_with_one_of_three_off(stand, owner):
 
     assert "lab-3: offline" in do(owner, "install htop on all machines", "on 2 of 3 machines")
     assert 1 == len(owner.http.get("/api/approvals?state=all").json())
-    wait_until(lambda: open_entries(stand, Operation.INSTALL), "the TODO entry", SECONDS)
-    assert ["lab-3"] == open_entries(stand, Operation.INSTALL)
+    wait_until(lambda: open_entries(stand, "install-packages"), "the TODO entry", SECONDS)
+    assert ["lab-3"] == open_entries(stand, "install-packages")
 
     laboratory.boot(stand.settings, "lab-3")
     do(owner, "try again", "on 3 of 3 machines")
     assert [1, 1, 2] == [attempts(stand, name) for name in stand.names]
-    assert 1 == sum(run.deployment == Operation.INSTALL for run in stand.prefect.recent_runs())
+    assert 1 == sum(run.deployment == "install-packages" for run in stand.prefect.recent_runs())
     assert {"/usr/bin/htop"} == {stand.on_machine(name, "which", "htop") for name in stand.names}
-    wait_until(lambda: not open_entries(stand, Operation.INSTALL), "the entry's tick", SECONDS)
+    wait_until(lambda: not open_entries(stand, "install-packages"), "the entry's tick", SECONDS)
 
 
 def test_packages_and_commands(stand, owner):

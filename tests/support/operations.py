@@ -1,19 +1,29 @@
 """Start operations on a running Prefect, and read what they leave behind."""
 
 import uuid
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass
+from datetime import UTC, datetime
 from typing import TypeVar
+
+import pytest
 
 from clients.errors import ServiceUnreachable
 from clients.prefect.client import Prefect
 from fleet import todo
 from fleet.models import Event, Machine
 from fleet.operations.models import MachineResult, read_results
-from fleet.registry import events, machines
+from fleet.registry import enrolment, events, jobs, machines, tokens
 from fleet.registry.database import Registry
+from fleet.registry.reports import CallHome
 from fleet.settings import Settings
+from lab import machine as laboratory
+from lab.provision import InjectedFile
+from lab.proxy_process import ensure_proxy, stop_proxy
+from tasks.ssh import ensure_operator_key, pin_host_keys
+from tests.support.flows import Stage
+from tests.support.laboratory import inside
 from tests.support.waiting import wait_for
 
 T = TypeVar("T")
@@ -85,3 +95,40 @@ def _retried(request: Callable[[], T]) -> T:
         return None
 
     return wait_for("Prefect", attempt, 300)[0]
+
+
+NAMES = ONE, TWO, THREE = ("pc-1", "pc-2", "pc-3")
+
+
+@pytest.fixture(scope="module")
+def fleet(stage: Stage) -> Iterator[Operations]:
+    ensure_proxy(stage.settings)
+    for name in NAMES:
+        _enrol(stage, name)
+    yield Operations(stage.settings, stage.registry, stage.orchestrator)
+    stop_proxy(stage.settings)
+    for name in NAMES:
+        laboratory.destroy(stage.settings, name)
+        with stage.registry.write() as session:
+            machines.retire(session, name, now=datetime.now(UTC))
+
+
+def _enrol(stage: Stage, name: str) -> None:
+    settings, now = stage.settings, datetime.now(UTC)
+    key = ensure_operator_key(settings).with_suffix(".pub").read_bytes()
+    booted = laboratory.boot(
+        settings, name, [InjectedFile("/root/.ssh/authorized_keys", key, 0o600)]
+    )
+    report = CallHome(
+        hostname=name,
+        boot_id=str(uuid.uuid4()),
+        mac=inside(settings, name, "cat", "/sys/class/net/eth0/address"),
+        ssh_host_keys=(inside(settings, name, "cat", "/etc/ssh/ssh_host_ed25519_key.pub"),),
+    )
+    with stage.registry.write() as session:
+        token = tokens.mint(session, machines.add(session, name, now=now), now=now, life=3600)
+        accepted = enrolment.call_home(session, token, report, peer=booted.address, now=now)
+        assert isinstance(accepted, enrolment.Accepted)
+        jobs.started(session, accepted.job.id, str(uuid.uuid4()), now=now)
+        jobs.succeeded(session, accepted.job.id, now=now)
+        pin_host_keys(settings, machines.get(session, name))

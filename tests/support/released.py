@@ -14,6 +14,8 @@ import yaml
 from agent_app.assembly import own_tools
 from agent_app.tools.model import Tool
 from agent_app.tools.runs.flows import FlowTools
+from catalogue.deployments import deployment_of
+from catalogue.entries import operations
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
 from clients.prefect.models import Deployment
@@ -52,16 +54,22 @@ def routes(found: Iterable[Any]) -> Iterator[str]:
                 yield f"{method} {re.sub('{[^}]*}', '{}', route.path)}"
 
 
+def listed(prefect_yaml: Path) -> list[dict[str, Any]]:
+    """The deployments of prefect.yaml and of the catalogue."""
+    written = yaml.safe_load(prefect_yaml.read_text(encoding="utf-8"))["deployments"]
+    return [*written, *map(deployment_of, operations().values())]
+
+
 def deployments(prefect_yaml: Path) -> Iterator[str]:
     """Each deployment, and each of its tags that says who may start it."""
-    for each in yaml.safe_load(prefect_yaml.read_text(encoding="utf-8"))["deployments"]:
+    for each in listed(prefect_yaml):
         yield f"{each['entrypoint'].rpartition('.')[2].replace('_', '-')}/{each['name']}"
         yield from (f"{each['name']} {tag}" for tag in each["tags"])
 
 
 def parameters(prefect_yaml: Path, *, required: bool = False) -> Iterator[str]:
     """`deployment parameter` for each parameter, or for those without a default."""
-    for each in yaml.safe_load(prefect_yaml.read_text(encoding="utf-8"))["deployments"]:
+    for each in listed(prefect_yaml):
         flow = pkgutil.resolve_name(each["entrypoint"])
         for name, parameter in inspect.signature(flow.fn).parameters.items():
             if not required or parameter.default is parameter.empty:
@@ -93,7 +101,7 @@ def unconnected_tools(settings: Settings) -> list[Tool]:
 def flow_tools(prefect_yaml: Path, settings: Settings) -> list[Tool]:
     """The tools that the agent makes of the deployments. They cannot run."""
     found = []
-    for each in yaml.safe_load(prefect_yaml.read_text(encoding="utf-8"))["deployments"]:
+    for each in listed(prefect_yaml):
         flow = pkgutil.resolve_name(each["entrypoint"])
         schema = flow.parameters.model_dump_for_openapi()
         stored = {"id": each["name"], "flow": flow.name, "parameter_openapi_schema": schema}

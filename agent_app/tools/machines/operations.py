@@ -1,34 +1,28 @@
-"""Tools that work on a selection of machines. A change starts or schedules one flow run."""
+"""The tools of the catalogue's operations. Each starts or schedules one flow run."""
 
 import asyncio
 import uuid
 from collections.abc import Awaitable, Callable
 from dataclasses import replace
 from functools import partial
-from typing import Any
 
+from agent_app.approvals.canonical import canonical
 from agent_app.models import Caller, Preview, Risk, ToolResult
 from agent_app.runs.watched_runs import RunWatcher
 from agent_app.tools.machines import packages, ssh
-from agent_app.tools.machines.command_risk import judge_command
-from agent_app.tools.machines.operation_preview import preview
-from agent_app.tools.machines.operation_request import (
-    TOOL_NAMES,
-    flow_parameters,
-    resolve,
-    selected,
-    title,
-)
 from agent_app.tools.model import Arguments, Tool, takes
+from catalogue.command_risk import judge_command
+from catalogue.deployments import deployment_of
+from catalogue.entries import operations
+from catalogue.operation import Operation
+from catalogue.requests import Request, examine, flow_parameters, selected, title
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
 from clients.prefect.models import machine_tags
 from fleet.errors import MusterError
-from fleet.messages import translate
+from fleet.messages import LANGUAGES, translate
 from fleet.models import Machine
 from fleet.operations.apt import PACKAGE
-from fleet.operations.impact import DISRUPTIVE
-from fleet.operations.models import Operation
 from fleet.schedules import load_when
 from fleet.settings import Settings
 
@@ -49,7 +43,10 @@ _WHEN = {
     "maxLength": 200,
     "description": "Only to schedule it for later: the time in the user's words.",
 }
-_PACKAGES = {"type": "string", "description": "Debian packages, with commas."}
+ACCEPTANCE = {
+    "force": {"type": "boolean", "description": _FILLED_IN},
+    "accept": {"type": "string", "description": _FILLED_IN},
+}
 
 
 class OperationTools:
@@ -62,84 +59,78 @@ class OperationTools:
         self._prefect = prefect
         self._watcher = watcher
         self._settings = settings
+        self._latest: dict[tuple[str, str], Request] = {}
 
     def tools(self) -> list[Tool]:
-        command = self._tool(
-            Operation.RUN_COMMAND,
-            "Run one command on machines of the registry. Commands that only look "
+        made = {each.tool: self._tool(each) for each in operations().values()}
+        # The same tool runs a command that only reads at once, without a flow.
+        made["ssh"] = replace(
+            made["ssh"],
+            description="Run one command on machines of the registry. Commands that only look "
             "(uptime, df -h, systemctl status, journalctl -u X -n 50 --no-pager, …) run at once; "
             "all others need the owner's approval. No shell: pass the argument list.",
-            "command",
-            **ssh.ARGUMENTS,
+            run=self._command,
+            risk=command_risk,
+            timeout=ssh.LONGEST_SECONDS + _SPARE_SECONDS,
         )
         package = {"type": "string", "pattern": PACKAGE, "description": "A Debian package."}
+        installed = Tool(
+            name="package_installed",
+            description="Whether a program is installed on machines, and in which version.",
+            parameters=takes({**_SELECTION, "package": package}, "machine", "package"),
+            run=self._installed,
+            settle=self._select,
+        )
+        return [*made.values(), installed]
+
+    def own_tools(self) -> list[Tool]:
+        """The tools for the owner's operations. It reads the site folder."""
         return [
-            replace(
-                command,
-                run=self._command,
-                risk=command_risk,
-                challenge=lambda given: given["machine"],
-                timeout=ssh.LONGEST_SECONDS + _SPARE_SECONDS,
-            ),
-            self._tool(Operation.REBOOT, "Restart machines, one at a time."),
-            self._tool(Operation.POWER_OFF, "Switch machines off."),
-            self._tool(Operation.WAKE, "Switch machines on."),
-            self._tool(
-                Operation.UPDATE,
-                "Install the updates of all packages, one machine at a time.",
-                reboot={"type": "boolean", "description": "Also reboot where an update needs it."},
-            ),
-            self._tool(
-                Operation.INSTALL,
-                "Install a program on machines, as a package of Debian.",
-                "package",
-                package=_PACKAGES,
-            ),
-            self._tool(
-                Operation.REMOVE,
-                "Remove a program, which is a package of Debian, from machines.",
-                "package",
-                package=_PACKAGES,
-            ),
-            self._tool(
-                Operation.RESTART_SERVICE,
-                "Restart a systemd service on machines.",
-                "service",
-                service={"type": "string", "description": "The unit's name."},
-            ),
-            Tool(
-                name="package_installed",
-                description="Whether a program is installed on machines, and in which version.",
-                parameters=takes({**_SELECTION, "package": package}, "machine", "package"),
-                run=self._installed,
-                settle=partial(self._resolve, Operation.INSTALL),
-            ),
+            self._tool(each) for each in operations(self._settings.site).values() if each.is_own
         ]
 
-    def _tool(self, operation: Operation, description: str, *required: str, **own: Any) -> Tool:
-        if operation in DISRUPTIVE:
-            own["force"] = {"type": "boolean", "description": _FILLED_IN}
+    async def examine(self, operation: Operation, given: Arguments) -> Request:
+        known = await self._api.machines()
+        return await asyncio.to_thread(examine, self._settings, known, operation, given)
+
+    def _tool(self, operation: Operation) -> Tool:
+        own = {each.tool_name: each.schema(for_tool=True) for each in operation.public}
+        required = [each.tool_name for each in operation.public if each.is_required]
+        if not operation.on_cluster:
+            own, required = _SELECTION | own, ["machine", *required]
         return Tool(
-            name=TOOL_NAMES[operation],
-            description=description,
-            parameters=takes({**_SELECTION, **own, "when": _WHEN}, "machine", *required),
+            name=operation.tool,
+            description=operation.help,
+            parameters=takes({**own, "when": _WHEN, **ACCEPTANCE}, *required),
             run=partial(self._start, operation),
-            risk=lambda _: Risk.WRITE,
+            risk=lambda _: operation.risk,
+            challenge=lambda given: given.get("machine"),
             titled=partial(title, operation),
-            settle=partial(self._resolve, operation),
+            settle=partial(self._settle, operation),
             preview=partial(self._preview, operation),
             idempotent=True,
         )
 
-    async def _resolve(self, operation: Operation, given: Arguments) -> Arguments:
-        return await resolve(self._settings, await self._api.machines(), operation, given)
+    async def _select(self, given: Arguments) -> Arguments:
+        chosen = selected(given, await self._api.machines())
+        names, ids = (",".join(getattr(each, key) for each in chosen) for key in ("name", "id"))
+        return {"package": given["package"], "machine": names, "machine_id": ids}
+
+    async def _settle(self, operation: Operation, given: Arguments) -> Arguments:
+        request = await self.examine(operation, given)
+        # The preview follows at once, and need not ask the machines again.
+        self._latest = {(operation.name, canonical(request.exact)): request}
+        return request.exact
 
     async def _preview(self, operation: Operation, given: Arguments) -> Preview:
-        return await preview(self._settings, await self._api.machines(), operation, given)
+        latest = self._latest.pop((operation.name, canonical(given)), None)
+        return preview_of(latest or await self.examine(operation, given))
 
     async def _start(self, operation: Operation, given: Arguments, caller: Caller) -> ToolResult:
         parameters = flow_parameters(operation, given, f"{caller.requester} ({caller.origin})")
         key = caller.approval or uuid.uuid4().hex
+        if operation.is_own:
+            await self._prefect.declare(deployment_of(operation))
         if "when" in given:
             schedule = await self._prefect.create_schedule(
                 operation.deployment, parameters, load_when(given["when"]), key=key
@@ -150,8 +141,8 @@ class OperationTools:
             operation.deployment,
             parameters,
             idempotency_key=key,
-            name=given["machine"][:200],
-            tags=machine_tags(parameters["machines"]),
+            name=given.get("machine", "")[:200],
+            tags=machine_tags(parameters.get("machines", ())),
         )
         await self._watcher.watch_for(caller, run)
         return ToolResult(
@@ -163,8 +154,8 @@ class OperationTools:
 
     async def _command(self, given: Arguments, caller: Caller) -> ToolResult:
         if command_risk(given) is not Risk.READ:
-            return await self._start(Operation.RUN_COMMAND, given, caller)
-        seconds = float(given.get("seconds", ssh.USUAL_SECONDS))
+            return await self._start(operations()["run-command"], given, caller)
+        seconds = float(min(given.get("seconds", ssh.USUAL_SECONDS), ssh.LONGEST_SECONDS))
         read = partial(
             ssh.run_on_machine,
             self._settings,
@@ -203,6 +194,12 @@ class OperationTools:
             data={"machines": {name: each.data for name, each in results}},
             untrusted=True,
         )
+
+
+def preview_of(request: Request) -> Preview:
+    # Voice and notifications give only the title, which ends with the effects.
+    effects = {code: " ".join(request.warnings(code)).rstrip(".") for code in LANGUAGES}
+    return Preview.of(request.preview, effects=effects)
 
 
 def command_risk(given: Arguments) -> Risk:

@@ -1,12 +1,14 @@
 """Tools that list and cancel scheduled operations."""
 
 from agent_app.models import Caller, Preview, Risk, ToolResult
-from agent_app.tools.machines.operation_request import arguments_of, title
 from agent_app.tools.model import Arguments, Tool, takes
+from catalogue.entries import operations
+from catalogue.requests import arguments_of, title
 from clients.prefect.client import AsyncPrefect
 from clients.prefect.models import Schedule
 from clients.prefect.schedules import find_schedule
-from fleet.messages import LANGUAGES, translate
+from fleet.messages import LANGUAGES, join_and, translate
+from fleet.schedules import describe_when
 
 _MACHINE = {"type": "string", "description": "Only schedules that include this machine."}
 
@@ -69,4 +71,10 @@ def make_tools(prefect: AsyncPrefect) -> list[Tool]:
 def schedule_text(schedule: Schedule, language: str = "en") -> str:
     """What a schedule does, where and when. Pure."""
     note = schedule.timezone if schedule.active else translate("schedule-paused", language)
-    return f"{title(schedule.deployment, arguments_of(schedule), language)} ({note})"
+    when = schedule.cron or schedule.next_run or ""
+    if operation := operations().get(schedule.deployment):
+        what = title(operation, arguments_of(operation, schedule.parameters), language)
+    else:
+        machines = join_and(schedule.machines, language)
+        what = translate("titles-other-for", language, name=schedule.deployment, machines=machines)
+    return f"{what}, {describe_when(when, language)} ({note})"

@@ -1,7 +1,6 @@
 """Runs the agent's read-only commands over SSH, with pinned host keys."""
 
 import asyncio
-import shlex
 
 from agent_app.control_node import pinned_host_keys
 from agent_app.errors import ToolFailed, ToolRefused
@@ -12,43 +11,11 @@ from clients.ssh.client import CommandInterrupted, run_bounded
 from fleet.errors import HostKeysChanged
 from fleet.host.children import Ended
 from fleet.models import Machine
+from fleet.remote_text import show_command
 from fleet.settings import Settings
 
 LONGEST_SECONDS = 600
 USUAL_SECONDS = 30
-_WORDS = 64
-_LETTERS = 4096
-ARGUMENTS = {
-    "command": {
-        "type": "array",
-        "items": {"type": "string", "maxLength": _LETTERS},
-        "minItems": 1,
-        "maxItems": _WORDS,
-        "description": 'The program and its arguments, as ["systemctl", "status", "ssh"]',
-    },
-    "seconds": {"type": "integer", "minimum": 1, "maximum": LONGEST_SECONDS},
-}
-
-
-def check_command(argv: object) -> list[str]:
-    """Validate a command's argument list. Raises ToolRefused."""
-    if (
-        not isinstance(argv, list)
-        or not 0 < len(argv) <= _WORDS
-        or not all(isinstance(word, str) and len(word) <= _LETTERS for word in argv)
-        or not argv[0].strip()
-        or any("\0" in word for word in argv)
-    ):
-        raise ToolRefused(
-            "The command is invalid.",
-            remedy=f"Pass 1 to {_WORDS} words, the program first, none with a NUL.",
-        )
-    return argv
-
-
-def show_command(argv: list[str]) -> str:
-    """Format a command on one line, with invisible characters escaped. Pure."""
-    return " ".join(shlex.quote(word) if word.isprintable() else "$" + ascii(word) for word in argv)
 
 
 async def run_on_machine(

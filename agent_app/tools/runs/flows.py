@@ -40,7 +40,6 @@ from fleet.configuration import job_files
 from fleet.errors import InvalidRequest, MusterError
 from fleet.groups import without_groups
 from fleet.messages import localized
-from fleet.operations.models import Operation
 from fleet.settings import Settings
 
 log = logging.getLogger(__name__)
@@ -113,7 +112,7 @@ class FlowTools:
     def made_of(self, deployments: Sequence[Deployment]) -> list[Tool]:
         """Build a tool for each deployment that is tagged for the agent."""
         # Operations have their own tools. A second name would bypass the policy's rules for them.
-        others = [each for each in deployments if each.flow not in {*Operation}]
+        others = [each for each in deployments if "operation" not in each.tags]
         chosen = [(each, risk) for each in others if (risk := risk_of(each.tags))]
         names = tool_names([deployment for deployment, _ in chosen])
         return [self._tool(names[each.id], each, risk) for each, risk in chosen]

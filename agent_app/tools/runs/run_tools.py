@@ -7,15 +7,18 @@ from typing import Any
 
 from agent_app.control_node import todo_entries
 from agent_app.errors import ToolFailed, ToolRefused
-from agent_app.models import Caller, Risk, ToolResult
+from agent_app.models import Caller, Preview, Risk, ToolResult
 from agent_app.runs.run_endings import results_text
 from agent_app.runs.watched_runs import RunWatcher
 from agent_app.storage.secrets import cleaned
-from agent_app.tools.machines.operation_request import TOOL_NAMES
+from agent_app.tools.machines.operations import ACCEPTANCE, OperationTools, preview_of
 from agent_app.tools.machines.sentences import run_sentence, runs_sentence
 from agent_app.tools.model import Arguments, Tool, takes
 from agent_app.tools.runs.flows import machine_in, risk_of
 from agent_app.tools.runs.playbooks import EVERY_MACHINE, LONGEST_LIMIT
+from catalogue.entries import operations
+from catalogue.operation import Operation
+from catalogue.requests import Request, acceptance, arguments_of, title
 from clients.prefect.client import AsyncPrefect
 from clients.prefect.failures import NOT_RECORDED
 from clients.prefect.models import (
@@ -26,6 +29,7 @@ from clients.prefect.models import (
     LogLine,
     RunState,
 )
+from fleet.messages import LANGUAGES
 from fleet.operations.models import read_results
 from fleet.operations.output import visible_to
 from fleet.settings import Settings
@@ -65,7 +69,7 @@ _RETRY_PARAMETERS = takes(
         "machine": _MACHINE,
         "action": {"type": "string", **_FILLED_IN},
         "reboot": {"type": "boolean", **_FILLED_IN},
-        "force": {"type": "boolean", **_FILLED_IN},
+        **ACCEPTANCE,
     }
 )
 LIST_PARAMETERS: dict[str, Any] = {
@@ -94,7 +98,9 @@ class RunTools:
         settings: Settings,
         *,
         redact: Callable[[str], str] = lambda text: text,
+        operation_tools: OperationTools | None = None,
     ) -> None:
+        self._operation_tools = operation_tools
         self._redact = redact
         self._prefect = prefect
         self._watcher = watcher
@@ -123,7 +129,7 @@ class RunTools:
                 run=self._retry,
                 risk=lambda _: Risk.WRITE,
                 settle=lambda given: self._settle(given, ended=True),
-                preview=self._describe,
+                preview=self._preview_retry,
             ),
             Tool(
                 name="cancel_run",
@@ -142,12 +148,48 @@ class RunTools:
         run = chosen_run(given["run"], machine_in(given), runs, ended=ended)
         machines = machines_of(run)
         settled: dict[str, Any] = {"run": run.id} | ({"machine": machines} if machines else {})
-        if ended and run.deployment in TOOL_NAMES:  # the operation's own rules apply to a retry
-            settled["action"] = TOOL_NAMES[run.deployment]
-            settled |= {key: True for key in ("reboot", "force") if run.parameters.get(key)}
-            if not run.parameters.get("machine_ids"):  # from Prefect's UI, so it may name groups
+        if ended and run.has_ended:
+            await self._require_retryable(run)
+        if ended and (found := await self._examined(run)):  # the operation's own rules apply
+            operation, request = found
+            settled["action"] = operation.tool
+            settled |= {k: v for k, v in request.exact.items() if k in {"reboot", *ACCEPTANCE}}
+            # From Prefect's UI, so it may name groups.
+            if not operation.on_cluster and not run.parameters.get("machine_ids"):
                 settled["machine"] = f"{machines},{EVERY_MACHINE}"
         return settled
+
+    async def _examined(self, run: FlowRun) -> tuple[Operation, Request] | None:
+        """What an operation's retry would do now, on the machines that it has yet to change."""
+        operation = (await asyncio.to_thread(operations, self._settings.site)).get(run.deployment)
+        if operation is None or self._operation_tools is None:
+            return None
+        given = arguments_of(operation, run.parameters)
+        if not operation.on_cluster:
+            results = read_results(await self._prefect.artifacts(run.id))
+            left = [each.machine for each in results if not each.ok and each.outcome != "gone"]
+            given["machine"] = ",".join(left) or given["machine"]
+        return operation, await self._operation_tools.examine(operation, given)
+
+    async def _preview_retry(self, given: Arguments) -> str | Preview:
+        run = await self._prefect.run(given["run"])
+        if (found := await self._examined(run)) is None:
+            return run_line(run)
+        operation, request = found
+        titles = {code: title(operation, request.exact, code) for code in LANGUAGES}
+        return preview_of(request).below(titles)
+
+    async def _require_retryable(self, run: FlowRun) -> None:
+        deployment = await self._prefect.deployment_of(run)
+        risk = risk_of(deployment.tags) if deployment else None
+        # The outbox starts calls home, and anybody may let one run again.
+        if deployment is None or (risk is None and deployment.name != "handle-call-home"):
+            raise ToolRefused(f"The agent may not start the run {run.name}.")
+        if risk is Risk.DESTRUCTIVE:
+            raise ToolRefused(
+                f"The run {run.name} destroys something, so the agent cannot retry it.",
+                remedy="Start a new run instead; you will be asked to confirm the machine's name.",
+            )
 
     async def _runs(self) -> list[FlowRun]:
         runs = await self._prefect.recent_runs(limit=_LOOKED_AT)
@@ -181,7 +223,7 @@ class RunTools:
         failed = [each.message for each in history if each.type in FAILED_STATES and each.message]
         why = self._redact(failed[-1]) if failed else None
         text = run_sentence(run, machines_of(run), why, step, caller.language)
-        artifacts = await self._prefect.artifacts(run.id) if run.deployment in TOOL_NAMES else ()
+        artifacts = await self._prefect.artifacts(run.id) if run.is_operation else ()
         # The gate could not recognise a command's output once it is formatted.
         visible = [visible_to(caller.role, each) for each in read_results(artifacts)]
         if results := [cleaned(each, self._redact) for each in visible]:
@@ -210,17 +252,10 @@ class RunTools:
         run = await self._prefect.run(given["run"])
         if not run.has_ended:
             raise ToolFailed(f"{run.name} has not ended: it is {run.state_type.lower()}.")
-        deployment = await self._prefect.deployment_of(run)
-        risk = risk_of(deployment.tags) if deployment else None
-        # The outbox starts calls home, and anybody may let one run again.
-        if deployment is None or (risk is None and deployment.name != "handle-call-home"):
-            raise ToolRefused(f"The agent may not start the run {run.name}.")
-        if risk is Risk.DESTRUCTIVE:
-            raise ToolRefused(
-                f"The run {run.name} destroys something, so the agent cannot retry it.",
-                remedy="Start a new run instead; you will be asked to confirm the machine's name.",
-            )
-        await self._prefect.retry(run.id)
+        await self._require_retryable(run)
+        # It accepts the losses that this approval named, and no longer those of the first.
+        parameters = run.parameters | acceptance(given) if "action" in given else None
+        await self._prefect.retry(run.id, parameters)
         again = await self._prefect.run(run.id)
         await self._watcher.watch(
             again, caller.conversation, requester=caller.requester, language=caller.language

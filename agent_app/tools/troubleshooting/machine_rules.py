@@ -15,7 +15,7 @@ from fleet.health.readings import BUSY_PERCENT, HOT_CELSIUS, MEMORY_FULL_PERCENT
 from fleet.host.ssh_options import moved_server
 from fleet.messages import Text
 from fleet.models import Event, Machine
-from fleet.operations.models import SERVICE
+from fleet.operations.units import SERVICE
 
 _IO_WAIT_PERCENT = 30
 _WORTH_CLEANING = 200 * 10**6

@@ -4,7 +4,7 @@ import re
 from collections.abc import Collection
 
 from agent_app.tools.query.tokens import lexicons, tokenize
-from fleet.operations.models import SERVICE
+from fleet.operations.units import SERVICE
 
 SYMPTOMS = ("updates", "disk", "slow", "down", "failing")
 """Symptoms in matching order, most specific first."""

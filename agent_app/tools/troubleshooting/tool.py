@@ -30,7 +30,7 @@ from fleet.errors import InvalidRequest, MusterError, SetupFailed, UnknownMachin
 from fleet.messages import Text, localized, translate
 from fleet.models import Machine
 from fleet.names import near_names
-from fleet.operations.models import SERVICE
+from fleet.operations.units import SERVICE
 from fleet.selection import select
 from fleet.settings import Settings
 

@@ -20,6 +20,7 @@ __provisioning_api_parts:
   - LICENSE
   - agent_app
   - ansible.cfg
+  - catalogue
   - cli
   - clients
   - constraints.txt

@@ -3,13 +3,12 @@
 import pytest
 from prefect.client.orchestration import SyncPrefectClient
 
-from fleet.operations.models import Operation
 from flows.runtime.former_defaults import keep_former_defaults
 from tests.support.agent_prefect import PrefectStage, unique
 
 
 def test_update_machines_does_not_reboot_unless_asked(prefect: PrefectStage) -> None:
-    deployment = prefect.api("GET", f"/deployments/name/{Operation.UPDATE.deployment}")
+    deployment = prefect.api("GET", "/deployments/name/update-machines/update-machines")
     assert deployment["parameter_openapi_schema"]["properties"]["reboot"]["default"] is False
 
 
@@ -23,11 +22,12 @@ def test_schedules_that_rebooted_by_default_still_do(
 ) -> None:
     flow = prefect.api("POST", "/flows/", {"name": unique("update")})["id"]
     given = {"silent": {"machines": ["a"]}, "explicit": {"machines": ["a"], "reboot": False}}
+    new = {} if default else {"accept": {"default": None}}
     body = {
-        "name": Operation.UPDATE.value,
+        "name": "update-machines",
         "flow_id": flow,
         "parameters": own,
-        "parameter_openapi_schema": {"properties": {"reboot": {"default": default}}},
+        "parameter_openapi_schema": {"properties": {"reboot": {"default": default}} | new},
         "schedules": [
             {"schedule": {"cron": "0 3 * * *"}, "active": False, "slug": slug, "parameters": values}
             for slug, values in given.items()
@@ -43,7 +43,8 @@ def test_schedules_that_rebooted_by_default_still_do(
         assert expected is (own | schedules["silent"]["parameters"]).get("reboot")
         assert ["a"] == schedules["silent"]["parameters"]["machines"]
         assert not schedules["silent"]["active"]
-        assert given["explicit"] == schedules["explicit"]["parameters"]
+        accepted = {"accept": ["muster", "only-server", "job"]} if default else {}
+        assert given["explicit"] | accepted == schedules["explicit"]["parameters"]
         assert expected is prefect.run(run)["parameters"].get("reboot")
     finally:
         prefect.api("DELETE", f"/flow_runs/{run}")

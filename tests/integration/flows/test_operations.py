@@ -2,48 +2,27 @@
 
 import subprocess
 import sys
-import uuid
-from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from clients.ssh.shell import Shell
 from fleet.health.readings import Readings
 from fleet.health.rules import Check
-from fleet.operations.models import Operation
 from fleet.operations.power import magic_packet
-from fleet.registry import enrolment, jobs, machines, tokens
 from fleet.registry.health import record_checks
-from fleet.registry.reports import CallHome
 from fleet.settings import CHECKOUT
 from lab import machine as laboratory
-from lab.provision import InjectedFile
-from lab.proxy_process import ensure_proxy, stop_proxy
 from monitor.power_manager import PowerManager
 from tasks.machines import systemd, wake
-from tasks.machines.shell import Shell
-from tasks.ssh import ensure_operator_key, pin_host_keys
 from tests.support.flows import CANARY, Stage
 from tests.support.laboratory import inside
-from tests.support.operations import Operations
+from tests.support.operations import NAMES, ONE, THREE, TWO, Operations, fleet
 from tests.support.waiting import wait_for
 
 pytestmark = [pytest.mark.root, pytest.mark.timeout(900)]
 
-NAMES = ONE, TWO, THREE = ("pc-1", "pc-2", "pc-3")
-
-
-@pytest.fixture(scope="module")
-def fleet(stage: Stage) -> Iterator[Operations]:
-    ensure_proxy(stage.settings)
-    for name in NAMES:
-        _enrol(stage, name)
-    yield Operations(stage.settings, stage.registry, stage.orchestrator)
-    stop_proxy(stage.settings)
-    for name in NAMES:
-        laboratory.destroy(stage.settings, name)
-        with stage.registry.write() as session:
-            machines.retire(session, name, now=datetime.now(UTC))
+__all__ = ["fleet"]
 
 
 @pytest.fixture(autouse=True)
@@ -52,39 +31,18 @@ def _all_on(fleet: Operations) -> None:
         laboratory.boot(fleet.settings, name)
 
 
-def _enrol(stage: Stage, name: str) -> None:
-    settings, now = stage.settings, datetime.now(UTC)
-    key = ensure_operator_key(settings).with_suffix(".pub").read_bytes()
-    booted = laboratory.boot(
-        settings, name, [InjectedFile("/root/.ssh/authorized_keys", key, 0o600)]
-    )
-    report = CallHome(
-        hostname=name,
-        boot_id=str(uuid.uuid4()),
-        mac=inside(settings, name, "cat", "/sys/class/net/eth0/address"),
-        ssh_host_keys=(inside(settings, name, "cat", "/etc/ssh/ssh_host_ed25519_key.pub"),),
-    )
-    with stage.registry.write() as session:
-        token = tokens.mint(session, machines.add(session, name, now=now), now=now, life=3600)
-        accepted = enrolment.call_home(session, token, report, peer=booted.address, now=now)
-        assert isinstance(accepted, enrolment.Accepted)
-        jobs.started(session, accepted.job.id, str(uuid.uuid4()), now=now)
-        jobs.succeeded(session, accepted.job.id, now=now)
-        pin_host_keys(settings, machines.get(session, name))
-
-
 def test_install_with_one_of_three_off(fleet: Operations, stage: Stage) -> None:
     """Two successes and one TODO entry; after a wake, Retry finishes the third alone."""
-    assert ["off"] == fleet.run(Operation.POWER_OFF, THREE).outcomes
+    assert ["off"] == fleet.run("power-off-machines", THREE).outcomes
     wait_for("its end", lambda: laboratory.get_machine(fleet.settings, THREE).state == "stopped")
 
-    first = fleet.run(Operation.INSTALL, *NAMES, packages=["htop"])
+    first = fleet.run("install-packages", *NAMES, packages=["htop"])
     assert ("FAILED", ["installed", "installed", "failed"]) == (first.state, first.outcomes)
     stage.wait_for_worker(fleet.prefect.run(first.id))
     assert [THREE] == fleet.open_entries(first.id)
     assert [("htop",), ("htop",), ()] == [fleet.machine(name).packages for name in NAMES]
 
-    assert ["already-on", "woken"] == fleet.run(Operation.WAKE, TWO, THREE).outcomes
+    assert ["already-on", "woken"] == fleet.run("wake-machines", TWO, THREE).outcomes
     assert fleet.machine(TWO).health.wake is None
     health = fleet.machine(THREE).health
     assert (True, None) == (health.wake.succeeded, health.downtime)
@@ -102,7 +60,7 @@ def test_a_command_has_a_result_for_each_machine(fleet: Operations) -> None:
     """Arguments are not interpreted, secrets are redacted, and a reused name is refused."""
     script = 'echo "$@"; [ "$(uname -n)" = pc-1 ] || exit 255'
     ended = fleet.run(
-        Operation.RUN_COMMAND,
+        "run-command",
         *NAMES,
         command=["sh", "-c", script, "sh", "$(id); *", CANARY],
         machine_ids=[fleet.machine(name).id for name in (ONE, TWO)],
@@ -120,7 +78,7 @@ def test_a_rolling_reboot_stops_at_the_first_failure(fleet: Operations) -> None:
 
     first, third = boot_id(ONE), boot_id(THREE)
     laboratory.crash(fleet.settings, TWO)
-    ended = fleet.run(Operation.REBOOT, *NAMES)
+    ended = fleet.run("reboot-machines", *NAMES)
     assert ["rebooted", "failed", "not-reached"] == ended.outcomes
     assert first != boot_id(ONE)
     assert third == boot_id(THREE)
@@ -133,7 +91,7 @@ def test_a_missed_run_is_skipped_until_it_is_retried(fleet: Operations, stage: S
         return inside(fleet.settings, ONE, "systemctl", "show", "--property=MainPID", "ssh")
 
     before, due = process(), datetime.now(UTC) - timedelta(hours=5)
-    deployment = stage.api("GET", f"/deployments/name/{Operation.RESTART_SERVICE.deployment}")
+    deployment = stage.api("GET", "/deployments/name/restart-service/restart-service")
     order = {
         "parameters": {"machines": [ONE], "service": "ssh"},
         "state": {"type": "SCHEDULED", "state_details": {"scheduled_time": due.isoformat()}},
@@ -165,16 +123,16 @@ def test_a_terminal_counts_as_a_login(fleet: Operations) -> None:
 
 @pytest.mark.long
 def test_packages_are_removed_unless_muster_needs_them(fleet: Operations) -> None:
-    pattern = fleet.run(Operation.INSTALL, ONE, packages=["tre.+"])
-    assert "Unable to locate package tre.+" in pattern.message
-    assert ["installed"] == fleet.run(Operation.INSTALL, ONE, packages=["tree"]).outcomes
+    pattern = fleet.run("install-packages", ONE, packages=["tre.+"])
+    assert "There is no package tre.+" in pattern.message
+    assert ["installed"] == fleet.run("install-packages", ONE, packages=["tree"]).outcomes
     assert [ONE] == fleet.open_entries(pattern.id)
-    assert ["already-installed"] == fleet.run(Operation.INSTALL, ONE, packages=["tree"]).outcomes
-    removed = fleet.run(Operation.REMOVE, ONE, TWO, packages=["tree"])
+    assert ["already-installed"] == fleet.run("install-packages", ONE, packages=["tree"]).outcomes
+    removed = fleet.run("remove-packages", ONE, TWO, packages=["tree"])
     assert ["removed", "not-installed"] == removed.outcomes
     assert "tree" not in fleet.machine(ONE).packages
-    refused = fleet.run(Operation.REMOVE, ONE, packages=["openssh-client"])
-    assert "would remove openssh-server" in refused.message
+    refused = fleet.run("remove-packages", ONE, packages=["openssh-client"])
+    assert "removes openssh-client, openssh-server on pc-1" in refused.message
 
 
 # Like Debian's kernel: version 2 of a metapackage depends on a package with a new name.
@@ -196,9 +154,9 @@ echo 'deb [trusted=yes] file:/srv/repo ./' >/etc/apt/sources.list.d/fake.list
 @pytest.mark.long
 def test_an_update_installs_a_new_kernel_and_reboots(fleet: Operations) -> None:
     inside(fleet.settings, ONE, "sh", "-ec", _FAKE_KERNEL)
-    assert ["updated-reboot-required"] == fleet.run(Operation.UPDATE, ONE).outcomes
+    assert ["updated-reboot-required"] == fleet.run("update-machines", ONE).outcomes
     assert "ok installed" in inside(fleet.settings, ONE, "dpkg", "--status", "linux-image-0-fake")
-    assert ["updated-rebooted"] == fleet.run(Operation.UPDATE, ONE, reboot=True).outcomes
+    assert ["updated-rebooted"] == fleet.run("update-machines", ONE, reboot=True).outcomes
 
 
 @pytest.mark.long
@@ -219,7 +177,7 @@ def test_unattended_reboots_are_one_rolling_run(fleet: Operations) -> None:
 
 @pytest.mark.long
 def test_a_schedule_survives_a_redeployment(stage: Stage) -> None:
-    deployment = stage.api("GET", f"/deployments/name/{Operation.WAKE.deployment}")
+    deployment = stage.api("GET", "/deployments/name/wake-machines/wake-machines")
     path = f"/deployments/{deployment['id']}/schedules"
     yearly = {"schedule": {"cron": "0 3 29 2 *"}, "parameters": {"machines": [ONE]}}
     (made,) = stage.api("POST", path, [{**yearly, "slug": "muster-test"}])

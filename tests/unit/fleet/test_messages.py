@@ -16,10 +16,20 @@ from agent_app.tools.model import titled
 from fleet.messages import LANGUAGES, LOCALES, Text, join_and, localized, translate, word_list
 from fleet.settings import CHECKOUT
 
-PACKAGES = ("agent_app", "cli", "clients", "fleet", "flows", "lab", "monitor", "netboot", "tasks")
+PACKAGES = "agent_app catalogue cli clients fleet flows lab monitor netboot tasks".split()  # noqa: SIM905
 SOURCES = sorted(path for name in PACKAGES for path in (CHECKOUT / name).rglob("*.py"))
 KEY_POSITION = {"localized": 1} | dict.fromkeys(
-    ("translate", "translations", "Text", "word_list", "word_pattern", "titled", "_tell"), 0
+    (
+        "translate",
+        "translations",
+        "Text",
+        "word_list",
+        "word_pattern",
+        "titled",
+        "_tell",
+        "refusal",
+    ),
+    0,
 )
 
 
@@ -61,7 +71,7 @@ def literals(node: ast.expr) -> list[str]:
 def used_keys(path: Path) -> Iterator[tuple[str, set[str | None]]]:
     """A file's literal keys with the variables passed. None stands for unknown variables."""
     source = path.read_text()
-    if not re.search(r"fleet\.messages|localized\(|titled\(", source):
+    if not re.search(r"fleet\.messages|localized\(|titled\(|refusal\(", source):
         return
     for node in ast.walk(ast.parse(source)):
         if isinstance(node, ast.Call):

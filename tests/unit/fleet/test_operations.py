@@ -2,29 +2,25 @@
 
 import re
 from datetime import UTC, datetime, timedelta
-from typing import get_args
 
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from fleet.cluster.servers import is_shut_down
-from fleet.cluster.status import ClusterStatus, Member
 from fleet.errors import ConfigurationFailed, MirrorUnreachable, PackagesLocked
 from fleet.health.models import Downtime, Health, Wake
 from fleet.health.readings import Readings
-from fleet.messages import LANGUAGES
 from fleet.models import Machine
 from fleet.operations import apt
-from fleet.operations.impact import Allocation, Impact, impact_of, next_to_roll
-from fleet.operations.models import SERVICE, MachineResult, Operation, Outcome
+from fleet.operations.impact import next_to_roll
 from fleet.operations.power import SleepPlanner, due_reboots, magic_packet, may_sleep
+from fleet.operations.units import SERVICE
 from fleet.states import MachineState
 
 NOW = datetime(2026, 12, 1, 0, 10, tzinfo=UTC)
 HOUR = timedelta(hours=1)
 ASLEEP = Downtime(kind="asleep", by="Muster", at=NOW, until=NOW)
-REBOOT, OFF = Operation.REBOOT, Operation.POWER_OFF
 
 
 def machine(name: str = "d", labels: dict[str, str] | None = None, **health: object) -> Machine:
@@ -41,54 +37,6 @@ def machine(name: str = "d", labels: dict[str, str] | None = None, **health: obj
         labels={"cluster": "client"} if labels is None else labels,
         health=Health.model_validate(usual | health),
     )
-
-
-def cluster(dead: str = "", servers: str = "abc", leader: str = "a") -> ClusterStatus:
-    return ClusterStatus(
-        members=tuple(
-            Member(
-                name=name,
-                is_server=name in servers,
-                votes=name in servers,
-                is_alive=name not in dead,
-                leads=name == leader,
-            )
-            for name in "abcd"
-        )
-    )
-
-
-@pytest.mark.parametrize(
-    ("operation", "names", "status", "expected"),
-    [
-        (OFF, "cd", cluster(), Impact()),
-        (OFF, "bc", cluster(), Impact(quorum=True)),
-        (REBOOT, "abcd", cluster(), Impact()),
-        (OFF, "c", cluster(dead="b"), Impact(quorum=True)),
-        (REBOOT, "c", cluster(dead="b"), Impact(quorum=True)),
-        (REBOOT, "bd", cluster(dead="b"), Impact()),
-        (REBOOT, "a", cluster(servers="a"), Impact(quorum=True)),
-        (Operation.INSTALL, "a", cluster(servers="a"), Impact()),
-        (OFF, "a", cluster(leader=""), Impact(unknown=True)),
-        (OFF, "a", ClusterStatus(), Impact()),
-    ],
-)
-def test_quorum(operation: Operation, names: str, status: ClusterStatus, expected: Impact) -> None:
-    assert expected == impact_of(operation, list(names), status, ())
-
-
-def test_jobs_without_a_healthy_instance_elsewhere_are_named() -> None:
-    running = [
-        Allocation(job="web", machine="c"),
-        Allocation(job="web", machine="d"),
-        Allocation(job="db", machine="d"),
-        Allocation(job="db", machine="a", is_healthy=False),
-        Allocation(job="other", machine="a"),
-    ]
-    assert ("db", "web") == impact_of(OFF, ["c", "d"], cluster(), running).jobs
-    job, control = impact_of(REBOOT, ["c", "d"], cluster(), running, "c").sentences()
-    assert "The job db has no instance elsewhere and is interrupted." == job
-    assert control.startswith("c is the control node")
 
 
 @pytest.mark.parametrize(("interrupted", "expected"), [([], "ebcad"), (["c"], "cebad")])
@@ -174,13 +122,6 @@ def test_magic_packet() -> None:
     assert "ff" * 6 + "02000a0b0c0d" * 16 == magic_packet("02:00:0a:0b:0c:0d").hex()
 
 
-@pytest.mark.parametrize("language", LANGUAGES)
-def test_every_outcome_names_its_machine(language: str) -> None:
-    for outcome in get_args(Outcome):
-        result = MachineResult(machine="pc-1", status="ok", outcome=outcome)
-        assert "pc-1" in result.sentence(language)
-
-
 @pytest.mark.parametrize("name", ["", "-y", "a b", "vim;id", "vim*", "vim\n", "../vim"])
 def test_options_and_patterns_are_no_names(name: str) -> None:
     assert not re.search(apt.PACKAGE, name)
@@ -204,5 +145,5 @@ def test_only_transient_apt_errors_are_retried(output: str, kind: type) -> None:
 @given(st.text(), st.integers(0, 9999), st.integers(0, 9999))
 def test_apt_output_with_any_noise(noise: str, upgraded: int, new: int) -> None:
     output = f"{noise}\n{upgraded} upgraded, {new} newly installed, 0 to remove\nE: {noise}"
-    assert upgraded + new == apt.changes_in(output)
+    assert upgraded + new == apt.report_in(output).changes
     assert not re.search(r"[\x00-\x1f]", str(apt.error_in(output)))

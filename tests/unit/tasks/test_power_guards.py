@@ -2,16 +2,16 @@
 
 import pytest
 
+from catalogue.subjects.services import restart_service
 from fleet.errors import InvalidRequest
 from fleet.operations.power import seems_powered
-from tasks.machines import systemd
 from tests.support.meaning import ready_machine
 
 
 @pytest.mark.parametrize("service", ["systemd-poweroff", "systemd-reboot.service"])
 def test_a_service_restart_cannot_shut_down(service):
     with pytest.raises(InvalidRequest, match="take the machine down"):
-        systemd.restart(None, service)
+        next(restart_service.steps(None, service))
 
 
 @pytest.mark.parametrize(

@@ -9,10 +9,10 @@ from typer.testing import CliRunner
 from agent_app.background import cancel_denied_schedules
 from agent_app.errors import ToolRefused
 from agent_app.models import ApprovalState
+from catalogue.entries import operations
 from cli.main import app
 from fleet.cluster import servers
 from fleet.cluster.plan_digest import digest_of
-from fleet.operations.models import Operation
 from fleet.registry import machines
 from tests.integration.conftest import OPERATOR_KEY
 from tests.support.agent import agent_settings, meta_of, run_agent
@@ -83,21 +83,21 @@ async def flow_tools(stage):
 
 def test_each_operation_is_one_run_for_the_approved_machines(site, sqlite_api):
     sentences = {
-        Operation.INSTALL: ("install docker on the classroom", {"packages": ["docker.io"]}),
-        Operation.REMOVE: ("remove vlc from lab-1 and lab-2", {"packages": ["vlc"]}),
-        Operation.UPDATE: ("update all machines except db-1", {"reboot": False}),
-        Operation.REBOOT: ("starte lab-2 und lab-1 neu", {}),
-        Operation.POWER_OFF: ("switch the classroom off", {}),
-        Operation.WAKE: ("wake the classroom", {}),
-        Operation.RESTART_SERVICE: ("restart cron on the classroom", {"service": "cron"}),
-        Operation.RUN_COMMAND: ("run `rm 'a b'` on the classroom", {"command": ["rm", "a b"]}),
+        "install-packages": ("install docker on the classroom", {"packages": ["docker.io"]}),
+        "remove-packages": ("remove vlc from lab-1 and lab-2", {"packages": ["vlc"]}),
+        "update-machines": ("update all machines except db-1", {"reboot": False}),
+        "reboot-machines": ("starte lab-2 und lab-1 neu", {}),
+        "power-off-machines": ("switch the classroom off", {}),
+        "wake-machines": ("wake the classroom", {}),
+        "restart-service": ("restart cron on the classroom", {"service": "cron"}),
+        "run-command": ("run `rm 'a b'` on the classroom", {"command": ["rm", "a b"]}),
     }
     common = {"machines": ["lab-1", "lab-2"], "requested_by": "test (chat)"}
 
     async def scene(stage):
-        asked = {each: await ask(stage, sentences[each][0]) for each in Operation}
-        assert "lab-1,lab-2" == asked[Operation.RUN_COMMAND].challenge
-        assert "hides what it does: rm 'a b'" in asked[Operation.RUN_COMMAND].preview
+        asked = {each: await ask(stage, sentences[each][0]) for each in sentences}
+        assert "lab-1,lab-2" == asked["run-command"].challenge
+        assert "hides what it does: rm 'a b'" in asked["run-command"].preview
         enrol(sqlite_api, "lab-3", classroom="")
         for operation, approval in asked.items():
             run = await run_of(stage, await approve(stage, approval))
@@ -138,7 +138,7 @@ def test_a_denied_machine_is_denied_in_every_form(site, prefect):
         ]:
             with pytest.raises(ToolRefused, match="policy denies"):
                 await gate.call(tool, arguments, ME)
-        assert not {f"flow_{each.replace('-', '_')}" for each in Operation} & await flow_tools(
+        assert not {f"flow_{each.replace('-', '_')}" for each in operations()} & await flow_tools(
             stage
         )
         await cancel_denied_schedules(stage.services)
@@ -157,13 +157,16 @@ def test_schedules_are_approved_once_listed_and_cancelled(site):
     async def scene(stage):
         client = stage.services.prefect
         assert "not an exact time" in (await stage.says("reboot lab-1 tonight"))[0]
-        await approve(stage, await ask(stage, "reboot db-1 tomorrow at 3"))
+        first = await ask(stage, "reboot db-1 tomorrow at 3")
+        assert "is the control node" in first.title  # it called home from this host
+        await approve(stage, first)
         asked = await ask(stage, "switch the classroom off at 18:00 on weekdays")
         assert "Switch lab-1 and lab-2 off, Monday to Friday at 18:00" == asked.action
-        assert "is the control node" in asked.title  # it called home from this host
         assert "18:00 (Asia/Tokyo)" in asked.preview
         await approve(stage, asked)
-        await client.create_schedule(Operation.POWER_OFF.deployment, {}, "0 1 * * *", key=asked.id)
+        await client.create_schedule(
+            "power-off-machines/power-off-machines", {}, "0 1 * * *", key=asked.id
+        )
         once, weekly = sorted(await client.schedules(), key=lambda each: each.machines)
         assert [18, 9] == [each.next_run.astimezone(UTC).hour for each in (once, weekly)]
         assert once.id not in {run.id for run in await client.recent_runs()}

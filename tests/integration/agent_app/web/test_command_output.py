@@ -2,6 +2,7 @@
 
 import json
 from collections.abc import Iterator
+from dataclasses import asdict
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
@@ -12,12 +13,12 @@ from anyio.from_thread import start_blocking_portal
 
 from agent_app.assembly import assembled
 from agent_app.web_server import WebServer
+from clients.ssh.shell import CommandResult
 from fleet import todo
 from fleet.keys import Keyring, KeyRole
 from fleet.operations.models import RESULTS, MachineResult
 from fleet.registry import events
 from fleet.settings import Settings
-from tasks.machines.shell import CommandResult
 from tests.integration.conftest import OPERATOR_KEY, Api
 from tests.support.agent import agent_settings
 from tests.support.agent_prefect import PrefectStage
@@ -26,7 +27,7 @@ from tests.support.waiting import wait_for
 
 DONE = CommandResult(exit_code=1, stdout="walrus one\nwalrus two", stderr="a\nwalrus", cut=False)
 RESULT = MachineResult(
-    machine="lab-1", status="failed", outcome="failed", detail=DONE.failure, **DONE.model_dump()
+    machine="lab-1", status="failed", outcome="failed", detail=DONE.failure, **asdict(DONE)
 )
 
 

@@ -6,11 +6,13 @@ import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from agent_app.errors import ToolRefused
 from agent_app.models import Risk
-from agent_app.tools.machines.command_risk import judge_command, load_patterns, make_patterns
-from agent_app.tools.machines.ssh import check_command, show_command
+from catalogue.command_risk import judge_command, load_patterns, make_patterns
+from catalogue.parameters import values_in
+from catalogue.subjects.commands import run_command
 from clients.ssh.client import Reached, judge_connection
+from fleet.errors import InvalidRequest
+from fleet.remote_text import show_command
 
 META = ";|&$`><\n\r\t\\\"'(){}[]*?~#! \0"
 READING = (
@@ -292,8 +294,8 @@ def test_an_unknown_placeholder_is_an_error() -> None:
 )
 def test_what_is_no_command_is_refused(argv: object) -> None:
     """Only a list of 1 to 64 words without a NUL."""
-    with pytest.raises(ToolRefused):
-        check_command(argv)
+    with pytest.raises(InvalidRequest):
+        run_command.heading(values_in(run_command.parameters, {"command": argv}))
 
 
 @given(st.lists(st.text(min_size=1, max_size=20), min_size=1, max_size=5))

@@ -1,21 +1,25 @@
-"""Run commands on one machine from a flow's thread."""
+"""Run commands on one machine, from a thread without an event loop.
 
-import asyncio
+The catalogue imports this module, so its slow imports wait for the first command.
+"""
+
 from collections.abc import Sequence
 from dataclasses import dataclass
+from typing import TYPE_CHECKING
 
-from clients.ssh.client import error_output, run_bounded
 from fleet.errors import ConfigurationFailed
-from fleet.host.ssh_logins import login
-from fleet.models import Frozen, Machine
 from fleet.remote_text import sanitize
-from fleet.settings import Settings
+
+if TYPE_CHECKING:
+    from fleet.models import Machine
+    from fleet.settings import Settings
 
 _SECONDS = 60.0
 _OUTPUT_LIMIT = 2**20
 
 
-class CommandResult(Frozen):
+@dataclass(frozen=True)
+class CommandResult:
     """A command's exit code and printable output; `cut` means the output was truncated."""
 
     exit_code: int
@@ -30,10 +34,25 @@ class CommandResult(Frozen):
 
 @dataclass(frozen=True)
 class Shell:
-    """Runs commands over SSH. Raises SSH errors such as Unreachable and CommandInterrupted."""
+    """Runs commands over SSH. Raises SSH errors such as Unreachable and CommandInterrupted.
 
-    settings: Settings
-    machine: Machine
+    In a preview somebody is waiting, so a machine that is known to be down is not tried.
+    """
+
+    settings: "Settings"
+    machine: "Machine"
+    is_preview: bool = False
+
+    @property
+    def user(self) -> str:
+        """The account that Muster logs in with."""
+        from fleet.host.ssh_logins import login  # noqa: PLC0415
+
+        return login(self.settings, self.machine).user
+
+    @property
+    def is_skipped(self) -> bool:
+        return self.is_preview and self.machine.health.status in {"off", "offline"}
 
     def run(
         self,
@@ -43,7 +62,14 @@ class Shell:
         limit: int = _OUTPUT_LIMIT,
         as_root: bool = True,
     ) -> CommandResult:
-        if as_root and login(self.settings, self.machine).user != "root":
+        import asyncio  # noqa: PLC0415
+
+        from clients.ssh.client import error_output, run_bounded  # noqa: PLC0415
+        from fleet.host.ssh_options import unreachable  # noqa: PLC0415
+
+        if self.is_skipped:
+            raise unreachable(self.machine, f"it is {self.machine.health.status}")
+        if as_root and self.user != "root":
             argv = ["sudo", "--non-interactive", *argv]
         ended = asyncio.run(
             run_bounded(self.settings, self.machine, list(argv), seconds=seconds, limit=limit)

@@ -16,7 +16,7 @@ from typing import Any
 
 import yaml
 
-from agent_app.models import Risk
+from catalogue.operation import Risk
 
 LIST = Path(__file__).with_name("reading_commands.yaml")
 # No word with any other letter is ever held to read, whatever the list says.

@@ -1,0 +1,33 @@
+"""Find the catalogue's entries."""
+
+import importlib
+import pkgutil
+from functools import cache
+from pathlib import Path
+from typing import TypeVar
+
+from catalogue import subjects
+from catalogue.operation import Operation
+
+T = TypeVar("T")
+
+
+def declared(kind: type[T]) -> list[T]:
+    """All entries of this class in the subjects' files, in their order."""
+    names = (f"{subjects.__name__}.{each.name}" for each in pkgutil.iter_modules(subjects.__path__))
+    modules = map(importlib.import_module, names)
+    return [each for module in modules for each in vars(module).values() if isinstance(each, kind)]
+
+
+@cache
+def _built_in() -> dict[str, Operation]:
+    return {each.name: each for each in declared(Operation)}
+
+
+def operations(site: Path | None = None) -> dict[str, Operation]:
+    """Muster's operations by name, and with `site` also the owner's that can be read."""
+    if site is None or not (site / "operations").is_dir():
+        return dict(_built_in())
+    from catalogue.site import read_operations  # noqa: PLC0415 - slow
+
+    return _built_in() | read_operations(site, _built_in().values())[0]

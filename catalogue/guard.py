@@ -1,0 +1,204 @@
+"""The one check that every change passes, in its preview and again under its lock. Pure.
+
+It works out what a disturbance would cost. A loss that Muster could not repair is refused; any
+other is named, and must be accepted.
+"""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from fnmatch import fnmatchcase
+
+from catalogue.operation import Disturbance, refusal
+from clients.cluster.workload import Snapshot
+from fleet.cluster.servers import failure_tolerance
+from fleet.cluster.status import ClusterStatus
+from fleet.messages import Text
+from fleet.operations.impact import Allocation
+from fleet.remote_text import sanitize
+
+Disturbances = Mapping[str, Disturbance]
+"""By the name of the machine."""
+
+KINDS = ("ssh", "network", "boot", "muster", "quorum", "only-server", "job", "run")
+UNATTENDED = ("muster", "only-server", "job")
+"""What no reboot of such a machine can avoid. Automatic reboots accept it."""
+
+# By the kind of loss: what a machine cannot do without, and what only some machines need.
+_VITAL_PACKAGES = {
+    "ssh": "openssh-server openssh-client sudo python3 python3-minimal",
+    "network": "iproute2",
+    "boot": "systemd systemd-sysv init udev dbus",
+}
+_LIKELY_PACKAGES = {
+    "network": "ifupdown* network-manager netplan.io dhcpcd* isc-dhcp-client wpasupplicant "
+    "systemd-resolved firmware-*",
+    "boot": "linux-image-* grub-* grub2* shim-signed* systemd-boot* initramfs-tools* dracut* lvm2 "
+    "mdadm cryptsetup*",
+}
+_VITAL_UNITS = {
+    "ssh": "ssh sshd systemd-user-sessions",
+    "network": "networking NetworkManager systemd-networkd ifup@* dhcpcd* wpa_supplicant*",
+}
+_LIKELY_UNITS = {
+    "network": "systemd-resolved",
+    "boot": "dbus systemd-udev* systemd-journald systemd-logind systemd-remount-fs lvm2-*",
+}
+_CONTROL_NODE = "nginx nginx-common postgresql postgresql-[0-9]* postgresql@* dnsmasq* python3-venv"
+_OWN_UNITS = "muster muster-api muster-prefect muster-engine muster-worker muster-agent"
+_AGENTS = "consul nomad"
+_DRIVERS = "docker docker.io containerd"
+_OWN_JOB = "pipecatapp"
+
+
+@dataclass(frozen=True)
+class Situation:
+    """The fleet as the guard sees it. `cluster` is None if it has no leader or was not asked."""
+
+    members: Collection[str] = ()
+    control_node: str | None = None
+    cluster: Snapshot | None = None
+    logins: Mapping[str, str] = field(default_factory=dict)
+    """The account that Muster uses, by machine."""
+    runs: Sequence[str] = ()
+    """Other work in progress, in words."""
+
+
+@dataclass(frozen=True)
+class Loss:
+    kind: str
+    text: Text
+    is_refused: bool = False
+    is_passing: bool = False
+    """It follows from the moment, such as another server's outage; no schedule accepts it."""
+
+
+def losses(disturbances: Disturbances, situation: Situation) -> list[Loss]:
+    """All that these disturbances would cost, refusals first."""
+    found = [
+        loss for name, each in disturbances.items() for loss in _on_machine(name, each, situation)
+    ]
+    found += _of_cluster(
+        {name: each for name, each in disturbances.items() if name in situation.members}, situation
+    )
+    own = disturbances.get(situation.control_node or "")
+    if own and interrupts_muster(own) and situation.runs:
+        runs = sanitize(", ".join(situation.runs), 300)
+        found.append(Loss("run", Text("loss-runs", runs=runs), is_passing=True))
+    return sorted(found, key=lambda loss: not loss.is_refused)
+
+
+def enforce(found: Sequence[Loss], accepted: Collection[str] = KINDS) -> None:
+    """Raise InvalidRequest for a loss that is refused, or whose kind was not accepted."""
+    for loss in found:
+        if loss.is_refused:
+            raise refusal("loss-refused", loss=loss.text)
+        if loss.kind not in accepted:
+            raise refusal("loss-not-accepted", loss=loss.text)
+
+
+def touches_cluster(disturbance: Disturbance) -> bool:
+    """Whether it matters to the cluster, if it happens to a member."""
+    names = (*disturbance.stops, *disturbance.restarts, *disturbance.removes)
+    return bool(disturbance.outage or disturbance.drains or _among(names, f"{_AGENTS} {_DRIVERS}"))
+
+
+def interrupts_muster(disturbance: Disturbance) -> bool:
+    """Whether it ends Muster's runs, if it happens to the control node."""
+    names = (*disturbance.stops, *disturbance.restarts)
+    return bool(disturbance.outage or _among(names, f"{_CONTROL_NODE} {_OWN_UNITS}"))
+
+
+def _on_machine(name: str, change: Disturbance, situation: Situation) -> Iterator[Loss]:
+    vital_packages, vital_units = dict(_VITAL_PACKAGES), dict(_VITAL_UNITS)
+    likely_packages = dict(_LIKELY_PACKAGES)
+    restarts = {"network": _VITAL_UNITS["network"]}
+    accounts = {"ssh": f"root {situation.logins.get(name, '')}"}
+    if name == situation.control_node:
+        vital_packages["muster"] = _CONTROL_NODE
+        vital_units["muster"] = restarts["muster"] = f"{_CONTROL_NODE} {_OWN_UNITS}"
+        accounts["muster"] = "musterd postgres"
+        if change.outage:
+            yield Loss("muster", Text("loss-control-node", machine=name))
+    if name in situation.members:
+        vital_packages["quorum"] = _AGENTS
+        likely_packages["network"] += " dnsmasq*"  # it resolves the cluster's names
+    for verb, names, table, is_vital in (
+        ("removes", change.removes, vital_packages, True),
+        ("removes", change.removes, likely_packages, False),
+        ("stops", change.stops, vital_units, True),
+        ("stops", change.stops, _LIKELY_UNITS, False),
+        ("restarts", change.restarts, restarts, False),
+        ("removes", change.users, accounts, True),
+    ):
+        for kind, patterns in table.items():
+            if hit := sanitize(", ".join(_among(names, patterns)), 200):
+                text = Text("loss-part", verb=verb, names=hit, machine=name, kind=kind)
+                yield Loss(kind, text, is_refused=is_vital and not change.is_guess)
+    if _OWN_JOB in change.jobs:
+        yield Loss("muster", Text("loss-own-job", job=_OWN_JOB))
+
+
+def _of_cluster(disturbances: Disturbances, situation: Situation) -> Iterator[Loss]:
+    touching = {name: each for name, each in disturbances.items() if touches_cluster(each)}
+    if not touching:
+        return
+    if situation.cluster is None:
+        yield Loss("quorum", Text("loss-unknown"), is_passing=True)
+        return
+    status, allocations = situation.cluster.status, situation.cluster.allocations
+
+    def gone(patterns: str) -> set[str]:
+        """Those that stay without these programs. They count together; the others take turns."""
+        return {
+            name
+            for name, each in touching.items()
+            if each.outage == "off" or _among((*each.stops, *each.removes), patterns)
+        }
+
+    away = [n for n, each in touching.items() if each.outage or _among(each.restarts, _AGENTS)]
+    if _costs_quorum(gone(_AGENTS), status):
+        yield Loss("quorum", Text("loss-quorum"))
+    elif any(_costs_quorum({name}, status) for name in away):
+        has_spare = failure_tolerance(len(status.servers)) > 0
+        yield Loss("quorum" if has_spare else "only-server", Text("loss-quorum"), False, has_spare)
+    jobs = _interrupted(gone(f"nomad {_DRIVERS}"), allocations)
+    eligible = {each.name for each in status.members if each.runs_jobs and not each.is_drained}
+    for name, each in touching.items():
+        if each.outage or each.drains or _among(each.restarts, _DRIVERS):
+            is_drained = each.drains or (bool(each.outage) and name != situation.control_node)
+            jobs |= _interrupted({name}, allocations, moves=is_drained and bool(eligible - {name}))
+    if jobs:
+        names = sanitize(", ".join(sorted(jobs)))
+        yield Loss("job", Text("loss-jobs", jobs=names, count=len(jobs)))
+
+
+def _costs_quorum(down: set[str], status: ClusterStatus) -> bool:
+    left = sum(server.is_in and server.name not in down for server in status.servers)
+    takes_one = any(server.is_alive and server.name in down for server in status.servers)
+    return takes_one and 2 * left <= len(status.servers)
+
+
+def _interrupted(down: set[str], running: Sequence[Allocation], *, moves: bool = False) -> set[str]:
+    """The jobs that lose a group's last instance. A drain `moves` a service's one at a time."""
+    groups = defaultdict[tuple[str, str], list[Allocation]](list)
+    for each in running:
+        groups[each.job, each.group].append(each)
+    return {
+        job
+        for (job, _), instances in groups.items()
+        if any(each.machine in down for each in instances)
+        and not any(each.is_healthy and each.machine not in down for each in instances)
+        and not (
+            moves and sum(each.is_healthy and each.kind == "service" for each in instances) > 1
+        )
+    }
+
+
+def _among(names: Iterable[str], patterns: str) -> list[str]:
+    """The packages, units or accounts that match a pattern, without architecture or unit type."""
+    bare = {name.partition(":")[0] for name in names}
+    bare = {
+        n.removesuffix(".service").removesuffix(".socket").removesuffix(".target") for n in bare
+    }
+    return sorted(name for name in bare if any(fnmatchcase(name, p) for p in patterns.split()))

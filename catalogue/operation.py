@@ -1,0 +1,150 @@
+"""The declaration of an operation. CONTRIBUTING.md has the recipe."""
+
+import inspect
+from collections.abc import Callable, Generator, Mapping, Sequence
+from dataclasses import dataclass
+from enum import StrEnum
+from typing import TYPE_CHECKING, Any, Literal, TypeVar
+
+from catalogue.parameters import Parameter, parameters_of
+from fleet.errors import InvalidRequest, MusterError
+from fleet.messages import Text, localized
+
+if TYPE_CHECKING:
+    from clients.cluster.nomad_jobs import Jobs
+    from fleet.models import Machine
+    from fleet.operations.models import MachineResult
+    from fleet.settings import Settings
+    from flows.steps.actors import ClusterActor, MachineActor
+
+T = TypeVar("T")
+
+
+class Risk(StrEnum):
+    """A call's risk level: read-only, modifying or destructive."""
+
+    READ = "read"
+    WRITE = "write"
+    DESTRUCTIVE = "destructive"
+
+
+@dataclass(frozen=True)
+class Disturbance:
+    """What a change takes away from a machine. The guard works out what that would cost."""
+
+    outage: Literal["reboot", "off"] | None = None
+    removes: tuple[str, ...] = ()
+    """Debian packages."""
+    stops: tuple[str, ...] = ()
+    """Units that are stopped, or that will not start at the next boot."""
+    restarts: tuple[str, ...] = ()
+    users: tuple[str, ...] = ()
+    """Accounts that are removed."""
+    drains: bool = False
+    """The cluster's jobs must leave the machine."""
+    jobs: tuple[str, ...] = ()
+    """Jobs of the cluster that the request itself stops."""
+    machine: str = ""
+    """The machine, for an operation on the cluster."""
+    is_guess: bool = False
+    """It was read from a command line, so `force` can overrule a refusal."""
+
+
+@dataclass(frozen=True)
+class Change:
+    """What an operation is about to do. `disturbs` replaces what its declaration expected."""
+
+    preview: Text
+    disturbs: Disturbance | None = None
+
+
+@dataclass(frozen=True)
+class Cluster:
+    """What an operation on the cluster may look at."""
+
+    settings: "Settings"
+    fleet: "list[Machine]"
+
+    def jobs(self, work: "Callable[[Jobs], T]") -> T:
+        """Call `work` with the client for Nomad's jobs."""
+        from clients.cluster.workload import on_jobs  # noqa: PLC0415 - slow
+
+        return on_jobs(self.settings, self.fleet, work)
+
+
+Steps = Generator[Change, "MachineActor", "MachineResult"]
+ClusterSteps = Generator[Change, "ClusterActor", "MachineResult"]
+Values = Mapping[str, Any]
+
+
+@dataclass(frozen=True)
+class Operation:
+    """A change to machines or to the cluster.
+
+    `steps` is a generator that yields once. Up to there it only looks, and raises `refusal` for a
+    request that cannot work; that part is the preview. The flow runs it again under the lock, asks
+    the guard, and resumes it with the means to act. It then verifies, and returns the result.
+    """
+
+    name: str
+    """The name of its flow and its deployment. Its title is the message `operation-NAME`."""
+    command: str
+    tool: str
+    help: str
+    parameters: tuple[Parameter, ...]
+    steps: Callable[..., Steps | ClusterSteps]
+    risk: Risk = Risk.WRITE
+    disturbs: Callable[[Values], Disturbance] = lambda _: Disturbance()
+    """What it is expected to disturb, without a look at a machine."""
+    heading: Callable[[Values], Sequence[Text]] = lambda _: ()
+    """Lines of the preview that come before those of the machines."""
+    sets: str = ""
+    """What it sets, such as "service {service}". A run that was due later supersedes it there."""
+    rolling: bool = False
+    """It takes one machine at a time, and stops at the first failure."""
+    on_cluster: bool = False
+    is_own: bool = False
+    """The owner has added it to the site folder."""
+
+    @property
+    def deployment(self) -> str:
+        return f"{self.name}/{self.name}"
+
+    @property
+    def summary(self) -> str:
+        return self.help.partition("\n")[0]
+
+    @property
+    def public(self) -> tuple[Parameter, ...]:
+        """The parameters that commands, tools and forms have."""
+        return tuple(each for each in self.parameters if not each.arg.internal)
+
+
+def operation(
+    command: str, *, name: str = "", tool: str = "", **more: Any
+) -> Callable[[Callable[..., Steps | ClusterSteps]], Operation]:
+    """Declare a function as an operation; `more` are fields of `Operation`.
+
+    Its first parameter is a machine's `Shell`, or the `Cluster`. Its docstring is the help. The
+    deployment and the tool are named after it, unless `name` or `tool` say otherwise.
+    """
+
+    def declare(steps: Callable[..., Steps | ClusterSteps]) -> Operation:
+        first = next(iter(inspect.signature(steps).parameters.values()))
+        return Operation(
+            name=name or steps.__name__.replace("_", "-"),
+            command=command,
+            tool=tool or steps.__name__,
+            help=inspect.cleandoc(steps.__doc__ or ""),
+            parameters=parameters_of(steps),
+            steps=steps,
+            on_cluster=first.annotation is Cluster,
+            **more,
+        )
+
+    return declare
+
+
+def refusal(key: str, /, **values: object) -> MusterError:
+    """The error for a request that cannot work, from the messages `key` and `key-remedy`."""
+    return localized(InvalidRequest, key, **values)

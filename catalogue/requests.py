@@ -1,0 +1,167 @@
+"""A request for an operation, from any entrance: its check, preview, title and flow parameters."""
+
+from collections.abc import Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor, wait
+from contextlib import closing
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any
+
+from catalogue import guard
+from catalogue.operation import Change, Cluster, Operation, Values, refusal
+from catalogue.parameters import as_arguments, values_in
+from catalogue.situation import observe
+from clients.ssh.shell import Shell
+from fleet.errors import InvalidRequest, MusterError
+from fleet.messages import Text, has_message, join_and, translate
+from fleet.models import Machine
+from fleet.remote_text import sanitize, show_command
+from fleet.schedules import describe_when, dump_when, load_when, next_run, parse_when
+from fleet.selection import select
+from fleet.settings import Settings
+
+Arguments = Mapping[str, Any]
+"""A tool's arguments. Commands and forms use them too."""
+
+_MOST_DETAILED = 40
+_AT_ONCE = 20
+_LOOK_SECONDS = 40.0
+_LONGEST_NAMES = 80
+
+
+@dataclass(frozen=True)
+class Request:
+    """A request that can work. `exact` are the arguments that the policy sees and the owner
+    approves: they name the machines with their ids, and the kinds of loss that are accepted.
+    """
+
+    exact: dict[str, Any]
+    losses: Sequence[guard.Loss]
+    lines: Sequence[Text]
+
+    def warnings(self, language: str = "en") -> list[str]:
+        return [loss.text.to(language) for loss in self.losses]
+
+    def preview(self, language: str = "en") -> str:
+        return "\n".join([*self.warnings(language), *(line.to(language) for line in self.lines)])
+
+
+def selected(given: Arguments, known: Sequence[Machine]) -> list[Machine]:
+    """The selected machines. Raises InvalidRequest if a machine's name was reassigned."""
+    chosen = select(given["machine"], known, given.get("exclude", ""))
+    if given.get("machine_id") not in {None, "", ",".join(machine.id for machine in chosen)}:
+        raise refusal("operation-name-reused", machines=given["machine"][:200])
+    return chosen
+
+
+def examine(
+    settings: Settings, known: Sequence[Machine], operation: Operation, given: Arguments
+) -> Request:
+    """Look at the machines and ask the guard. Raises MusterError for a request that cannot work.
+
+    A caller's own `force` and `accept` are ignored. Call it from a thread.
+    """
+    values = values_in(operation.parameters, given)
+    exact, lines = as_arguments(operation.parameters, values), list[Text]()
+    if given.get("when", "now").strip().lower() not in {"", "now"}:
+        when = parse_when(given["when"], datetime.now(settings.zone))
+        exact["when"], first = dump_when(when), next_run(when, datetime.now(settings.zone))
+        lines.append(Text("schedule-preview", first=f"{first:%F %H:%M}", zone=settings.zone.key))
+    lines += operation.heading(values)
+    expected = operation.disturbs(values)
+    if operation.on_cluster:
+        with closing(operation.steps(Cluster(settings, list(known)), **values)) as steps:
+            change = next(steps)
+        disturbs = change.disturbs or expected
+        disturbances = {disturbs.machine: disturbs}
+        lines.append(change.preview)
+    else:
+        chosen = selected(given, known)
+        exact["machine"] = ",".join(machine.name for machine in chosen)
+        exact["machine_id"] = ",".join(machine.id for machine in chosen)
+        changes = _look(settings, chosen[:_MOST_DETAILED], operation, values)
+        disturbances = dict.fromkeys((each.name for each in chosen), expected)
+        disturbances |= {name: each.disturbs for name, each in changes.items() if each.disturbs}
+        lines += [Text("preview-rolling")] if operation.rolling and chosen[1:] else []
+        lines += [Text("preview-line", machine=n, change=c.preview) for n, c in changes.items()]
+        if rest := chosen[_MOST_DETAILED:]:
+            lines.append(Text("preview-rest", machines=", ".join(each.name for each in rest)))
+    losses = guard.losses(disturbances, observe(settings, known, disturbances))
+    guard.enforce(losses)
+    accepted = [loss for loss in losses if not (loss.is_passing and "when" in exact)]
+    if accepted:
+        exact |= {"force": True, "accept": ",".join(sorted({loss.kind for loss in accepted}))}
+    if accepted != losses:
+        lines.insert(0, Text("preview-not-forced"))
+    return Request(exact, losses, lines)
+
+
+def _look(
+    settings: Settings, machines: Sequence[Machine], operation: Operation, values: Values
+) -> dict[str, Change]:
+    """The change on each machine. One that cannot be asked is left to the flow's own look."""
+
+    def look(machine: Machine) -> Change:
+        shell = Shell(settings, machine, is_preview=True)
+        try:
+            with closing(operation.steps(shell, **values)) as steps:
+                return next(steps)
+        except InvalidRequest:
+            raise
+        except MusterError as error:
+            if shell.is_skipped:
+                status = Text(f"health-status-{machine.health.status}")
+                return Change(Text("preview-down", status=status))
+            return Change(Text("preview-unchecked", reason=error.detail))
+
+    pool = ThreadPoolExecutor(_AT_ONCE)
+    looks = {machine.name: pool.submit(look, machine) for machine in machines}
+    done, _ = wait(looks.values(), _LOOK_SECONDS)
+    pool.shutdown(wait=False, cancel_futures=True)
+    slow = Change(Text("preview-unchecked", reason=Text("preview-too-slow")))
+    return {name: each.result() if each in done else slow for name, each in looks.items()}
+
+
+def flow_parameters(operation: Operation, exact: Arguments, requested_by: str) -> dict[str, Any]:
+    """The flow's parameters for a request's exact arguments. Pure."""
+    parameters = values_in(operation.public, exact) | acceptance(exact)
+    if not operation.on_cluster:
+        parameters["machines"] = exact["machine"].split(",")
+        parameters["machine_ids"] = exact["machine_id"].split(",")
+    return parameters | {"requested_by": requested_by}
+
+
+def acceptance(exact: Arguments) -> dict[str, Any]:
+    """The flow's parameters that say which losses were accepted. Pure."""
+    kinds = exact.get("accept", "")
+    return {"force": bool(exact.get("force")), "accept": kinds.split(",") if kinds else None}
+
+
+def arguments_of(operation: Operation, parameters: Mapping[str, Any]) -> dict[str, Any]:
+    """The arguments that would ask for a run or a schedule with these parameters. Pure."""
+    machines = {} if operation.on_cluster else {"machine": ",".join(parameters.get("machines", ()))}
+    return as_arguments(operation.parameters, parameters) | machines
+
+
+def title(operation: Operation, exact: Arguments, language: str = "en") -> str:
+    """A title such as "Install htop on lab-1 and lab-2, every day at 18:00". Pure."""
+    words: dict[str, object] = {}
+    for each in operation.public:
+        value = exact.get(each.tool_name, "" if each.is_required else each.default)
+        if each.arg.joined_as and isinstance(value, str):
+            value = join_and(value.split(","), language)
+        words[each.name] = show_command(value) if isinstance(value, list) else value
+    names = exact.get("machine", "").split(",")
+    machines = subject = join_and(names, language)
+    if names[1:] and len(machines) > _LONGEST_NAMES:
+        # Some languages inflect "40 machines" differently after a preposition.
+        machines = translate("titles-machine-count", language, count=len(names))
+        subject = translate("operation-machine-count", language, count=len(names))
+    key = f"operation-{operation.name}"
+    if operation.is_own or not has_message(key):
+        said = ", ".join(f"{name}: {sanitize(str(value), 60)}" for name, value in words.items())
+        key = "operation-own"
+        words = {"what": operation.summary.rstrip("."), "values": said or "none"}
+    action = translate(key, language, **{"machines": machines, "subject": subject} | words)
+    when = exact.get("when")
+    return f"{action}, {describe_when(load_when(when), language)}" if when else action

@@ -1,0 +1,133 @@
+"""The owner's operations: playbooks in `operations/` of the site folder, with a header of comments.
+
+docs/operations.md describes the header.
+"""
+
+import keyword
+import re
+from collections.abc import Collection
+from itertools import takewhile
+from pathlib import Path
+from typing import Any, Literal
+
+from pydantic import BaseModel, Field, ValidationError
+
+from catalogue.operation import Change, Disturbance, Operation, Risk, Steps
+from catalogue.parameters import REQUIRED, Arg, Parameter
+from clients.ssh.shell import Shell
+from fleet.configuration.written import UndecodableText, read_written, read_yaml, yaml_value
+from fleet.errors import MusterError, SetupFailed
+from fleet.messages import Text
+from fleet.settings import CHECKOUT
+
+_NAME = re.compile(r"[a-z][a-z0-9]*(-[a-z0-9]+)*")
+_TAKEN = re.compile(
+    r"machines?|machine_ids?|exclude|except|when|force|accept|requested_by|on|plan|yes|json|as_json"
+    r"|help|shell|action|reboot|limit|hosts?|nodes?|ansible_.*"
+)
+_KINDS = {"text": str, "number": int, "flag": bool}
+_REMEDY = "Correct the file: see docs/operations.md#add-an-operation-of-your-own"
+
+
+class _Parameter(BaseModel, extra="forbid"):
+    help: str = Field(min_length=1)
+    type: Literal["text", "number", "flag"] = "text"
+    choices: tuple[str, ...] = ()
+    default: str | int | bool | None = None
+
+
+class _Disturbs(BaseModel, extra="forbid"):
+    reboots: bool = False
+    removes: tuple[str, ...] = ()
+    stops: tuple[str, ...] = ()
+    restarts: tuple[str, ...] = ()
+
+
+class _Header(BaseModel, extra="forbid"):
+    help: str = Field(min_length=1, max_length=1000)
+    parameters: dict[str, _Parameter] = {}
+    disturbs: _Disturbs = _Disturbs()
+    destructive: bool = False
+
+
+def read_operations(
+    site: Path, built_in: Collection[Operation]
+) -> tuple[dict[str, Operation], dict[str, MusterError]]:
+    """The owner's operations, and the error for each file that is none; both by name."""
+    taken = {word for each in built_in for word in (each.name, each.tool.replace("_", "-"))}
+    taken |= {each.command.split()[0] for each in built_in}
+    taken |= {each["name"] for each in read_yaml(CHECKOUT / "prefect.yaml")["deployments"]}
+    found, errors = {}, {}
+    for path in sorted((site / "operations").glob("[!.]*")):
+        name = path.stem.lower().replace("_", "-")
+        if path.suffix.lower() not in {".yaml", ".yml"}:
+            continue
+        try:
+            if not _NAME.fullmatch(name) or name in taken or name in found:
+                raise _wrong(path, "its name is taken, or has more than letters, digits and -")
+            found[name] = _operation(name, path, _header(path))
+        except MusterError as error:
+            errors[name] = error
+    return found, errors
+
+
+def _header(path: Path) -> _Header:
+    lines = [line for line in read_written(path).splitlines() if line.strip() not in {"", "---"}]
+    comments = [line[1:] for line in takewhile(lambda line: line.startswith("#"), lines)]
+    start = next((n for n, line in enumerate(comments) if line.strip().lower() == "muster:"), None)
+    if start is None:
+        raise _wrong(path, "it does not begin with the comment `# muster:`")
+    indent = len(comments[start]) - len(comments[start].lstrip())
+    inner = takewhile(lambda line: not line[: indent + 1].strip(), comments[start + 1 :])
+    try:
+        return _Header.model_validate(yaml_value("\n".join(inner)))
+    except UndecodableText as error:
+        raise _wrong(path, f"in its header, {error}") from None
+    except ValidationError as error:
+        first = error.errors()[0]
+        place = ".".join(map(str, first["loc"])) or "its header"
+        raise _wrong(path, f"{place}: {first['msg']}") from None
+
+
+def _operation(name: str, path: Path, header: _Header) -> Operation:
+    def steps(shell: Shell, **values: Any) -> Steps:
+        shell.run(["true"], as_root=False)
+        actor = yield Change(Text("own-preview", playbook=f"operations/{path.name}"))
+        with actor.out_of_service():
+            changed = actor.play(path, values)
+        return actor.result("played", detail=name, count=changed)
+
+    named = header.disturbs.model_dump(exclude={"reboots"})
+    disturbance = Disturbance(outage="reboot" if header.disturbs.reboots else None, **named)
+    return Operation(
+        name=name,
+        command=name,
+        tool=name.replace("-", "_"),
+        help=header.help,
+        parameters=tuple(_parameter(path, *each) for each in header.parameters.items()),
+        steps=steps,
+        risk=Risk.DESTRUCTIVE if header.destructive else Risk.WRITE,
+        disturbs=lambda _: disturbance,
+        rolling=header.disturbs.reboots,
+        is_own=True,
+    )
+
+
+def _parameter(path: Path, name: str, given: _Parameter) -> Parameter:
+    if (
+        not re.fullmatch(r"[a-z][a-z0-9_]*", name)
+        or _TAKEN.fullmatch(name)
+        or keyword.iskeyword(name)
+    ):
+        raise _wrong(path, f"the parameter {name!r} needs another name")
+    kind, default = _KINDS[given.type], given.default
+    if default is None:
+        default = False if kind is bool else REQUIRED
+    elif type(default) is not kind:
+        raise _wrong(path, f"the default of {name} is no {given.type}")
+    annotation: Any = Literal[given.choices] if given.choices else kind  # pyright: ignore
+    return Parameter(name, annotation, Arg(given.help, least=-(2**31), most=2**31), default)
+
+
+def _wrong(path: Path, cause: str) -> SetupFailed:
+    return SetupFailed(f"{path} is no operation: {cause}.", remedy=_REMEDY)

@@ -1,0 +1,41 @@
+"""Observe what the guard needs to know, and no more. Call it from a thread."""
+
+import asyncio
+from collections.abc import Sequence
+from contextlib import closing, suppress
+
+from catalogue.guard import Disturbances, Situation, interrupts_muster, touches_cluster
+from clients.cluster import workload
+from clients.prefect.client import Prefect
+from clients.prefect.failures import NOT_RECORDED
+from clients.ssh.shell import Shell
+from fleet.cluster import servers
+from fleet.errors import MusterError
+from fleet.models import Machine
+from fleet.settings import Settings
+from fleet.states import MachineState
+
+
+def observe(
+    settings: Settings, fleet: Sequence[Machine], disturbances: Disturbances, own_run: str = ""
+) -> Situation:
+    """The situation in which these disturbances would happen."""
+    members = {each.name for each in servers.members(fleet)}
+    control_node, cluster, runs = workload.control_node(fleet), None, []
+    if any(name in members and touches_cluster(each) for name, each in disturbances.items()):
+        with suppress(MusterError):  # the guard counts that as a loss
+            cluster = asyncio.run(workload.snapshot(settings, fleet))
+    if (own := disturbances.get(control_node or "")) and interrupts_muster(own):
+        runs = [f"{m.name} ({m.state})" for m in fleet if m.state is MachineState.INSTALLING]
+        with suppress(MusterError), closing(Prefect(settings)) as prefect:  # else nothing can start
+            runs += [
+                f"{run.deployment} ({run.name})"
+                for run in prefect.live_runs()
+                if run.id != own_run and not run.parent_task_run_id and run.flow not in NOT_RECORDED
+            ]
+    logins = {
+        each.name: Shell(settings, each).user
+        for each in fleet
+        if each.name in disturbances and disturbances[each.name].users
+    }
+    return Situation(members, control_node, cluster, logins, runs)

@@ -1,0 +1,91 @@
+"""Run any command on machines."""
+
+import posixpath
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import asdict
+from typing import Annotated
+
+from catalogue.operation import Change, Disturbance, Risk, Steps, Values, operation, refusal
+from catalogue.parameters import Arg
+from clients.ssh.shell import Shell
+from fleet.messages import Text
+from fleet.remote_text import show_command
+
+Command = Annotated[
+    list[str],
+    Arg(
+        "The program and its arguments; no shell interprets them.",
+        example="systemctl status ssh",
+        pattern=r"[^\x00]{0,4096}",
+        most=64,
+    ),
+]
+Seconds = Annotated[int, Arg("Seconds for each machine.", least=1, most=3600, option="--timeout")]
+
+_FIELDS = {
+    "removes": r"apt(-get|itude)? (auto)?(remove|purge)|dpkg (-r|-P|--remove|--purge)",
+    "stops": r"systemctl (stop|disable|mask|kill)",
+    "restarts": r"systemctl (restart|try-restart|reload-or-restart)",
+    "users": r"(userdel|deluser)\b",
+}
+_OUTAGE = re.compile(
+    r"(systemctl )?(?:(reboot|soft-reboot|kexec)|poweroff|halt|shutdown|suspend)\b"
+)
+_WRAPPERS = {"sudo", "env", "nohup", "nice", "exec", "sh", "bash", "dash"}
+
+
+def disturbance_of(argv: Sequence[str]) -> Disturbance:
+    """What well-known commands disturb, also in a short script. Others pass for harmless. Pure."""
+    found, outage = dict.fromkeys(_FIELDS, tuple[str, ...]()), None
+    for words in _simple_commands(argv):
+        line = " ".join(words)
+        if down := _OUTAGE.match(line):
+            outage = "reboot" if down[2] or "-r" in words else "off"
+        for field, pattern in _FIELDS.items():
+            found[field] += tuple(words[1:]) if re.match(pattern, line) else ()
+    return Disturbance(outage, is_guess=True, **found)  # pyright: ignore[reportArgumentType]
+
+
+def _simple_commands(argv: Sequence[str]) -> Iterator[list[str]]:
+    """Each program with its operands, without wrappers and without most options."""
+    for part in re.split(r"[;&|\n()`]", " ".join(argv)):
+        words = [word.strip("'\"") for word in part.split()]
+        words = [w for w in words if w[:1] != "-" or w in {"-r", "-P", "--remove", "--purge"}]
+        while words and (posixpath.basename(words[0]) in _WRAPPERS or "=" in words[0]):
+            del words[0]
+        match words:
+            case ["service", unit, verb, *_]:
+                yield ["systemctl", verb, unit]
+            case [program, *operands] if program.endswith(("dpkg", "shutdown")):
+                yield [posixpath.basename(program), *operands]
+            case [program, *operands]:
+                yield [posixpath.basename(program), *(w for w in operands if w[:1] != "-")]
+
+
+def _heading(values: Values) -> list[Text]:
+    from catalogue.command_risk import judge_command  # noqa: PLC0415 - slow
+
+    argv = values["command"]
+    if not argv[0].strip():
+        raise refusal("command-without-program")
+    return [Text(f"preview-command-{judge_command(argv)}", command=show_command(argv))]
+
+
+@operation(
+    "run",
+    tool="ssh",
+    risk=Risk.DESTRUCTIVE,
+    disturbs=lambda values: disturbance_of(values["command"]),
+    heading=_heading,
+)
+def run_command(shell: Shell, command: Command, seconds: Seconds = 30) -> Steps:
+    """Run a command on machines, without a shell: muster run --on all -- df -h"""
+    actor = yield Change(Text("preview-login", address=shell.machine.address, user=shell.user))
+    limit = shell.settings.tool_output_limit
+    done = actor.step(
+        "run", lambda: shell.run(command, seconds=seconds, limit=limit, as_root=False)
+    )
+    if done.exit_code:
+        return actor.result("failed", "failed", detail=done.failure, **asdict(done))
+    return actor.result("ran", **asdict(done))

@@ -1,0 +1,163 @@
+"""Debian packages on machines."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import Annotated
+
+from catalogue.operation import Change, Disturbance, Steps, Values, operation, refusal
+from catalogue.parameters import Arg
+from clients.ssh.shell import Shell
+from fleet.errors import ConfigurationFailed, MirrorUnreachable
+from fleet.messages import Text
+from fleet.operations import apt
+from fleet.remote_text import sanitize
+
+Packages = Annotated[
+    list[str],
+    Arg(
+        "Debian packages, without versions or patterns.",
+        example="htop",
+        pattern=apt.PACKAGE,
+        most=50,
+        clean=apt.package_named,
+        joined_as="package",
+    ),
+]
+Reboot = Annotated[bool, Arg("Reboot where an update needs it.")]
+
+_SECONDS = 300.0
+_SHOWN = 6
+
+
+@operation("package install", tool="install_package", sets="package {packages}")
+def install_packages(shell: Shell, packages: Packages) -> Steps:
+    """Install Debian packages. They are restored if a machine is reinstalled."""
+    plan = _plan(shell, apt.planned_install(*packages))
+    # A package may be newer than the lists. Removals are checked against the lists that apply.
+    if plan.unknown or plan.error or (plan.removes and not shell.is_preview):
+        _refresh(shell, may_fail=not plan.unknown)
+        plan = _plan(shell, apt.planned_install(*packages))
+    _require_possible(shell, plan)
+    actor = yield Change(plan_text(plan), Disturbance(removes=plan.removes))
+    command = apt.install(*packages, may_remove=bool(plan.removes))
+    done = actor.step("install", lambda: _apt(shell, command), retry=actor.is_expected_up)
+    _verify(shell, [name for name in packages if not done.state(name).works])
+    actor.run.records.remember_packages(actor.machine.id, packages)
+    actor.run.records.forget_packages(actor.machine.id, plan.removes)
+    was_there = all(plan.state(name).works for name in packages)
+    return actor.result(
+        "already-installed" if was_there and not done.changes else "installed",
+        detail=", ".join(packages),
+        count=len(packages),
+        notes={"removed": ", ".join(plan.removes)} if plan.removes else {},
+    )
+
+
+@operation(
+    "package remove",
+    tool="remove_package",
+    disturbs=lambda values: Disturbance(removes=tuple(values["packages"])),
+    sets="package {packages}",
+)
+def remove_packages(shell: Shell, packages: Packages) -> Steps:
+    """Remove Debian packages, and those that depend on them."""
+    plan = _plan(shell, apt.planned_removal(*packages))
+    # A remembered package can be forgotten although no source has it any more.
+    unknown = tuple(name for name in plan.unknown if name not in shell.machine.packages)
+    _require_possible(shell, replace(plan, unknown=unknown))
+    actor = yield Change(plan_text(plan), Disturbance(removes=plan.removes))
+    if plan.removes:
+        command = apt.remove(*plan.removes)
+        done = actor.step("remove", lambda: _apt(shell, command), retry=actor.is_expected_up)
+        _verify(shell, [name for name in plan.removes if done.state(name).is_present])
+    actor.run.records.forget_packages(actor.machine.id, [*packages, *plan.removes])
+    if not plan.removes:
+        return actor.result("not-installed", detail=", ".join(packages))
+    return actor.result("removed", detail=", ".join(plan.removes), count=len(plan.removes))
+
+
+def _of_an_update(values: Values) -> Disturbance:
+    outage = "reboot" if values["reboot"] else None
+    return Disturbance(outage, restarts=("consul", "nomad"), drains=True)
+
+
+@operation("update", tool="update_machine", disturbs=_of_an_update, rolling=True)
+def update_machines(shell: Shell, reboot: Reboot = False) -> Steps:
+    """Install all updates, one machine at a time."""
+
+    def needs_reboot() -> bool:
+        return shell.run(apt.IS_REBOOT_REQUIRED).exit_code == 0
+
+    if not shell.is_preview:
+        _apt(shell, apt.refresh())
+    plan = _plan(shell, apt.planned_upgrade())
+    _require_possible(shell, plan)
+    # The preview's lists may be old, so it cannot rule out an update.
+    has_work = shell.is_preview or bool(plan.installs) or (reboot and needs_reboot())
+    actor = yield Change(plan_text(plan), None if has_work else Disturbance())
+    count = 0
+    if has_work or actor.was_interrupted:
+        with actor.out_of_service():
+            count = actor.step("upgrade", lambda: _apt(shell, apt.upgrade()), retry=True).changes
+            if reboot and not actor.is_control_node and needs_reboot():
+                actor.reboot()
+    kept = apt.kept_back_in(shell.output(apt.KEPT_BACK, seconds=_SECONDS))
+    notes = {f"kept-{reason}": ", ".join(names) for reason, names in kept.items()}
+    state = "reboot-required" if needs_reboot() else "rebooted" if actor.has_rebooted else ""
+    if state == "reboot-required" and reboot and actor.is_control_node:
+        return actor.reboot_control_node().model_copy(update={"notes": notes})
+    if kept:
+        notes |= {state: ""} if state else {}
+        return actor.result("updated-partly", count=count, notes=notes)
+    return actor.result(f"updated-{state}" if state else "updated", count=count)
+
+
+def plan_text(plan: apt.Report) -> Text:
+    """A summary of apt's simulation. Removals are listed in full. Pure."""
+    shown = ", ".join(plan.installs[:_SHOWN]) + (", …" if plan.installs[_SHOWN:] else "")
+    adds = Text("package-plan-install", count=len(plan.installs), names=sanitize(shown, 300))
+    gone = sanitize(", ".join(plan.removes), 2_000)
+    removes = Text("package-plan-remove", count=len(plan.removes), names=gone)
+    if plan.installs and plan.removes:
+        return Text("package-plan-both", adds=adds, removes=removes)
+    return adds if plan.installs else removes if plan.removes else Text("package-plan-nothing")
+
+
+def _plan(shell: Shell, command: Sequence[str]) -> apt.Report:
+    done = shell.run(command, seconds=_SECONDS)
+    # apt lists the packages last, so a cut simulation would look like "nothing to do".
+    if done.cut:
+        raise ConfigurationFailed("apt's simulation is too long to check.")
+    return apt.report_in(f"{done.stdout}\n{done.stderr}")
+
+
+def _require_possible(shell: Shell, plan: apt.Report) -> None:
+    machine = shell.machine.name
+    for name in plan.unknown:
+        key = "package-virtual" if name in plan.virtual else "package-unknown"
+        raise refusal(key, package=name, machine=machine)
+    if plan.error:
+        raise refusal("package-plan-fails", machine=machine, reason=plan.error)
+
+
+def _refresh(shell: Shell, *, may_fail: bool) -> None:
+    try:
+        _apt(shell, apt.refresh())
+    except MirrorUnreachable:
+        if not may_fail:
+            raise
+
+
+def _apt(shell: Shell, command: Sequence[str]) -> apt.Report:
+    done = shell.run(command, seconds=shell.settings.run_timeout)
+    if done.exit_code:
+        raise apt.error_in(f"{done.stdout}\n{done.stderr}")
+    return apt.report_in(done.stdout)
+
+
+def _verify(shell: Shell, wrong: Sequence[str]) -> None:
+    if wrong:
+        raise ConfigurationFailed(
+            f"apt reported success, but dpkg does not confirm it for {', '.join(wrong)}.",
+            remedy=f"See: muster run --on {shell.machine.name} -- dpkg --audit",
+        )

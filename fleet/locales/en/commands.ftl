@@ -1,0 +1,7 @@
+operation-run-command = Run “{ $command }” on { $machines }
+preview-login = at { $address } as { $user }
+preview-command-read = A read-only command: { $command }
+preview-command-write = A command that may change something: { $command }
+preview-command-destructive = A command that DESTROYS something or hides what it does: { $command }
+result-ran = The command succeeded on { $machine }.
+command-without-program = The command names no program.

@@ -1,0 +1,96 @@
+"""Build systemctl commands and parse their output; see systemd(1), "Unit states". Pure."""
+
+import re
+from dataclasses import dataclass
+
+from fleet.remote_text import sanitize
+
+SERVICE = r"^[A-Za-z0-9][A-Za-z0-9:_.@-]{0,199}(?![\s\S])"
+"""The name of one systemd unit; never an option or a glob."""
+POWER_UNITS = re.compile(
+    r"systemd-(poweroff|reboot|soft-reboot|halt|kexec|exit|suspend|hibernate|hybrid-sleep)"
+)
+
+_SHOW = """
+systemctl show -p Id,LoadState,ActiveState,SubState,Result \
+    -p InvocationID,Conflicts,TriggeredBy,SuccessAction,RefuseManualStart,RefuseManualStop \
+    -- "$1" || exit
+echo "Enabled=$(systemctl is-enabled -- "$1" 2>/dev/null)"
+"""
+# A stop or restart spreads to the units that require this one, or are bound to it or part of it.
+_DEPENDENTS = """
+set -f; new=$1; all=
+while [ -n "$new" ]; do
+    all="$all $new"
+    found=$(systemctl show --value -p RequiredBy,RequisiteOf,BoundBy,ConsistsOf -- $new); new=
+    for unit in $found; do case " $all $new " in *" $unit "*) ;; *) new="$new $unit" ;; esac; done
+done
+echo "Dependents=$all"
+"""
+# A program that fails at once has still "started", unless its unit waits for a notification.
+# systemd forgets a unit that has ended, so only the journal knows whether a condition skipped it.
+_WATCHED = f"""
+systemctl "$2" -- "$1" || echo "Error=$?"
+echo "First=$(systemctl show --value -p InvocationID -- "$1")"
+sleep 2
+{_SHOW}
+journalctl -q -o cat -n 1 -u "$1" |
+    grep -Eq "unmet condition|ondition check|'exec-condition'" && echo Skipped=yes
+true
+"""
+
+
+@dataclass(frozen=True)
+class Unit:
+    """A unit's properties, by their names in `systemctl show`."""
+
+    properties: dict[str, str]
+
+    def __getitem__(self, name: str) -> str:
+        return self.properties.get(name, "")
+
+    def names(self, *properties: str) -> tuple[str, ...]:
+        return tuple(dict.fromkeys(name for each in properties for name in self[each].split()))
+
+    @property
+    def runs(self) -> bool:
+        return self["ActiveState"] in {"active", "reloading", "refreshing"}
+
+    @property
+    def is_stopped(self) -> bool:
+        return self["ActiveState"] in {"inactive", "failed"}
+
+    @property
+    def after_start(self) -> str:
+        """How a start ended: "runs", "finished", "condition", "crashes" or "failed"."""
+        is_another = self["First"] not in {"", self["InvocationID"]} and not self.is_stopped
+        if is_another or self["SubState"].startswith("auto-restart"):
+            return "crashes"
+        if self.runs:
+            return "runs"
+        if self["ActiveState"] != "inactive" or self["Result"] != "success" or self["Error"]:
+            return "failed"
+        return "condition" if self["Skipped"] else "finished"
+
+
+def full_name(service: str) -> str:
+    """Never a target: starting reboot.target would bypass the drain and the guard."""
+    return service if service.endswith((".service", ".socket", ".timer")) else f"{service}.service"
+
+
+def show(unit: str) -> list[str]:
+    return ["sh", "-c", _SHOW + _DEPENDENTS, "sh", unit]
+
+
+def watched(verb: str, unit: str) -> list[str]:
+    """Start or restart a unit, and show it a moment later."""
+    return ["sh", "-c", _WATCHED, "sh", unit, verb]
+
+
+def last_log_lines(unit: str) -> list[str]:
+    return ["journalctl", "--quiet", "--no-pager", "--output=cat", "--lines=10", f"--unit={unit}"]
+
+
+def unit_in(output: str) -> Unit:
+    pairs = (line.partition("=") for line in output.splitlines())
+    return Unit({name: sanitize(value, 10_000) for name, _, value in pairs})

@@ -1,0 +1,3 @@
+"""The released name of a flow of the catalogue."""
+
+from flows.operations import restart_service as restart_service  # noqa: PLC0414

@@ -1,0 +1,57 @@
+"""The means to act, which an operation gets once the guard has let it pass."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, fields
+from pathlib import Path
+from threading import Semaphore
+from typing import Any, Self
+
+from clients.cluster.workload import Snapshot
+from fleet.operations.models import MachineResult
+from flows.runtime.runs import Run
+from flows.steps import maintenance, power_off, rolling, wake
+from flows.steps.target import Target
+from tasks.retry import Log
+
+_playbooks = Semaphore(4)  # each takes a core and 100 MB
+
+
+class MachineActor(Target):
+    """A machine under this run's lock."""
+
+    out_of_service = maintenance.out_of_service
+    wait_until_rejoined = maintenance.wait_until_rejoined
+    reboot = rolling.reboot_and_wait
+    reboot_control_node = rolling.reboot_control_node
+    power_off = power_off.power_off
+    wake = wake.wake_machine
+
+    @classmethod
+    def of(cls, target: Target, cluster: Snapshot | None, *, force: bool) -> Self:
+        actor = cls(**{each.name: getattr(target, each.name) for each in fields(target)})
+        actor.cluster, actor.force = cluster, force
+        return actor
+
+    def play(
+        self, playbook: Path, variables: Mapping[str, object] = {}, tags: Sequence[str] = ()
+    ) -> int:
+        """Run a playbook on this machine; returns how many tasks changed something."""
+        from flows.run_playbook import play_on_held  # noqa: PLC0415 - slow
+
+        with _playbooks:
+            return self.step(
+                f"run {playbook.name}",
+                lambda: play_on_held(self.run, self.machine, playbook, variables, tags),
+            )
+
+
+@dataclass(frozen=True)
+class ClusterActor:
+    """The cluster, for an operation on its jobs or members."""
+
+    run: Run
+    log: Log
+
+    def result(self, subject: str, outcome: str, **more: Any) -> MachineResult:
+        """A success. The job or machine `subject` is `$machine` in the message."""
+        return MachineResult(machine=subject, status="ok", outcome=outcome, **more)

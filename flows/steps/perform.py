@@ -1,0 +1,164 @@
+"""Perform an operation of the catalogue: lock, look, guard, act, verify."""
+
+import asyncio
+import time
+from collections.abc import Collection, Mapping
+from contextlib import nullcontext
+from dataclasses import replace
+from functools import partial
+from typing import Any, cast
+
+from prefect.logging import get_run_logger
+
+from catalogue import guard
+from catalogue.deployments import flow_signature
+from catalogue.operation import Change, Cluster, ClusterSteps, Disturbance, Operation, Steps, Values
+from catalogue.parameters import Parameter, values_in
+from catalogue.situation import observe
+from clients.cluster.connection import answering
+from clients.cluster.workload import Snapshot
+from fleet.operations.models import MachineResult
+from fleet.remote_text import sanitize, show_command
+from flows.runtime.runs import Run, current_run
+from flows.runtime.step import run_step
+from flows.steps import rolling
+from flows.steps.actors import ClusterActor, MachineActor
+from flows.steps.maintenance import maintenance_lock
+from flows.steps.operation import Batch, publish
+from flows.steps.target import Target
+
+_ELECTION_SECONDS = 45.0
+_POLL_SECONDS = 2.0
+
+
+def perform(operation: Operation, given: Mapping[str, Any]) -> str:
+    """Run an operation with its flow's parameters, and return the results in words.
+
+    Raises MusterError if it failed anywhere, or started too late.
+    """
+    given = values_in(flow_signature(operation), given)
+    values = {each.name: given[each.name] for each in operation.parameters}
+    accepted = given["accept"]
+    if accepted is None:
+        accepted = guard.KINDS if given["force"] else ()
+    if operation.on_cluster:
+        return _on_cluster(operation, values, accepted, given)
+    batch = Batch(operation.name, _subject(operation, values), operation.sets.format_map(values))
+    batch.select(given["machines"], given["machine_ids"] or (), given["requested_by"])
+    try:
+        batch.skip_if_missed()
+        _on_machines(batch, operation, values, accepted, force=given["force"])
+    finally:
+        publish(batch.results.values())
+    batch.raise_for_failures()
+    return batch.summary
+
+
+def check(run: Run, disturbances: guard.Disturbances, accepted: Collection[str]) -> Snapshot | None:
+    """Ask the guard. Returns the cluster's state, if it matters and jobs can move there.
+
+    An election and other runs get time to end. Raises InvalidRequest.
+    """
+    began, told = time.monotonic(), None
+    while True:
+        situation = observe(run.settings, run.records.fleet(), disturbances, run.id)
+        losses, waited = guard.losses(disturbances, situation), time.monotonic() - began
+        awaited = {
+            "quorum": situation.cluster is None and waited < _ELECTION_SECONDS,
+            "run": "run" not in accepted and waited < run.settings.lock_timeout / 2,
+        }
+        waits = [loss for loss in losses if loss.is_passing and awaited[loss.kind]]
+        guard.enforce([loss for loss in losses if loss not in waits], accepted)
+        if not waits:
+            is_lost = any(loss.kind == "quorum" and not loss.is_passing for loss in losses)
+            return None if is_lost else situation.cluster
+        if told != (told := waits[0].text.to("en")):
+            get_run_logger().info("Waiting for this to pass: %s", told)
+        time.sleep(_POLL_SECONDS)
+
+
+def _on_machines(
+    batch: Batch, operation: Operation, values: Values, accepted: Collection[str], *, force: bool
+) -> None:
+    run, expected = batch.run, operation.disturbs(values)
+    takes_turns = operation.rolling or guard.touches_cluster(replace(expected, outage=None))
+    takes_turns = takes_turns and not expected.is_guess
+    # Machines that go down side by side are checked together, before the first of them.
+    is_joint = not takes_turns and (bool(expected.outage) or expected.is_guess)
+
+    def act(target: Target, cluster: Snapshot | None = None) -> MachineResult:
+        def look() -> tuple[Steps, Change]:
+            steps = cast("Steps", operation.steps(target.shell, **values))
+            return steps, next(steps)
+
+        if takes_turns:
+            rolling.connect(target)
+        steps, change = target.step("look", look, retry=target.is_expected_up)
+        disturbs = Disturbance() if is_joint else change.disturbs or expected
+        disturbs = expected if target.was_interrupted else disturbs
+        if disturbs != Disturbance():
+            cluster = target.step("guard", lambda: check(run, {target.name: disturbs}, accepted))
+        return _finish(steps, MachineActor.of(target, cluster, force=force))
+
+    if takes_turns:
+        rolling.roll(batch, act)
+        return
+    members = [each.machine for each in batch.pending if each.is_member]
+    members = members if is_joint and guard.touches_cluster(expected) else []
+    with maintenance_lock(run) if members else nullcontext():
+        cluster = None
+        if is_joint:
+            silent = {each.name for each in members} - asyncio.run(answering(run.settings, members))
+            together = {each.name: expected for each in batch.pending if each.name not in silent}
+            cluster = run_step("guard", lambda: check(run, together, accepted))
+        last = [each for each in batch.pending if each.is_control_node and expected.outage]
+        action = partial(act, cluster=cluster)
+        batch.in_parallel(action, [each for each in batch.pending if each not in last])
+        failed = [each.machine for each in batch.results.values() if each.status == "failed"]
+        for own in last:
+            if failed:  # Retry needs the control node
+                batch.record(own, own.result("not-reached", "skipped", detail=failed[0]))
+            else:
+                batch.apply(action, own)
+
+
+def _on_cluster(
+    operation: Operation, values: Values, accepted: Collection[str], given: Mapping[str, Any]
+) -> str:
+    run, log, expected = current_run(), get_run_logger(), operation.disturbs(values)
+    log.info("%s, asked by %s.", operation.name, sanitize(given["requested_by"]))
+
+    def look() -> tuple[ClusterSteps, Change]:
+        cluster = Cluster(run.settings, run.records.fleet())
+        steps = cast("ClusterSteps", operation.steps(cluster, **values))
+        return steps, next(steps)
+
+    is_exclusive = operation.rolling or guard.touches_cluster(expected)
+    with maintenance_lock(run) if is_exclusive else nullcontext():
+        steps, change = run_step("look", look, retry=True)
+        disturbs = change.disturbs or expected
+        if disturbs != Disturbance():
+            run_step("guard", lambda: check(run, {disturbs.machine: disturbs}, accepted))
+        result = _finish(steps, ClusterActor(run, log))
+    publish([result])
+    log.info("%s", result.sentence())
+    return result.sentence()
+
+
+def _finish(steps: Any, actor: MachineActor | ClusterActor) -> MachineResult:
+    try:
+        steps.send(actor)
+    except StopIteration as end:
+        return end.value
+    raise TypeError("an operation yields once")
+
+
+def _subject(operation: Operation, values: Values) -> str:
+    """The required values: only a success with the same ones resolves an entry in TODO.md."""
+
+    def shown(parameter: Parameter, value: Any) -> str:
+        if parameter.arg.joined_as:
+            return ", ".join(value)
+        return show_command(value) if parameter.kind is list else str(value)
+
+    return " ".join(shown(p, values[p.name]) for p in operation.parameters if p.is_required)

@@ -36,17 +36,20 @@ class Folder(Frozen):
 
 
 class Volume(Folder):
-    """A host volume on `machine`. It was made on `origin`, and has old copies on `former`."""
+    """A host volume on `machine`. It was made on `origin`; `former` has old copies' paths."""
 
     name: str
     machine: str
     origin: str
-    former: tuple[str, ...] = ()
+    former: Mapping[str, str] = {}
 
     @property
     def id(self) -> str:
         """Identifies the volume's backups, also after a move."""
         return f"{self.origin}/{self.name}"
+
+    def is_old_copy(self, machine: str, path: str) -> bool:
+        return machine in self.former and Path(self.former[machine]) == Path(path)
 
     def __str__(self) -> str:
         return f"{self.name} on {self.machine}"
@@ -130,7 +133,8 @@ class Placement(Frozen):
                     f"{folder} overlaps with the volume {other}, in {other.path}.",
                     remedy="Choose another folder with --path.",
                 )
-        former = tuple(sorted({*volume.former, volume.machine} - {machine}))
+        former = {**volume.former, volume.machine: volume.path}
+        former.pop(machine, None)
         return volume.model_copy(update={"machine": machine, "path": str(folder), "former": former})
 
     def variables(self, fleet: Collection[Machine]) -> dict[str, dict[str, Any]]:

@@ -49,7 +49,7 @@ def plan(settings: Settings, fleet: Sequence[Machine], request: Request) -> Plan
             raise InvalidRequest(f"The volume is already on {target.name}.", remedy="Omit --to.")
         return Plan(before=before, after=after, is_there=True)
     if after != before:
-        if state == "used" and target.name not in before.former:
+        if state == "used" and not before.is_old_copy(target.name, after.path):
             raise InvalidRequest(
                 f"{after.path} on {target.name} already has other files.",
                 remedy="Choose another folder with --path, or move them away.",

@@ -154,7 +154,9 @@ def test_the_dead_machine_returns_without_its_old_copy(lab: Lab) -> None:
 
 
 def test_a_move_takes_the_present_files(lab: Lab) -> None:
-    lab.muster("volume", "move", "data", "--to", lab.client, "--yes")
+    move = ("volume", "move", "data", "--to", lab.client, "--yes")
+    assert "already has other files" in lab.muster(*move, "--path", "/var/log", code=1)
+    lab.muster(*move)
     assert "second" == lab.await_served(lab.client)
     assert "unsaved" == lab.shell(lab.client, "cat /srv/data.muster-restore/before-*/note")
     assert [("data", lab.client, "ready")] == lab.volumes()

@@ -59,6 +59,11 @@ def test_a_volume_can_move_back():
     assert [("b", "data")] == back.old_copies
 
 
+def test_a_former_machines_other_folders_are_no_old_copy():
+    places = [("a", "/srv/data"), ("a", "/etc"), ("c", "/srv/data")]
+    assert [True, False, False] == [ON_B.is_old_copy(*each) for each in places]
+
+
 @pytest.mark.parametrize(
     ("machine", "path", "error"),
     [

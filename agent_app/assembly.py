@@ -60,6 +60,7 @@ from agent_app.tools.runs.playbooks import Playbooks
 from agent_app.tools.runs.run_tools import RunTools
 from agent_app.tools.troubleshooting.tool import troubleshooting_tool
 from agent_app.voice.engines import SpeechEngines
+from catalogue.entries import operations
 from clients.cluster.consul import Consul
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
@@ -222,7 +223,10 @@ async def _start(stack: AsyncExitStack, services: Services) -> None:
     catalogue = OperationTools(services.api, services.prefect, services.watcher, settings)
 
     async def offer_site_operations() -> None:
-        gate.offer("site", await asyncio.to_thread(catalogue.own_tools))
+        found = await asyncio.to_thread(operations, settings.site)
+        own = [each for each in found.values() if each.is_own]
+        gate.offer("site", [catalogue.tool(each) for each in own])
+        services.matcher.set_own(own)
 
     await offer_site_operations()
     await stack.enter_async_context(repeating(offer_site_operations, 5))

@@ -2,7 +2,7 @@
 # `optional` slots may be missing from a sentence; `defaults` are their values then.
 # `implied` slots may be missing, too: the machine spoken of last is meant then, or it is asked.
 # An intent without a tool is answered by the agent itself.
-# An `operation` also takes several machines, groups, exceptions (`exclude`) and a time (`when`).
+# The intents of operations and facts are in fleet/locales/<language>/<subject>.sentences.yaml.
 actions:
   machines: {tool: machines}
   machine: {tool: machine, arguments: {machine: "{machine}"}}
@@ -87,55 +87,6 @@ actions:
   where: {tool: where, arguments: {machine: "{machine}"}}
   shell: {tool: shell, arguments: {machine: "{machine}"}, implied: [machine]}
 
-  restart:
-    tool: restart_machine
-    operation: true
-    arguments: {machine: "{machine}"}
-    implied: [machine]
-  power_off:
-    tool: power_off
-    operation: true
-    arguments: {machine: "{machine}"}
-    implied: [machine]
-  power_on:
-    tool: wake_machine
-    operation: true
-    arguments: {machine: "{machine}"}
-  update:
-    tool: update_machine
-    operation: true
-    arguments: {machine: "{machine}"}
-    implied: [machine]
-  update_everywhere:
-    tool: update_machine
-    operation: true
-    arguments: {machine: machines}
-  update_and_reboot:
-    tool: update_machine
-    operation: true
-    arguments: {machine: "{machine}", reboot: true}
-  install_program:
-    tool: install_package
-    operation: true
-    arguments: {machine: "{machine}", package: "{program}"}
-    implied: [machine]
-  install_everywhere:
-    tool: install_package
-    operation: true
-    arguments: {machine: all, package: "{program}"}
-  remove_program:
-    tool: remove_package
-    operation: true
-    arguments: {machine: "{machine}", package: "{program}"}
-    implied: [machine]
-  restart_service:
-    tool: restart_service
-    operation: true
-    arguments: {machine: "{machine}", service: "{program}"}
-  run_command:
-    tool: ssh
-    operation: true
-    arguments: {machine: "{machine}", command: "{command}"}
   schedules: {tool: list_schedules, arguments: {machine: "{machine}"}, optional: [machine]}
   cancel_schedule:
     tool: cancel_schedule

@@ -72,6 +72,13 @@ except_words: [außer, außer auf, außer von, bis auf, ohne, aber nicht, aber n
 group_forms:
   ["{}", "gruppe {}", "ganze {}", "ganzen {}", "alle rechner im {}", "allen rechnern im {}", "alle rechner in {}",
    "alle rechner gruppe {}", "allen rechnern gruppe {}"]
+command_forms:
+  machines:
+    - "[führe|führ|starte] {words} {values} (auf|in|für) <m> [aus|ausführen|starten]"
+    - "[führe|führ|starte] {words} (auf|in|für) <m> {values} [aus|ausführen|starten]"
+  cluster: ["[führe|führ|starte] {words} {values} [aus|ausführen|starten]"]
+  before_value: "[mit|und]"
+  example: "{words} {values} auf {machine}"
 tag_words: [tag, tags]
 agreeing: [ja, jo, jawohl, genau, richtig, stimmt]
 ordinals: [erste, zweite, dritte, vierte, fünfte, sechste]
@@ -589,108 +596,6 @@ intents:
       - "(öffne|starte|ich brauche|ich will) [ein|eine|einen] (shell|terminal|konsole|kommandozeile) (auf|zu|für) <m>"
       - "wie (komme|kann|logge) ich [mich] (auf|in|mit|zu|an) <m> [drauf|ein|anmelden|einloggen|verbinden]"
       - "(einloggen|anmelden) auf <m>"
-
-  restart:
-    help: Eine Maschine neu starten (fragt vorher)
-    examples: [starte lab-1 neu]
-    sentences:
-      - "(starte|start|starten sie|boote|boot) <m> [nochmal|noch] (neu|durch)"
-      - "(starte|start|boote) neu"
-      - "(neustart|neu starten|neustarten|rebooten)"
-      - "<m> (neu starten|neustarten|rebooten|neu startest|neustart|durchstarten|neu booten|restarten)"
-      - "(reboote|reboot|restart|restarte|neustart) [von|vom|für|auf] <m>"
-      - "(fahre|fahr|fahren sie) <m> neu hoch"
-      - "(mach|mache) [ein|einen] (neustart|reboot|restart) (von|vom|auf|bei|mit) <m>"
-      - "(mach|mache|schalte|schalt) <m> aus und [wieder|dann wieder] (an|ein)"
-
-  power_off:
-    help: Eine Maschine ausschalten (fragt vorher)
-    examples: [schalte lab-1 aus, fahre lab-1 herunter]
-    sentences:
-      - "(schalte|schalt|schalten sie|mach|mache|stell|stelle) <m> (aus|ab)"
-      - "(fahre|fahr|fahren sie) <m> (herunter|runter)"
-      - "<m> (ausschalten|abschalten|herunterfahren|runterfahren|ausmachen|abstellen|stoppen|ausschaltest|abschaltest|herunterfährst|runterfährst|aus)"
-      - "(stoppe|stopp|beende|shutdown) <m>"
-
-  power_on:
-    help: Eine Maschine einschalten (fragt vorher)
-    examples: [schalte lab-1 ein]
-    sentences:
-      - "(schalte|schalt|schalten sie|mach|mache|stell|stelle) <m> [wieder] (an|ein)"
-      - "(fahre|fahr|fahren sie) <m> [wieder] hoch"
-      - "<m> (anschalten|einschalten|hochfahren|anmachen|aufwecken|starten|einschaltest|anschaltest)"
-      - "(wecke|weck|starte|start|boote) <m> [auf]"
-
-  update:
-    help: Die Updates der Pakete einer Maschine einspielen (fragt vorher)
-    examples: [aktualisiere lab-1]
-    sentences:
-      - "(mach|mache|installiere|spiel|spiele) (updates|aktualisierungen) [ein]"
-      - "(updates|aktualisierungen) (installieren|einspielen|machen)"
-      - "(aktualisiere|aktualisier|aktualisieren sie|update|update|upgrade|patche|patch|update) <m>"
-      - "<m> (aktualisieren|updaten|upgraden|patchen|aktualisierst|updatest)"
-      - "(installiere|installier|mach|mache|spiele|spiel|hole|hol|lade|lad) [alle|neue|neueste|neuesten|neuen] (updates|aktualisierungen|update|aktualisierung) (auf|für|von|bei) <m> [ein]"
-      - "(updates|update|aktualisierung|aktualisierungen) (auf|für|von|bei) <m> [einspielen|installieren|machen]"
-      - "(bring|bringe) <m> auf (neuesten|aktuellen|neusten) stand"
-      - "(aktualisieren|aktualisiere|updaten)"
-
-  update_everywhere:
-    help: Die Updates auf allen Maschinen einspielen (fragt vorher)
-    examples: [aktualisiere alle meine Computer]
-    sentences:
-      - "(aktualisiere|aktualisier|update|upgrade|patche) (<all>|[alle] [meine|unsere] <nouns>)"
-      - "(<all>|[alle] [meine|unsere] <nouns>) (aktualisieren|updaten|upgraden|patchen)"
-      - "(installiere|installier|mach|mache|spiele|spiel) [alle|neue|neueste|neuesten|neuen] (updates|aktualisierungen) [auf] (<all>) [ein]"
-
-  install_program:
-    help: Ein Programm auf einer Maschine installieren (fragt vorher)
-    examples: [installiere vlc auf lab-1]
-    sentences:
-      - "(installiere|installier|installieren sie|pack|packe|mach|mache|spiele|spiel) [paket|programm] {program} (auf|im|in) <m> [drauf|ein|rauf]"
-      - "(installiere|installier|installieren sie|pack|packe) auf <m> [paket|programm] {program}"
-      - "[paket|programm] {program} auf <m> (installieren|installierst|einspielen|packen)"
-      - "(installiere|installier|installieren sie) [paket|programm] {program}"
-      - "[paket|programm] {program} (installieren|installierst)"
-      - "ich (brauche|will|hätte gern|hätte gerne) [paket|programm] {program} auf <m>"
-
-  remove_program:
-    help: Ein Programm von einer Maschine entfernen (fragt vorher)
-    examples: [entferne vlc von lab-1]
-    sentences:
-      - "(entferne|entfern|entfernen sie|deinstalliere|deinstallier|deinstallieren sie) [paket|programm] {program} (von|vom|auf|aus|bei) <m>"
-      - "(lösche|lösch|löschen sie) (paket|programm) {program} (von|vom|auf|aus|bei) <m>"
-      - "[paket|programm] {program} (von|vom|auf|aus|bei) <m> (entfernen|entfernst|deinstallieren|deinstallierst)"
-      - "(paket|programm) {program} (von|vom|auf|aus|bei) <m> (löschen|löschst)"
-      - "(entferne|entfern|entfernen sie|lösche|lösch|löschen sie) (paket|programm) {program}"
-      - "(deinstalliere|deinstallier|deinstallieren sie) [paket|programm] {program}"
-      - "[paket|programm] {program} (deinstallieren|deinstallierst)"
-
-  install_everywhere:
-    help: Ein Programm auf allen Maschinen installieren (fragt vorher)
-    examples: ["installiere htop überall"]
-    sentences:
-      - "(installiere|installier) ({program} überall|überall {program})"
-
-  update_and_reboot:
-    help: Aktualisieren und wenn nötig neu starten (fragt vorher)
-    examples: ["aktualisiere alle Rechner und starte wenn nötig neu"]
-    sentences:
-      - "(aktualisiere|aktualisier) <m> und starte [ihn|sie] ((wenn|falls|wo) nötig|bei bedarf) neu"
-      - "(aktualisiere|aktualisier) <m> mit neustart"
-
-  restart_service:
-    help: Einen Dienst neu starten (fragt vorher)
-    examples: ["starte nginx auf lab-1 neu"]
-    sentences:
-      - "(starte|start|starten sie) [dienst] {program} (auf|im) <m> neu"
-      - "[dienst] {program} (auf|im) <m> (neu starten|neustarten)"
-
-  run_command:
-    help: Einen Befehl in Anführungszeichen ausführen (fragt vorher)
-    examples: ["führe `apt-get clean` auf lab-1 aus"]
-    sentences:
-      - "(führe|führ|führen sie) [befehl] {command} (auf|im) <m> aus"
-      - "[befehl] {command} (auf|im) <m> ausführen"
 
   schedules:
     help: Was geplant ist, etwa mit „starte lab-1 heute Nacht um 3 neu“

@@ -80,6 +80,12 @@ except_words: [except, except for, except on, except from, but, but not, but not
 group_forms:
   ["{}", "group {}", "{} group", "whole {}", "{} machines", "{} computers", "{} pcs", "all {} machines",
    "all {} computers", "all {} pcs", "all machines in {}", "all computers in {}", "all pcs in {}", "machines labelled {}"]
+# For an operation or a fact without sentences: {words} is its command, {values} its parameters.
+command_forms:
+  machines: ["[<go>] {words} {values} (on|in|for) <m>", "[<go>] {words} (on|in|for) <m> {values}"]
+  cluster: ["[<go>] {words} {values}"]
+  before_value: "[with|and|to]"
+  example: "{words} {values} on {machine}"
 tag_words: [tag, tags]
 agreeing: ["yes", yep, yeah, right, correct, exactly]
 ordinals: [first, second, third, fourth, fifth, sixth]
@@ -584,96 +590,6 @@ intents:
       - "(open|start|i need) [shell|terminal|console|ssh] (on|to|for) <m>"
       - "(get|give me) (shell|terminal|ssh) (on|to|for) <m>"
       - "how (do i|can i|to) (log in|login|log|connect|ssh|get) (to|into|on|onto|in to) <m>"
-
-  restart:
-    help: Restart a machine (asks first)
-    examples: [restart lab-1]
-    sentences:
-      - "<reboot> <m> [again]"
-      - "<reboot>"
-      - "(do|make|trigger|force) (restart|reboot) <of> <m>"
-      - "give <m> (restart|reboot)"
-      - "(turn|switch|power) <m> off and [back] on [again]"
-      - "<m> (needs|wants) [to be] (restart|reboot|restarted|rebooted)"
-
-  power_off:
-    help: Switch a machine off (asks first)
-    examples: [turn lab-1 off, shut down lab-1]
-    sentences:
-      - "(shut down|shutdown|power off|poweroff|power down|turn off|turn of|switch off|halt|stop|shut) <m> [down]"
-      - "(turn|switch|shut|power|put) <m> (off|down)"
-      - "(shut down|shutdown|power off|poweroff)"
-
-  power_on:
-    help: Switch a machine on (asks first)
-    examples: [turn lab-1 on]
-    sentences:
-      - "(turn on|switch on|power on|power up|wake up|wake|boot|start up|start|boot up) <m>"
-      - "(turn|switch|power|wake|boot|start) <m> [back] (on|up)"
-
-  update:
-    help: Install the updates of a machine's packages (asks first)
-    examples: [update lab-1]
-    sentences:
-      - "(update|upgrade|patch) <m> [now|again]"
-      - "(update|upgrade) (packages|software|system|programs|everything|all packages) <of> <m>"
-      - "(install|get|do|run|apply|make|load) [all|latest|new|newest|available|security|system|software] (updates|upgrades|update|upgrade|patches) (on|for|to|of) <m>"
-      - "(bring|get) <m> up to date"
-      - "(update|upgrade)"
-
-  update_everywhere:
-    help: Install the updates on all machines (asks first)
-    examples: [update all my computers]
-    sentences:
-      - "(update|upgrade|patch) (<all>|[all] [my|our] <nouns>)"
-      - "(install|get|do|run|apply) [all|latest|new|newest|available|security] (updates|upgrades|patches) (on|for|to) (<all>)"
-      - "(install|get|do|run|apply) [all|latest|new|newest|available|security] (updates|upgrades|patches) everywhere"
-
-  install_program:
-    help: Install a program on a machine (asks first)
-    examples: [install vlc on lab-1]
-    sentences:
-      - "(install|put|add|get|set up|setup) [package|program|app|software] {program} (on|onto|to|in) <m>"
-      - "(install|put|add) (on|onto|to) <m> [package|program|app|software] {program}"
-      - "install [package|program|app|software] {program}"
-      - "i (need|want|would like) [package|program|app] {program} on <m>"
-      - "(i need|i want|i would like|get) {program} installed on <m>"
-
-  remove_program:
-    help: Remove a program from a machine (asks first)
-    examples: [remove vlc from lab-1]
-    sentences:
-      - "(remove|uninstall|deinstall|purge) [package|program|app|software] {program} (from|on|off) <m>"
-      - "(delete|drop|get rid of|erase) (package|program|app|software) {program} (from|on|off) <m>"
-      - "(remove|delete|drop|erase) (package|program|app|software) {program}"
-      - "(uninstall|deinstall) [package|program|app|software] {program}"
-      - "take [package|program|app|software] {program} off <m>"
-      - "i (want|would like) [package|program|app] {program} removed from <m>"
-
-  install_everywhere:
-    help: Install a program on all machines (asks first)
-    examples: ["install htop everywhere"]
-    sentences:
-      - "install [package|program|app|software] {program} everywhere"
-
-  update_and_reboot:
-    help: Update, and reboot where needed (asks first)
-    examples: ["update all machines and reboot if needed"]
-    sentences:
-      - "(update|upgrade|patch) <m> and (reboot|restart) [it|them] (if|where|as) (needed|necessary|required)"
-      - "[do|run|start] rolling (update|upgrade) (of|on) <m>"
-
-  restart_service:
-    help: Restart a service (asks first)
-    examples: ["restart nginx on lab-1"]
-    sentences:
-      - "restart [service] {program} [service] (on|in) <m>"
-
-  run_command:
-    help: Run a command in quotes (asks first)
-    examples: ["run `apt-get clean` on lab-1"]
-    sentences:
-      - "(run|execute) [command] {command} (on|in) <m>"
 
   schedules:
     help: What is scheduled, as by “restart lab-1 tonight at 3”

@@ -1,29 +1,37 @@
 """Loads and validates the intent data files, once.
 
 `actions.yaml` maps each intent to a tool, and its slots to the tool's arguments. One file per
-language (`en.yaml`, `de.yaml`) holds the sentence templates.
+language (`en.yaml`, `de.yaml`) holds the sentence templates. `subjects.py` adds those of the
+catalogue's operations and facts.
 """
 
 import re
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
-from typing import Any, TypeVar
 
-import yaml
 from hassil import Intents
 from hassil.errors import HassilError
 from hassil.expression import Expression, Group, ListReference, RuleReference, Sentence, TextChunk
 from hassil.parse_expression import parse_sentence
 from hassil.parser import ParseError
-from pydantic import BaseModel, ConfigDict, Field, ValidationError
 
+from agent_app.intents.formats import (
+    Action,
+    Actions,
+    CommandForms,
+    LanguageFile,
+    Replies,
+    Wording,
+    file_error,
+    listed,
+    read_file,
+)
 from agent_app.intents.names import Nouns
 from agent_app.intents.normalize import Fillers, Phrase, fold, number_words, phrase
+from agent_app.intents.subjects import read_subjects
 from agent_app.intents.typos import Speller, words_of
-from fleet.configuration.written import yaml_loader
-from fleet.errors import SetupFailed
-from fleet.models import Frozen
+from fleet.messages import LOCALES
 
 FOLDER = Path(__file__).parent
 ACTIONS = "actions.yaml"
@@ -36,115 +44,12 @@ SLOTS = frozenset(
         "tags",
         "program",
         "name",
-        "command",
         "schedule",
         "text",
     }
 )
 WILDCARDS = frozenset({"text"})
-_REMEDY = "Correct the file; docs/agent-developing.md says what belongs into it."
 _DEEPEST = 20
-
-F = TypeVar("F", bound=BaseModel)
-
-
-def slot_of(value: object) -> str | None:
-    """Return the slot name if the argument is a "{slot}" placeholder."""
-    if isinstance(value, str) and value.startswith("{") and value.endswith("}"):
-        return value[1:-1]
-    return None
-
-
-def slots_in(value: object) -> frozenset[str]:
-    """The slot names that an argument refers to, directly or in its list items."""
-    items = value if isinstance(value, list) else [value]
-    return frozenset(slot for item in items if (slot := slot_of(item)) is not None)
-
-
-class _Strict(Frozen):
-    model_config = ConfigDict(frozen=True, extra="forbid")
-
-
-class Action(_Strict):
-    """An intent's tool call. An argument written as "{slot}" takes that slot's value. If an
-    `optional` slot is missing, its argument comes from `defaults` or is omitted. A missing
-    `implied` slot means the last mentioned machine. The agent answers intents without a tool
-    itself.
-    """
-
-    tool: str | None
-    operation: bool = False
-    arguments: dict[str, Any] = Field(default_factory=dict)
-    optional: frozenset[str] = frozenset()
-    implied: frozenset[str] = frozenset()
-    defaults: dict[str, Any] = Field(default_factory=dict)
-
-    @property
-    def slots(self) -> frozenset[str]:
-        """The slot names that the arguments refer to."""
-        return frozenset(slot for value in self.arguments.values() for slot in slots_in(value))
-
-    @property
-    def required(self) -> frozenset[str]:
-        return self.slots - self.optional - self.implied
-
-
-class Actions(_Strict):
-    actions: dict[str, Action] = Field(min_length=1)
-
-
-class Wording(_Strict):
-    """An intent's description, help examples and sentence templates in one language.
-
-    `reply` is a fixed answer, in which `{machine}` is an existing machine. `reply_at_first`
-    replaces it while there are no machines.
-    """
-
-    help: str = Field(min_length=1)
-    reply: str | None = None
-    reply_at_first: str | None = None
-    examples: tuple[str, ...] = Field(min_length=1)
-    sentences: tuple[str, ...] = Field(min_length=1)
-
-
-class Replies(_Strict):
-    """The matcher's reply templates, with the placeholders `{said}` and `{choices}`."""
-
-    which: str
-    meant: str
-    unknown: str
-    nobody: str
-    either: str
-    help: str
-
-
-class LanguageFile(_Strict):
-    """The schema of a language file: filler words, words around machine names, and intents."""
-
-    language: str = Field(pattern=r"[a-z]{2}")
-    fillers: tuple[str, ...]
-    openings: tuple[str, ...]
-    closings: tuple[str, ...]
-    generic_nouns: tuple[str, ...]
-    unwritten: tuple[str, ...]
-    never_names: tuple[str, ...]
-    never_first: tuple[str, ...]
-    never_programs: tuple[str, ...]
-    pronouns: tuple[str, ...]
-    common_words: tuple[str, ...]
-    and_words: tuple[str, ...]
-    all_words: tuple[str, ...] = ()
-    all_nouns: tuple[str, ...] = ()
-    except_words: tuple[str, ...] = ()
-    group_forms: tuple[str, ...] = ()
-    tag_words: tuple[str, ...]
-    agreeing: tuple[str, ...]
-    ordinals: tuple[str, ...]
-    answer_words: tuple[str, ...]
-    times: tuple[str, ...] = Field(min_length=1)
-    replies: Replies
-    rules: dict[str, str]
-    intents: dict[str, Wording]
 
 
 @dataclass(frozen=True)
@@ -166,6 +71,7 @@ class Language:
     all_machines: tuple[Phrase, ...]
     except_words: tuple[Phrase, ...]
     group_forms: tuple[str, ...]
+    command_forms: CommandForms
     tag_words: frozenset[str]
     agreeing: frozenset[str]
     ordinals: tuple[str, ...]
@@ -177,54 +83,68 @@ class Language:
     speller: Speller
 
 
-def load(folder: Path = FOLDER) -> tuple[Mapping[str, Action], tuple[Language, ...]]:
+def load(
+    folder: Path = FOLDER, locales: Path = LOCALES
+) -> tuple[Mapping[str, Action], tuple[Language, ...]]:
     """Load a folder's actions and languages: English first, the rest sorted by code.
 
     Raises SetupFailed, naming file and intent, when a file is unreadable, has unknown or missing
-    keys, a template does not parse, or a language lacks an intent that another has.
+    keys, a template does not parse, or a language lacks an intent of `actions.yaml`.
     """
-    actions, files = read_files(folder)
+    actions, files = read_files(folder, locales)
     for name, action in actions.items():
-        if stray := (action.slots - SLOTS) | (
+        if stray := (action.slots - SLOTS - action.typed.keys()) | (
             (action.optional | action.implied | {*action.defaults}) - action.slots
         ):
-            raise _wrong(folder / ACTIONS, name, f"no such slot: {_listed(stray)}")
+            raise file_error(folder / ACTIONS, name, f"no such slot: {listed(stray)}")
     # A word that no name has in one language has none in another: people mix them.
     never = _folded(
         word for file in files.values() for word in (*file.never_names, *file.and_words)
     )
-    languages = [_language(path, file, actions, never) for path, file in files.items()]
+    sources = read_subjects(locales).sources
+    languages = [_language(path, file, actions, never, sources) for path, file in files.items()]
     return actions, tuple(sorted(languages, key=lambda found: (found.code != "en", found.code)))
 
 
-def read_files(folder: Path = FOLDER) -> tuple[Mapping[str, Action], Mapping[Path, LanguageFile]]:
+def read_files(
+    folder: Path = FOLDER, locales: Path = LOCALES
+) -> tuple[Mapping[str, Action], Mapping[Path, LanguageFile]]:
     """Parse a folder's files, without cross-checking them. Raises SetupFailed."""
     paths = sorted(path for path in folder.glob("*.yaml") if path.name != ACTIONS)
-    files = {path: read_file(path, LanguageFile) for path in paths}
-    return read_file(folder / ACTIONS, Actions).actions, files
+    own, subjects = read_file(folder / ACTIONS, Actions).actions, read_subjects(locales)
+    for name in own.keys() & subjects.actions.keys():
+        raise file_error(subjects.sources["en", name], name, f"{ACTIONS} has this intent too")
+    files = {}
+    for path in paths:
+        file = read_file(path, LanguageFile)
+        if differ := own.keys() ^ file.intents.keys():
+            raise file_error(path, listed(differ), f"not in both this file and {ACTIONS}")
+        intents = file.intents | subjects.wordings.get(file.language, {})
+        # The help lists them in this order: the agent's own come last.
+        ordered = sorted(intents, key=lambda name: name in own and own[name].tool is None)
+        files[path] = file.model_copy(update={"intents": {name: intents[name] for name in ordered}})
+    return own | subjects.actions, files
 
 
-def read_file(path: Path, model: type[F]) -> F:
-    try:
-        text = path.read_text(encoding="utf-8")
-        return model.model_validate(yaml.load(text, Loader=yaml_loader()))  # noqa: S506 - it is safe
-    except ValidationError as error:
-        first = error.errors()[0]
-        where = ".".join(str(part) for part in first["loc"])
-        raise _wrong(path, where or "the file", first["msg"]) from error
-    except (OSError, UnicodeDecodeError, yaml.YAMLError) as error:
-        raise _wrong(path, "the file", str(error)) from error
+def with_intents(language: Language, wordings: Mapping[str, Wording]) -> Language:
+    """The language with further intents."""
+    added = Intents.from_dict({"language": language.code, "intents": _templates(wordings)})
+    intents = replace(language.intents, intents=language.intents.intents | added.intents)
+    return replace(language, wordings={**language.wordings, **wordings}, intents=intents)
 
 
 def _language(
-    path: Path, file: LanguageFile, actions: Mapping[str, Action], never: frozenset[str]
+    path: Path,
+    file: LanguageFile,
+    actions: Mapping[str, Action],
+    never: frozenset[str],
+    sources: Mapping[tuple[str, str], Path],
 ) -> Language:
-    if differ := actions.keys() ^ file.intents.keys():
-        raise _wrong(path, _listed(differ), f"not in both this file and {ACTIONS}")
     rules = {name: _parsed(path, f"rules.{name}", body) for name, body in file.rules.items()}
     for intent, wording in file.intents.items():
+        source = sources.get((file.language, intent), path)
         for template in wording.sentences:
-            _check(path, intent, template, actions[intent], rules, frozenset(file.fillers))
+            _check(source, intent, template, actions[intent], rules, frozenset(file.fillers))
     return Language(
         code=file.language,
         fillers=Fillers(
@@ -248,6 +168,7 @@ def _language(
         ),
         except_words=tuple(map(phrase, file.except_words)),
         group_forms=file.group_forms,
+        command_forms=file.command_forms,
         tag_words=_folded(file.tag_words),
         agreeing=_folded(file.agreeing),
         ordinals=tuple(fold(word) for word in file.ordinals),
@@ -265,7 +186,7 @@ def _searched(path: Path, expressions: Iterable[str]) -> re.Pattern[str]:
     try:
         return re.compile(rf"\b(?:{'|'.join(expressions)})(?!\w)", re.IGNORECASE)
     except re.error as error:
-        raise _wrong(path, "times", str(error)) from error
+        raise file_error(path, "times", str(error)) from error
 
 
 def _texts(file: LanguageFile) -> Iterator[str]:
@@ -283,10 +204,7 @@ def _compiled(file: LanguageFile) -> Intents:
             "language": file.language,
             "expansion_rules": {name: _plain(body) for name, body in file.rules.items()},
             "lists": {name: {"wildcard": True} for name in sorted(WILDCARDS)},
-            "intents": {
-                name: {"data": [{"sentences": [_plain(text) for text in wording.sentences]}]}
-                for name, wording in file.intents.items()
-            },
+            "intents": _templates(file.intents),
         }
     )
     for intent in compiled.intents.values():
@@ -294,6 +212,13 @@ def _compiled(file: LanguageFile) -> Intents:
             sentence.get_required_clauses(compiled.expansion_rules)
     number_words(file.language)
     return compiled
+
+
+def _templates(wordings: Mapping[str, Wording]) -> dict[str, object]:
+    return {
+        name: {"data": [{"sentences": [_plain(text) for text in wording.sentences]}]}
+        for name, wording in wordings.items()
+    }
 
 
 def _check(
@@ -309,24 +234,24 @@ def _check(
     slots = {part.slot_name for part in parts if isinstance(part, ListReference)}
     words = {w for part in parts if isinstance(part, TextChunk) for w in part.text.split()}
     if missing := action.required - slots:
-        raise _wrong(path, intent, f"{template!r} lacks {_listed(missing)}")
+        raise file_error(path, intent, f"{template!r} lacks {listed(missing)}")
     if stray := slots - action.slots:
-        raise _wrong(
-            path, intent, f"{template!r} has slots that its action lacks: {_listed(stray)}"
+        raise file_error(
+            path, intent, f"{template!r} has slots that its action lacks: {listed(stray)}"
         )
-    if wild := slots & WILDCARDS:
+    if wild := slots & WILDCARDS - action.typed.keys():
         last = parts[-1]
         if not (isinstance(last, ListReference) and last.slot_name in wild):
-            raise _wrong(path, intent, f"{template!r} has {_listed(wild)} before its end")
+            raise file_error(path, intent, f"{template!r} has {listed(wild)} before its end")
     if unheard := words & fillers:
-        raise _wrong(path, intent, f"{template!r} has the filler {_listed(unheard)}")
+        raise file_error(path, intent, f"{template!r} has the filler {listed(unheard)}")
 
 
 def _parsed(path: Path, where: str, template: str) -> Sentence:
     try:
         return parse_sentence(_plain(template))
     except (ParseError, HassilError, AssertionError) as error:
-        raise _wrong(path, where, f"{template!r} is not a valid template: {error}") from error
+        raise file_error(path, where, f"{template!r} is not a valid template: {error}") from error
 
 
 def _parts(
@@ -345,7 +270,9 @@ def _parts(
     elif isinstance(expression, RuleReference):
         rule = rules.get(expression.rule_name)
         if rule is None or depth > _DEEPEST:
-            raise _wrong(path, intent, f"<{expression.rule_name}> is an unknown or recursive rule")
+            raise file_error(
+                path, intent, f"<{expression.rule_name}> is an unknown or recursive rule"
+            )
         yield from _parts(path, intent, rule.expression, rules, depth + 1)
 
 
@@ -356,11 +283,3 @@ def _plain(template: str) -> str:
 
 def _folded(words: Iterable[str]) -> frozenset[str]:
     return frozenset(fold(word) for word in words)
-
-
-def _listed(names: Iterable[str]) -> str:
-    return ", ".join(sorted(names))
-
-
-def _wrong(path: Path, where: str, what: str) -> SetupFailed:
-    return SetupFailed(f"{path.name}: {where}: {what}.", remedy=_REMEDY)

@@ -3,8 +3,8 @@
 A match triggers an action, so the whole sentence must match. Other sentences go to a model.
 """
 
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 from functools import lru_cache, partial
 from pathlib import Path
 from typing import Any
@@ -13,15 +13,14 @@ from hassil import Intents, RecognizeResult, SlotList, TextSlotList, TextSlotVal
 from hassil.expression import TextChunk
 
 from agent_app.intents import replies, slots
+from agent_app.intents.formats import Action, Wording, slot_of
 from agent_app.intents.language import (
     FOLDER,
     SLOTS,
     WILDCARDS,
-    Action,
     Language,
-    Wording,
     load,
-    slot_of,
+    with_intents,
 )
 from agent_app.intents.language_detection import language_of
 from agent_app.intents.names import Fit, MachineNames, Mention
@@ -29,12 +28,15 @@ from agent_app.intents.narrowing import Narrowing
 from agent_app.intents.normalize import Utterance, tokenize
 from agent_app.intents.results import Ambiguity, Match
 from agent_app.intents.selections import find_selections
-from fleet.messages import word_list
+from agent_app.intents.subjects import Entry, built_in, command_action, command_wording
+from fleet.messages import LOCALES, word_list
 
 LONGEST_TEXT = 300
 _REGISTRIES_KEPT = 8
 # Decisions and deletions must be typed correctly.
 _AS_TYPED = frozenset({"yes", "no", "approve", "deny", "forget"})
+# These slots may hold a machine's name.
+_ANY_NAME = frozenset({"host", "command"})
 
 
 @dataclass(frozen=True)
@@ -56,9 +58,10 @@ class Matcher:
     """Matches sentences in all languages; holds no conversation state."""
 
     def __init__(self, actions: Mapping[str, Action], languages: Sequence[Language]) -> None:
-        self.actions = actions
-        self._languages = {language.code: language for language in languages}
-        self._narrowing = {code: Narrowing(one.intents) for code, one in self._languages.items()}
+        self._written = actions, languages
+        self._built_in = built_in()
+        self._compile(self._built_in)
+        self._own: Sequence[Entry] = ()
         self._common_words = {one.code: one.common_words for one in languages}
         negations = frozenset(word_list("words-negations"))
         self._foreign_negations = {
@@ -67,9 +70,30 @@ class Matcher:
         self._names = lru_cache(maxsize=_REGISTRIES_KEPT)(self._heard_in)
 
     @classmethod
-    def load(cls, folder: Path = FOLDER) -> "Matcher":
+    def load(cls, folder: Path = FOLDER, locales: Path = LOCALES) -> "Matcher":
         """Read the data files. Raises SetupFailed, naming file and intent."""
-        return cls(*load(folder))
+        return cls(*load(folder, locales))
+
+    def set_own(self, entries: Sequence[Entry]) -> None:
+        """Understand the owner's operations, in place of those of an earlier call."""
+        if _signatures(entries) != _signatures(self._own):
+            self._compile([*self._built_in, *entries])
+            self._own = entries
+
+    def _compile(self, entries: Sequence[Entry]) -> None:
+        """Add the command words of each entry to the languages that have no sentences for it."""
+        written, languages = self._written
+        actions, compiled = dict(written), {}
+        for language in languages:
+            covered = {written[name].tool for name in language.wordings if written[name].risk}
+            lacking = {f"tool:{each.tool}": each for each in entries if each.tool not in covered}
+            forms, fillers = language.command_forms, language.fillers.anywhere
+            wordings = {name: command_wording(one, forms, fillers) for name, one in lacking.items()}
+            actions |= {name: command_action(each) for name, each in lacking.items()}
+            compiled[language.code] = with_intents(language, wordings)
+        self.actions: Mapping[str, Action] = actions
+        self._languages: Mapping[str, Language] = compiled
+        self._narrowing = {code: Narrowing(one.intents) for code, one in compiled.items()}
 
     @property
     def languages(self) -> tuple[str, ...]:
@@ -146,7 +170,7 @@ class Matcher:
             )
             if isinstance(found, Match) and found.tool:
                 when = " ".join(hit[0] for hit in times)
-                return _with(found, when=when) if self.actions[found.intent].operation else found
+                return _with(found, when=when) if self.actions[found.intent].schedules else found
         return None
 
     def answer(self, asked: Ambiguity, text: str) -> Match | None:
@@ -203,6 +227,12 @@ class Matcher:
         spoken = self._languages.get(language) or self._languages["en"]
         return replies.small_talk(spoken.wordings[intent], machines, machine)
 
+    def wording_of(self, entry: Entry, language: str) -> Wording:
+        """The first intent of an operation or a fact in the given language, or in English."""
+        wordings = (self._languages.get(language) or self._languages["en"]).wordings
+        actions = ((self.actions[name], each) for name, each in wordings.items())
+        return next(each for action, each in actions if action.risk and action.tool == entry.tool)
+
     def wordings(self, language: str) -> Mapping[str, Wording]:
         """Return each intent's description, examples and templates in the given language."""
         return self._languages[language].wordings
@@ -234,7 +264,7 @@ class Matcher:
         if intents is None:
             return None
         spoken_of = (about,) if about in machines else machines
-        read = partial(self._read, language, intents, spoken, slots.found(spoken, language))
+        read = partial(self._read, language, intents, spoken)
         mentions = names.mentions(spoken)
         reading = read(mentions)
         if reading is None and (meant := _pronouns(spoken, language, spoken_of)):
@@ -249,19 +279,17 @@ class Matcher:
         """Match a text to an operation on several machines."""
         spoken, names = tokenize(text, language.fillers), self._names(language.code, machines)
         intents = self._narrowing[language.code].fitting(spoken.text, may_be_name=False)
-        if intents is None or not any(self.actions[name].operation for name in intents.intents):
+        if intents is None or not any(self.actions[name].selects for name in intents.intents):
             return None
         found = find_selections(spoken, language, names.mentions(spoken), groups)
         negated = self._foreign_negations[language.code].intersection(found.rest.text.split())
         if negated or not (found.mentions or found.exclude):
             return None
-        values = dict(slots.found(found.rest, language))
         # "Add lab-1 to the classroom" and "restart the PCs in the classroom" name no program.
         taken = {each.text for each in names.mentions(spoken) if each.fit is Fit.NAME}
         taken |= {words[-1] for words in language.all_machines}
-        values["program"] = {k: v for k, v in values["program"].items() if k not in taken}
-        reading = self._read(language, intents, found.rest, values, found.mentions)
-        if reading is None or not self.actions[reading.intent].operation:
+        reading = self._read(language, intents, found.rest, found.mentions, frozenset(taken))
+        if reading is None or not self.actions[reading.intent].selects:
             return None
         match = self._bind(language, reading, names, ())
         if not isinstance(match, Match):
@@ -276,34 +304,60 @@ class Matcher:
         language: Language,
         intents: Intents,
         spoken: Utterance,
-        found: slots.Values,
         mentions: Sequence[Mention],
+        taken: frozenset[str] = frozenset(),
     ) -> _Reading | None:
-        """The best intent match for a sentence, or None."""
-        lists = {name: _listed(name, found.get(name, {})) for name in SLOTS - WILDCARDS}
+        """The best intent match for a sentence, or None. `taken` are words that name no value."""
         heard = {mention.text: mention for mention in sorted(mentions, key=lambda m: -m.fit)}
-        lists["machine"] = _listed("machine", heard)
-        programs = {text: name for text, name in found["program"].items() if text not in heard}
-        lists["program"] = _listed("program", programs)
-        results = recognize_all(spoken.text, intents, slot_lists=lists)
+        results = self._recognized(language, intents, spoken, heard, taken)
         readings = (self._reading(language, spoken, result) for result in results)
         return min((r for r in readings if r is not None), key=lambda r: r.rank, default=None)
+
+    def _recognized(
+        self,
+        language: Language,
+        intents: Intents,
+        spoken: Utterance,
+        heard: Mapping[str, Mention],
+        taken: frozenset[str],
+    ) -> Iterator[RecognizeResult]:
+        """All matches. An intent with typed slots is tried alone, with candidates of its own."""
+        found = slots.found(spoken, language)
+        lists = {name: _listed(name, found.get(name, {})) for name in SLOTS - WILDCARDS}
+        lists["machine"] = _listed("machine", heard)
+        lists["program"] = _listed("program", _without_machines(found["program"], heard, taken))
+        plain, named = {}, taken | {text for text, each in heard.items() if each.names}
+        for name, intent in intents.intents.items():
+            own = {}
+            for key, slot in self.actions[name].typed.items():
+                values = slots.typed(slot, spoken, language, named)
+                is_word = slot.parameter.kind in {str, list} and key not in _ANY_NAME
+                own[key] = _listed(
+                    key, _without_machines(values, heard, taken) if is_word else values
+                )
+            if own:
+                alone = replace(intents, intents={name: intent})
+                yield from recognize_all(spoken.text, alone, slot_lists=lists | own)
+            else:
+                plain[name] = intent
+        yield from recognize_all(spoken.text, replace(intents, intents=plain), slot_lists=lists)
 
     def _reading(
         self, language: Language, spoken: Utterance, result: RecognizeResult
     ) -> _Reading | None:
         values = {name: entity.value for name, entity in result.entities.items()}
-        if "text" in values:
+        action = self.actions[result.intent.name]
+        is_wild = "text" in values and "text" not in action.typed
+        if is_wild:
             values["text"] = slots.rest(spoken, result.entities["text"].text)
             asks = result.intent.name in {"recall", "forget"}
             if not slots.worth_keeping(result.entities["text"].text, language, is_topic=asks):
                 return None
-        action = self.actions[result.intent.name]
         machine = values.get("machine")
         if action.required - values.keys() or _names_nobody(action, machine):
             return None
         fit = machine.fit if machine is not None else Fit.NAME
-        wild = len(result.entities["text"].text) if "text" in values else 0
+        wild = len(result.entities["text"].text) if is_wild else 0
         rank = (int(fit), wild, -result.text_chunks_matched, result.intent.name)
         alone = machine is not None and machine.text == spoken.text
         return _Reading(result.intent.name, values, machine, alone, rank)
@@ -338,6 +392,23 @@ class Matcher:
             question=replies.question(machine.said, choices, language.replies, unknown=unknown),
             **bound,
         )
+
+
+def _signatures(entries: Sequence[Entry]) -> list[object]:
+    return [(each.tool, each.name, each.help, each.parameters) for each in entries]
+
+
+def _without_machines(
+    values: Mapping[str, Any], heard: Mapping[str, Mention], taken: frozenset[str]
+) -> dict[str, Any]:
+    """The candidates that name no machine. Beside a real machine, "python3" is not one."""
+    has_machine = any(each.fit is Fit.NAME for each in heard.values())
+    return {
+        text: value
+        for text, value in values.items()
+        if text not in taken
+        and (text not in heard or (has_machine and not heard[text].names and "-" not in value))
+    }
 
 
 def _with(match: Match, **arguments: str) -> Match:

@@ -2,7 +2,8 @@
 
 from collections.abc import Sequence
 
-from agent_app.intents.language import Language, Replies, Wording
+from agent_app.intents.formats import Replies, Wording
+from agent_app.intents.language import Language
 
 CHOICES_SHOWN = 6
 

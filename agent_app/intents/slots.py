@@ -5,12 +5,16 @@ Values are found in the original text and passed to the templates as the corresp
 
 import re
 import shlex
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
+from contextlib import suppress
 from typing import Any
 
+from agent_app.intents.formats import TypedSlot
 from agent_app.intents.language import Language
 from agent_app.intents.names import Fit, MachineNames
-from agent_app.intents.normalize import Utterance, fold, phrase, with_digits
+from agent_app.intents.normalize import Utterance, fold, phrase, tokenize, with_digits
+from catalogue.parameters import Arg, Parameter
+from fleet.errors import InvalidRequest
 
 _RUN = re.compile(r"(?<![\w-])[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}(?![\w-])", re.IGNORECASE)
 _PLAYBOOK = re.compile(
@@ -18,7 +22,8 @@ _PLAYBOOK = re.compile(
     re.IGNORECASE,
 )
 _TAG = re.compile(r"[A-Za-z0-9][A-Za-z0-9_-]{0,40}")
-QUOTED = re.compile(r'`[^`]+`|"[^"]+"|[“„][^“”]+[“”]')
+QUOTED = re.compile(r"""`[^`]+`|"[^"]+"|[“„][^“”]+[“”]|(?<!\w)['‘‚][^'‘’]+['‘’](?!\w)""")
+_UNQUOTED = re.compile(r"[^\s,]*[^\s,.!?:;]")
 _SHELL_SYNTAX = re.compile(r"[|&;<>$*?`~]")
 _SCHEDULE = re.compile(r"(?<![\w-])[0-9a-f]{8}(?![\w-])", re.IGNORECASE)
 _MOST_TAGS = 6
@@ -43,12 +48,75 @@ def found(spoken: Utterance, language: Language) -> Values:
         "number": dict(_numbers(spoken, language)),
         "run": {text: raw.lower() for text, raw in _written(spoken, _RUN)},
         "schedule": {text: raw.lower() for text, raw in _written(spoken, _SCHEDULE)},
-        "command": dict(_commands(spoken)),
         "playbook": dict(_written(spoken, _PLAYBOOK)),
         "tags": dict(_tags(spoken, language)),
         "program": dict(_own_words(spoken, _PROGRAM, language)),
         "name": dict(_own_words(spoken, _NAME, language)),
     }
+
+
+def typed(
+    slot: TypedSlot, spoken: Utterance, language: Language, machines: Container[str]
+) -> dict[str, Any]:
+    """Find the candidates for a parameter of the catalogue, as in `found`. `machines` are
+    words that cannot be part of a list.
+    """
+    parameter = slot.parameter
+    named = {**{each: each for each in parameter.choices}, **slot.words}
+    values = {tokenize(text, language.fillers).text: value for text, value in named.items()}
+    if parameter.kind is int:
+        return dict(_numbers(spoken, language, digits=9)) | values
+    if (parameter.tool_name, parameter.kind) == ("command", list):
+        return dict(_commands(spoken))
+    if parameter.kind in {str, list} and not parameter.choices:
+        return dict(_texts(parameter, spoken, language, machines)) | values
+    return values
+
+
+def text_for(parameter: Parameter, raw: str, *, is_quoted: bool = False) -> str | None:
+    """A text as the parameter's value or list item; None if it does not fit."""
+    if not is_quoted and parameter.arg.pattern == Arg.pattern:
+        return None  # free text needs quotes
+    # Speech recognition and German capitalise "nginx", but "NetworkManager" is meant that way.
+    is_capitalised = raw.isupper() or raw[1:] == raw[1:].lower()
+    lower_first = is_capitalised and not is_quoted and parameter.arg.example.islower()
+    for text in (raw.lower(), raw) if lower_first else (raw, raw.lower()):
+        with suppress(InvalidRequest):
+            is_list = parameter.kind is list
+            return parameter.checked([text])[0] if is_list else parameter.checked(text)
+    return None
+
+
+def as_argument(parameter: Parameter, items: Sequence[str]) -> str | list[str]:
+    """The tool's argument for a text parameter's values."""
+    if parameter.kind is not list:
+        return items[0]
+    return ",".join(items) if parameter.arg.joined_as else list(items)
+
+
+def _texts(
+    parameter: Parameter, spoken: Utterance, language: Language, machines: Container[str]
+) -> Iterator[tuple[str, str | list[str]]]:
+    """Each word or quoted text that fits, and for a list also "a, b and c"."""
+    items: list[tuple[int, int, str]] = []
+    for hit in re.finditer(f"({QUOTED.pattern})|{_UNQUOTED.pattern}", spoken.source):
+        words, is_quoted = _words_in(spoken, *hit.span()), bool(hit[1])
+        value = text_for(parameter, hit[0][1:-1] if is_quoted else hit[0], is_quoted=is_quoted)
+        if words and value and (is_quoted or words not in language.never_programs):
+            yield words, as_argument(parameter, [value])
+            # "Install htop and reboot" names one package.
+            if is_quoted or not (words in language.common_words or words in machines):
+                items.append((*hit.span(), value))
+    joints = {",", *language.and_words, *(f", {word}" for word in language.and_words)}
+    for first, (start, first_end, first_value) in enumerate(
+        items if parameter.kind is list else ()
+    ):
+        values, previous = [first_value], first_end
+        for begin, end, value in items[first + 1 :]:
+            if fold(spoken.source[previous:begin]).strip() not in joints:
+                break
+            values, previous = [*values, value], end
+            yield _words_in(spoken, start, end), as_argument(parameter, values)
 
 
 def rest(spoken: Utterance, text: str) -> str:
@@ -94,21 +162,27 @@ def _parts(name: str, language: Language) -> set[str]:
     return set(with_digits(phrase(name), language.code))
 
 
-def _numbers(spoken: Utterance, language: Language) -> Iterator[tuple[str, int]]:
+def _numbers(spoken: Utterance, language: Language, digits: int = 3) -> Iterator[tuple[str, int]]:
     words = [word.text for word in spoken.words]
     for first in range(len(words)):
         for length in (1, 2):
             run = words[first : first + length]
             key = with_digits(run, language.code)
-            if len(run) == length and len(key) == 1 and re.fullmatch(r"[0-9]{1,3}", key[0]):
+            if (
+                len(run) == length
+                and len(key) == 1
+                and re.fullmatch(rf"[0-9]{{1,{digits}}}", key[0])
+            ):
                 yield " ".join(run), int(key[0])
 
 
 def _written(spoken: Utterance, pattern: re.Pattern[str]) -> Iterator[tuple[str, str]]:
     for hit in pattern.finditer(spoken.source):
-        first, last = hit.span()
-        words = [w.text for w in spoken.words if first <= w.start and w.end <= last]
-        yield " ".join(words), hit[0]
+        yield _words_in(spoken, *hit.span()), hit[0]
+
+
+def _words_in(spoken: Utterance, start: int, end: int) -> str:
+    return " ".join(word.text for word in spoken.words if start <= word.start and word.end <= end)
 
 
 def split_command(line: str) -> list[str] | None:

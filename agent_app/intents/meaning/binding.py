@@ -6,11 +6,13 @@ from dataclasses import dataclass, replace
 from itertools import pairwise
 from typing import Any
 
+from agent_app.intents.formats import Action, TypedSlot
 from agent_app.intents.matcher import bind_arguments
 from agent_app.intents.meaning.catalogue import NONE, Catalogue, Intent
 from agent_app.intents.meaning.sentence import PLACEHOLDERS, Kind, Token, Tokens, values
-from agent_app.intents.slots import split_command
+from agent_app.intents.slots import as_argument, split_command, text_for
 from agent_app.intents.typos import Speller
+from fleet.messages import fold
 from fleet.selection import ALL
 
 _NAME = re.compile(r"[a-z0-9][a-z0-9._+-]{1,62}")
@@ -58,7 +60,7 @@ class Binder:
             self._own_words[name].update(values(tokens, Kind.WORD))
             for at, token in enumerate(tokens):
                 kind = Kind.NAME if token.value == PLACEHOLDERS[Kind.NAME] else token.kind
-                if _OPEN_SLOTS.get(kind) in catalogue.intents[name].action.slots:
+                if _open_slot(catalogue.intents[name].action, kind):
                     self._kinds[name] = kind
                     self._contexts.update((kind, side) for side in _context(tokens, at))
         self._ordinary = frozenset[str]().union(*catalogue.words.values())
@@ -80,20 +82,25 @@ class Binder:
             tokens = tuple(
                 Token(Kind.SELECTION, t.raw, about) if t.value in pronouns else t for t in tokens
             )
+        found: list[str] = []
+        slot = _open_slot(action, kind) if kind else ""
         if kind is not None:
             is_guess = kind is not Kind.NAME and not values(tokens, kind)
-            if not is_guess or "program" not in action.optional:
+            if not is_guess or slot not in action.optional:
                 tokens = self._with_open_slot(intent, kind, tokens)
             found = values(tokens, kind) or (
                 values(tokens, Kind.MODEL) if "model" in action.arguments else []
             )
-            is_list = action.operation and "package" in action.arguments
-            slots[_OPEN_SLOTS[kind]] = ",".join(found if is_list else found[:1])
+            typed = action.typed.get(slot)
+            found = found if typed and typed.parameter.kind is list else found[:1]
+            slots[slot] = _open_value(typed, tokens, found) if typed else "".join(found)
             is_guess = is_guess and bool(found)
         slots |= self._closed_slots(intent, tokens)
+        for name, typed in action.typed.items():
+            slots[name] = (name == slot and slots[name]) or _closed_value(typed, tokens)
         slots = {name: value for name, value in slots.items() if value or value == 0}
         unknown = tuple(token.raw for token in tokens if self._is_unknown(token, intent))
-        unused = (*_unused(tokens, slots), *self._compound_nouns(intent, tokens))
+        unused = (*_unused(tokens, slots, found), *self._compound_nouns(intent, tokens))
         return Binding(intent, tokens, slots, is_guess, unused, unknown)
 
     def _compound_nouns(self, intent: Intent, tokens: Tokens) -> Iterator[Token]:
@@ -117,14 +124,12 @@ class Binder:
             if "machine" in action.optional:
                 found = [value for value in found if value != ALL]
             slots["machine"] = next(iter(found), None)
-        if action.operation:
+        if action.selects:
             slots["exclude"] = ",".join(values(tokens, Kind.EXCLUSION))
-            if intent.is_change:
-                slots["when"] = " ".join(t.raw for t in tokens if t.kind is Kind.TIME)
+        if action.schedules:
+            slots["when"] = " ".join(t.raw for t in tokens if t.kind is Kind.TIME)
         if "number" in action.slots:
             slots["number"] = next(map(int, reversed(values(tokens, Kind.NUMBER))), None)
-        if "command" in action.slots:
-            slots["command"] = next(map(split_command, values(tokens, Kind.COMMAND)), None)
         return slots
 
     def _with_open_slot(self, intent: Intent, kind: Kind, tokens: Tokens) -> Tokens:
@@ -147,7 +152,13 @@ class Binder:
     def _fit(self, intent: Intent, kind: Kind, tokens: Tokens, at: int) -> float:
         """Score a token as the slot's value by its neighbours; unknown words score higher."""
         token = tokens[at]
-        if not _NAME.fullmatch(token.raw.lower()) or token.value in self._ordinary:
+        typed = intent.action.typed.get(_open_slot(intent.action, kind))
+        fits = (
+            text_for(typed.parameter, token.raw)
+            if typed and kind is Kind.NAME
+            else _NAME.fullmatch(token.raw.lower())
+        )
+        if not fits or token.value in self._ordinary:
             return 0
         sides = [side for side in _context(tokens, at) if (kind, side) in self._contexts]
         if _WEAK_CONTEXTS.issuperset(sides) and (kind is not Kind.NAME or token.value.isalpha()):
@@ -181,6 +192,40 @@ class Binder:
         return replace(token, value=right) if is_slip and word[0] == right[0] else token
 
 
+def _open_slot(action: Action, kind: Kind) -> str:
+    """The slot that a package, job or name fills; of an entry's parameters, the first text."""
+    if kind not in _OPEN_SLOTS:
+        return ""
+    texts = (
+        name
+        for name, slot in action.typed.items()
+        if slot.parameter.kind in {str, list} and not slot.parameter.choices and name != "command"
+    )
+    return next(texts, _OPEN_SLOTS[kind] if _OPEN_SLOTS[kind] in action.slots else "")
+
+
+def _open_value(slot: TypedSlot, tokens: Tokens, found: Sequence[str]) -> Any:
+    """The argument for these tokens' values, in the spelling that the parameter takes."""
+    typed = {token.value: token.raw for token in tokens if token.raw.lower() == token.value}
+    items = [text_for(slot.parameter, typed.get(each, each)) or each for each in found]
+    return as_argument(slot.parameter, items) if items else None
+
+
+def _closed_value(slot: TypedSlot, tokens: Tokens) -> Any:
+    """A number, a command, a choice or a quoted text for a parameter; None if there is none."""
+    parameter, quoted = slot.parameter, values(tokens, Kind.COMMAND)
+    if parameter.kind is int:
+        return next(map(int, reversed(values(tokens, Kind.NUMBER))), None)
+    if (parameter.tool_name, parameter.kind) == ("command", list):
+        return next(map(split_command, quoted), None)
+    said = f" {' '.join(token.value for token in tokens)} "
+    for text, value in ({each: each for each in parameter.choices} | dict(slot.words)).items():
+        if f" {fold(text)} " in said:
+            return value
+    texts = [text for each in quoted if (text := text_for(parameter, each, is_quoted=True))]
+    return as_argument(parameter, texts) if texts else None
+
+
 def _as(kind: Kind, token: Token) -> Token:
     return Token(kind, token.raw, token.raw.lower())
 
@@ -191,8 +236,8 @@ def _context(tokens: Tokens, at: int) -> tuple[str, str]:
     return f"{before} _", f"_ {after}"
 
 
-def _unused(tokens: Tokens, slots: Mapping[str, Any]) -> Iterator[Token]:
-    programs = slots.get("program", "").split(",")
+def _unused(tokens: Tokens, slots: Mapping[str, Any], programs: Sequence[str]) -> Iterator[Token]:
+    given = [value for name, value in slots.items() if name != "text"]
     for token in tokens:
         is_used = {
             Kind.SELECTION: token.value in {slots.get("machine"), ALL},
@@ -200,7 +245,7 @@ def _unused(tokens: Tokens, slots: Mapping[str, Any]) -> Iterator[Token]:
             Kind.TIME: "when" in slots,
             Kind.SOFTWARE: token.value in programs,
             Kind.JOB: token.value in programs,
-            Kind.COMMAND: "command" in slots,
+            Kind.COMMAND: "command" in slots or token.value in given or [token.value] in given,
         }
         if not is_used.get(token.kind, True):
             yield token

@@ -7,9 +7,11 @@ from pathlib import Path
 
 from pydantic import BaseModel, Field
 
-from agent_app.intents.language import Action, read_file
+from agent_app.intents.formats import Action, read_file
+from agent_app.intents.subjects import read_subjects
+from catalogue.operation import Risk
 from fleet.errors import SetupFailed
-from fleet.messages import fold
+from fleet.messages import LOCALES, fold
 
 FOLDER = Path(__file__).parent
 NONE = "none"
@@ -54,11 +56,13 @@ class Intent:
 class Catalogue:
     """All intents, and the word classes of all languages. Raises SetupFailed for a bad file."""
 
-    def __init__(self, template_actions: Mapping[str, Action], folder: Path = FOLDER) -> None:
+    def __init__(
+        self, template_actions: Mapping[str, Action], folder: Path = FOLDER, locales: Path = LOCALES
+    ) -> None:
         own = read_file(folder / "actions.yaml", _ActionsFile)
         self.software, self.commands = own.software, own.commands
         self.model_families = own.model_families
-        self.intents = _intents(folder, own, {**template_actions, **own.actions})
+        self.intents = _intents(folder, locales, own, {**template_actions, **own.actions})
         self.lists: dict[str, list[str]] = {}
         for path in sorted(folder.glob("words/*.yaml")):
             for name, items in read_file(path, _WordsFile):
@@ -67,7 +71,9 @@ class Catalogue:
         self.patterns = {name: _any_of(items) for name, items in self.lists.items()}
 
 
-def _intents(folder: Path, own: _ActionsFile, actions: Mapping[str, Action]) -> dict[str, Intent]:
+def _intents(
+    folder: Path, locales: Path, own: _ActionsFile, actions: Mapping[str, Action]
+) -> dict[str, Intent]:
     found: dict[str, dict[str, _Examples]] = {}
     for path in sorted(folder.glob("examples/*.yaml")):
         for name, examples in read_file(path, _ExamplesFile).intents.items():
@@ -77,14 +83,19 @@ def _intents(folder: Path, own: _ActionsFile, actions: Mapping[str, Action]) -> 
                     remedy=f"Add it to {folder / 'actions.yaml'}.",
                 )
             found.setdefault(name, {})[path.stem] = examples
+    for code, wordings in read_subjects(locales).wordings.items():
+        for name, each in wordings.items():
+            if each.paraphrases:
+                examples = _Examples(label=each.label, cue=each.cue, examples=each.paraphrases)
+                found.setdefault(name, {})[code] = examples
     intents = {}
     for name, languages in found.items():
         cues = [cue for each in languages.values() for cue in each.cue]
         intents[name] = Intent(
             name=name,
             action=actions[name],
-            is_change=name not in own.read_only,
-            is_destructive=name in own.destructive,
+            is_change=name not in own.read_only and actions[name].risk is not Risk.READ,
+            is_destructive=name in own.destructive or actions[name].risk is Risk.DESTRUCTIVE,
             cue=_any_of(cues) if cues else None,
             labels={code: each.label for code, each in languages.items()},
             examples=tuple(text for each in languages.values() for text in each.examples),

@@ -251,8 +251,11 @@ class Interpreter:
         dropped = [t.raw for t in binding.unused if not (names_a_time and t.kind is Kind.TIME)]
         text = self._essential(binding.tokens)
         dropped += [hit[0] for hit in self._patterns["conditions"].finditer(text)]
-        if binding.intent.action.operation:
-            dropped += [token.raw for token in binding.tokens if token.kind is Kind.NUMBER]
+        if binding.intent.action.selects:
+            used = {str(value) for value in binding.slots.values()}
+            dropped += [
+                t.raw for t in binding.tokens if t.kind is Kind.NUMBER and t.value not in used
+            ]
             dropped += [hit[0] for hit in self._patterns["qualifiers"].finditer(text)]
             # "Restart everything, I need lab-1" names lab-1 as an exception, not as the target.
             selections = values(binding.tokens, Kind.SELECTION)

@@ -16,7 +16,9 @@ from agent_app.intents.normalize import clean, phrase, with_digits
 from fleet.messages import fold
 from fleet.selection import ALL
 
-_TOKEN = re.compile(r"\w+(?:(?:[-.:=/+]|['’](?!s\b))\w+)*\+*|[,;:.!?&–—]|(?<=\s)-(?=\s)")
+_TOKEN = re.compile(
+    r"(?:(?<!\S)/)?\w+(?:(?:[-.:=/+]|['’](?!s\b))\w+)*\+*|[,;:.!?&–—]|(?<=\s)-(?=\s)"
+)
 _QUOTED = re.compile(r"`([^`]+)`|[\"“„]([^\"“”]+)[\"“”]|(?<!\w)'([^']+)'(?!\w)")
 _NUMBERED = re.compile(r"(\D+?)-?\d+")
 _LONGEST_NAME = 4

@@ -62,7 +62,7 @@ class OperationTools:
         self._latest: dict[tuple[str, str], Request] = {}
 
     def tools(self) -> list[Tool]:
-        made = {each.tool: self._tool(each) for each in operations().values()}
+        made = {each.tool: self.tool(each) for each in operations().values()}
         # The same tool runs a command that only reads at once, without a flow.
         made["ssh"] = replace(
             made["ssh"],
@@ -83,17 +83,11 @@ class OperationTools:
         )
         return [*made.values(), installed]
 
-    def own_tools(self) -> list[Tool]:
-        """The tools for the owner's operations. It reads the site folder."""
-        return [
-            self._tool(each) for each in operations(self._settings.site).values() if each.is_own
-        ]
-
     async def examine(self, operation: Operation, given: Arguments) -> Request:
         known = await self._api.machines()
         return await asyncio.to_thread(examine, self._settings, known, operation, given)
 
-    def _tool(self, operation: Operation) -> Tool:
+    def tool(self, operation: Operation) -> Tool:
         own = {each.tool_name: each.schema(for_tool=True) for each in operation.public}
         required = [each.tool_name for each in operation.public if each.is_required]
         if not operation.on_cluster:

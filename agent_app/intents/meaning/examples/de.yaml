@@ -184,84 +184,6 @@ intents:
     examples:
       [zeig den Plan für die Modelle, Vorschau der Modellverteilung, welche Modelle würden wohin passen]
 
-  restart:
-    label: "{machine} neu starten"
-    cue: &restart
-      - neu ?(ge|zu )?start\w*|start\w* .*neu|durchstart\w*|start\w* .*durch|neu booten
-      - boote .*neu
-    examples:
-      [starte lab-1 neu, lab-1 neu starten, lab-1 neustarten, lab-1 braucht einen Neustart,
-       alle Rechner nacheinander neu starten, lab-1 einmal durchstarten, mach einen Neustart von lab-1,
-       lab-1 rebooten, lab-1 hängt starte ihn neu, plane einen Neustart für lab-1, boote lab-1 neu]
-
-  power_off:
-    label: "{machine} ausschalten"
-    cue:
-      - aus(ge|zu)?(schalt|mach|knips)\w*|abschalt\w*|(he)?runter\w*|(schalt|mach|knips)\w* .*(aus|ab)
-      - hosts? aus|schlafen
-    examples:
-      [fahr lab-1 herunter, lab-1 runterfahren, schalte lab-1 aus, mach lab-1 aus, alle Rechner ausschalten,
-       lab-1 abschalten, Feierabend fahr alle Rechner runter, lab-1 kann aus, lab-1 soll heruntergefahren werden,
-       leg lab-1 schlafen, lab-1 ausmachen, alle Rechner herunterfahren, schalt lab-1 ab]
-
-  power_on:
-    label: "{machine} aufwecken"
-    cue:
-      - \w*weck\w*|(ein|an)(ge)?(schalt|mach|werf)\w*|hoch\w*|(schalt|mach|wirf|schmeiß)\w* .*(ein|an)
-    examples:
-      [weck lab-1 auf, schalte lab-1 ein, mach lab-1 an, fahr lab-1 hoch, alle Rechner hochfahren, lab-1 aufwecken,
-       lab-1 einschalten, wirf lab-1 an, lab-1 wieder anschalten, alle Rechner wecken, starte lab-1 per Wake-on-LAN]
-
-  update:
-    label: "{machine} aktualisieren"
-    cue:
-      - aktualisier\w*|\w*updates?|neuesten stand|aktuellen stand
-    examples:
-      [aktualisiere lab-1, bring lab-1 auf den neuesten Stand, spiel die Updates auf lab-1 ein, alle Rechner updaten,
-       mach ein Update auf lab-1, installiere die Sicherheitsupdates auf allen Rechnern,
-       Pakete auf lab-1 aktualisieren, Updates für lab-1 einspielen, lab-1 patchen]
-
-  update_and_reboot:
-    label: "{machine} aktualisieren und bei Bedarf neu starten"
-    cue:
-      - (aktualisier|update).* neu\w*
-    examples:
-      [aktualisiere lab-1 und starte neu wenn nötig, alle Rechner updaten und neu starten,
-       Updates auf lab-1 mit Neustart]
-
-  install_program:
-    label: "{program} auf {machine} installieren"
-    cue:
-      - (nach)?installier\w*|\w*spiel\w*|pack\w*|brauch\w*|hätte|drauf\w*|\w*richte\w*
-    examples:
-      [installiere htop auf lab-1, htop auf lab-1 installieren, ich brauche htop auf lab-1, spiel htop auf lab-1 auf,
-       pack htop auf allen Rechnern, lab-1 braucht htop, auf lab-1 htop installieren,
-       installier auf allen Rechnern das Paket htop, mach htop auf lab-1 drauf, ich hätte gern htop auf lab-1,
-       richte htop auf lab-1 ein, auf lab-1 fehlt htop nachinstallieren]
-
-  remove_program:
-    label: "{program} von {machine} entfernen"
-    cue:
-      - entfern\w*|lösch\w*|\w*runter\w*|weg|raus\w*
-    examples:
-      [entferne htop von lab-1, htop auf lab-1 deinstallieren, lösch htop von lab-1, schmeiß htop von lab-1 runter,
-       htop kann auf lab-1 weg, deinstalliere auf allen Rechnern htop, nimm htop von lab-1 runter,
-       wirf htop auf lab-1 raus, htop von allen Rechnern entfernen]
-
-  restart_service:
-    label: "{program} auf {machine} neu starten"
-    cue: *restart
-    examples:
-      [starte nginx auf lab-1 neu, nginx auf lab-1 neu starten, den Dienst nginx auf allen Rechnern neustarten,
-       starte auf lab-1 den nginx Dienst neu, nginx auf lab-1 durchstarten, nginx hängt auf lab-1 starte ihn neu,
-       Neustart von nginx auf lab-1]
-
-  run_command:
-    label: "{command} auf {machine} ausführen"
-    examples:
-      [führe `ls` auf lab-1 aus, auf lab-1 `ls` ausführen, führ auf allen Rechnern den Befehl `ls` aus,
-       lass `ls` auf lab-1 laufen, mach `ls` auf lab-1]
-
   provision:
     label: Die Konfiguration auf {machine} anwenden
     cue:
@@ -323,7 +245,9 @@ intents:
 
   restart_job:
     label: Den Job {program} neu starten
-    cue: *restart
+    cue:
+      - neu ?(ge|zu )?start\w*|start\w* .*neu|durchstart\w*|start\w* .*durch|neu booten
+      - boote .*neu
     examples:
       [starte web neu, den Job web neu starten, web durchstarten, web braucht einen Neustart, web neustarten]
 

@@ -270,106 +270,6 @@ intents:
       [preview the model placement, show the placement plan, which models would fit on which machine,
        dry run of placing the experts]
 
-  restart:
-    label: Restart {machine}
-    cue: &restart
-      - reboot\w*|restart\w*|bounce|cycle|reset|kick|off and (back )?on|fresh (boot|start)
-    examples:
-      [reboot lab-1, bounce lab-1, lab-1 could use a reboot, give lab-1 a quick restart, power cycle lab-1,
-       I need lab-1 rebooted, restart all machines one after the other, do a rolling reboot of all machines,
-       schedule a reboot of lab-1, lab-1 is stuck restart it, time to reboot lab-1, turn lab-1 off and on again,
-       have lab-1 restart, kick lab-1 over, lab-1 reboot, let's get all machines restarted, restarting lab-1,
-       reboot all machines one by one, lab-1 needs a restart, reset lab-1]
-
-  power_off:
-    label: Switch off {machine}
-    cue:
-      - (turn|switch|power|shut)\w* .*(off|down)|shut\w*|poweroff|halt|(take|bring) .*(down|offline)
-      - to (sleep|bed)|(kill|cut) .*power|lights out|pull the plug|hosts? (is |are )?off
-    examples:
-      [shut lab-1 down, power off lab-1, switch all machines off, turn off lab-1,
-       power down all machines for the weekend, kill the power to lab-1, put lab-1 to sleep,
-       we're done shut down lab-1, take lab-1 offline, I want lab-1 switched off, lab-1 off, halt lab-1,
-       schedule a shutdown of lab-1, bring lab-1 down, lights out for lab-1, lab-1 can be turned off,
-       have all machines shut down, shutting down lab-1, turn lab-1 off to save power,
-       I'm going home power all machines down, cut power on lab-1, pull the plug on lab-1, make sure lab-1 is off,
-       send lab-1 to bed for the night]
-
-  power_on:
-    label: Wake {machine}
-    cue:
-      - wak\w+|woken|awake|(turn|switch|power)\w* .*(on|up)|boot\w*|start\w*|(fire|spin|bring|get|need) .*(up|online|on)
-      - wol|magic packet|hosts? (is |are )?on|rouse
-    examples:
-      [wake lab-1, power lab-1 on, switch on all machines, turn lab-1 back on, fire up lab-1, boot all machines up,
-       bring lab-1 online, send a magic packet to lab-1, wake on LAN lab-1, start lab-1 up,
-       I need lab-1 up and running, spin up lab-1, get lab-1 powered up, have lab-1 switched on,
-       class starts soon wake lab-1 up, bring lab-1 back up, make sure lab-1 is on, waking up lab-1,
-       I need lab-1 awake, lab-1 is off turn it on, send a wake-up to lab-1]
-
-  update:
-    label: Update {machine}
-    cue:
-      - updat\w+|upgrad\w+|patch\w*|up to date|latest|newest|fixes|current|refresh
-    examples:
-      [patch lab-1, bring all machines up to date, apply the pending updates on lab-1, upgrade the packages on lab-1,
-       install security updates on all machines, get lab-1 onto the latest packages, run the updates on lab-1,
-       lab-1 needs patching, roll out updates to all machines, do a system upgrade on lab-1,
-       schedule updates for lab-1, I want all machines updated, do an apt upgrade on lab-1,
-       give lab-1 the newest patches, update lab-1, lab-1 is behind update it,
-       push the security fixes to all machines, upgrade all packages on lab-1]
-
-  update_and_reboot:
-    label: Update {machine} and reboot if needed
-    cue:
-      - (updat|upgrad|patch).* (reboot|restart)\w*
-    examples:
-      [update lab-1 and reboot if needed, patch and restart all machines, upgrade lab-1 then reboot it,
-       install updates on all machines with a reboot, update and reboot lab-1]
-
-  install_program:
-    label: Install {program} on {machine}
-    cue:
-      - install\w*|put|add|get(?! rid| app off)|needs?|wants?|like|set .*up|roll .*out
-      - push|throw|stick|give|ha(ve|s)|load|deploy|use|do with|pop|chuck|slap|drop app on(to)?
-    examples:
-      [install htop on lab-1, I need htop on all machines, lab-1 needs htop, add htop to lab-1, get htop onto lab-1,
-       throw htop on lab-1, set up htop on lab-1, roll out htop to all machines, make sure lab-1 has htop,
-       apt install htop on lab-1, give lab-1 htop, can I get htop on lab-1, the students need htop on lab-1,
-       push the htop package to all machines, lab-1 is missing htop install it, I'd like htop installed on lab-1,
-       stick htop on lab-1, on lab-1 install htop, put htop everywhere, lab-1 should have htop,
-       lab-1 could do with htop, install htop, set lab-1 up with htop, installing htop on lab-1,
-       deploy htop to lab-1, install htop across all machines]
-
-  remove_program:
-    label: Remove {program} from {machine}
-    cue:
-      - (un|de)install\w*|remov\w+|purge|delete|rid|(take|get) .*(off|out)|(drop|strip|wipe|rip|pull|clear) .*(from|off|out)
-      - ditch|yank|scrap|gone|can go|nuke|erase
-    examples:
-      [uninstall htop from lab-1, get rid of htop on lab-1, take htop off all machines, purge htop on lab-1,
-       delete htop from lab-1, we don't need htop on lab-1 anymore remove it, drop htop from lab-1,
-       I want htop gone from lab-1, strip htop out of all machines, remove the htop package everywhere,
-       ditch htop on lab-1, apt remove htop on lab-1, get htop off lab-1, htop can go from lab-1,
-       wipe htop from lab-1, uninstall htop]
-
-  restart_service:
-    label: Restart {program} on {machine}
-    cue: *restart
-    examples:
-      [restart nginx on lab-1, bounce the nginx service on lab-1, give nginx a kick on lab-1,
-       nginx on lab-1 needs a restart, cycle the nginx daemon on all machines, nginx is stuck on lab-1 restart it,
-       systemctl restart nginx on lab-1, on lab-1 restart nginx, restart lab-1's nginx, kick nginx on lab-1,
-       have nginx restarted on all machines, reboot the nginx service on lab-1, restart the nginx service,
-       restart nginx everywhere]
-
-  run_command:
-    label: Run {command} on {machine}
-    examples:
-      [run `ls` on lab-1, execute `ls` on all machines, on lab-1 run `ls`, run the command `ls` across all machines,
-       do a `ls` on lab-1, "`ls` on lab-1", fire off `ls` on lab-1, give me the output of `ls` on lab-1,
-       run `ls` everywhere, have lab-1 execute `ls`]
-
   provision:
     label: Apply the configuration to {machine}
     cue:
@@ -443,7 +343,8 @@ intents:
 
   restart_job:
     label: Restart the job {program}
-    cue: *restart
+    cue:
+      - reboot\w*|restart\w*|bounce|cycle|reset|kick|off and (back )?on|fresh (boot|start)
     examples:
       [restart web, bounce the web job, give web a restart, web is stuck restart it, kick web,
        cycle the web instances, reboot web, the web job needs restarting, restart web on the cluster]

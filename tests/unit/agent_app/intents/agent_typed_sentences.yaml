@@ -392,6 +392,8 @@ exactly:
   - {said: install vlc on lab-1, intent: install_program, arguments: {machine: lab-1, package: vlc}}
   - {said: instal vlc on lab1, intent: install_program, arguments: {machine: lab-1, package: vlc}}
   - {said: install vlc, intent: install_program, arguments: {machine: lab-1, package: vlc}}
+  - {said: remove vlc and gimp from lab-1, intent: remove_program,
+     arguments: {machine: lab-1, package: "vlc,gimp"}}
   - {said: put htop on lab-2, intent: install_program, arguments: {machine: lab-2, package: htop}}
   - {said: install build-essential on it, intent: install_program,
      arguments: {machine: lab-1, package: build-essential}}
@@ -505,7 +507,6 @@ never:
   - install windows on lab-1
   - install ubuntu on lab-1
   - install everything on lab-1
-  - install vlc and gimp on lab-1
   - install vlc on my phone
   - do not install vlc on lab-1
   - how do i install vlc
@@ -514,7 +515,6 @@ never:
   - "install vlc; rm -rf / on lab-1"
   - install ../evil on lab-1
   - install vlc on lab-1 if there is room
-  - remove vlc and gimp from lab-1
   - remove it from lab-1
   - remove lab-1 from lab-2
   - uninstall lab-1

@@ -16,6 +16,7 @@ from hassil.expression import (
     TextChunk,
 )
 
+from agent_app.intents.formats import Action
 from agent_app.intents.language import ACTIONS, FOLDER, WILDCARDS, Language, load
 from agent_app.intents.matcher import Matcher
 from agent_app.intents.results import Match
@@ -32,27 +33,38 @@ SLOT_WORDS = {
     "tags": "base, docker",
     "program": "nginx",
     "name": "berta",
-    "command": "`apt-get clean`",
     "schedule": "0a1b2c3d",
     "text": "fan of lab 1",
 }
 SAMPLES = 4
 
 
-def said(expression: Expression, language: Language, chance: random.Random) -> str:
+def slot_words(action: Action, name: str) -> str:
+    """What somebody might say for a slot."""
+    if name not in action.typed:
+        return SLOT_WORDS[name]
+    parameter, words = action.typed[name].parameter, action.typed[name].words
+    if parameter.kind is int:
+        return "2"
+    if parameter.choices or parameter.kind is bool:
+        return next(iter((*parameter.choices, *words)))
+    return f"`{parameter.arg.example or 'berta'}`"
+
+
+def said(expression: Expression, action: Action, language: Language, chance: random.Random) -> str:
     """One of the texts that a template fits, by chance."""
     match expression:
         case TextChunk():
             return expression.text
         case Alternative():
-            return said(chance.choice(expression.items), language, chance)
+            return said(chance.choice(expression.items), action, language, chance)
         case Group():
-            return "".join(said(item, language, chance) for item in expression.items)
+            return "".join(said(item, action, language, chance) for item in expression.items)
         case RuleReference():
             rule = language.intents.expansion_rules[expression.rule_name]
-            return said(rule.expression, language, chance)
+            return said(rule.expression, action, language, chance)
         case ListReference():
-            return SLOT_WORDS[expression.slot_name]
+            return slot_words(action, expression.slot_name)
         case _:
             raise AssertionError(expression)
 
@@ -66,7 +78,7 @@ def test_every_template_leads_to_its_own_intent(language: Language) -> None:
             # Its own seed: what fits it does not depend on the other templates.
             chance = random.Random(sentence.text)
             for _ in range(SAMPLES):
-                text = said(sentence.expression, language, chance)
+                text = said(sentence.expression, action, language, chance)
 
                 found = MATCHER.match(
                     text, machines=MACHINES, language=language.code, about=MACHINES[0]
@@ -86,7 +98,11 @@ def test_every_language_has_every_intent() -> None:
 
 def test_wildcards_are_for_memory_alone() -> None:
     """Free text goes into the memory, and into no tool that acts on machines."""
-    free = {name for name, action in ACTION_TABLE.items() if action.slots & WILDCARDS}
+    free = {
+        name
+        for name, action in ACTION_TABLE.items()
+        if action.slots & WILDCARDS - action.typed.keys()
+    }
 
     assert {"remember", "forget", "recall"} == free
 
@@ -128,7 +144,8 @@ PROVISION = ["intents", "provision", "sentences"]
         ("en.yaml", ["replies", "which"], None, ["en.yaml", "replies.which"]),
         ("en.yaml", ["colour"], "blue", ["en.yaml", "colour"]),
         (ACTIONS, ["actions", "provision", "arguments"], {"x": "{disk}"}, [ACTIONS, "provision"]),
-        (ACTIONS, ["actions", "reboot"], {"tool": "ssh"}, ["reboot", ACTIONS]),
+        (ACTIONS, ["actions", "dance"], {"tool": "ssh"}, ["dance", ACTIONS]),
+        (ACTIONS, ["actions", "restart"], {"tool": "ssh"}, ["restart", "power.sentences.yaml"]),
     ],
 )
 def test_a_wrong_file_is_refused(

@@ -17,10 +17,11 @@ TABLE = yaml.safe_load(
     Path(__file__).with_name("agent_intents_sentences.yaml").read_text(encoding="utf-8")
 )
 SENTENCES = [s for row in TABLE["matches"] for s in row["sentences"]] + TABLE["never"]
-LANGUAGES = {language.code: (language, Narrowing(language.intents)) for language in load()[1]}
+ACTIONS, COMPILED = load()
+LANGUAGES = {language.code: (language, Narrowing(language.intents)) for language in COMPILED}
 LISTS: dict[str, SlotList] = {
     name: TextSlotList.from_strings(["lab-1", "node 3", "3", "base", "site"], name=name)
-    for name in SLOTS - WILDCARDS
+    for name in (SLOTS - WILDCARDS).union(*(action.typed for action in ACTIONS.values()))
 }
 WORDS = sorted({word for sentence in SENTENCES for word in sentence.split()})
 

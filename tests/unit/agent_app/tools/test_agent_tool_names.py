@@ -3,12 +3,12 @@
 import ast
 import re
 
+from agent_app.intents.language import read_files
 from fleet.settings import CHECKOUT
 
 
 def test_no_error_names_a_tool():
-    actions = (CHECKOUT / "agent_app" / "intents" / "actions.yaml").read_text(encoding="utf-8")
-    names = set(re.findall(r"tool: (\w+_\w+)", actions))
+    names = {each.tool for each in read_files()[0].values() if "_" in (each.tool or "")}
     assert "list_runs" in names
     parts = [
         part

@@ -1,0 +1,200 @@
+"""The intents of the catalogue's operations and facts.
+
+Their sentences are in `fleet/locales/<language>/<subject>.sentences.yaml`. Actions and slots follow
+from the entries' parameters. An entry without sentences is understood by its command words.
+"""
+
+import re
+from collections import defaultdict
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass
+from functools import cache
+from pathlib import Path
+from typing import Any, Protocol, runtime_checkable
+
+from agent_app.intents.formats import (
+    Action,
+    CommandForms,
+    SubjectFile,
+    SubjectWording,
+    TypedSlot,
+    Wording,
+    file_error,
+    listed,
+    read_file,
+)
+from agent_app.intents.normalize import phrase
+from catalogue.entries import declared
+from catalogue.operation import Operation, Risk
+from catalogue.parameters import Parameter
+from fleet.messages import LOCALES
+
+_SLOT = re.compile(r"\{(\w+)\}")
+
+
+@runtime_checkable
+class Entry(Protocol):
+    """An operation or a fact."""
+
+    @property
+    def name(self) -> str: ...
+    @property
+    def tool(self) -> str: ...
+    @property
+    def help(self) -> str: ...
+    @property
+    def parameters(self) -> tuple[Parameter, ...]: ...
+
+
+@dataclass(frozen=True)
+class Subjects:
+    """`wordings` are by language and intent, and `sources` are the files that they come from."""
+
+    actions: dict[str, Action]
+    wordings: dict[str, dict[str, SubjectWording]]
+    sources: dict[tuple[str, str], Path]
+
+
+def command_of(entry: Entry) -> str:
+    """Its words on the command line."""
+    return entry.command if isinstance(entry, Operation) else f"look {entry.name}"
+
+
+def built_in() -> list[Entry]:
+    return declared(Entry)
+
+
+@cache
+def read_subjects(locales: Path = LOCALES) -> Subjects:
+    """Read all subjects' sentences. Raises SetupFailed, naming file and intent."""
+    wordings: defaultdict[str, dict[str, SubjectWording]] = defaultdict(dict)
+    sources: dict[tuple[str, str], Path] = {}
+    for path in sorted(locales.glob("*/*.sentences.yaml")):
+        file, code = read_file(path, SubjectFile), path.parent.name
+        for name, wording in file.intents.items():
+            if (first := sources.setdefault((code, name), path)) != path:
+                raise file_error(path, name, f"{first.name} has this intent too")
+            if wording.paraphrases and not wording.label:
+                raise file_error(path, name, "paraphrases need a label")
+            sentences = tuple(_expanded(each, file.rules) for each in wording.sentences)
+            wordings[code][name] = wording.model_copy(update={"sentences": sentences})
+    entries, actions = {each.tool: each for each in built_in()}, {}
+    for (code, name), path in sources.items():
+        english = wordings["en"].get(name)
+        if english is None:
+            raise file_error(path, name, "no English file has this intent")
+        if code == "en":
+            translations = [each[name] for each in wordings.values() if name in each]
+            actions[name] = _written_action(path, name, entries, english, translations)
+    return Subjects(actions, dict(wordings), sources)
+
+
+def _expanded(template: str, rules: Mapping[str, str]) -> str:
+    """Insert a file's own rules. A rule may use those above it."""
+    for name, body in reversed(rules.items()):
+        template = template.replace(f"<{name}>", f"({body})")
+    return template
+
+
+def _written_action(
+    path: Path,
+    name: str,
+    entries: Mapping[str, Entry],
+    english: SubjectWording,
+    translations: Sequence[SubjectWording],
+) -> Action:
+    entry = entries.get(english.tool)
+    if entry is None:
+        raise file_error(path, name, f"no operation or fact has the tool {english.tool!r}")
+    known = {"machine", *(each.tool_name for each in _public(entry))}
+    texts = [text for each in translations for text in (*each.sentences, each.label)]
+    used = {slot for text in texts for slot in _SLOT.findall(text)}
+    words: defaultdict[str, dict[str, Any]] = defaultdict(dict)
+    for each in translations:
+        for slot, meanings in each.words.items():
+            words[slot] |= meanings
+    if stray := {*used, *english.arguments, *words} - known:
+        what = f"{entry.tool} has no {listed(stray)}; its parameters are {listed(known)}"
+        raise file_error(path, name, what)
+    return action_of(entry, used, english.arguments, words)
+
+
+def action_of(
+    entry: Entry,
+    used: Collection[str],
+    fixed: Mapping[str, Any],
+    words: Mapping[str, Mapping[str, Any]],
+) -> Action:
+    """The action that calls an entry. Its slots are the `used` and the required parameters."""
+    slots = {
+        each.tool_name: each
+        for each in _public(entry)
+        if each.tool_name not in fixed and (each.is_required or each.tool_name in used)
+    }
+    selects = not _is_on_cluster(entry)
+    machine = ["machine"] if selects and "machine" not in fixed else []
+    return Action(
+        tool=entry.tool,
+        arguments={name: f"{{{name}}}" for name in (*machine, *slots)} | dict(fixed),
+        optional=frozenset(name for name, each in slots.items() if not each.is_required),
+        implied=frozenset(machine),
+        typed={
+            name: TypedSlot(each, words.get(name, {}))
+            for name, each in slots.items()
+            if name != "machine"
+        },
+        selects=selects,
+        schedules=isinstance(entry, Operation),
+        risk=entry.risk if isinstance(entry, Operation) else Risk.READ,
+    )
+
+
+def command_action(entry: Entry) -> Action:
+    """The action for an entry's command words. The tool reports a value that is missing."""
+    flags = [each.tool_name for each in _public(entry) if each.kind is bool]
+    names = [each.tool_name for each in _public(entry) if each.kind is not dict]
+    action = action_of(entry, names, {}, {name: {name: True} for name in flags})
+    return action.model_copy(update={"optional": action.optional | action.typed.keys()})
+
+
+def command_wording(entry: Entry, forms: CommandForms, fillers: Collection[str]) -> Wording:
+    """Templates such as "run set motd 'hello' on lab-1", from an entry's command words."""
+    command = command_of(entry)
+    words = " ".join(word for word in phrase(command) if word not in fillers)
+    parameters = [each for each in _public(entry) if each.kind is not dict]
+    values = []
+    for each in parameters:
+        name = " ".join(word for word in phrase(each.tool_name) if word not in fillers)
+        # As on the command line, only optional values need their names.
+        name = f"[{name}]" if each.is_required or each is parameters[0] else name
+        named = f"{forms.before_value} {'' if each.kind is bool else name} {{{each.tool_name}}}"
+        values.append(f"[{' '.join(named.split())}]")
+    is_on_cluster = _is_on_cluster(entry)
+    shown = " ".join(_example(each) for each in parameters if each.is_required)
+    example = "{words} {values}" if is_on_cluster else forms.example
+    templates = (
+        form.format(words=words or command, values=" ".join(values), machine="{machine}")
+        for form in (forms.cluster if is_on_cluster else forms.machines)
+    )
+    example = example.format(words=command, values=shown, machine="lab-1")
+    return Wording(
+        help=entry.help.partition("\n")[0].rstrip(".") or command,
+        examples=(" ".join(example.split()),),
+        sentences=tuple(dict.fromkeys(" ".join(each.split()) for each in templates)),
+    )
+
+
+def _example(parameter: Parameter) -> str:
+    if parameter.tool_name == "machine":
+        return "lab-1"
+    if parameter.kind is int:
+        return parameter.arg.example or str(max(parameter.arg.least, 1))
+    return next(iter(parameter.choices), f'"{parameter.arg.example or parameter.name}"')
+
+
+def _public(entry: Entry) -> list[Parameter]:
+    return [each for each in entry.parameters if not each.arg.internal]
+
+
+def _is_on_cluster(entry: Entry) -> bool:
+    return getattr(entry, "on_cluster", False)

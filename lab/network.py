@@ -87,10 +87,6 @@ def down(names: LabNames) -> None:
     _unmount_empty_dir()
 
 
-def is_up(names: LabNames) -> bool:
-    return namespace_path(names.netns).exists()
-
-
 def namespaces_of(names: LabNames) -> tuple[str, ...]:
     """The laboratory's existing namespaces, those of machines first."""
     if not NETNS_DIR.is_dir():

@@ -12,22 +12,12 @@ from pathlib import Path
 from fleet.settings import Settings
 from lab import cgroups, network, pc, pxe
 from lab.addresses import lab_names
-from lab.machine import stop
 from lab.machine_processes import clear_remains, find_processes
 from lab.pc import find_qemu
 from lab.pc_store import list_pcs
 from lab.processes import kill_and_wait
 from lab.proxy_process import find_proxy, stop_proxy
 from lab.store import lab_folder, lab_lock, list_records, machine_lock
-
-
-def stop_all(settings: Settings, timeout: float = 30.0) -> None:
-    """Shut every machine down properly, then remove the rest of the laboratory."""
-    for record in list_records(settings):
-        stop(settings, record.name, timeout)
-    for record in list_pcs(settings):
-        pc.cut_power(settings, record.name)
-    cleanup_leftovers(settings)
 
 
 def cleanup_leftovers(settings: Settings) -> tuple[str, ...]:

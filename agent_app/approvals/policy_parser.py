@@ -52,11 +52,6 @@ class ParsedPolicy:
     places: tuple[tuple[Rule, int], ...] = ()
 
 
-def read_policy(path: Path | None) -> Policy:
-    """Load a policy file, or the default policy if there is no path. Raises like `read`."""
-    return read(path).policy
-
-
 def read(path: Path | None) -> ParsedPolicy:
     """Parse a policy file (`.toml`, otherwise YAML). Without a path there are no rules.
 

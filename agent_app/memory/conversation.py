@@ -106,28 +106,6 @@ class ConversationLog:
 
         return await self._store.run(read)
 
-    async def conversations(self, *, limit: int = 100, offset: int = 0) -> list[str]:
-        """Return the conversation names, most recently active first."""
-
-        def read(connection: sqlite3.Connection) -> list[str]:
-            rows = connection.execute(
-                "SELECT conversation FROM messages GROUP BY conversation"
-                " ORDER BY max(id) DESC LIMIT ? OFFSET ?",
-                (limit, offset),
-            )
-            return [row["conversation"] for row in rows]
-
-        return await self._store.run(read)
-
-    async def erase(self, conversation: str) -> None:
-        """Delete a conversation with its summary."""
-
-        def delete(connection: sqlite3.Connection) -> None:
-            connection.execute("DELETE FROM messages WHERE conversation = ?", (conversation,))
-            connection.execute("DELETE FROM summaries WHERE conversation = ?", (conversation,))
-
-        await self._store.run(delete)
-
     async def window(
         self,
         conversation: str,

@@ -189,8 +189,6 @@ class Router:
         request: Request,
         *,
         conversation: str,
-        text: str | None = None,
-        choice: Choice | None = None,
         wanted: str | None = None,
         guarded: bool = True,
     ) -> Completion:
@@ -203,8 +201,6 @@ class Router:
             answer = await self.stream(
                 request,
                 conversation=conversation,
-                text=text,
-                choice=choice,
                 wanted=wanted,
                 excluded=excluded,
                 guarded=guarded,

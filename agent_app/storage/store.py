@@ -84,13 +84,6 @@ class Store:
             self._wake()
         return await asyncio.shield(asyncio.wrap_future(job.done))
 
-    def run_blocking(self, work: Callable[[sqlite3.Connection], T]) -> T:
-        """As `run`, for code that has no event loop."""
-        job = _Job(work)
-        self._jobs.append(job)
-        self._wake()
-        return job.done.result()
-
     def close(self) -> None:
         """Finish pending work and close the database."""
         self._wake()

@@ -53,13 +53,6 @@ def render_own(site: Path, name: str, variables: Mapping[str, object]) -> str:
     return render(PRODUCT if is_own else site, name, variables)
 
 
-def render_for(
-    machines: Sequence[Machine], site: Path, name: str, variables: Mapping[str, object]
-) -> str:
-    """Render a job with the variable `members`."""
-    return render_own(site, name, with_members(machines, variables))
-
-
 def render(site: Path, name: str, variables: Mapping[str, object]) -> str:
     """Render a template by its name. Raises InvalidRequest."""
     if name not in (known := names(site)):

@@ -12,7 +12,6 @@ from urllib.request import getproxies, proxy_bypass
 
 from fleet.host.apt_sources import APT_DIR
 
-_DIRECT = "DIRECT"
 _SECONDS = 30
 
 

@@ -81,23 +81,6 @@ class BootFacts(Frozen):
         return self.mac, self.smbios_uuid
 
 
-def find(session: Session, mac: str, smbios_uuid: str) -> Machine | None:
-    """The machine with this identity, unless it is retired."""
-    row = session.scalar(
-        select(MachineRow).where(
-            MachineRow.mac == mac,
-            MachineRow.smbios_uuid == smbios_uuid,
-            MachineRow.state != MachineState.RETIRED,
-        )
-    )
-    return None if row is None else Machine.model_validate(row)
-
-
-def seen(session: Session, facts: BootFacts, *, now: datetime) -> Machine | None:
-    """Record one PC's request for a boot script; see `seen_together`."""
-    return seen_together(session, [facts], now=now)[0]
-
-
 def seen_together(
     session: Session, asked: Sequence[BootFacts], *, now: datetime
 ) -> list[Machine | None]:

@@ -141,16 +141,11 @@ def claim(
     return Claim(Grant.model_validate(found), Machine.model_validate(row), fetch)
 
 
-def by_report_token(session: Session, token: str, *, now: datetime) -> Grant:
+def report_row(session: Session, token: str, *, now: datetime) -> GrantRow:
     """Lock and return the boot grant for an installer's report token, even if finished.
 
     Raises TokenUnknown, or GrantRefused (revoked, or claimed too long ago).
     """
-    return Grant.model_validate(report_row(session, token, now=now))
-
-
-def report_row(session: Session, token: str, *, now: datetime) -> GrantRow:
-    """Like `by_report_token`, but return the database row so that it can be updated."""
     row = by_digest(session, GrantRow.report_digest == digest(token))
     too_late = row.claimed_at is None or now - row.claimed_at > REPORT_LIFE
     if row.revoked_at is not None or too_late:

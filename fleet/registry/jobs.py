@@ -78,11 +78,6 @@ def queued(session: Session, *, limit: int) -> list[Job]:
     return [Job.model_validate(row) for row in session.scalars(query)]
 
 
-def of_flow_run(session: Session, flow_run_id: str) -> Job | None:
-    row = session.scalar(select(JobRow).where(JobRow.flow_run_id == flow_run_id).limit(1))
-    return None if row is None else Job.model_validate(row)
-
-
 def submitted(session: Session, job_id: str, flow_run_id: str, *, now: datetime) -> Job:
     """Record the flow run that was created for a job.
 

@@ -1,7 +1,6 @@
 """GET /boot/seed/{token}: the seed that iPXE appends to the installer's initrd, served once."""
 
 import asyncio
-import logging
 from typing import Annotated
 
 from fastapi import APIRouter, Path, Request
@@ -15,8 +14,6 @@ from fleet.registry.seeds import Fetched
 from netboot.api.problems import documented
 from netboot.boot import seeding
 from netboot.services import Use, utc_now
-
-logger = logging.getLogger(__name__)
 
 router = APIRouter(tags=["boot"])
 

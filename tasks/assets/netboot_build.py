@@ -1,7 +1,6 @@
 """The steps of building the assets, used by the flow and by the command line."""
 
 from collections.abc import Callable
-from pathlib import Path
 from typing import Any
 
 from fleet.boot.assets import Pin, check_version, live_id, version_dir
@@ -56,26 +55,21 @@ def build_assets(
     progress: Progress,
     *,
     step: Step = do_directly,
-    apt_dir: Path = APT_DIR,
-    keyring: Path | None = None,
 ) -> Outcome:
     """Snapshot the mirror's current packages and make them live; a no-op if nothing changed.
 
-    The mirror comes from the settings or from the host's apt sources in `apt_dir`; `keyring` has
-    its keys, by default Debian's. After a failure, the next call reuses everything that was
-    fetched, and the live version stays. Raises UnpinnedPackages, AptFailed, MirrorFailed,
-    SetupFailed.
+    The mirror comes from the settings or from the host's apt sources. After a failure, the next
+    call reuses everything that was fetched, and the live version stays. Raises UnpinnedPackages,
+    AptFailed, MirrorFailed, SetupFailed.
     """
-    mirror = find_mirrors(settings, apt_dir).debian
+    mirror = find_mirrors(settings, APT_DIR).debian
     with (
         asset_versions.changing(settings, lambda: progress("waiting for another build", None)),
         asset_versions.building(settings) as scratch,
     ):
         seen = step(
             "observe the archive",
-            lambda: netboot_assets.observe(
-                settings, mirror, scratch / "observed", progress, keyring
-            ),
+            lambda: netboot_assets.observe(settings, mirror, scratch / "observed", progress),
         )
         key = ArchiveKey(settings).ensure()
         plan = netboot_assets.decide(seen, key, read_pins(settings))
@@ -108,20 +102,14 @@ def build_assets(
     )
 
 
-def find_unpinned(
-    settings: Settings,
-    progress: Progress,
-    *,
-    apt_dir: Path = APT_DIR,
-    keyring: Path | None = None,
-) -> tuple[Pin, ...]:
+def find_unpinned(settings: Settings, progress: Progress) -> tuple[Pin, ...]:
     """List unsigned packages awaiting an operator's acceptance. Raises like `build_assets`."""
-    mirror = find_mirrors(settings, apt_dir).debian
+    mirror = find_mirrors(settings, APT_DIR).debian
     with (
         asset_versions.changing(settings, lambda: progress("waiting for another build", None)),
         asset_versions.building(settings) as scratch,
     ):
-        seen = netboot_assets.observe(settings, mirror, scratch, progress, keyring)
+        seen = netboot_assets.observe(settings, mirror, scratch, progress)
     if seen.udebs_signed:
         return ()
     return tuple(unpinned(netboot_assets.choose_udebs(seen).taken, read_pins(settings)))

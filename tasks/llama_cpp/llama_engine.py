@@ -30,13 +30,12 @@ def prepare(
     progress: Progress,
     *,
     install_tools: Callable[[], None] = lambda: None,
-    wheels: Iterable[EngineWheel] | None = None,
 ) -> list[str]:
     """Return the command that starts llama.cpp's server; append `llama-server` options to it.
 
     `install_tools` is called before a build. Raises like `llama_cpp.build`.
     """
-    wheels = read_catalogue().engine.wheels if wheels is None else wheels
+    wheels = read_catalogue().engine.wheels
     wheel = choose_wheel(
         wheels, platform.machine(), cpu_level(platform.machine(), read_cpu_flags())
     )

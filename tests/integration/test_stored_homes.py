@@ -34,6 +34,7 @@ from fleet.settings import Settings
 from fleet.states import JobState, MachineState
 from tasks import inventory, ssh
 from tests.integration.fleet.test_registry_upgrade import migrate
+from tests.support.agent_memory import conversations_in
 from tests.support.stored_homes import NAMED_KEY, RELEASES, unpack_home
 
 
@@ -184,7 +185,7 @@ def test_the_agents_records_are_read_and_the_snapshot_loads(release: str, old: S
         async def assert_holds(said: list[tuple]) -> None:
             found = [
                 (message.id, message.text)
-                for conversation in await log.conversations()
+                for conversation in await conversations_in(store)
                 for message in await log.messages(conversation, limit=500)
             ]
             assert found
@@ -203,7 +204,7 @@ def test_the_agents_records_are_read_and_the_snapshot_loads(release: str, old: S
             }
             await approvals.expire()
             await memory.forget(1)
-            await log.erase(saved[0]["conversation"])
+            await store.run(lambda connection: connection.execute("DELETE FROM messages").close())
             folder = old.agent_dir / "snapshots"
             snapshots = Snapshots(store, folder, open_approvals=approvals.open, loaded=memory.start)
             await snapshots.load("first")

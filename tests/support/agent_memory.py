@@ -73,3 +73,9 @@ async def until(what: str, condition: Any, seconds: float = 20.0) -> None:
     while not condition():
         assert asyncio.get_running_loop().time() < deadline, f"no {what} within {seconds} s"
         await asyncio.sleep(0.02)
+
+
+async def conversations_in(store: Store) -> list[str]:
+    """The conversations' names, most recently active first."""
+    query = "SELECT conversation FROM messages GROUP BY conversation ORDER BY max(id) DESC"
+    return await store.run(lambda connection: [row[0] for row in connection.execute(query)])

@@ -1,5 +1,6 @@
 """A used home with a site folder, and the commands that back it up."""
 
+import asyncio
 import hashlib
 import json
 import os
@@ -61,7 +62,7 @@ def use(settings: Settings, word: str) -> None:
     with closing(open_registry(settings.registry_url)) as registry:
         add_ready(registry, word)
     with closing(Store(settings.agent_dir / "agent.db")) as store:
-        store.run_blocking(lambda database: database.execute(f"CREATE TABLE {word} (x)"))
+        asyncio.run(store.run(lambda database: database.execute(f"CREATE TABLE {word} (x)")))
     (settings.site / "roles" / word).mkdir(mode=0o700, parents=True)
     (settings.site / "roles" / "README.md").write_text("mine")
     names = ("keys/operator_ed25519", "secrets.yaml", f"{word}.txt", "assets/pins.json")

@@ -21,6 +21,7 @@ from fleet.registry.tables import MachineRow
 from fleet.settings import Settings
 from tests.support.boot import make_assets, make_operator_key
 from tests.support.command_line import run_muster
+from tests.support.discovery import find_pc, see_pc
 
 NAME = "pc-123456"
 MAC = "52:54:00:12:34:56"
@@ -37,7 +38,7 @@ def opened(chosen: Settings) -> Any:
     registry = open_registry(chosen.registry_url)
     facts = BootFacts(mac=MAC, smbios_uuid="", firmware="bios", architecture="x86_64")
     with registry.write() as session:
-        discovery.seen(session, facts, now=datetime.now(UTC))
+        see_pc(session, facts, now=datetime.now(UTC))
     yield registry
     registry.close()
 
@@ -57,7 +58,7 @@ def claimed(registry: Registry, *, ago: int = 0) -> Fetched:
     """The PC's live grant, claimed and fetched `ago` seconds ago."""
     now = datetime.now(UTC) - timedelta(seconds=ago)
     with registry.write() as session:
-        pc = discovery.find(session, MAC, discovery.NO_UUID)
+        pc = find_pc(session, MAC, discovery.NO_UUID)
         assert pc is not None
         claim = grants.claim(
             session, pc.id, now=datetime.now(UTC), peer="10.0.0.7", assets_version="v1"
@@ -106,7 +107,7 @@ def test_what_does_not_fit_grants_nothing(
     assert 1 == said.returncode
     assert told in said.stderr
     with opened.read() as session:
-        pc = discovery.find(session, MAC, discovery.NO_UUID)
+        pc = find_pc(session, MAC, discovery.NO_UUID)
         assert pc is not None
         assert ("discovered", []) == (pc.state, grants.history(session, pc.id))
 
@@ -181,7 +182,7 @@ def test_revoking_for_a_machine_in_use_says_how_it_goes_on(
 ) -> None:
     """Its approval had ended the enrolment of the system that it has."""
     with opened.write() as session:
-        pc = discovery.find(session, MAC, discovery.NO_UUID)
+        pc = find_pc(session, MAC, discovery.NO_UUID)
         assert pc is not None
         session.execute(update(MachineRow).where(MachineRow.id == pc.id).values(boot_id="b1"))
     muster("approve", NAME, "--disk", "WD-1", "--wipe")

@@ -26,6 +26,7 @@ from fleet.registry.enrolment import Accepted, Refused
 from fleet.registry.reports import CallHome
 from fleet.registry.tables import JobRow, MachineRow
 from fleet.states import JobState, MachineState
+from tests.support.discovery import see_pc
 from tests.support.enrolled import (
     BOOT,
     NEXT_BOOT,
@@ -493,7 +494,7 @@ def test_a_discovered_pc_may_be_enrolled_with_the_system_it_has(registry: Regist
         mac="52:54:00:12:34:56", smbios_uuid="", firmware="bios", architecture="x86_64"
     )
     with registry.write() as session:
-        found = discovery.seen(session, facts, now=NOW)
+        found = see_pc(session, facts, now=NOW)
         assert found is not None
         token = tokens.mint(session, found, now=NOW, life=3600)
     accepted(registry, token)
@@ -509,7 +510,7 @@ def test_a_pc_that_only_looks_new_is_told(registry: Registry) -> None:
         for mac, uuid in ((cards[0], BOOT), (cards[1], BOOT), (cards[1], NEXT_BOOT))
     )
     with registry.write() as session:
-        found = discovery.seen(session, first, now=NOW)
+        found = see_pc(session, first, now=NOW)
         assert found is not None
         token = tokens.mint(session, found, now=NOW, life=3600)
     nics = read_hardware({"nics": [{"mac": mac} for mac in cards]})

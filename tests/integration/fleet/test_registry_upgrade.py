@@ -13,10 +13,11 @@ from sqlalchemy import Engine, create_engine, event, inspect, text
 
 from fleet.hardware import Hardware
 from fleet.models import DiskSelector, GrantKind
-from fleet.registry import discovery, grants, machines
+from fleet.registry import grants, machines
 from fleet.registry.database import MIGRATIONS, Registry, newest_revision
 from fleet.registry.discovery import BootFacts
 from fleet.registry.tables import Base
+from tests.support.discovery import see_pc
 
 NOW = datetime(2026, 11, 24, 12, tzinfo=UTC)
 
@@ -57,7 +58,7 @@ def test_a_registry_of_the_spine_opens_with_its_machines(
     )
     with registry.write() as session:
         old = machines.get(session, "node-1")
-        found = discovery.seen(session, facts, now=NOW)
+        found = see_pc(session, facts, now=NOW)
         assert found is not None
         grants.grant(
             session,

@@ -358,7 +358,9 @@ def test_nomad_understands_templates_for_programs_that_are_not_here(
         **FILES,
         **DIGESTS,
     }
-    text = job_templates.render_for(list(three.machines.values()), three.settings.site, name, given)
+    text = job_templates.render_own(
+        three.settings.site, name, job_templates.with_members(list(three.machines.values()), given)
+    )
     plan = three.on_nomad(lambda jobs: jobs.planned(text))
     assert ((f"+ {name}",), ()) == (plan.changes, plan.obstacles)
 

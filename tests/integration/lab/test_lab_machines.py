@@ -151,7 +151,9 @@ def test_the_host_gets_no_interface_and_no_route(lab: Settings) -> None:
     ensure_proxy(lab)
     machine.boot(lab, "node-1")
     assert before == host_network()
-    teardown.stop_all(lab)
+    for each in machine.list_machines(lab):
+        machine.stop(lab, each.name)
+    teardown.cleanup_leftovers(lab)
     assert before == host_network()
 
 

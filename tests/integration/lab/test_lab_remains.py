@@ -11,8 +11,9 @@ from pathlib import Path
 import pytest
 
 from fleet.errors import InvalidRequest, MusterError, SetupFailed
+from fleet.host.namespaces import namespace_path
 from fleet.settings import CHECKOUT, Settings
-from lab import machine, network, teardown
+from lab import machine, teardown
 from lab.addresses import lab_names
 from lab.machine_processes import find_processes
 from lab.processes import is_alive, mark_process, wait_until
@@ -188,7 +189,7 @@ def test_the_last_machine_takes_the_network_with_it_only_without_a_supervisor(
     for name, expected in (("node-1", True), ("node-2", False)):
         machine.destroy(lab, name)
         teardown.release_idle(lab)
-        assert expected is network.is_up(lab_names(lab.home))
+        assert expected is namespace_path(lab_names(lab.home).netns).exists()
     assert [] == traces(lab)
     assert not (lab_folder(lab) / "node-1").exists()
 

@@ -19,6 +19,7 @@ from netboot.api import limits as limits_room
 from netboot.boot import script_route, seeding
 from netboot.boot.rendering import LOCAL_BOOT
 from tests.support.boot import Pc, fetch_token, is_wiping, make_assets, report_token
+from tests.support.discovery import find_pc
 
 DISK = {"disk": {"by": "serial", "value": "WD-WCAV5000"}, "wipe": True}
 
@@ -47,7 +48,7 @@ def granted(api: Any, pc: Pc | None = None) -> Pc:
     pc = pc or Pc()
     api.http.get(f"/boot/ipxe?{pc.query}")
     with api.registry.read() as session:
-        machine = discovery.find(session, pc.mac, pc.uuid)
+        machine = find_pc(session, pc.mac, pc.uuid)
     assert machine is not None
     answer = api.http.post(
         f"/api/v1/machines/{machine.id}/approve", json=DISK, headers=api.as_operator

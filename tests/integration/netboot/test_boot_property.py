@@ -49,6 +49,7 @@ from tests.support.boot import (
     make_assets,
     make_operator_key,
 )
+from tests.support.discovery import find_pc
 
 # How many sequences are played on SQLite; thousands take a quarter of an hour on two cores.
 SEQUENCES = int(os.environ.get("MUSTER_TEST_SEQUENCES", "150"))
@@ -169,7 +170,7 @@ class Fleet(RuleBasedStateMachine):
 
     def machine(self, pc: Pc) -> Machine | None:
         with self.world.registry.read() as session:
-            return discovery.find(session, pc.mac, pc.uuid or discovery.NO_UUID)
+            return find_pc(session, pc.mac, pc.uuid or discovery.NO_UUID)
 
     # boots
 

@@ -26,6 +26,7 @@ from tests.support.boot import (
     make_assets,
     report_token,
 )
+from tests.support.discovery import find_pc
 
 DISK = {"disk": {"by": "serial", "value": "WD-WCAV5000"}, "wipe": True}
 
@@ -374,7 +375,7 @@ def test_revoking_and_retiring_take_the_grant_back(boot_api: Any) -> None:
     boot_api.http.post("/api/v1/machines/pc-123456/retire", headers=boot_api.as_operator)
     assert LOCAL_BOOT == ask(boot_api)
     with boot_api.registry.read() as session:
-        found = discovery.find(session, "52:54:00:12:34:56", Pc().uuid)
+        found = find_pc(session, "52:54:00:12:34:56", Pc().uuid)
     assert found is not None
     assert "discovered" == found.state
 

@@ -14,7 +14,7 @@ import pytest
 from fleet.host.namespaces import run_in_namespace
 from fleet.models import DiskSelector, GrantKind
 from fleet.pki import authority
-from fleet.registry import discovery, grants, installs, seeds
+from fleet.registry import grants, installs, seeds
 from fleet.registry.database import Registry, open_registry
 from fleet.registry.discovery import BootFacts
 from fleet.settings import Settings
@@ -22,6 +22,7 @@ from netboot.doctor.dhcp_probe import servers_on
 from netboot.doctor.model import Host
 from netboot.doctor.observe import observe, observe_host
 from netboot.doctor.rules import diagnose
+from tests.support.discovery import see_pc
 from tests.support.pxe import (
     BIOS,
     EFI_BC,
@@ -179,7 +180,7 @@ def test_what_the_registry_knows_is_named(settings: Settings, registry: Registry
         f'"uri":"/boot/ipxe?mac={MAC}","status":200,"upstream":"200"}}\n'
     )
     with registry.write() as session:
-        machine = discovery.seen(session, FACTS, now=now)
+        machine = see_pc(session, FACTS, now=now)
         assert machine is not None
     assert ["no-grant"] == codes(settings, registry)
     with registry.write() as session:
@@ -227,7 +228,7 @@ def test_a_pc_is_followed_by_the_address_that_it_asked_from(
         )
     )
     with registry.write() as session:
-        discovery.seen(session, FACTS, now=now)
+        see_pc(session, FACTS, now=now)
     assert ["asset-refused"] == codes(settings, registry)
 
 

@@ -12,12 +12,13 @@ import pytest
 
 from fleet.host.namespaces import run_in_namespace
 from fleet.models import DiskSelector, Grant, GrantKind
-from fleet.registry import discovery, grants, seeds
+from fleet.registry import grants, seeds
 from fleet.registry.database import Registry, open_registry
 from fleet.registry.discovery import BootFacts
 from fleet.registry.seeds import Fetched
 from fleet.settings import Settings
 from netboot.boot import log_files, syslog
+from tests.support.discovery import see_pc
 from tests.support.waiting import wait_for
 
 NOW = datetime(2026, 11, 24, 12, tzinfo=UTC)
@@ -29,7 +30,7 @@ def install_from(registry: Registry, address: str, mac: str = "52:54:00:12:34:56
     facts = BootFacts(mac=mac, smbios_uuid="", firmware="bios", architecture="x86_64")
     now = datetime.now(UTC)
     with registry.write() as session:
-        machine = discovery.seen(session, facts, now=now)
+        machine = see_pc(session, facts, now=now)
         assert machine is not None
         selector = DiskSelector(by="smallest")
         grants.grant(session, machine, GrantKind.INSTALL, selector, now=now, life=600, by="a test")

@@ -85,7 +85,9 @@ def test_machines_work_together_and_are_closed_to_others(
     given = {"machines": "a,b", "memory": 128, "disk": 200}
     for each in FILES:
         given |= {each: f"http://{a}:8000/fake", f"{each}_sha256": sha256}
-    text = job_templates.render_for(list(two.machines.values()), two.settings.site, name, given)
+    text = job_templates.render_own(
+        two.settings.site, name, job_templates.with_members(list(two.machines.values()), given)
+    )
     two.on_nomad(lambda jobs: deploy(jobs, text, Redactor(), logging.getLogger(__name__)))
 
     api = wait_for("a healthy expert", lambda: api_port(two))

@@ -18,6 +18,10 @@ def scripts(tmp_path: Path) -> Path:
     return folder
 
 
+def run(store: Store, work):
+    return asyncio.run(store.run(work))
+
+
 def words(connection: sqlite3.Connection) -> list[str]:
     return [row["word"] for row in connection.execute("SELECT word FROM words ORDER BY rowid")]
 
@@ -29,12 +33,12 @@ def add(word: str):
 def test_a_script_is_applied_once_and_new_ones_later(tmp_path: Path, scripts: Path):
     """A database that exists is brought up to date, and keeps what it holds."""
     store = Store(tmp_path / "agent.db", scripts=scripts)
-    store.run_blocking(add("kept"))
+    run(store, add("kept"))
     store.close()
     (scripts / "0002_more.sql").write_text("ALTER TABLE words ADD COLUMN language TEXT;")
     store = Store(tmp_path / "agent.db", scripts=scripts)
-    assert ["kept"] == store.run_blocking(words)
-    store.run_blocking(lambda c: c.execute("SELECT language FROM words").fetchall())
+    assert ["kept"] == run(store, words)
+    run(store, lambda c: c.execute("SELECT language FROM words").fetchall())
     store.close()
 
 
@@ -62,8 +66,8 @@ def test_a_script_that_fails_leaves_nothing(tmp_path: Path, scripts: Path):
         Store(tmp_path / "agent.db", scripts=scripts)
     (scripts / "0002_bad.sql").unlink()
     store = Store(tmp_path / "agent.db", scripts=scripts)
-    tables = store.run_blocking(
-        lambda c: [row["name"] for row in c.execute("SELECT name FROM sqlite_master")]
+    tables = run(
+        store, lambda c: [row["name"] for row in c.execute("SELECT name FROM sqlite_master")]
     )
     assert "half" not in tables
     store.close()
@@ -78,8 +82,8 @@ def test_work_that_raises_is_undone(tmp_path: Path, scripts: Path):
         raise ValueError("on purpose")
 
     with pytest.raises(ValueError, match="on purpose"):
-        store.run_blocking(fails)
-    assert [] == store.run_blocking(words)
+        run(store, fails)
+    assert [] == run(store, words)
     store.close()
 
 
@@ -95,7 +99,7 @@ def test_a_cancelled_caller_undoes_nothing(tmp_path: Path, scripts: Path):
             await task
 
     asyncio.run(cancelled())
-    assert ["kept"] == store.run_blocking(words)
+    assert ["kept"] == run(store, words)
     store.close()
 
 
@@ -116,7 +120,7 @@ def test_neighbours_share_a_commit_and_fail_alone(tmp_path: Path, scripts: Path)
 
     results = asyncio.run(play())
     assert [ValueError] == [type(each) for each in results if isinstance(each, Exception)]
-    assert ["one", "two", "three"] == store.run_blocking(words)
+    assert ["one", "two", "three"] == run(store, words)
     store.close()
 
 
@@ -137,7 +141,7 @@ def test_work_that_waits_is_done_before_what_follows_and_at_the_end(tmp_path: Pa
     assert ["first"] == asyncio.run(play())
     store.close()
     store = Store(tmp_path / "agent.db", scripts=scripts)
-    assert ["first", "last"] == store.run_blocking(words)
+    assert ["first", "last"] == run(store, words)
     store.close()
 
 
@@ -147,11 +151,11 @@ def test_the_log_of_changes_is_taken_over_beside_the_commits(tmp_path: Path, scr
     log = tmp_path / "agent.db-wal"
     for _ in range(4):
         for _ in range(250):
-            store.run_blocking(add("x" * 2_000))
+            run(store, add("x" * 2_000))
         store._checkpoints.submit(lambda: None).result()
     # Without it there would be 8 MB and more.
     assert log.stat().st_size < 4_000_000
-    assert 1_000 == len(store.run_blocking(words))
+    assert 1_000 == len(run(store, words))
     store.close()
 
 

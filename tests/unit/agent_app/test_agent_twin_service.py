@@ -90,7 +90,7 @@ class Twins:
         return down
 
     def sql(self, statement: str) -> None:
-        self.room.store.run_blocking(lambda connection: connection.execute(statement).close())
+        asyncio.run(self.room.store.run(lambda connection: connection.execute(statement).close()))
 
 
 @pytest.fixture(scope="module")

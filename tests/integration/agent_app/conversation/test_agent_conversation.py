@@ -52,7 +52,6 @@ def test_a_conversation_outlives_the_agent(tmp_path: Path) -> None:
             (message.text, message.role) for message in messages
         ]
         assert {"link": "/x", "tags": [1]} == messages[0].meta
-        assert ["c", "other"] == await log.conversations()
 
     on_log(tmp_path, write)
     on_log(tmp_path, read)
@@ -174,21 +173,5 @@ def test_an_older_summary_changes_nothing(tmp_path: Path) -> None:
         summary = await log.summary("c")
         assert summary is not None
         assert (4, "newer") == (summary.upto, summary.text)
-
-    on_log(tmp_path, scenario)
-
-
-def test_an_erased_conversation_is_gone(tmp_path: Path) -> None:
-    """Erasing takes messages and summary, and leaves the others."""
-
-    async def scenario(log: ConversationLog) -> None:
-        await talk(log, 2)
-        await log.save_summary("c", 2, "short")
-        await log.append("other", "t", Role.USER, "stays")
-        await log.erase("c")
-        assert [] == await log.messages("c")
-        assert None is await log.summary("c")
-        assert [] == await log.window("c", BUDGET, count)
-        assert ["other"] == await log.conversations()
 
     on_log(tmp_path, scenario)

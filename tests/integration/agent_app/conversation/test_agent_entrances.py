@@ -14,6 +14,7 @@ from mcp.client.streamable_http import streamable_http_client
 from agent_app.models import Message, Origin, Role
 from agent_app.web_server import WebServer
 from tests.support.agent import Stage, agent_settings, run_agent
+from tests.support.agent_memory import conversations_in
 
 WORDS = "use the language model qwen3-0.6b"
 SECONDS = 60.0
@@ -106,7 +107,7 @@ def test_the_same_words_do_the_same_whichever_way_they_come(tmp_path: Path) -> N
         assert len(WAYS) == len(approvals)
         origins = {a.conversation: a.origin for a in approvals if a.origin is not Origin.CHAT}
         assert {"mcp": Origin.MCP, "voice": Origin.VOICE} == origins
-        names = await stage.services.log.conversations()
+        names = await conversations_in(stage.services.log._store)
         for way in WAYS:
             name = next(name for name in names if name.startswith(way))
             said, answer = of_the_words(await stage.messages(name))

@@ -16,7 +16,7 @@ from agent_app.approvals.policy import (
     may_decide,
     scope_of,
 )
-from agent_app.approvals.policy_parser import read_policy
+from agent_app.approvals.policy_parser import read
 from agent_app.models import Origin, Risk
 from fleet.errors import SetupFailed
 
@@ -176,14 +176,14 @@ def test_a_policy_is_toml_or_yaml(tmp_path: Path, name: str, text: str):
         deny=(Rule(tool="ssh", machine="db-*", why="by hand"),),
         allow=(Rule(tool="ansible", risk=Risk.WRITE),),
     )
-    assert expected == read_policy(path)
+    assert expected == read(path).policy
 
 
 def test_no_file_and_an_empty_one_have_no_rules(tmp_path: Path):
     """Without rules only the risk decides."""
     empty = tmp_path / "p.yaml"
     empty.write_text("")
-    assert Policy() == read_policy(None) == read_policy(empty)
+    assert Policy() == read(None).policy == read(empty).policy
 
 
 @pytest.mark.parametrize(
@@ -212,4 +212,4 @@ def test_a_policy_that_does_not_fit_stops_the_agent(tmp_path: Path, name, text, 
     if text is not None:
         path.write_text(text)
     with pytest.raises(SetupFailed, match=told):
-        read_policy(path)
+        read(path)

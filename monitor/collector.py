@@ -2,10 +2,10 @@
 
 import asyncio
 import logging
-import threading
 import time
 
 from fleet.health.rules import Check
+from fleet.host.worker_thread import WorkerThread
 from fleet.models import Machine
 from fleet.registry import health, machines
 from fleet.registry.database import Registry
@@ -19,29 +19,17 @@ _MAX_LOGINS = 64
 _ROUND_SHARE = 0.9
 
 
-class Collector:
+class Collector(WorkerThread):
     """A thread that checks each machine every `settings.health_every` seconds."""
 
     def __init__(self, settings: Settings, registry: Registry, probe: type[Probe] = Probe) -> None:
+        super().__init__("collector")
         self._settings = settings
         self._registry = registry
         self._new_probe = probe
         self._logins = asyncio.Semaphore(_MAX_LOGINS)
         self._probes: dict[object, Probe] = {}
         self._running: dict[object, asyncio.Task[Check]] = {}
-        self._stopping = threading.Event()
-        self._thread = threading.Thread(
-            target=lambda: asyncio.run(self._run()), name="collector", daemon=True
-        )
-
-    def start(self) -> None:
-        if self._settings.health_every:
-            self._thread.start()
-
-    def stop(self, timeout: float = 20.0) -> None:
-        self._stopping.set()
-        if self._thread.is_alive():
-            self._thread.join(timeout)
 
     async def collect(self) -> None:
         """Run one round of checks."""
@@ -65,7 +53,11 @@ class Collector:
         for key in list(self._probes):
             self._drop(key)
 
-    async def _run(self) -> None:
+    def _run(self) -> None:
+        if self._settings.health_every:
+            asyncio.run(self._until_stopped())
+
+    async def _until_stopped(self) -> None:
         rounds = asyncio.create_task(self._repeat())
         await asyncio.to_thread(self._stopping.wait)
         rounds.cancel()

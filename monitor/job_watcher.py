@@ -2,13 +2,13 @@
 
 import asyncio
 import logging
-import threading
 
 from clients.cluster.job_monitor import JobMonitor
 from clients.cluster.shared_connection import SharedConnection
 from fleet.cluster import credentials, servers
 from fleet.cluster.job_history import history_of
 from fleet.errors import MusterError
+from fleet.host.worker_thread import WorkerThread
 from fleet.models import Machine
 from fleet.registry import machines
 from fleet.registry.database import Registry
@@ -17,25 +17,18 @@ from fleet.settings import Settings
 logger = logging.getLogger(__name__)
 
 
-class JobWatcher:
+class JobWatcher(WorkerThread):
     """A thread that polls Nomad every `settings.reconcile_every` seconds, over one connection."""
 
     def __init__(self, settings: Settings, registry: Registry) -> None:
+        super().__init__("jobs", stop_timeout=5.0)
         self._settings = settings
         self._registry = registry
-        self._stopping = threading.Event()
-        self._thread = threading.Thread(
-            target=lambda: asyncio.run(self._run()), name="jobs", daemon=True
-        )
 
-    def start(self) -> None:
-        self._thread.start()
+    def _run(self) -> None:
+        asyncio.run(self._watch())
 
-    def stop(self, timeout: float = 5.0) -> None:
-        self._stopping.set()
-        self._thread.join(timeout)
-
-    async def _run(self) -> None:
+    async def _watch(self) -> None:
         settings, every = self._settings, self._settings.reconcile_every
         cluster = SharedConnection(settings, self._members, idle_seconds=3 * every)
         monitor = JobMonitor(settings.todo_file)

@@ -1,12 +1,12 @@
 """Keep alerts and their entries in TODO.md up to date, and send the messages that are due."""
 
 import logging
-import threading
 from datetime import UTC, datetime, timedelta
 
 from fleet import todo
 from fleet.backup import problems
 from fleet.health import alerts
+from fleet.host.worker_thread import WorkerThread
 from fleet.redaction import Redactor
 from fleet.registry import alerts as stored
 from fleet.registry import machines
@@ -20,10 +20,11 @@ _EVERY_SECONDS = 10.0
 _RETRY_AFTER = timedelta(minutes=1)
 
 
-class Notifier:
+class Notifier(WorkerThread):
     """Sends notifications in its own thread, so slow mail does not delay health checks."""
 
     def __init__(self, settings: Settings, registry: Registry) -> None:
+        super().__init__("notifier")
         self._settings = settings
         self._registry = registry
         self._timing = alerts.Timing(
@@ -31,15 +32,6 @@ class Notifier:
             recovery=timedelta(seconds=settings.notify_recovery_delay),
         )
         self._failed_at: datetime | None = None
-        self._stopping = threading.Event()
-        self._thread = threading.Thread(target=self._run, name="notifier", daemon=True)
-
-    def start(self) -> None:
-        self._thread.start()
-
-    def stop(self, timeout: float = 20.0) -> None:
-        self._stopping.set()
-        self._thread.join(timeout)
 
     def notify(self, now: datetime) -> None:
         """Update the alerts once and send the notifications that are due."""

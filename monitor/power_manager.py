@@ -6,7 +6,6 @@ node drains that a killed or cancelled run left behind.
 
 import asyncio
 import logging
-import threading
 import uuid
 from collections.abc import Sequence
 from datetime import datetime, timedelta
@@ -19,6 +18,7 @@ from clients.prefect.client import Prefect
 from fleet.cluster import volumes
 from fleet.errors import MusterError
 from fleet.host import locks
+from fleet.host.worker_thread import WorkerThread
 from fleet.models import Machine
 from fleet.operations import drains
 from fleet.operations.impact import busy_machines
@@ -30,24 +30,16 @@ from fleet.settings import Settings
 logger = logging.getLogger(__name__)
 
 
-class PowerManager:
+class PowerManager(WorkerThread):
     """A thread that polls the fleet every `settings.reconcile_every` seconds."""
 
     def __init__(self, settings: Settings, registry: Registry, prefect: Prefect) -> None:
+        super().__init__("power", stop_timeout=5.0)
         self._settings = settings
         self._registry = registry
         self._prefect = prefect
         self._planner = SleepPlanner()
         self._last_run: str | None = None
-        self._stopping = threading.Event()
-        self._thread = threading.Thread(target=self._run, name="power", daemon=True)
-
-    def start(self) -> None:
-        self._thread.start()
-
-    def stop(self, timeout: float = 5.0) -> None:
-        self._stopping.set()
-        self._thread.join(timeout)
 
     def poll(self) -> None:
         """Check the fleet once. An unreachable service is retried at the next poll."""

@@ -15,6 +15,7 @@ from datetime import UTC, datetime
 from clients.errors import Refused, ServiceUnreachable
 from clients.prefect.client import Prefect
 from clients.prefect.models import MACHINE_TAG, FlowRun
+from fleet.host.worker_thread import WorkerThread
 from fleet.models import Job
 from fleet.registry import jobs
 from fleet.registry.database import Registry
@@ -54,28 +55,24 @@ def is_surge(arrivals: Sequence[float], now: float) -> bool:
     return len(newest) == _SURGE_JOBS and now - newest[0] < _SURGE_SECONDS
 
 
-class Outbox:
+class Outbox(WorkerThread):
     """A thread that submits queued jobs. Call `wake` after queueing one."""
 
     def __init__(self, settings: Settings, registry: Registry, orchestrator: Prefect) -> None:
+        super().__init__("outbox")
         self._settings = settings
         self._interval = 1.0 / settings.outbox_rate
         self._registry = registry
         self._orchestrator = orchestrator
         self._bell = threading.Event()
-        self._stopping = threading.Event()
         self._failures = 0
         self._arrivals: deque[float] = deque(maxlen=_SURGE_JOBS)
-        self._thread = threading.Thread(target=self._run, name="outbox", daemon=True)
 
-    def start(self) -> None:
-        self._thread.start()
-
-    def stop(self, timeout: float = 20.0) -> None:
+    def stop(self) -> None:
         """Stop the thread. Queued jobs stay queued."""
         self._stopping.set()
         self._bell.set()
-        self._thread.join(timeout)
+        super().stop()
 
     def wake(self) -> None:
         """Signal that a job was queued, so that the thread submits it promptly."""

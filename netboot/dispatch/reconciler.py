@@ -8,7 +8,6 @@ idempotent.
 """
 
 import logging
-import threading
 import time
 from collections.abc import Sequence
 from datetime import UTC, datetime
@@ -23,6 +22,7 @@ from clients.prefect.failures import can_begin_again, never_began
 from clients.prefect.models import FAILED_STATES, FINAL_STATES, FlowRun, RunState
 from fleet import todo
 from fleet.host import locks, processes
+from fleet.host.worker_thread import WorkerThread
 from fleet.models import Job
 from fleet.registry import jobs, machines, provisioning, reboots
 from fleet.registry.database import Registry
@@ -99,26 +99,18 @@ def is_forgotten(job: Job, run: FlowRun | None, *, booted: datetime) -> bool:
     return job.state is JobState.RUNNING and job.started_at is not None and job.started_at < booted
 
 
-class Reconciler:
+class Reconciler(WorkerThread):
     """A thread that reconciles at start and every `settings.reconcile_every` seconds."""
 
     def __init__(self, settings: Settings, registry: Registry, orchestrator: Prefect) -> None:
+        super().__init__("reconciler")
         self._settings = settings
         self._registry = registry
         self._orchestrator = orchestrator
-        self._stopping = threading.Event()
         self._seen: dict[str, str] = {}
         self._next_day = 0.0
         self._told_file = settings.home / "todo-told-until"
         self._told_before = self._read_told()
-        self._thread = threading.Thread(target=self._run, name="reconciler", daemon=True)
-
-    def start(self) -> None:
-        self._thread.start()
-
-    def stop(self, timeout: float = 20.0) -> None:
-        self._stopping.set()
-        self._thread.join(timeout)
 
     def _run(self) -> None:
         while not self._stopping.is_set():

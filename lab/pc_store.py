@@ -14,10 +14,11 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Annotated
 
-from pydantic import BaseModel, ConfigDict, Field
+from pydantic import Field
 
 from fleet.errors import InvalidRequest, SetupFailed, UnknownMachine
 from fleet.host.atomic_files import atomic_write
+from fleet.models import Frozen
 from fleet.settings import Settings
 from lab.addresses import allocate_number, lab_names, lab_subnet
 from lab.qemu import Bus, Firmware
@@ -26,13 +27,11 @@ from lab.store import find_record, lab_folder, machine_folder, taken_numbers
 GIB = 1024**3
 
 
-class NewDisk(BaseModel):
+class NewDisk(Frozen):
     """A disk to be made: empty, with `size` bytes, or a copy of a raw image.
 
     QEMU's disks report at most 20 characters of a serial number.
     """
-
-    model_config = ConfigDict(frozen=True)
 
     serial: Annotated[str, Field(pattern=r"^[A-Za-z0-9_-]{1,20}$")]
     size: Annotated[int, Field(ge=512)] = 16 * GIB
@@ -40,10 +39,8 @@ class NewDisk(BaseModel):
     bus: Bus = "virtio"
 
 
-class DiskRecord(BaseModel):
+class DiskRecord(Frozen):
     """A PC's disk; `file` is its name in the PC's folder, `size` is in bytes."""
-
-    model_config = ConfigDict(frozen=True)
 
     file: str
     serial: str
@@ -51,10 +48,8 @@ class DiskRecord(BaseModel):
     bus: Bus
 
 
-class PcRecord(BaseModel):
+class PcRecord(Frozen):
     """A PC's permanent data. `address` comes from DHCP, `number` is its host number."""
-
-    model_config = ConfigDict(frozen=True)
 
     name: str
     number: int

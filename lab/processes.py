@@ -11,20 +11,18 @@ from dataclasses import dataclass
 from pathlib import Path
 
 import psutil
-from pydantic import BaseModel, ConfigDict
 
 from fleet.errors import DeadlineExceeded
 from fleet.host.stall_timeout import Activity, StallTimeout
+from fleet.models import Frozen
 
 _BOOT_ID = Path("/proc/sys/kernel/random/boot_id")
 _STAT_START_TIME = 19  # field 22 of /proc/<pid>/stat, counted behind the command's name
 _POLL = 0.05
 
 
-class ProcessMark(BaseModel):
+class ProcessMark(Frozen):
     """Identifies a process; `started` is in clock ticks since the host's boot."""
-
-    model_config = ConfigDict(frozen=True)
 
     pid: int
     started: int

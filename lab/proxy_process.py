@@ -7,11 +7,12 @@ import subprocess
 import sys
 from pathlib import Path
 
-from pydantic import BaseModel, ConfigDict, ValidationError
+from pydantic import ValidationError
 
 from fleet.errors import DeadlineExceeded, SetupFailed
 from fleet.host.atomic_files import atomic_write
 from fleet.host.namespaces import connect
+from fleet.models import Frozen
 from fleet.settings import CHECKOUT, Settings
 from lab import network
 from lab.addresses import PROXY_PORT, lab_names, lab_subnet
@@ -30,10 +31,8 @@ _STOP_TIMEOUT = 5.0
 _HTTP_OK = 200
 
 
-class ProxyRecord(BaseModel):
+class ProxyRecord(Frozen):
     """The proxy's process; `standalone` if no supervisor restarts it."""
-
-    model_config = ConfigDict(frozen=True)
 
     process: ProcessMark
     standalone: bool

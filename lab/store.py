@@ -13,10 +13,11 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from filelock import FileLock, Timeout
-from pydantic import BaseModel, ConfigDict, ValidationError
+from pydantic import BaseModel, ValidationError
 
 from fleet.errors import DeadlineExceeded, UnknownMachine
 from fleet.host.atomic_files import atomic_write
+from fleet.models import Frozen
 from fleet.names import check_name
 from fleet.settings import Settings
 from lab.addresses import allocate_number, lab_subnet
@@ -25,10 +26,8 @@ from lab.processes import ProcessMark, is_alive
 _LOCK_TIMEOUT = 120.0
 
 
-class MachineRecord(BaseModel):
+class MachineRecord(Frozen):
     """A machine's permanent data; `number` is its host number in the subnet."""
-
-    model_config = ConfigDict(frozen=True)
 
     name: str
     number: int

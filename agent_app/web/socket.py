@@ -15,7 +15,7 @@ from contextlib import suppress
 from typing import Annotated, Any, Literal
 
 from fastapi import APIRouter, Query, WebSocket
-from pydantic import BaseModel, ConfigDict, Field, TypeAdapter, ValidationError
+from pydantic import Field, TypeAdapter, ValidationError
 from starlette.websockets import WebSocketDisconnect
 
 from agent_app.events import Watcher
@@ -26,6 +26,7 @@ from agent_app.web.api.chat import MAIN
 from agent_app.web.api.status import VERSION
 from agent_app.web.auth.access import key_of
 from agent_app.web.auth.roles import as_seen_by, require, role_for, stored_name
+from agent_app.web.bodies import StrictBody
 from agent_app.web.context import CONVERSATION_PATTERN, UseWebOfSocket, Web
 from agent_app.web.live import MAX_PATHS, Subscription, url_of
 from agent_app.web.protocols import rtvi
@@ -41,9 +42,7 @@ _GOING_AWAY = 1001
 router = APIRouter()
 
 
-class _Message(BaseModel):
-    model_config = ConfigDict(extra="forbid")
-
+class _Message(StrictBody):
     id: str = Field(default="", max_length=64)
 
 

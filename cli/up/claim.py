@@ -6,13 +6,14 @@ from contextlib import ExitStack, contextmanager
 from datetime import UTC, datetime
 from pathlib import Path
 
-from pydantic import BaseModel, ConfigDict, ValidationError
+from pydantic import ValidationError
 
 from cli.output.next_command import UpFailed
 from fleet.backup.contents import refuse_unfinished_restore
 from fleet.errors import DeadlineExceeded
 from fleet.host import locks
 from fleet.host.listening import http_url
+from fleet.models import Frozen
 from fleet.settings import Settings
 
 # Sockets have short paths. Homes with longer paths use the system's folder for temporary files, as
@@ -20,10 +21,8 @@ from fleet.settings import Settings
 _LONGEST_TEMPORARY = 64
 
 
-class Claim(BaseModel):
+class Claim(Frozen):
     """The `up` process that has locked a Muster home, and the addresses it listens on."""
-
-    model_config = ConfigDict(frozen=True)
 
     pid: int
     since: datetime

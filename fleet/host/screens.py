@@ -4,19 +4,17 @@ import os
 import tempfile
 from pathlib import Path
 
-from pydantic import BaseModel, ConfigDict, ValidationError
+from pydantic import ValidationError
 
 from fleet.errors import DeadlineExceeded, NoScreen, SetupFailed
 from fleet.host.qmp import QMP_SOCKET, execute
-from fleet.models import Machine
+from fleet.models import Frozen, Machine
 from fleet.settings import Settings
 
 _PNG = b"\x89PNG\r\n\x1a\n"
 
 
-class _Pc(BaseModel):
-    model_config = ConfigDict(frozen=True)
-
+class _Pc(Frozen):
     name: str
     mac: str
 

@@ -9,8 +9,9 @@ from typing import Any
 from fastapi import APIRouter, Request
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 from markupsafe import Markup, escape
-from pydantic import BaseModel, ConfigDict
 from starlette.responses import HTMLResponse
+
+from fleet.models import Frozen
 
 PATH = "/docs"
 _TEMPLATES = Path(__file__).resolve().parent / "templates"
@@ -19,18 +20,14 @@ _HEADERS = {"Content-Security-Policy": "default-src 'none'; style-src 'unsafe-in
 router = APIRouter(include_in_schema=False)
 
 
-class Parameter(BaseModel):
-    model_config = ConfigDict(frozen=True)
-
+class Parameter(Frozen):
     name: str
     place: str
     text: str
 
 
-class Operation(BaseModel):
+class Operation(Frozen):
     """One endpoint as the page shows it. Examples are JSON, or empty."""
-
-    model_config = ConfigDict(frozen=True)
 
     method: str
     path: str

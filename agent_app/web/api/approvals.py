@@ -3,9 +3,10 @@
 from typing import Annotated, Literal
 
 from fastapi import APIRouter, Path, Query, Request, Response
-from pydantic import BaseModel, ConfigDict, Field
+from pydantic import Field
 
 from agent_app.models import Approval, ApprovalState
+from agent_app.web.bodies import StrictBody
 from agent_app.web.context import Requester, Use
 from fleet.web.pages import link_next_page
 
@@ -13,10 +14,8 @@ router = APIRouter(tags=["approvals"])
 ApprovalId = Annotated[str, Path(pattern=r"^[A-Za-z0-9-]{1,64}$")]
 
 
-class Decision(BaseModel):
+class Decision(StrictBody):
     """`typed` confirms a destructive call; `digest` identifies the call that the user was shown."""
-
-    model_config = ConfigDict(extra="forbid")
 
     typed: str | None = Field(default=None, max_length=300)
     digest: str | None = Field(default=None, max_length=64)

@@ -7,11 +7,12 @@ from typing import Annotated
 
 from fastapi import APIRouter, Header, Query, Request, Response
 from fastapi.responses import JSONResponse
-from pydantic import BaseModel, ConfigDict, Field
+from pydantic import BaseModel, Field
 from sse_starlette import EventSourceResponse, ServerSentEvent
 
 from agent_app.models import Message
 from agent_app.web.auth.roles import namespace
+from agent_app.web.bodies import StrictBody
 from agent_app.web.context import (
     CONVERSATION_PATTERN,
     ConversationName,
@@ -43,10 +44,8 @@ _SUMMARIES = """
 router = APIRouter(tags=["conversation"])
 
 
-class Said(BaseModel):
+class Said(StrictBody):
     """A chat message to the agent."""
-
-    model_config = ConfigDict(extra="forbid")
 
     text: str = Field(min_length=1)
     conversation: str = Field(default=MAIN, pattern=CONVERSATION_PATTERN)

@@ -4,20 +4,19 @@ import asyncio
 from typing import Annotated, Any
 
 from fastapi import APIRouter, Query
-from pydantic import BaseModel, ConfigDict
+from pydantic import BaseModel
 
 from agent_app.models import Signal
 from agent_app.web.auth.roles import as_seen_by
+from agent_app.web.bodies import StrictBody
 from agent_app.web.context import Requester, Use, UseKey
 
 router = APIRouter(tags=["debug"])
 _LOGGED = frozenset({"log", "tool", "run", "approval"})
 
 
-class Switch(BaseModel):
+class Switch(StrictBody):
     """Whether debug mode is on."""
-
-    model_config = ConfigDict(extra="forbid")
 
     enabled: bool
 

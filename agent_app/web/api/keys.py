@@ -3,18 +3,16 @@
 import asyncio
 
 from fastapi import APIRouter
-from pydantic import BaseModel, ConfigDict
 
+from agent_app.web.bodies import StrictBody
 from agent_app.web.context import Requester, UseWeb
 from fleet.keys import Key, KeyRole, NewKey
 
 router = APIRouter(tags=["keys"])
 
 
-class KeyRequest(BaseModel):
+class KeyRequest(StrictBody):
     """The name and role of a new API key."""
-
-    model_config = ConfigDict(extra="forbid")
 
     name: str
     role: KeyRole

@@ -3,10 +3,11 @@
 from typing import Annotated, Literal
 
 from fastapi import APIRouter, Path, Query, Request, Response
-from pydantic import BaseModel, ConfigDict, Field
+from pydantic import BaseModel, Field
 
 from agent_app.memory.rows import Remembered
 from agent_app.models import Recalled
+from agent_app.web.bodies import StrictBody
 from agent_app.web.context import Requester, Use
 from fleet.web.pages import link_next_page
 
@@ -19,20 +20,16 @@ MemoryId = Annotated[int, Path(ge=1, le=_LARGEST_ID)]
 router = APIRouter(tags=["memory"])
 
 
-class NewMemory(BaseModel):
+class NewMemory(StrictBody):
     """A memory to store, optionally linked to a machine."""
-
-    model_config = ConfigDict(extra="forbid")
 
     text: str = Field(min_length=1, max_length=LONGEST)
     kind: Kind = "fact"
     machine: MachineName | None = None
 
 
-class NewText(BaseModel):
+class NewText(StrictBody):
     """The new text of a memory."""
-
-    model_config = ConfigDict(extra="forbid")
 
     text: str = Field(min_length=1, max_length=LONGEST)
 

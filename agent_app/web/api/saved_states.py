@@ -9,9 +9,10 @@ from typing import Annotated
 from fastapi import APIRouter, Query, Request
 from fastapi import Path as PathParameter
 from fastapi.responses import FileResponse
-from pydantic import BaseModel, ConfigDict, Field
+from pydantic import BaseModel, Field
 
 from agent_app.memory.snapshots import Snapshot
+from agent_app.web.bodies import StrictBody
 from agent_app.web.context import Use
 from agent_app.web.problems import BodyTooLarge, BodyTooSlow
 
@@ -24,10 +25,8 @@ SnapshotName = Annotated[str, PathParameter(min_length=1, max_length=64)]
 router = APIRouter(tags=["state"])
 
 
-class Named(BaseModel):
+class Named(StrictBody):
     """A request that names a snapshot."""
-
-    model_config = ConfigDict(extra="forbid")
 
     name: str = Field(min_length=1, max_length=64)
 

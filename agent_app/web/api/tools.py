@@ -4,11 +4,12 @@ import uuid
 from typing import Any
 
 from fastapi import APIRouter
-from pydantic import BaseModel, ConfigDict, Field
+from pydantic import Field
 
 from agent_app.models import Caller, ToolResult
 from agent_app.web.api.chat import MAIN
 from agent_app.web.auth.roles import stored_name
+from agent_app.web.bodies import StrictBody
 from agent_app.web.context import CONVERSATION_PATTERN, Use, UseKey
 from fleet.messages import LANGUAGES
 from fleet.models import Frozen
@@ -24,10 +25,8 @@ class ToolDescription(Frozen):
     parameters: dict[str, Any]
 
 
-class ToolCall(BaseModel):
+class ToolCall(StrictBody):
     """The outcome of an approved call is posted to `conversation`, in `language` or English."""
-
-    model_config = ConfigDict(extra="forbid")
 
     arguments: dict[str, Any] = Field(default_factory=dict)
     conversation: str = Field(default=MAIN, pattern=CONVERSATION_PATTERN)

@@ -8,11 +8,12 @@ from datetime import datetime
 from typing import Annotated
 
 from fastapi import APIRouter, Body, Request, Response
-from pydantic import BaseModel, ConfigDict, Field
+from pydantic import BaseModel, Field
 
 from agent_app.web.api.status import VERSION
 from agent_app.web.auth.access import KEY, LOCAL, headers_of, sent_key
 from agent_app.web.auth.sign_ins import LINK_SECONDS, cookie_name, sent_cookie
+from agent_app.web.bodies import StrictBody
 from agent_app.web.context import Use, UseKey, UseWeb
 from agent_app.web.problems import KeyNeeded, LinkUsed
 from fleet.keys import KeyRole
@@ -27,10 +28,8 @@ class SignInLink(BaseModel):
     expires_in: int
 
 
-class LinkToken(BaseModel):
+class LinkToken(StrictBody):
     """The token in a link, after `#sign-in=`."""
-
-    model_config = ConfigDict(extra="forbid")
 
     token: str = Field(min_length=1, max_length=200)
 

@@ -9,7 +9,7 @@ console.log    output of systemd-nspawn and of the machine's console
 """
 
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager
 from pathlib import Path
 
 from filelock import FileLock, Timeout
@@ -104,18 +104,14 @@ def read_mark(file: Path) -> ProcessMark | None:
     return mark if is_alive(mark) else None
 
 
-@contextmanager
-def lab_lock(settings: Settings) -> Iterator[None]:
+def lab_lock(settings: Settings) -> AbstractContextManager[None]:
     """Take the lock that guards network changes and address allocation."""
-    with _lock(settings, "lab"):
-        yield
+    return _lock(settings, "lab")
 
 
-@contextmanager
-def machine_lock(settings: Settings, name: str) -> Iterator[None]:
+def machine_lock(settings: Settings, name: str) -> AbstractContextManager[None]:
     """Take the lock that guards starting and stopping one machine."""
-    with _lock(settings, f"lab-machine-{check_name(name)}"):
-        yield
+    return _lock(settings, f"lab-machine-{check_name(name)}")
 
 
 @contextmanager

@@ -7,16 +7,15 @@ result is stored for this processor and these versions.
 import hashlib
 import importlib.metadata
 import json
-import os
 import platform
 import signal
 import subprocess
 import sys
-import tempfile
 from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
+from fleet.host.atomic_files import atomic_write
 from fleet.models import Frozen
 
 _SECONDS = 120
@@ -72,11 +71,7 @@ class Probe:
     def _write(self, verdicts: dict[str, Verdict]) -> None:
         self._file.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
         text = json.dumps({key: verdict.model_dump() for key, verdict in verdicts.items()})
-        with tempfile.NamedTemporaryFile(
-            "w", dir=self._file.parent, prefix=f".{_FILE}.", delete=False, encoding="utf-8"
-        ) as file:
-            file.write(text)
-        os.replace(file.name, self._file)
+        atomic_write(self._file, text, 0o600)
 
 
 def _run(package: Package, version: str, arguments: Sequence[str]) -> tuple[Verdict, bool]:

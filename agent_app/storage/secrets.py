@@ -14,6 +14,7 @@ from pydantic import BaseModel, SecretStr
 from agent_app.control_node import ssh_key
 from agent_app.llm.experts import bare_key, parse_experts
 from fleet.configuration import written
+from fleet.configuration.secrets import values_of
 from fleet.redaction import MASK, Redactor
 from fleet.settings import Settings
 
@@ -94,7 +95,7 @@ def secrets_of(settings: Settings) -> Iterator[str]:
     for path in _files(settings):
         text = _read(path)
         if path == settings.secrets_file:
-            yield from _values(_loaded(text))
+            yield from values_of(_loaded(text))
         elif text.strip():
             yield text.strip()
             with suppress(ValueError):  # it holds more than a key
@@ -145,16 +146,6 @@ def _loaded(text: str) -> Any:
         # What cannot be read as YAML holds secrets all the same, mostly as `name: value`.
         values = (line.partition(":")[2].strip(" \t'\"") for line in text.splitlines())
         return [*text.splitlines(), *values]
-
-
-def _values(secrets: Any) -> Iterator[str]:
-    if isinstance(secrets, dict):
-        secrets = list(secrets.values())
-    if isinstance(secrets, list):
-        for value in secrets:
-            yield from _values(value)
-    elif isinstance(secrets, str | int | float) and not isinstance(secrets, bool):
-        yield str(secrets)
 
 
 def _forms(value: str) -> Iterable[str]:

@@ -46,18 +46,19 @@ def read_secrets(path: Path) -> dict[str, Any]:
 
 def forms_of(secrets: Any) -> Iterator[str]:
     """Return every string and number in the secrets, in each form that output could contain."""
-    for value in _values(secrets):
+    for value in values_of(secrets):
         quoted = {repr(value), json.dumps(value), json.dumps(value, ensure_ascii=False)}
         yield from {value, *(form[1:-1] for form in quoted)}
         yield base64.b64encode(value.encode()).decode()
 
 
-def _values(secrets: Any) -> Iterator[str]:
+def values_of(secrets: Any) -> Iterator[str]:
+    """Return every string and number in the secrets, at any depth."""
     if isinstance(secrets, dict):
         for value in secrets.values():
-            yield from _values(value)
+            yield from values_of(value)
     elif isinstance(secrets, list):
         for value in secrets:
-            yield from _values(value)
+            yield from values_of(value)
     elif isinstance(secrets, (str, int, float)) and not isinstance(secrets, bool):
         yield str(secrets)

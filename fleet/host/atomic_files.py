@@ -2,24 +2,16 @@
 
 import os
 import tempfile
-from collections.abc import Iterable
 from pathlib import Path
 
 
-def atomic_write(
-    path: Path, content: str | bytes | Iterable[bytes | memoryview], mode: int = 0o644
-) -> None:
-    """Replace a file atomically. Its permissions are never wider than `mode`.
-
-    `content` may be an iterable of chunks. Raises OSError.
-    """
-    data = content.encode() if isinstance(content, str) else content
-    parts = [data] if isinstance(data, bytes) else data
+def atomic_write(path: Path, content: str | bytes, mode: int = 0o644) -> None:
+    """Replace a file atomically. Its permissions are never wider than `mode`. Raises OSError."""
     descriptor, name = tempfile.mkstemp(prefix=f".{path.name}.", suffix=".tmp", dir=path.parent)
     try:
         with open(descriptor, "wb") as file:
             os.fchmod(descriptor, mode)
-            file.writelines(parts)
+            file.write(content.encode() if isinstance(content, str) else content)
         atomic_replace(Path(name), path)
     except BaseException:
         Path(name).unlink(missing_ok=True)

@@ -91,13 +91,7 @@ def open_listening_socket(netns: str, host: str, port: int) -> socket.socket:
         family = socket.AF_INET6 if ":" in host else socket.AF_INET
         return socket.create_server((host, port), family=family, backlog=_BACKLOG)
 
-    try:
-        return run_in_namespace(netns, listen)
-    except OSError as error:
-        raise SetupFailed(
-            f"Nothing can listen on {host} port {port} in the namespace {netns}: {error}.",
-            remedy="Another process may hold the port, or the laboratory's network is down.",
-        ) from error
+    return _open_in(netns, listen, f"{host} port {port}")
 
 
 def open_datagram_socket(netns: str, host: str, port: int) -> socket.socket:
@@ -116,11 +110,15 @@ def open_datagram_socket(netns: str, host: str, port: int) -> socket.socket:
             raise
         return opened
 
+    return _open_in(netns, listen, f"{host} UDP port {port}")
+
+
+def _open_in(netns: str, listen: Callable[[], socket.socket], where: str) -> socket.socket:
     try:
         return run_in_namespace(netns, listen)
     except OSError as error:
         raise SetupFailed(
-            f"Nothing can listen on {host} UDP port {port} in the namespace {netns}: {error}.",
+            f"Nothing can listen on {where} in the namespace {netns}: {error}.",
             remedy="Another process may hold the port, or the laboratory's network is down.",
         ) from error
 

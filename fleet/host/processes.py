@@ -4,8 +4,11 @@ The variable survives fork and exec, and no other program sets it. So Muster can
 processes that a crash left running.
 """
 
+import os
+import signal
 import time
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
 
 import psutil
 
@@ -36,28 +39,16 @@ def marked_with_machine(*machine_ids: str) -> list[psutil.Process]:
 
 def with_argument(start: str) -> list[psutil.Process]:
     """The live processes whose command line starts with `start`."""
-    found: list[psutil.Process] = []
-    for process in psutil.process_iter():
-        try:
-            command = process.cmdline()
-        except (psutil.Error, OSError):
-            continue
-        if command and command[0].startswith(start):
-            found.append(process)
-    return found
+    return [p for p, command in _commands() if command and command[0].startswith(start)]
 
 
 def with_words(*words: str) -> list[psutil.Process]:
     """The live processes with these consecutive arguments."""
-    found: list[psutil.Process] = []
-    for process in psutil.process_iter():
-        try:
-            command = process.cmdline()
-        except (psutil.Error, OSError):
-            continue
-        if any(tuple(command[at : at + len(words)]) == words for at in range(len(command))):
-            found.append(process)
-    return found
+    return [
+        process
+        for process, command in _commands()
+        if any(tuple(command[at : at + len(words)]) == words for at in range(len(command)))
+    ]
 
 
 def end(processes: list[psutil.Process], *, grace: float, at_once: bool = False) -> int:
@@ -91,23 +82,18 @@ def lives(process: psutil.Process) -> bool:
 
 
 def _signal(process: psutil.Process, *, kill: bool) -> None:
-    try:
-        if kill:
-            process.kill()
-        else:
-            process.terminate()
-    except psutil.NoSuchProcess:
-        return
+    with suppress(psutil.NoSuchProcess):
+        process.send_signal(signal.SIGKILL if kill else signal.SIGTERM)
 
 
-def _environments() -> list[tuple[psutil.Process, Mapping[str, str]]]:
-    found: list[tuple[psutil.Process, Mapping[str, str]]] = []
-    own = psutil.Process().pid
+def _commands() -> Iterator[tuple[psutil.Process, list[str]]]:
     for process in psutil.process_iter():
-        if process.pid == own:
-            continue
-        try:
-            found.append((process, process.environ()))
-        except (psutil.Error, OSError):
-            continue
-    return found
+        with suppress(psutil.Error, OSError):
+            yield process, process.cmdline()
+
+
+def _environments() -> Iterator[tuple[psutil.Process, Mapping[str, str]]]:
+    for process in psutil.process_iter():
+        if process.pid != os.getpid():
+            with suppress(psutil.Error, OSError):
+                yield process, process.environ()

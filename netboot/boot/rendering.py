@@ -4,26 +4,18 @@ import re
 from pathlib import Path
 from urllib.parse import urlsplit
 
-from jinja2 import Environment, StrictUndefined
 from starlette.responses import Response
 
 from fleet.errors import SetupFailed
 from fleet.settings import Settings
-from netboot.seed.rendering import read_templates
+from netboot.seed.rendering import environment_of
 
 MEDIA_TYPE = "text/plain; charset=utf-8"
 # Characters that are safe in an iPXE command: no `$` and nothing that ends the command.
 _WORDS = re.compile(r"[A-Za-z0-9 ._:/=,+@\[\]-]*")
 # nginx keeps such a response, already expired, and serves it only while the API is away.
 KEEP = {"X-Accel-Expires": "@1"}
-_FOLDER = Path(__file__).resolve().parent
-_environment = Environment(  # noqa: S701 - iPXE scripts: `render` checks every value
-    loader=read_templates(_FOLDER),
-    undefined=StrictUndefined,
-    trim_blocks=True,
-    lstrip_blocks=True,
-    keep_trailing_newline=True,
-)
+_environment = environment_of(Path(__file__).resolve().parent)
 
 
 def render(template: str, /, **values: str) -> str:

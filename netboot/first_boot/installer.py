@@ -14,11 +14,10 @@ from functools import partial
 from pathlib import Path, PurePosixPath
 from urllib.parse import urlsplit
 
-from jinja2 import Environment, FileSystemLoader, StrictUndefined
-
 from fleet.errors import SetupFailed
 from fleet.pki.authority import authority_of
 from fleet.settings import Settings
+from netboot.seed.rendering import environment_of
 
 UNIT_NAME = "muster-first-boot.service"
 SCRIPT_PATH = "/usr/local/lib/muster/muster_first_boot.py"
@@ -86,14 +85,7 @@ def install_script(api_url: str, authorized_keys: Sequence[str], ca: str | None 
     MUSTER_TOKEN. `ca` is as in `first_boot_files`. Raises SetupFailed for an invalid key or URL.
     """
     files = _public_files(api_url, ca)
-    environment = Environment(  # noqa: S701 - a shell script: `quote` is its escaping
-        loader=FileSystemLoader(_TEMPLATES),
-        undefined=StrictUndefined,
-        trim_blocks=True,
-        lstrip_blocks=True,
-        keep_trailing_newline=True,
-    )
-    environment.filters["quote"] = shlex.quote
+    environment = environment_of(_TEMPLATES)
     return environment.get_template("install.sh.j2").render(
         api_url=_checked_url(api_url),
         authorized_keys=[_one_key(key) for key in authorized_keys],

@@ -16,9 +16,10 @@ def read_templates(folder: Path) -> DictLoader:
     return DictLoader({path.name: path.read_text("utf-8") for path in folder.glob("*.j2")})
 
 
-def _environment() -> Environment:
+def environment_of(folder: Path) -> Environment:
+    """The templates of a folder's scripts and preseeds, with the filter `quote`."""
     made = Environment(  # noqa: S701 - shell and preseeds: `quote` and checked values
-        loader=read_templates(_TEMPLATES),
+        loader=read_templates(folder),
         undefined=StrictUndefined,
         trim_blocks=True,
         lstrip_blocks=True,
@@ -32,7 +33,7 @@ def _environment() -> Environment:
 
 
 # Shared, because it caches compiled templates.
-_ENVIRONMENT = _environment()
+_ENVIRONMENT = environment_of(_TEMPLATES)
 
 
 def render(name: str, **values: object) -> str:

@@ -5,7 +5,6 @@ Folders are content-addressed, and are renamed into place only when complete.
 
 import hashlib
 import json
-import os
 import shutil
 import tempfile
 from collections.abc import Callable, Iterator
@@ -13,6 +12,7 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from fleet.host import locks
+from fleet.host.atomic_files import sync_folder
 from tasks.cache import sha256_of
 
 MANIFEST = "manifest.json"
@@ -65,12 +65,8 @@ def put_in_place(folder: Path, parent: Path) -> Path:
         path.chmod(0o644)
     folder.chmod(0o755)
     folder.rename(target)
-    for path in (target, parent):
-        descriptor = os.open(path, os.O_RDONLY | os.O_DIRECTORY)
-        try:
-            os.fsync(descriptor)
-        finally:
-            os.close(descriptor)
+    sync_folder(target)
+    sync_folder(parent)
     return target
 
 

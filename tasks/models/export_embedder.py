@@ -6,12 +6,12 @@ it (`fetch_embedder`).
 
 import hashlib
 import json
-import os
 from collections.abc import Callable
 from pathlib import Path
 
 from clients import model_hub
 from clients.model_hub import HubFile
+from fleet.host.atomic_files import atomic_write
 from fleet.settings import Settings
 from tasks.cache import writing
 from tasks.models.embedder_store import (
@@ -66,7 +66,7 @@ def export_embedder(
             folder.mkdir()
             for name, source in SOURCES.items():
                 report(f"fetching {source}")
-                _write_file(folder / name, model_hub.download(settings, source).read_bytes())
+                atomic_write(folder / name, model_hub.download(settings, source).read_bytes())
             folder = _add_manifest(folder)
             report("comparing its vectors with those of sentence-transformers")
             check(folder)
@@ -95,12 +95,5 @@ def _add_manifest(folder: Path) -> Path:
         "files": {path.name: described(path) for path in sorted(folder.iterdir())},
     }
     content = json.dumps(manifest, indent=1, sort_keys=True).encode()
-    _write_file(folder / MANIFEST, content)
+    atomic_write(folder / MANIFEST, content)
     return folder.rename(folder.with_name(hashlib.sha256(content).hexdigest()))
-
-
-def _write_file(path: Path, content: bytes) -> None:
-    with path.open("wb") as file:
-        file.write(content)
-        file.flush()
-        os.fsync(file.fileno())

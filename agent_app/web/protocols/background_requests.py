@@ -7,6 +7,8 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
+from agent_app.llm.messages import text_of as content_text
+
 # How Open WebUI's prompts begin: most tasks, the emoji in a call, and the merging of answers.
 _TASK = re.compile(
     r"#+ *task:|your task is to\b[^\n]{0,200}\bemoji"
@@ -28,10 +30,7 @@ _LONGEST_INSTRUCTION = 800
 
 def text_of(message: Mapping[str, Any]) -> str:
     """A message's text without its pictures."""
-    content = message.get("content")
-    parts = content if isinstance(content, list) else [{"type": "text", "text": content}]
-    texts = [part.get("text") for part in parts if isinstance(part, dict)]
-    return "\n".join(text for text in texts if isinstance(text, str)).strip()
+    return content_text(message.get("content")).strip()
 
 
 def is_background_request(messages: list[Mapping[str, Any]]) -> bool:

@@ -18,7 +18,6 @@ from agent_app.memory.windows import (
     extract,
     question,
     to_summarise,
-    window,
 )
 from agent_app.models import Message, Role
 from agent_app.plain_text import storable
@@ -106,18 +105,6 @@ class ConversationLog:
 
         return await self._store.run(read)
 
-    async def window(
-        self,
-        conversation: str,
-        budget_tokens: int,
-        count_tokens: CountTokens,
-        *,
-        upto: int | None = None,
-    ) -> list[dict[str, Any]]:
-        """Return the part of a conversation to send to a model; see `windows.window`."""
-        past = await self.past(conversation, budget_tokens)
-        return window(past, budget_tokens, count_tokens, upto=upto)
-
     async def past(self, conversation: str, budget_tokens: int | None) -> Past:
         """Load the summary and the later messages that may fit the token budget (None: all)."""
         most = -1 if budget_tokens is None else budget_tokens // MESSAGE_OVERHEAD + 1
@@ -133,10 +120,6 @@ class ConversationLog:
             return Past(summary, lines[::-1], whole=len(lines) != most)
 
         return await self._store.run(read)
-
-    async def summary(self, conversation: str) -> Summary | None:
-        """The stored summary, if there is one."""
-        return await self._store.run(lambda connection: _summary(connection, conversation))
 
     async def save_summary(self, conversation: str, upto: int, text: str) -> None:
         """Store a summary of all messages up to and including the id `upto`.

@@ -209,15 +209,11 @@ class Router:
                 return await CompletionBuilder().of(answer)
             except BrokenOff:
                 left = excluded | ({answer.expert.name} if answer.expert else set())
-                if left == excluded or not await self._others(choice, left):
+                if left == excluded or all(e.name in left for e in self.roster.experts()):
                     raise
                 excluded = left
             finally:
                 await answer.aclose()
-
-    async def _others(self, choice: Choice | None, left: frozenset[str]) -> bool:
-        names = choice.experts if choice else [e.name for e in self.roster.experts()]
-        return any(name not in left for name in names)
 
     def _client(self) -> httpx.AsyncClient:
         loop = asyncio.get_running_loop()

@@ -92,10 +92,6 @@ class Workspace:
         finally:
             temporary.unlink(missing_ok=True)
 
-    def remove(self, name: str) -> None:
-        """Delete a file if it exists."""
-        (self.folder / check_name(name)).unlink(missing_ok=True)
-
     def _see_that_it_fits(self, name: str, size: int) -> None:
         others = [other for other in self.names() if other != name]
         total = size

@@ -111,11 +111,6 @@ class _Runs(Schedules):
         return (yield from self._filter(wanted, in_pool=True, sort="END_TIME_DESC"))
 
     @operation
-    def children(self, run_id: str) -> Steps[tuple[FlowRun, ...]]:
-        """The child runs of a run."""
-        return (yield from self._children(run_id))
-
-    @operation
     def history(self, run_id: str) -> Steps[tuple[RunState, ...]]:
         """Every state a run has had, oldest first."""
         asked = {"flow_run_id": run_id}

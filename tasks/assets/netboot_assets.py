@@ -23,7 +23,7 @@ from tasks.assets import (
     kernel_modules,
     udebs,
 )
-from tasks.assets.apt_index import KEYRING, SUITE, SignedRelease
+from tasks.assets.apt_index import SUITE, SignedRelease
 from tasks.assets.archive_key import ArchiveKey, PublicKey
 from tasks.assets.base_system import BaseSystem
 from tasks.assets.content_store import ContentStore
@@ -94,16 +94,13 @@ def store_of(settings: Settings) -> ContentStore:
     return ContentStore(settings.cache_dir / "packages")
 
 
-def observe(
-    settings: Settings, mirror: str, folder: Path, progress: Progress, keyring: Path | None = None
-) -> Observed:
+def observe(settings: Settings, mirror: str, folder: Path, progress: Progress) -> Observed:
     """Read the archive's index from the mirror. `folder` is for temporary files.
 
-    `keyring` has the keys to trust, by default Debian's. Raises AptFailed, MirrorFailed,
-    SetupFailed.
+    Raises AptFailed, MirrorFailed, SetupFailed.
     """
     store = store_of(settings)
-    name = hashlib.sha256(f"{mirror} {keyring}".encode()).hexdigest()[:16]
+    name = hashlib.sha256(f"{mirror} None".encode()).hexdigest()[:16]  # as in existing caches
     state = settings.cache_dir / "apt" / name
     # A build for another home may use the same cache.
     with exclusively(
@@ -113,12 +110,12 @@ def observe(
         waiting=lambda: progress("waiting for the build of another home", None),
     ):
         progress("verifying the index of packages", None)
-        apt = apt_index.refresh(state, mirror, keyring or KEYRING)
+        apt = apt_index.refresh(state, mirror)
         index, release = apt.packages(), apt_index.read_release(apt.release())
         progress("resolving what installations need", None)
         debs = apt_index.resolve(apt, index, settings.install_packages)
         known = {package.name for package in debs}
-        extra = apt_index.firmware(state.with_name(f"{name}-firmware"), mirror, keyring or KEYRING)
+        extra = apt_index.firmware(state.with_name(f"{name}-firmware"), mirror)
         debs += [package for package in extra if package.name not in known]
     with DebianArchive(mirror) as archive:
         tools = {name: index.get(name) for name in (INSTALLER, IPXE, *_tool_names(index))}

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from typing import Any
 
 from fleet.boot.assets import Pin, check_version, live_id, version_dir
-from fleet.host.apt_sources import APT_DIR, find_mirrors
+from fleet.host.apt_sources import find_mirrors
 from fleet.models import Frozen
 from fleet.settings import Settings
 from tasks.assets import asset_versions, netboot_assets
@@ -62,7 +62,7 @@ def build_assets(
     call reuses everything that was fetched, and the live version stays. Raises UnpinnedPackages,
     AptFailed, MirrorFailed, SetupFailed.
     """
-    mirror = find_mirrors(settings, APT_DIR).debian
+    mirror = find_mirrors(settings).debian
     with (
         asset_versions.changing(settings, lambda: progress("waiting for another build", None)),
         asset_versions.building(settings) as scratch,
@@ -104,7 +104,7 @@ def build_assets(
 
 def find_unpinned(settings: Settings, progress: Progress) -> tuple[Pin, ...]:
     """List unsigned packages awaiting an operator's acceptance. Raises like `build_assets`."""
-    mirror = find_mirrors(settings, APT_DIR).debian
+    mirror = find_mirrors(settings).debian
     with (
         asset_versions.changing(settings, lambda: progress("waiting for another build", None)),
         asset_versions.building(settings) as scratch,

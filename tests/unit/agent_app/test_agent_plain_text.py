@@ -122,9 +122,6 @@ def test_files_are_kept_by_conversation(tmp_path: Path) -> None:
     assert one.folder.parent == settings.agent_dir / "workspaces"
     with pytest.raises(ToolRefused, match="There is no file a"):
         two.read("a")
-    one.remove("a")
-    one.remove("a")
-    assert [] == one.names()
 
 
 def test_links_are_never_followed(tmp_path: Path) -> None:

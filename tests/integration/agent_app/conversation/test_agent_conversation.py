@@ -8,6 +8,7 @@ from typing import TypeVar
 import pytest
 
 from agent_app.errors import NoExpert
+from agent_app.memory import windows
 from agent_app.memory.conversation import ConversationLog
 from agent_app.models import Role
 from agent_app.storage.store import Store
@@ -103,9 +104,9 @@ def test_a_window_begins_with_the_summary(tmp_path: Path) -> None:
     async def scenario(log: ConversationLog) -> None:
         await talk(log, 12)
         assert await log.summarise("c", BUDGET, count, ask)
-        summary = await log.summary("c")
+        summary = (await log.past("c", None)).summary
         assert summary is not None
-        window = await log.window("c", BUDGET, count)
+        window = windows.window(await log.past("c", BUDGET), BUDGET, count)
         assert window[0] == {
             "role": "system",
             "content": "Summary of the conversation so far: They spoke of words.",
@@ -139,7 +140,7 @@ def test_without_a_model_lines_are_the_summary(
     async def scenario(log: ConversationLog) -> None:
         await talk(log, 12)
         assert await log.summarise("c", BUDGET, count, ask)
-        summary = await log.summary("c")
+        summary = (await log.past("c", None)).summary
         assert summary is not None
         assert "user: question" in summary.text
         assert count(summary.text) <= BUDGET / 4
@@ -155,7 +156,7 @@ def test_a_long_talk_stays_within_bounds(tmp_path: Path) -> None:
         for turn in range(150):
             await talk(log, 1, start=turn)
             summarised += await log.summarise("c", BUDGET, count)
-            window = await log.window("c", BUDGET, count)
+            window = windows.window(await log.past("c", BUDGET), BUDGET, count)
             assert sum(count(message["content"]) for message in window) <= BUDGET
         assert 15 <= summarised <= 60
         assert 300 == len(await log.messages("c", limit=1_000))
@@ -170,7 +171,7 @@ def test_an_older_summary_changes_nothing(tmp_path: Path) -> None:
         await talk(log, 3)
         await log.save_summary("c", 4, "newer")
         await log.save_summary("c", 2, "older")
-        summary = await log.summary("c")
+        summary = (await log.past("c", None)).summary
         assert summary is not None
         assert (4, "newer") == (summary.upto, summary.text)
 

@@ -8,6 +8,7 @@ import pytest
 
 from agent_app.llm.experts import Expert
 from agent_app.llm.tokens import CannotCount, TokenCounts, count_tokens
+from agent_app.memory import windows
 from agent_app.memory.conversation import ConversationLog
 from agent_app.memory.windows import MESSAGE_OVERHEAD, used
 from agent_app.models import Role
@@ -48,7 +49,7 @@ async def _conversation_fits(url: str, folder: Path) -> None:
                 await log.append("c", f"t{number // 2}", role, TEXTS["Chinese"])
             await log.append("c", "last", Role.USER, TEXTS["English"])
             budget = 400
-            window = await log.window("c", budget, count)
+            window = windows.window(await log.past("c", budget), budget, count)
             assert 2 < len(window) < 20
             body = {"messages": window, "max_tokens": 1}
             answer = await http.post(f"{expert.base_url}/chat/completions", json=body, timeout=60)

@@ -16,6 +16,8 @@ from pathlib import Path
 
 import httpx
 
+from fleet.host.atomic_files import sync_paths
+
 _SEGMENT = re.compile(r"[A-Za-z0-9_+~@=,-][A-Za-z0-9_+~:@=,.-]{0,254}")
 _BY_HASH = re.compile(r"(?:.*/)?by-hash/(?P<kind>MD5Sum|SHA1|SHA256|SHA512)/(?P<digest>[0-9a-f]+)")
 _MAX_SEGMENTS = 32
@@ -138,7 +140,6 @@ def _put_in_place(part: Path, target: Path, path: str) -> None:
             digest = hashlib.file_digest(stream, lambda: hashlib.new(kind, usedforsecurity=False))
         if digest.hexdigest() != by_hash["digest"]:
             raise UpstreamFailed("the file does not match the digest in its name")
-    with part.open("rb") as stream:
-        os.fsync(stream.fileno())
+    sync_paths(part)
     target.parent.mkdir(parents=True, exist_ok=True)
     part.replace(target)

@@ -10,9 +10,9 @@ from fastapi.openapi.utils import get_openapi
 from clients.prefect.client import Prefect
 from fleet.registry.database import Registry
 from fleet.settings import Settings
+from fleet.web.boundary import Boundary
 from netboot.api import call_home, docs, jobs, machines, monitoring, probes, problems, screen_route
 from netboot.api.access import is_operator
-from netboot.api.boundary import Boundary
 from netboot.api.limits import BodyLimit, RateLimit, parse_rate
 from netboot.api.metrics import CountRequests, Metrics
 from netboot.api.peers import Peers, parse_networks
@@ -39,6 +39,7 @@ DESCRIPTION = """\
 The API of Muster's control plane, for machines and operators. Errors are RFC 9457 problem documents
 whose `remedy` says what to do next. Every response carries its request id in `X-Request-ID`.
 """
+_SAFE_HEADERS = {"X-Content-Type-Options": "nosniff", "Cache-Control": "no-store"}
 
 
 def create_app(
@@ -101,7 +102,7 @@ def create_app(
         is_operator=lambda key: is_operator(key, settings.api_keys),
     )
     app.add_middleware(Peers, trusted=parse_networks(settings.trusted_proxies))
-    app.add_middleware(Boundary)
+    app.add_middleware(Boundary, problems.PROBLEMS, _SAFE_HEADERS)
     app.add_middleware(BootFallback, metrics=services.metrics)
     app.add_middleware(CountRequests, metrics=services.metrics)
     _document_schemas(app)

@@ -2,7 +2,6 @@
 
 import asyncio
 import json
-import os
 import subprocess
 from collections.abc import Iterable
 from pathlib import Path
@@ -13,6 +12,7 @@ from pydantic import ValidationError
 from clients.ssh.client import error_output, query
 from fleet.configuration.file_names import require_file
 from fleet.errors import InvalidRequest, SetupFailed, VerificationFailed
+from fleet.host.atomic_files import sync_paths
 from fleet.host.ssh_options import known_hosts_path, write_known_hosts
 from fleet.models import Frozen, Machine
 from fleet.settings import Settings
@@ -69,7 +69,7 @@ def ensure_key(path: Path) -> Path:
         if not public.exists():
             public.write_text(_public_half(path), encoding="utf-8")
         _check_halves(path, public)
-        _sync(path, public)
+        sync_paths(path, public)
     return path
 
 
@@ -104,12 +104,6 @@ def _check_halves(path: Path, public: Path) -> None:
             f"would refuse the login.",
             remedy=f"Delete {public}; Muster regenerates it from the private key.",
         )
-
-
-def _sync(*paths: Path) -> None:
-    for path in paths:
-        with path.open("rb") as file:
-            os.fsync(file.fileno())
 
 
 def pin_host_keys(settings: Settings, machine: Machine) -> Pinned:

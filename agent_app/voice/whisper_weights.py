@@ -2,7 +2,6 @@
 
 import fcntl
 import json
-import os
 import shutil
 from pathlib import Path
 from typing import Any
@@ -11,6 +10,8 @@ import numpy as np
 from ctranslate2.specs import WhisperSpec
 from safetensors import safe_open
 from tokenizers import Tokenizer
+
+from fleet.host.atomic_files import sync_paths
 
 
 def convert(source: Path, target: Path) -> None:
@@ -27,9 +28,7 @@ def convert(source: Path, target: Path) -> None:
         spec.optimize(quantization="int8")
         spec.save(str(partial))
         shutil.copyfile(source / "tokenizer.json", partial / "tokenizer.json")
-        for path in partial.iterdir():
-            with path.open("rb") as file:
-                os.fsync(file)
+        sync_paths(*partial.iterdir())
         partial.rename(target)
 
 

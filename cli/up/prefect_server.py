@@ -23,6 +23,7 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from cli.up.long_poll import LongPoll
+from fleet.host.atomic_files import sync_paths
 
 _PREFECT = (sys.executable, "-m", "prefect", "server")
 _SERVE = (sys.executable, "-m", "cli.up.prefect_server", "prefect", "server", "start")
@@ -183,8 +184,7 @@ def _copy(source: Path, target: Path) -> None:
     target.parent.mkdir(parents=True, exist_ok=True)
     part = target.with_name(f".{target.name}.{os.getpid()}")
     shutil.copyfile(source, part)
-    with part.open("rb") as file:
-        os.fsync(file.fileno())
+    sync_paths(part)
     part.replace(target)
 
 

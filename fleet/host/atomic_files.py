@@ -20,19 +20,24 @@ def atomic_write(path: Path, content: str | bytes, mode: int = 0o644) -> None:
 
 def atomic_replace(written: Path, path: Path) -> None:
     """Rename a file within its folder, durably. Raises OSError."""
-    with written.open("rb") as file:
-        os.fsync(file.fileno())
+    sync_paths(written)
     os.replace(written, path)
     sync_folder(path.parent)
 
 
+def sync_paths(*paths: Path) -> None:
+    """Make files' contents, or folders' entries, durable."""
+    for path in paths:
+        descriptor = os.open(path, os.O_RDONLY)
+        try:
+            os.fsync(descriptor)
+        finally:
+            os.close(descriptor)
+
+
 def sync_folder(folder: Path) -> None:
     """Make the folder's entries durable."""
-    descriptor = os.open(folder, os.O_RDONLY | os.O_DIRECTORY)
-    try:
-        os.fsync(descriptor)
-    finally:
-        os.close(descriptor)
+    sync_paths(folder)
 
 
 def remove_leftovers(folder: Path) -> None:

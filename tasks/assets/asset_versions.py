@@ -23,6 +23,7 @@ from fleet.boot.assets import (
     version_dir,
     versions_dir,
 )
+from fleet.host.atomic_files import sync_paths
 from fleet.settings import Settings
 from tasks.cache import exclusively, sha256_of
 
@@ -176,10 +177,5 @@ def _readable_by_servers(folder: Path) -> None:
 def _sync(folder: Path) -> None:
     """Flush the staged files to disk before they are renamed into place."""
     for place, _, names in os.walk(folder):
-        for path in [Path(place), *(Path(place) / name for name in names)]:
-            if not path.is_symlink():
-                descriptor = os.open(path, os.O_RDONLY)
-                try:
-                    os.fsync(descriptor)
-                finally:
-                    os.close(descriptor)
+        paths = [Path(place), *(Path(place) / name for name in names)]
+        sync_paths(*(path for path in paths if not path.is_symlink()))

@@ -19,7 +19,7 @@ from typing import Literal, TextIO
 import psutil
 
 from fleet.errors import SetupFailed
-from fleet.host.atomic_files import atomic_write
+from fleet.host.atomic_files import atomic_write, sync_paths
 from fleet.models import Frozen
 from tasks.cache import Progress, sha256_of
 from tasks.commands import environment, follow
@@ -200,8 +200,7 @@ class Build:
         (new / "bin").mkdir(parents=True)
         for file in (*(built / name for name in PROGRAMS), *sorted(built.glob("*.so"))):
             shutil.copy2(file, new / "bin")
-            with (new / "bin" / file.name).open("rb") as written:
-                os.fsync(written.fileno())  # otherwise a power cut could leave an empty file
+        sync_paths(*(new / "bin").iterdir())  # otherwise a power cut could leave empty files
         lines: list[str] = []
         status = follow(
             [str(new / "bin" / PROGRAMS[0]), "--version"],

@@ -3,7 +3,6 @@
 The wheel is ready within seconds; a build takes minutes.
 """
 
-import os
 import platform
 import shutil
 import sys
@@ -12,6 +11,7 @@ from collections.abc import Callable, Iterable
 from pathlib import Path
 
 from fleet.errors import SetupFailed
+from fleet.host.atomic_files import sync_paths
 from fleet.settings import Settings
 from tasks.cache import Progress, exclusively, writing
 from tasks.commands import environment, follow
@@ -100,9 +100,7 @@ def _fetch(wheel: EngineWheel, folder: Path, progress: Progress, *, try_it: bool
             new = incoming / "new"
             with zipfile.ZipFile(archive) as packed:
                 packed.extractall(new)
-            for file in new.rglob("*.so"):
-                with file.open("rb") as written:
-                    os.fsync(written.fileno())  # otherwise a power cut could leave an empty file
+            sync_paths(*new.rglob("*.so"))  # otherwise a power cut could leave empty files
             if try_it:
                 _try(new, wheel)
             new.replace(folder)

@@ -12,7 +12,7 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from fleet.host import locks
-from fleet.host.atomic_files import sync_folder
+from fleet.host.atomic_files import sync_paths
 from tasks.cache import sha256_of
 
 MANIFEST = "manifest.json"
@@ -65,8 +65,7 @@ def put_in_place(folder: Path, parent: Path) -> Path:
         path.chmod(0o644)
     folder.chmod(0o755)
     folder.rename(target)
-    sync_folder(target)
-    sync_folder(parent)
+    sync_paths(target, parent)
     return target
 
 

@@ -151,7 +151,7 @@ def test_the_programs_are_on_disk_before_they_have_their_place(
     """A power cut does not leave an empty program where a finished build is looked for."""
     synced: list[str] = []
     monkeypatch.setattr(
-        llama_build.os, "fsync", lambda file: synced.append(os.readlink(f"/proc/self/fd/{file}"))
+        os, "fsync", lambda file: synced.append(os.readlink(f"/proc/self/fd/{file}"))
     )
     server = build(settings, quiet, engine=engine)
     assert {"llama-server", "ggml-rpc-server"} <= {Path(path).name for path in synced}

@@ -8,7 +8,6 @@ import base64
 import os
 import shutil
 import signal
-import subprocess
 import sys
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
@@ -19,6 +18,7 @@ from pydantic import ValidationError
 
 from fleet.errors import DeadlineExceeded, InvalidRequest, SetupFailed
 from fleet.host.namespaces import connect, namespace_path
+from fleet.host.programs import run_checked
 from fleet.host.stall_timeout import Activity, activity_of
 from fleet.settings import CHECKOUT, Settings
 from lab import cgroups, network
@@ -204,20 +204,14 @@ def _start(
 
 
 def _launch(spec: LaunchSpec) -> None:
-    result = subprocess.run(
+    run_checked(
         [sys.executable, "-m", "lab.launch"],
+        f"The laboratory machine {spec.name} could not be started",
+        remedy="Overlayfs needs MUSTER_HOME on a disk with ext4 or xfs, for example.",
         input=spec.model_dump_json(),
-        capture_output=True,
-        text=True,
-        check=False,
         cwd=CHECKOUT,
         timeout=_LAUNCH_TIMEOUT,
     )
-    if result.returncode != 0:
-        raise SetupFailed(
-            f"The laboratory machine {spec.name} could not be started: {result.stderr.strip()}",
-            remedy="Overlayfs needs MUSTER_HOME on a disk with ext4 or xfs, for example.",
-        )
 
 
 def wait_for_sshd(settings: Settings, record: MachineRecord, timeout: float) -> None:

@@ -11,8 +11,8 @@ import re
 import subprocess
 from pathlib import Path
 
-from fleet.errors import SetupFailed
 from fleet.host.namespaces import NETNS_DIR, namespace_path
+from fleet.host.programs import run_checked
 from lab.addresses import LabNames, Subnet
 from lab.processes import ProcessMark, mark_process
 
@@ -134,10 +134,8 @@ def _unmount_empty_dir(directory: Path = NETNS_DIR) -> None:
 
 
 def _ip(*arguments: str) -> str:
-    result = subprocess.run(["ip", *arguments], capture_output=True, text=True, check=False)
-    if result.returncode != 0:
-        raise SetupFailed(
-            f"`ip {' '.join(arguments)}` failed: {result.stderr.strip()}",
-            remedy="Stop the laboratory with `./muster lab stop --all`, then try again.",
-        )
-    return result.stdout
+    return run_checked(
+        ["ip", *arguments],
+        f"`ip {' '.join(arguments)}` failed",
+        remedy="Stop the laboratory with `./muster lab stop --all`, then try again.",
+    )

@@ -12,6 +12,7 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from fleet.errors import SetupFailed
+from fleet.host.programs import run_checked
 from fleet.settings import CHECKOUT
 
 HOST_PACKAGES = (
@@ -144,15 +145,12 @@ def _no_service_starts(policy: Path = _POLICY) -> Iterator[None]:
 def _run(*commands: Sequence[str]) -> None:
     environment = os.environ | {"DEBIAN_FRONTEND": "noninteractive"}
     for command in commands:
-        result = subprocess.run(
-            command, capture_output=True, text=True, check=False, env=environment
+        run_checked(
+            command,
+            f"`{' '.join(command)}` failed",
+            remedy="Run it by hand to see the whole output.",
+            env=environment,
         )
-        if result.returncode != 0:
-            words = (result.stderr or result.stdout).strip().splitlines()[-3:]
-            raise SetupFailed(
-                f"`{' '.join(command)}` failed: {' '.join(words)}",
-                remedy="Run it by hand to see the whole output.",
-            )
 
 
 def require_host(more: Sequence[str] = ()) -> None:

@@ -8,7 +8,6 @@ qemu.pid, qmp.sock  its process and its control socket, while it runs
 """
 
 import hashlib
-import subprocess
 import uuid
 from collections.abc import Sequence
 from pathlib import Path
@@ -16,8 +15,9 @@ from typing import Annotated
 
 from pydantic import Field
 
-from fleet.errors import InvalidRequest, SetupFailed, UnknownMachine
+from fleet.errors import InvalidRequest, UnknownMachine
 from fleet.host.atomic_files import atomic_write
+from fleet.host.programs import run_checked
 from fleet.models import Frozen
 from fleet.settings import Settings
 from lab.addresses import allocate_number, lab_names, lab_subnet
@@ -134,11 +134,10 @@ def _make_disk(folder: Path, number: int, disk: NewDisk) -> DiskRecord:
         command = ["qemu-img", "create", "-q", "-f", "qcow2", str(file), str(disk.size)]
     else:
         command = ["qemu-img", "convert", "-f", "raw", "-O", "qcow2", str(disk.image), str(file)]
-    done = subprocess.run(command, capture_output=True, text=True, check=False)
-    if done.returncode != 0:
-        raise SetupFailed(
-            f"The disk {file} could not be made: {done.stderr.strip()}",
-            remedy="Check that the disk of MUSTER_HOME has free space.",
-        )
+    run_checked(
+        command,
+        f"The disk {file} could not be made",
+        remedy="Check that the disk of MUSTER_HOME has free space.",
+    )
     size = disk.image.stat().st_size if disk.image else disk.size
     return DiskRecord(file=file.name, serial=disk.serial, size=size, bus=disk.bus)

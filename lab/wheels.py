@@ -14,7 +14,7 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 
-from fleet.errors import SetupFailed
+from fleet.host.programs import run_checked
 from fleet.settings import CHECKOUT, Settings
 from lab.machine import LabMachine, console_command
 
@@ -120,10 +120,9 @@ def _keep(folder: Path, target: Path) -> None:
 
 
 def _run(command: Sequence[str]) -> None:
-    done = subprocess.run(command, capture_output=True, text=True, check=False, timeout=_SECONDS)
-    if done.returncode != 0:
-        words = " / ".join((done.stderr or done.stdout).strip().splitlines()[-4:])
-        raise SetupFailed(
-            f"Python packages for the laboratory machine could not be downloaded: {words}",
-            remedy="Check that pip on this host reaches a package index, then start again.",
-        )
+    run_checked(
+        command,
+        "Python packages for the laboratory machine could not be downloaded",
+        remedy="Check that pip on this host reaches a package index, then start again.",
+        timeout=_SECONDS,
+    )

@@ -9,7 +9,7 @@ from cli.output.progress import Reporter
 from cli.up.preflight import Port, check_ports
 from cli.up.supervisor import Program
 from clients import model_hub
-from fleet.errors import SetupFailed
+from fleet.host.programs import run_checked
 from fleet.settings import Settings
 from lab import control_node, machine
 from lab.processes import wait_until
@@ -71,11 +71,9 @@ def wait_for_page(settings: Settings, reporter: Reporter) -> None:
 def run(settings: Settings, *command: str, seconds: float = _COMMAND_SECONDS) -> str:
     """Run a command on the control node as root and return its output. Raises SetupFailed."""
     inside = machine.console_command(settings, control_node.NAME, command)
-    done = subprocess.run(inside, capture_output=True, text=True, check=False, timeout=seconds)
-    if done.returncode != 0:
-        words = " ".join((done.stderr or done.stdout).strip().splitlines()[-4:])
-        raise SetupFailed(
-            f"`{' '.join(command)}` failed on {control_node.NAME}: {words}",
-            remedy=f"Check the machine's console: ./muster lab console {control_node.NAME}",
-        )
-    return done.stdout
+    return run_checked(
+        inside,
+        f"`{' '.join(command)}` failed on {control_node.NAME}",
+        remedy=f"Check the machine's console: ./muster lab console {control_node.NAME}",
+        timeout=seconds,
+    )

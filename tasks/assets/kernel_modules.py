@@ -6,12 +6,12 @@ and as files for inspections, which load no udebs.
 
 import shutil
 import stat
-import subprocess
 from collections.abc import Iterable, Mapping, Set
 from pathlib import Path
 
 from fleet.boot.cpio import Entry
 from fleet.errors import SetupFailed
+from fleet.host.programs import run_checked
 from tasks.assets.debian_packages import Package
 from tasks.assets.installer_images import unpack
 from tasks.assets.own_udebs import build_udeb, provided
@@ -108,9 +108,7 @@ def run_depmod(tools: Path, root: Path, kernel_version: str) -> None:
         str(root / "usr"),
         kernel_version,
     ]
-    result = subprocess.run(command, capture_output=True, text=True, timeout=_TIMEOUT, check=False)
-    if result.returncode != 0:
-        raise SetupFailed(f"depmod failed: {result.stderr.strip()[-500:]}")
+    run_checked(command, "depmod failed", timeout=_TIMEOUT)
 
 
 def build_module_udeb(

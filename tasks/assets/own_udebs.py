@@ -3,11 +3,10 @@
 import os
 import re
 import shutil
-import subprocess
 from collections.abc import Iterable, Mapping
 from pathlib import Path
 
-from fleet.errors import SetupFailed
+from fleet.host.programs import run_checked
 from fleet.models import Frozen
 from tasks.assets.debian_packages import Package, package_of, render_stanza
 from tasks.assets.installer_images import unpack
@@ -100,16 +99,12 @@ def build_udeb(root: Path, fields: Mapping[str, str], folder: Path) -> tuple[Pac
     (root / "DEBIAN" / "control").write_text(render_stanza(control) + "\n")
     _settle(root)
     file = folder / udeb_name(fields["Package"], fields["Version"])
-    result = subprocess.run(
+    run_checked(
         ["dpkg-deb", "-Zgzip", "-z1", "--root-owner-group", "--build", str(root), str(file)],
+        f"{file.name} could not be packed",
         env={**os.environ, "SOURCE_DATE_EPOCH": str(EPOCH)},
-        capture_output=True,
-        text=True,
         timeout=_TIMEOUT,
-        check=False,
     )
-    if result.returncode != 0:
-        raise SetupFailed(f"{file.name} could not be packed: {result.stderr.strip()[-500:]}")
     shutil.rmtree(root)
     return _described(control, file), file
 

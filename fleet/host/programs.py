@@ -1,0 +1,21 @@
+"""Run a program of this host to its end."""
+
+import subprocess
+from collections.abc import Sequence
+from typing import Any
+
+from fleet.errors import SetupFailed
+
+_LONGEST_REASON = 500
+
+
+def run_checked(command: Sequence[str], failure: str, *, remedy: str = "", **options: Any) -> str:
+    """Return a command's output; `options` go to `subprocess.run`.
+
+    If it fails, raises SetupFailed with `failure` and the end of what it printed.
+    """
+    done = subprocess.run(command, capture_output=True, text=True, check=False, **options)
+    if done.returncode != 0:
+        reason = (done.stderr or done.stdout).strip()[-_LONGEST_REASON:]
+        raise SetupFailed(f"{failure}: {reason}", remedy=remedy)
+    return done.stdout

@@ -3,7 +3,6 @@
 from collections.abc import Collection, Iterable, Sequence
 
 import numpy as np
-from numpy.typing import NDArray
 
 from agent_app.memory.vectors import Allowed, Engine, Vectors
 from fleet.models import Frozen
@@ -24,24 +23,23 @@ class Index:
         self._ids = np.empty(0, dtype=np.int64)
         self._codes = np.empty(0, dtype=np.int32)
         self._labels: dict[Label, int] = {}
-        self._pending: list[tuple[NDArray[np.int64], NDArray[np.int32]]] = []
 
     @property
     def backend(self) -> str:
         return self._engine.backend
 
     def __len__(self) -> int:
-        return len(self._ids) + sum(len(ids) for ids, _ in self._pending)
+        return len(self._ids)
 
     def add(self, ids: Sequence[int], labels: Sequence[Label], vectors: Vectors) -> None:
         """Append memories that the index does not hold yet."""
         codes = [self._labels.setdefault(label, len(self._labels)) for label in labels]
         self._engine.add(vectors)
-        self._pending.append((np.asarray(ids, np.int64), np.asarray(codes, np.int32)))
+        self._ids = np.concatenate([self._ids, np.asarray(ids, np.int64)])
+        self._codes = np.concatenate([self._codes, np.asarray(codes, np.int32)])
 
     def remove(self, ids: Iterable[int]) -> None:
         """Remove memories; unknown ids are ignored."""
-        self._settle()
         rows = np.flatnonzero(np.isin(self._ids, list(ids)))
         if len(rows):
             self._engine.remove(rows.tolist())
@@ -60,16 +58,8 @@ class Index:
 
         The search is exact, even when filtered by kind or machine.
         """
-        self._settle()
         found = self._engine.search(vector, limit, self._allowed(kinds, machine))
         return [(int(self._ids[row]), score) for row, score in found]
-
-    def _settle(self) -> None:
-        """Merge pending additions, once before a search instead of at each addition."""
-        if self._pending:
-            self._ids = np.concatenate([self._ids, *(ids for ids, _ in self._pending)])
-            self._codes = np.concatenate([self._codes, *(codes for _, codes in self._pending)])
-            self._pending.clear()
 
     def _allowed(self, kinds: Collection[str] | None, machine: str | None) -> Allowed | None:
         if kinds is None and machine is None:

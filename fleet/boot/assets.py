@@ -14,7 +14,7 @@ finds damage.
 import hashlib
 import os
 import re
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from datetime import datetime
 from pathlib import Path, PurePosixPath
 from typing import Annotated, Literal
@@ -179,9 +179,7 @@ def list_versions(settings: Settings) -> list[Manifest]:
     return sorted(found, key=lambda manifest: (manifest.created_at, manifest.id), reverse=True)
 
 
-def check_live(
-    settings: Settings, on_bytes: Callable[[int], None] = lambda _: None
-) -> list[AssetProblem]:
+def check_live(settings: Settings) -> list[AssetProblem]:
     """Verify the sizes and hashes of the live version's files; return the problems found.
 
     If no version is live, the only problem is that the `live` link is missing.
@@ -189,13 +187,11 @@ def check_live(
     version_id = live_id(settings)
     if version_id is None:
         return [AssetProblem(path=LIVE, problem="missing", detail="no assets are live")]
-    return check_version(version_dir(settings, version_id), on_bytes)
+    return check_version(version_dir(settings, version_id))
 
 
-def check_version(
-    folder: Path, on_bytes: Callable[[int], None] = lambda _: None
-) -> list[AssetProblem]:
-    """Return the problems of the version in `folder`. `on_bytes` gets each chunk's size.
+def check_version(folder: Path) -> list[AssetProblem]:
+    """Return the problems of the version in `folder`.
 
     A manifest that is unreadable or belongs to another version also counts as a problem.
     """
@@ -203,23 +199,21 @@ def check_version(
         manifest = read_manifest(folder)
     except AssetsUnusable as error:
         return [AssetProblem(path=MANIFEST, problem="unreadable", detail=error.detail)]
-    return [*_wrong_files(folder, manifest.files, on_bytes), *_extra_files(folder, manifest)]
+    return [*_wrong_files(folder, manifest.files), *_extra_files(folder, manifest)]
 
 
-def _wrong_files(
-    folder: Path, files: Mapping[str, AssetFile], on_bytes: Callable[[int], None]
-) -> Iterator[AssetProblem]:
+def _wrong_files(folder: Path, files: Mapping[str, AssetFile]) -> Iterator[AssetProblem]:
     for needed in (*BOOT_FILES, *RELEASE_FILES):
         if needed not in files:
             yield AssetProblem(path=needed, problem="missing", detail="not in the manifest")
     for path, wanted in sorted(files.items()):
-        problem = _wrong(folder / path, wanted, on_bytes)
+        problem = _wrong(folder / path, wanted)
         if problem:
             yield AssetProblem(path=path, problem=problem[0], detail=problem[1])
 
 
 def _wrong(
-    file: Path, wanted: AssetFile, on_bytes: Callable[[int], None]
+    file: Path, wanted: AssetFile
 ) -> tuple[Literal["missing", "size", "content", "unreadable"], str] | None:
     try:
         if file.is_symlink() or not file.is_file():
@@ -227,19 +221,11 @@ def _wrong(
         size = file.stat().st_size
         if size != wanted.size:
             return "size", f"{size} bytes instead of {wanted.size}"
-        found = _digest(file, on_bytes)
+        with file.open("rb") as opened:
+            found = hashlib.file_digest(opened, "sha256").hexdigest()
     except OSError as error:
         return "unreadable", f"cannot be read: {error.strerror}"
     return None if found == wanted.sha256 else ("content", "its SHA-256 is another")
-
-
-def _digest(file: Path, on_bytes: Callable[[int], None]) -> str:
-    digest = hashlib.sha256()
-    with file.open("rb") as opened:
-        while piece := opened.read(1 << 20):
-            digest.update(piece)
-            on_bytes(len(piece))
-    return digest.hexdigest()
 
 
 def _extra_files(folder: Path, manifest: Manifest) -> Iterator[AssetProblem]:

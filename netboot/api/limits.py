@@ -1,11 +1,9 @@
 """Middleware that limits request rate, body size and the time that a body may take to arrive."""
 
 import math
-import time
 from collections.abc import Callable
 
 import limits
-from limits.strategies import FixedWindowRateLimiter
 from starlette.types import ASGIApp, Receive, Scope, Send
 
 from fleet.errors import SetupFailed
@@ -50,7 +48,7 @@ class RateLimit:
         self._app = app
         self._rate = rate
         self._is_operator = is_operator
-        self._limiter = FixedWindowRateLimiter(Counters())
+        self._counters = Counters()
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["type"] == "http" and scope["path"] not in EXEMPT_PATHS:
@@ -70,10 +68,9 @@ class RateLimit:
         await self._app(scope, receive, send)
 
     def _count(self, rate: limits.RateLimitItem, what: str, source: str, more: str) -> None:
-        if self._limiter.hit(rate, what, source):
+        wait = math.ceil(self._counters.hit(rate, what, source))
+        if not wait:
             return
-        reset = self._limiter.get_window_stats(rate, what, source).reset_time
-        wait = max(1, math.ceil(reset - time.monotonic()))
         raise problems.TooManyRequests(
             f"More than {rate} requests came from {source}.",
             remedy=f"Wait {wait} s.{more}",

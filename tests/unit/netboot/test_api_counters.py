@@ -4,7 +4,6 @@ import time
 
 import limits
 import pytest
-from limits.strategies import FixedWindowRateLimiter
 
 from netboot.api import counters
 from netboot.api.counters import Counters
@@ -20,32 +19,31 @@ def clock(monkeypatch: pytest.MonkeyPatch) -> list[float]:
 
 def test_a_window_counts_until_it_ends(clock: list[float]) -> None:
     """Hits up to the limit pass, more do not, and a new window begins after the first ended."""
-    storage = Counters()
-    limiter, rate = FixedWindowRateLimiter(storage), limits.parse("2/minute")
-    assert [True, True, False] == [limiter.hit(rate, "a") for _ in range(3)]
-    assert limiter.hit(rate, "b")
-    assert 1060.0 == limiter.get_window_stats(rate, "a").reset_time
-    clock[0] += 60
-    assert limiter.hit(rate, "a")
+    counted, rate = Counters(), limits.parse("2/minute")
+    assert [0, 0, 60] == [counted.hit(rate, "a") for _ in range(3)]
+    assert 0 == counted.hit(rate, "b")
+    clock[0] += 59
+    assert 1 == counted.hit(rate, "a")
+    clock[0] += 1
+    assert 0 == counted.hit(rate, "a")
 
 
 def test_what_has_expired_is_swept(clock: list[float]) -> None:
     """A source that left is forgotten, so that many sources cannot fill the memory for good."""
-    storage = Counters()
+    counted, rate = Counters(), limits.parse("1/minute")
     for number in range(100):
-        storage.incr(f"source-{number}", 60)
+        counted.hit(rate, f"source-{number}")
     clock[0] += 61
-    storage.incr("another", 60)
-    assert 1 == storage.reset()
-    assert 0 == storage.get("another")
+    counted.hit(rate, "another")
+    assert 1 == len(counted._windows)
 
 
 def test_a_clock_that_is_set_back_keeps_nobody_out(
     clock: list[float], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """A control node may begin an hour ahead, until the network has told it the time."""
-    limiter, rate, began = FixedWindowRateLimiter(Counters()), limits.parse("1/minute"), time.time()
-    assert limiter.hit(rate, "a")
+    limiter, rate, began = Counters(), limits.parse("1/minute"), time.time()
+    assert 0 == limiter.hit(rate, "a")
     monkeypatch.setattr(counters.time, "time", lambda: began - 3600)
     clock[0] += 60
-    assert limiter.hit(rate, "a")
+    assert 0 == limiter.hit(rate, "a")

@@ -6,7 +6,6 @@ import subprocess
 import threading
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
-from pathlib import Path
 
 from fleet.errors import DeadlineExceeded
 
@@ -36,7 +35,6 @@ def follow(
     timeout: float,
     on_line: Callable[[str], None],
     environment: Mapping[str, str] | None = None,
-    cwd: Path | None = None,
     keep_open: Sequence[int] = (),
 ) -> int:
     """Run a command and call `on_line` for each line of its output. Returns its exit status.
@@ -50,7 +48,6 @@ def follow(
         stdin=subprocess.DEVNULL,
         stdout=subprocess.PIPE,
         stderr=subprocess.STDOUT,
-        cwd=cwd,
         env=None if environment is None else dict(environment),
         text=True,
         errors="replace",

@@ -140,7 +140,6 @@ class Router:
         *,
         conversation: str,
         text: str | None = None,
-        choice: Choice | None = None,
         wanted: str | None = None,
         excluded: frozenset[str] = frozenset(),
         guarded: bool = True,
@@ -155,15 +154,14 @@ class Router:
         """
         if guarded and not _LENGTHS & request.keys():
             request = {**request, "max_tokens": self.settings.answer_tokens}
-        if choice is None:
-            choice = await self.choose(
-                last_text(request) if text is None else text,
-                conversation,
-                wanted=wanted,
-                vision=has_pictures(request),
-                shown=has_old_pictures(request),
-                tools=bool(request.get("tools")),
-            )
+        choice = await self.choose(
+            last_text(request) if text is None else text,
+            conversation,
+            wanted=wanted,
+            vision=has_pictures(request),
+            shown=has_old_pictures(request),
+            tools=bool(request.get("tools")),
+        )
         if demands_tool_call(request):
             excluded |= {expert.name for expert in self.roster.experts() if not expert.tools}
         if as_agent:

@@ -75,19 +75,12 @@ class _Runs(Schedules):
 
     @operation
     def recent_runs(
-        self,
-        *,
-        limit: int = 20,
-        offset: int = 0,
-        states: Sequence[str] = (),
-        tags: Sequence[str] = (),
+        self, *, limit: int = 20, offset: int = 0, tags: Sequence[str] = ()
     ) -> Steps[tuple[FlowRun, ...]]:
         """List top-level runs, newest first, skipping the first `offset`."""
         wanted: dict[str, Any] = {"parent_task_run_id": {"is_null_": True}}
         # Runs of schedules exist days ahead, and would pass for the newest.
         wanted["expected_start_time"] = {"before_": (datetime.now(UTC) + _CLOCK_SKEW).isoformat()}
-        if states:
-            wanted["state"] = {"type": {"any_": list(states)}}
         if tags:
             wanted["tags"] = {"all_": list(tags)}
         return (yield from self._filter(wanted, limit=limit, offset=offset))

@@ -277,14 +277,13 @@ def _fails_machine(session: Session, row: JobRow, old: JobState) -> bool:
         waits = state is MachineState.CALLED_HOME
         return waits and not machines.has_active_job(session, row.machine_id)
     works = state in {MachineState.CALLED_HOME, MachineState.CONFIGURING}
-    return works and not _other_running(session, row)
+    return works and not any_running(session, row.machine_id, besides=row.id)
 
 
-def _other_running(session: Session, row: JobRow) -> bool:
+def any_running(session: Session, machine_id: str, *, besides: str = "") -> bool:
+    """Whether a job of the machine is running, other than the job `besides`."""
     query = select(JobRow.id).where(
-        JobRow.machine_id == row.machine_id,
-        JobRow.state == JobState.RUNNING,
-        JobRow.id != row.id,
+        JobRow.machine_id == machine_id, JobRow.state == JobState.RUNNING, JobRow.id != besides
     )
     return session.scalar(query.limit(1)) is not None
 

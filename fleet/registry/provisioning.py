@@ -7,8 +7,8 @@ from sqlalchemy.orm import Session
 
 from fleet.models import Machine
 from fleet.registry import events, jobs, machines, tokens
-from fleet.registry.tables import EventRow, JobRow
-from fleet.states import JobState, MachineState
+from fleet.registry.tables import EventRow
+from fleet.states import MachineState
 
 PROVISIONING = "provisioning"
 
@@ -55,7 +55,7 @@ def ended(
     machine = machines.get(session, reference)
     is_ours = provisioned_by(session, machine.id) == flow_run_id
     works = machine.state is MachineState.CONFIGURING
-    if not (is_ours and works) or _job_runs(session, machine.id):
+    if not (is_ours and works) or jobs.any_running(session, machine.id):
         return machine
     return machines.transition(
         session,
@@ -71,7 +71,7 @@ def unfinished(session: Session) -> list[tuple[Machine, str]]:
     """Return the machines being provisioned manually, each with its flow run."""
     found: list[tuple[Machine, str]] = []
     for machine in machines.listing(session):
-        if machine.state is MachineState.CONFIGURING and not _job_runs(session, machine.id):
+        if machine.state is MachineState.CONFIGURING and not jobs.any_running(session, machine.id):
             run_id = provisioned_by(session, machine.id)
             found += [(machine, run_id)] if run_id else []
     return found
@@ -86,10 +86,3 @@ def provisioned_by(session: Session, machine_id: str) -> str | None:
         .limit(1)
     )
     return None if newest is None else str((newest.data or {}).get("flow_run_id"))
-
-
-def _job_runs(session: Session, machine_id: str) -> bool:
-    query = select(JobRow.id).where(
-        JobRow.machine_id == machine_id, JobRow.state == JobState.RUNNING
-    )
-    return session.scalar(query.limit(1)) is not None

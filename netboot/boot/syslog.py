@@ -9,7 +9,6 @@ import logging
 import os
 import select
 import socket
-import threading
 import time
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
@@ -19,6 +18,7 @@ from sqlalchemy.exc import SQLAlchemyError
 
 from fleet.errors import SetupFailed
 from fleet.host.namespaces import open_datagram_socket, parse_namespace_bind
+from fleet.host.worker_thread import WorkerThread
 from fleet.models import Grant
 from fleet.registry import installs
 from fleet.registry.database import Registry
@@ -70,25 +70,22 @@ def open_sockets(settings: Settings) -> list[socket.socket]:
     return sockets
 
 
-class InstallerLog:
+class InstallerLog(WorkerThread):
     """A thread that stores the log lines arriving on `sockets`. `stop` closes the sockets."""
 
     def __init__(
         self, settings: Settings, registry: Registry, sockets: list[socket.socket]
     ) -> None:
+        super().__init__("installer-log", stop_timeout=10.0)
         self._settings = settings
         self._registry = registry
         self._sockets = sockets
         self._senders: dict[str, _Sender] = {}
         self._wake_read, self._wake_write = os.pipe()
-        self._thread = threading.Thread(target=self._run, name="installer-log", daemon=True)
 
-    def start(self) -> None:
-        self._thread.start()
-
-    def stop(self, timeout: float = 10.0) -> None:
+    def stop(self) -> None:
         os.write(self._wake_write, b"x")
-        self._thread.join(timeout)
+        super().stop()
         for each in self._sockets:
             each.close()
 

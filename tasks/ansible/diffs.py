@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 from fleet.models import Frozen
+from tasks.ansible.effects import changed_items
 
 DIFF_LENGTH = 4_000
 CHANGES_LENGTH = 16_000
@@ -44,16 +45,11 @@ def diff_of(result: Mapping[str, Any], clean: Callable[[str], str]) -> str:
 
 
 def _diffs(result: Mapping[str, Any]) -> Iterator[Mapping[str, Any]]:
-    items = result.get("results")
-    if isinstance(items, Sequence) and not isinstance(items, str):
-        for item in items:
-            if isinstance(item, Mapping) and item.get("changed"):
-                yield from _diffs({**item, "results": None})
-        return
-    found = result.get("diff")
-    for diff in found if isinstance(found, (list, tuple)) else [found]:
-        if isinstance(diff, Mapping):
-            yield diff
+    for item in changed_items(result):
+        found = item.get("diff")
+        for diff in found if isinstance(found, (list, tuple)) else [found]:
+            if isinstance(diff, Mapping):
+                yield diff
 
 
 def _lines(diff: Mapping[str, Any], clean: Callable[[str], str]) -> Iterator[str]:

@@ -20,7 +20,7 @@ def effects_of(action: str, task: str, result: Mapping[str, Any]) -> Effects:
     `action` is the name of the module, `task` that of the task.
     """
     module = action.rpartition(".")[2]
-    return total(_one(module, task, item) for item in _changed(result))
+    return total(_one(module, task, item) for item in changed_items(result))
 
 
 def effects_of_skipped(action: str, task: str) -> Effects:
@@ -46,7 +46,7 @@ def _one(module: str, task: str, item: Mapping[str, Any]) -> Effects:
     return Effects(files=1) if _is_file(item) else Effects(others=1)
 
 
-def _changed(result: Mapping[str, Any]) -> Iterator[Mapping[str, Any]]:
+def changed_items(result: Mapping[str, Any]) -> Iterator[Mapping[str, Any]]:
     """The changed items of a loop, or the result itself."""
     items = result.get("results")
     if isinstance(items, Sequence) and not isinstance(items, str):

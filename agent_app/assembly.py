@@ -46,6 +46,7 @@ from agent_app.tools.administration import AdministrationTools
 from agent_app.tools.cluster import local_model
 from agent_app.tools.cluster import status as cluster_members
 from agent_app.tools.machines import schedules, ssh_reach
+from agent_app.tools.machines.facts import FactTools
 from agent_app.tools.machines.operations import OperationTools
 from agent_app.tools.machines.reachability import unreachable_among
 from agent_app.tools.machines.registry import RegistryTools
@@ -274,6 +275,7 @@ def own_tools(services: Services) -> list[Tool]:
         ).tools(),
         *AnsibleTools(playbooks, api, services.watcher, settings).tools(),
         *catalogue.tools(),
+        *FactTools(api, settings, redact).tools(),
         *ssh_reach.make_tools(api, settings),
         *schedules.make_tools(services.prefect),
         *MemberTools(api, playbooks, services.watcher).tools(),

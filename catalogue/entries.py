@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import TypeVar
 
 from catalogue import subjects
+from catalogue.fact import Fact
 from catalogue.operation import Operation
 
 T = TypeVar("T")
@@ -31,3 +32,14 @@ def operations(site: Path | None = None) -> dict[str, Operation]:
     from catalogue.site import read_operations  # noqa: PLC0415 - slow
 
     return _built_in() | read_operations(site, _built_in().values())[0]
+
+
+@cache
+def facts() -> dict[str, Fact]:
+    """The facts by name."""
+    return {each.name: each for each in declared(Fact)}
+
+
+def is_like_ssh(tool: str) -> bool:
+    """Whether a tool shows what otherwise only the tool `ssh` could."""
+    return tool == "ssh" or any(each.tool == tool for each in facts().values() if each.is_like_ssh)

@@ -26,6 +26,7 @@ from cli.commands import (
     job,
     key,
     lab,
+    look,
     machine,
     memory,
     notify,
@@ -102,6 +103,7 @@ app.command("chat")(chat.chat)
 app.command("talk")(talk.talk)
 app.command("sign-in")(sign_in.sign_in)
 app.add_typer(machine.app, name="machine")
+app.add_typer(look.app, name="look")
 app.add_typer(schedule.app, name="schedule")
 app.add_typer(job.app, name="job")
 app.add_typer(cluster.app, name="cluster")

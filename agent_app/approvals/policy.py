@@ -24,6 +24,7 @@ from pydantic import BaseModel, ConfigDict, Field, field_validator
 
 from agent_app.approvals.patterns import FLOW, fits, machine_patterns, tool_patterns
 from agent_app.models import Origin, Risk
+from catalogue.entries import is_like_ssh
 from fleet.models import Frozen
 
 EVERY_MACHINE = "machines"
@@ -146,7 +147,7 @@ def _with_included(tool: str, arguments: Mapping[str, Any]) -> list[str]:
         case "restart_service":
             return [tool, "ssh"]
         case _:
-            return [tool]
+            return [tool, "ssh"] if is_like_ssh(tool) else [tool]
 
 
 def _must_ask(policy: Policy, tool: str, risk: Risk, scope: Scope, *, tainted: bool) -> str | None:

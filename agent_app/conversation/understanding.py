@@ -28,6 +28,7 @@ from agent_app.routing.router import Router
 from agent_app.tools.manual.search import manual
 from agent_app.tools.query.question import parse_question, read_question
 from agent_app.tools.troubleshooting.question import parse_complaint
+from catalogue.entries import is_like_ssh
 from fleet.errors import MusterError
 from fleet.messages import has_message, translate, word_pattern
 from fleet.selection import ALL
@@ -101,7 +102,7 @@ class Understanding:
             # "lab-1 needs a reboot?" asks for a fact.
             return turn.text.lower().startswith(str(found.arguments.get("machine")))
         is_status = found.intent in {"machine", "processes", "uptime", "cluster_job"}
-        is_forbidden = found.tool == "ssh" and not turn.by_operator
+        is_forbidden = is_like_ssh(found.tool or "") and not turn.by_operator
         return is_forbidden or (is_status and bool(_COMPLAINT.search(turn.text)))
 
     async def _by_meaning(

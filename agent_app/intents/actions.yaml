@@ -109,24 +109,14 @@ actions:
     tool: query_fleet
     arguments: {machine: "{machine}", attributes: [memory, memory_free]}
     implied: [machine]
-  log:
-    tool: ssh
-    arguments: {machine: "{machine}", command: [journalctl, -n, "50", --no-pager]}
-    implied: [machine]
-  updates:
-    tool: ssh
-    arguments: {machine: "{machine}", command: [apt, list, --upgradable]}
-    implied: [machine]
-  services: {tool: ssh, arguments: {machine: "{machine}", command: [systemctl, --failed, --no-pager]}}
-  service: {tool: ssh, arguments: {machine: "{machine}", command: [systemctl, is-active, "{program}"]}}
-  processes:
-    tool: ssh
-    arguments:
-      machine: "{machine}"
-      command: [ps, -eo, "pid,user,pcpu,pmem,comm", --sort=-pcpu]
+  log: {tool: read_journal, arguments: {machine: "{machine}"}, implied: [machine]}
+  updates: {tool: list_updates, arguments: {machine: "{machine}"}, implied: [machine]}
+  services: {tool: list_services, arguments: {machine: "{machine}"}}
+  service: {tool: list_services, arguments: {machine: "{machine}", service: "{program}"}}
+  processes: {tool: list_processes, arguments: {machine: "{machine}"}}
   system: {tool: query_fleet, arguments: {machine: "{machine}", attributes: [os]}}
   processor: {tool: query_fleet, arguments: {machine: "{machine}", attributes: [cores, cpu]}}
-  users: {tool: ssh, arguments: {machine: "{machine}", command: [who]}}
+  users: {tool: list_logins, arguments: {machine: "{machine}"}}
 
   remember: {tool: remember, arguments: {text: "{text}"}}
   forget: {tool: forget, arguments: {text: "{text}"}}

@@ -9,7 +9,7 @@ from functools import partial
 from agent_app.approvals.canonical import canonical
 from agent_app.models import Caller, Preview, Risk, ToolResult
 from agent_app.runs.watched_runs import RunWatcher
-from agent_app.tools.machines import packages, ssh
+from agent_app.tools.machines import ssh
 from agent_app.tools.model import Arguments, Tool, takes
 from catalogue.command_risk import judge_command
 from catalogue.deployments import deployment_of
@@ -22,14 +22,13 @@ from clients.prefect.models import machine_tags
 from fleet.errors import MusterError
 from fleet.messages import LANGUAGES, translate
 from fleet.models import Machine
-from fleet.operations.apt import PACKAGE
 from fleet.schedules import load_when
 from fleet.settings import Settings
 
 _AT_ONCE = 16
 _SPARE_SECONDS = 30
 _FILLED_IN = "Leave this out: it is filled in."
-_SELECTION = {
+SELECTION = {
     "machine": {
         "type": "string",
         "minLength": 1,
@@ -50,7 +49,7 @@ ACCEPTANCE = {
 
 
 class OperationTools:
-    """Makes a tool for each operation, and `package_installed`."""
+    """Makes a tool for each operation."""
 
     def __init__(
         self, api: MusterApi, prefect: AsyncPrefect, watcher: RunWatcher, settings: Settings
@@ -73,15 +72,7 @@ class OperationTools:
             risk=command_risk,
             timeout=ssh.LONGEST_SECONDS + _SPARE_SECONDS,
         )
-        package = {"type": "string", "pattern": PACKAGE, "description": "A Debian package."}
-        installed = Tool(
-            name="package_installed",
-            description="Whether a program is installed on machines, and in which version.",
-            parameters=takes({**_SELECTION, "package": package}, "machine", "package"),
-            run=self._installed,
-            settle=self._select,
-        )
-        return [*made.values(), installed]
+        return [*made.values()]
 
     async def examine(self, operation: Operation, given: Arguments) -> Request:
         known = await self._api.machines()
@@ -91,7 +82,7 @@ class OperationTools:
         own = {each.tool_name: each.schema(for_tool=True) for each in operation.public}
         required = [each.tool_name for each in operation.public if each.is_required]
         if not operation.on_cluster:
-            own, required = _SELECTION | own, ["machine", *required]
+            own, required = SELECTION | own, ["machine", *required]
         return Tool(
             name=operation.tool,
             description=operation.help,
@@ -104,11 +95,6 @@ class OperationTools:
             preview=partial(self._preview, operation),
             idempotent=True,
         )
-
-    async def _select(self, given: Arguments) -> Arguments:
-        chosen = selected(given, await self._api.machines())
-        names, ids = (",".join(getattr(each, key) for each in chosen) for key in ("name", "id"))
-        return {"package": given["package"], "machine": names, "machine_id": ids}
 
     async def _settle(self, operation: Operation, given: Arguments) -> Arguments:
         request = await self.examine(operation, given)
@@ -156,12 +142,6 @@ class OperationTools:
             argv=given["command"],
             seconds=seconds,
             language=caller.language,
-        )
-        return await self._read_each(given, read)
-
-    async def _installed(self, given: Arguments, caller: Caller) -> ToolResult:
-        read = partial(
-            packages.installed, self._settings, name=given["package"], language=caller.language
         )
         return await self._read_each(given, read)
 

@@ -5,11 +5,11 @@ import asyncio
 from agent_app.control_node import pinned_host_keys
 from agent_app.errors import ToolFailed, ToolRefused
 from agent_app.models import ToolResult
-from agent_app.plain_text import plain
-from agent_app.tools.machines.ssh_text import sentence
+from agent_app.plain_text import one_line, plain
 from clients.ssh.client import CommandInterrupted, run_bounded
 from fleet.errors import HostKeysChanged
 from fleet.host.children import Ended
+from fleet.messages import Text
 from fleet.models import Machine
 from fleet.remote_text import show_command
 from fleet.settings import Settings
@@ -33,7 +33,7 @@ async def run_on_machine(
     Raises Unreachable, HostKeysChanged, VerificationFailed (the machine refuses our key),
     SetupFailed, or ToolFailed (timeout, or connection lost mid-command).
     """
-    await asyncio.to_thread(_check_pinned, settings, machine)
+    await asyncio.to_thread(check_pinned, settings, machine)
     try:
         ended = await run_bounded(
             settings, machine, argv, seconds=seconds, limit=limit or settings.tool_output_limit
@@ -46,7 +46,7 @@ async def run_on_machine(
 def make_result(machine: Machine, argv: list[str], ended: Ended, language: str) -> ToolResult:
     """Build the tool's result from a finished command. Pure."""
     stdout, stderr = plain(ended.stdout), plain(ended.stderr)
-    text = sentence(machine.name, argv, stdout, stderr, ended.exit_code, language)
+    text = summary(machine.name, argv, stdout, stderr, ended.exit_code).to(language)
     details = [f"$ {show_command(argv)}", *(part.rstrip("\n") for part in (stdout, stderr) if part)]
     if ended.exit_code:
         details.append(f"(exit code {ended.exit_code})")
@@ -65,7 +65,18 @@ def make_result(machine: Machine, argv: list[str], ended: Ended, language: str) 
     )
 
 
-def _check_pinned(settings: Settings, machine: Machine) -> None:
+def summary(machine: str, argv: list[str], output: str, errors: str, exit_code: int) -> Text:
+    """The only line of the output, the number of lines, or the error. Pure."""
+    shown, lines = one_line(" ".join(argv), 80), output.strip().splitlines()
+    if exit_code:
+        last = (errors.strip() or output.strip() or f"exit code {exit_code}").splitlines()[-1]
+        return Text("ssh-failed", machine=machine, command=shown, why=one_line(last, 160))
+    line = one_line(lines[0], 160) if lines else ""
+    return Text("ssh-output", machine=machine, command=shown, count=len(lines), line=line)
+
+
+def check_pinned(settings: Settings, machine: Machine) -> None:
+    """Raise unless the machine's pinned host keys are those in the registry."""
     if not machine.address:
         raise ToolRefused(
             f"{machine.name} has no address yet.",

@@ -1,12 +1,12 @@
-"""Runs `probe.py` on a machine over SSH, and validates its output."""
+"""Runs the probe `system` on a machine over SSH, and validates its output."""
 
 import asyncio
-from pathlib import Path
 from typing import Annotated
 
 from pydantic import Field, ValidationError
 
 from agent_app.errors import ToolFailed
+from catalogue import probes
 from clients.ssh.client import error_output, run_bounded
 from fleet.host.ssh_logins import login
 from fleet.models import Frozen, Machine
@@ -73,11 +73,10 @@ class Evidence(Frozen):
 
 async def gather(settings: Settings, machine: Machine, *, with_apt: bool, service: str) -> Evidence:
     """Probe a machine. Raises the SSH client's errors, or ToolFailed."""
-    script = await asyncio.to_thread(Path(__file__).with_name("probe.py").read_text, "utf-8")
     user = (await asyncio.to_thread(login, settings, machine)).user
     sudo = () if user == "root" else ("sudo", "-n")
     options = [str(settings.disk_full_percent), "apt" if with_apt else "", service]
-    command = [*sudo, "python3", "-I", "-c", script, *options]
+    command = await asyncio.to_thread(probes.command, "system", "evidence", *options, user=user)
     ended = await run_bounded(settings, machine, command, seconds=SECONDS, limit=_OUTPUT_LIMIT)
     try:
         return Evidence.model_validate_json(ended.stdout).model_copy(update={"sudo": sudo})

@@ -4,8 +4,6 @@ operation-update-machines = { $reboot ->
         [1] Die Updates auf { $machines } einspielen und wenn nötig neu starten
        *[other] Die Updates auf { $machines } einspielen
     }
-package-version = { $package } { $version } ist auf { $machine } installiert.
-package-absent = { $package } ist auf { $machine } nicht installiert.
 package-plan-nothing = Nach den jetzigen Paketlisten dort ist nichts zu tun.
 package-plan-install = { $count } { $count ->
         [one] Paket

@@ -38,31 +38,3 @@ ssh-output =
         [1] { $machine } antwortet: { $line }
        *[other] „{ $command }“ hat auf { $machine } { $count } Zeilen ausgegeben.
     }
-ssh-log-empty = Das Protokoll von { $machine } ist leer.
-ssh-log =
-    Von den letzten { $count } Zeilen im Protokoll von { $machine } { $errors ->
-        [0] meldet keine einen Fehler
-        [one] meldet eine einen Fehler
-       *[other] melden { $errors } Fehler
-    }. Die neuesten:
-    { $lines }
-ssh-failed-services =
-    { $count ->
-        [0] Alle Dienste von { $machine } sind in Ordnung.
-        [one] { $count } Dienst von { $machine } ist gescheitert: { $names }.
-       *[other] { $count } Dienste von { $machine } sind gescheitert: { $names }.
-    }
-ssh-updates =
-    { $count ->
-        [0] { $machine } ist auf dem neuesten Stand.
-        [one] { $count } Paket von { $machine } kann aktualisiert werden: { $names }.
-       *[other] { $count } Pakete von { $machine } können aktualisiert werden: { $names }.
-    }
-ssh-processes = { $machine } arbeitet vor allem an: { $names }.
-ssh-service =
-    Dieser Dienst { $state ->
-        [active] läuft
-        [inactive] läuft nicht
-       *[failed] ist gescheitert
-    } auf { $machine }.
-ssh-users = Angemeldet auf { $machine }: { $names }.

@@ -4,8 +4,6 @@ operation-update-machines = { $reboot ->
         [1] Install the updates on { $machines } and reboot if needed
        *[other] Install the updates on { $machines }
     }
-package-version = { $package } { $version } is installed on { $machine }.
-package-absent = { $package } is not installed on { $machine }.
 package-plan-nothing = Nothing to do according to its current package lists.
 package-plan-install = { $count } { $count ->
         [one] package

@@ -38,31 +38,3 @@ ssh-output =
         [1] { $machine } answers: { $line }
        *[other] “{ $command }” printed { $count } lines on { $machine }.
     }
-ssh-log-empty = The log of { $machine } is empty.
-ssh-log =
-    Of the last { $count } lines in the log of { $machine }, { $errors ->
-        [0] none reports an error
-        [one] one reports an error
-       *[other] { $errors } report errors
-    }. The newest:
-    { $lines }
-ssh-failed-services =
-    { $count ->
-        [0] All services of { $machine } are fine.
-        [one] { $count } service of { $machine } failed: { $names }.
-       *[other] { $count } services of { $machine } failed: { $names }.
-    }
-ssh-updates =
-    { $count ->
-        [0] { $machine } is up to date.
-        [one] { $count } package of { $machine } can be updated: { $names }.
-       *[other] { $count } packages of { $machine } can be updated: { $names }.
-    }
-ssh-processes = Top processes on { $machine }: { $names }.
-ssh-service =
-    That service { $state ->
-        [active] runs
-        [inactive] does not run
-       *[failed] has failed
-    } on { $machine }.
-ssh-users = Logged in on { $machine }: { $names }.

@@ -430,9 +430,9 @@ exactly:
   - {said: remove lab-2 from the cluster, intent: remove, arguments: {machine: lab-2}}
   - {said: entferne lab-2 aus dem Cluster, intent: remove, arguments: {machine: lab-2}}
   - {said: is nginx running on lab-2, intent: service,
-     arguments: {machine: lab-2, command: [systemctl, is-active, nginx]}}
+     arguments: {machine: lab-2, service: nginx}}
   - {said: läuft nginx auf lab-1, intent: service,
-     arguments: {machine: lab-1, command: [systemctl, is-active, nginx]}}
+     arguments: {machine: lab-1, service: nginx}}
   - {said: add a machine called berta, intent: add_machine, arguments: {name: berta}}
   - {said: add lab-7 to my cluster, intent: add_machine, arguments: {name: lab-7}}
   - {said: füge einen Rechner namens berta hinzu, intent: add_machine, arguments: {name: berta}}

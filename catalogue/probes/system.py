@@ -1,13 +1,14 @@
-"""Runs on a machine as root, and prints evidence as JSON. It uses only the standard library.
+"""Prints a machine's processes, its logins, or the troubleshooter's evidence.
 
-Arguments: the usage percentage that counts as a full filesystem, "apt" or "", and a service or "".
-The probe changes nothing and reads no process command lines, which may hold secrets.
+The first argument names the function. The probe changes nothing and reads no process command
+lines, which may hold secrets.
 """
 
 from __future__ import annotations
 
 import json
 import os
+import pwd
 import re
 import subprocess
 import sys
@@ -22,6 +23,7 @@ from typing import Any
 _LOCAL = {"ext2", "ext3", "ext4", "xfs", "btrfs", "zfs", "f2fs", "vfat", "exfat", "tmpfs"}
 _CACHES = {"apt": "/var/cache/apt/archives", "journal": "/var/log/journal"}
 _SAMPLES = 10
+_FIRST_USER = 1000
 # Fetch only the release files, into a temporary folder, and run no hooks.
 _APT_CONFIG = """
 #clear Acquire::IndexTargets;
@@ -97,7 +99,7 @@ def process_stats() -> dict[str, list[str]]:
 
 
 def processes() -> list[dict[str, Any]]:
-    """Return the top processes by CPU and by memory, sampled over about a second."""
+    """All processes, with their use of the CPU over about a second."""
     began, samples = time.monotonic(), [process_stats()]
     for _ in range(_SAMPLES):
         time.sleep(1 / _SAMPLES)
@@ -114,15 +116,51 @@ def processes() -> list[dict[str, Any]]:
                 {
                     "pid": int(pid),
                     "name": read(f"/proc/{pid}/comm").strip(),
+                    "user": owner(f"/proc/{pid}"),
                     "unit": unit[1] if unit else None,
                     "cpu": 100 * used / ticks,
                     "never_sleeps": all(sample[pid][0] == "R" for sample in samples),
                     "memory": int(last[21]) * os.sysconf("SC_PAGE_SIZE"),
                 }
             )
+    return found
+
+
+def top_processes() -> list[dict[str, Any]]:
+    found = processes()
     return (
         sorted(found, key=lambda p: -p["cpu"])[:3] + sorted(found, key=lambda p: -p["memory"])[:1]
     )
+
+
+def owner(path: str) -> str:
+    uid = os.stat(path).st_uid
+    try:
+        return pwd.getpwuid(uid).pw_name
+    except KeyError:
+        return str(uid)
+
+
+def logins() -> list[dict[str, Any]]:
+    """Terminals in use, and desktops. Debian 13 has no utmp, and logind needs libpam-systemd."""
+    booted, found = time.time() - time.clock_gettime(time.CLOCK_BOOTTIME), {}
+    terminals = {}
+    for path in (*Path("/dev/pts").glob("[0-9]*"), *Path("/dev").glob("tty?*")):
+        with suppress(OSError):
+            terminals[path.stat().st_rdev] = path
+    for pid, fields in process_stats().items():
+        with suppress(OSError, KeyError):
+            device, name = terminals[int(fields[4])], read(f"/proc/{pid}/comm").strip()
+            is_waiting = name in {"agetty", "Xorg"} or 0 < device.stat().st_uid < _FIRST_USER
+            if fields[3] == pid and not is_waiting:
+                since = booted + int(fields[19]) / os.sysconf("SC_CLK_TCK")
+                found[str(device.relative_to("/dev"))] = owner(str(device)), since
+    for session in re.findall(r"(?m)^ *(\w+) ", output("loginctl", "list-sessions", "--no-legend")):
+        shown = dict(re.findall(r"(\w+)=(.*)", output("loginctl", "show-session", session)))
+        if shown.get("Class") == "user" and shown.get("Type") in {"x11", "wayland"}:
+            since = time.time() - time.monotonic() + int(shown["TimestampMonotonic"]) / 1e6
+            found[shown.get("TTY") or f"desktop {session}"] = shown["Name"], since
+    return [{"user": user, "terminal": at, "since": int(t)} for at, (user, t) in found.items()]
 
 
 def memory_percent() -> float:
@@ -190,10 +228,11 @@ def apt() -> dict[str, Any]:
     return {"errors": errors[:4], "files": broken, "working": working}
 
 
-def main(full_percent: str, with_apt: str, service: str) -> None:
+def evidence(full_percent: str, with_apt: str, service: str) -> dict[str, Any]:
+    """Run all checks. `with_apt` and `service` may be empty."""
     with ThreadPoolExecutor() as pool:
         checks: dict[str, Any] = {
-            "processes": pool.submit(processes),
+            "processes": pool.submit(top_processes),
             "io_wait": pool.submit(io_wait),
         }
         checks["processes"].exception()  # finish sampling before the other checks add load
@@ -205,8 +244,8 @@ def main(full_percent: str, with_apt: str, service: str) -> None:
             checks["apt"] = pool.submit(apt)
     failed = {name: repr(each.exception()) for name, each in checks.items() if each.exception()}
     found = {name: each.result() for name, each in checks.items() if name not in failed}
-    json.dump({**found, "unchecked": failed}, sys.stdout)
+    return {**found, "unchecked": failed}
 
 
 if __name__ == "__main__":
-    main(*sys.argv[1:])
+    json.dump(globals()[sys.argv[1]](*sys.argv[2:]), sys.stdout)

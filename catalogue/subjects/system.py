@@ -1,0 +1,137 @@
+"""Facts about what runs on a machine: services, processes and logins."""
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from functools import partial
+from typing import Annotated, Literal
+
+from catalogue.fact import Bytes, Rows, fact, output, size_text, some
+from catalogue.parameters import Arg
+from catalogue.probes import probe
+from clients.ssh.shell import Shell
+from fleet.messages import Text
+from fleet.operations.units import SERVICE
+
+_PROPERTIES = "--property=Id,LoadState,ActiveState,SubState,UnitFileState,Description"
+_UNITS = ("*.service", "*.mount", "*.automount", "*.swap", "*.socket", "*.timer", "*.path")
+_TOP = 15
+
+
+@dataclass(frozen=True)
+class Service:
+    """`state` is running, stopped, failed, missing, or another of systemd's states."""
+
+    name: str
+    state: str
+    at_boot: str
+    description: str
+
+    @property
+    def is_failing(self) -> bool:
+        return self.state in {"failed", "restarting"}
+
+
+@fact(Service, tool="list_services")
+def services(
+    shell: Shell,
+    service: Annotated[str, Arg("Only this systemd unit.", example="cron", pattern=SERVICE)] = "",
+) -> Rows:
+    """Which services run or have failed, or the state of one."""
+    names = [service] if service else _UNITS
+    units = parse_units(output(shell, "systemctl", "show", "--all", _PROPERTIES, "--", *names))
+    return Rows(units, _service_summary) if service else Rows(notable(units), _services_summary)
+
+
+def parse_units(text: str) -> list[Service]:
+    """Parse `systemctl show`, which has no JSON output."""
+    found = []
+    for block in text.split("\n\n"):
+        unit = dict(re.findall(r"(?m)^(\w+)=(.*)", block))
+        if "Id" in unit:
+            at_boot, description = unit.get("UnitFileState", ""), unit.get("Description", "")
+            name = unit["Id"].removesuffix(".service")
+            # A transient unit is described by its command line, which may hold secrets.
+            shown = "" if at_boot == "transient" else description
+            found.append(Service(name, _state(unit), at_boot, shown))
+    return found
+
+
+def _state(unit: dict[str, str]) -> str:
+    active, detail = unit.get("ActiveState", "unknown"), unit.get("SubState", "")
+    if detail.startswith("auto-restart"):
+        return "restarting"
+    if active == "inactive":
+        return "missing" if unit.get("LoadState") == "not-found" else "stopped"
+    is_running = active == "active" and detail == "running" and unit["Id"].endswith(".service")
+    return "running" if is_running else active
+
+
+def notable(units: Sequence[Service]) -> list[Service]:
+    """Failed units of any type first, then the services that run or start at boot."""
+    other_types = tuple(each[1:] for each in _UNITS)
+    shown = [
+        each
+        for each in units
+        if each.is_failing
+        or each.state == "running"
+        or (each.at_boot == "enabled" and not each.name.endswith(other_types))
+    ]
+    return sorted(shown, key=lambda each: (not each.is_failing, each.name))
+
+
+def _services_summary(machine: str, rows: Sequence[Service]) -> Text:
+    failed = [each.name for each in rows if each.is_failing]
+    running = sum(each.state == "running" for each in rows)
+    return Text(
+        "services-summary", machine=machine, count=len(failed), names=some(failed), running=running
+    )
+
+
+def _service_summary(machine: str, rows: Sequence[Service]) -> Text:
+    return Text("services-one", machine=machine, name=rows[0].name, state=rows[0].state)
+
+
+@dataclass(frozen=True)
+class Process:
+    """`cpu` is in percent of one core. Command lines are left out: they may hold secrets."""
+
+    pid: int
+    name: str
+    user: str
+    cpu: float
+    memory: Bytes
+    unit: str | None
+
+
+@fact(Process, tool="list_processes")
+def processes(
+    shell: Shell, by: Annotated[Literal["cpu", "memory"], Arg("What to sort by.")] = "cpu"
+) -> Rows:
+    """The processes that use the most CPU or memory right now."""
+    found = sorted(probe(shell, "system", "processes"), key=lambda p: (-p[by], -p["memory"]))
+    return Rows(found[:_TOP], partial(_processes_summary, by))
+
+
+def _processes_summary(by: str, machine: str, rows: Sequence[Process]) -> Text:
+    top = [f"{p.name} ({round(p.cpu)} % CPU, {size_text(p.memory)})" for p in rows[:3]]
+    return Text("processes-summary", machine=machine, by=by, names=", ".join(top))
+
+
+@dataclass(frozen=True)
+class Login:
+    user: str
+    terminal: str
+    since: datetime
+
+
+@fact(Login, tool="list_logins")
+def logins(shell: Shell) -> Rows:
+    """Who is logged in, at a terminal or a desktop."""
+    return Rows(probe(shell, "system", "logins"), _logins_summary)
+
+
+def _logins_summary(machine: str, rows: Sequence[Login]) -> Text:
+    names = some(sorted(each.user for each in rows))
+    return Text("logins-summary", machine=machine, count=len(rows), names=names)

@@ -55,56 +55,14 @@ deployments:
     work_pool: *provisioning
 
   - name: deploy-expert
-    entrypoint: flows.deploy_expert.deploy_expert
+    entrypoint: flows.deploy_job.deploy_job
     description: Run a job of the site folder on the cluster, or its new version.
-    tags: [agent:write]
-    work_pool: *provisioning
-
-  - name: stop-expert
-    entrypoint: flows.stop_expert.stop_expert
-    description: Stop a job that runs on the cluster.
-    tags: [agent:write]
-    work_pool: *provisioning
-
-  - name: scale-expert
-    entrypoint: flows.scale_expert.scale_expert
-    description: Run more or fewer instances of a job on the cluster.
-    tags: [agent:write]
-    work_pool: *provisioning
-
-  - name: roll-back-expert
-    entrypoint: flows.roll_back_expert.roll_back_expert
-    description: Return a job on the cluster to its last version that worked.
     tags: [agent:write]
     work_pool: *provisioning
 
   - name: place-experts
     entrypoint: flows.place_experts.place_experts
     description: Give each machine of the cluster the language model that fits it.
-    tags: [agent:write]
-    work_pool: *provisioning
-
-  - name: drain-machine
-    entrypoint: flows.drain_machine.drain_machine
-    description: Move all jobs of the cluster away from a machine, or give it jobs again.
-    tags: [agent:write]
-    work_pool: *provisioning
-
-  - name: retire-machine
-    entrypoint: flows.retire_machine.retire_machine
-    description: Take a machine out of the cluster and of the registry. Its disk is not touched.
-    tags: [agent:destructive]
-    work_pool: *provisioning
-
-  - name: restart-job
-    entrypoint: flows.restart_job.restart_job
-    description: Restart a job on the cluster, one instance at a time.
-    tags: [agent:write]
-    work_pool: *provisioning
-
-  - name: dispatch-job
-    entrypoint: flows.dispatch_job.dispatch_job
-    description: Dispatch a parameterized, periodic or batch job of the cluster now.
     tags: [agent:write]
     work_pool: *provisioning
 

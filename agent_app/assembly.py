@@ -278,7 +278,7 @@ def own_tools(services: Services) -> list[Tool]:
         *FactTools(api, settings, redact).tools(),
         *ssh_reach.make_tools(api, settings),
         *schedules.make_tools(services.prefect),
-        *MemberTools(api, playbooks, services.watcher).tools(),
+        *MemberTools(api, catalogue).tools(),
         *code_runner.make_tools(settings),
         *InstallationTools(api, settings).tools(),
         *vision.make_tools(settings, ask=see, screen=api.screen),

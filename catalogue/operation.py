@@ -12,10 +12,12 @@ from fleet.messages import Text, localized
 
 if TYPE_CHECKING:
     from clients.cluster.nomad_jobs import Jobs
+    from fleet.cluster.deployments import JobState
     from fleet.models import Machine
     from fleet.operations.models import MachineResult
     from fleet.settings import Settings
-    from flows.steps.actors import ClusterActor, MachineActor
+    from flows.steps.actors import MachineActor
+    from flows.steps.cluster_actor import ClusterActor
 
 T = TypeVar("T")
 
@@ -69,7 +71,36 @@ class Cluster:
         """Call `work` with the client for Nomad's jobs."""
         from clients.cluster.workload import on_jobs  # noqa: PLC0415 - slow
 
+        if not (self.settings.nomad_url or self._members()):
+            raise refusal("cluster-none")
         return on_jobs(self.settings, self.fleet, work)
+
+    def job(self, name: str) -> "JobState":
+        """A job's state, also if it is stopped. Raises NotFound, with similar names."""
+        return self.jobs(lambda jobs: jobs.observe(name).state())
+
+    def machine(self, name: str, *, member: bool = False) -> "Machine":
+        """The machine with this name or id. With `member`, it must belong to the cluster."""
+        among = self._members() if member else self.fleet
+        if member and not among:
+            raise refusal("cluster-none")
+        if found := next((each for each in among if name in {each.name, each.id}), None):
+            return found
+        names = ", ".join(each.name for each in among[:20]) or "-"
+        raise refusal("member-unknown", machine=name, member=member, names=names)
+
+    def answering(self) -> "list[Machine]":
+        """The members that accept an SSH login."""
+        import asyncio  # noqa: PLC0415 - slow
+
+        from clients.cluster.connection import present  # noqa: PLC0415
+
+        return asyncio.run(present(self.settings, self._members()))
+
+    def _members(self) -> "list[Machine]":
+        from fleet.cluster.servers import members  # noqa: PLC0415 - slow
+
+        return members(self.fleet)
 
 
 Steps = Generator[Change, "MachineActor", "MachineResult"]

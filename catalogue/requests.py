@@ -162,6 +162,7 @@ def title(operation: Operation, exact: Arguments, language: str = "en") -> str:
         said = ", ".join(f"{name}: {sanitize(str(value), 60)}" for name, value in words.items())
         key = "operation-own"
         words = {"what": operation.summary.rstrip("."), "values": said or "none"}
+    words |= {f"has_{name}": bool(value) for name, value in words.items()}
     action = translate(key, language, **{"machines": machines, "subject": subject} | words)
     when = exact.get("when")
     return f"{action}, {describe_when(load_when(when), language)}" if when else action

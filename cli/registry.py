@@ -66,14 +66,9 @@ def known_machines(loaded: Settings) -> "list[Machine]":
 
 def on_jobs(loaded: Settings, work: "Callable[[Jobs], T]") -> T:
     """Call `work` with the client for the cluster's Nomad jobs."""
-    import asyncio
+    from clients.cluster import workload
 
-    from clients.cluster.connection import on_nomad
-    from clients.cluster.nomad_jobs import Jobs
-    from fleet.cluster.job_history import history_of
-
-    machines, history = known_machines(loaded), history_of(loaded)
-    return asyncio.run(on_nomad(loaded, machines, lambda nomad: work(Jobs(nomad, history))))
+    return workload.on_jobs(loaded, known_machines(loaded), work)
 
 
 def _check_home(settings: Settings) -> None:

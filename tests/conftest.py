@@ -108,6 +108,7 @@ SHARED = {
     "test_api_with_prefect": "prefect",
     "test_command_output": "prefect",
     "test_former_defaults": "prefect",
+    "test_job_operations": "prefect",
     "test_operation_tools": "prefect",
     "test_runs_kept": "prefect",
     "test_scheduler": "prefect",

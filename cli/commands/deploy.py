@@ -56,7 +56,7 @@ def deploy(
     """
     from functools import partial
 
-    from cli.flow_run import DEPLOY_EXPERT, run_to_end
+    from cli.flow_run import DEPLOY_JOB, run_to_end
     from cli.output.render import print_json
     from cli.registry import on_jobs, settings_for_machines
     from fleet.configuration import job_files
@@ -67,7 +67,7 @@ def deploy(
     if name == _STDIN and not (yes or only_plans):
         raise typer.BadParameter("a job from standard input needs --yes or --plan.")
     try:
-        found = _read(loaded, name, dict(pairs(values, "--set")), files or ())
+        found = _read(loaded, name, dict(_pairs(values, "--set")), files or ())
         file, planned = on_jobs(loaded, lambda jobs: (it := jobs.resolve(found), jobs.planned(it)))
         result |= planned.model_dump(mode="json")
         is_refused = planned.obstacles and not detach and (only_plans or not _may_wake(loaded))
@@ -82,7 +82,7 @@ def deploy(
         if not only_plans and (yes or typer.confirm("Deploy this?")):
             job_files.stage(loaded.home, file)
             parameters = {"name": planned.job, "digest": file.digest, "detach": detach}
-            run_to_end(loaded, DEPLOY_EXPERT, parameters, tell=partial(typer.echo, err=as_json))
+            run_to_end(loaded, DEPLOY_JOB, parameters, tell=partial(typer.echo, err=as_json))
             if as_json:
                 report = on_jobs(loaded, lambda jobs: jobs.report(planned.job))
                 result["report"] = report.model_dump(mode="json")
@@ -120,7 +120,7 @@ def _may_wake(loaded: "Settings") -> bool:
     return bool(sleepers(known_machines(loaded)))
 
 
-def pairs(texts: Sequence[str] | None, option: str) -> list[tuple[str, str]]:
+def _pairs(texts: Sequence[str] | None, option: str) -> list[tuple[str, str]]:
     """Split an option's KEY=VALUE arguments."""
     split = [text.partition("=") for text in texts or ()]
     for key, equals, _ in split:

@@ -262,12 +262,24 @@ def plan_downtime(
 
 
 @app.command("retire")
-def retire_machine(reference: Reference, as_json: AsJson = False) -> None:
+def retire_machine(
+    reference: Reference,
+    yes: Annotated[bool, typer.Option("--yes", "-y", help="Do not ask.")] = False,
+    force: Annotated[
+        bool, typer.Option("--force", help="Accept the losses that the preview names.")
+    ] = False,
+    as_json: AsJson = False,
+) -> None:
     """Retire a machine: its tokens are revoked and its name is free again.
 
     A cluster member first leaves the cluster: its jobs move, and another server takes its place.
+    The command asks if that costs the quorum or a job's last instance.
     """
-    from cli.flow_run import RETIRE_MACHINE, run_to_end
+    import sys
+    from contextlib import redirect_stdout
+
+    from catalogue.subjects import members
+    from cli.operation_run import operate
     from cli.output.render import print_json
     from cli.registry import registry, settings_for_machines
     from fleet.cluster import servers
@@ -278,7 +290,11 @@ def retire_machine(reference: Reference, as_json: AsJson = False) -> None:
         with opened.read() as session:
             machine = machines.get(session, reference)
         if servers.LABEL in machine.labels:
-            run_to_end(loaded, RETIRE_MACHINE, {"machine": machine.name}, tell=_tell_beside)
+            with redirect_stdout(sys.stderr):
+                given = {"machine": machine.name}
+                operate(
+                    members.retire_machine, given, plan=False, yes=yes, force=force, as_json=False
+                )
             with opened.read() as session:
                 machine = machines.get(session, machine.id)
         else:
@@ -288,10 +304,6 @@ def retire_machine(reference: Reference, as_json: AsJson = False) -> None:
         print_json(machine)
     else:
         typer.echo(f"{machine.name} is retired.")
-
-
-def _tell_beside(line: str) -> None:
-    typer.echo(line, err=True)
 
 
 def print_timeline(machine: "Machine", timeline: "list[Event]") -> None:

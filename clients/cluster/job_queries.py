@@ -33,6 +33,7 @@ from fleet.cluster.deployments import (
 )
 from fleet.cluster.job_history import History, Record
 from fleet.errors import InvalidRequest
+from fleet.messages import localized
 from fleet.names import near_names
 
 OUTPUT = " Output: "
@@ -273,7 +274,4 @@ def _choose(jobs: Sequence[Raw], name: str) -> Raw:
                 remedy=f"Choose one of: {', '.join(map(name_of, found))}",
             )
     near = " or ".join(near_names(name.lower(), map(name_of, parents)))
-    raise NotFound(
-        f"The cluster has no job {name[:100]!r}.",
-        remedy=f"Did you mean {near}?" if near else "See: muster cluster jobs",
-    )
+    raise localized(NotFound, "job-unknown", job=repr(name[:100]), near=near or "none")

@@ -4,7 +4,7 @@ Nomad's own status is "running" also while every task fails, and only some jobs 
 """
 
 from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
@@ -12,6 +12,8 @@ from typing import Any
 from clients.cluster.nomad_responses import ALIVE, allocation_of, name_of
 from clients.cluster.task_failures import failures_of, time_of
 from fleet.cluster.deployments import Health, JobState, LastRun
+from fleet.errors import InvalidRequest
+from fleet.messages import localized
 from fleet.remote_text import sanitize
 
 Raw = Mapping[str, Any]
@@ -74,7 +76,33 @@ class Observed:
             failed_on=tuple(sorted({sanitize(each["NodeName"]) for each in failed_on})),
             last_run=last_run,
             is_parameterized=self.has_runs and bool(self.spec.get("ParameterizedJob")),
+            is_stopped=self.spec["Stop"],
+            groups={group["Name"]: group["Count"] for group in self.spec["TaskGroups"]},
         )
+
+    def check_dispatch(self, meta: Collection[str], payload: str) -> None:
+        """Raise InvalidRequest unless a run can start now, with these meta keys and payload."""
+        state = self.state()
+        takes = (
+            self.spec["ParameterizedJob"] if state.is_parameterized else {"Payload": "forbidden"}
+        )
+        required = {*(takes.get("MetaRequired") or ())}
+        missing, unknown = (
+            required - {*meta},
+            {*meta} - required - {*(takes.get("MetaOptional") or ())},
+        )
+        problems = {
+            "job-is-stopped": state.is_stopped,
+            "job-not-batch": state.type not in FINITE,
+            "job-missing-meta": missing,
+            "job-unknown-meta": unknown,
+            "job-needs-payload": takes["Payload"] == "required" and not payload,
+            "job-takes-no-payload": takes["Payload"] == "forbidden" and payload,
+            "job-still-runs": state.allocations and not self.has_runs,
+        }
+        if key := next((key for key, found in problems.items() if found), None):
+            keys = sanitize(", ".join(sorted(missing or unknown)))
+            raise localized(InvalidRequest, key, job=state.name, keys=keys)
 
     def failing(self) -> list[Raw]:
         """The allocations that have failed or keep crashing, and that no newer one replaces."""

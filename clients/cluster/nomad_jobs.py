@@ -8,7 +8,7 @@ from contextlib import suppress
 from typing import Any
 
 from clients.cluster.job_queries import JobQueries
-from clients.cluster.job_status import FINITE, ON_EVERY_MACHINE, Raw
+from clients.cluster.job_status import ON_EVERY_MACHINE, Raw
 from clients.cluster.nomad_responses import (
     causes_in,
     changes,
@@ -22,6 +22,7 @@ from fleet.cluster import placement_failures
 from fleet.cluster.deployments import Deployment, Plan
 from fleet.configuration.job_files import JobFile
 from fleet.errors import InvalidRequest
+from fleet.messages import localized
 from fleet.models import Frozen
 
 _WAIT_SECONDS = 10
@@ -156,29 +157,15 @@ class Jobs(JobQueries):
     def scale(self, name: str, count: int, group: str | None = None) -> str | None:
         """Set a group's count; return the deployment. Raises NotFound or InvalidRequest."""
         job = self.observe(name)
-        groups = [each["Name"] for each in job.spec["TaskGroups"]]
-        if job.has_runs or job.spec["Type"] == "sysbatch":
-            raise InvalidRequest(
-                f"{name} has no instances of its own to scale.",
-                remedy="Change `count` in the job file, then deploy the job.",
-            )
-        if job.spec["Type"] == "system" and count > 1:
-            raise InvalidRequest(f"{name} is a system job, which runs once on every machine.")
-        if group not in groups and (group or len(groups) > 1):
-            raise InvalidRequest(
-                f"{name} has the task groups {', '.join(groups)}.",
-                remedy=f"Name one of them: muster cluster scale {name} {count} --group {groups[0]}",
-            )
-        order = {"Count": count, "Target": {"Group": group or groups[0]}}
+        order = {"Count": count, "Target": {"Group": job.state().group_to_scale(count, group)}}
         return self._deployment_after(
             job.spec, self._ask(job.spec, "scale", method="post", body=order)
         )
 
-    def roll_back(self, name: str) -> str | None:
-        """Roll back to the previous stable version; return the deployment.
+    def rollback_versions(self, name: str) -> tuple[int, int]:
+        """The present version and the previous stable one. Raises NotFound or InvalidRequest.
 
         Only a deployment marks a version as stable, so other jobs return to the version before.
-        Raises NotFound, or InvalidRequest if there is none.
         """
         job = self._listed(name)
         present, *older = self._ask(job, "versions")["Versions"]
@@ -189,12 +176,13 @@ class Jobs(JobQueries):
             if not each["Stop"] and (each["Stable"] or not has_deployments)
         ]
         if not usable:
-            raise InvalidRequest(
-                f"{name} has no earlier version that worked.",
-                remedy="Correct the job file, then deploy the job.",
-            )
-        order = {"JobID": job["ID"], "JobVersion": max(usable)}
-        order["EnforcePriorVersion"] = present["Version"]
+            raise localized(InvalidRequest, "job-no-earlier-version", job=name)
+        return present["Version"], max(usable)
+
+    def roll_back(self, name: str) -> str | None:
+        """Roll back to the previous stable version; return the deployment."""
+        job, (present, earlier) = self._listed(name), self.rollback_versions(name)
+        order = {"JobID": job["ID"], "JobVersion": earlier, "EnforcePriorVersion": present}
         return self._deployment_after(job, self._ask(job, "revert", method="post", body=order))
 
     def dispatch(self, name: str, meta: Mapping[str, str], payload: str) -> str:
@@ -203,22 +191,14 @@ class Jobs(JobQueries):
         Raises NotFound or InvalidRequest.
         """
         job = self.observe(name)
-        spec, state = job.spec, job.state()
-        if spec["Type"] not in FINITE or spec["Stop"]:
-            raise InvalidRequest(
-                f"{name} is {'stopped' if spec['Stop'] else 'not a batch job'}.",
-                remedy="Use `muster deploy`, or `muster cluster restart`.",
-            )
-        if state.is_parameterized:
+        job.check_dispatch(meta, payload)
+        spec = job.spec
+        if job.state().is_parameterized:
             data = base64.b64encode(payload.encode()).decode()
             order = {"JobID": spec["ID"], "Meta": dict(meta), "Payload": data or None}
             answer = self._ask(spec, "dispatch", method="post", body=order)
-        elif meta or payload:
-            raise InvalidRequest(f"{name} is not parameterized, so it takes no meta or payload.")
         elif job.has_runs:
             answer = self._ask(spec, "periodic", "force", method="post")
-        elif state.allocations:
-            raise InvalidRequest(f"{name} is still running.")
         else:
             body = _marked(spec, spec["JobModifyIndex"])
             answer = self._ask(spec, method="post", body={"Job": body})

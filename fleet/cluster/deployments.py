@@ -5,7 +5,8 @@ from datetime import datetime
 from typing import Literal
 
 from fleet.cluster.placement_failures import Cause
-from fleet.messages import translate
+from fleet.errors import InvalidRequest
+from fleet.messages import localized, translate
 from fleet.models import Frozen
 
 Health = Literal[
@@ -49,6 +50,10 @@ class Deployment(Frozen):
     @property
     def is_over(self) -> bool:
         return self.waits_for_person or self.status in {"successful", "failed", "cancelled"}
+
+    @property
+    def is_active(self) -> bool:
+        return self.status != "successful" and not self.has_failed
 
     @property
     def has_failed(self) -> bool:
@@ -130,6 +135,9 @@ class JobState(Frozen):
     failed_on: tuple[str, ...] = ()
     last_run: LastRun | None = None
     is_parameterized: bool = False
+    is_stopped: bool = False
+    groups: Mapping[str, int] = {}
+    """The count of each task group."""
 
     @property
     def sentence(self) -> str:
@@ -148,6 +156,23 @@ class JobState(Frozen):
     def places(self) -> list[str]:
         """The machine and addresses of each running allocation."""
         return sorted(each.place for each in self.allocations if each.status == "running")
+
+    def instances(self, group: str) -> int:
+        """How many instances of a task group run."""
+        return sum((each.group, each.status) == (group, "running") for each in self.allocations)
+
+    def group_to_scale(self, count: int, group: str | None) -> str:
+        """The named task group, or the only one. Raises InvalidRequest if it cannot be scaled."""
+        names = list(self.groups)
+        problems = {
+            "job-is-stopped": self.is_stopped,
+            "job-not-scalable": self.has_runs or self.type == "sysbatch",
+            "job-runs-everywhere": self.type == "system" and count > 1,
+            "job-which-group": group not in names and (group or len(names) > 1),
+        }
+        if key := next((key for key, found in problems.items() if found), None):
+            raise localized(InvalidRequest, key, job=self.name, groups=", ".join(names))
+        return group or names[0]
 
     def describe(self, language: str) -> str:
         """Describe whether the job is running, and on which machines."""

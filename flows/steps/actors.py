@@ -1,17 +1,14 @@
 """The means to act, which an operation gets once the guard has let it pass."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, fields
+from dataclasses import fields
 from pathlib import Path
 from threading import Semaphore
-from typing import Any, Self
+from typing import Self
 
 from clients.cluster.workload import Snapshot
-from fleet.operations.models import MachineResult
-from flows.runtime.runs import Run
 from flows.steps import maintenance, power_off, rolling, wake
 from flows.steps.target import Target
-from tasks.retry import Log
 
 _playbooks = Semaphore(4)  # each takes a core and 100 MB
 
@@ -43,15 +40,3 @@ class MachineActor(Target):
                 f"run {playbook.name}",
                 lambda: play_on_held(self.run, self.machine, playbook, variables, tags),
             )
-
-
-@dataclass(frozen=True)
-class ClusterActor:
-    """The cluster, for an operation on its jobs or members."""
-
-    run: Run
-    log: Log
-
-    def result(self, subject: str, outcome: str, **more: Any) -> MachineResult:
-        """A success. The job or machine `subject` is `$machine` in the message."""
-        return MachineResult(machine=subject, status="ok", outcome=outcome, **more)

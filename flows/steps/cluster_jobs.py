@@ -1,19 +1,17 @@
 """Steps on Nomad jobs that several flows share."""
 
 from collections.abc import Callable
-from functools import partial
 from typing import Annotated, TypeVar
 
 from pydantic import Field
 
 from clients.cluster import workload
 from clients.cluster.nomad_jobs import Jobs
-from fleet.cluster.deployments import Deployment, JobReport
+from fleet.cluster.deployments import JobReport
 from fleet.configuration.secrets import forms_of, read_secrets
 from fleet.redaction import Redactor
 from flows.runtime.runs import Run
 from flows.runtime.step import run_step
-from tasks.nomad.deployment import await_change
 from tasks.retry import Log
 
 T = TypeVar("T")
@@ -24,18 +22,6 @@ JobName = Annotated[str, Field(pattern=r"^[^\x00-\x1f\x7f]+$", max_length=200)]
 def on_jobs(run: Run, work: Callable[[Jobs], T]) -> T:
     """Call `work` with the cluster's Nomad jobs client, and return its result."""
     return workload.on_jobs(run.settings, run.records.fleet(), work)
-
-
-def change_job(
-    run: Run, log: Log, name: str, step: str, change: Callable[[Jobs], str | None]
-) -> Deployment | None:
-    """Run `change` as the named step, and wait until the job works.
-
-    `change` returns the id of the Nomad deployment that it began, if any.
-    """
-    deployment = run_step(step, lambda: on_jobs(run, change))
-    wait = partial(await_change, name=name, deployment=deployment, redact=redactor(run), log=log)
-    return run_step("wait until healthy", lambda: on_jobs(run, wait), retry=True)
 
 
 def report_job(run: Run, log: Log, name: str) -> JobReport:

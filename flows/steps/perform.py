@@ -19,10 +19,10 @@ from clients.cluster.connection import answering
 from clients.cluster.workload import Snapshot
 from fleet.operations.models import MachineResult
 from fleet.remote_text import sanitize, show_command
-from flows.runtime.runs import Run, current_run
+from flows.runtime.runs import Run, current_run, label_run
 from flows.runtime.step import run_step
 from flows.steps import rolling
-from flows.steps.actors import ClusterActor, MachineActor
+from flows.steps.actors import MachineActor
 from flows.steps.maintenance import maintenance_lock
 from flows.steps.operation import Batch, publish
 from flows.steps.target import Target
@@ -125,7 +125,10 @@ def _on_machines(
 def _on_cluster(
     operation: Operation, values: Values, accepted: Collection[str], given: Mapping[str, Any]
 ) -> str:
+    from flows.steps.cluster_actor import ClusterActor  # noqa: PLC0415 - slow
+
     run, log, expected = current_run(), get_run_logger(), operation.disturbs(values)
+    label_run([values["machine"]] if "machine" in values else [])
     log.info("%s, asked by %s.", operation.name, sanitize(given["requested_by"]))
 
     def look() -> tuple[ClusterSteps, Change]:
@@ -145,7 +148,7 @@ def _on_cluster(
     return result.sentence()
 
 
-def _finish(steps: Any, actor: MachineActor | ClusterActor) -> MachineResult:
+def _finish(steps: Any, actor: object) -> MachineResult:
     try:
         steps.send(actor)
     except StopIteration as end:

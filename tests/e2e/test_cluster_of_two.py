@@ -21,7 +21,7 @@ def test_the_only_server_is_retired(tmp_path: Path) -> None:
         first, second = ("lab-1", "lab-2") if "(lab-1)" in status else ("lab-2", "lab-1")
         assert f"1 server ({first}), and 1 other machine" in status
         assert 0 == muster("deploy", "web", "--yes", "--set", "count=1").returncode
-        retired = muster("machine", "retire", first)
+        retired = muster("machine", "retire", first, "--force")
         assert 0 == retired.returncode, retired
         assert f"The cluster works: 1 server ({second})." in muster("cluster", "status").stdout
         wait_for("the job", lambda: "web runs." in muster("cluster", "jobs", "web").stdout)

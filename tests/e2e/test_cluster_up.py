@@ -192,7 +192,7 @@ def test_a_model_moves_before_its_machine_is_drained(
     assert "helper" not in expert("What is the capital of France?")
     first = machine()
     with ThreadPoolExecutor(1) as thread:
-        draining = thread.submit(muster, "cluster", "drain", first)
+        draining = thread.submit(muster, "cluster", "drain", first, "--force")
         while not draining.done():
             expert("Write a Python function.")
     assert 0 == draining.result().returncode, draining.result()

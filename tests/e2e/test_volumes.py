@@ -146,7 +146,7 @@ def test_the_dead_machine_returns_without_its_old_copy(lab: Lab) -> None:
     lab.muster("cluster", "check")
     wait_for("it to take jobs", lambda: not lab.member(lab.client)["is_drained"], SECONDS)
     assert lab.member(lab.client)["runs_jobs"]
-    lab.muster("cluster", "drain", lab.server)
+    lab.muster("cluster", "drain", lab.server, "--force")
     assert f"is on {lab.server}, which is drained" in lab.muster("cluster", "jobs", "notes")
     lab.muster("cluster", "drain", lab.server, "--back")
     assert "second" == lab.await_served(lab.server)

@@ -63,7 +63,7 @@ def listed(prefect_yaml: Path) -> list[dict[str, Any]]:
 def deployments(prefect_yaml: Path) -> Iterator[str]:
     """Each deployment, and each of its tags that says who may start it."""
     for each in listed(prefect_yaml):
-        yield f"{each['entrypoint'].rpartition('.')[2].replace('_', '-')}/{each['name']}"
+        yield f"{pkgutil.resolve_name(each['entrypoint']).name}/{each['name']}"
         yield from (f"{each['name']} {tag}" for tag in each["tags"])
 
 

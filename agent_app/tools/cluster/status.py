@@ -14,6 +14,7 @@ from clients.cluster.recovery import survivors
 from clients.muster_api import MusterApi
 from fleet.cluster import servers
 from fleet.configuration import job_files
+from fleet.messages import Text
 from fleet.settings import Settings
 
 _SECONDS = 60.0
@@ -63,7 +64,8 @@ async def _changes(api: MusterApi, settings: Settings, given: Arguments) -> Prev
     machines, variables = await api.machines(), given.get("variables") or {}
     file = job_files.load(machines, settings.site, given["name"], variables)
     plan = await on_nomad(settings, machines, lambda nomad: Jobs(nomad).planned(file))
-    return Preview.of(lambda _: "\n".join(plan.sentences))
+    heading = Text("job-will-deploy", job=plan.job, index=plan.index)
+    return Preview.of(lambda language: "\n".join([heading.to(language), *plan.sentences]))
 
 
 async def _rest(api: MusterApi, settings: Settings, given: Arguments) -> Preview:

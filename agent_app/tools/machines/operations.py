@@ -46,6 +46,11 @@ ACCEPTANCE = {
     "force": {"type": "boolean", "description": _FILLED_IN},
     "accept": {"type": "string", "description": _FILLED_IN},
 }
+# Arguments that released tools took, beyond their declarations.
+_RELEASED = {
+    "flow_restart_job": {"requested_by": {"type": "string", "description": _FILLED_IN}},
+    "flow_scale_expert": {"group": {"type": ["string", "null"], "description": "The task group."}},
+}
 
 
 class OperationTools:
@@ -81,6 +86,7 @@ class OperationTools:
     def tool(self, operation: Operation) -> Tool:
         own = {each.tool_name: each.schema(for_tool=True) for each in operation.public}
         required = [each.tool_name for each in operation.public if each.is_required]
+        own |= _RELEASED.get(operation.tool, {})
         if not operation.on_cluster:
             own, required = SELECTION | own, ["machine", *required]
         return Tool(

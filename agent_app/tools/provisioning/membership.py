@@ -4,26 +4,24 @@ from collections.abc import Sequence
 
 from agent_app.errors import ToolFailed
 from agent_app.models import Caller, Preview, Risk, ToolResult
-from agent_app.runs.watched_runs import RunWatcher
+from agent_app.tools.machines.operations import ACCEPTANCE, OperationTools, preview_of
 from agent_app.tools.model import MACHINE, THIS_MACHINE, Arguments, Tool, takes, titled
 from agent_app.tools.provisioning.installation import resolve_machine, waiting_among
 from agent_app.tools.provisioning.installation_text import pc_line
-from agent_app.tools.runs.playbooks import Playbooks
+from catalogue.subjects.members import retire_machine
 from clients.muster_api import MusterApi
 from fleet.cluster import servers
-from fleet.messages import Text, translate
+from fleet.messages import translate
 from fleet.models import Machine
 from fleet.names import check_name
 
 _SHOWN = 5
-_RETIRE = "retire-machine/retire-machine"
 
 
 class MemberTools:
-    def __init__(self, api: MusterApi, playbooks: Playbooks, watcher: RunWatcher) -> None:
+    def __init__(self, api: MusterApi, operations: OperationTools) -> None:
         self._api = api
-        self._playbooks = playbooks
-        self._watcher = watcher
+        self._operations = operations
 
     def tools(self) -> list[Tool]:
         return [
@@ -45,7 +43,7 @@ class MemberTools:
             Tool(
                 name="remove_machine",
                 description="Take a machine out of the cluster. Its disk is not touched.",
-                parameters=takes(THIS_MACHINE, "machine"),
+                parameters=takes(THIS_MACHINE | ACCEPTANCE, "machine"),
                 run=self._remove,
                 risk=lambda _: Risk.DESTRUCTIVE,
                 challenge=lambda given: given["machine"],
@@ -77,32 +75,19 @@ class MemberTools:
 
     async def _settle(self, given: Arguments) -> Arguments:
         machine = await self._meant(given)
-        return {"machine": machine.name, "machine_id": machine.id}
+        request = await self._operations.examine(retire_machine, {"machine": machine.name})
+        return {**request.exact, "machine_id": machine.id}
 
     async def _preview(self, given: Arguments) -> Preview:
-        machine = await self._meant(given)
-        address, state = machine.address or Text("member-no-address"), machine.state
-        plan = Text("member-remove-plan", machine=machine.name, address=address, state=state)
-        return Preview.of(plan.to)
+        return preview_of(await self._operations.examine(retire_machine, given))
 
     async def _remove(self, given: Arguments, caller: Caller) -> ToolResult:
         machine = await self._meant(given)
         if servers.LABEL in machine.labels:
-            return await self._leave(machine, caller)
+            return await self._operations.tool(retire_machine).run(given, caller)
         await self._api.retire(machine.id)
         text = translate("member-removed", caller.language, machine=machine.name)
         return ToolResult(ok=True, text=text)
-
-    async def _leave(self, machine: Machine, caller: Caller) -> ToolResult:
-        """Start the flow run that removes a machine from the cluster, which can take minutes."""
-        run = await self._playbooks.start(
-            _RETIRE, {"machine": machine.name}, name=machine.name, key=caller.approval
-        )
-        await self._watcher.watch(
-            run, caller.conversation, requester=caller.requester, language=caller.language
-        )
-        text = translate("member-leaving", caller.language, machine=machine.name)
-        return ToolResult(ok=True, text=text, data={"run": run.id})
 
     async def _meant(self, given: Arguments) -> Machine:
         known = await self._api.machines()

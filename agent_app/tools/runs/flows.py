@@ -50,18 +50,6 @@ _RETRY_SECONDS = 2.0
 _LONGEST_DESCRIPTION = 1_000
 _RISKS = {f"agent:{risk.value}": risk for risk in Risk}
 _SEVEREST_FIRST = (Risk.DESTRUCTIVE, Risk.WRITE, Risk.READ)
-_ON_CLUSTER = (
-    "deploy-expert",
-    "dispatch-job",
-    "drain-machine",
-    "place-experts",
-    "recover-cluster",
-    "restart-job",
-    "roll-back-expert",
-    "scale-expert",
-    "stop-expert",
-    "upgrade-cluster",
-)
 
 MakePreview = Callable[[Arguments], Awaitable[str | Preview]]
 
@@ -137,7 +125,9 @@ class FlowTools:
 
     @property
     def _settles(self) -> Mapping[str, Callable[[Arguments], Awaitable[Arguments]]]:
-        on_cluster = {f"{name}/{name}": self._settle_on_cluster for name in _ON_CLUSTER}
+        on_cluster = dict.fromkeys(
+            (*PLANNED, "recover-cluster/recover-cluster"), self._settle_on_cluster
+        )
         own = {RUN_PLAYBOOK: self._settle_playbook, PROVISION: self._settle_provisioning}
         return on_cluster | own | {"deploy-expert/deploy-expert": self._settle_deploy}
 

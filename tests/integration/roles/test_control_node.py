@@ -452,7 +452,7 @@ def test_its_model_moves_into_the_cluster_and_back(node: Node) -> None:
 
 
 def test_systemds_agent_takes_over_when_the_job_ends(node: Node) -> None:
-    node.inside("muster", "cluster", "stop", "pipecatapp", timeout=_SECONDS)
+    node.inside("muster", "cluster", "stop", "pipecatapp", "--force", timeout=_SECONDS)
     wait_for("systemd's agent", lambda: "flock" != node.systemds_agent())
     wait_for("an answer", lambda: 0 == node.attempt("curl", "--fail", _HEALTH).returncode)
     _check_that_it_answers(node)

@@ -253,14 +253,9 @@ def test_who_may_start_what_is_said_by_tags() -> None:
         "bootstrap-agent": ["agent:write"],
         "build-cluster": ["agent:write"],
         "deploy-expert": ["agent:write"],
-        "stop-expert": ["agent:write"],
         "recover-cluster": ["agent:write"],
         "upgrade-cluster": ["agent:write"],
-        "scale-expert": ["agent:write"],
-        "roll-back-expert": ["agent:write"],
-        "drain-machine": ["agent:write"],
         "place-experts": ["agent:write"],
-        "retire-machine": ["agent:destructive"],
         "check-cluster": ["agent:write"],
         "backup-cluster": ["agent:write"],
         "backup-home": ["internal"],
@@ -269,8 +264,6 @@ def test_who_may_start_what_is_said_by_tags() -> None:
         "move-volume": ["internal"],
         "build-netboot-assets": ["agent:write"],
         "build-llama-cpp": ["agent:write"],
-        "restart-job": ["agent:write"],
-        "dispatch-job": ["agent:write"],
         "record-failure": ["internal"],
     }
     assert expected == tags

@@ -109,17 +109,10 @@ def test_deployments_become_tools_by_their_tags(stage, tmp_path):
             "flow_build_netboot_assets",
             "flow_check_cluster",
             "flow_deploy_expert",
-            "flow_dispatch_job",
-            "flow_drain_machine",
             "flow_place_experts",
             "flow_provision_machine",
             "flow_recover_cluster",
-            "flow_restart_job",
-            "flow_retire_machine",
-            "flow_roll_back_expert",
             "flow_run_playbook",
-            "flow_scale_expert",
-            "flow_stop_expert",
             "flow_upgrade_cluster",
             "flow_wipe_machine",
         } == offered
@@ -148,7 +141,7 @@ def test_nothing_is_asked_that_needs_a_missing_cluster(stage, tmp_path):
     async def work(made: Flows) -> None:
         for tool, given in (
             ("flow_place_experts", {}),
-            ("flow_drain_machine", {"machine": "lab-1"}),
+            ("flow_deploy_expert", {"name": "web"}),
         ):
             with pytest.raises(ToolRefused, match="needs a cluster"):
                 await made.room.gate.call(tool, given, ME)

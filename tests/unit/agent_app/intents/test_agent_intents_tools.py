@@ -93,11 +93,6 @@ FLOWS = dict.fromkeys(
         "flow_recover_cluster",
         "flow_place_experts",
         "flow_deploy_expert",
-        "flow_scale_expert",
-        "flow_roll_back_expert",
-        "flow_stop_expert",
-        "flow_restart_job",
-        "flow_drain_machine",
     ),
     Risk.WRITE,
 )

@@ -1,4 +1,4 @@
-"""Deploy a model server or other Nomad job; roll back if the new version is unhealthy."""
+"""Deploy a Nomad job; roll back if the new version is unhealthy."""
 
 from collections.abc import Mapping
 
@@ -17,7 +17,7 @@ from tasks.nomad.deployment import deploy
 
 
 @lifecycle_flow(name="deploy-expert", flow_run_name="{name}")
-def deploy_expert(
+def deploy_job(
     name: JobName,
     variables: dict[str, str | int | float | bool] = {},  # noqa: B006 - never written
     digest: str | None = None,

@@ -1,0 +1,92 @@
+"""Change the cluster's Nomad jobs. The `*-expert` names are released; they apply to every job."""
+
+from typing import Annotated
+
+from catalogue.operation import Change, Cluster, ClusterSteps, Disturbance, operation, refusal
+from catalogue.parameters import Arg
+from fleet.messages import Text
+
+JobName = Annotated[str, Arg("The job.", example="web", pattern=r"[^\x00-\x1f\x7f]{1,200}")]
+Count = Annotated[int, Arg("How many instances.", example="2")]
+Group = Annotated[str | None, Arg("The task group, if the job has several.")]
+Meta = Annotated[dict[str, str], Arg("The meta values of a parameterized job.")]
+Payload = Annotated[
+    str, Arg("A text for a parameterized job.", pattern=r"(?s).{0,16384}", from_file=True)
+]
+
+
+@operation("cluster stop", name="stop-expert", tool="flow_stop_expert")
+def stop_job(cluster: Cluster, name: JobName) -> ClusterSteps:
+    """Stop a job on the cluster, and its runs. Its versions are kept."""
+    job = cluster.job(name)
+    if job.is_stopped and not job.allocations:
+        actor = yield Change(Text("job-stays-stopped", job=job.name))
+        return actor.result(job.name, "job-already-stopped")
+    machines = ", ".join(sorted({each.machine for each in job.allocations}))
+    preview = Text("job-will-stop", job=job.name, count=len(job.allocations), machines=machines)
+    actor = yield Change(preview, Disturbance(jobs=(job.name,)))
+    actor.step("stop job", lambda: cluster.jobs(lambda jobs: jobs.stop(name)), retry=True)
+    actor.wait_for_stop(job.name, lambda now: not now.allocations)
+    return actor.result(job.name, "job-stopped")
+
+
+@operation("cluster scale", name="scale-expert", tool="flow_scale_expert")
+def scale_job(cluster: Cluster, name: JobName, count: Count, group: Group = None) -> ClusterSteps:
+    """Set the number of instances of a job, until its next deployment."""
+    job = cluster.job(name)
+    group = job.group_to_scale(count, group)
+    before, latest = job.groups[group], cluster.jobs(lambda jobs: jobs.latest(job.name))
+    deploying = latest.id if latest and latest.is_active else None
+    if deploying and count != before:
+        raise refusal("job-is-deploying", job=job.name)
+    preview = Text("job-will-scale", job=job.name, group=group, before=before, count=count)
+    actor = yield Change(preview, Disturbance(jobs=() if count else (job.name,)))
+    actor.change_job(
+        job.name, "scale job", lambda jobs: deploying or jobs.scale(name, count, group)
+    )
+    is_per_machine = job.type == "system" and count > 0
+    job = actor.wait_for_stop(job.name, lambda now: is_per_machine or now.instances(group) <= count)
+    return actor.result(job.name, "job-scaled", detail=group, count=job.instances(group))
+
+
+@operation("cluster roll-back", name="roll-back-expert", tool="flow_roll_back_expert")
+def roll_back_job(cluster: Cluster, name: JobName) -> ClusterSteps:
+    """Roll a job back to its previous stable version."""
+    name = cluster.job(name).name
+    present, earlier = cluster.jobs(lambda jobs: jobs.rollback_versions(name))
+    actor = yield Change(Text("job-will-roll-back", job=name, present=present, earlier=earlier))
+    deployment = actor.change_job(name, "roll back job", lambda jobs: jobs.roll_back(name))
+    if deployment and deployment.waits_for_person:
+        return actor.result(name, "job-awaits-promotion", detail=deployment.id)
+    running = cluster.job(name).running
+    return actor.result(name, "job-rolled-back", detail=str(earlier), count=running)
+
+
+@operation("cluster restart", tool="flow_restart_job", rolling=True)
+def restart_job(cluster: Cluster, name: JobName) -> ClusterSteps:
+    """Restart a job's instances, one at a time."""
+    job = cluster.job(name)
+    if job.type not in {"service", "system"} or job.is_stopped or not job.allocations:
+        raise refusal("job-nothing-to-restart", job=job.name)
+    actor = yield Change(Text("job-will-restart", job=job.name, count=len(job.allocations)))
+    return actor.result(job.name, "job-restarted", count=actor.replace_instances(job.name))
+
+
+@operation("cluster dispatch", tool="flow_dispatch_job")
+def dispatch_job(
+    cluster: Cluster,
+    name: JobName,
+    meta: Meta = {},  # noqa: B006 - never written
+    payload: Payload = "",
+) -> ClusterSteps:
+    """Dispatch a parameterized job, or run a periodic or batch job now."""
+    job = cluster.jobs(lambda jobs: jobs.observe(name))
+    job.check_dispatch(meta, payload)
+    name = job.state().name
+    actor = yield Change(Text("job-will-dispatch", job=name))
+    run = actor.step(
+        "dispatch job", lambda: cluster.jobs(lambda j: j.dispatch(name, meta, payload))
+    )
+    actor.follow_job(run)
+    is_complete = cluster.job(run).health == "complete"
+    return actor.result(name, "job-run-complete" if is_complete else "job-run-started", detail=run)

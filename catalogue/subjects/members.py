@@ -1,0 +1,78 @@
+"""Drain and retire the cluster's members."""
+
+from typing import TYPE_CHECKING, Annotated
+
+from catalogue.operation import Change, Cluster, ClusterSteps, Disturbance, Risk, operation, refusal
+from catalogue.parameters import Arg
+from fleet.messages import Text
+
+if TYPE_CHECKING:
+    from fleet.cluster.deployments import JobState
+
+MachineName = Annotated[
+    str, Arg("The machine's name.", example="node-3", pattern=r"[\w.-]{1,253}", clean=str.lower)
+]
+Back = Annotated[bool, Arg("End the drain: give the machine jobs again.")]
+_AGENTS = ("consul", "nomad")
+
+
+@operation(
+    "cluster drain",
+    tool="flow_drain_machine",
+    disturbs=lambda values: Disturbance(drains=not values["back"]),
+)
+def drain_machine(cluster: Cluster, machine: MachineName, back: Back = False) -> ClusterSteps:
+    """Move all jobs away from a machine, so that it can be switched off for a while.
+
+    A language model that only this machine serves answers elsewhere before it stops here.
+    """
+    from fleet.cluster import volumes  # noqa: PLC0415 - slow
+
+    member = cluster.machine(machine, member=True)
+    name = member.name
+    if back:
+        if not volumes.read(cluster.settings).is_applied(name):
+            raise refusal("member-has-moved-volume", machine=name)
+        actor = yield Change(Text("member-will-undrain", machine=name))
+        actor.undrain(member)
+        return actor.result(name, "undrained")
+    leaving = [
+        job.name for job in _jobs(cluster) if any(a.machine == name for a in job.allocations)
+    ]
+    preview = Text("member-will-drain", machine=name, jobs=", ".join(leaving), count=len(leaving))
+    actor = yield Change(preview, Disturbance(drains=True, machine=name))
+    actor.drain(member)
+    after = actor.step("verify", lambda: _jobs(cluster), retry=True)
+    waiting = ", ".join(job.name for job in after if job.waiting and job.name in leaving)
+    return actor.result(name, "drained-jobs-wait" if waiting else "drained", detail=waiting)
+
+
+@operation(
+    "cluster retire",
+    tool="flow_retire_machine",
+    risk=Risk.DESTRUCTIVE,
+    disturbs=lambda _: Disturbance(stops=_AGENTS),
+)
+def retire_machine(cluster: Cluster, machine: MachineName) -> ClusterSteps:
+    """Take a machine out of the cluster and of the registry. Its jobs move to others first.
+
+    Its disk is not touched. A machine that does not answer can be retired as well.
+    """
+    from fleet.cluster import servers  # noqa: PLC0415 - slow
+
+    leaving, disturbs = cluster.machine(machine), Disturbance()
+    here = cluster.answering() if servers.LABEL in leaving.labels else []
+    if leaving in here:  # the cluster already does without one that is silent
+        # The only server hands over before it stops, so the quorum is never lost.
+        is_alone = sum(map(servers.is_server, cluster.fleet)) == 1 and servers.is_server(leaving)
+        stops = () if is_alone and here[1:] else _AGENTS
+        disturbs = Disturbance(stops=stops, drains=True, machine=leaving.name)
+    address = leaving.address or Text("member-no-address")
+    preview = Text("member-remove-plan", machine=leaving.name, address=address, state=leaving.state)
+    actor = yield Change(preview, disturbs)
+    actor.retire(leaving)
+    return actor.result(leaving.name, "retired")
+
+
+def _jobs(cluster: Cluster) -> "list[JobState]":
+    return cluster.jobs(lambda jobs: jobs.listing())

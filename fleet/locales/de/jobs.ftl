@@ -1,0 +1,83 @@
+## Titles
+
+operation-stop-expert = Den Job „{ $name }“ stoppen
+operation-scale-expert = { $has_group ->
+        [1] Die Gruppe { $group } von
+       *[0] Den Job
+    } „{ $name }“ auf { $count } skalieren
+operation-roll-back-expert = „{ $name }“ auf die letzte Version zurücksetzen, die lief
+operation-restart-job = Den Job „{ $name }“ neu starten
+operation-dispatch-job = Den Job „{ $name }“ jetzt ausführen
+
+## Previews
+
+job-will-deploy = { $index ->
+        [0] { $job } ist ein neuer Job. Muster startet ihn und wartet, bis er gesund ist.
+       *[other] { $job } wird mit seiner Job-Datei abgeglichen. Ein Service, der nicht gesund wird, wird zurückgerollt.
+    }
+job-will-stop = { $job } wird gestoppt{ $count ->
+        [0] {""}
+        [one] , und seine Instanz auf { $machines } endet
+       *[other] , und seine { $count } Instanzen auf { $machines } enden
+    }. Der Job lässt sich wieder starten.
+job-stays-stopped = { $job } ist schon gestoppt. Nichts ändert sich.
+job-will-scale = Die Gruppe { $group } von { $job } wechselt von { $before } auf { $count ->
+        [one] 1 Instanz
+       *[other] { $count } Instanzen
+    }, bis der Job wieder ausgerollt wird.
+job-will-roll-back = { $job } kehrt von Version { $present } zu Version { $earlier } zurück.
+job-will-restart = { $count ->
+        [one] Die einzige Instanz von { $job } wird ersetzt; der Job wird dabei unterbrochen.
+       *[other] Die { $count } Instanzen von { $job } werden nacheinander ersetzt.
+    }
+job-will-dispatch = Ein Lauf von { $job } startet jetzt.
+
+## Results
+
+result-job-stopped = { $machine } ist gestoppt: Keine Instanz läuft mehr.
+result-job-already-stopped = { $machine } war schon gestoppt.
+result-job-scaled = { $machine } ist skaliert: { $count ->
+        [0] Keine Instanz der Gruppe { $detail } läuft
+        [one] 1 Instanz der Gruppe { $detail } läuft
+       *[other] { $count } Instanzen der Gruppe { $detail } laufen
+    }.
+result-job-rolled-back = { $machine } ist wieder auf Version { $detail }{ $count ->
+        [0] {""}
+        [one] , und 1 Instanz läuft
+       *[other] , und { $count } Instanzen laufen
+    }.
+result-job-awaits-promotion = Die Canary-Instanz von { $machine } ist gesund und wartet auf dich: nomad deployment promote { $detail }
+result-job-restarted = { $machine } ist neu gestartet: { $count ->
+        [one] Die neue Instanz ist
+       *[other] Die { $count } neuen Instanzen sind
+    } gesund.
+result-job-run-complete = Der Lauf { $detail } wurde erfolgreich beendet.
+result-job-run-started = Der Lauf { $detail } ist gestartet und noch nicht fertig.
+
+## Requests that cannot work
+
+job-unknown = Der Cluster hat keinen Job { $job }.
+job-unknown-remedy = { $near ->
+        [none] Siehe: muster cluster jobs
+       *[other] Meinst du { $near }?
+    }
+job-is-stopped = { $job } ist gestoppt.
+job-is-stopped-remedy = Starte den Job zuerst.
+job-not-scalable = { $job } hat keine eigenen Instanzen, die sich skalieren ließen.
+job-not-scalable-remedy = Ändere `count` in der Job-Datei und rolle den Job aus.
+job-runs-everywhere = { $job } ist ein System-Job und läuft auf jedem Rechner einmal.
+job-which-group = { $job } hat die Gruppen { $groups }.
+job-which-group-remedy = Nenne die Gruppe, die skaliert werden soll.
+job-is-deploying = { $job } lässt sich nicht skalieren, solange er ausgerollt wird.
+job-is-deploying-remedy = Warte, bis das Ausrollen endet, oder rolle den Job zurück.
+job-no-earlier-version = { $job } hat keine frühere Version, die lief.
+job-no-earlier-version-remedy = Korrigiere die Job-Datei und rolle den Job aus.
+job-nothing-to-restart = { $job } hat keine laufende Instanz eines Service- oder System-Jobs.
+job-nothing-to-restart-remedy = Starte ihn oder rolle ihn aus. Einen Batch-Job kannst du erneut ausführen.
+job-not-batch = { $job } ist kein Batch-Job.
+job-not-batch-remedy = Starte ihn stattdessen neu.
+job-missing-meta = Für { $job } fehlen diese Meta-Schlüssel: { $keys }.
+job-unknown-meta = { $job } kennt diese Meta-Schlüssel nicht: { $keys }.
+job-needs-payload = { $job } braucht eine Payload.
+job-takes-no-payload = { $job } nimmt keine Payload an.
+job-still-runs = { $job } läuft noch.

@@ -1,0 +1,83 @@
+## Titles
+
+operation-stop-expert = Stop the job “{ $name }”
+operation-scale-expert = Scale { $has_group ->
+        [1] the group { $group } of
+       *[0] the job
+    } “{ $name }” to { $count }
+operation-roll-back-expert = Return “{ $name }” to its last version that worked
+operation-restart-job = Restart the job “{ $name }”
+operation-dispatch-job = Run the job “{ $name }” now
+
+## Previews
+
+job-will-deploy = { $index ->
+        [0] { $job } is a new job. Muster starts it, and waits until it is healthy.
+       *[other] { $job } is compared with its job file. A service that does not become healthy is rolled back.
+    }
+job-will-stop = { $job } stops{ $count ->
+        [0] {""}
+        [one] , and its instance on { $machines } ends
+       *[other] , and its { $count } instances on { $machines } end
+    }. It can be started again.
+job-stays-stopped = { $job } is already stopped. Nothing changes.
+job-will-scale = The group { $group } of { $job } goes from { $before } to { $count ->
+        [one] 1 instance
+       *[other] { $count } instances
+    }, until the job is deployed again.
+job-will-roll-back = { $job } returns from version { $present } to version { $earlier }.
+job-will-restart = { $count ->
+        [one] The only instance of { $job } is replaced, so the job is interrupted.
+       *[other] The { $count } instances of { $job } are replaced one at a time.
+    }
+job-will-dispatch = A run of { $job } starts now.
+
+## Results
+
+result-job-stopped = { $machine } is stopped: none of its instances runs any more.
+result-job-already-stopped = { $machine } was already stopped.
+result-job-scaled = { $machine } is scaled: { $count ->
+        [0] no instance of its group { $detail } runs
+        [one] 1 instance of its group { $detail } runs
+       *[other] { $count } instances of its group { $detail } run
+    }.
+result-job-rolled-back = { $machine } is back at version { $detail }{ $count ->
+        [0] {""}
+        [one] , and 1 instance runs
+       *[other] , and { $count } instances run
+    }.
+result-job-awaits-promotion = The canary of { $machine } is healthy and waits for you: nomad deployment promote { $detail }
+result-job-restarted = { $machine } has restarted: { $count ->
+        [one] its new instance is
+       *[other] its { $count } new instances are
+    } healthy.
+result-job-run-complete = The run { $detail } has finished successfully.
+result-job-run-started = The run { $detail } has started, and has not finished yet.
+
+## Requests that cannot work
+
+job-unknown = The cluster has no job { $job }.
+job-unknown-remedy = { $near ->
+        [none] See: muster cluster jobs
+       *[other] Did you mean { $near }?
+    }
+job-is-stopped = { $job } is stopped.
+job-is-stopped-remedy = Start it first.
+job-not-scalable = { $job } has no instances of its own to scale.
+job-not-scalable-remedy = Change `count` in the job file, then deploy the job.
+job-runs-everywhere = { $job } is a system job, which runs once on every machine.
+job-which-group = { $job } has the task groups { $groups }.
+job-which-group-remedy = Name one of them as the group to scale.
+job-is-deploying = { $job } cannot be scaled during its deployment.
+job-is-deploying-remedy = Wait until the deployment ends, or roll the job back.
+job-no-earlier-version = { $job } has no earlier version that worked.
+job-no-earlier-version-remedy = Correct the job file, then deploy the job.
+job-nothing-to-restart = { $job } has no running instance of a service or system job.
+job-nothing-to-restart-remedy = Start or deploy it. To run a batch job again, dispatch it.
+job-not-batch = { $job } is not a batch job.
+job-not-batch-remedy = Restart it instead.
+job-missing-meta = { $job } lacks its required meta keys: { $keys }.
+job-unknown-meta = { $job } does not take these meta keys: { $keys }.
+job-needs-payload = { $job } needs a payload.
+job-takes-no-payload = { $job } takes no payload.
+job-still-runs = { $job } is still running.

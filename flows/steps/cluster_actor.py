@@ -1,0 +1,107 @@
+"""The means to act on the cluster's jobs and members, once the guard has let an operation pass."""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from functools import partial
+from typing import Any
+
+from clients.cluster import workload
+from clients.cluster.nomad_jobs import Jobs
+from fleet.cluster import servers
+from fleet.cluster.deployments import Deployment, JobState
+from fleet.models import Machine
+from fleet.operations.impact import Allocation
+from fleet.operations.models import MachineResult
+from flows.runtime.runs import Run, machines_held
+from flows.runtime.step import run_step
+from flows.steps import expert_moves
+from flows.steps.cluster_jobs import on_jobs, redactor
+from flows.steps.leave_cluster import leave_cluster
+from flows.steps.maintenance import ask_nomad
+from flows.steps.target import wait_until
+from tasks.nomad.deployment import await_change
+from tasks.retry import Log
+
+_DRAIN_SECONDS = 600.0
+_JOB_SECONDS = 900.0
+
+
+@dataclass(frozen=True)
+class ClusterActor:
+    run: Run
+    log: Log
+
+    step = staticmethod(run_step)
+
+    def result(self, subject: str, outcome: str, **more: Any) -> MachineResult:
+        """A success. The job or machine `subject` is `$machine` in the message."""
+        return MachineResult(machine=subject, status="ok", outcome=outcome, **more)
+
+    def change_job(
+        self, name: str, step: str, change: Callable[[Jobs], str | None]
+    ) -> Deployment | None:
+        """Run `change`, which returns the Nomad deployment that it began, and follow the job."""
+        return self.follow_job(name, run_step(step, lambda: on_jobs(self.run, change)))
+
+    def follow_job(self, name: str, deployment: str | None = None) -> Deployment | None:
+        """Wait until a job works. Raises DeploymentFailed with the cause."""
+        redact = redactor(self.run)
+        wait = partial(await_change, name=name, deployment=deployment, redact=redact, log=self.log)
+        return run_step("wait until healthy", lambda: on_jobs(self.run, wait), retry=True)
+
+    def wait_for_stop(self, name: str, is_done: Callable[[JobState], bool]) -> JobState:
+        """Wait until a job's surplus instances have ended, and return its state."""
+
+        def look() -> JobState | None:
+            state = on_jobs(self.run, lambda jobs: jobs.observe(name).state())
+            return state if is_done(state) else None
+
+        problem, remedy = f"Instances of {name} still run", f"See: muster cluster jobs {name}"
+        return run_step("verify", lambda: wait_until(look, _JOB_SECONDS, problem, remedy))
+
+    def replace_instances(self, name: str) -> int:
+        """Replace each instance, and wait for a healthy one before the next. Returns how many."""
+        instances = run_step("find instances", lambda: self._instances(name), retry=True)
+        # Unhealthy ones first, so that a job that cannot start keeps its working instances.
+        for each in sorted(instances, key=lambda each: each.is_healthy):
+            run_step(f"replace the instance on {each.machine}", partial(self._replace, each))
+        return len(instances)
+
+    def drain(self, machine: Machine) -> None:
+        expert_moves.move_models_away(self.run, self._members(), machine, self.log)
+        drain = partial(
+            ask_nomad, self.run, lambda n: n.drain(machine.name, _DRAIN_SECONDS, self.log.info)
+        )
+        run_step("drain", drain, retry=True)
+
+    def undrain(self, machine: Machine) -> None:
+        undrain = partial(ask_nomad, self.run, lambda nomad: nomad.undrain(machine.name))
+        run_step("undrain", undrain, retry=True)
+        expert_moves.restore_models(self.run, self._members(), machine, self.log)
+
+    def retire(self, machine: Machine) -> None:
+        with machines_held(self.run, [machine], self.log):
+            if servers.LABEL in machine.labels:
+                expert_moves.drop_from_placement(self.run, self._members(), machine, self.log)
+                leave_cluster(self.run, machine, self.log)
+            run_step("retire in registry", lambda: self.run.records.retire(machine.id))
+
+    def _members(self) -> list[Machine]:
+        return servers.members(self.run.records.fleet())
+
+    def _instances(self, name: str) -> list[Allocation]:
+        return [each for each in ask_nomad(self.run, workload.allocations) if each.job == name]
+
+    def _replace(self, old: Allocation) -> None:
+        before = {each.id for each in self._instances(old.job)}
+        if old.id not in before:
+            return
+        ask_nomad(self.run, lambda nomad: workload.replace_allocation(nomad, old))
+        wait_until(
+            lambda: any(
+                new.is_healthy and new.id not in before for new in self._instances(old.job)
+            ),
+            _JOB_SECONDS,
+            f"The new instance of {old.job} is not healthy",
+            f"See why: muster cluster jobs {old.job}",
+        )

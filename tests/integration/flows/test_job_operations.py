@@ -1,0 +1,140 @@
+"""The operations on jobs, on a real Nomad: their previews, refusals and verified results."""
+
+import logging
+import subprocess
+import sys
+
+import pytest
+
+from catalogue.entries import operations
+from catalogue.requests import examine, title
+from clients.cluster.nomad import Nomad
+from clients.cluster.nomad_jobs import Jobs
+from fleet.errors import MusterError
+from fleet.redaction import Redactor
+from fleet.settings import CHECKOUT, Settings
+from tasks.nomad.deployment import deploy
+from tests.support.command_line import run_muster
+from tests.support.nomad import dev_nomad
+
+pytestmark = pytest.mark.timeout(600)
+
+QUICK = 'update {\nmin_healthy_time = "1s"\n}'
+ASKED = 'type = "batch"\nparameterized {\nmeta_required = ["word"]\n}'
+GROUP = """group "{name}" {{
+  ephemeral_disk {{ size = 110 }}
+  task "main" {{
+    driver = "raw_exec"
+    config {{
+      command = "/bin/sh"
+      args    = ["-c", "{script}"]
+    }}
+    resources {{
+      cpu    = 10
+      memory = 32
+    }}
+  }}
+}}
+"""
+
+
+def job(name, *groups, top=QUICK, script="exec sleep 3600"):
+    body = "".join(GROUP.format(name=group, script=script) for group in groups)
+    return f'job "{name}" {{\n{top}\n{body}}}'
+
+
+@pytest.fixture(scope="module")
+def agent(tmp_path_factory):
+    with dev_nomad(tmp_path_factory.mktemp("nomad")) as running:
+        jobs = Jobs(Nomad(running.url, machine=running.machine))
+        for text in (
+            job("shop", "front", "back"),
+            job("pipecatapp", "main"),
+            job("report", "main", top=ASKED, script="test $NOMAD_META_word = hi"),
+        ):
+            deploy(jobs, text, Redactor(), logging.getLogger(__name__))
+        yield running
+
+
+@pytest.fixture
+def ask(agent, tmp_path):
+    settings = Settings(home=tmp_path, nomad_url=agent.url)
+    return lambda operation, **given: examine(settings, [], operations()[operation], given)
+
+
+@pytest.mark.parametrize(
+    ("operation", "given", "english", "german"),
+    [
+        ("stop-expert", {"name": "shpo"}, "Did you mean shop", "keinen Job"),
+        ("scale-expert", {"name": "shop", "count": 2}, "groups front, back", "Gruppen front"),
+        ("scale-expert", {"name": "shop", "count": 2, "group": "x"}, "front, back", "Gruppen"),
+        ("scale-expert", {"name": "report", "count": 2}, "no instances of its own", "keine eig"),
+        ("roll-back-expert", {"name": "pipecatapp"}, "no earlier version", "keine frühere"),
+        ("restart-job", {"name": "report"}, "no running instance", "keine laufende"),
+        ("dispatch-job", {"name": "shop"}, "not a batch job", "kein Batch-Job"),
+        ("dispatch-job", {"name": "report"}, "meta keys: word", "Meta-Schlüssel: word"),
+        ("dispatch-job", {"name": "report", "meta": {"word": "", "x": ""}}, "keys: x", ": x"),
+    ],
+)
+def test_a_request_that_cannot_work_is_refused_before_approval(
+    ask, operation, given, english, german
+):
+    with pytest.raises(MusterError, match=english) as refused:
+        ask(operation, **given)
+    assert german in refused.value.translations["de"][0]
+
+
+def test_a_preview_says_what_happens_and_only_musters_own_job_is_a_loss(ask):
+    stop = ask("stop-expert", name="SHOP")
+    assert "its 2 instances on lab-1 end" in stop.preview()
+    assert "force" not in stop.exact
+    scale = ask("scale-expert", name="shop", count=3, group="back")
+    assert "Die Gruppe back von shop wechselt von 1 auf 3 Instanzen" in scale.preview("de")
+    assert "Scale the group back of “shop” to 3" == title(operations()["scale-expert"], scale.exact)
+    assert "muster" == ask("stop-expert", name="pipecatapp").exact["accept"]
+    assert "muster" == ask("scale-expert", name="pipecatapp", count=0).exact["accept"]
+
+
+def test_a_command_asks_about_a_loss_and_reads_its_payload_from_a_file(agent, tmp_path):
+    variables = {"MUSTER_HOME": str(tmp_path), "MUSTER_NOMAD_URL": agent.url}
+    asked = run_muster("cluster", "stop", "pipecatapp", **variables)
+    assert (1, True) == (asked.returncode, "Go ahead?" in asked.stderr), asked
+    (tmp_path / "payload").write_text("two\nlines")
+    options = ("--meta", "word=hi", "--payload", str(tmp_path / "payload"), "--plan", "--json")
+    planned = run_muster("cluster", "dispatch", "report", *options, **variables)
+    assert '"payload": "two\\nlines"' in planned.stdout, planned
+
+
+def test_each_flow_reports_what_it_verified(agent, prefect):
+    """By their released names, in one process and without a worker."""
+    script = """
+from flows.dispatch_job import dispatch_job
+from flows.restart_job import restart_job
+from flows.roll_back_expert import roll_back_expert
+from flows.scale_expert import scale_expert
+from flows.stop_expert import stop_expert
+print(scale_expert("shop", 2, "back"))
+print(roll_back_expert("shop"))
+print(restart_job("shop"))
+print(dispatch_job("report", {"word": "hi"}).split()[-1])
+print(stop_expert("shop"))
+print(stop_expert("shop"))
+"""
+    done = subprocess.run(
+        [sys.executable, "-c", script],
+        env=prefect.environment | {"MUSTER_NOMAD_URL": agent.url},
+        cwd=CHECKOUT,
+        capture_output=True,
+        text=True,
+        check=False,
+    )
+    assert [
+        "shop is scaled: 2 instances of its group back run.",
+        "shop is back at version 0, and 2 instances run.",
+        "shop has restarted: its 2 new instances are healthy.",
+        "successfully.",
+        "shop is stopped: none of its instances runs any more.",
+        "shop was already stopped.",
+    ] == done.stdout.splitlines(), done.stderr[-3000:]
+    own = [each for each in agent.api("GET", "allocations") if each["JobID"] == "shop"]
+    assert {"complete"} == {each["ClientStatus"] for each in own}

@@ -3,6 +3,8 @@
 from collections.abc import Sequence
 
 from agent_app.plain_text import one_line, plain
+from catalogue.entries import operations
+from catalogue.requests import arguments_of, title
 from clients.prefect.models import FlowRun
 from fleet import todo
 from fleet.messages import translate
@@ -37,7 +39,9 @@ def ending_text(ending: Ending, language: str = "en") -> str:
         hint = f"{translate('operation-retry-hint', language)} " if can_retry else ""
         return f"{results_text(ending.results, language)}\n\n{hint}({ending.link})"
     key = _key(run)
-    told = translate("run-ended", language, outcome=key, reason=ending.reason, **_subject(run))
+    told = translate(
+        "run-ended", language, outcome=key, reason=ending.reason, **_subject(run, language)
+    )
     recap = f": {ending.recap}" if ending.recap and key in {"check", "ready", "done"} else ""
     text = f"{told}{recap} ({ending.link})"
     changes = (ending.changes or "").strip() if key in {"check", "plan"} else ""
@@ -71,10 +75,20 @@ def gone_text(name: str, link: str, language: str = "en") -> str:
 
 def waiting_text(run: FlowRun, language: str = "en") -> str:
     """Format the message for a run that could not start, and that Muster starts again."""
-    return translate("run-waiting", language, **_subject(run))
+    return translate("run-waiting", language, **_subject(run, language))
 
 
-def _subject(run: FlowRun) -> dict[str, str]:
+def cluster_title(run: FlowRun, language: str) -> str | None:
+    """The title of a run that performs an operation on the cluster, with its job or machine."""
+    operation = operations().get(run.deployment)
+    if operation is None or not operation.on_cluster:
+        return None
+    return one_line(title(operation, arguments_of(operation, run.parameters), language), 200)
+
+
+def _subject(run: FlowRun, language: str) -> dict[str, str]:
+    if titled := cluster_title(run, language):
+        return {"deployment": "titled", "machine": titled}
     machine = run.machine if run.machine != todo.SEVERAL else run.name
     return {"deployment": run.deployment or run.name, "machine": machine}
 

@@ -6,6 +6,7 @@ from datetime import UTC, datetime
 from babel.dates import format_timedelta
 
 from agent_app.plain_text import one_line
+from agent_app.runs.run_endings import cluster_title
 from agent_app.tools.query.wording import describe
 from clients.prefect.models import FINAL_STATES, FlowRun
 from fleet.health.readings import READINGS
@@ -108,11 +109,12 @@ def run_sentence(
 
 
 def _run_words(run: FlowRun, machines: str | None, language: str) -> str:
+    titled = cluster_title(run, language)
     summary = translate(
         "run-summary",
         language,
-        deployment=run.deployment or run.name,
-        machines=one_line(machines or translate("run-everything", language), 80),
+        deployment="titled" if titled else run.deployment or run.name,
+        machines=titled or one_line(machines or translate("run-everything", language), 80),
         check=bool(run.parameters.get("check")),
         state=run.state_type.lower(),
     )

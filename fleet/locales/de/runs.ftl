@@ -18,6 +18,7 @@ run-work =
         [run-playbook] Das Playbook auf { $machines }
         [build-cluster] Aus { $machines } einen Cluster machen
         [build-netboot-assets] Die Startdateien laden
+        [titled] { $machines }
        *[other] { $machines }: { $deployment }
     }
 run-state =
@@ -49,6 +50,7 @@ run-subject =
         [run-playbook] Der Playbook-Lauf auf { $machine }
         [provision-machine] Das Einrichten von { $machine }
         [handle-call-home] Das Einrichten von { $machine }
+        [titled] Der Auftrag „{ $machine }“
         [deploy-expert] Das Ausrollen von „{ $machine }“
         [place-experts] Das Verteilen der Sprachmodelle
         [build-cluster] Der Aufbau des Clusters

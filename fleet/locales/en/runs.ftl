@@ -18,6 +18,7 @@ run-work =
         [run-playbook] The playbook on { $machines }
         [build-cluster] Making a cluster of { $machines }
         [build-netboot-assets] Fetching the network boot files
+        [titled] { $machines }
        *[other] { $machines }: { $deployment }
     }
 run-state =
@@ -49,6 +50,7 @@ run-subject =
         [run-playbook] The playbook run on { $machine }
         [provision-machine] Configuring { $machine }
         [handle-call-home] Configuring { $machine }
+        [titled] The request “{ $machine }”
         [deploy-expert] Deploying “{ $machine }”
         [place-experts] Placing the language models
         [build-cluster] Building the cluster

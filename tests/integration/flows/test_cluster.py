@@ -15,6 +15,8 @@ import uvloop
 
 from agent_app.llm.experts import Expert
 from agent_app.routing.cluster_experts import follow
+from catalogue.entries import operations
+from catalogue.requests import examine
 from clients.cluster import connection as asked
 from clients.cluster.nomad_jobs import Job, Jobs
 from clients.cluster.nomad_logs import LogReader
@@ -301,6 +303,29 @@ def test_jobs_leave_a_drained_machine(three: Cluster) -> None:
     assert [name] == [each.name for each in three.look().members if each.is_drained]
     three.ask_nomad(lambda nomad: nomad.undrain(name))
     assert three.is_whole()
+
+
+def test_the_guard_names_what_a_drain_or_a_retirement_would_cost(three: Cluster) -> None:
+    """A job's last instance; and the quorum, while another server is away."""
+
+    def losses(operation: str, machine: str, **given: object) -> list[str]:
+        fleet, asked = list(three.machines.values()), {"machine": machine, **given}
+        request = examine(three.settings, fleet, operations()[operation], asked)
+        return [loss.kind for loss in request.losses]
+
+    three.deploy(count=1)
+    wait_for("one instance", lambda: len(three.hosts("web")) == 1)
+    (host,) = three.hosts("web")
+    idle, other = sorted({*three.machines} - {host})
+    assert ["job"] == losses("drain-machine", host)
+    assert [] == losses("drain-machine", host, back=True)
+    assert [] == losses("retire-machine", idle)
+    inside(three.settings, other, "systemctl", "stop", "ssh.service", "ssh.socket")
+    try:
+        assert ["quorum"] == losses("retire-machine", idle)
+        assert [] == losses("retire-machine", other)
+    finally:
+        inside(three.settings, other, "systemctl", "start", "ssh.service")
 
 
 def test_a_drain_ends_with_what_was_already_stopping(three: Cluster) -> None:

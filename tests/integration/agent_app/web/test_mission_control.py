@@ -12,7 +12,6 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Any
 
-import jsonschema
 import pytest
 from playwright.sync_api import Browser, Page, WebSocketRoute, expect
 
@@ -304,20 +303,19 @@ def test_buttons_ask_for_approval(page: Page) -> None:
     expect(page.locator("main tbody tr").first).to_contain_text("Denied")
 
 
-def test_job_buttons_fit_their_flows_and_show_a_refusal(page: Page, site: Site) -> None:
-    """Muster did not build this Nomad, so it refuses to change its jobs."""
-    visit(page, "cluster/wiki")
-    for names in ["Restart job"], ["Roll back job"], ["Stop job"], ["Scale job", "Continue"]:
-        with page.expect_response("**/api/tools/flow_*") as answer:
-            for name in names:
-                press(page, name)
-        request = answer.value.request
-        flow = request.url.rpartition("flow_")[2].replace("_", "-")
-        deployment = site.prefect.api("GET", f"/deployments/name/{flow}/{flow}")
-        schema = deployment["parameter_openapi_schema"] | {"additionalProperties": False}
-        jsonschema.validate(request.post_data_json["arguments"], schema)
-    for place in "#toast", "dialog":
-        expect(page.locator(place)).to_contain_text("needs a cluster")
+def test_job_buttons_say_what_happens_or_why_they_cannot(page: Page) -> None:
+    visit(page, "cluster/wiki?chat=jobs")
+    for names, preview in (
+        (["Restart job"], "The only instance of wiki is replaced"),
+        (["Stop job"], "its instance on attic-2 ends"),
+    ):
+        for name in names:
+            press(page, name)
+        expect(page.get_by_label("Approvals")).to_contain_text(preview)
+        page.get_by_role("button", name="Deny").press("Enter")
+        expect(page.get_by_label("Approvals")).to_have_count(0)
+    press(page, "Roll back job")
+    expect(page.locator("#toast")).to_contain_text("no earlier version")
 
 
 def test_a_snapshot_restores_memories_and_messages(page: Page, site: Site) -> None:

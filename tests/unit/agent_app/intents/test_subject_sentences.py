@@ -4,9 +4,6 @@ from pathlib import Path
 from typing import Annotated, Any, Literal
 
 import pytest
-from catalogue.entries import operations
-from catalogue.operation import operation
-from catalogue.parameters import Arg
 
 from agent_app.intents import subjects
 from agent_app.intents.matcher import Matcher
@@ -14,6 +11,9 @@ from agent_app.intents.meaning.binding import Binder
 from agent_app.intents.meaning.catalogue import Catalogue
 from agent_app.intents.meaning.sentence import Site, Tokenizer
 from agent_app.intents.results import Match
+from catalogue.entries import operations
+from catalogue.operation import operation
+from catalogue.parameters import Arg
 from fleet.errors import SetupFailed
 from tests.support.agent_matcher import MATCHER
 

@@ -377,3 +377,18 @@ def test_a_previewed_placement_ends_with_its_plan_and_no_run_name():
     placing = run(deployment="place-experts", name="place-experts-1", parameters={"check": True})
     text = ending_text(Ending(run=placing, link="link", changes="- lab-1 serves tiny"))
     assert "This is the plan, nothing was changed (link)\n- lab-1 serves tiny" == text
+
+
+@pytest.mark.parametrize(
+    ("deployment", "parameters", "language", "expected"),
+    [
+        ("stop-expert", {"name": "shop"}, "en", "Stop the job “shop”"),
+        ("drain-machine", {"machine": "lab-3"}, "en", "Drain lab-3"),
+        ("drain-machine", {"machine": "lab-3", "back": True}, "en", "End the drain of lab-3"),
+        ("drain-machine", {"machine": "lab-3", "back": True}, "de", "Räumen von lab-3 beenden"),
+    ],
+)
+def test_a_failed_cluster_run_is_named_by_its_title(deployment, parameters, language, expected):
+    failed = run(state="FAILED", deployment=deployment, parameters=parameters)
+    text = ending_text(Ending(run=failed, link="link", reason="no leader"), language)
+    assert (True, False) == (expected in text, deployment in text)

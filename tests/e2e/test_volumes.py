@@ -81,13 +81,13 @@ def lab(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Lab]:
         with muster_up(settings, 2) as run:
             client, server = (m.name for m in sorted(known_machines(settings), key=is_server))
             made = Lab(laboratory_settings(settings), run, server, client)
+            made.muster("backup", "setup", str(folder / "repository"))
             variables = settings.site / "inventory" / "host_vars"
             variables.mkdir(exist_ok=True)
             (variables / f"{client}.yaml").write_text("nomad_host_volumes: {data: /srv/data}\n")
             made.muster("cluster", "create", "--yes")
             made.shell(client, "echo first >/srv/data/note")
             made.muster("deploy", "notes", "--yes")
-            made.muster("backup", "setup", str(folder / "repository"))
             yield made
 
 

@@ -43,6 +43,8 @@ class Entry(Protocol):
     @property
     def help(self) -> str: ...
     @property
+    def risk(self) -> Risk: ...
+    @property
     def parameters(self) -> tuple[Parameter, ...]: ...
 
 
@@ -145,7 +147,7 @@ def action_of(
         },
         selects=selects,
         schedules=isinstance(entry, Operation),
-        risk=entry.risk if isinstance(entry, Operation) else Risk.READ,
+        risk=entry.risk,
     )
 
 

@@ -1,4 +1,4 @@
-"""Prints a machine's processes, its logins, or the troubleshooter's evidence.
+"""Prints a machine's processes, its logins, its disk usage, or the troubleshooter's evidence.
 
 The first argument names the function. The probe changes nothing and reads no process command
 lines, which may hold secrets.
@@ -23,6 +23,8 @@ from typing import Any
 _LOCAL = {"ext2", "ext3", "ext4", "xfs", "btrfs", "zfs", "f2fs", "vfat", "exfat", "tmpfs"}
 _CACHES = {"apt": "/var/cache/apt/archives", "journal": "/var/log/journal"}
 _SAMPLES = 10
+_LARGEST = 10
+_FILLED = 10  # percent; an emptier tmpfs is of no interest
 _FIRST_USER = 1000
 # Fetch only the release files, into a temporary folder, and run no hooks.
 _APT_CONFIG = """
@@ -49,43 +51,86 @@ def read(path: str | Path) -> str:
     return Path(path).read_text(errors="replace")
 
 
-def full_filesystems(limit: float) -> list[dict[str, Any]]:
+def filesystems() -> list[dict[str, Any]]:
+    """The writable local filesystems, the fullest first."""
     found: dict[int, dict[str, Any]] = {}
     for line in read("/proc/mounts").splitlines():
         _, escaped, kind, options = line.split()[:4]
         mount = re.sub(r"\\([0-7]{3})", lambda code: chr(int(code[1], 8)), escaped)
-        if (kind not in _LOCAL and mount != "/") or "ro" in options.split(","):
+        if mount != "/" and (kind not in _LOCAL or "ro" in options.split(",")):
             continue
         with suppress(OSError, ZeroDivisionError):
             stats, device = os.statvfs(mount), os.stat(mount).st_dev
             used = stats.f_blocks - stats.f_bfree
-            percent = 100 * used / (used + stats.f_bavail)
-            inodes = 100 - 100 * stats.f_ffree / stats.f_files if stats.f_files else 0
-            if max(percent, inodes) >= limit and device not in found:
-                free = stats.f_bavail * stats.f_frsize
-                found[device] = {"mount": mount, "percent": percent, "inodes": inodes, "free": free}
-    for device, each in list(found.items())[:3]:
-        each["largest"] = largest_on(each["mount"])
+            usage = {
+                "mount": mount,
+                "device": device,
+                "is_memory": kind == "tmpfs" and mount != "/",
+                "percent": 100 * used / (used + stats.f_bavail),
+                "inodes": 100 - 100 * stats.f_ffree / stats.f_files if stats.f_files else 0,
+                "used": used * stats.f_frsize,
+                "free": stats.f_bavail * stats.f_frsize,
+            }
+            found.setdefault(device, usage)
+    return sorted(found.values(), key=lambda each: -max(each["percent"], each["inodes"]))
+
+
+def full_filesystems(limit: float) -> list[dict[str, Any]]:
+    found = [each for each in filesystems() if max(each["percent"], each["inodes"]) >= limit]
+    for each in found[:3]:
+        each["largest"] = largest_on(each, seconds=10)[0][:3]
         each["caches"] = {
-            name: sum(size for _, size in usage("-s", path))
+            name: sum(usage("-s", path, seconds=10)[0].values())
             for name, path in _CACHES.items()
-            if os.path.isdir(path) and os.stat(path).st_dev == device
+            if os.path.isdir(path) and os.stat(path).st_dev == each["device"]
         }
-    return list(found.values())
+    return found
 
 
-def usage(*arguments: str) -> list[tuple[str, int]]:
-    """Return the paths and sizes that `du` reports within ten seconds."""
-    text = output("timeout", "10", "du", "-x0B1", *arguments)
-    return [(path, int(size)) for size, path in re.findall(r"(\d+)\t([^\0]*)\0", text)]
+def usage(*arguments: str, seconds: int) -> tuple[dict[str, int], bool]:
+    """The sizes that `du` reports in time, by path, and whether it had to be stopped."""
+    began = time.monotonic()
+    command = ("timeout", str(seconds), "stdbuf", "-o0", "du", "-x0B1", *arguments)
+    found = re.findall(r"(\d+)\t([^\0]*)\0", output(*command, seconds=seconds + 10))
+    return {path: int(size) for size, path in found}, time.monotonic() - began >= seconds
 
 
-def largest_on(mount: str) -> list[tuple[str, int]]:
-    """The largest files or folders, without the folders that contain them."""
-    stats = os.statvfs(mount)
-    sizes = usage("-a", f"--threshold={stats.f_blocks * stats.f_frsize // 20}", mount)
-    parents = {os.path.dirname(path) for path, _ in sizes} | {mount}
-    return sorted((each for each in sizes if each[0] not in parents), key=lambda e: -e[1])[:3]
+def largest_on(disk: dict[str, Any], seconds: int) -> tuple[list[tuple[str, int]], bool]:
+    """The files and folders with 2 % of what is used, unless that is due to others of them."""
+    least = max(1, disk["used"] // 50)
+    sizes, cut = usage("-a", f"--threshold={least}", disk["mount"], seconds=seconds)
+    rest = dict(sizes)
+    for path, size in sizes.items():
+        if os.path.dirname(path) in rest:
+            rest[os.path.dirname(path)] -= size
+    found = [(at, sizes[at]) for at in sizes if rest[at] >= least and at != disk["mount"]]
+    return sorted(found, key=lambda each: -rest[each[0]]), cut
+
+
+def space(folder: str) -> dict[str, Any]:
+    """Each filesystem with its largest entries, or a folder's filesystem with the folder's."""
+    disks = [each for each in filesystems() if not each["is_memory"] or each["percent"] >= _FILLED]
+    if folder:
+        folder = os.path.realpath(folder)
+        device = os.stat(folder).st_dev if os.path.isdir(folder) else None
+        disks = [each for each in filesystems() if each["device"] == device]
+
+    def largest(disk: dict[str, Any]) -> tuple[list[tuple[str, int]], bool]:
+        if not folder:
+            return largest_on(disk, seconds=30)
+        sizes, cut = usage("-ad1", folder, seconds=30)
+        sizes.pop(folder, None)
+        return sorted(sizes.items(), key=lambda each: -each[1]), cut
+
+    with ThreadPoolExecutor(max(1, len(disks))) as pool:
+        found = list(pool.map(largest, disks))
+    rows = []
+    for disk, (entries, _) in zip(disks, found, strict=True):
+        rows += [disk | {"path": disk["mount"], "kind": "filesystem"}]
+        for path, size in entries[:_LARGEST]:
+            kind = "folder" if os.path.isdir(path) else "file"
+            rows.append({"path": path, "kind": kind, "used": size})
+    return {"rows": rows, "cut": any(cut for _, cut in found)}
 
 
 def process_stats() -> dict[str, list[str]]:

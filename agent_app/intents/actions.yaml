@@ -92,10 +92,6 @@ actions:
     tool: cancel_schedule
     arguments: {schedule: "{schedule}", machine: "{machine}"}
     optional: [schedule, machine]
-  program_installed:
-    tool: package_installed
-    arguments: {machine: "{machine}", package: "{program}"}
-    implied: [machine]
   remove: {tool: remove_machine, arguments: {machine: "{machine}"}}
   add_machine: {tool: add_machine, arguments: {name: "{name}"}}
   add_new: {tool: new_pc}
@@ -109,14 +105,8 @@ actions:
     tool: query_fleet
     arguments: {machine: "{machine}", attributes: [memory, memory_free]}
     implied: [machine]
-  log: {tool: read_journal, arguments: {machine: "{machine}"}, implied: [machine]}
-  updates: {tool: list_updates, arguments: {machine: "{machine}"}, implied: [machine]}
-  services: {tool: list_services, arguments: {machine: "{machine}"}}
-  service: {tool: list_services, arguments: {machine: "{machine}", service: "{program}"}}
-  processes: {tool: list_processes, arguments: {machine: "{machine}"}}
   system: {tool: query_fleet, arguments: {machine: "{machine}", attributes: [os]}}
   processor: {tool: query_fleet, arguments: {machine: "{machine}", attributes: [cores, cpu]}}
-  users: {tool: list_logins, arguments: {machine: "{machine}"}}
 
   remember: {tool: remember, arguments: {text: "{text}"}}
   forget: {tool: forget, arguments: {text: "{text}"}}

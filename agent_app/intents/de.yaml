@@ -612,16 +612,6 @@ intents:
       - "(lösche|lösch|entferne|storniere) (zeitplan|geplanten neustart) [{schedule}|<of> <m>]"
       - "zeitplan [{schedule}|<of> <m>] (löschen|entfernen|abbrechen)"
 
-  program_installed:
-    help: Ob ein Programm auf einer Maschine installiert ist
-    examples: [ist vlc auf lab-1 installiert]
-    sentences:
-      - "ist [paket|programm] {program} [schon|bereits|noch] (auf|bei) <m> [schon|bereits|noch] installiert"
-      - "ist auf <m> [schon|bereits|noch] [paket|programm] {program} installiert"
-      - "ist [paket|programm] {program} [schon|bereits|noch] installiert"
-      - "hat <m> [schon|bereits|noch] [paket|programm] {program} installiert"
-      - "welche version von {program} (hat <m>|ist auf <m> [installiert])"
-
   remove:
     help: Eine Maschine aus dem Cluster nehmen (fragt vorher und will ihren Namen getippt)
     examples: [entferne lab-1]
@@ -681,55 +671,6 @@ intents:
       - "hat <m> [noch] (genug|genügend) [freien] <ram>"
       - "[<show>|prüfe] [freien] <ram> <of> <m> [an]"
 
-  log:
-    help: Das Ende des Protokolls einer Maschine
-    examples: [zeig mir das Log von lab-1]
-    sentences:
-      - "[<show>|lies|öffne] [letzte|letzten|neueste|neuesten] [zeilen] [vom|aus] <log> <of> <m> [an|vor]"
-      - "[<show>|lies] <m> <log> [an]"
-      - "[<show>|lies] [letzte|letzten|neueste|neuesten] <log> [an|vor]"
-      - "was (steht|ist) (im|in) <log> <of> <m>"
-      - "was sagt <log> <of> <m>"
-
-  updates:
-    help: Welche Updates eine Maschine bekommen könnte
-    examples: [ist lab-1 aktuell]
-    sentences:
-      - "gibt es [neue] (updates|aktualisierungen)"
-      - "(prüfe|suche|such) [nach|auf] (updates|aktualisierungen) [für|auf] <m>"
-      - "ist <m> [noch] (aktuell|veraltet|up to date|auf (neuesten|neustem|neuestem|aktuellen|aktuellem) stand)"
-      - "gibt es [neue|noch] (updates|aktualisierungen|update) (für|auf) <m>"
-      - "welche (updates|aktualisierungen) (gibt es|fehlen|stehen an|warten) (für|auf|bei) <m>"
-      - "(braucht|hat|will) <m> [ein|eine|neue|noch] (update|updates|aktualisierung|aktualisierungen)"
-      - "<show> (updates|aktualisierungen) (für|von) <m> [an]"
-
-  services:
-    help: Welche Dienste einer Maschine gescheitert sind
-    examples: [welche Dienste sind auf lab-1 gescheitert]
-    sentences:
-      - "welche dienste (sind|laufen) <of> <m> (gescheitert|kaputt|ausgefallen|fehlgeschlagen|nicht)"
-      - "(laufen|sind) alle dienste <of> <m> [in ordnung|ok|gut]"
-      - "[<show>] (gescheiterte|gescheiterten|kaputte|kaputten|fehlgeschlagene) dienste <of> <m> [an]"
-
-  service:
-    help: Ob ein Dienst auf einer Maschine läuft
-    examples: [läuft nginx auf lab-1]
-    sentences:
-      - "läuft {program} [noch|schon] auf <m>"
-      - "läuft auf <m> [noch|schon] {program}"
-      - "ist {program} auf <m> [noch|schon] (aktiv|gestartet|an)"
-
-  processes:
-    help: Womit eine Maschine beschäftigt ist
-    examples: [warum ist lab-1 so langsam]
-    sentences:
-      - "(warum|wieso|weshalb) ist <m> [so|sehr] (langsam|träge|beschäftigt|laut|heiß|lahm)"
-      - "was (frisst|braucht|verbraucht|belegt) [so viel|so|viel] (cpu|ram|speicher|arbeitsspeicher|leistung) <of> <m>"
-      - "welche (prozesse|programme) (laufen|sind) <of> <m> [aktiv]"
-      - "[<show>] prozesse <of> <m> [an]"
-      - "was (macht|tut) <m> [so]"
-      - "womit ist <m> beschäftigt"
-
   system:
     help: Welches System auf einer Maschine läuft
     examples: [welches Debian hat lab-1]
@@ -747,13 +688,6 @@ intents:
       - "wie (viele|viel) (kerne|cpus|prozessoren|cores) hat <m>"
       - "[<show>] (prozessor|cpu) (von|vom) <m> [an]"
       - "wie schnell ist <m>"
-
-  users:
-    help: Wer auf einer Maschine angemeldet ist
-    examples: [wer ist auf lab-1 angemeldet]
-    sentences:
-      - "(wer|ist jemand|ist wer) [ist] (auf|an|bei) <m> [angemeldet|eingeloggt|drauf]"
-      - "wer (nutzt|benutzt) <m>"
 
   remember:
     help: Etwas merken

@@ -606,14 +606,6 @@ intents:
       - "(cancel|delete|remove|stop) [that|this|my] schedule [{schedule}|<of> <m>]"
       - "cancel scheduled (reboot|restart|shutdown|update|task|run) [<of> <m>]"
 
-  program_installed:
-    help: Whether a program is installed on a machine
-    examples: [is vlc installed on lab-1]
-    sentences:
-      - "is [package|program|app|software] {program} [already|still] installed [on <m>]"
-      - "(does <m> have|has <m> [got]) [package|program|app|software] {program} [already|still] installed"
-      - "(which|what) version of {program} (is [installed] on <m>|does <m> have)"
-
   remove:
     help: Take a machine out of the cluster (asks first, and wants its name typed)
     examples: [remove lab-1]
@@ -680,62 +672,6 @@ intents:
       - "[<show>|<what>|check] [free] (memory|ram) [use|usage] <of> <m>"
       - "[<show>|<what>|check] <m> [s] (memory|ram) [use|usage]"
 
-  log:
-    help: The end of a machine's log
-    examples: [show me the log of lab-1]
-    sentences:
-      - "what (do|does) <log> [<of> <m>] say"
-      - "(any|are there any|are there|is there any) (errors|error|problems|warnings) (on|in <log> of) <m>"
-      - "[<show>|<what>|read|check|open|see] [last|latest|newest|recent|system] [lines of] <log> <of> <m>"
-      - "[<show>|<what> in|read|check|open|see] <m> [s] [system] <log>"
-      - "[<show>|read|check|see] [last|latest|newest|recent] <log>"
-      - "what (does|do) <log> <of> <m> say"
-      - "<what> in <log> <of> <m>"
-
-  updates:
-    help: Which updates a machine could get
-    examples: [is lab-1 up to date]
-    sentences:
-      - "check [<m>] for (updates|upgrades)"
-      - "(check|look|search) for (updates|upgrades) (on|for) <m>"
-      - "are there [any|new] (updates|upgrades)"
-      - "is <m> [still] (up to date|uptodate|current|outdated|out of date)"
-      - "(are there|is there|any|do we have) [any|new|more] (updates|update|upgrades) [available|waiting|pending] (for|on) <m>"
-      - "(which|what) (updates|upgrades) (are there|are available|are waiting|are pending|are missing) (for|on) <m>"
-      - "does <m> (need|have|want) [any|new|some] (updates|update|upgrades|updating|upgrade)"
-      - "(which|what) (packages|programs) (can|could|should|must) be (updated|upgraded) on <m>"
-      - "(show|list|display|print) [me|us] (updates|upgrades) (for|of|on) <m>"
-
-  services:
-    help: Which services of a machine have failed
-    examples: [which services failed on lab-1]
-    sentences:
-      - "(which|what) services (failed|have failed|are failing|are broken|are down|do not run|are not running) <of> <m>"
-      - "(are|do) [all] services <of> <m> (ok|okay|fine|running|run|work|working|healthy|up)"
-      - "[<show>] (failed|broken) services <of> <m>"
-
-  service:
-    help: Whether a service runs on a machine
-    examples: [is nginx running on lab-1]
-    sentences:
-      - "is {program} [still] (running|active|up|started|alive|on) on <m>"
-      - "does {program} [still] run on <m>"
-      - "does <m> run {program}"
-      - "is <m> running {program}"
-
-  processes:
-    help: What keeps a machine busy
-    examples: [why is lab-1 so slow]
-    sentences:
-      - "[<show>|<what>] (cpu|processor) (usage|load|use) <of> <m>"
-      - "why is <m> (so|very|that|really) (slow|busy|loud|hot|sluggish|laggy)"
-      - "why is <m> (slow|busy|loud|hot|sluggish|laggy)"
-      - "<what> (using|eating|hogging|taking|making) [up] [all|so much|most] (cpu|memory|ram|processor|load) <of> <m>"
-      - "<what> <m> (busy with|doing|working on)"
-      - "(which|what) (processes|programs|tasks) (are running|run|are active) on <m>"
-      - "[<show>] [running|top] processes <of> <m>"
-      - "(top|htop) (on|of) <m>"
-
   system:
     help: Which system a machine runs
     examples: [which Debian is on lab-1]
@@ -752,13 +688,6 @@ intents:
       - "how many (cores|cpus|processors|threads) (does <m> have|has <m> [got]|are in <m>)"
       - "[<show>|<what>] (cpu|processor) (of|in) <m>"
       - "how fast is <m>"
-
-  users:
-    help: Who is logged in on a machine
-    examples: [who is logged in on lab-1]
-    sentences:
-      - "(who is|who's|whos|is (somebody|someone|anybody|anyone)) (logged in|logged on|logged into|working|on) [on|to|at|in] <m>"
-      - "(who|is anybody) (uses|is using|using) <m>"
 
   remember:
     help: Remember something

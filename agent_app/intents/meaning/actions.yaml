@@ -29,7 +29,7 @@ actions:
 
 # Only these may follow from a question, a negation or a report. All others count as changes.
 read_only:
-  [query, troubleshoot, manual, processes, log, service, program_installed, todo, approvals, schedules,
+  [query, troubleshoot, manual, todo, approvals, schedules,
    list_runs, live_runs, failed_runs, explain_failure, waiting_pcs, cluster, cluster_capacity, cluster_jobs,
    cluster_logs, experts, snapshots, keys, help, create_key, transfer_snapshot, plan_experts, none]
 

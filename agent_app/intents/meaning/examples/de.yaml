@@ -44,31 +44,6 @@ intents:
        wo stelle ich die Zeitzone ein, ich bekomme den Fehler permission denied was tun, wie mache ich ein Backup,
        wie plane ich regelmäßige Updates]
 
-  processes:
-    label: Die größten Prozesse auf {machine} zeigen
-    examples:
-      [welche Prozesse laufen auf lab-1, was frisst die CPU auf lab-1,
-       welcher Prozess braucht auf lab-1 den meisten Speicher, was lastet lab-1 so aus,
-       zeig die Top Prozesse von lab-1, was verbraucht auf lab-1 so viel RAM]
-
-  log:
-    label: Das Systemprotokoll von {machine} zeigen
-    examples:
-      [zeig mir das Log von lab-1, was steht im Journal von lab-1, Systemprotokoll von lab-1,
-       die letzten Logzeilen von lab-1, ich will die Logs von lab-1 sehen, Systemlog von lab-1 anzeigen]
-
-  service:
-    label: Prüfen, ob {program} auf {machine} läuft
-    examples:
-      [läuft nginx auf lab-1, ist der Dienst nginx auf lab-1 aktiv, prüf ob nginx auf lab-1 noch läuft,
-       Status von nginx auf lab-1, ist nginx auf lab-1 gestartet, läuft auf lab-1 der nginx Dienst]
-
-  program_installed:
-    label: Prüfen, ob {program} auf {machine} installiert ist
-    examples:
-      [ist htop auf lab-1 installiert, hat lab-1 htop, gibt es htop auf lab-1, ist auf lab-1 schon htop drauf,
-       schau ob htop auf lab-1 vorhanden ist, haben wir htop auf lab-1]
-
   todo:
     label: Die offenen Aufgaben zeigen
     examples:

@@ -100,39 +100,6 @@ intents:
        dpkg was interrupted you must manually run dpkg, what does this error mean failed to place allocation,
        temporary failure resolving the mirror, iPXE says nothing to boot]
 
-  processes:
-    label: Show the busiest processes on {machine}
-    examples:
-      [what is hogging the CPU on lab-1, top processes on lab-1, which process uses the most memory on lab-1,
-       what's eating all the RAM on lab-1, show the process list of lab-1, what is keeping lab-1 busy,
-       which programs are running on lab-1, any runaway process on lab-1, biggest memory hogs on lab-1,
-       what's using the processor on lab-1, show me top for lab-1, who is burning CPU on lab-1,
-       what's chewing up resources on lab-1]
-
-  log:
-    label: Show the system log of {machine}
-    examples:
-      [pull up the journal of lab-1, let me see the logs from lab-1, tail the syslog on lab-1,
-       what has lab-1 been logging, anything in the system log of lab-1, last log lines of lab-1, lab-1 logs,
-       recent log entries on lab-1, any errors in lab-1's journal, what do the logs on lab-1 say,
-       latest system messages from lab-1]
-
-  service:
-    label: Check whether {program} runs on {machine}
-    examples:
-      [is nginx up on lab-1, check whether nginx is running on lab-1, status of the nginx service on lab-1,
-       is the nginx daemon active on lab-1, does lab-1 have nginx running, is nginx still alive on lab-1,
-       did nginx start on lab-1, has nginx stopped on lab-1, nginx status lab-1, see if nginx is working on lab-1,
-       is lab-1 running nginx, what state is nginx in on lab-1]
-
-  program_installed:
-    label: Check whether {program} is installed on {machine}
-    examples:
-      [does lab-1 have htop, do we have htop on lab-1, is htop on lab-1, check if htop is installed on lab-1,
-       has lab-1 got htop, is htop available on lab-1, is the htop package present on lab-1,
-       is there htop on lab-1 already, what version of htop is on lab-1, did htop get installed on lab-1,
-       htop installed on lab-1]
-
   todo:
     label: Show the open to-do items
     examples:

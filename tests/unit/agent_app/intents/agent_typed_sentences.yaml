@@ -422,7 +422,7 @@ exactly:
   - {said: "is vlc installed on lab-2?", intent: program_installed,
      arguments: {machine: lab-2, package: vlc}}
   - {said: "does gandalf have docker installed", intent: program_installed,
-     arguments: {machine: gandalf, package: docker}}
+     arguments: {machine: gandalf, package: docker.io}}
   - {said: "ist cowsay auf lab-2 installiert?", intent: program_installed,
      arguments: {machine: lab-2, package: cowsay}}
   - {said: konfiguriere lab-2, intent: provision, arguments: {machine: lab-2}}

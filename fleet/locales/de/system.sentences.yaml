@@ -1,0 +1,44 @@
+# The format is in docs/agent-developing.md. The paraphrases are model-written.
+intents:
+  services:
+    help: Welche Dienste einer Maschine gescheitert sind
+    examples: [welche Dienste sind auf lab-1 gescheitert]
+    sentences:
+      - "welche dienste (sind|laufen) <of> <m> (gescheitert|kaputt|ausgefallen|fehlgeschlagen|nicht)"
+      - "(laufen|sind) alle dienste <of> <m> [in ordnung|ok|gut]"
+      - "[<show>] (gescheiterte|gescheiterten|kaputte|kaputten|fehlgeschlagene) dienste <of> <m> [an]"
+
+  service:
+    help: Ob ein Dienst auf einer Maschine läuft
+    examples: [läuft nginx auf lab-1]
+    sentences:
+      - "läuft {service} [noch|schon] auf <m>"
+      - "läuft auf <m> [noch|schon] {service}"
+      - "ist {service} auf <m> [noch|schon] (aktiv|gestartet|an)"
+    label: Prüfen, ob {service} auf {machine} läuft
+    paraphrases:
+      [läuft nginx auf lab-1, ist der Dienst nginx auf lab-1 aktiv, prüf ob nginx auf lab-1 noch läuft,
+       Status von nginx auf lab-1, ist nginx auf lab-1 gestartet, läuft auf lab-1 der nginx Dienst]
+
+  processes:
+    help: Womit eine Maschine beschäftigt ist
+    examples: [warum ist lab-1 so langsam]
+    sentences:
+      - "(warum|wieso|weshalb) ist <m> [so|sehr] (langsam|träge|beschäftigt|laut|heiß|lahm)"
+      - "was (frisst|braucht|verbraucht|belegt) [so viel|so|viel] (cpu|ram|speicher|arbeitsspeicher|leistung) <of> <m>"
+      - "welche (prozesse|programme) (laufen|sind) <of> <m> [aktiv]"
+      - "[<show>] prozesse <of> <m> [an]"
+      - "was (macht|tut) <m> [so]"
+      - "womit ist <m> beschäftigt"
+    label: Die größten Prozesse auf {machine} zeigen
+    paraphrases:
+      [welche Prozesse laufen auf lab-1, was frisst die CPU auf lab-1,
+       welcher Prozess braucht auf lab-1 den meisten Speicher, was lastet lab-1 so aus,
+       zeig die Top Prozesse von lab-1, was verbraucht auf lab-1 so viel RAM]
+
+  users:
+    help: Wer auf einer Maschine angemeldet ist
+    examples: [wer ist auf lab-1 angemeldet]
+    sentences:
+      - "(wer|ist jemand|ist wer) [ist] (auf|an|bei) <m> [angemeldet|eingeloggt|drauf]"
+      - "wer (nutzt|benutzt) <m>"

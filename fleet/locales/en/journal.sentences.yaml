@@ -1,0 +1,20 @@
+# The format is in docs/agent-developing.md. The paraphrases are model-written.
+intents:
+  log:
+    tool: read_journal
+    help: The end of a machine's log
+    examples: [show me the log of lab-1]
+    sentences:
+      - "what (do|does) <log> [<of> <m>] say"
+      - "(any|are there any|are there|is there any) (errors|error|problems|warnings) (on|in <log> of) <m>"
+      - "[<show>|<what>|read|check|open|see] [last|latest|newest|recent|system] [lines of] <log> <of> <m>"
+      - "[<show>|<what> in|read|check|open|see] <m> [s] [system] <log>"
+      - "[<show>|read|check|see] [last|latest|newest|recent] <log>"
+      - "what (does|do) <log> <of> <m> say"
+      - "<what> in <log> <of> <m>"
+    label: Show the system log of {machine}
+    paraphrases:
+      [pull up the journal of lab-1, let me see the logs from lab-1, tail the syslog on lab-1,
+       what has lab-1 been logging, anything in the system log of lab-1, last log lines of lab-1, lab-1 logs,
+       recent log entries on lab-1, any errors in lab-1's journal, what do the logs on lab-1 say,
+       latest system messages from lab-1]

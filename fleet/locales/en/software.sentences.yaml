@@ -1,0 +1,31 @@
+# The format is in docs/agent-developing.md. The paraphrases are model-written.
+intents:
+  program_installed:
+    tool: package_installed
+    help: Whether a program is installed on a machine
+    examples: [is vlc installed on lab-1]
+    sentences:
+      - "is [package|program|app|software] {package} [already|still] installed [on <m>]"
+      - "(does <m> have|has <m> [got]) [package|program|app|software] {package} [already|still] installed"
+      - "(which|what) version of {package} (is [installed] on <m>|does <m> have)"
+    label: Check whether {package} is installed on {machine}
+    paraphrases:
+      [does lab-1 have htop, do we have htop on lab-1, is htop on lab-1, check if htop is installed on lab-1,
+       has lab-1 got htop, is htop available on lab-1, is the htop package present on lab-1,
+       is there htop on lab-1 already, what version of htop is on lab-1, did htop get installed on lab-1,
+       htop installed on lab-1]
+
+  updates:
+    tool: list_updates
+    help: Which updates a machine could get
+    examples: [is lab-1 up to date]
+    sentences:
+      - "check [<m>] for (updates|upgrades)"
+      - "(check|look|search) for (updates|upgrades) (on|for) <m>"
+      - "are there [any|new] (updates|upgrades)"
+      - "is <m> [still] (up to date|uptodate|current|outdated|out of date)"
+      - "(are there|is there|any|do we have) [any|new|more] (updates|update|upgrades) [available|waiting|pending] (for|on) <m>"
+      - "(which|what) (updates|upgrades) (are there|are available|are waiting|are pending|are missing) (for|on) <m>"
+      - "does <m> (need|have|want) [any|new|some] (updates|update|upgrades|updating|upgrade)"
+      - "(which|what) (packages|programs) (can|could|should|must) be (updated|upgraded) on <m>"
+      - "(show|list|display|print) [me|us] (updates|upgrades) (for|of|on) <m>"

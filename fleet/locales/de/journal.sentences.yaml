@@ -1,4 +1,6 @@
 # The format is in docs/agent-developing.md. The paraphrases are model-written.
+rules:
+  when: "([seit|von] {since}|[in|aus] letzten {since})"
 intents:
   log:
     help: Das Ende des Protokolls einer Maschine
@@ -13,3 +15,16 @@ intents:
     paraphrases:
       [zeig mir das Log von lab-1, was steht im Journal von lab-1, Systemprotokoll von lab-1,
        die letzten Logzeilen von lab-1, ich will die Logs von lab-1 sehen, Systemlog von lab-1 anzeigen]
+
+  filtered_log:
+    help: Das Protokoll einer Maschine nach Dienst, Dringlichkeit oder Zeit
+    examples: [zeig das Log von ssh auf lab-1, zeig die Fehler auf lab-1 seit gestern]
+    sentences:
+      - "(<show>|lies) {unit} <log> <of> <m> [<when>] [an]"
+      - "[<show>|lies] <log> (von|vom dienst) {unit} <of> <m> [<when>] [an]"
+      - "(<show>|lies) {priority} [von {unit}] [im <log>] <of> <m> [<when>] [an]"
+      - "(gibt|gab) es ([<when>] {priority} [im <log>] <of> <m>|{priority} [im <log>] <of> <m> <when>)"
+      - "[<show>|lies] <log> <of> <m> <when> [an]"
+    words:
+      priority: {fehler: err, warnungen: warning}
+      since: {heute: today, gestern: yesterday, stunde: 1h, woche: 7d}

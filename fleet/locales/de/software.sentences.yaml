@@ -23,5 +23,13 @@ intents:
       - "ist <m> [noch] (aktuell|veraltet|up to date|auf (neuesten|neustem|neuestem|aktuellen|aktuellem) stand)"
       - "gibt es [neue|noch] (updates|aktualisierungen|update) (für|auf) <m>"
       - "welche (updates|aktualisierungen) (gibt es|fehlen|stehen an|warten) (für|auf|bei) <m>"
+      - "(gibt es [neue|noch] sicherheitsupdates|welche sicherheitsupdates (gibt es|fehlen)) (für|auf) <m>"
       - "(braucht|hat|will) <m> [ein|eine|neue|noch] (update|updates|aktualisierung|aktualisierungen)"
       - "<show> (updates|aktualisierungen) (für|von) <m> [an]"
+
+  program_everywhere:
+    help: Welche Maschinen ein Programm haben, und in welcher Version
+    examples: [auf welchen Rechnern ist htop installiert]
+    sentences:
+      - "(wo|auf welchen (<nouns>|rechnern|computern|servern)) ist [paket|programm] {package} [überall] installiert"
+      - "welche <nouns> haben [paket|programm] {package} installiert"

@@ -7,6 +7,7 @@ intents:
       - "welche dienste (sind|laufen) <of> <m> (gescheitert|kaputt|ausgefallen|fehlgeschlagen|nicht)"
       - "(laufen|sind) alle dienste <of> <m> [in ordnung|ok|gut]"
       - "[<show>] (gescheiterte|gescheiterten|kaputte|kaputten|fehlgeschlagene) dienste <of> <m> [an]"
+      - "(<show> dienste <of> <m> [an]|welche dienste laufen auf <m>)"
 
   service:
     help: Ob ein Dienst auf einer Maschine läuft
@@ -25,7 +26,7 @@ intents:
     examples: [warum ist lab-1 so langsam]
     sentences:
       - "(warum|wieso|weshalb) ist <m> [so|sehr] (langsam|träge|beschäftigt|laut|heiß|lahm)"
-      - "was (frisst|braucht|verbraucht|belegt) [so viel|so|viel] (cpu|ram|speicher|arbeitsspeicher|leistung) <of> <m>"
+      - "was (frisst|braucht|verbraucht|belegt) [so viel|so|viel] (cpu|leistung) <of> <m>"
       - "welche (prozesse|programme) (laufen|sind) <of> <m> [aktiv]"
       - "[<show>] prozesse <of> <m> [an]"
       - "was (macht|tut) <m> [so]"
@@ -35,6 +36,13 @@ intents:
       [welche Prozesse laufen auf lab-1, was frisst die CPU auf lab-1,
        welcher Prozess braucht auf lab-1 den meisten Speicher, was lastet lab-1 so aus,
        zeig die Top Prozesse von lab-1, was verbraucht auf lab-1 so viel RAM]
+
+  processes_by_memory:
+    help: Was den Arbeitsspeicher einer Maschine belegt
+    examples: [was frisst so viel RAM auf lab-1]
+    sentences:
+      - "was (frisst|braucht|verbraucht|belegt) [so viel|so|viel] (ram|speicher|arbeitsspeicher) <of> <m>"
+      - "(was|welcher prozess) (frisst|braucht|verbraucht|belegt) auf <m> (so viel|meisten) (ram|speicher|arbeitsspeicher)"
 
   users:
     help: Wer auf einer Maschine angemeldet ist

@@ -1,4 +1,6 @@
 # The format is in docs/agent-developing.md. The paraphrases are model-written.
+rules:
+  when: "([since|from] {since}|(in|from|of|for) (last|past) {since})"
 intents:
   log:
     tool: read_journal
@@ -18,3 +20,18 @@ intents:
        what has lab-1 been logging, anything in the system log of lab-1, last log lines of lab-1, lab-1 logs,
        recent log entries on lab-1, any errors in lab-1's journal, what do the logs on lab-1 say,
        latest system messages from lab-1]
+
+  filtered_log:
+    tool: read_journal
+    help: A machine's log by service, priority or time
+    examples: [show the ssh log of lab-1, show the errors on lab-1 since yesterday]
+    sentences:
+      - "(<show>|read|check) {unit} <log> <of> <m> [<when>]"
+      - "[<show>|read|check] <log> (of|for) [service] {unit} <of> <m> [<when>]"
+      - "(<show>|read|check) {priority} [(of|from) {unit}] [in <log>] <of> <m> [<when>]"
+      - "(any|are there [any]|were there [any]) {priority} [in <log>] <of> <m> <when>"
+      - "[<show>|read|check] <log> <of> <m> <when>"
+      - "what (did|has) {unit} (log|logged) on <m> [<when>]"
+    words:
+      priority: {errors: err, warnings: warning}
+      since: {hour: 1h, day: 1d, week: 7d}

@@ -26,6 +26,17 @@ intents:
       - "is <m> [still] (up to date|uptodate|current|outdated|out of date)"
       - "(are there|is there|any|do we have) [any|new|more] (updates|update|upgrades) [available|waiting|pending] (for|on) <m>"
       - "(which|what) (updates|upgrades) (are there|are available|are waiting|are pending|are missing) (for|on) <m>"
+      - "((are there|is there) [any]|any|which|<show>) security (update|updates) [are] [available|waiting|pending|missing] (for|on) <m>"
+      - "(which|what) packages are (held|held back|on hold) on <m>"
       - "does <m> (need|have|want) [any|new|some] (updates|update|upgrades|updating|upgrade)"
       - "(which|what) (packages|programs) (can|could|should|must) be (updated|upgraded) on <m>"
       - "(show|list|display|print) [me|us] (updates|upgrades) (for|of|on) <m>"
+
+  program_everywhere:
+    tool: package_installed
+    arguments: {machine: all}
+    help: Which machines have a program, and in which version
+    examples: [which machines have htop installed]
+    sentences:
+      - "(which|what) <nouns> have [package|program] {package} installed"
+      - "(where|on which <nouns>) is [package|program] {package} installed"

@@ -7,7 +7,8 @@ intents:
     sentences:
       - "(which|what) services (failed|have failed|are failing|are broken|are down|do not run|are not running) <of> <m>"
       - "(are|do) [all] services <of> <m> (ok|okay|fine|running|run|work|working|healthy|up)"
-      - "[<show>] (failed|broken) services <of> <m>"
+      - "[<show>] [failed|broken|running|all] services <of> <m>"
+      - "(which|what) services (run|are running) on <m>"
 
   service:
     tool: list_services
@@ -33,7 +34,7 @@ intents:
       - "[<show>|<what>] (cpu|processor) (usage|load|use) <of> <m>"
       - "why is <m> (so|very|that|really) (slow|busy|loud|hot|sluggish|laggy)"
       - "why is <m> (slow|busy|loud|hot|sluggish|laggy)"
-      - "<what> (using|eating|hogging|taking|making) [up] [all|so much|most] (cpu|memory|ram|processor|load) <of> <m>"
+      - "<what> (using|eating|hogging|taking|making) [up] [all|so much|most] (cpu|processor|load) <of> <m>"
       - "<what> <m> (busy with|doing|working on)"
       - "(which|what) (processes|programs|tasks) (are running|run|are active) on <m>"
       - "[<show>] [running|top] processes <of> <m>"
@@ -45,6 +46,15 @@ intents:
        which programs are running on lab-1, any runaway process on lab-1, biggest memory hogs on lab-1,
        what's using the processor on lab-1, show me top for lab-1, who is burning CPU on lab-1,
        what's chewing up resources on lab-1]
+
+  processes_by_memory:
+    tool: list_processes
+    arguments: {by: memory}
+    help: What uses a machine's memory
+    examples: [what is using the memory on lab-1]
+    sentences:
+      - "<what> (using|eating|hogging|taking) [up] [all|so much|most] (memory|ram) <of> <m>"
+      - "(which|what) (process|processes|program|programs) (use|uses) most (memory|ram) <of> <m>"
 
   users:
     tool: list_logins

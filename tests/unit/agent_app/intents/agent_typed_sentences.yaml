@@ -312,9 +312,10 @@ understood:
     - "cpu load on lab-1"
     - why is lab-1 so slow
     - why is it so slow
-    - what is using all the memory on lab-1
     - warum ist lab-1 so langsam
     - warum ist lab-1 so lansgam
+  processes_by_memory:
+    - what is using all the memory on lab-1
   services:
     - which services failed on lab-1
     - welche dienste sind auf lab-1 gescheitert
@@ -423,6 +424,14 @@ exactly:
      arguments: {machine: lab-2, package: vlc}}
   - {said: "does gandalf have docker installed", intent: program_installed,
      arguments: {machine: gandalf, package: docker.io}}
+  - {said: "show warnings from cron on lab-1 in the last hour", intent: filtered_log,
+     arguments: {machine: lab-1, unit: cron, priority: warning, since: 1h}}
+  - {said: "zeig die Fehler auf lab-1 seit gestern", intent: filtered_log,
+     arguments: {machine: lab-1, priority: err, since: yesterday}}
+  - {said: "show me /etc/NetworkManager/NetworkManager.conf on lab-1", intent: file,
+     arguments: {machine: lab-1, path: /etc/NetworkManager/NetworkManager.conf}}
+  - {said: "can lab-1 reach lab-2 on port 22", intent: reach,
+     arguments: {machine: lab-1, host: lab-2, port: 22}}
   - {said: "ist cowsay auf lab-2 installiert?", intent: program_installed,
      arguments: {machine: lab-2, package: cowsay}}
   - {said: konfiguriere lab-2, intent: provision, arguments: {machine: lab-2}}

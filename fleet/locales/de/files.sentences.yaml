@@ -1,0 +1,28 @@
+# The format is in docs/agent-developing.md. The paraphrases are model-written.
+intents:
+  space:
+    help: Was die Platten einer Maschine füllt
+    examples: [was füllt die Platte von lab-1, was belegt so viel Platz in /var auf lab-1]
+    sentences:
+      - "was füllt ((platte|platten|festplatte) <of> <m>|{folder} auf <m>)"
+      - "was (belegt|braucht|frisst|verbraucht) [so viel|ganzen|meisten] (platz|speicherplatz|plattenplatz) [in {folder}] <of> <m>"
+      - "was (belegt|braucht|frisst|verbraucht) auf <m> [in {folder}] [so viel|ganzen|meisten] (platz|speicherplatz|plattenplatz)"
+      - "[<show>|was sind] (größte|größten) (dateien|ordner|verzeichnisse) [in {folder}] <of> <m> [an]"
+    label: Zeigen, was die Platten von {machine} füllt
+    paraphrases:
+      [was füllt die Platte von lab-1, such die größten Ordner auf lab-1, wo ist der ganze Platz auf lab-1 hin,
+       gibt es riesige Dateien auf lab-1, welche Verzeichnisse sind auf lab-1 so groß]
+
+  file:
+    help: Eine Datei auf einer Maschine lesen
+    examples: [zeig mir /etc/fstab auf lab-1]
+    sentences:
+      - "(<show>|lies|öffne) [inhalt [von]] [datei|ordner] {path} <of> <m> [an|vor]"
+      - "was (steht|ist|liegt) (in|im) [datei|ordner] {path} <of> <m>"
+      - "was (steht|ist|liegt) auf <m> (in|im) [datei|ordner] {path}"
+
+  file_end:
+    help: Das Ende einer Datei auf einer Maschine lesen
+    examples: [zeig das Ende von /proc/mounts auf lab-1]
+    sentences:
+      - "[<show>|lies] (ende|letzten zeilen|letzte zeilen) [von] [datei] {path} <of> <m> [an|vor]"

@@ -113,6 +113,7 @@ SHARED = {
     "test_runs_kept": "prefect",
     "test_scheduler": "prefect",
     "test_views": "prefect",
+    "test_apt_and_systemd": "flows",
     "test_flows": "flows",
     "test_flow_faults": "flows",
     "test_operations": "flows",

@@ -39,8 +39,8 @@ def disturbance_of(argv: Sequence[str]) -> Disturbance:
     """What well-known commands disturb, also in a short script. Others pass for harmless. Pure."""
     found, outage = dict.fromkeys(_FIELDS, tuple[str, ...]()), None
     for words in _simple_commands(argv):
-        line = " ".join(words)
-        if down := _OUTAGE.match(line):
+        line, is_cancellation = " ".join(words), list(argv[-2:]) == ["shutdown", "-c"]
+        if (down := _OUTAGE.match(line)) and not is_cancellation:
             outage = "reboot" if down[2] or "-r" in words else "off"
         for field, pattern in _FIELDS.items():
             found[field] += tuple(words[1:]) if re.match(pattern, line) else ()

@@ -77,7 +77,7 @@ for name; do
         *) [ -z "$(ls /var/lib/apt/lists/*Packages* 2>/dev/null)" ] || unknown "$name" ;;
     esac
 done
-[ $# = 0 ] || {_SIMULATE} --allow-remove-essential remove -- "$@"
+[ $# = 0 ] || {_SIMULATE} remove -- "$@"
 """
 # Lists from the last hour get the first try. With others, nothing that was not checked may go.
 _INSTALL = f"""

@@ -15,7 +15,7 @@ _SHOW = """
 systemctl show -p Id,LoadState,ActiveState,SubState,Result \
     -p InvocationID,Conflicts,TriggeredBy,SuccessAction,RefuseManualStart,RefuseManualStop \
     -- "$1" || exit
-echo "Enabled=$(systemctl is-enabled -- "$1" 2>/dev/null)"
+echo "Enabled=$(systemctl is-enabled -- "$(systemctl show --value -p Id -- "$1")" 2>/dev/null)"
 """
 # A stop or restart spreads to the units that require this one, or are bound to it or part of it.
 _DEPENDENTS = """
@@ -61,6 +61,19 @@ class Unit:
         return self["ActiveState"] in {"inactive", "failed"}
 
     @property
+    def starts_at_boot(self) -> bool:
+        return self["Enabled"] in {"enabled", "enabled-runtime"}
+
+    def cannot_be(self, *, enabled: bool) -> str:
+        """Why it cannot be enabled or disabled; see `is-enabled` in systemctl(1)."""
+        state = self["Enabled"].removesuffix("-runtime")
+        if state == "masked":
+            return state if enabled else ""
+        if state in {"enabled", "disabled", "linked", "indirect", "generated"}:
+            return ""
+        return state or "invalid"
+
+    @property
     def after_start(self) -> str:
         """How a start ended: "runs", "finished", "condition", "crashes" or "failed"."""
         is_another = self["First"] not in {"", self["InvocationID"]} and not self.is_stopped
@@ -80,6 +93,11 @@ def full_name(service: str) -> str:
 
 def show(unit: str) -> list[str]:
     return ["sh", "-c", _SHOW + _DEPENDENTS, "sh", unit]
+
+
+def changed(verb: str, unit: str) -> list[str]:
+    """Stop, enable or disable a unit, and show it."""
+    return ["sh", "-c", f'systemctl "$2" -- "$1" >&2 || exit{_SHOW}', "sh", unit, verb]
 
 
 def watched(verb: str, unit: str) -> list[str]:

@@ -22,3 +22,17 @@ service-not-running = { $service } läuft nicht: { $cause ->
        *[other] Der Dienst ist fehlgeschlagen
     }.
 result-service-finished = { $detail } ist auf { $machine } gelaufen und hat ohne Fehler geendet.
+operation-start-service = Den Dienst { $service } auf { $machines } starten
+operation-stop-service = Den Dienst { $service } auf { $machines } stoppen
+operation-enable-service = Den Dienst { $service } auf { $machines } mit dem Rechner starten lassen
+operation-disable-service = Den Dienst { $service } auf { $machines } nicht mehr mit dem Rechner starten lassen
+result-started = { $detail } läuft auf { $machine }.
+result-already-running = { $detail } lief schon auf { $machine }.
+result-stopped = { $detail } ist auf { $machine } gestoppt.
+result-already-stopped = { $detail } war auf { $machine } schon gestoppt.
+result-enabled = { $detail } startet auf { $machine } jetzt mit dem Rechner.
+result-already-enabled = { $detail } startet auf { $machine } schon mit dem Rechner.
+result-disabled = { $detail } startet auf { $machine } nicht mehr mit dem Rechner.
+result-already-disabled = { $detail } startete auf { $machine } schon vorher nicht mit dem Rechner.
+result-note-starts-at-boot = Beim nächsten Hochfahren startet der Dienst wieder, wenn du ihn nicht deaktivierst.
+result-note-triggered = { $detail } kann ihn wieder starten.

@@ -22,3 +22,17 @@ service-not-running = { $service } does not run: { $cause ->
        *[other] it has failed
     }.
 result-service-finished = { $detail } has run on { $machine }, and has ended without an error.
+operation-start-service = Start the service { $service } on { $machines }
+operation-stop-service = Stop the service { $service } on { $machines }
+operation-enable-service = Let the service { $service } start at boot on { $machines }
+operation-disable-service = Keep the service { $service } from starting at boot on { $machines }
+result-started = { $detail } is running on { $machine }.
+result-already-running = { $detail } was already running on { $machine }.
+result-stopped = { $detail } has stopped on { $machine }.
+result-already-stopped = { $detail } was already stopped on { $machine }.
+result-enabled = { $detail } now starts at boot on { $machine }.
+result-already-enabled = { $detail } already starts at boot on { $machine }.
+result-disabled = { $detail } no longer starts at boot on { $machine }.
+result-already-disabled = { $detail } already does not start at boot on { $machine }.
+result-note-starts-at-boot = It starts again at the next boot, unless you disable it.
+result-note-triggered = { $detail } can start it again.

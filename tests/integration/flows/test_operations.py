@@ -122,17 +122,28 @@ def test_a_terminal_counts_as_a_login(fleet: Operations) -> None:
 
 
 @pytest.mark.long
-def test_packages_are_removed_unless_muster_needs_them(fleet: Operations) -> None:
+def test_the_flow_guards_a_run_that_had_no_preview(fleet: Operations) -> None:
     pattern = fleet.run("install-packages", ONE, packages=["tre.+"])
     assert "There is no package tre.+" in pattern.message
-    assert ["installed"] == fleet.run("install-packages", ONE, packages=["tree"]).outcomes
-    assert [ONE] == fleet.open_entries(pattern.id)
-    assert ["already-installed"] == fleet.run("install-packages", ONE, packages=["tree"]).outcomes
-    removed = fleet.run("remove-packages", ONE, TWO, packages=["tree"])
-    assert ["removed", "not-installed"] == removed.outcomes
-    assert "tree" not in fleet.machine(ONE).packages
-    refused = fleet.run("remove-packages", ONE, packages=["openssh-client"])
-    assert "removes openssh-client, openssh-server on pc-1" in refused.message
+    refused = fleet.run("remove-packages", ONE, packages=["libwrap0"], force=True)
+    assert "removes openssh-server on pc-1" in refused.message
+    assert systemd.is_on(Shell(fleet.settings, fleet.machine(ONE)))
+
+
+def test_a_missed_power_off_yields_to_the_wake_after_it(fleet: Operations, stage: Stage) -> None:
+    def run_due(flow: str, minutes_ago: int) -> list[str]:
+        due = datetime.now(UTC) - timedelta(minutes=minutes_ago)
+        order = {
+            "parameters": {"machines": [TWO]},
+            "state": {"type": "SCHEDULED", "state_details": {"scheduled_time": due.isoformat()}},
+        }
+        deployment = stage.api("GET", f"/deployments/name/{flow}/{flow}")["id"]
+        made = stage.api("POST", f"/deployments/{deployment}/create_flow_run", order)
+        return fleet.end_of(made["id"]).outcomes
+
+    assert ["already-on"] == run_due("wake-machines", 0)
+    assert ["superseded"] == run_due("power-off-machines", 1)
+    assert systemd.is_on(Shell(fleet.settings, fleet.machine(TWO)))
 
 
 # Like Debian's kernel: version 2 of a metapackage depends on a package with a new name.

@@ -1,0 +1,204 @@
+"""Operations against the states of real apt, dpkg and systemd, on one laboratory machine.
+
+They are previewed and performed in this process. test_operations.py runs them through Prefect.
+"""
+
+import pytest
+
+from catalogue.entries import operations
+from catalogue.parameters import values_in
+from catalogue.requests import examine
+from fleet.errors import ConfigurationFailed, InvalidRequest
+from flows.runtime.runs import Run
+from flows.steps.actors import MachineActor
+from flows.steps.records import Records
+from tasks.machines import systemd
+from tests.support.laboratory import inside
+from tests.support.operations import enrolled
+
+pytestmark = [pytest.mark.root, pytest.mark.timeout(900)]
+
+PC = "pc-states"
+# A small repository instead of Debian's, so that apt is quick.
+SET_UP = r"""
+mkdir -p /srv/repo && cd /srv/repo
+build() {
+    name=$1 version=$2; shift 2; root=/tmp/$name-$version; mkdir -p $root/DEBIAN
+    printf '%s\n' "Package: $name" "Version: $version" 'Architecture: all' 'Description: a test' \
+        'Maintainer: a test <root@localhost>' "$@" >$root/DEBIAN/control
+    [ $name != broken ] || { printf '#!/bin/sh\nexit 1' >$root/DEBIAN/postinst; chmod +x $root/DEBIAN/postinst; }
+    dpkg-deb -Znone --build $root ${name}_$version.deb
+    cat $root/DEBIAN/control >>Packages
+    printf 'Filename: ./%s\nSize: %s\nSHA256: %.64s\n\n' ${name}_$version.deb \
+        $(stat -c %s ${name}_$version.deb) $(sha256sum ${name}_$version.deb | cut -c -64) >>Packages
+}
+build plain 1 'Provides: virtual-one'; build rival 1 'Conflicts: plain'; build broken 1
+build other-sshd 1 'Conflicts: openssh-server'; build needy 1 'Depends: absent'
+build held 1; build held 2; build kept 1; build kept 2 'Conflicts: old'; build old 1
+build fresh 1; build fresh 2; build unpacked 1
+dpkg --install held_1.deb kept_1.deb old_1.deb fresh_1.deb; apt-mark hold held
+rm -rf /etc/apt/sources.list /etc/apt/sources.list.d/* /var/lib/apt/lists/*
+echo 'deb [trusted=yes] file:/srv/repo ./' >/etc/apt/sources.list
+unit() {
+    name=$1; shift; printf '%s\n' "$@" '[Install]' WantedBy=multi-user.target >/etc/systemd/system/$name.service
+}
+unit steady '[Service]' 'ExecStart=/bin/sleep infinity'
+unit failing '[Service]' 'ExecStart=/bin/sh -c "echo out of tape; exit 1"'
+unit looping '[Service]' 'ExecStart=/bin/sleep 0.7' Restart=always
+unit once '[Service]' Type=oneshot ExecStart=/bin/true
+unit picky '[Unit]' ConditionPathExists=/absent '[Service]' 'ExecStart=/bin/sleep infinity'
+unit base '[Service]' 'ExecStart=/bin/sleep infinity'
+unit invalid '[Service]'
+ln -s /dev/null /etc/systemd/system/masked.service
+mkdir /etc/systemd/system/ssh.service.d; printf '[Unit]\nRequires=base.service' >/etc/systemd/system/ssh.service.d/a.conf
+systemctl daemon-reload; systemctl start base
+"""  # noqa: E501
+
+
+class ActorWithoutPrefect(MachineActor):
+    def step(self, name, call, *, retry=False):
+        return call()
+
+
+@pytest.fixture(scope="module")
+def fleet(stage):
+    with enrolled(stage, PC) as made:
+        inside(made.settings, PC, "sh", "-ec", SET_UP)
+        yield made
+
+
+@pytest.fixture
+def preview(fleet):
+    def examined(name, **given):
+        arguments = {"machine": PC, **given}
+        return examine(fleet.settings, [fleet.machine(PC)], operations()[name], arguments)
+
+    return examined
+
+
+@pytest.fixture
+def perform(fleet):
+    def performed(name, **given):
+        operation, run = operations()[name], Run("test", fleet.settings, Records(fleet.registry))
+        actor = ActorWithoutPrefect(run, fleet.machine(PC), "the test", is_control_node=False)
+        steps = operation.steps(actor.shell, **values_in(operation.parameters, given))
+        next(steps)
+        with pytest.raises(StopIteration) as end:
+            steps.send(actor)
+        return end.value.value
+
+    return performed
+
+
+@pytest.mark.parametrize(
+    ("name", "given", "cause"),
+    [
+        ("install-packages", {"package": "htpo"}, "There is no package htpo"),
+        ("install-packages", {"package": "pla.n"}, "There is no package pla.n"),
+        ("install-packages", {"package": "virtual-one"}, "is a virtual package"),
+        ("install-packages", {"package": "needy"}, "apt cannot do this"),
+        ("install-packages", {"package": "held"}, "Held packages were changed"),
+        ("install-packages", {"package": "other-sshd"}, "Refused. This removes openssh-server"),
+        ("remove-packages", {"package": "libwrap0"}, "Refused. This removes openssh-server"),
+        ("remove-packages", {"package": "htpo"}, "There is no package htpo"),
+        ("remove-packages", {"package": "sed"}, "Essential packages were removed"),
+        ("restart-service", {"service": "ngnix"}, "has no service ngnix"),
+        ("restart-service", {"service": "reboot.target"}, "has no service"),
+        ("start-service", {"service": "masked"}, "it is masked"),
+        ("start-service", {"service": "invalid"}, "unit file is missing or invalid"),
+        ("enable-service", {"service": "systemd-journald"}, "other units start it"),
+        ("stop-service", {"service": "sshd"}, "Refused. This stops ssh"),
+        ("stop-service", {"service": "base"}, "Refused. This stops ssh"),
+    ],
+)
+def test_what_cannot_work_is_refused_in_the_preview(preview, name, given, cause):
+    with pytest.raises(InvalidRequest, match=cause):
+        preview(name, **given)
+
+
+def test_packages_are_installed_and_removed_once(fleet, preview, perform):
+    assert "1 package: plain." in preview("install-packages", package="plain").preview()
+    assert "installed" == perform("install-packages", package="plain").outcome
+    assert "already-installed" == perform("install-packages", package="plain").outcome
+    said = perform("install-packages", package="rival").sentence()
+    assert f"rival is now installed on {PC}. That removed plain." == said
+    assert ("rival",) == fleet.machine(PC).packages
+    outcomes = [perform("remove-packages", package="rival").outcome for _ in range(2)]
+    assert (["removed", "not-installed"], ()) == (outcomes, fleet.machine(PC).packages)
+
+
+def test_half_installed_packages_are_finished_or_removed(fleet, perform):
+    inside(fleet.settings, PC, "dpkg", "--unpack", "/srv/repo/unpacked_1.deb")
+    assert "installed" == perform("install-packages", package="unpacked").outcome
+    with pytest.raises(ConfigurationFailed, match="dpkg returned an error"):
+        perform("install-packages", package="broken")
+    assert "broken" not in fleet.machine(PC).packages
+    assert "removed" == perform("remove-packages", package="broken").outcome
+    assert "" == inside(fleet.settings, PC, "dpkg", "--audit")
+
+
+def test_an_update_names_what_it_left_out_and_notices_replaced_libraries(fleet, perform):
+    library = "/usr/lib/libold.so.1"
+    script = f"cp /usr/lib/*/libz.so.1 {library}; systemd-run -E LD_PRELOAD={library} --service-type=exec sleep 600"  # noqa: E501
+    inside(fleet.settings, PC, "sh", "-ec", script)
+    uses = f"until grep -qs {library} /proc/[0-9]*/maps; do sleep 0.1; done; rm {library}"
+    inside(fleet.settings, PC, "sh", "-c", uses)
+    assert (
+        f"1 package was upgraded on {PC}, and it is not up to date. On hold: held. Kept back, "
+        "since it would remove the packages in brackets: kept (old). It needs a reboot."
+    ) == perform("update-machines").sentence()
+
+
+@pytest.mark.parametrize(
+    ("verb", "first", "second", "asked", "answer", "remembered"),
+    [
+        ("start", "started", "already-running", "ActiveState", "active", {"running": True}),
+        ("enable", "enabled", "already-enabled", "UnitFileState", "enabled", {"enabled": True}),
+        ("stop", "stopped", "already-stopped", "ActiveState", "inactive", {"running": False}),
+        (
+            "disable",
+            "disabled",
+            "already-disabled",
+            "UnitFileState",
+            "disabled",
+            {"enabled": False},
+        ),
+    ],
+)
+def test_a_service_changes_once(fleet, perform, verb, first, second, asked, answer, remembered):
+    def shown(name):
+        return inside(fleet.settings, PC, "systemctl", "show", "--value", "-p", name, "steady")
+
+    assert first == perform(f"{verb}-service", service="steady").outcome
+    process = shown("MainPID")
+    assert second == perform(f"{verb}-service", service="steady").outcome
+    assert (answer, process) == (shown(asked), shown("MainPID"))
+    kept = fleet.machine(PC).variables["common_services"]["steady.service"]
+    assert remembered.items() <= kept.items()
+
+
+@pytest.mark.parametrize(
+    ("service", "said", "log"),
+    [
+        ("failing", "failing does not run: it has failed.", "out of tape"),
+        ("looping", "restarted again and again", ""),
+        ("picky", "one of its conditions is not met", ""),
+        ("once", "has ended without an error", ""),
+    ],
+)
+def test_a_restart_says_what_is_true_a_moment_later(fleet, perform, service, said, log):
+    result = perform("restart-service", service=service)
+    inside(fleet.settings, PC, "systemctl", "stop", service)
+    assert said in result.sentence()
+    assert log in result.stderr
+    assert (service == "once") == result.ok
+
+
+def test_a_lock_on_the_shutdown_is_named(fleet):
+    shell = ActorWithoutPrefect(Run("", fleet.settings, None), fleet.machine(PC), "", False).shell
+    systemd.require_no_inhibitor(shell)
+    lock = "systemd-run systemd-inhibit --what=shutdown --who=burner --why=disc sleep 600"
+    wait = "until systemd-inhibit --list | grep -q burner; do sleep 0.1; done"
+    shell.output(["sh", "-ec", f"{lock}; {wait}"])
+    with pytest.raises(InvalidRequest, match=r"burner \(disc\) blocks the shutdown"):
+        systemd.require_no_inhibitor(shell)

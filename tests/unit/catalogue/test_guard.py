@@ -1,0 +1,220 @@
+"""Every operation against every kind of loss."""
+
+from dataclasses import replace
+from types import SimpleNamespace
+
+import pytest
+
+from catalogue import guard
+from catalogue.entries import operations
+from catalogue.guard import Situation
+from catalogue.operation import Disturbance
+from catalogue.parameters import values_in
+from catalogue.subjects.commands import disturbance_of
+from clients.cluster.workload import Snapshot
+from clients.ssh.shell import CommandResult
+from fleet.cluster.status import ClusterStatus, Member
+from fleet.errors import InvalidRequest
+from fleet.messages import LANGUAGES
+from fleet.operations.impact import Allocation
+
+OFF, REBOOT = Disturbance("off"), Disturbance("reboot")
+
+
+def situation(dead="", servers="abc", running=(), **more) -> Situation:
+    members = tuple(
+        Member(
+            name=name,
+            is_server=name in servers,
+            votes=name in servers,
+            is_alive=name not in dead,
+            runs_jobs=True,
+        )
+        for name in "abcd"
+    )
+    status = ClusterStatus(members=members)
+    cluster = Snapshot(status=status, leaders=frozenset("a"), allocations=running, has_nomad=True)
+    return Situation(members="abcd", cluster=cluster, **more)
+
+
+def kinds(disturbances, seen: Situation) -> set[str]:
+    """The kinds of loss; with ! those that are refused."""
+    found = guard.losses(disturbances, seen)
+    for loss in found:
+        assert len({loss.text.to(language) for language in LANGUAGES}) == len(LANGUAGES)
+    return {loss.kind + "!" * loss.is_refused for loss in found}
+
+
+# a is the control node and a server whose partner b is dead; it has a job's only instance.
+WORST = situation(
+    dead="b",
+    running=(Allocation(job="web", machine="a"),),
+    control_node="a",
+    logins={"a": "admin"},
+    runs=["handle-call-home (pc-7)"],
+)
+DOWN = "muster quorum job run"
+
+
+class FakeShell:
+    """A machine on which every command prints the same."""
+
+    is_preview = True
+    machine = SimpleNamespace(name="a", packages=())
+
+    def __init__(self, text):
+        self.text = text
+
+    def output(self, argv, **limits):
+        return self.text
+
+    def run(self, argv, **limits):
+        return CommandResult(0, self.text, "", cut=False)
+
+
+def unit(name, **properties):
+    usual = {"Id": name, "LoadState": "loaded", "ActiveState": "active", "Enabled": "enabled"}
+    return "\n".join(f"{key}={value}" for key, value in (usual | properties).items())
+
+
+def row(name, expected="", machine_says=None, **given):
+    return pytest.param(name, given, machine_says, set(expected.split()), id=f"{name} {given}")
+
+
+TABLE = [
+    row("install-packages", "", "Inst htop (3)", package="htop"),
+    row("install-packages", "ssh!", "Remv openssh-server [1]", package="other-sshd"),
+    row("install-packages", "ssh!", "Remv sudo [1]", package="sudo-ldap"),
+    row("install-packages", "boot!", "Remv systemd [257]", package="elogind"),
+    row("install-packages", "network", "Remv ifupdown [1]", package="ifupdown2"),
+    row("install-packages", "muster!", "Remv nginx:amd64 [1]", package="other-httpd"),
+    row("install-packages", "job", "Remv docker.io [26]", package="podman-docker"),
+    row("remove-packages", "", package="vlc"),
+    row("remove-packages", "ssh!", package="python3"),
+    row(
+        "remove-packages", "ssh!", "Remv openssh-server [1]\nRemv libwrap0 [1]", package="libwrap0"
+    ),
+    row("remove-packages", "network!", package="iproute2"),
+    row("remove-packages", "network", package="dnsmasq-base,network-manager", machine="c"),
+    row("remove-packages", "boot!", package="systemd-sysv"),
+    row(
+        "remove-packages", "boot! boot", "Remv udev [1]\nRemv linux-image-amd64 [6]", package="udev"
+    ),
+    row("remove-packages", "boot", package="grub-pc"),
+    row("remove-packages", "muster!", package="postgresql"),
+    row("remove-packages", "", package="postgresql", machine="c"),
+    row("remove-packages", "quorum! quorum job", package="nomad"),
+    row("update-machines", "quorum job"),
+    row("update-machines", DOWN, reboot=True),
+    row("reboot-machines", DOWN),
+    row("reboot-machines", "", machine="d"),
+    row("power-off-machines", DOWN),
+    row("wake-machines"),
+    row("restart-service", "", service="ssh"),
+    row("restart-service", "network", service="networking.service"),
+    row("restart-service", "muster run", service="muster-worker"),
+    row("restart-service", "quorum", service="consul"),
+    row("restart-service", "job", service="docker"),
+    row("restart-service", "quorum", unit("x.service", Dependents="nomad.service"), service="x"),
+    row("start-service", "", unit("cron.service"), service="cron"),
+    row(
+        "start-service",
+        "ssh!",
+        unit("x", ActiveState="failed", Conflicts="ssh.socket"),
+        service="x",
+    ),
+    row("stop-service", "", service="cron"),
+    row("stop-service", "ssh!", unit("ssh.service"), service="an-alias"),
+    row("stop-service", "network!", service="NetworkManager"),
+    row("stop-service", "boot", service="systemd-udevd"),
+    row("stop-service", "muster! run", service="postgresql@17-main"),
+    row("stop-service", "quorum job", service="nomad"),
+    row("stop-service", "", unit("nomad.service", ActiveState="inactive"), service="nomad"),
+    row("enable-service", "", service="ssh"),
+    row("disable-service", "ssh!", service="ssh.socket"),
+    row("disable-service", "network!", unit("networking.service"), service="networking"),
+    row("disable-service", "quorum", service="consul"),
+    row("run-command", "", command=["apt-get", "clean"]),
+    row("run-command", "ssh", command=["sudo", "systemctl", "--now", "disable", "ssh"]),
+    row("run-command", "boot network", command=["apt", "-y", "purge", "udev", "iproute2"]),
+    row("run-command", DOWN, command=["sh", "-c", "sync && /sbin/shutdown -r now"]),
+]
+
+
+@pytest.mark.parametrize(("name", "given", "machine_says", "expected"), TABLE)
+def test_what_an_operation_would_cost(name, given, machine_says, expected):
+    operation = operations()[name]
+    values = values_in(operation.parameters, given)
+    disturbs = operation.disturbs(values)
+    if machine_says is not None:
+        disturbs = next(operation.steps(FakeShell(machine_says), **values)).disturbs
+    machine = disturbs.machine if operation.on_cluster else given.get("machine", "a")
+    assert expected == kinds({machine: disturbs}, WORST)
+
+
+def test_the_table_has_every_operation_and_every_kind_of_loss():
+    assert set(operations()) == {each.values[0] for each in TABLE}
+    named = {kind.rstrip("!") for each in TABLE for kind in each.values[3]}
+    assert set(guard.KINDS) == named | {"only-server"}
+
+
+@pytest.mark.parametrize(
+    ("change", "names", "seen", "expected"),
+    [
+        (OFF, "cd", situation(), ""),
+        (OFF, "bc", situation(), "quorum"),
+        (REBOOT, "abcd", situation(), ""),
+        (Disturbance(restarts=("consul",)), "abc", situation(), ""),
+        (Disturbance(stops=("consul",)), "bc", situation(), "quorum"),
+        (OFF, "c", situation(dead="b"), "quorum"),
+        (REBOOT, "c", situation(dead="b"), "quorum"),
+        (REBOOT, "bd", situation(dead="b"), ""),
+        (REBOOT, "a", situation(servers="a"), "only-server"),
+        (OFF, "a", situation(servers="a"), "quorum"),
+        (Disturbance(), "a", situation(servers="a"), ""),
+        (OFF, "a", Situation(members="a"), "quorum"),
+        (OFF, "a", Situation(), ""),
+    ],
+)
+def test_quorum(change, names, seen, expected):
+    assert set(expected.split()) == kinds(dict.fromkeys(names, change), seen)
+
+
+def test_jobs_that_lose_their_last_instance_are_named():
+    running = (
+        *(Allocation(job="web", machine=name) for name in "cd"),
+        *(Allocation(job="pair", machine="d") for _ in range(2)),
+        Allocation(job="db", machine="d"),
+        Allocation(job="db", machine="a", is_healthy=False),
+        Allocation(job="other", machine="a"),
+    )
+    [off] = guard.losses(dict.fromkeys("cd", OFF), situation(running=running))
+    assert "db, pair, web" == off.text.values["jobs"]
+    [rolling] = guard.losses(dict.fromkeys("cd", REBOOT), situation(running=running))
+    assert "The job db has no instance elsewhere and is interrupted." == rolling.text.to("en")
+
+
+def test_only_the_accepted_kinds_pass_and_no_refusal():
+    found = guard.losses({"a": REBOOT}, replace(WORST, runs=()))
+    guard.enforce(found, ["job", "muster", "quorum"])
+    with pytest.raises(InvalidRequest, match="loses its quorum"):
+        guard.enforce(found, guard.UNATTENDED)
+    with pytest.raises(InvalidRequest, match=r"Refused\. This removes sudo on a"):
+        guard.enforce(guard.losses({"a": Disturbance(removes=("sudo",))}, WORST), guard.KINDS)
+
+
+@pytest.mark.parametrize(
+    ("line", "field", "expected"),
+    [
+        ("env LC_ALL=C /usr/sbin/poweroff", "outage", "off"),
+        ("systemctl reboot", "outage", "reboot"),
+        ("last reboot", "outage", None),
+        ("shutdown -c", "outage", None),
+        ("service ssh stop", "stops", ("stop", "ssh")),
+        ("dpkg -P sudo", "removes", ("-P", "sudo")),
+        ("userdel -r root", "users", ("root",)),
+        ("systemctl status ssh", "stops", ()),
+    ],
+)
+def test_well_known_commands_are_recognised(line, field, expected):
+    assert expected == getattr(disturbance_of(line.split()), field)

@@ -135,6 +135,7 @@ BENCHMARKS: dict[str, Callable[[], list[Figure]]] = {
     "boot": _boot,
     "playbook": _playbook,
     "install": lambda: import_module("bench.package_install").measure(),
+    "operation": lambda: import_module("bench.operation").measure(),
     "memory": _rest,
     "idle": lambda: import_module("bench.idle").measure(),
     "recall": recall.measure,

@@ -10,11 +10,12 @@ from fleet.configuration.product import PRODUCT
 
 def bench(context: typer.Context) -> None:
     """Run all benchmarks, or the named ones: latency, throughput, boot, playbook, memory, recall,
-    intents, routing, failover, gateway, turns, page, calls, power-on, cluster, clone, voice (or its
-    parts: voice-latency, voice-accuracy, voice-accuracy-small, voice-safety).
+    intents, routing, failover, gateway, turns, page, calls, install, operation, backup, power-on,
+    cluster, clone, voice (or its parts: voice-latency, voice-accuracy, voice-accuracy-small,
+    voice-safety).
 
     The result is one table without a verdict. Do nothing else on the machine meanwhile. All
-    measurements take half an hour or more; `playbook`, `power-on`, `cluster` and `clone` need root.
+    measurements take half an hour or more; those with laboratory machines need root.
     """
     os.chdir(PRODUCT)
     # Replaces this process, so that signals reach the measurement.

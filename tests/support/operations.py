@@ -2,7 +2,7 @@
 
 import uuid
 from collections.abc import Callable, Iterator
-from contextlib import suppress
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import TypeVar
@@ -102,12 +102,18 @@ NAMES = ONE, TWO, THREE = ("pc-1", "pc-2", "pc-3")
 
 @pytest.fixture(scope="module")
 def fleet(stage: Stage) -> Iterator[Operations]:
+    with enrolled(stage, *NAMES) as made:
+        yield made
+
+
+@contextmanager
+def enrolled(stage: Stage, *names: str) -> Iterator[Operations]:
     ensure_proxy(stage.settings)
-    for name in NAMES:
+    for name in names:
         _enrol(stage, name)
     yield Operations(stage.settings, stage.registry, stage.orchestrator)
     stop_proxy(stage.settings)
-    for name in NAMES:
+    for name in names:
         laboratory.destroy(stage.settings, name)
         with stage.registry.write() as session:
             machines.retire(session, name, now=datetime.now(UTC))

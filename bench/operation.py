@@ -1,0 +1,95 @@
+"""Compare one operation on 20 laboratory machines with `ansible -m` for the same change.
+
+Both are whole commands, as an owner types them. The machines have Debian's base system and SSH; no
+role has run on them.
+"""
+
+import os
+import subprocess
+import time
+import uuid
+from concurrent.futures import ThreadPoolExecutor
+from datetime import UTC, datetime
+
+from bench.figures import Figure
+from bench.plane import Plane, control_plane
+from fleet.registry import enrolment, jobs, machines, tokens
+from fleet.registry.reports import CallHome
+from fleet.settings import CHECKOUT
+from lab import machine as laboratory
+from lab.addresses import ssh_proxy_entry
+from lab.provision import InjectedFile
+from tasks import inventory
+from tasks.ssh import ensure_operator_key, pin_host_keys
+
+NAMES = [f"pc-{number}" for number in range(1, 21)]
+UNIT = "apt-daily.timer"
+RUNS = 5
+
+
+def measure() -> list[Figure]:
+    """Stop a unit in pairs. The first pair fills the caches and is not counted."""
+    with control_plane("--lab", "1") as plane:
+        try:
+            _enrol(plane)
+            selection, ansible = ",".join(NAMES), str(CHECKOUT / ".venv/bin/ansible")
+            ours = [str(CHECKOUT / "muster"), "service", "stop", UNIT, "--on", selection, "--yes"]
+            theirs = [
+                ansible,
+                selection,
+                "-m",
+                "systemd_service",
+                "-a",
+                f"name={UNIT} state=stopped",
+            ]
+            pairs = [(_timed(plane, ours), _timed(plane, theirs)) for _ in range(RUNS + 1)][1:]
+        finally:
+            for name in NAMES:
+                laboratory.destroy(plane.settings, name)
+    muster, peer = zip(*pairs, strict=True)
+    return [
+        Figure("`muster service stop` on 20 machines", muster, "s", "–", note="with its preview"),
+        Figure(
+            "`ansible -m systemd_service`, the same", peer, "s", "–", note="10 forks, pipelining"
+        ),
+        Figure("Muster / Ansible", tuple(a / b for a, b in pairs), "×", "≤ 0.8 ×"),
+    ]
+
+
+def _enrol(plane: Plane) -> None:
+    """Boot the machines, and enter them as ready in one transaction, so that no flow starts."""
+    settings, now = plane.settings, datetime.now(UTC)
+    key = ensure_operator_key(settings).with_suffix(".pub").read_bytes()
+    for name in NAMES:
+        files = [InjectedFile("/root/.ssh/authorized_keys", key, 0o600)]
+        address = laboratory.boot(settings, name, files).address
+        host_key = _inside(plane, name, "cat", "/etc/ssh/ssh_host_ed25519_key.pub")
+        report = CallHome(hostname=name, boot_id=str(uuid.uuid4()), ssh_host_keys=(host_key,))
+        with plane.registry.write() as session:
+            token = tokens.mint(session, machines.add(session, name, now=now), now=now, life=3600)
+            accepted = enrolment.call_home(session, token, report, peer=address, now=now)
+            assert isinstance(accepted, enrolment.Accepted)
+            jobs.started(session, accepted.job.id, str(uuid.uuid4()), now=now)
+            jobs.succeeded(session, accepted.job.id, now=now)
+            pin_host_keys(settings, machines.get(session, name))
+    with plane.registry.read() as session:
+        proxied = settings.model_copy(update={"ssh_proxies": (ssh_proxy_entry(settings),)})
+        inventory.refresh(proxied, lambda: machines.listing(session))
+
+
+def _inside(plane: Plane, name: str, *command: str) -> str:
+    argv = laboratory.console_command(plane.settings, name, list(command))
+    return subprocess.check_output(argv, text=True).strip()
+
+
+def _timed(plane: Plane, command: list[str]) -> float:
+    with ThreadPoolExecutor(4) as pool:
+        list(pool.map(lambda name: _inside(plane, name, "systemctl", "start", UNIT), NAMES))
+    environment = os.environ | plane.settings.to_environment()
+    environment["ANSIBLE_CONFIG"] = str(CHECKOUT / "ansible.cfg")
+    began = time.perf_counter()
+    subprocess.run(command, check=True, env=environment, capture_output=True, input=b"")
+    seconds = time.perf_counter() - began
+    state = _inside(plane, NAMES[-1], "systemctl", "show", "--value", "-p", "ActiveState", UNIT)
+    assert state == "inactive", f"{command[0]} left the unit {state}"
+    return seconds

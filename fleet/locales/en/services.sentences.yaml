@@ -15,3 +15,28 @@ intents:
        systemctl restart nginx on lab-1, on lab-1 restart nginx, restart lab-1's nginx, kick nginx on lab-1,
        have nginx restarted on all machines, reboot the nginx service on lab-1, restart the nginx service,
        restart nginx everywhere]
+  start_service:
+    tool: start_service
+    help: Start a service (asks first)
+    examples: ["start nginx on lab-1"]
+    sentences:
+      - "(start|launch) [service] {service} [service] (on|in) <m>"
+  stop_service:
+    tool: stop_service
+    help: Stop a service (asks first)
+    examples: ["stop the service nginx on lab-1"]
+    sentences:
+      - "stop [service] {service} [service] (on|in) <m>"
+  enable_service:
+    tool: enable_service
+    help: Start a service at boot (asks first)
+    examples: ["enable nginx on lab-1"]
+    sentences:
+      - "enable [service] {service} [service] [at boot] (on|in) <m>"
+      - "(start|let) [service] {service} [start] (at|on) (boot|startup) on <m>"
+  disable_service:
+    tool: disable_service
+    help: Do not start a service at boot (asks first)
+    examples: ["disable nginx on lab-1"]
+    sentences:
+      - "disable [service] {service} [service] [at boot] (on|in) <m>"

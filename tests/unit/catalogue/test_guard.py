@@ -72,12 +72,34 @@ class FakeShell:
         return CommandResult(0, self.text, "", cut=False)
 
 
+class FakeCluster:
+    """Three servers, and any job with one instance."""
+
+    fleet = tuple(
+        SimpleNamespace(name=name, labels={"cluster": "server"}, address="", state="ready")
+        for name in "abc"
+    )
+
+    def machine(self, name, member=False):
+        return next(each for each in self.fleet if each.name == name)
+
+    def answering(self):
+        return list(self.fleet)
+
+    def job(self, name):
+        state = {"is_stopped": False, "allocations": WORST.cluster.allocations, "groups": {"g": 1}}
+        return SimpleNamespace(name=name, group_to_scale=lambda count, group: "g", **state)
+
+    def jobs(self, work):
+        return work(SimpleNamespace(listing=list, latest=lambda name: None))
+
+
 def unit(name, **properties):
     usual = {"Id": name, "LoadState": "loaded", "ActiveState": "active", "Enabled": "enabled"}
     return "\n".join(f"{key}={value}" for key, value in (usual | properties).items())
 
 
-def row(name, expected="", machine_says=None, **given):
+def row(name, expected="", machine_says=None, /, **given):
     return pytest.param(name, given, machine_says, set(expected.split()), id=f"{name} {given}")
 
 
@@ -138,6 +160,17 @@ TABLE = [
     row("run-command", "ssh", command=["sudo", "systemctl", "--now", "disable", "ssh"]),
     row("run-command", "boot network", command=["apt", "-y", "purge", "udev", "iproute2"]),
     row("run-command", DOWN, command=["sh", "-c", "sync && /sbin/shutdown -r now"]),
+    row("drain-machine", "job", "", machine="a"),
+    row("drain-machine", "", "", machine="c"),
+    row("retire-machine", "quorum job", "", machine="a"),
+    row("retire-machine", "quorum", "", machine="c"),
+    row("stop-expert", "", "", name="web"),
+    row("stop-expert", "muster", "", name="pipecatapp"),
+    row("scale-expert", "", "", name="pipecatapp", count=2),
+    row("scale-expert", "muster", "", name="pipecatapp", count=0),
+    row("roll-back-expert", name="web"),
+    row("restart-job", name="web"),
+    row("dispatch-job", name="web"),
 ]
 
 
@@ -147,7 +180,8 @@ def test_what_an_operation_would_cost(name, given, machine_says, expected):
     values = values_in(operation.parameters, given)
     disturbs = operation.disturbs(values)
     if machine_says is not None:
-        disturbs = next(operation.steps(FakeShell(machine_says), **values)).disturbs
+        looked_at = FakeCluster() if operation.on_cluster else FakeShell(machine_says)
+        disturbs = next(operation.steps(looked_at, **values)).disturbs or disturbs
     machine = disturbs.machine if operation.on_cluster else given.get("machine", "a")
     assert expected == kinds({machine: disturbs}, WORST)
 

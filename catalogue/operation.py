@@ -129,6 +129,8 @@ class Operation:
     """What it is expected to disturb, without a look at a machine."""
     heading: Callable[[Values], Sequence[Text]] = lambda _: ()
     """Lines of the preview that come before those of the machines."""
+    check: "Callable[[Values, Sequence[Machine]], None]" = lambda *_: None
+    """Raises `refusal` if the request conflicts with any machine, selected or not."""
     sets: str = ""
     """What it sets, such as "service {service}". A run that was due later supersedes it there."""
     rolling: bool = False

@@ -30,6 +30,8 @@ class Arg:
     """The limits of a number. `most` also limits a list's length."""
     clean: Callable[[str], str] = str
     """Normalises a text before it is checked."""
+    read: Callable[[str], str] | None = None
+    """Turns a word of the command line, such as a file's name, into the text."""
     option: str = ""
     """Its name on the command line. By default a required parameter is an argument."""
     joined_as: str = ""

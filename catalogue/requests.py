@@ -62,6 +62,7 @@ def examine(
     A caller's own `force` and `accept` are ignored. Call it from a thread.
     """
     values = values_in(operation.parameters, given)
+    operation.check(values, known)
     exact, lines = as_arguments(operation.parameters, values), list[Text]()
     if given.get("when", "now").strip().lower() not in {"", "now"}:
         when = parse_when(given["when"], datetime.now(settings.zone))

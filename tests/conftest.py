@@ -114,6 +114,7 @@ SHARED = {
     "test_scheduler": "prefect",
     "test_views": "prefect",
     "test_apt_and_systemd": "flows",
+    "test_administration": "flows",
     "test_flows": "flows",
     "test_flow_faults": "flows",
     "test_operations": "flows",

@@ -44,7 +44,9 @@ def list_machines(
     with registry(loaded) as opened, opened.read() as session:
         found = machines.listing(session, retired=retired)
         if group is not None:
-            found = groups.members(group, found)
+            from fleet.host.inventory_groups import with_inventory_groups
+
+            found = groups.members(group, with_inventory_groups(loaded, found))
         granted = installs.newest_grants(session, [machine.id for machine in found])
     if as_json:
         print_json(found)

@@ -147,6 +147,8 @@ def arguments_in(parameters: tuple[Parameter, ...], given: dict[str, Any]) -> di
             continue
         if each.arg.from_file:
             value = _text_of(value, each.name)
+        if read := each.arg.read:
+            value = list(map(read, value)) if each.kind is list else read(value)
         if each.kind is dict:
             if not all("=" in pair[1:] for pair in value):
                 raise typer.BadParameter("Write KEY=VALUE.", param_hint=f"--{each.name}")

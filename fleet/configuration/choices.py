@@ -6,6 +6,7 @@ The installer would reject wrong values too, but half an hour later and on the P
 import difflib
 import re
 from collections.abc import Iterable
+from functools import lru_cache
 
 # The layouts of Debian's console-setup. A variant may follow in parentheses.
 _KEYMAPS = """
@@ -86,6 +87,17 @@ def time_zone(value: str) -> str:
     near = difflib.get_close_matches(text.rpartition("/")[2].lower(), cities, n=1, cutoff=0.8)
     hint = f"; did you mean {cities[near[0]]}?" if near else ", such as Europe/Berlin."
     raise ValueError(f"must be a time zone, and {value[:40]!r} is not one{hint}")
+
+
+@lru_cache(maxsize=32)
+def zone_named(text: str) -> str:
+    """The time zone with this name or city, in any letter case; empty if there is none."""
+    import zoneinfo  # noqa: PLC0415
+
+    wanted = text.strip().replace(" ", "_").lower()
+    known = {name.lower(): name for name in sorted(zoneinfo.available_timezones() - {"localtime"})}
+    cities = (name for lower, name in known.items() if lower.endswith(f"/{wanted}"))
+    return known.get(wanted) or next(cities, "")
 
 
 def packages(names: Iterable[str]) -> tuple[str, ...]:

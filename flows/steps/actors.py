@@ -7,6 +7,7 @@ from threading import Semaphore
 from typing import Self
 
 from clients.cluster.workload import Snapshot
+from fleet.configuration.product import PRODUCT
 from flows.steps import maintenance, power_off, rolling, wake
 from flows.steps.target import Target
 
@@ -28,6 +29,10 @@ class MachineActor(Target):
         actor = cls(**{each.name: getattr(target, each.name) for each in fields(target)})
         actor.cluster, actor.force = cluster, force
         return actor
+
+    def apply(self, tag: str) -> int:
+        """Apply one part of what `remember` has kept; returns how many tasks changed something."""
+        return self.play(PRODUCT / "playbooks" / "administration.yaml", tags=[tag])
 
     def play(
         self, playbook: Path, variables: Mapping[str, object] = {}, tags: Sequence[str] = ()

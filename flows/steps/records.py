@@ -44,6 +44,10 @@ class Records:
             for machine_id, part in parts.items():
                 machines.label(session, machine_id, {servers.LABEL: part}, now=now())
 
+    def change_labels(self, machine_id: str, changes: Mapping[str, str | None]) -> None:
+        with self._registry.write() as session:
+            machines.label(session, machine_id, changes, now=now())
+
     def retire(self, machine_id: str) -> None:
         """Take a machine out of the registry. Raises UnknownMachine, IllegalTransition."""
         with self._registry.write() as session:

@@ -1,7 +1,7 @@
 """An operation's target machine, with the context that its steps need."""
 
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from typing import Any, TypeVar
 
@@ -82,6 +82,14 @@ class Target:
         The playbook applies it from now on, also after a reinstallation.
         """
         self.run.records.remember(self.machine.id, name, value, key)
+        self._reload()
+
+    def label(self, changes: Mapping[str, str | None]) -> None:
+        """Set labels; None removes one. Raises InvalidRequest."""
+        self.run.records.change_labels(self.machine.id, changes)
+        self._reload()
+
+    def _reload(self) -> None:
         self.machine = self.run.records.machine(self.machine.id)
         inventory.refresh(self.run.settings, self.run.records.fleet)
 

@@ -1,0 +1,36 @@
+"""The machines' time zone."""
+
+from typing import Annotated
+
+from catalogue.operation import Change, Steps, operation, refusal
+from catalogue.parameters import Arg
+from clients.ssh.shell import Shell
+from fleet.configuration.choices import zone_named
+from fleet.errors import ConfigurationFailed
+from fleet.messages import Text
+
+Zone = Annotated[
+    str, Arg("A time zone, or its city.", example="Europe/Berlin", pattern=r"[\w /+-]{1,60}")
+]
+
+
+@operation("timezone", sets="time zone")
+def set_timezone(shell: Shell, zone: Zone) -> Steps:
+    """Set the time zone. It is restored if a machine is reinstalled."""
+    name = zone_named(zone)
+    if not name or shell.run(["test", "-f", f"/usr/share/zoneinfo/{name}"]).exit_code:
+        raise refusal("timezone-unknown", zone=zone, machine=shell.machine.name)
+    before = _current(shell)
+    plan = "timezone-kept" if before == name else "timezone-plan"
+    actor = yield Change(Text(plan, old=before, new=name))
+    actor.remember("common_timezone", name)
+    if before == name:
+        return actor.result("timezone-unchanged", detail=name)
+    actor.apply("timezone")
+    if _current(shell) != name:
+        raise ConfigurationFailed(f"/etc/localtime does not link to {name} afterwards.")
+    return actor.result("timezone-set", detail=name)
+
+
+def _current(shell: Shell) -> str:
+    return shell.run(["readlink", "/etc/localtime"]).stdout.partition("zoneinfo/")[2].strip() or "?"

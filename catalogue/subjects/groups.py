@@ -1,0 +1,65 @@
+"""Groups of machines, to select them by one name."""
+
+from collections.abc import Sequence
+from typing import TYPE_CHECKING, Annotated
+
+from catalogue.operation import Change, Steps, Values, operation, refusal
+from catalogue.parameters import Arg
+from clients.ssh.shell import Shell
+from fleet.messages import Text
+from fleet.names import RESERVED_NAMES
+
+if TYPE_CHECKING:
+    from fleet.models import Machine
+
+Group = Annotated[
+    str,
+    Arg(
+        "The group's name.",
+        example="classroom",
+        pattern="[a-z][a-z0-9_]{0,30}",
+        clean=lambda name: name.lower().replace("-", "_"),
+    ),
+]
+
+# These labels make a machine a member of the cluster.
+_CLUSTER = {"cluster", "cluster_server", "cluster_client"}
+
+
+def _is_no_machine(values: Values, fleet: "Sequence[Machine]") -> None:
+    if any(each.name.replace("-", "_") == values["group"] for each in fleet):
+        raise refusal("group-is-machine", group=values["group"])
+
+
+@operation("group add", sets="group {group}", check=_is_no_machine)
+def add_to_group(shell: Shell, group: Group) -> Steps:
+    """Put machines into a group, which is created if needed. They may be switched off."""
+    machine = shell.machine
+    is_in = bool(_labels_for(group, machine))
+    if not is_in and (value := machine.labels.get(group)):
+        raise refusal("group-has-value", label=f"{group}={value}", machine=machine.name)
+    actor = yield Change(Text("group-plan-in" if is_in else "group-plan-add"))
+    if not is_in:
+        actor.label({group: ""})
+    return actor.result("group-already-in" if is_in else "group-added", detail=group)
+
+
+@operation("group remove", sets="group {group}")
+def remove_from_group(shell: Shell, group: Group) -> Steps:
+    """Take machines out of a group. They may be switched off."""
+    labels = _labels_for(group, shell.machine)
+    if group in shell.machine.model_copy(update={"labels": {}}).groups and not labels:
+        raise refusal("group-not-a-label", group=group, machine=shell.machine.name)
+    actor = yield Change(Text("group-plan-remove" if labels else "group-plan-out"))
+    if labels:
+        actor.label(dict.fromkeys(labels))
+    return actor.result("group-removed" if labels else "group-not-in", detail=group)
+
+
+def _labels_for(group: str, machine: "Machine") -> list[str]:
+    """The keys of the labels that put the machine into the group."""
+    from fleet.groups import group_of  # noqa: PLC0415 - slow
+
+    if group in RESERVED_NAMES | _CLUSTER:
+        raise refusal("group-reserved", group=group)
+    return [key for key, value in machine.labels.items() if group_of(key, value) == group]

@@ -1,0 +1,105 @@
+"""Your own SSH keys, for root and the admin user of all machines."""
+
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Annotated
+
+from catalogue.operation import Change, Risk, Steps, operation, refusal
+from catalogue.parameters import Arg
+from clients.ssh.shell import Shell
+from fleet import public_keys
+from fleet.errors import ConfigurationFailed
+from fleet.messages import Text
+from fleet.public_keys import comment, described, fingerprint
+
+if TYPE_CHECKING:
+    from flows.steps.actors import MachineActor
+
+
+def _key_or_name(text: str) -> str:
+    is_key = "AAAA" in text and not text.startswith("SHA256:")
+    return public_keys.screened(text) if is_key or public_keys.is_private(text) else text.strip()
+
+
+Key = Annotated[
+    str,
+    Arg(
+        "Public SSH keys. On the command line also a file with keys.",
+        example="ssh-ed25519 AAAA… me@desk",
+        pattern=public_keys.LINES,
+        clean=public_keys.screened,
+        read=public_keys.from_file,
+    ),
+]
+KeyOrName = Annotated[
+    str,
+    Arg(
+        "A public SSH key, its comment or its fingerprint. On the command line also a file.",
+        example="me@desk",
+        pattern=public_keys.LINES,
+        clean=_key_or_name,
+        read=public_keys.from_file,
+    ),
+]
+
+# It ends a key's comment, so that a preview can tell these keys from Muster's and the inventory's.
+_MARK = " (muster ssh-key)"
+_LOOK = """
+admin=$(sed -n 's/ ALL=.*//p' /etc/sudoers.d/50-muster-admin 2>/dev/null)
+cat /root/.ssh/authorized_keys; echo; cat "/home/$admin/.ssh/authorized_keys" 2>/dev/null; true
+"""
+
+
+@operation("ssh-key add", risk=Risk.DESTRUCTIVE, heading=lambda _: [Text("ssh-key-for-all")])
+def add_ssh_key(shell: Shell, key: Key) -> Steps:
+    """Let your own SSH key log in as root and the admin user of all machines, also later ones.
+
+    The selected machines get it now, and all others with their next playbook run.
+    """
+    keys = public_keys.normalised(key).splitlines()
+
+    def missing() -> list[str]:
+        there = set(map(fingerprint, _authorized(shell)))
+        return [each for each in keys if fingerprint(each) not in there]
+
+    new = missing()
+    actor = yield Change(Text("ssh-key-plan-add", keys=described(new), count=len(new)))
+    _apply(actor, lambda old: public_keys.merged(old, [f"{each}{_MARK}" for each in keys]))
+    if lacks := missing():
+        raise ConfigurationFailed(f"authorized_keys lacks {described(lacks)} afterwards.")
+    return actor.result("ssh-key-added" if new else "ssh-key-unchanged", count=len(new or keys))
+
+
+@operation("ssh-key remove", risk=Risk.DESTRUCTIVE, heading=lambda _: [Text("ssh-key-for-all")])
+def remove_ssh_key(shell: Shell, key: KeyOrName) -> Steps:
+    """Withdraw an SSH key that `ssh-key add` has authorized.
+
+    The selected machines lose it now, and all others with their next playbook run.
+    """
+    key = public_keys.normalised(key) if key in public_keys.REFUSED else key
+    names = {fingerprint(line) or line for line in key.splitlines()}
+
+    def is_meant(line: str) -> bool:
+        return bool(names & {fingerprint(line), comment(line.removesuffix(_MARK))})
+
+    lines = _authorized(shell)
+    meant = {fingerprint(line) for line in lines if is_meant(line)}
+    found = [line for line in lines if fingerprint(line) in meant]
+    if others := [line for line in found if not line.endswith(_MARK)]:
+        raise refusal("ssh-key-foreign", keys=described(others[:1]), machine=shell.machine.name)
+    found = public_keys.merged([], [line.removesuffix(_MARK) for line in found])
+    actor = yield Change(Text("ssh-key-plan-remove", keys=described(found), count=len(found)))
+    _apply(actor, lambda old: [line for line in old if not is_meant(line)])
+    if left := [line for line in _authorized(shell) if is_meant(line)]:
+        raise ConfigurationFailed(f"authorized_keys still has {described(left[:1])} afterwards.")
+    return actor.result("ssh-key-removed" if found else "ssh-key-absent", count=len(found))
+
+
+def _authorized(shell: Shell) -> list[str]:
+    return [line for line in shell.output(["sh", "-c", _LOOK]).splitlines() if fingerprint(line)]
+
+
+def _apply(actor: "MachineActor", change: Callable[[list[str]], list[str]]) -> None:
+    from fleet import owner_keys  # noqa: PLC0415 - slow
+
+    owner_keys.update(actor.run.settings, change)
+    actor.apply("keys")

@@ -1,0 +1,36 @@
+operation-add-user = Den Benutzer { $user } auf { $machines } anlegen{ $sudo ->
+    [1] , mit sudo
+   *[other] {""}
+}
+operation-remove-user = Den Benutzer { $user } von { $machines } entfernen{ $delete_home ->
+    [1] {" "}und sein Home-Verzeichnis löschen
+   *[other] {""}
+}
+user-plan-more = { $first }; { $rest }
+user-plan-create = legt das Konto an, ohne Passwort
+user-plan-adopt = gibt ihm den vorhandenen Ordner { $home } mit allen Dateien
+user-plan-keys = lässt { $keys } zu
+user-plan-sudo = lässt es ohne Passwort root werden
+user-plan-nothing = hat das alles schon
+user-plan-absent = hat diesen Benutzer nicht
+user-plan-remove = entfernt das Konto{ $count ->
+    [0] {""}
+    [one] , beendet seinen Prozess
+   *[other] , beendet seine { $count } Prozesse
+}{ $fate ->
+    [deleted] {" "}und LÖSCHT { $home }
+    [kept] {" "}und behält { $home }
+   *[none] {""}
+}
+user-reserved = Auf { $machine } gehört { $user } dem System, Muster oder einem Verzeichnisdienst.
+user-reserved-remedy = Wähle einen anderen Namen. Für die Anmeldung als root oder Admin gibt es: muster ssh-key add
+user-busy = { $user } ist auf { $machine } angemeldet oder hat dort Prozesse ({ $count }).
+user-busy-remedy = Warte, bis sie enden, oder beende sie mit --end-sessions.
+result-user-added = { $detail } hat jetzt ein Konto auf { $machine }.
+result-user-changed = Das Konto { $detail } auf { $machine } hat jetzt den neuen Zugang.
+result-user-unchanged = Nichts geändert: { $detail } hat dieses Konto auf { $machine } schon.
+result-user-removed = Der Benutzer { $detail } ist von { $machine } entfernt.
+result-user-absent = Nichts geändert: { $machine } hat keinen Benutzer { $detail }.
+result-note-user-no-key = Es hat noch keinen SSH-Schlüssel, also kann sich niemand damit anmelden.
+result-note-user-home-kept = { $detail } bleibt erhalten.
+result-note-user-home-deleted = { $detail } ist gelöscht.

@@ -77,7 +77,7 @@ class Cluster:
 
     def job(self, name: str) -> "JobState":
         """A job's state, also if it is stopped. Raises NotFound, with similar names."""
-        return self.jobs(lambda jobs: jobs.observe(name).state())
+        return self.jobs(lambda jobs: jobs.find(name).state())
 
     def machine(self, name: str, *, member: bool = False) -> "Machine":
         """The machine with this name or id. With `member`, it must belong to the cluster."""

@@ -6,9 +6,12 @@ from catalogue.operation import Change, Cluster, ClusterSteps, Disturbance, oper
 from catalogue.parameters import Arg
 from fleet.messages import Text
 
-JobName = Annotated[str, Arg("The job.", example="web", pattern=r"[^\x00-\x1f\x7f]{1,200}")]
+_NAME = r"[^\x00-\x1f\x7f]{1,200}"
+JobName = Annotated[str, Arg("The job.", example="web", pattern=_NAME)]
 Count = Annotated[int, Arg("How many instances.", example="2")]
-Group = Annotated[str | None, Arg("The task group, if the job has several.")]
+Group = Annotated[
+    str | None, Arg("The task group, if the job has several.", example="main", pattern=_NAME)
+]
 Meta = Annotated[dict[str, str], Arg("The meta values of a parameterized job.")]
 Payload = Annotated[
     str, Arg("A text for a parameterized job.", pattern=r"(?s).{0,16384}", from_file=True)
@@ -17,7 +20,7 @@ Payload = Annotated[
 
 @operation("cluster stop", name="stop-expert", tool="flow_stop_expert")
 def stop_job(cluster: Cluster, name: JobName) -> ClusterSteps:
-    """Stop a job on the cluster, and its runs. Its versions are kept."""
+    """Stop a job on the cluster, and its runs. It can be started again."""
     job = cluster.job(name)
     if job.is_stopped and not job.allocations:
         actor = yield Change(Text("job-stays-stopped", job=job.name))
@@ -25,9 +28,36 @@ def stop_job(cluster: Cluster, name: JobName) -> ClusterSteps:
     machines = ", ".join(sorted({each.machine for each in job.allocations}))
     preview = Text("job-will-stop", job=job.name, count=len(job.allocations), machines=machines)
     actor = yield Change(preview, Disturbance(jobs=(job.name,)))
-    actor.step("stop job", lambda: cluster.jobs(lambda jobs: jobs.stop(name)), retry=True)
+    actor.step(
+        "stop job", lambda: cluster.jobs(lambda jobs: jobs.stop(name, keep=True)), retry=True
+    )
     actor.wait_for_stop(job.name, lambda now: not now.allocations)
     return actor.result(job.name, "job-stopped")
+
+
+@operation("cluster start")
+def start_job(cluster: Cluster, name: JobName) -> ClusterSteps:
+    """Start a stopped job again, as it was."""
+    from fleet.operations.power import sleepers  # noqa: PLC0415 - slow
+
+    state = cluster.job(name)
+    name, deployment = state.name, None
+    if state.is_stopped:
+        job = cluster.jobs(lambda jobs: jobs.unstopped(name))
+        plan = cluster.jobs(lambda jobs: jobs.plan(job))
+        if plan.obstacles and not sleepers(cluster.fleet):  # a job that waits wakes them
+            raise refusal("job-cannot-be-placed", job=name, why=" ".join(plan.obstacles))
+        actor = yield Change(Text("job-will-start", job=name))
+        deployment = actor.change_job(name, "start job", lambda jobs: jobs.register(job, plan))
+    elif state.health == "dead":
+        raise refusal("job-is-scaled-to-zero", job=name)
+    else:
+        actor = yield Change(Text("job-stays-started", job=name))
+        actor.follow_job(name)
+    if deployment and deployment.waits_for_person:
+        return actor.result(name, "job-awaits-promotion", detail=deployment.id)
+    outcome = "job-started" if state.is_stopped else "job-was-started"
+    return actor.result(name, outcome, count=cluster.job(name).running)
 
 
 @operation("cluster scale", name="scale-expert", tool="flow_scale_expert")
@@ -80,7 +110,7 @@ def dispatch_job(
     payload: Payload = "",
 ) -> ClusterSteps:
     """Dispatch a parameterized job, or run a periodic or batch job now."""
-    job = cluster.jobs(lambda jobs: jobs.observe(name))
+    job = cluster.jobs(lambda jobs: jobs.find(name))
     job.check_dispatch(meta, payload)
     name = job.state().name
     actor = yield Change(Text("job-will-dispatch", job=name))

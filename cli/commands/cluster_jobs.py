@@ -20,12 +20,12 @@ def jobs(
             metavar="JOB", help="Only this job, and why it does not run if it does not."
         ),
     ] = None,
+    stopped: Annotated[bool, typer.Option("--all", help="Also list stopped jobs.")] = False,
     as_json: Annotated[bool, typer.Option("--json", help="Print JSON, for scripts.")] = False,
 ) -> None:
     """Show what runs on the cluster, on which machines and at which addresses."""
     from cli.output.render import print_json, print_table
     from cli.registry import on_jobs, settings_for_machines
-    from clients.cluster.nomad_jobs import Jobs
 
     loaded = settings_for_machines()
     if name:
@@ -35,7 +35,7 @@ def jobs(
         else:
             typer.echo("\n".join(report.sentences))
         return
-    found = on_jobs(loaded, Jobs.listing)
+    found = on_jobs(loaded, lambda jobs: jobs.listing(stopped=stopped))
     if as_json:
         print_json(found)
     else:

@@ -35,6 +35,8 @@ class JobMonitor:
         for job in jobs.observe_all(self._specs):
             before = history.read(name_of(job.listed))
             record, state = _with_ended(nomad, history, job, before), jobs.state(job)
+            if not state.is_stopped:
+                history.forget_stopped(state.name)
             if state.is_failing:
                 failing.append(state.name)
                 failure = next((each["ID"] for each in reversed(job.failing())), record.reported)

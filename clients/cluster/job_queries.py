@@ -54,9 +54,16 @@ class JobQueries:
         self._api = nomad.api
         self._history = history
 
-    def listing(self) -> list[JobState]:
-        """All jobs that were not stopped, by name. Runs are part of their periodic job."""
-        return [self.state(each) for each in self.observe_all() if not each.spec["Stop"]]
+    def listing(self, *, stopped: bool = False) -> list[JobState]:
+        """The jobs by name, and on request the stopped ones after them.
+
+        Runs are part of their periodic job.
+        """
+        found = [self.state(job) for job in self.observe_all() if stopped or not job.spec["Stop"]]
+        known = {each.name for each in found}
+        kept = [job for job in self._kept() if name_of(job) not in known] if stopped else []
+        found += [_observed(job, job, (), ()).state() for job in kept]
+        return sorted(found, key=lambda each: (each.is_stopped, each.name))
 
     def observe_all(self, specs: dict[str, Raw] | None = None) -> Iterator[Observed]:
         """Observe every job, also stopped ones. `specs` caches their specifications."""
@@ -77,6 +84,18 @@ class JobQueries:
         jobs = self._jobs()
         job = _choose(jobs, name)
         return _observed(self._ask(job), job, jobs, self._allocations())
+
+    def find(self, name: str) -> Observed:
+        """Like `observe`, but also finds a stopped job that Nomad has deleted."""
+        try:
+            return self.observe(name)
+        except NotFound:
+            job = _choose([*self._jobs(), *self._kept()], name)
+            return _observed(job, job, (), ())
+
+    def _kept(self) -> list[Raw]:
+        kept = self._history.stopped() if self._history else []
+        return [{**spec, "Stop": True, "Status": "dead"} for spec in kept]
 
     def state(self, job: Observed) -> JobState:
         ended = self._record(name_of(job.listed)).ended if job.has_runs else ()
@@ -100,7 +119,7 @@ class JobQueries:
     def report(self, name: str) -> JobReport:
         """A job's status, with the reasons if it is not running. Raises NotFound."""
         try:
-            return self.explain(self.observe(name))
+            return self.explain(self.find(name))
         except NotFound:
             if not (record := self._record(name)).ended:
                 raise

@@ -148,11 +148,18 @@ class Jobs(JobQueries):
         order = {"JobID": job["ID"], "EvalOptions": {"ForceReschedule": True}}
         self._decided(self._ask(job, "evaluate", method="post", body=order)["EvalID"])
 
-    def stop(self, name: str) -> None:
-        """Stop a job and its runs, and keep its versions. Raises NotFound."""
+    def stop(self, name: str, *, keep: bool = False) -> None:
+        """Stop a job and its runs; `keep` lets it outlast Nomad's own record. Raises NotFound."""
         job = self.observe(name)
         for each in (job.listed, *(run for run in job.runs if run["Status"] != "dead")):
             self._ask(each, method="delete")
+        if keep and self._history:
+            self._history.keep_stopped(name_of(job.listed), job.spec)
+
+    def unstopped(self, name: str) -> Job:
+        """A stopped job as it was, to be planned and registered again. Raises NotFound."""
+        spec = self.find(name).spec
+        return Job(name=name_of(spec), body={**spec, "Stop": False})
 
     def scale(self, name: str, count: int, group: str | None = None) -> str | None:
         """Set a group's count; return the deployment. Raises NotFound or InvalidRequest."""

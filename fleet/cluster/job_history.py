@@ -4,12 +4,13 @@ Nomad deletes an allocation with its logs after an hour or less, and an ended jo
 """
 
 import hashlib
+import json
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from contextlib import suppress
 from datetime import datetime
 from pathlib import Path
-from typing import Literal
+from typing import Any, Literal
 
 from pydantic import ValidationError
 
@@ -57,6 +58,7 @@ class History:
     def __init__(self, home: Path, redact: Callable[[str], str]) -> None:
         self.redact = redact
         self._folder = home / "jobs" / "history"
+        self._stopped = home / "jobs" / "stopped"
 
     def read(self, job: str) -> Record:
         """A job's record; an empty one if there is none, or if it is damaged."""
@@ -66,16 +68,35 @@ class History:
 
     def write(self, record: Record) -> None:
         """Store a record, and delete those that have not changed for a long time."""
-        self._folder.mkdir(mode=0o700, parents=True, exist_ok=True)
-        atomic_write(self._path(record.job), record.model_dump_json(), 0o600)
-        for path in self._folder.iterdir():
-            with suppress(FileNotFoundError):
-                if time.time() - path.stat().st_mtime > _KEPT_DAYS * 86400:
-                    path.unlink()
+        _write(self._path(record.job), record.model_dump_json())
+
+    def keep_stopped(self, job: str, spec: Mapping[str, Any]) -> None:
+        """Keep a job's specification, so that it can start again after Nomad has deleted it."""
+        _write(self._stopped / self._path(job).name, json.dumps(spec))
+
+    def forget_stopped(self, job: str) -> None:
+        (self._stopped / self._path(job).name).unlink(missing_ok=True)
+
+    def stopped(self) -> list[dict[str, Any]]:
+        """The kept specifications, without damaged ones."""
+        found = []
+        for path in self._stopped.glob("*.json"):
+            with suppress(OSError, ValueError):
+                found.append(json.loads(path.read_bytes()))
+        return found
 
     def _path(self, job: str) -> Path:
         name = hashlib.sha256(job.encode(errors="replace")).hexdigest()[:32]
         return self._folder / f"{name}.json"
+
+
+def _write(file: Path, text: str) -> None:
+    file.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+    atomic_write(file, text, 0o600)
+    for path in file.parent.iterdir():
+        with suppress(FileNotFoundError):
+            if time.time() - path.stat().st_mtime > _KEPT_DAYS * 86400:
+                path.unlink()
 
 
 def history_of(settings: Settings) -> History:

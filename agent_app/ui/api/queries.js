@@ -28,7 +28,7 @@ export const useCluster = () => useLive("api/cluster");
 /** @type {() => Loaded<Get<"/api/cluster/capacity">>} */
 export const useCapacity = () => useLive("api/cluster/capacity");
 /** @type {() => Loaded<Get<"/api/cluster/jobs">>} */
-export const useJobs = () => useLive("api/cluster/jobs");
+export const useJobs = () => useLive("api/cluster/jobs?stopped=true");
 /** @type {() => Loaded<Get<"/api/cluster/templates">>} */
 export const useTemplates = () => useLive("api/cluster/templates");
 /** @type {(name: string) => Loaded<Get<"/api/cluster/job">>} */

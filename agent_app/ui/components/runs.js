@@ -14,7 +14,11 @@ export const machineNames = names =>
 
 /** @param {RunRow} run */
 export const runTitle = run =>
-  dotted(label("action", run.deployment || run.name), machineNames(run.machines) || run.machine);
+  dotted(
+    run.ends_drain ? t("undrain") : label("action", run.deployment || run.name),
+    run.job,
+    machineNames(run.machines) || run.machine,
+  );
 
 /** @param {{machine: string}} props an empty name lists all */
 export function Runs({ machine }) {

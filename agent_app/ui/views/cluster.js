@@ -1,7 +1,7 @@
 import { useCapacity, useCluster, useTemplates } from "../api/queries.js";
 import { action, choice, formAction } from "../components/actions.js";
 import { meter } from "../components/charts.js";
-import { link } from "../components/controls.js";
+import { field, link } from "../components/controls.js";
 import { Jobs } from "../components/jobs.js";
 import { badge, card, empty, errorNote, heading, loaded, stat, twoLines, updated } from "../components/layout.js";
 import { table } from "../components/table.js";
@@ -87,7 +87,19 @@ const TemplateChoice = () =>
       names.map(name => [name, name]),
     ),
     h("p", { class: "dim" }, t("templates-help")),
+    field(t("job-variables"), "variables", {
+      required: false,
+      placeholder: 'count=2 title="My shop"',
+      pattern: String.raw`\s*([^\s=]+=("[^"]*"|[^\s"]*)(\s+|$))*`,
+    }),
   ]);
+
+/** @param {Record<string, string>} fields */
+function deployment({ name, variables }) {
+  const pairs = [...variables.matchAll(/([^\s=]+)=(?:"([^"]*)"|(\S*))/g)];
+  const values = Object.fromEntries(pairs.map(([, key, quoted, plain]) => [key, quoted ?? plain]));
+  return pairs.length ? { name, variables: values } : { name };
+}
 
 export function Cluster() {
   const cluster = useCluster();
@@ -98,13 +110,7 @@ export function Cluster() {
       [t("nav.cluster"), rows.length > 0 && !cluster.error && badge(cluster.data?.is_healthy ? "healthy" : "degraded")],
       null,
       updated(cluster),
-      capacity.length > 0 &&
-        formAction(
-          "flow_deploy_expert",
-          () => h(TemplateChoice, null),
-          ({ name }) => ({ name }),
-          "primary",
-        ),
+      capacity.length > 0 && formAction("flow_deploy_expert", () => h(TemplateChoice, null), deployment, "primary"),
     ),
     loaded(cluster, data =>
       rows.length

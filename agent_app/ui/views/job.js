@@ -1,7 +1,7 @@
 // One Nomad job: where it runs, and its log.
 
 import { useJob, useJobLogs } from "../api/queries.js";
-import { action, formAction } from "../components/actions.js";
+import { action, choice, formAction } from "../components/actions.js";
 import { field, link, select } from "../components/controls.js";
 import { addresses, jobBadge, jobCounts } from "../components/jobs.js";
 import { badge, card, errorNote, heading, loaded, twoLines, updated } from "../components/layout.js";
@@ -39,14 +39,32 @@ function JobLog({ name, source }) {
 }
 
 /** @param {ClusterJob} job */
-const actions = ({ name, running }) => [
-  formAction(
+function scale({ name, groups = {} }) {
+  const counts = Object.entries(groups);
+  return formAction(
     "flow_scale_expert",
-    () => field(t("instances"), "count", { type: "number", min: 0, defaultValue: running }),
-    ({ count }) => ({ name, count: Number(count) }),
-  ),
-  ["flow_restart_job", "flow_roll_back_expert", "flow_stop_expert"].map(tool => action(tool, { name })),
-];
+    () => [
+      counts.length > 1 &&
+        choice(
+          t("group"),
+          "group",
+          counts.map(([group, count]) => [group, `${group} (${count})`]),
+        ),
+      field(t("instances"), "count", { type: "number", min: 0, defaultValue: counts.at(0)?.[1] }),
+    ],
+    ({ count, group }) => ({ name, count: Number(count), group }),
+  );
+}
+
+/** @param {ClusterJob} job */
+function actions(job) {
+  const { name } = job;
+  if (job.is_stopped) return action("start_job", { name }, "primary");
+  return [
+    scale(job),
+    ["flow_restart_job", "flow_roll_back_expert", "flow_stop_expert"].map(tool => action(tool, { name })),
+  ];
+}
 
 /** @param {ViewProps} props */
 export function Job({ path: [name], query }) {

@@ -47,10 +47,10 @@ async def capacity(web: UseWeb) -> list[Capacity]:
 
 
 @router.get("/api/cluster/jobs")
-async def jobs(web: UseWeb) -> list[JobState]:
-    """List all Nomad jobs, with their machines and addresses."""
+async def jobs(web: UseWeb, stopped: bool = False) -> list[JobState]:
+    """List the Nomad jobs with their machines and addresses; with `stopped`, those too."""
     return await web.cluster.on_nomad(
-        lambda nomad: Jobs(nomad, _history(web)).listing(), without_cluster=[]
+        lambda nomad: Jobs(nomad, _history(web)).listing(stopped=stopped), without_cluster=[]
     )
 
 

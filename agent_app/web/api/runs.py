@@ -28,6 +28,8 @@ class Run(BaseModel):
     deployment: str
     machine: str
     machines: list[str]
+    job: str | None
+    ends_drain: bool
     state: str
     progress: float
     link: str
@@ -126,6 +128,8 @@ async def _summary(services: Services, run: FlowRun, progress: float) -> Run:
         deployment=run.deployment,
         machine="" if run.machine == SEVERAL else run.machine,
         machines=machines.split(",") if machines else [],
+        job=str(run.parameters.get("name") or "") or None,
+        ends_drain=run.deployment == "drain-machine" and bool(run.parameters.get("back")),
         state=run.state_type,
         progress=progress,
         link=services.settings.flow_run_url(run.id),

@@ -1,6 +1,7 @@
 ## Titles
 
 operation-stop-expert = Den Job „{ $name }“ stoppen
+operation-start-job = Den Job „{ $name }“ starten
 operation-scale-expert = { $has_group ->
         [1] Die Gruppe { $group } von
        *[0] Den Job
@@ -21,6 +22,8 @@ job-will-stop = { $job } wird gestoppt{ $count ->
        *[other] , und seine { $count } Instanzen auf { $machines } enden
     }. Der Job lässt sich wieder starten.
 job-stays-stopped = { $job } ist schon gestoppt. Nichts ändert sich.
+job-will-start = { $job } startet wieder, so wie er gestoppt wurde.
+job-stays-started = { $job } ist nicht gestoppt. Nichts ändert sich.
 job-will-scale = Die Gruppe { $group } von { $job } wechselt von { $before } auf { $count ->
         [one] 1 Instanz
        *[other] { $count } Instanzen
@@ -36,16 +39,19 @@ job-will-dispatch = Ein Lauf von { $job } startet jetzt.
 
 result-job-stopped = { $machine } ist gestoppt: Keine Instanz läuft mehr.
 result-job-already-stopped = { $machine } war schon gestoppt.
+result-job-started = { $machine } ist gestartet{ job-running }.
+result-job-was-started = { $machine } war nicht gestoppt{ job-running }.
+job-running = { $count ->
+        [0] {""}
+        [one] , und 1 Instanz läuft
+       *[other] , und { $count } Instanzen laufen
+    }
 result-job-scaled = { $machine } ist skaliert: { $count ->
         [0] Keine Instanz der Gruppe { $detail } läuft
         [one] 1 Instanz der Gruppe { $detail } läuft
        *[other] { $count } Instanzen der Gruppe { $detail } laufen
     }.
-result-job-rolled-back = { $machine } ist wieder auf Version { $detail }{ $count ->
-        [0] {""}
-        [one] , und 1 Instanz läuft
-       *[other] , und { $count } Instanzen laufen
-    }.
+result-job-rolled-back = { $machine } ist wieder auf Version { $detail }{ job-running }.
 result-job-awaits-promotion = Die Canary-Instanz von { $machine } ist gesund und wartet auf dich: nomad deployment promote { $detail }
 result-job-restarted = { $machine } ist neu gestartet: { $count ->
         [one] Die neue Instanz ist
@@ -63,6 +69,9 @@ job-unknown-remedy = { $near ->
     }
 job-is-stopped = { $job } ist gestoppt.
 job-is-stopped-remedy = Starte den Job zuerst.
+job-is-scaled-to-zero = { $job } ist nicht gestoppt, sondern auf 0 skaliert.
+job-is-scaled-to-zero-remedy = Skaliere den Job hoch.
+job-cannot-be-placed = { $job } kann nicht starten. { $why }
 job-not-scalable = { $job } hat keine eigenen Instanzen, die sich skalieren ließen.
 job-not-scalable-remedy = Ändere `count` in der Job-Datei und rolle den Job aus.
 job-runs-everywhere = { $job } ist ein System-Job und läuft auf jedem Rechner einmal.

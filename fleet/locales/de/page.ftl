@@ -297,6 +297,7 @@ page-running-count = { $count } aktiv
 page-waiting-count = { $count } wartend
 page-instances = Instanzen
 page-source = Quelle
+page-job-variables = Variablen (optional)
 page-templates-help = Dies sind die Job-Vorlagen in deinem Site-Ordner.
 
 ## Models
@@ -465,6 +466,7 @@ page-action_scale-expert = Job skalieren
 page-action_dispatch-job = Job ausführen
 page-action_restart-job = Job neu starten
 page-action_roll-back-expert = Job zurückrollen
+page-action_start-job = Job starten
 page-action_stop-expert = Job stoppen
 page-action_drain-machine = Räumen
 page-action_place-experts = Modelle verteilen

@@ -1,6 +1,7 @@
 ## Titles
 
 operation-stop-expert = Stop the job “{ $name }”
+operation-start-job = Start the job “{ $name }”
 operation-scale-expert = Scale { $has_group ->
         [1] the group { $group } of
        *[0] the job
@@ -21,6 +22,8 @@ job-will-stop = { $job } stops{ $count ->
        *[other] , and its { $count } instances on { $machines } end
     }. It can be started again.
 job-stays-stopped = { $job } is already stopped. Nothing changes.
+job-will-start = { $job } starts again, as it was when it was stopped.
+job-stays-started = { $job } is not stopped. Nothing changes.
 job-will-scale = The group { $group } of { $job } goes from { $before } to { $count ->
         [one] 1 instance
        *[other] { $count } instances
@@ -36,16 +39,19 @@ job-will-dispatch = A run of { $job } starts now.
 
 result-job-stopped = { $machine } is stopped: none of its instances runs any more.
 result-job-already-stopped = { $machine } was already stopped.
+result-job-started = { $machine } has started{ job-running }.
+result-job-was-started = { $machine } was not stopped{ job-running }.
+job-running = { $count ->
+        [0] {""}
+        [one] , and 1 instance runs
+       *[other] , and { $count } instances run
+    }
 result-job-scaled = { $machine } is scaled: { $count ->
         [0] no instance of its group { $detail } runs
         [one] 1 instance of its group { $detail } runs
        *[other] { $count } instances of its group { $detail } run
     }.
-result-job-rolled-back = { $machine } is back at version { $detail }{ $count ->
-        [0] {""}
-        [one] , and 1 instance runs
-       *[other] , and { $count } instances run
-    }.
+result-job-rolled-back = { $machine } is back at version { $detail }{ job-running }.
 result-job-awaits-promotion = The canary of { $machine } is healthy and waits for you: nomad deployment promote { $detail }
 result-job-restarted = { $machine } has restarted: { $count ->
         [one] its new instance is
@@ -63,6 +69,9 @@ job-unknown-remedy = { $near ->
     }
 job-is-stopped = { $job } is stopped.
 job-is-stopped-remedy = Start it first.
+job-is-scaled-to-zero = { $job } is not stopped, but scaled to 0.
+job-is-scaled-to-zero-remedy = Scale it up.
+job-cannot-be-placed = { $job } cannot start. { $why }
 job-not-scalable = { $job } has no instances of its own to scale.
 job-not-scalable-remedy = Change `count` in the job file, then deploy the job.
 job-runs-everywhere = { $job } is a system job, which runs once on every machine.

@@ -297,6 +297,7 @@ page-running-count = { $count } running
 page-waiting-count = { $count } waiting
 page-instances = Instances
 page-source = Source
+page-job-variables = Variables (optional)
 page-templates-help = These are the job templates in your site folder.
 
 ## Models
@@ -465,6 +466,7 @@ page-action_scale-expert = Scale job
 page-action_dispatch-job = Dispatch job
 page-action_restart-job = Restart job
 page-action_roll-back-expert = Roll back job
+page-action_start-job = Start job
 page-action_stop-expert = Stop job
 page-action_drain-machine = Drain
 page-action_place-experts = Place models

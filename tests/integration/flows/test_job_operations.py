@@ -88,6 +88,7 @@ def test_a_preview_says_what_happens_and_only_musters_own_job_is_a_loss(ask):
     stop = ask("stop-expert", name="SHOP")
     assert "its 2 instances on lab-1 end" in stop.preview()
     assert "force" not in stop.exact
+    assert "Nothing changes" in ask("start-job", name="shop").preview()
     scale = ask("scale-expert", name="shop", count=3, group="back")
     assert "Die Gruppe back von shop wechselt von 1 auf 3 Instanzen" in scale.preview("de")
     assert "Scale the group back of “shop” to 3" == title(operations()["scale-expert"], scale.exact)
@@ -113,12 +114,23 @@ from flows.restart_job import restart_job
 from flows.roll_back_expert import roll_back_expert
 from flows.scale_expert import scale_expert
 from flows.stop_expert import stop_expert
+from clients.cluster.nomad import Nomad
+from clients.cluster.nomad_jobs import Jobs
+from fleet.cluster.job_history import history_of
+from fleet.settings import load_settings
+from flows.operations import start_job
+nomad = Nomad(load_settings().nomad_url, machine="lab-1")
+api, jobs = nomad.api, Jobs(nomad, history_of(load_settings()))
 print(scale_expert("shop", 2, "back"))
 print(roll_back_expert("shop"))
 print(restart_job("shop"))
 print(dispatch_job("report", {"word": "hi"}).split()[-1])
 print(stop_expert("shop"))
 print(stop_expert("shop"))
+alive = [a for a in api.job.get_allocations("shop") if a["ClientStatus"] != "complete"]
+api.job.deregister_job("shop", purge=True)  # as Nomad does after four hours
+print(alive, [(job.name, job.is_stopped) for job in jobs.listing(stopped=True)][-1])
+print(start_job("shop"))
 """
     done = subprocess.run(
         [sys.executable, "-c", script],
@@ -135,6 +147,6 @@ print(stop_expert("shop"))
         "successfully.",
         "shop is stopped: none of its instances runs any more.",
         "shop was already stopped.",
+        "[] ('shop', True)",
+        "shop has started, and 2 instances run.",
     ] == done.stdout.splitlines(), done.stderr[-3000:]
-    own = [each for each in agent.api("GET", "allocations") if each["JobID"] == "shop"]
-    assert {"complete"} == {each["ClientStatus"] for each in own}

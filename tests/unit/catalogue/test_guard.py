@@ -169,6 +169,7 @@ TABLE = [
     row("scale-expert", "", "", name="pipecatapp", count=2),
     row("scale-expert", "muster", "", name="pipecatapp", count=0),
     row("roll-back-expert", name="web"),
+    row("start-job", name="web"),
     row("restart-job", name="web"),
     row("dispatch-job", name="web"),
 ]

@@ -47,6 +47,7 @@ BUTTONS = {
     "flow_restart_job": "bounce the wiki",
     "flow_roll_back_expert": "undo the last deploy of wiki",
     "flow_stop_expert": "kill coder",
+    "start_job": "start the job wiki",
     "flow_place_experts": "rebalance the models",
     "save_snapshot": "take a snapshot called exam",
     "load_snapshot": "restore the exam snapshot",

@@ -318,6 +318,35 @@ def test_job_buttons_say_what_happens_or_why_they_cannot(page: Page) -> None:
     expect(page.locator("#toast")).to_contain_text("no earlier version")
 
 
+def test_a_stopped_job_stays_listed_with_a_start_button(page: Page, site: Site) -> None:
+    site.nomad.run_job("shop", "exec sleep 3600")
+    site.nomad.api("DELETE", "job/shop")
+    site.add_run("stop-expert", "COMPLETED", name="shop")
+    visit(page, "activity/runs?chat=start")
+    expect(row(page, "Stop job")).to_contain_text("shop")
+    visit(page, "cluster?chat=start")
+    expect(row(page, "shop")).to_contain_text("Stopped")
+    visit(page, "cluster/shop?chat=start")
+    press(page, "Start job")
+    expect(page.get_by_label("Approvals")).to_contain_text("shop starts again")
+    page.get_by_role("button", name="Deny").press("Enter")
+    expect(page.get_by_label("Approvals")).to_have_count(0)
+
+
+def test_the_scale_form_offers_a_jobs_groups(page: Page, site: Site) -> None:
+    spec = site.nomad.api("GET", "job/wiki")
+    groups = [spec["TaskGroups"][0] | {"Name": name, "Count": 0} for name in ("front", "back")]
+    job = {"ID": "blog", "TaskGroups": groups}
+    site.nomad.api("POST", "jobs", {"Job": job})
+    visit(page, "cluster/blog?chat=scale")
+    press(page, "Scale job")
+    page.locator("dialog select").select_option("back")
+    press(page, "Continue")
+    expect(page.get_by_label("Approvals")).to_contain_text("Scale the group back of “blog” to 0")
+    page.get_by_role("button", name="Deny").press("Enter")
+    expect(page.get_by_label("Approvals")).to_have_count(0)
+
+
 def test_a_snapshot_restores_memories_and_messages(page: Page, site: Site) -> None:
     visit(page, "settings/snapshots")
     press(page, "New snapshot")

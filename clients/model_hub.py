@@ -4,7 +4,6 @@ huggingface_hub sends the token (`HF_TOKEN` or `hf auth login`), waits as long a
 retries network and server errors. It does not retry 401, 403 or 404.
 """
 
-import hashlib
 import os
 import re
 from collections.abc import Callable, Iterator
@@ -19,6 +18,7 @@ from pydantic import Field
 
 from clients.errors import NotFound, Refused, ServiceUnreachable
 from fleet.errors import MusterError, SetupFailed
+from fleet.host.checksums import sha256_of
 from fleet.models import Frozen
 from fleet.settings import Settings
 
@@ -163,10 +163,7 @@ def _revisions(wanted: HubFile) -> Iterator[str]:
 
 
 def _matches(path: Path, wanted: HubFile) -> bool:
-    if wanted.sha256 is None:
-        return True
-    with path.open("rb") as file:
-        return hashlib.file_digest(file, "sha256").hexdigest() == wanted.sha256
+    return wanted.sha256 is None or sha256_of(path) == wanted.sha256
 
 
 def _progress_bar(what: str, progress: Progress) -> Any:

@@ -4,8 +4,8 @@ A file or folder is renamed into place once it is complete.
 """
 
 import fcntl
-import hashlib
 import os
+import shutil
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
@@ -16,13 +16,32 @@ from fleet.errors import DeadlineExceeded, SetupFailed
 Progress = Callable[[str, int | None], None]
 """Called with the present step and its progress in per cent, if that is known."""
 
+SPARE_ROOM = 200 << 20
+"""Bytes that a download leaves free for the rest of the system."""
+
 _POLL_SECONDS = 0.2
 
 
-def sha256_of(path: Path) -> str:
-    """The SHA-256 of a file, in hexadecimal."""
-    with path.open("rb") as file:
-        return hashlib.file_digest(file, "sha256").hexdigest()
+def require_room(folder: Path, what: str, needed: int) -> None:
+    """Raise SetupFailed unless `needed` bytes are free in a folder of the cache."""
+    if (free := shutil.disk_usage(folder).free) < needed:
+        raise SetupFailed(
+            f"The disk is full: {what} needs {needed >> 20} MiB more in {folder}, and "
+            f"{free >> 20} MiB are free.",
+            remedy="Free some space, or set MUSTER_CACHE_DIR to a folder on a larger disk. A "
+            "partial download is kept.",
+        )
+
+
+@contextmanager
+def staging(folder: Path) -> Iterator[Path]:
+    """Yield `folder` empty, even if a killed process left files there, and remove it on exit."""
+    shutil.rmtree(folder, ignore_errors=True)
+    folder.mkdir(parents=True)
+    try:
+        yield folder
+    finally:
+        shutil.rmtree(folder, ignore_errors=True)
 
 
 @contextmanager

@@ -7,17 +7,15 @@ import threading
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
-from typing import Annotated
 
-from pydantic import Field, StringConstraints
+from pydantic import Field
 
 from fleet.errors import SetupFailed
+from fleet.host.checksums import Sha256, sha256_of
 from fleet.models import Frozen
 from fleet.redaction import Redactor
-from tasks.cache import Progress, sha256_of
+from tasks.cache import Progress
 from tasks.commands import environment, follow
-
-Sha256 = Annotated[str, StringConstraints(pattern=r"^[0-9a-f]{64}$")]
 
 _TIMEOUT = 3600.0
 _LAST_LINES = 6

@@ -18,17 +18,18 @@ import numpy as np
 from numpy.typing import NDArray
 
 from agent_app.errors import NoEmbedder
-from agent_app.memory.model_files import (
-    DIMENSION,
-    MODEL,
-    ModelFiles,
-    find_model,
-    is_being_installed,
-    verify,
-)
 from agent_app.memory.probe import Package, Probe
 from agent_app.memory.sentence_model import SentenceModel, find_sentence_model
 from agent_app.memory.vectors import Vectors
+from fleet.embedder_store import (
+    DIMENSION,
+    GRAPH,
+    MODEL,
+    TOKENIZER,
+    ModelFiles,
+    find_model,
+    is_being_installed,
+)
 from fleet.host.heap import release_free_memory
 from fleet.settings import Settings
 
@@ -83,12 +84,23 @@ class Embedder(Protocol):
         ...
 
 
+def verify(files: ModelFiles) -> None:
+    """Check the model's files against the manifest. Raises NoEmbedder on a mismatch."""
+    try:
+        path = files.damaged()
+    except OSError as error:
+        raise NoEmbedder(f"{error.filename} cannot be read: {error.strerror}") from error
+    if path:
+        remedy = f"Delete {files.folder} and run `{SWITCH_ON}`."
+        raise NoEmbedder(f"{path} is damaged.", remedy=remedy)
+
+
 class OnnxBackend:
     """Runs the ONNX model. Raises NoEmbedder if it is corrupt or cannot run on this host."""
 
     def __init__(self, files: ModelFiles, probe: Probe) -> None:
         verify(files)
-        verdict = probe.try_package(ONNXRUNTIME, [str(files.graph)])
+        verdict = probe.try_package(ONNXRUNTIME, [str(files.folder / GRAPH)])
         if not verdict.ok:
             raise NoEmbedder(verdict.why)
         runtime: Any = importlib.import_module("onnxruntime")
@@ -97,9 +109,9 @@ class OnnxBackend:
         # Spinning worker threads burn CPU after every sentence.
         options.add_session_config_entry("session.intra_op.allow_spinning", "0")
         self._model = runtime.InferenceSession(
-            str(files.graph), options, providers=["CPUExecutionProvider"]
+            str(files.folder / GRAPH), options, providers=["CPUExecutionProvider"]
         )
-        self._tokenizer = tokenizers.Tokenizer.from_file(str(files.tokenizer))
+        self._tokenizer = tokenizers.Tokenizer.from_file(str(files.folder / TOKENIZER))
         self._tokenizer.enable_truncation(files.manifest.max_tokens)
         self._tokenizer.enable_padding()
         self._is_pooled = files.manifest.format == 1

@@ -8,9 +8,9 @@ from pathlib import Path
 import numpy as np
 
 from agent_app.memory.embedder import OnnxBackend
-from agent_app.memory.model_files import DIMENSION, read_model
 from agent_app.memory.probe import Probe
 from agent_app.memory.vectors import Vectors
+from fleet.embedder_store import DIMENSION, read_model
 from fleet.errors import SetupFailed
 
 _FILE = Path(__file__).with_name("reference.json")

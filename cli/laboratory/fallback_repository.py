@@ -1,6 +1,5 @@
 """A signed apt repository that replaces HashiCorp's where the laboratory cannot reach it."""
 
-import hashlib
 import shutil
 import subprocess
 import tempfile
@@ -12,6 +11,7 @@ from typing import NamedTuple
 from cli.laboratory.cluster_programs import VERSIONS, ensure_consul, ensure_nomad
 from fleet.cluster import credentials
 from fleet.errors import SetupFailed
+from fleet.host.checksums import sha256_of
 from fleet.settings import Settings
 from lab.store import fallback_folder
 from tasks.assets.archive_key import ArchiveKey
@@ -76,7 +76,5 @@ def _package(root: Path, binary: Binary) -> Package:
     path = f"pool/{tree.name}-1_amd64.deb"
     command = ["dpkg-deb", "--root-owner-group", "-Znone", "--build", tree, root / path]
     subprocess.run(command, check=True, capture_output=True, timeout=300)
-    with (root / path).open("rb") as file:
-        digest = hashlib.file_digest(file, "sha256").hexdigest()
-    size = (root / path).stat().st_size
+    size, digest = (root / path).stat().st_size, sha256_of(root / path)
     return package_of(f"{control}Filename: {path}\nSize: {size}\nSHA256: {digest}\n")

@@ -11,7 +11,6 @@ A version gets its name only when it is complete, and never changes afterwards. 
 finds damage.
 """
 
-import hashlib
 import os
 import re
 from collections.abc import Iterator, Mapping
@@ -22,6 +21,7 @@ from typing import Annotated, Literal
 from pydantic import AfterValidator, Field, StringConstraints, ValidationError
 
 from fleet.errors import SetupFailed
+from fleet.host.checksums import Sha256, sha256_of
 from fleet.models import Frozen
 from fleet.settings import Settings
 
@@ -43,7 +43,6 @@ BOOT_FILES = (
 )
 RELEASE_FILES = ("debian/dists/trixie/InRelease", "debian/dists/trixie/Release")
 
-Sha256 = Annotated[str, StringConstraints(pattern=r"^[0-9a-f]{64}$")]
 VersionId = Annotated[str, StringConstraints(pattern=r"^[0-9a-z][0-9a-z.+-]{0,63}$")]
 _VERSION_ID = re.compile(r"[0-9a-z][0-9a-z.+-]{0,63}")
 
@@ -221,8 +220,7 @@ def _wrong(
         size = file.stat().st_size
         if size != wanted.size:
             return "size", f"{size} bytes instead of {wanted.size}"
-        with file.open("rb") as opened:
-            found = hashlib.file_digest(opened, "sha256").hexdigest()
+        found = sha256_of(file)
     except OSError as error:
         return "unreadable", f"cannot be read: {error.strerror}"
     return None if found == wanted.sha256 else ("content", "its SHA-256 is another")

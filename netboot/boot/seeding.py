@@ -1,6 +1,5 @@
 """Build the seed for a boot from the registry, the settings and the version of the boot assets."""
 
-import hashlib
 import time
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
@@ -12,6 +11,7 @@ from fleet.boot import assets
 from fleet.boot.assets import AssetsUnusable, Manifest
 from fleet.errors import SetupFailed
 from fleet.host.apt_sources import debian_sources, find_mirrors
+from fleet.host.checksums import sha256_of
 from fleet.models import DiskSelector, Grant, GrantKind, Machine
 from fleet.registry.seeds import Fetched
 from fleet.settings import Settings
@@ -252,5 +252,4 @@ def _check_whole(path: Path, sha256: str) -> None:
 def _sha256(path: Path, size: int, changed_ns: int, inode: int) -> str:
     """The SHA-256 of a file, cached until its size, modification time or inode changes."""
     del size, changed_ns, inode
-    with path.open("rb") as opened:
-        return hashlib.file_digest(opened, "sha256").hexdigest()
+    return sha256_of(path)

@@ -9,10 +9,10 @@ from datetime import datetime
 from email.utils import parsedate_to_datetime
 from pathlib import Path
 
-from fleet.boot.assets import Sha256
 from fleet.boot.firmware import PACKAGES as FIRMWARE_PACKAGES
 from fleet.errors import SetupFailed
 from fleet.host.apt_sources import DEBIAN_KEYRING
+from fleet.host.checksums import Sha256
 from fleet.models import Frozen
 from tasks.assets.debian_archive import NotOnMirror
 from tasks.assets.debian_packages import Package, PackageIndex, fields_of

@@ -25,6 +25,7 @@ from fleet.boot.assets import (
     version_dir,
 )
 from fleet.errors import SetupFailed
+from fleet.host.checksums import receive
 from fleet.settings import Settings
 from tasks.assets import asset_versions, frozen_mirror
 from tasks.assets.apt_index import SUITE
@@ -147,13 +148,8 @@ def _content(archive: tarfile.TarFile, member: tarfile.TarInfo) -> IO[bytes]:
 
 def _write(source: IO[bytes], target: Path, name: str, wanted: AssetFile) -> None:
     target.parent.mkdir(parents=True, exist_ok=True)
-    digest, size = hashlib.sha256(), 0
-    with target.open("xb") as out:
-        while (chunk := source.read(_CHUNK)) and size <= wanted.size:
-            size += len(chunk)
-            digest.update(chunk)
-            out.write(chunk)
-    if size != wanted.size or digest.hexdigest() != wanted.sha256:
+    chunks = iter(lambda: source.read(_CHUNK), b"")
+    if receive(chunks, target, wanted.size) != (wanted.size, wanted.sha256):
         raise ImportRefused(f"Its file {name} does not match its manifest.")
 
 

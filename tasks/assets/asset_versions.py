@@ -7,7 +7,7 @@ import os
 import shutil
 import uuid
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager
 from pathlib import Path
 
 from fleet.boot.assets import (
@@ -24,8 +24,9 @@ from fleet.boot.assets import (
     versions_dir,
 )
 from fleet.host.atomic_files import sync_paths
+from fleet.host.checksums import sha256_of
 from fleet.settings import Settings
-from tasks.cache import exclusively, sha256_of
+from tasks.cache import exclusively, staging
 
 _LOCK_TIMEOUT = 3600.0
 _MOST_TOLD = 5
@@ -44,15 +45,9 @@ def changing(settings: Settings, waiting: Callable[[], None] = lambda: None) -> 
         yield
 
 
-@contextmanager
-def building(settings: Settings) -> Iterator[Path]:
+def building(settings: Settings) -> AbstractContextManager[Path]:
     """Yield an empty staging folder on the assets' file system, and remove it on exit."""
-    folder = settings.assets_dir / f".building-{uuid.uuid4().hex}"
-    folder.mkdir(parents=True)
-    try:
-        yield folder
-    finally:
-        shutil.rmtree(folder, ignore_errors=True)
+    return staging(settings.assets_dir / f".building-{uuid.uuid4().hex}")
 
 
 def describe_files(folder: Path) -> dict[str, AssetFile]:

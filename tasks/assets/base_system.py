@@ -17,12 +17,13 @@ from fleet.boot.assets import BASE_SYSTEM
 from fleet.errors import SetupFailed
 from fleet.host.apt_sources import AptSource
 from fleet.host.atomic_files import atomic_write
+from fleet.host.checksums import sha256_of
 from fleet.models import Frozen
 from fleet.settings import Settings
 from tasks.assets.apt_index import BASE, SUITE, SYSTEM
 from tasks.assets.content_store import ContentStore
 from tasks.assets.debian_packages import Package
-from tasks.cache import Progress, sha256_of
+from tasks.cache import Progress
 from tasks.commands import environment, follow
 
 # Left out: the installer configures these itself, or installs them only on some PCs.

@@ -14,7 +14,8 @@ from pathlib import Path
 
 from fleet.errors import SetupFailed
 from fleet.host.atomic_files import atomic_replace
-from tasks.cache import sha256_of, writing
+from fleet.host.checksums import sha256_of
+from tasks.cache import writing
 
 
 class ContentStore:

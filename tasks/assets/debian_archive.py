@@ -1,20 +1,20 @@
 """Download files from a Debian mirror, several at a time, and verify their SHA-256."""
 
-import hashlib
 import threading
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from pathlib import Path
+from contextlib import contextmanager, suppress
 from typing import TypeVar
 
 import httpx
 from pydantic import Field
 from tenacity import Retrying, retry_if_exception_type, stop_after_attempt, wait_exponential
 
-from fleet.boot.assets import PlainPath, Sha256
+from fleet.boot.assets import PlainPath
 from fleet.errors import SetupFailed
 from fleet.host.apt_access import access_to
+from fleet.host.checksums import Sha256, receive
 from fleet.models import Frozen
 from fleet.redaction import Redactor
 from tasks.assets.content_store import ContentStore
@@ -113,7 +113,7 @@ class DebianArchive:
         def fetch_one(file: ArchiveFile) -> None:
             if not stop.is_set():
                 try:
-                    self._fetch(file, store, meter, stop)
+                    _patiently(lambda: self._download(file, store, meter, stop))
                 except BaseException as error:
                     failed.append(error)
                     stop.set()
@@ -130,75 +130,62 @@ class DebianArchive:
         meter.finish()
         return meter.total
 
-    def _fetch(
+    def _download(
         self, file: ArchiveFile, store: ContentStore, meter: "_Meter", stop: threading.Event
     ) -> None:
-        with store.incoming() as part:
-            _patiently(lambda: self._download(file, part, meter, stop))
-            store.keep(part, file.sha256)
+        def chunks(answer: httpx.Response) -> Iterator[bytes]:
+            for chunk in answer.iter_raw(_CHUNK):
+                if stop.is_set():
+                    told = self._told(file.path)
+                    raise MirrorFailed(f"The download of {told} was stopped: another one failed.")
+                meter.note(file, answer.num_bytes_downloaded)
+                yield chunk
 
-    def _download(
-        self, file: ArchiveFile, part: Path, meter: "_Meter", stop: threading.Event
-    ) -> None:
-        digest, size = hashlib.sha256(), 0
-        try:
-            with self._client.stream("GET", self._url(file.path)) as answer, part.open("wb") as out:
-                self._check(answer, file.path)
-                for chunk in answer.iter_raw(_CHUNK):
-                    size += len(chunk)
-                    if size > file.size or stop.is_set():
-                        break
-                    digest.update(chunk)
-                    out.write(chunk)
-                    meter.add(len(chunk))
-        except httpx.HTTPError as error:
-            meter.add(-size)
-            raise _Transient(_words(self._told(file.path), error), remedy=_REMEDY) from error
-        if stop.is_set():
-            raise MirrorFailed(
-                f"The download of {self._told(file.path)} was stopped: another one failed."
-            )
-        if size != file.size or digest.hexdigest() != file.sha256:
-            meter.add(-min(size, file.size))
-            raise _Transient(
-                f"{self._told(file.path)} does not match the index: {size} bytes with SHA-256 "
-                f"{digest.hexdigest()}, expected {file.size} with {file.sha256}.",
-                remedy="The mirror may be updating: try again later.",
-            )
+        with store.incoming() as part:
+            with self._request("GET", file.path) as answer:
+                size, sha256 = receive(chunks(answer), part, file.size)
+            if (size, sha256) != (file.size, file.sha256):
+                raise _Transient(
+                    f"{self._told(file.path)} does not match the index: {size} bytes with SHA-256 "
+                    f"{sha256}, expected {file.size} with {file.sha256}.",
+                    remedy="The mirror may be updating: try again later.",
+                )
+            store.keep(part, sha256)
 
     def _read(self, path: str) -> bytes:
-        try:
-            # Like apt: a proxy's cached index would not match the new signed Release.
-            fresh = {"Cache-Control": "max-age=0"}
-            with self._client.stream("GET", self._url(path), headers=fresh) as answer:
-                self._check(answer, path)
-                content = b""
-                for chunk in answer.iter_raw(_CHUNK):
-                    content += chunk
-                    if len(content) > _LARGEST_INDEX:
-                        raise MirrorFailed(f"{self._told(path)} is too large for an index.")
-                return content
-        except httpx.HTTPError as error:
-            raise _Transient(_words(self._told(path), error), remedy=_REMEDY) from error
+        # Like apt: a proxy's cached index would not match the new signed Release.
+        with self._request("GET", path, {"Cache-Control": "max-age=0"}) as answer:
+            content = b""
+            for chunk in answer.iter_raw(_CHUNK):
+                content += chunk
+                if len(content) > _LARGEST_INDEX:
+                    raise MirrorFailed(f"{self._told(path)} is too large for an index.")
+            return content
 
     def _has(self, file: ArchiveFile) -> bool:
-        try:
-            answer = self._client.head(self._url(file.path))
-            self._check(answer, file.path)
-        except NotOnMirror:
-            return False
-        except httpx.HTTPError as error:
-            raise _Transient(_words(self._told(file.path), error), remedy=_REMEDY) from error
-        announced = answer.headers.get("content-length")
-        return announced is None or announced == str(file.size)
+        with suppress(NotOnMirror), self._request("HEAD", file.path) as answer:
+            return answer.headers.get("content-length") in {None, str(file.size)}
+        return False
 
-    def _check(self, answer: httpx.Response, path: str) -> None:
-        if answer.status_code in {httpx.codes.NOT_FOUND, httpx.codes.GONE}:
-            raise NotOnMirror(f"The mirror has no {self._told(path)}.", remedy=_REMEDY)
-        if answer.status_code >= httpx.codes.INTERNAL_SERVER_ERROR:
-            raise _Transient(f"{self._told(path)} answered {answer.status_code}.", remedy=_REMEDY)
-        if answer.status_code != httpx.codes.OK:
-            raise MirrorFailed(f"{self._told(path)} answered {answer.status_code}.", remedy=_REMEDY)
+    @contextmanager
+    def _request(
+        self, method: str, path: str, headers: dict[str, str] | None = None
+    ) -> Iterator[httpx.Response]:
+        """Stream a successful response. Raises MirrorFailed, also while the body is read."""
+        told = self._told(path)
+        try:
+            with self._client.stream(method, self._url(path), headers=headers) as answer:
+                if method == "HEAD":
+                    answer.read()  # otherwise the connection would not be reused
+                if answer.status_code in {httpx.codes.NOT_FOUND, httpx.codes.GONE}:
+                    raise NotOnMirror(f"The mirror has no {told}.", remedy=_REMEDY)
+                if answer.status_code != httpx.codes.OK:
+                    kind = _Transient if answer.is_server_error else MirrorFailed
+                    raise kind(f"{told} answered {answer.status_code}.", remedy=_REMEDY)
+                yield answer
+        except httpx.HTTPError as error:
+            words = f"{told} could not be fetched: {type(error).__name__} {error}".rstrip()
+            raise _Transient(words, remedy=_REMEDY) from error
 
     def _url(self, path: str) -> str:
         return f"{self._uri}/{path}"
@@ -217,13 +204,13 @@ class _Meter:
     def __init__(self, total: int, progress: Progress) -> None:
         self.total = total
         self._progress = progress
-        self._done = 0
+        self._done: dict[str, int] = {}
         self._began = self._told = time.monotonic()
         self._guard = threading.Lock()
 
-    def add(self, count: int) -> None:
+    def note(self, file: ArchiveFile, done: int) -> None:
         with self._guard:
-            self._done += count
+            self._done[file.sha256] = min(done, file.size)
             if time.monotonic() - self._told >= _TELL_SECONDS:
                 self._tell()
 
@@ -233,11 +220,9 @@ class _Meter:
                 self._tell()
 
     def _tell(self) -> None:
-        self._told = time.monotonic()
-        self._progress(
-            describe_transfer(self._done, self.total, self._told - self._began),
-            self._done * 100 // max(1, self.total),
-        )
+        self._told, done = time.monotonic(), sum(self._done.values())
+        text = describe_transfer(done, self.total, self._told - self._began)
+        self._progress(text, done * 100 // max(1, self.total))
 
 
 def describe_transfer(done: int, total: int, seconds: float) -> str:
@@ -253,7 +238,3 @@ def _patiently(call: Callable[[], T]) -> T:
         wait=wait_exponential(multiplier=0.5, max=8.0),
         reraise=True,
     )(call)
-
-
-def _words(url: str, error: Exception) -> str:
-    return f"{url} could not be fetched: {type(error).__name__} {error}".rstrip()

@@ -8,8 +8,9 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from pydantic import Field, ValidationError
 
-from fleet.boot.assets import PlainPath, Sha256
+from fleet.boot.assets import PlainPath
 from fleet.errors import SetupFailed
+from fleet.host.checksums import Sha256
 from fleet.models import Frozen
 
 _NAME = re.compile(r"[a-z0-9][a-z0-9+.-]*")

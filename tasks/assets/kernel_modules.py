@@ -11,12 +11,12 @@ from pathlib import Path
 
 from fleet.boot.cpio import Entry
 from fleet.errors import SetupFailed
+from fleet.host.checksums import sha256_of
 from fleet.host.programs import run_checked
 from tasks.assets.debian_packages import Package
 from tasks.assets.installer_images import unpack
 from tasks.assets.own_udebs import build_udeb, provided
 from tasks.assets.udebs import OWN_NAMES
-from tasks.cache import sha256_of
 
 DEPMOD_PACKAGES = ("kmod", "libkmod2", "libc6", "libzstd1", "liblzma5", "libssl3t64", "zlib1g")
 _LIBRARIES = "usr/lib/x86_64-linux-gnu"

@@ -6,11 +6,11 @@ import shutil
 from collections.abc import Iterable, Mapping
 from pathlib import Path
 
+from fleet.host.checksums import sha256_of
 from fleet.host.programs import run_checked
 from fleet.models import Frozen
 from tasks.assets.debian_packages import Package, package_of, render_stanza
 from tasks.assets.installer_images import unpack
-from tasks.cache import sha256_of
 
 _TIMEOUT = 300.0
 # The time of every file that we make, so that the same content gives the same package.

@@ -20,8 +20,9 @@ import psutil
 
 from fleet.errors import SetupFailed
 from fleet.host.atomic_files import atomic_write, sync_paths
+from fleet.host.checksums import sha256_of
 from fleet.models import Frozen
-from tasks.cache import Progress, sha256_of
+from tasks.cache import Progress, require_room
 from tasks.commands import environment, follow
 from tasks.llama_cpp.llama_recipe import PROGRAMS, Recipe
 from tasks.llama_cpp.toolchain import Toolchain, jobs
@@ -79,7 +80,7 @@ class Build:
 
     def run(self) -> None:
         began = time.monotonic()
-        self._require_room()
+        require_room(self._work.parent, "building llama.cpp", _ROOM)
         self._work.mkdir(parents=True, exist_ok=True)
         try:
             with self._log.open("w", encoding="utf-8") as log:
@@ -95,16 +96,6 @@ class Build:
         # Also leftovers of builds with an older compiler; the lock covers them too.
         for work in self._target.parent.glob("*.work"):
             shutil.rmtree(work, ignore_errors=True)
-
-    def _require_room(self) -> None:
-        parent = self._work.parent
-        free = shutil.disk_usage(parent).free
-        if free < _ROOM:
-            raise SetupFailed(
-                f"Building llama.cpp needs {_ROOM >> 20} MiB in {parent}; "
-                f"{free >> 20} MiB are free.",
-                remedy="Free some space, or set MUSTER_CACHE_DIR to a folder on a larger disk.",
-            )
 
     def _sources(self) -> Path:
         """Unpack the sources; the folder is renamed into place only when complete."""

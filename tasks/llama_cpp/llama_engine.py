@@ -4,7 +4,6 @@ The wheel is ready within seconds; a build takes minutes.
 """
 
 import platform
-import shutil
 import sys
 import zipfile
 from collections.abc import Callable, Iterable
@@ -13,7 +12,7 @@ from pathlib import Path
 from fleet.errors import SetupFailed
 from fleet.host.atomic_files import sync_paths
 from fleet.settings import Settings
-from tasks.cache import Progress, exclusively, writing
+from tasks.cache import Progress, exclusively, staging, writing
 from tasks.commands import environment, follow
 from tasks.llama_cpp import build_cache
 from tasks.llama_cpp.toolchain import Level, cpu_level, read_cpu_flags
@@ -93,9 +92,7 @@ def _fetch(wheel: EngineWheel, folder: Path, progress: Progress, *, try_it: bool
     ):
         if folder.exists():
             return
-        incoming = folder.with_name(f"{folder.name}.incoming")
-        shutil.rmtree(incoming, ignore_errors=True)
-        try:
+        with staging(folder.with_name(f"{folder.name}.incoming")) as incoming:
             archive = download(wheel, incoming / "download", progress)
             new = incoming / "new"
             with zipfile.ZipFile(archive) as packed:
@@ -104,8 +101,6 @@ def _fetch(wheel: EngineWheel, folder: Path, progress: Progress, *, try_it: bool
             if try_it:
                 _try(new, wheel)
             new.replace(folder)
-        finally:
-            shutil.rmtree(incoming, ignore_errors=True)
 
 
 def _try(folder: Path, wheel: EngineWheel) -> None:

@@ -6,26 +6,26 @@ it (`fetch_embedder`).
 
 import hashlib
 import json
+import shutil
 from collections.abc import Callable
 from pathlib import Path
 
 from clients import model_hub
 from clients.model_hub import HubFile
-from fleet.host.atomic_files import atomic_write
-from fleet.settings import Settings
-from tasks.cache import writing
-from tasks.models.embedder_store import (
+from fleet.embedder_store import (
+    DIMENSION,
     FOLDER,
     GRAPH,
     MANIFEST,
+    MODEL,
     TOKENIZER,
-    Report,
     changing,
-    described,
     is_intact,
     put_in_place,
-    scratch,
 )
+from fleet.host.checksums import sha256_of
+from fleet.settings import Settings
+from tasks.cache import writing
 
 SOURCES = {
     # The ONNX export of Hugging Face's Transformers.js; `check` compares it with the original.
@@ -48,7 +48,7 @@ def export_embedder(
     cache_dir: Path,
     settings: Settings | None = None,
     *,
-    report: Report = lambda _: None,
+    report: Callable[[str], None] = lambda _: None,
     check: Callable[[Path], object],
 ) -> Path:
     """Return the model's folder below `cache_dir`; install it if it is missing or damaged.
@@ -57,20 +57,19 @@ def export_embedder(
     model's embeddings are wrong. Raises like `model_hub.download`.
     """
     settings = settings or Settings(cache_dir=cache_dir)
-    with writing(cache_dir), changing(cache_dir) as parent:
+    with writing(cache_dir), changing(cache_dir) as work:
         if present := installed(cache_dir):
             report("the model is there already")
             return present
-        with scratch(parent) as work:
-            folder = work / "model"
-            folder.mkdir()
-            for name, source in SOURCES.items():
-                report(f"fetching {source}")
-                atomic_write(folder / name, model_hub.download(settings, source).read_bytes())
-            folder = _add_manifest(folder)
-            report("comparing its vectors with those of sentence-transformers")
-            check(folder)
-            return put_in_place(folder, parent)
+        folder = work / "model"
+        folder.mkdir()
+        for name, source in SOURCES.items():
+            report(f"fetching {source}")
+            shutil.copyfile(model_hub.download(settings, source), folder / name)
+        folder = _add_manifest(folder)
+        report("comparing its vectors with those of sentence-transformers")
+        check(folder)
+        return put_in_place(folder, cache_dir)
 
 
 def installed(cache_dir: Path) -> Path | None:
@@ -87,13 +86,16 @@ def _add_manifest(folder: Path) -> Path:
     """Write the manifest and rename the folder to its hash."""
     manifest = {
         "format": 2,
-        "model": "all-MiniLM-L6-v2",
-        "dimension": 384,
+        "model": MODEL,
+        "dimension": DIMENSION,
         "max_tokens": 256,
         "source": f"{SOURCES[GRAPH].repo}@{SOURCES[GRAPH].revision}",
         "licence": "Apache-2.0",
-        "files": {path.name: described(path) for path in sorted(folder.iterdir())},
+        "files": {
+            path.name: {"sha256": sha256_of(path), "bytes": path.stat().st_size}
+            for path in folder.iterdir()
+        },
     }
     content = json.dumps(manifest, indent=1, sort_keys=True).encode()
-    atomic_write(folder / MANIFEST, content)
+    (folder / MANIFEST).write_bytes(content)
     return folder.rename(folder.with_name(hashlib.sha256(content).hexdigest()))

@@ -4,62 +4,23 @@ The URL ends with the SHA-256 of the manifest, which lists the files' hashes. So
 transit is detected, even over plain HTTP.
 """
 
-import hashlib
-import os
 import re
 import ssl
 import time
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager
-from dataclasses import dataclass
+from collections.abc import Callable, Generator
+from contextlib import closing
 from pathlib import Path
-from typing import Literal
 
 import httpx
-from pydantic import Field, ValidationError
 
+from fleet import embedder_store as store
 from fleet.errors import DeadlineExceeded, InvalidRequest, SetupFailed
-from fleet.models import Frozen
-from tasks.models.embedder_store import (
-    GRAPH,
-    MANIFEST,
-    TOKENIZER,
-    Report,
-    changing,
-    is_intact,
-    put_in_place,
-    scratch,
-)
-from tasks.pip_download import Sha256
+from fleet.host.checksums import receive
 
 DEADLINE_SECONDS = 900.0
 _READ_TIMEOUT = 30.0
-_LARGEST_MANIFEST = 65_536
-_LARGEST_FILE = 512 << 20
 _ADDRESS = re.compile(r"https?://[^\s?#]+/([0-9a-f]{64})/?")
 _HASH_HINT = "`muster memory embeddings` on the control node prints the hash."
-
-
-class _File(Frozen):
-    sha256: Sha256
-    bytes: int = Field(gt=0, le=_LARGEST_FILE)
-
-
-class _Manifest(Frozen):
-    """The relevant part of a manifest; files with other names are refused."""
-
-    format: Literal[1, 2]
-    model: Literal["all-MiniLM-L6-v2"]
-    files: dict[Literal["model.onnx", "tokenizer.json"], _File] = Field(min_length=2)
-
-
-@dataclass(frozen=True)
-class _Source:
-    """A remote model folder, and the deadline (monotonic time) for fetching it."""
-
-    client: httpx.Client
-    url: str
-    deadline: float
 
 
 def fetch_embedder(
@@ -67,7 +28,7 @@ def fetch_embedder(
     cache_dir: Path,
     *,
     authority: Path | None = None,
-    report: Report = lambda _: None,
+    report: Callable[[str], None] = lambda _: None,
     check: Callable[[Path], object],
 ) -> Path:
     """Return the folder of the model at `url`; fetch it if it is missing.
@@ -82,21 +43,20 @@ def fetch_embedder(
             f"{url} is not the address of a model: it does not end with a hash.",
             remedy="Use the form http://<control node>/embeddings/<hash>. " + _HASH_HINT,
         )
-    with changing(cache_dir) as parent:
-        if is_intact(parent / found[1]):
+    with store.changing(cache_dir) as work:
+        if store.is_intact(present := cache_dir / store.FOLDER / found[1]):
             report("the model is there already")
-            return parent / found[1]
-        with scratch(parent) as work, _opened(url.rstrip("/"), authority) as source:
-            folder = work / found[1]
-            folder.mkdir()
-            _download_all(source, folder, report)
-            report("comparing its vectors with those of sentence-transformers")
-            check(folder)
-            return put_in_place(folder, parent)
+            return present
+        folder = work / found[1]
+        folder.mkdir()
+        with _client(authority) as client:
+            _download_all(client, url.rstrip("/"), folder, report)
+        report("comparing its vectors with those of sentence-transformers")
+        check(folder)
+        return store.put_in_place(folder, cache_dir)
 
 
-@contextmanager
-def _opened(url: str, authority: Path | None) -> Iterator[_Source]:
+def _client(authority: Path | None) -> httpx.Client:
     """Connect without a proxy, because the control node is in the local network."""
     try:
         trusted = ssl.create_default_context(cafile=authority)
@@ -105,61 +65,48 @@ def _opened(url: str, authority: Path | None) -> Iterator[_Source]:
             f"{authority} is not a certificate.",
             remedy="Use the control node's ca/ca.crt; `muster ca show` prints its path there.",
         ) from None
-    with httpx.Client(verify=trusted, trust_env=False, timeout=_READ_TIMEOUT) as client:
-        yield _Source(client, url, time.monotonic() + DEADLINE_SECONDS)
+    return httpx.Client(verify=trusted, trust_env=False, timeout=_READ_TIMEOUT)
 
 
-def _download_all(source: _Source, folder: Path, report: Report) -> None:
+def _download_all(
+    client: httpx.Client, url: str, folder: Path, report: Callable[[str], None]
+) -> None:
     """Fetch manifest and files into `folder`, whose name is the manifest's hash."""
-    _download(source, MANIFEST, folder, sha256=folder.name, limit=_LARGEST_MANIFEST)
-    try:
-        manifest = _Manifest.model_validate_json((folder / MANIFEST).read_bytes())
-    except ValidationError:
+    deadline = time.monotonic() + DEADLINE_SECONDS
+
+    def download(name: str, sha256: str, limit: int) -> None:
+        with closing(_chunks(client, f"{url}/{name}", deadline)) as chunks:
+            size, found = receive(chunks, folder / name, limit)
+        if size > limit or found != sha256:
+            raise SetupFailed(
+                f"{url}/{name} does not match its hash.",
+                remedy="Check that the address is complete. " + _HASH_HINT,
+            )
+
+    download(store.MANIFEST, folder.name, store.LARGEST_MANIFEST)
+    if (model := store.read_model(folder)) is None:
         raise SetupFailed(
-            f"{source.url} is not a model that this version of Muster supports.",
+            f"{url} is not a model that this version of Muster supports.",
             remedy="Update the control node and this host to the same version, then try again.",
-        ) from None
-    for name in (GRAPH, TOKENIZER):
-        file = manifest.files[name]
-        report(f"fetching {name} ({file.bytes / 2**20:.1f} MiB)")
-        _download(source, name, folder, sha256=file.sha256, limit=file.bytes)
-
-
-def _download(source: _Source, name: str, folder: Path, *, sha256: str, limit: int) -> None:
-    """Fetch one file into `folder`. Raises SetupFailed unless its hash is `sha256`."""
-    address = f"{source.url}/{name}"
-    digest = hashlib.sha256()
-    with (folder / name).open("wb") as file:
-        for chunk in _chunks(source, address):
-            limit -= len(chunk)
-            if limit < 0:
-                break
-            digest.update(chunk)
-            file.write(chunk)
-        file.flush()
-        os.fsync(file.fileno())
-    if limit < 0 or digest.hexdigest() != sha256:
-        raise SetupFailed(
-            f"{address} does not match its hash.",
-            remedy="Check that the address is complete. " + _HASH_HINT,
         )
+    for name, file in model.manifest.files.items():
+        report(f"fetching {name} ({file.bytes / 2**20:.1f} MiB)")
+        download(name, file.sha256, file.bytes)
 
 
-def _chunks(source: _Source, address: str) -> Iterator[bytes]:
+def _chunks(client: httpx.Client, address: str, deadline: float) -> Generator[bytes, None, None]:
     """Stream a file's content in chunks. Raises SetupFailed, DeadlineExceeded."""
     try:
-        with source.client.stream(
-            "GET", address, headers={"Accept-Encoding": "identity"}
-        ) as answer:
+        with client.stream("GET", address, headers={"Accept-Encoding": "identity"}) as answer:
             if answer.status_code != httpx.codes.OK:
                 raise SetupFailed(
                     f"{address} is not served there (HTTP status {answer.status_code}).",
                     remedy=_HASH_HINT,
                 )
             for chunk in answer.iter_raw():
-                if time.monotonic() > source.deadline:
+                if time.monotonic() > deadline:
                     raise DeadlineExceeded(
-                        f"{source.url} did not deliver the model within {DEADLINE_SECONDS:.0f} s.",
+                        f"{address} was not delivered within {DEADLINE_SECONDS:.0f} s.",
                         remedy="Check the network to the control node, then try again.",
                     )
                 yield chunk

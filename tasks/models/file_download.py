@@ -3,9 +3,7 @@
 After an interruption the file stays in `<target>.part`, and the next attempt continues there.
 """
 
-import errno
 import re
-import shutil
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
@@ -16,15 +14,14 @@ from urllib.parse import urlsplit
 import httpx
 
 from clients.model_hub import Location
-from fleet.errors import SetupFailed
-from tasks.cache import Progress, sha256_of
+from fleet.host.checksums import sha256_of
+from tasks.cache import SPARE_ROOM, Progress, require_room
 from tasks.pip_download import DownloadFailed, HashMismatch
 
 _READ_TIMEOUT = 30.0
 # Attempts in a row without any new data.
 _ATTEMPTS = 4
 _FIRST_PAUSE = 0.5
-_SPARE_ROOM = 200 << 20
 _MAX_WAIT = 600
 _REMEDIES = {
     401: "The server requires a login. Download the file yourself and add it by its path.",
@@ -156,7 +153,7 @@ def _resume(
                 "use`.",
             )
         total = total or size
-        _require_room(part.parent, what, (total or 0) - start)
+        require_room(part.parent, what, (total or 0) - start + SPARE_ROOM)
         with part.open("r+b" if part.exists() else "wb") as file:
             file.truncate(start)
             file.seek(start)
@@ -172,10 +169,9 @@ def _write(
         try:
             file.write(piece)
             file.flush()
-        except OSError as error:
-            if error.errno != errno.ENOSPC:
-                raise
-            raise _no_room(Path(file.name).parent, what, len(piece), 0) from error
+        except OSError:
+            require_room(Path(file.name).parent, what, SPARE_ROOM)  # the usual cause
+            raise
         percent = min(99, file.tell() * 100 // total) if total else None
         if percent != reported:
             reported = percent
@@ -195,21 +191,6 @@ def _extent(response: httpx.Response, have: int) -> tuple[int, int | None]:
 
 def _length(path: Path) -> int:
     return path.stat().st_size if path.exists() else 0
-
-
-def _require_room(folder: Path, what: str, missing: int) -> None:
-    free = shutil.disk_usage(folder).free
-    if free < missing + _SPARE_ROOM:
-        raise _no_room(folder, what, missing + _SPARE_ROOM, free)
-
-
-def _no_room(folder: Path, what: str, needed: int, free: int) -> SetupFailed:
-    return SetupFailed(
-        f"The disk is full: {what} needs {needed >> 20} MiB more in {folder}, and "
-        f"{free >> 20} MiB are free.",
-        remedy="Free some space, or set MUSTER_CACHE_DIR to a folder on a larger disk. The "
-        "partial download is kept.",
-    )
 
 
 def _failed(

@@ -14,8 +14,8 @@ from clients import model_hub
 from clients.errors import NotFound, Refused
 from clients.model_hub import HubFile, Offline
 from fleet.errors import SetupFailed
+from fleet.host.checksums import sha256_of
 from fleet.settings import Settings
-from tasks.cache import sha256_of
 from tasks.models import own_models
 from tasks.models.convert import convert_smollm2
 from tasks.models.download_policy import mark_home

@@ -17,13 +17,13 @@ from websockets.exceptions import InvalidStatus
 
 from agent_app.memory.reference import compare
 from cli.laboratory.cluster_programs import ensure_consul, ensure_nomad
+from fleet.host.checksums import sha256_of
 from fleet.settings import CHECKOUT, Settings
 from lab import teardown
 from lab.control_node import MODEL, MODELS_FOLDER
 from lab.image import ensure_base
 from lab.processes import wait_until
 from lab.proxy_process import ensure_proxy
-from tasks.cache import sha256_of
 from tasks.models.export_embedder import export_embedder
 from tests.support.control_node import NAME, Node, Run, boot
 from tests.support.laboratory import require_laboratory

@@ -1,5 +1,6 @@
 """Model files by URL, from a server that cuts, lies, refuses, and sends a wrong byte."""
 
+import shutil
 from collections import namedtuple
 from collections.abc import Iterator
 from hashlib import sha256
@@ -10,7 +11,7 @@ import pytest
 from clients.model_hub import Location
 from fleet.errors import InvalidRequest, SetupFailed
 from fleet.settings import Settings
-from tasks.models import file_download, own_models
+from tasks.models import own_models
 from tasks.models.file_download import download_file
 from tasks.models.model_files import Model, fetch, is_fetched, model_path
 from tasks.pip_download import DownloadFailed, HashMismatch
@@ -127,7 +128,7 @@ def test_a_full_disk_is_told_before_it_is_full(
 ):
     """The error says how much is missing and where."""
     usage = namedtuple("usage", "free")
-    monkeypatch.setattr(file_download.shutil, "disk_usage", lambda _: usage(1 << 20))
+    monkeypatch.setattr(shutil, "disk_usage", lambda _: usage(1 << 20))
     with pytest.raises(SetupFailed, match=r"disk is full.* 1 MiB are free"):
         get(server, target)
 

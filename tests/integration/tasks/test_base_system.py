@@ -12,11 +12,11 @@ import pytest
 
 from fleet.boot.assets import BASE_SYSTEM
 from fleet.errors import SetupFailed
+from fleet.host.checksums import sha256_of
 from netboot.seed.overlay import install_files
 from tasks.assets import base_system
 from tasks.assets.base_system import BaseSystem, pack, provide
 from tasks.assets.content_store import ContentStore
-from tasks.cache import sha256_of
 from tests.support.seed import FakeMachine, seed_values
 
 BASE = BaseSystem(packages=("adduser",), locale="C.UTF-8")

@@ -14,10 +14,10 @@ import pytest
 from typer.testing import CliRunner
 
 from cli.main import app
+from fleet.embedder_store import is_intact
 from fleet.errors import DeadlineExceeded, InvalidRequest, MusterError, SetupFailed
 from fleet.pki.authority import Authority, ensure
 from tasks.models import fetch_embedder as fetching
-from tasks.models.embedder_store import is_intact
 from tasks.models.fetch_embedder import fetch_embedder
 from tests.conftest import free_port
 
@@ -35,7 +35,8 @@ def serve_model(root: Path, **changes: object) -> str:
         name: {"sha256": hashlib.sha256(content).hexdigest(), "bytes": len(content)}
         for name, content in FILES.items()
     }
-    manifest = {"format": 1, "model": "all-MiniLM-L6-v2", "files": named, "source": "x"} | changes
+    shape = {"model": "all-MiniLM-L6-v2", "dimension": 384, "max_tokens": 256}
+    manifest = {"format": 1, **shape, "files": named, "source": "x"} | changes
     text = json.dumps(manifest).encode()
     folder = root / "embeddings" / hashlib.sha256(text).hexdigest()
     folder.mkdir(parents=True)

@@ -14,14 +14,13 @@ import pytest
 
 from agent_app.errors import NoEmbedder
 from agent_app.memory import embedder as embedders
-from agent_app.memory.embedder import SWITCH_ON, LazyEmbedder, choose_embedder
-from agent_app.memory.model_files import find_model, verify
+from agent_app.memory.embedder import SWITCH_ON, LazyEmbedder, choose_embedder, verify
 from agent_app.memory.reference import TOLERANCE, compare, reference
 from cli.up.embeddings import fetch_in_background
 from clients.model_hub import Offline
+from fleet.embedder_store import changing, find_model
 from fleet.errors import SetupFailed
 from fleet.settings import Settings
-from tasks.models.embedder_store import changing
 from tasks.models.export_embedder import export_embedder
 from tests.support.agent_memory import memory_in, until
 from tests.support.agent_web import web_stage
@@ -176,7 +175,7 @@ def test_an_export_is_made_once_and_mended(copy: Path) -> None:
     assert before is not None
     offline = Settings(cache_dir=copy, offline=True)
     assert before.folder == export_embedder(copy, offline, check=compare)
-    before.graph.write_bytes(b"cut")
+    (before.folder / "model.onnx").write_bytes(b"cut")
     assert before.folder == export_embedder(copy, Settings(), check=compare)
     verify(before)
 

@@ -49,18 +49,18 @@ def _of_yaml(text: str) -> Iterator[Entry]:
         if root is None or _is_null(root):
             return
         if not isinstance(root, yaml.MappingNode):
-            raise Unreadable("it must hold the lists deny, ask and allow", _line(root))
+            raise Unreadable("it must hold the lists deny, ask and allow", written.line_of(root))
         for section, node in _pairs(loader, root):
             items = node.value if isinstance(node, yaml.SequenceNode) else [node]
             if not items or _is_null(node):
                 # A misspelt list is as wrong without rules.
-                yield Entry(section, _line(node), ())
+                yield Entry(section, written.line_of(node), ())
             for item in items if not _is_null(node) else ():
                 if isinstance(item, yaml.MappingNode):
                     fields = tuple((key, _texts(value)) for key, value in _pairs(loader, item))
                 else:
                     fields = (("tool", _texts(item)),)
-                yield Entry(section, _line(item), fields or (("tool", ()),))
+                yield Entry(section, written.line_of(item), fields or (("tool", ()),))
     except yaml.MarkedYAMLError as error:
         fault = written.yaml_error(text, error)
         raise Unreadable(f"it {fault.args[0]}", fault.line) from None
@@ -76,7 +76,7 @@ def _pairs(loader: yaml.SafeLoader, node: yaml.MappingNode) -> list[tuple[str, y
     for key, _ in node.value:
         name = str(key.value).strip().lower()
         if name in seen:
-            raise Unreadable(f"“{name}” appears twice", _line(key))
+            raise Unreadable(f"“{name}” appears twice", written.line_of(key))
         seen.add(name)
     loader.flatten_mapping(node)
     return list({str(key.value): value for key, value in node.value}.items())
@@ -87,16 +87,12 @@ def _texts(node: yaml.Node) -> tuple[str, ...]:
     if isinstance(node, yaml.SequenceNode):
         return tuple(text for each in node.value for text in _texts(each))
     if isinstance(node, yaml.MappingNode):
-        raise Unreadable("a name was expected here, not another mapping", _line(node))
+        raise Unreadable("a name was expected here, not another mapping", written.line_of(node))
     return () if _is_null(node) else (str(node.value),)
 
 
 def _is_null(node: yaml.Node) -> bool:
     return node.tag == "tag:yaml.org,2002:null"
-
-
-def _line(node: yaml.Node) -> int:
-    return node.start_mark.line + 1
 
 
 def _of_toml(text: str) -> Iterator[Entry]:
@@ -113,13 +109,10 @@ def _of_toml(text: str) -> Iterator[Entry]:
 
 def _toml(text: str) -> dict[str, Any]:
     try:
-        return tomllib.loads(text)
+        return written.toml_value(text)
     except tomllib.TOMLDecodeError as error:
-        try:
-            return tomllib.loads(written.straightened(text))
-        except tomllib.TOMLDecodeError:
-            found = re.search(r"line (\d+)", str(error))
-            raise Unreadable(str(error), int(found[1]) if found else 0) from None
+        found = re.search(r"line (\d+)", str(error))
+        raise Unreadable(str(error), int(found[1]) if found else 0) from None
 
 
 def _told(value: Any) -> tuple[str, ...]:

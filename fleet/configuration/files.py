@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from fleet.configuration.file_names import as_saved
-from fleet.configuration.written import UndecodableText, decoded, refused, straightened
+from fleet.configuration.written import decoded, reading, toml_value
 from fleet.errors import SetupFailed
 
 _PLACE = re.compile(r" \(at (?:line (\d+), column \d+|end of document)\)$")
@@ -47,17 +47,12 @@ def parse(data: bytes, name: str) -> dict[str, Any]:
 
     Raises SetupFailed with the file's name and the line.
     """
-    try:
+    with reading(Path(name)):
         text = decoded(data)
-    except UndecodableText as error:
-        raise refused(Path(name), error) from None
     try:
-        return tomllib.loads(text)
+        return toml_value(text)
     except tomllib.TOMLDecodeError as error:
-        try:
-            return tomllib.loads(straightened(text))
-        except tomllib.TOMLDecodeError:
-            raise _unreadable(text, name, str(error)) from None
+        raise _unreadable(text, name, str(error)) from None
 
 
 def refuse_unknown(found: Mapping[str, Any], known: Collection[str], config: Path) -> None:

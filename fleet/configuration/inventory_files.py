@@ -3,28 +3,25 @@
 import difflib
 from collections.abc import Iterable, Iterator
 from pathlib import Path
-from typing import TYPE_CHECKING
+
+import yaml
 
 from fleet.configuration.file_names import require_target
-from fleet.configuration.inventory_groups import check_groups
 from fleet.configuration.written import (
     UndecodableText,
     decoded,
     in_typographic_quotes,
     invisible,
     is_plain,
+    line_of,
     nodes,
     non_breaking_space,
-    refused,
+    reading,
     repeated_name,
     require_no_mark,
-    unreadable,
     yaml_node,
 )
 from fleet.errors import SetupFailed
-
-if TYPE_CHECKING:
-    import yaml
 
 _READ = (".yaml", ".yml", ".json")
 # Roles join these variables with other lists, or take each letter of a text for an entry.
@@ -46,6 +43,7 @@ _LISTS = frozenset(
     }
 )
 _VARIABLES = ("host_vars", "group_vars")
+_PARTS = ("hosts", "children", "vars")
 _ENCRYPTED = "$ANSIBLE_VAULT"
 
 
@@ -78,12 +76,12 @@ def check_inventories(folders: Iterable[Path]) -> None:
                 )
 
 
-def check_file(path: Path) -> "yaml.Node | None":
+def check_file(path: Path) -> yaml.Node | None:
     """Raise SetupFailed with the line and the cause if Ansible cannot read this YAML file.
 
     Returns the root YAML node; None if the file is empty or encrypted.
     """
-    try:
+    with reading(path):
         data = path.read_bytes()
         text = decoded(data)
         if text.startswith(_ENCRYPTED):
@@ -104,22 +102,14 @@ def check_file(path: Path) -> "yaml.Node | None":
         if node is not None:
             _check_values(node)
         return node
-    except OSError as error:
-        raise unreadable(path, error) from None
-    except UndecodableText as error:
-        raise refused(path, error) from None
 
 
-def _files(folder: Path) -> Iterator[Path]:
+def _files(folder: Path) -> list[Path]:
     """The inventory's YAML files. Files without an extension are skipped: their format is
     unknown."""
-    for path in sorted(folder.glob("[!.]*")):
-        if path.is_file() and _plain_suffix(path) in _READ:
-            yield path
-    for kind in _VARIABLES:
-        for path in sorted((folder / kind).rglob("[!.]*")):
-            if path.is_file() and _plain_suffix(path) in _READ:
-                yield path
+    patterns = ("[!.]*", *(f"{kind}/**/[!.]*" for kind in _VARIABLES))
+    found = (path for pattern in patterns for path in sorted(folder.glob(pattern)))
+    return [path for path in found if path.is_file() and _plain_suffix(path) in _READ]
 
 
 def _plain_suffix(path: Path) -> str:
@@ -140,21 +130,19 @@ def _check_name(path: Path) -> None:
         )
 
 
-def _check_form(path: Path, root: "yaml.Node", *, is_variables: bool) -> None:
+def _check_form(path: Path, root: yaml.Node, *, is_variables: bool) -> None:
     """Raise SetupFailed if a file's YAML structure is wrong for its location."""
     if root.tag.endswith(":null"):
         return
-    try:
+    with reading(path):
         if is_variables:
             if not root.tag.endswith(":map"):
                 raise UndecodableText("has no variables; write each as `name: value`", 1)
             return
-        check_groups(root)
+        _check_groups(root)
         if line := repeated_name(root, of_mappings=True):
             cause = "repeats a name, and Ansible would ignore what is below the first; join both"
             raise UndecodableText(cause, line)
-    except UndecodableText as error:
-        raise refused(path, error) from None
 
 
 def _require_utf8(data: bytes) -> None:
@@ -165,15 +153,13 @@ def _require_utf8(data: bytes) -> None:
         raise UndecodableText("is not in UTF-8; save the file as UTF-8", line) from None
 
 
-def _check_values(root: "yaml.Node") -> None:
-    import yaml  # noqa: PLC0415
-
+def _check_values(root: yaml.Node) -> None:
     for each in nodes(root):
         inner = in_typographic_quotes(each.value) if is_plain(each) else None
         # Text for people may have such quotes, but not a name, an address or a key.
         if inner and (" " not in inner or inner.startswith(("ssh-", "ecdsa-", "sk-"))):
             raise UndecodableText(
-                "has quotes from a word processor; type plain ones", each.start_mark.line + 1
+                "has quotes from a word processor; type plain ones", line_of(each)
             )
         for name, value in each.value if isinstance(each, yaml.MappingNode) else ():
             is_text = value.tag.endswith(":str") and value.value and "{{" not in value.value
@@ -181,5 +167,50 @@ def _check_values(root: "yaml.Node") -> None:
                 raise UndecodableText(
                     f"has a string for {name.value}, which must be a list: begin each entry with "
                     f"`- `",
-                    value.start_mark.line + 1,
+                    line_of(value),
                 )
+
+
+def _check_groups(root: yaml.Node) -> None:
+    """Raise UndecodableText with the line of an invalid group, host or variable.
+
+    Configuration files for Ansible's inventory plugins are exempt: their format differs.
+    """
+    if not isinstance(root, yaml.MappingNode):
+        raise UndecodableText("does not begin with a group, such as `machines:`", line_of(root))
+    if any(name.value == "plugin" for name, _ in root.value):
+        return
+    for name, _ in root.value:
+        if name.value in _PARTS:
+            raise UndecodableText(
+                f"has {name.value} outside of a group, such as `machines:`", line_of(name)
+            )
+    for group in _groups(root):
+        for name, part in group.value:
+            if name.value in _PARTS:
+                _check_part(name.value, part)
+
+
+def _groups(root: yaml.MappingNode) -> Iterator[yaml.MappingNode]:
+    """Yield each non-empty group once, even if YAML anchors are recursive."""
+    waiting, seen = [value for _, value in root.value], set[int]()
+    while waiting:
+        group = waiting.pop()
+        if isinstance(group, yaml.MappingNode) and id(group) not in seen:
+            seen.add(id(group))
+            yield group
+            children = [part for name, part in group.value if name.value == "children"]
+            maps = [part for part in children if isinstance(part, yaml.MappingNode)]
+            waiting += [value for part in maps for _, value in part.value]
+
+
+def _check_part(name: str, part: yaml.Node) -> None:
+    if isinstance(part, yaml.SequenceNode) or (name == "vars" and part.tag.endswith(":str")):
+        raise UndecodableText(
+            f"lists {name}; write each as `name:`, without a hyphen", line_of(part)
+        )
+    for key, _ in part.value if isinstance(part, yaml.MappingNode) else ():
+        if name != "vars" and not key.tag.endswith((":str", ":merge")):
+            raise UndecodableText(
+                "has a name that YAML takes for a number or yes or no; quote it", line_of(key)
+            )

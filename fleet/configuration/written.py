@@ -5,7 +5,9 @@ Each file is normalised, or rejected with its name, the line and the cause.
 
 import codecs
 import re
+import tomllib
 from collections.abc import Iterator, Sequence
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -74,34 +76,45 @@ def decoded(data: bytes, *, other: str = "") -> str:
         ) from None
 
 
-def straightened(text: str) -> str:
-    """Replace typographic quotes and spaces with their ASCII equivalents."""
-    return text.translate(_TYPESET)
+def toml_value(text: str) -> dict[str, Any]:
+    """Parse TOML, accepting typographic quotes and spaces. Raises TOMLDecodeError."""
+    try:
+        return tomllib.loads(text)
+    except tomllib.TOMLDecodeError:
+        with suppress(tomllib.TOMLDecodeError):
+            return tomllib.loads(text.translate(_TYPESET))
+        raise
+
+
+@contextmanager
+def reading(path: Path, *, may_be_missing: bool = False) -> Iterator[None]:
+    """Turn errors in reading or parsing a file into SetupFailed with its name and the cause.
+
+    With `may_be_missing`, FileNotFoundError is left to the caller.
+    """
+    try:
+        yield
+    except OSError as error:
+        if may_be_missing and isinstance(error, FileNotFoundError):
+            raise
+        raise unreadable(path, error) from None
+    except UndecodableText as error:
+        raise SetupFailed(f"{path} cannot be read: {error}.", remedy="Correct the file.") from None
 
 
 def read_written(path: Path) -> str:
     """A file's text. Raises FileNotFoundError, and SetupFailed with the cause."""
-    try:
+    with reading(path, may_be_missing=True):
         return decoded(path.read_bytes())
-    except FileNotFoundError:
-        raise
-    except OSError as error:
-        raise unreadable(path, error) from None
-    except UndecodableText as error:
-        raise refused(path, error) from None
 
 
 def require_no_mark(path: Path) -> None:
     """Raise SetupFailed for a byte order mark, which Ansible would read as part of the first
     line."""
-    try:
-        with path.open("rb") as file:
-            begun = file.read(3)
-    except OSError as error:
-        raise unreadable(path, error) from None
-    if begun.startswith((codecs.BOM_UTF8, codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
-        cause = "begins with a byte order mark; save the file as UTF-8 without one"
-        raise refused(path, UndecodableText(cause, 1))
+    with reading(path), path.open("rb") as file:
+        if file.read(3).startswith((codecs.BOM_UTF8, codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
+            cause = "begins with a byte order mark; save the file as UTF-8 without one"
+            raise UndecodableText(cause, 1)
 
 
 def read_yaml(path: Path, *, as_texts: bool = False) -> Any:
@@ -110,12 +123,10 @@ def read_yaml(path: Path, *, as_texts: bool = False) -> Any:
     Raises FileNotFoundError, and SetupFailed with the line and the cause, but no values.
     """
     text = read_written(path)
-    try:
+    with reading(path):
         if line := repeated_name(yaml_node(text)):
             raise UndecodableText("repeats a name; only one of the two values would count", line)
         return yaml_value(text, as_texts=as_texts)
-    except UndecodableText as error:
-        raise refused(path, error) from None
 
 
 def unreadable(path: Path, error: OSError) -> SetupFailed:
@@ -123,11 +134,6 @@ def unreadable(path: Path, error: OSError) -> SetupFailed:
     return SetupFailed(
         f"{path} cannot be read: {error.strerror}.", remedy="Correct its permissions."
     )
-
-
-def refused(path: Path, error: UndecodableText) -> SetupFailed:
-    """Build the SetupFailed error for a file that cannot be parsed."""
-    return SetupFailed(f"{path} cannot be read: {error}.", remedy="Correct the file.")
 
 
 def yaml_value(text: str, *, as_texts: bool = False) -> Any:
@@ -170,8 +176,8 @@ def yaml_node(text: str) -> "yaml.Node | None":
         raise UndecodableText("has a character that no text can contain", line) from None
     for each in nodes(root) if root else ():
         if is_plain(each) and each.value.startswith(_DASHES) and _begins_line(text, each):
-            line = each.start_mark.line + 1
-            raise UndecodableText("begins with the dash of a word processor; type a hyphen", line)
+            cause = "begins with the dash of a word processor; type a hyphen"
+            raise UndecodableText(cause, line_of(each))
     return root
 
 
@@ -230,7 +236,7 @@ def repeated_name(root: "yaml.Node | None", *, of_mappings: bool = False) -> int
             before = seen.setdefault(name.value, value)
             counts = isinstance(value, yaml.MappingNode) or not of_mappings
             if before is not value and counts and yaml.serialize(before) != yaml.serialize(value):
-                return name.start_mark.line + 1
+                return line_of(name)
     return 0
 
 
@@ -240,6 +246,10 @@ def non_breaking_space(text: str) -> int:
         if "\xa0" in found[0] and text[found.end() : found.end() + 1] not in {"#", "\n", ""}:
             return text.count("\n", 0, found.end()) + 1
     return 0
+
+
+def line_of(node: "yaml.Node") -> int:
+    return node.start_mark.line + 1
 
 
 def is_plain(node: "yaml.Node") -> bool:
@@ -282,7 +292,7 @@ def yaml_line(text: str, place: Sequence[str | int]) -> int:
         if found is None:
             break
         node = found
-    return node.start_mark.line + 1 if node else 0
+    return line_of(node) if node else 0
 
 
 def in_typographic_quotes(text: str) -> str | None:

@@ -12,10 +12,9 @@ from collections import deque
 from collections.abc import Callable, Sequence
 from pathlib import Path
 
-from filelock import FileLock, Timeout
-
 from fleet.errors import SetupFailed
 from fleet.host.apt_sources import Mirrors, find_mirrors
+from fleet.host.locks import exclusively
 from fleet.settings import Settings
 
 KEYRINGS_DIR = Path("/usr/share/keyrings")
@@ -75,23 +74,17 @@ Progress = Callable[[str], None]
 def ensure_base(settings: Settings, progress: Progress = lambda _: None) -> Path:
     """Return the base image's root folder, building the image if it is missing.
 
-    A build takes less than a minute with a near mirror. Raises SetupFailed.
+    A build takes less than a minute with a near mirror. Raises SetupFailed, DeadlineExceeded.
     """
     images = settings.cache_dir / "lab"
-    images.mkdir(parents=True, exist_ok=True)
     base = images / base_name(_architecture())
     if base.is_dir():
         return base
-    try:
-        with FileLock(images / ".build.lock", timeout=_BUILD_TIMEOUT):
-            if not base.is_dir():
-                _remove_unfinished(images)
-                _build(find_mirrors(settings), base, progress)
-    except Timeout as error:
-        raise SetupFailed(
-            f"Another process has been building the base system for {_BUILD_TIMEOUT:.0f} s.",
-            remedy=f"Stop that process, or remove {images} and try again.",
-        ) from error
+    what = f"The build of the base system in {images}"
+    with exclusively(images / ".build.lock", what=what, timeout=_BUILD_TIMEOUT):
+        if not base.is_dir():
+            _remove_unfinished(images)
+            _build(find_mirrors(settings), base, progress)
     return base
 
 

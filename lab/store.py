@@ -8,15 +8,14 @@ process.json   the process that keeps the machine running
 console.log    output of systemd-nspawn and of the machine's console
 """
 
-from collections.abc import Iterator
-from contextlib import AbstractContextManager, contextmanager
+from contextlib import AbstractContextManager
 from pathlib import Path
 
-from filelock import FileLock, Timeout
 from pydantic import BaseModel, ValidationError
 
-from fleet.errors import DeadlineExceeded, UnknownMachine
+from fleet.errors import UnknownMachine
 from fleet.host.atomic_files import atomic_write
+from fleet.host.locks import exclusively
 from fleet.models import Frozen
 from fleet.names import check_name
 from fleet.settings import Settings
@@ -104,28 +103,16 @@ def read_mark(file: Path) -> ProcessMark | None:
     return mark if is_alive(mark) else None
 
 
-def lab_lock(settings: Settings) -> AbstractContextManager[None]:
+def lab_lock(settings: Settings) -> AbstractContextManager[int]:
     """Take the lock that guards network changes and address allocation."""
     return _lock(settings, "lab")
 
 
-def machine_lock(settings: Settings, name: str) -> AbstractContextManager[None]:
+def machine_lock(settings: Settings, name: str) -> AbstractContextManager[int]:
     """Take the lock that guards starting and stopping one machine."""
     return _lock(settings, f"lab-machine-{check_name(name)}")
 
 
-@contextmanager
-def _lock(settings: Settings, what: str) -> Iterator[None]:
-    settings.locks_dir.mkdir(parents=True, exist_ok=True)
-    lock = FileLock(settings.locks_dir / f"{what}.lock", timeout=_LOCK_TIMEOUT)
-    try:
-        lock.acquire()
-    except Timeout as error:
-        raise DeadlineExceeded(
-            f"Waited {_LOCK_TIMEOUT:.0f} s for the lock {lock.lock_file}.",
-            remedy="Another command is changing the laboratory; wait for it or stop it.",
-        ) from error
-    try:
-        yield
-    finally:
-        lock.release()
+def _lock(settings: Settings, name: str) -> AbstractContextManager[int]:
+    path = settings.locks_dir / f"{name}.lock"
+    return exclusively(path, what=f"The laboratory's lock {path}", timeout=_LOCK_TIMEOUT)

@@ -3,23 +3,18 @@
 A file or folder is renamed into place once it is complete.
 """
 
-import fcntl
-import os
 import shutil
-import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from fleet.errors import DeadlineExceeded, SetupFailed
+from fleet.errors import SetupFailed
 
 Progress = Callable[[str, int | None], None]
 """Called with the present step and its progress in per cent, if that is known."""
 
 SPARE_ROOM = 200 << 20
 """Bytes that a download leaves free for the rest of the system."""
-
-_POLL_SECONDS = 0.2
 
 
 def require_room(folder: Path, what: str, needed: int) -> None:
@@ -54,38 +49,3 @@ def writing(folder: Path) -> Iterator[None]:
             f"The cache {folder} cannot be used: {error}.",
             remedy="Free some space, or set MUSTER_CACHE_DIR to a folder that you may write to.",
         ) from error
-
-
-@contextmanager
-def exclusively(
-    path: Path, *, what: str, timeout: float, waiting: Callable[[], None] = lambda: None
-) -> Iterator[int]:
-    """Hold the lock file `path` exclusively; yields its descriptor.
-
-    A child process that inherits the descriptor keeps the lock until it ends too. `waiting` is
-    called repeatedly while another process holds the lock. Raises DeadlineExceeded after `timeout`
-    seconds.
-    """
-    path.parent.mkdir(parents=True, exist_ok=True)
-    descriptor = os.open(path, os.O_RDWR | os.O_CREAT | os.O_CLOEXEC, 0o600)
-    deadline = time.monotonic() + timeout
-    try:
-        while not _try_lock(descriptor):
-            if time.monotonic() >= deadline:
-                raise DeadlineExceeded(
-                    f"{what} was locked by another process for {timeout:.0f} s.",
-                    remedy="Wait for that process or stop it, then try again.",
-                )
-            waiting()
-            time.sleep(_POLL_SECONDS)
-        yield descriptor
-    finally:
-        os.close(descriptor)
-
-
-def _try_lock(descriptor: int) -> bool:
-    try:
-        fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
-    except BlockingIOError:
-        return False
-    return True

@@ -2,8 +2,8 @@
 
 A process holds a machine's lock while it changes the machine. A flow run also holds a lock of its
 own while its process lives, which shows whether a silent run is dead or only slow. Both are
-`flock`s on files below `settings.locks_dir`. The locks work within one host, which is enough:
-provisioning runs only on the control node.
+`flock`s on files below `settings.locks_dir`. Caches and the laboratory use the same kind of
+lock. The locks work within one host, which is enough: provisioning runs only on the control node.
 """
 
 import fcntl
@@ -12,6 +12,7 @@ import threading
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from functools import cache
 from pathlib import Path
 
 from fleet.errors import DeadlineExceeded
@@ -49,14 +50,46 @@ def hold(
             with _held_guard:
                 _held[path] -= 1
         return
-    descriptor = _acquire(path, what=what, timeout=timeout, waiting=waiting)
+    # This may create the home, which other users must not read.
+    path.parent.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+    once = cache(lambda: waiting and waiting(f"waiting for {what}, which another run holds"))
+    with exclusively(path, what=what, timeout=timeout, waiting=once, holder="run"):
+        try:
+            with _held_guard:
+                _held[path] = 1
+            yield
+        finally:
+            with _held_guard:
+                del _held[path]
+
+
+@contextmanager
+def exclusively(
+    path: Path,
+    *,
+    what: str,
+    timeout: float,
+    waiting: Callable[[], object] = lambda: None,
+    holder: str = "process",
+) -> Iterator[int]:
+    """Hold the lock at `path`, also against other threads; yields its descriptor.
+
+    A child process that inherits the descriptor keeps the lock until it ends too. `waiting` is
+    called repeatedly while the lock is taken. Raises DeadlineExceeded after `timeout` seconds.
+    """
+    path.parent.mkdir(parents=True, exist_ok=True)
+    began = time.monotonic()
+    while (descriptor := _take(path)) is None:
+        waiting()
+        if (waited := time.monotonic() - began) >= timeout:
+            raise DeadlineExceeded(
+                f"{what} was held by another {holder} for {timeout:.0f} s.",
+                remedy=f"Wait for that {holder} or cancel it, then retry this one.",
+            )
+        time.sleep(min(_POLL_SECONDS, 0.01 + waited / 4))  # most locks are held briefly
     try:
-        with _held_guard:
-            _held[path] = 1
-        yield
+        yield descriptor
     finally:
-        with _held_guard:
-            del _held[path]
         os.close(descriptor)
 
 
@@ -89,27 +122,6 @@ def forget_ended_runs(locks_dir: Path) -> None:
             # The lock is held here, so a process that has just opened the file notices the removal.
             path.unlink()
             os.close(descriptor)
-
-
-def _acquire(
-    path: Path, *, what: str, timeout: float, waiting: Callable[[str], None] | None
-) -> int:
-    # This may create the home, which other users must not read.
-    path.parent.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
-    path.parent.mkdir(exist_ok=True)
-    deadline = time.monotonic() + timeout
-    told = False
-    while (descriptor := _take(path)) is None:
-        if not told and waiting is not None:
-            waiting(f"waiting for {what}, which another run holds")
-            told = True
-        if time.monotonic() >= deadline:
-            raise DeadlineExceeded(
-                f"{what} was held by another run for {timeout:.0f} s.",
-                remedy="Wait for that run or cancel it, then retry this one.",
-            )
-        time.sleep(_POLL_SECONDS)
-    return descriptor
 
 
 def _take(path: Path) -> int | None:

@@ -25,8 +25,9 @@ from fleet.boot.assets import (
 )
 from fleet.host.atomic_files import sync_paths
 from fleet.host.checksums import sha256_of
+from fleet.host.locks import exclusively
 from fleet.settings import Settings
-from tasks.cache import exclusively, staging
+from tasks.cache import staging
 
 _LOCK_TIMEOUT = 3600.0
 _MOST_TOLD = 5

@@ -13,6 +13,7 @@ from pathlib import Path
 from fleet.boot.assets import Manifest, Pin
 from fleet.boot.cpio import Entry
 from fleet.boot.firmware import BY_DRIVER
+from fleet.host.locks import exclusively
 from fleet.models import Frozen
 from fleet.settings import Settings
 from tasks.assets import (
@@ -45,7 +46,7 @@ from tasks.assets.installer_images import (
     read_initrd,
 )
 from tasks.assets.own_udebs import RECIPES, Built, repack
-from tasks.cache import Progress, exclusively
+from tasks.cache import Progress
 
 _INDEX_SECONDS = 1800.0
 _NO_FIRMWARE = (

@@ -9,9 +9,10 @@ from pathlib import Path
 from pydantic import ValidationError
 
 from fleet.errors import SetupFailed
+from fleet.host.locks import exclusively
 from fleet.models import Frozen
 from fleet.settings import Settings
-from tasks.cache import Progress, exclusively, writing
+from tasks.cache import Progress, writing
 from tasks.llama_cpp.llama_build import Build, BuildStatus
 from tasks.llama_cpp.llama_recipe import PROGRAMS, Recipe, Target, options_for
 from tasks.llama_cpp.toolchain import (

@@ -11,8 +11,9 @@ from pathlib import Path
 
 from fleet.errors import SetupFailed
 from fleet.host.atomic_files import sync_paths
+from fleet.host.locks import exclusively
 from fleet.settings import Settings
-from tasks.cache import Progress, exclusively, staging, writing
+from tasks.cache import Progress, staging, writing
 from tasks.commands import environment, follow
 from tasks.llama_cpp import build_cache
 from tasks.llama_cpp.toolchain import Level, cpu_level, read_cpu_flags

@@ -22,9 +22,10 @@ from clients import model_hub
 from clients.model_hub import HubFile, Location
 from fleet.errors import InvalidRequest, SetupFailed
 from fleet.host.checksums import Sha256, sha256_of
+from fleet.host.locks import exclusively
 from fleet.models import Frozen
 from fleet.settings import Settings
-from tasks.cache import SPARE_ROOM, Progress, exclusively, require_room, staging, writing
+from tasks.cache import SPARE_ROOM, Progress, require_room, staging, writing
 from tasks.llama_cpp.toolchain import Level
 from tasks.models.download_policy import is_index_only
 from tasks.models.file_download import download_file

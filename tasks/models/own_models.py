@@ -15,10 +15,11 @@ from fleet.configuration.written import read_written, read_yaml, yaml_line
 from fleet.errors import InvalidRequest, SetupFailed
 from fleet.host.atomic_files import atomic_write
 from fleet.host.checksums import sha256_of
+from fleet.host.locks import exclusively
 from fleet.local_expert import ModelOffer, read_choice
 from fleet.models import Frozen
 from fleet.settings import Settings
-from tasks.cache import Progress, exclusively, writing
+from tasks.cache import Progress, writing
 from tasks.models.download_policy import why_not_automatic
 from tasks.models.file_download import beginning, download_file
 from tasks.models.gguf_header import Header, read_header

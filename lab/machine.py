@@ -10,6 +10,7 @@ import shutil
 import signal
 import sys
 from collections.abc import Iterable, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Literal
@@ -27,7 +28,7 @@ from lab.image import Progress, ensure_base
 from lab.launch import FileSpec, LaunchSpec
 from lab.machine_processes import clear_remains, find_processes
 from lab.packages import require_host
-from lab.processes import send_signal, wait_until
+from lab.processes import send_signal, start_failed, wait_until
 from lab.provision import InjectedFile, kernel_files, machine_files
 from lab.store import (
     MachineRecord,
@@ -100,7 +101,8 @@ def stop(settings: Settings, name: str, timeout: float = 30.0) -> None:
         processes = find_processes(settings, record)
         if processes.leader:
             send_signal(processes.leader, _HALT)
-            _wait_for_end(settings, record, timeout)
+            with suppress(DeadlineExceeded):  # clear_remains kills it
+                _wait_for_end(settings, record, timeout)
         clear_remains(settings, record)
 
 
@@ -119,11 +121,7 @@ def crash(settings: Settings, name: str) -> None:
     if processes.leader is None:
         raise _not_running(name)
     send_signal(processes.leader, signal.SIGKILL)
-    wait_until(
-        lambda: not any(find_processes(settings, record).all()),
-        what=f"the processes of {name} to end",
-        timeout=10,
-    )
+    _wait_for_end(settings, record, 10)
 
 
 def list_machines(settings: Settings) -> tuple[LabMachine, ...]:
@@ -233,11 +231,7 @@ def wait_for_sshd(settings: Settings, record: MachineRecord, timeout: float) -> 
     except DeadlineExceeded:
         alive = False
     if not alive:
-        tail = " / ".join(log.read_text(errors="replace").splitlines()[-5:])
-        raise SetupFailed(
-            f"The laboratory machine {record.name} did not start: {tail or 'no output'}",
-            remedy=f"The whole console output is in {log}.",
-        )
+        raise start_failed(f"The laboratory machine {record.name}", log, lines=5)
 
 
 def _signs(settings: Settings, record: MachineRecord, console: Path) -> Activity:
@@ -255,14 +249,11 @@ def _greets(netns: str, address: str) -> bool:
 
 
 def _wait_for_end(settings: Settings, record: MachineRecord, timeout: float) -> None:
-    try:
-        wait_until(
-            lambda: not any(find_processes(settings, record).all()),
-            what=f"{record.name} to shut down",
-            timeout=timeout,
-        )
-    except DeadlineExceeded:
-        return  # clear_remains kills it
+    wait_until(
+        lambda: not find_processes(settings, record).all(),
+        what=f"the processes of {record.name} to end",
+        timeout=timeout,
+    )
 
 
 def _file_specs(files: Iterable[InjectedFile]) -> tuple[FileSpec, ...]:

@@ -31,6 +31,7 @@ from lab.processes import (
     is_alive,
     kill_and_wait,
     mark_process,
+    start_failed,
     wait_until,
 )
 from lab.pxe import leased_address, reserve
@@ -265,8 +266,4 @@ def _run_qemu(names: LabNames, spec: PcSpec) -> None:
             check=False,
         ).returncode
     if status != 0:
-        words = " / ".join(log.read_text(errors="replace").splitlines()[-3:])
-        raise SetupFailed(
-            f"{PROGRAM} did not start the PC {spec.title}: {words or 'no output'}",
-            remedy=f"Its whole output is in {log}.",
-        )
+        raise start_failed(f"{PROGRAM} for the PC {spec.title}", log)

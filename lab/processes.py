@@ -7,18 +7,19 @@ import os
 import signal
 import time
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass
+from contextlib import suppress
 from pathlib import Path
 
 import psutil
 
-from fleet.errors import DeadlineExceeded
+from fleet.errors import DeadlineExceeded, SetupFailed
 from fleet.host.stall_timeout import Activity, StallTimeout
 from fleet.models import Frozen
 
 _BOOT_ID = Path("/proc/sys/kernel/random/boot_id")
 _STAT_START_TIME = 19  # field 22 of /proc/<pid>/stat, counted behind the command's name
 _POLL = 0.05
+_KILL_SECONDS = 10.0
 
 
 class ProcessMark(Frozen):
@@ -29,26 +30,19 @@ class ProcessMark(Frozen):
     boot_id: str
 
 
-@dataclass(frozen=True)
-class ProcessStat:
-    """A process in the kernel's view: state letter, and start time in clock ticks."""
-
-    state: str
-    started: int
-
-
-def parse_stat(text: str) -> ProcessStat:
-    """Parse `/proc/<pid>/stat`; the command name in it may contain spaces and brackets."""
+def parse_stat(text: str) -> tuple[str, int]:
+    """State letter and start time from `/proc/<pid>/stat`, whose name may contain brackets."""
     fields = text.rpartition(")")[2].split()
-    return ProcessStat(state=fields[0], started=int(fields[_STAT_START_TIME]))
+    return fields[0], int(fields[_STAT_START_TIME])
 
 
 def mark_process(pid: int) -> ProcessMark | None:
     """Return the unique identity of the live process with this pid, or None."""
-    stat = _read_stat(pid)
-    if stat is None or stat.state in "ZX":
-        return None
-    return ProcessMark(pid=pid, started=stat.started, boot_id=_BOOT_ID.read_text().strip())
+    with suppress(FileNotFoundError, ProcessLookupError):
+        state, started = parse_stat(Path(f"/proc/{pid}/stat").read_text())
+        if state not in "ZX":
+            return ProcessMark(pid=pid, started=started, boot_id=_BOOT_ID.read_text().strip())
+    return None
 
 
 def is_alive(mark: ProcessMark) -> bool:
@@ -59,10 +53,8 @@ def is_alive(mark: ProcessMark) -> bool:
 def send_signal(mark: ProcessMark, number: int) -> None:
     """Signal this process if it is still running."""
     if is_alive(mark):
-        try:
+        with suppress(ProcessLookupError):
             os.kill(mark.pid, number)
-        except ProcessLookupError:
-            return
 
 
 def children_of(mark: ProcessMark) -> tuple[ProcessMark, ...]:
@@ -84,13 +76,30 @@ def executable(mark: ProcessMark) -> str:
         return ""
 
 
-def kill_and_wait(marks: Iterable[ProcessMark], *, what: str, timeout: float = 10.0) -> None:
-    """Kill these processes and wait until all have ended. Raises DeadlineExceeded."""
+def kill_and_wait(marks: Iterable[ProcessMark], *, what: str, grace: float = 0.0) -> None:
+    """Kill these processes and wait until all have ended. Raises DeadlineExceeded.
+
+    With `grace`, they first get SIGTERM and that many seconds to end by themselves.
+    """
     wanted = tuple(marks)
-    for mark in wanted:
-        send_signal(mark, signal.SIGKILL)
-    wait_until(
-        lambda: not any(is_alive(mark) for mark in wanted), what=f"{what} to end", timeout=timeout
+
+    def end(number: int, timeout: float) -> None:
+        for mark in wanted:
+            send_signal(mark, number)
+        wait_until(lambda: not any(map(is_alive, wanted)), what=f"{what} to end", timeout=timeout)
+
+    if grace:
+        with suppress(DeadlineExceeded):
+            end(signal.SIGTERM, grace)
+    end(signal.SIGKILL, _KILL_SECONDS)
+
+
+def start_failed(what: str, *logs: Path, lines: int = 3) -> SetupFailed:
+    """The error for a program that did not start, with the last lines of its logs."""
+    last = [line for log in logs for line in log.read_text(errors="replace").splitlines()[-lines:]]
+    return SetupFailed(
+        f"{what} did not start: {' / '.join(last) or 'no output'}",
+        remedy=f"The whole output is in {' and '.join(map(str, logs))}.",
     )
 
 
@@ -110,10 +119,3 @@ def wait_until(
         if patience.is_over():
             raise DeadlineExceeded(f"Waited {timeout:.0f} s for {what}.")
         time.sleep(_POLL)
-
-
-def _read_stat(pid: int) -> ProcessStat | None:
-    try:
-        return parse_stat(Path(f"/proc/{pid}/stat").read_text())
-    except (FileNotFoundError, ProcessLookupError):
-        return None

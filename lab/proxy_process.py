@@ -2,7 +2,6 @@
 
 import http.client
 import os
-import signal
 import subprocess
 import sys
 from pathlib import Path
@@ -21,7 +20,7 @@ from lab.processes import (
     is_alive,
     kill_and_wait,
     mark_process,
-    send_signal,
+    start_failed,
     wait_until,
 )
 from lab.store import lab_folder, lab_lock
@@ -72,24 +71,13 @@ def ensure_proxy(settings: Settings) -> None:
                 lambda: answers(settings), what="the laboratory's proxy", timeout=_START_TIMEOUT
             )
         except DeadlineExceeded as error:
-            tail = " / ".join(log.read_text(errors="replace").splitlines()[-3:])
-            raise SetupFailed(
-                f"The laboratory's proxy did not start: {tail or 'no output'}",
-                remedy=f"Its whole log is {log}.",
-            ) from error
+            raise start_failed("The laboratory's proxy", log) from error
 
 
 def stop_proxy(settings: Settings) -> None:
     """Stop the proxy if one is running, whoever started it."""
-    record = find_proxy(settings)
-    if record is not None:
-        send_signal(record.process, signal.SIGTERM)
-        try:
-            wait_until(
-                lambda: not is_alive(record.process), what="the proxy", timeout=_STOP_TIMEOUT
-            )
-        except DeadlineExceeded:
-            kill_and_wait([record.process], what="the proxy")
+    if record := find_proxy(settings):
+        kill_and_wait([record.process], what="the proxy", grace=_STOP_TIMEOUT)
     _record_file(settings).unlink(missing_ok=True)
 
 

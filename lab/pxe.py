@@ -6,7 +6,6 @@ on the gateway; see `pc_settings`.
 """
 
 import os
-import signal
 import subprocess
 import sys
 from collections.abc import Mapping
@@ -26,9 +25,8 @@ from lab.pc_store import PcRecord
 from lab.processes import (
     ProcessMark,
     executable,
-    is_alive,
     kill_and_wait,
-    send_signal,
+    start_failed,
     wait_until,
 )
 from lab.store import lab_lock
@@ -151,17 +149,7 @@ def find_services(settings: Settings) -> tuple[ProcessMark, ...]:
 
 def stop(settings: Settings) -> None:
     """Stop dnsmasq and nginx, whichever process started them."""
-    found = find_services(settings)
-    for mark in found:
-        send_signal(mark, signal.SIGTERM)
-    try:
-        wait_until(
-            lambda: not any(is_alive(mark) for mark in found),
-            what="dnsmasq and nginx to end",
-            timeout=_STOP_TIMEOUT,
-        )
-    except DeadlineExceeded:
-        kill_and_wait(found, what="dnsmasq and nginx")
+    kill_and_wait(find_services(settings), what="dnsmasq and nginx", grace=_STOP_TIMEOUT)
     # nginx may have started another worker meanwhile.
     kill_and_wait(find_services(settings), what="dnsmasq and nginx")
 
@@ -213,11 +201,7 @@ def _wait_until_up(settings: Settings) -> None:
         )
     except DeadlineExceeded as error:
         logs = [_program_log(settings, service) for service in SERVICES]
-        lines = [line for log in logs for line in log.read_text().splitlines()[-3:]]
-        raise SetupFailed(
-            f"dnsmasq and nginx did not start: {' / '.join(lines) or 'no output'}",
-            remedy=f"Their logs are in {settings.logs_dir}.",
-        ) from error
+        raise start_failed("dnsmasq and nginx", *logs) from error
 
 
 def _program_log(settings: Settings, service: Service) -> Path:

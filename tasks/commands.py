@@ -34,21 +34,22 @@ def follow(
     what: str,
     timeout: float,
     on_line: Callable[[str], None],
-    environment: Mapping[str, str] | None = None,
+    variables: Mapping[str, str] | None = None,
     keep_open: Sequence[int] = (),
 ) -> int:
     """Run a command and call `on_line` for each line of its output. Returns its exit status.
 
     The command has a process group of its own, which is killed if this function raises, for example
-    in `on_line` or a signal handler. The command inherits the descriptors in `keep_open`. Raises
-    DeadlineExceeded, naming `what`, after `timeout` seconds.
+    in `on_line` or a signal handler. The command gets `environment()` with `variables`, and
+    inherits the descriptors in `keep_open`. Raises DeadlineExceeded, naming `what`, after `timeout`
+    seconds.
     """
     process = subprocess.Popen(
         command,
         stdin=subprocess.DEVNULL,
         stdout=subprocess.PIPE,
         stderr=subprocess.STDOUT,
-        env=None if environment is None else dict(environment),
+        env={**environment(), **(variables or {})},
         text=True,
         errors="replace",
         start_new_session=True,
@@ -72,6 +73,15 @@ def follow(
     return status
 
 
+def output_of(
+    command: Sequence[str], *, what: str, timeout: float, **variables: str
+) -> tuple[int, list[str]]:
+    """Like `follow`, but returns the exit status and all lines."""
+    lines: list[str] = []
+    status = follow(command, what=what, timeout=timeout, on_line=lines.append, variables=variables)
+    return status, lines
+
+
 def end_group(process: subprocess.Popen[str], *, grace: float = _GRACE_SECONDS) -> None:
     """End a process and its group: SIGTERM first, SIGKILL after `grace` seconds."""
     if process.poll() is None:
@@ -84,7 +94,5 @@ def end_group(process: subprocess.Popen[str], *, grace: float = _GRACE_SECONDS) 
 
 
 def _signal(group: int, number: signal.Signals) -> None:
-    try:
+    with suppress(ProcessLookupError, PermissionError):
         os.killpg(group, number)
-    except (ProcessLookupError, PermissionError):
-        return

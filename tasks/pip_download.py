@@ -15,7 +15,7 @@ from fleet.host.checksums import Sha256, sha256_of
 from fleet.models import Frozen
 from fleet.redaction import Redactor
 from tasks.cache import Progress
-from tasks.commands import environment, follow
+from tasks.commands import output_of
 
 _TIMEOUT = 3600.0
 _LAST_LINES = 6
@@ -66,15 +66,13 @@ def download(wanted: Distribution, folder: Path, progress: Progress) -> Path:
     scratch.mkdir()
     pins = folder / "pins.txt"
     pins.write_text(f"{wanted.package}=={wanted.version} --hash=sha256:{wanted.sha256}\n")
-    lines: list[str] = []
     with _watched(folder, wanted, progress):
-        status = follow(
+        status, lines = output_of(
             _command(wanted, arrived, pins),
             what=f"Downloading {wanted}",
             timeout=_TIMEOUT,
-            on_line=lines.append,
             # In our folder, so that it is removed even if pip is killed.
-            environment=environment() | {"TMPDIR": str(scratch)},
+            TMPDIR=str(scratch),
         )
     files = sorted(arrived.glob("*")) if arrived.is_dir() else []
     if status != 0 or len(files) != 1:

@@ -24,7 +24,7 @@ from tasks.assets.apt_index import BASE, SUITE, SYSTEM
 from tasks.assets.content_store import ContentStore
 from tasks.assets.debian_packages import Package
 from tasks.cache import Progress
-from tasks.commands import environment, follow
+from tasks.commands import follow
 
 # Left out: the installer configures these itself, or installs them only on some PCs.
 _LEFT_TO_THE_INSTALLER = frozenset(
@@ -132,9 +132,9 @@ def make(base: BaseSystem, staged: Path, archive: Path, scratch: Path, progress:
         str(made),
         str(source),
     )
-    variables = environment() | {"LC_ALL": "C.UTF-8", "DEBIAN_FRONTEND": "noninteractive"}
+    variables = {"LC_ALL": "C.UTF-8", "DEBIAN_FRONTEND": "noninteractive"}
     what = "Making the base system"
-    if follow(command, what=what, timeout=_TIMEOUT, on_line=tell, environment=variables) != 0:
+    if follow(command, what=what, timeout=_TIMEOUT, on_line=tell, variables=variables) != 0:
         raise SetupFailed(f"mmdebstrap could not make the base system: {' / '.join(words)}")
     progress("packing the base system", None)
     pack(made, archive)

@@ -12,7 +12,7 @@ from fleet.errors import SetupFailed
 from fleet.host.apt_sources import APT_DIR, AptSource
 from fleet.redaction import Redactor
 from tasks.assets.debian_packages import PackageIndex
-from tasks.commands import environment, follow
+from tasks.commands import output_of
 
 _TIMEOUT = 900.0
 _LAST_LINES = 8
@@ -119,11 +119,8 @@ class PrivateApt:
         )
 
     def _run(self, command: Sequence[str], what: str) -> list[str]:
-        lines: list[str] = []
-        variables = environment() | {"APT_CONFIG": str(self._configuration), "LC_ALL": "C.UTF-8"}
-        status = follow(
-            command, what=what, timeout=_TIMEOUT, on_line=lines.append, environment=variables
-        )
+        variables = {"APT_CONFIG": str(self._configuration), "LC_ALL": "C.UTF-8"}
+        status, lines = output_of(command, what=what, timeout=_TIMEOUT, **variables)
         if status != 0:
             raise _failure(what, lines)
         return lines
@@ -149,9 +146,8 @@ def _host_access() -> str:
             "apt, which verifies Debian's archive, is not installed here.",
             remedy="Build the assets on a Debian host, or import them: ./muster assets import FILE",
         )
-    lines: list[str] = []
     command = ["apt-config", "dump", "--format", "%f %v%n"]
-    follow(command, what="Asking for apt's proxies", timeout=60.0, on_line=lines.append)
+    _, lines = output_of(command, what="Asking for apt's proxies", timeout=60.0)
     options = (line.partition(" ") for line in lines)
     return "".join(
         f'{name} "{value}";\n'

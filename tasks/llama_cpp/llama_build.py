@@ -23,7 +23,7 @@ from fleet.host.atomic_files import atomic_write, sync_paths
 from fleet.host.checksums import sha256_of
 from fleet.models import Frozen
 from tasks.cache import Progress, require_room
-from tasks.commands import environment, follow
+from tasks.commands import follow, output_of
 from tasks.llama_cpp.llama_recipe import PROGRAMS, Recipe
 from tasks.llama_cpp.toolchain import Toolchain, jobs
 from tasks.pip_download import Distribution, download
@@ -174,7 +174,6 @@ class Build:
             what="The build of llama.cpp",
             timeout=timeout,
             on_line=on_line,
-            environment=environment(),
             keep_open=(self._lock,),
         )
         if status != 0:
@@ -192,14 +191,8 @@ class Build:
         for file in (*(built / name for name in PROGRAMS), *sorted(built.glob("*.so"))):
             shutil.copy2(file, new / "bin")
         sync_paths(*(new / "bin").iterdir())  # otherwise a power cut could leave empty files
-        lines: list[str] = []
-        status = follow(
-            [str(new / "bin" / PROGRAMS[0]), "--version"],
-            what="llama-server --version",
-            timeout=_CHECK_SECONDS,
-            on_line=lines.append,
-            environment=environment(),
-        )
+        command = [str(new / "bin" / PROGRAMS[0]), "--version"]
+        status, lines = output_of(command, what="llama-server --version", timeout=_CHECK_SECONDS)
         if status != 0:
             raise SetupFailed(
                 f"The new llama-server does not run on this host (status {status}).",

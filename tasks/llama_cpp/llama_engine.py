@@ -14,7 +14,7 @@ from fleet.host.atomic_files import sync_paths
 from fleet.host.locks import exclusively
 from fleet.settings import Settings
 from tasks.cache import Progress, staging, writing
-from tasks.commands import environment, follow
+from tasks.commands import output_of
 from tasks.llama_cpp import build_cache
 from tasks.llama_cpp.toolchain import Level, cpu_level, read_cpu_flags
 from tasks.models.model_files import EngineWheel, read_catalogue
@@ -106,14 +106,8 @@ def _fetch(wheel: EngineWheel, folder: Path, progress: Progress, *, try_it: bool
 
 def _try(folder: Path, wheel: EngineWheel) -> None:
     """Raise SetupFailed unless llama.cpp runs on this host; CPU flags can be wrong."""
-    lines: list[str] = []
-    status = follow(
-        [*_command(folder), "--version"],
-        what=f"Trying {wheel}",
-        timeout=_CHECK_SECONDS,
-        on_line=lines.append,
-        environment=environment(),
-    )
+    command = [*_command(folder), "--version"]
+    status, lines = output_of(command, what=f"Trying {wheel}", timeout=_CHECK_SECONDS)
     if status != 0:
         last = lines[-1] if lines else f"it ended with status {status}"
         raise SetupFailed(f"{wheel} does not run on this host: {last}.")

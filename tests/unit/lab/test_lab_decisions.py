@@ -157,8 +157,7 @@ def test_a_cpuset_is_filled_before_it_is_entered(tmp_path: Path) -> None:
 def test_a_process_name_cannot_confuse_the_reader() -> None:
     """Brackets and spaces in a command's name do not shift the fields behind it."""
     rest = " ".join(["S", *(str(number) for number in range(1, 50))])
-    stat = parse_stat(f"42 (evil) R 1 (x) {rest}")
-    assert ("S", 19) == (stat.state, stat.started)
+    assert ("S", 19) == parse_stat(f"42 (evil) R 1 (x) {rest}")
 
 
 def test_another_process_of_the_same_pid_is_not_ours() -> None:

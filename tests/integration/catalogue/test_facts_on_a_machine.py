@@ -17,6 +17,7 @@ from typer.testing import CliRunner, Result
 from agent_app.models import Caller, ToolResult
 from agent_app.storage.secrets import AgentRedactor
 from agent_app.tools.machines.facts import FactTools
+from catalogue import probes
 from catalogue.entries import facts
 from cli.laboratory.machines import laboratory_settings
 from cli.main import app
@@ -38,7 +39,7 @@ _PREPARE = rf"""
 systemctl is-system-running --wait || systemctl reset-failed
 systemd-run -q -u shop -p SyslogIdentifier=shop --wait sh -c \
     'echo {SECRET}; printf "\033[31mcaf\351\n<3>no database\n"; journalctl --sync; exit 3' || true
-useradd anna
+useradd anna; echo 'anna ALL=(ALL) NOPASSWD: ALL' > /etc/sudoers.d/anna
 systemd-run -q -u desk -p User=anna python3 -c 'import pty; pty.spawn(["sleep", "600"])'
 until pgrep -u anna -x sleep; do sleep 0.1; done
 
@@ -172,6 +173,9 @@ def test_each_fact_twice_changes_nothing(lab: Settings) -> None:
     }
     for path, kind in closed.items():
         assert [(kind, "")] == rows(f"file {path}", "kind", "content")
+
+    with_sudo = probes.command("file", "/root/.ssh", "head", "99", user="anna")
+    assert '"owner": "root"' in inside(lab, ON, "runuser", "-u", "anna", "--", *with_sudo)
 
     again = {
         "list_services": ({}, "1 Dienst von lab-1 ist gescheitert: shop."),

@@ -93,7 +93,7 @@ def read_subjects(locales: Path = LOCALES) -> Subjects:
 
 def _expanded(template: str, rules: Mapping[str, str]) -> str:
     """Insert a file's own rules. A rule may use those above it."""
-    for name, body in reversed(rules.items()):
+    for name, body in reversed([*rules.items()]):
         template = template.replace(f"<{name}>", f"({body})")
     return template
 

@@ -21,6 +21,8 @@ from fleet.settings import Settings
 
 FILE_NAME = "machines.yaml"
 _LOCK_SECONDS = 30
+# Libyaml's writes the same ten times as fast; PyYAML may be without it.
+_FASTEST_DUMPER: Any = getattr(yaml, "CSafeDumper", yaml.SafeDumper)
 _HEADER = (
     "# Generated from the registry; changes are lost. Hand-kept hosts: inventory/static.yaml\n"
 )
@@ -30,8 +32,7 @@ class _Untemplated(dict[str, Any]):
     """A mapping in which Ansible takes no text for a template."""
 
 
-# Libyaml's writes the same ten times as fast; PyYAML may be without it.
-class _Dumper(getattr(yaml, "CSafeDumper", yaml.SafeDumper)):
+class _Dumper(_FASTEST_DUMPER):
     def ignore_aliases(self, _: object) -> bool:
         return True
 

@@ -127,7 +127,7 @@ def remove_user(
 def account_in(user: str, output: str) -> Account:
     """Parse the look at an account. Pure."""
     lines = [line.partition(" ")[::2] for line in output.splitlines()]
-    said = dict(lines)
+    said = {line[0]: line[1] for line in lines}
     uid, home = said.get("uid", ""), sanitize(said.get("home", ""), 200)
     is_shared = said.get("disk", "nfs").startswith(("nfs", "cifs", "smb", "ceph", "fuse"))
     return Account(

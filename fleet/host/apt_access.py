@@ -1,18 +1,15 @@
 """The proxy, login and trusted CAs that this host's apt uses to reach an archive."""
 
 import os
-import shutil
 import ssl
-import subprocess
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
 from urllib.parse import urlsplit
 from urllib.request import getproxies, proxy_bypass
 
-from fleet.host.apt_sources import APT_DIR
-
-_SECONDS = 30
+from fleet.host.apt_sources import APT_DIR, apt_options
+from fleet.host.programs import output_or_nothing
 
 
 @dataclass(frozen=True)
@@ -34,7 +31,7 @@ class Access:
 
 def access_to(uri: str, apt_dir: Path = APT_DIR) -> Access:
     """Return apt's proxy, login and CAs for the archive at this HTTP(S) URI."""
-    options, parts = _options(), urlsplit(uri)
+    options, parts = apt_options(), urlsplit(uri)
     proxy = choose_proxy(options, uri, detect=_detect)
     by_environment = not proxy and parts.scheme in getproxies()
     if proxy is None and not by_environment and not proxy_bypass(parts.hostname or ""):
@@ -101,27 +98,8 @@ def _option(options: Mapping[str, str], scheme: str, name: str, host: str = "") 
     return next((options[key] for key in keys if options.get(key)), None)
 
 
-def _options() -> dict[str, str]:
-    """apt's own configuration, with names in lower case; empty without apt."""
-    if shutil.which("apt-config") is None:
-        return {}
-    output = _output(["apt-config", "dump", "--format", "%f %v%n"])
-    pairs = (line.partition(" ") for line in output.splitlines())
-    return {name.lower(): value.strip() for name, _, value in pairs}
-
-
 def _detect(command: str, uri: str) -> str:
-    return _output([command, uri]).strip()
-
-
-def _output(command: list[str]) -> str:
-    try:
-        done = subprocess.run(
-            command, capture_output=True, text=True, check=False, timeout=_SECONDS
-        )
-    except (OSError, subprocess.TimeoutExpired):
-        return ""
-    return done.stdout
+    return output_or_nothing([command, uri]).strip()
 
 
 def _logins(apt_dir: Path) -> str:

@@ -4,14 +4,13 @@ The host's release does not matter, because every mirror has all releases.
 """
 
 import re
-import shutil
-import subprocess
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from urllib.request import getproxies
 
 from fleet.errors import SetupFailed
+from fleet.host.programs import output_or_nothing
 from fleet.settings import Settings
 
 APT_DIR = Path("/etc/apt")
@@ -55,17 +54,17 @@ def apt_proxy() -> str | None:
 
     None if apt has no proxy, or if the environment names one, which takes precedence.
     """
-    if getproxies().get("http") or shutil.which("apt-config") is None:
+    if getproxies().get("http"):
         return None  # httpx uses the environment's proxy by itself
-    output = subprocess.run(
-        ["apt-config", "dump", "--format", "%v%n", "Acquire::http::Proxy"],
-        capture_output=True,
-        text=True,
-        check=False,
-        timeout=30,
-    ).stdout
-    general = output.partition("\n")[0].strip()  # proxies for single hosts follow
+    general = apt_options().get("acquire::http::proxy", "")
     return general if general.startswith("http") else None
+
+
+def apt_options() -> dict[str, str]:
+    """apt's own configuration, with names in lower case; empty without apt."""
+    output = output_or_nothing(["apt-config", "dump", "--format", "%f %v%n"])
+    pairs = (line.partition(" ") for line in output.splitlines())
+    return {name.lower(): value.strip() for name, _, value in pairs}
 
 
 def find_mirrors(settings: Settings, apt_dir: Path = APT_DIR) -> Mirrors:
@@ -119,13 +118,34 @@ def parse_one_line(text: str) -> tuple[AptSource, ...]:
 def parse_deb822(text: str) -> tuple[AptSource, ...]:
     """The sources in a `.sources` file, whose format deb822(5) describes."""
     sources: list[AptSource] = []
-    for paragraph in re.split(r"\n[ \t]*\n", text):
-        fields = _fields(paragraph)
+    for stanza in stanzas(text):
+        fields = {name.strip().lower(): value.strip() for name, value in fields_of(stanza).items()}
         if "deb" in fields.get("types", "").split() and fields.get("enabled", "yes") != "no":
             suites = tuple(fields.get("suites", "").split())
             uris = fields.get("uris", "").split()
             sources += [AptSource(uri, suites, fields.get("signed-by", "")) for uri in uris]
     return tuple(sources)
+
+
+def stanzas(text: str) -> Iterator[str]:
+    """The paragraphs of a control file, without blank lines around them."""
+    for paragraph in re.split(r"\n(?:[ \t]*\n)+", text):
+        if paragraph.strip():
+            yield paragraph.strip("\n")
+
+
+def fields_of(stanza: str) -> dict[str, str]:
+    """The fields of a stanza; folded lines keep their line breaks."""
+    fields: dict[str, str] = {}
+    name = ""
+    for line in stanza.split("\n"):
+        if line[:1] in {" ", "\t"}:
+            if name:
+                fields[name] += f"\n{line.strip()}"
+        elif line and not line.startswith("#"):
+            name, _, value = line.partition(":")
+            fields[name] = value.strip()
+    return fields
 
 
 def choose_mirror(sources: Iterable[AptSource], *, security: bool) -> str | None:
@@ -153,22 +173,6 @@ def _signer(options: str) -> str:
     return next(
         (part.partition("=")[2] for part in options.split() if part.startswith("signed-by=")), ""
     )
-
-
-def _fields(paragraph: str) -> dict[str, str]:
-    """The fields of one deb822 paragraph, names in lower case, continuations joined."""
-    fields: dict[str, str] = {}
-    name = ""
-    for line in paragraph.splitlines():
-        if line.startswith("#") or not line.strip():
-            continue
-        if line[0] in " \t":
-            fields[name] = f"{fields.get(name, '')} {line.strip()}".strip()
-        else:
-            name, _, value = line.partition(":")
-            name = name.strip().lower()
-            fields[name] = value.strip()
-    return fields
 
 
 def _follow_mirror_list(source: AptSource) -> AptSource:

@@ -19,3 +19,12 @@ def run_checked(command: Sequence[str], failure: str, *, remedy: str = "", **opt
         reason = (done.stderr or done.stdout).strip()[-_LONGEST_REASON:]
         raise SetupFailed(f"{failure}: {reason}", remedy=remedy)
     return done.stdout
+
+
+def output_or_nothing(command: Sequence[str], timeout: float = 30) -> str:
+    """Return a command's output; empty if the program is missing or times out."""
+    try:
+        done = subprocess.run(command, capture_output=True, text=True, check=False, timeout=timeout)
+    except (OSError, subprocess.TimeoutExpired):
+        return ""
+    return done.stdout

@@ -11,11 +11,11 @@ from pathlib import Path
 
 from fleet.boot.firmware import PACKAGES as FIRMWARE_PACKAGES
 from fleet.errors import SetupFailed
-from fleet.host.apt_sources import DEBIAN_KEYRING
+from fleet.host.apt_sources import DEBIAN_KEYRING, fields_of
 from fleet.host.checksums import Sha256
 from fleet.models import Frozen
 from tasks.assets.debian_archive import NotOnMirror
-from tasks.assets.debian_packages import Package, PackageIndex, fields_of
+from tasks.assets.debian_packages import Package, PackageIndex
 from tasks.assets.private_apt import AptFailed, PrivateApt
 
 SUITE = "trixie"

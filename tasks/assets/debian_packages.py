@@ -10,6 +10,7 @@ from pydantic import Field, ValidationError
 
 from fleet.boot.assets import PlainPath
 from fleet.errors import SetupFailed
+from fleet.host.apt_sources import fields_of, stanzas
 from fleet.host.checksums import Sha256
 from fleet.models import Frozen
 
@@ -107,27 +108,6 @@ def package_of(stanza: str) -> Package:
         raise IndexUnreadable(
             f"The stanza of {fields.get('Package', 'a package')!r} is invalid: {error}"
         ) from error
-
-
-def stanzas(text: str) -> Iterator[str]:
-    """The paragraphs of a control file, without blank lines around them."""
-    for paragraph in re.split(r"\n(?:[ \t]*\n)+", text):
-        if paragraph.strip():
-            yield paragraph.strip("\n")
-
-
-def fields_of(stanza: str) -> dict[str, str]:
-    """The fields of a stanza; folded lines keep their line breaks."""
-    fields: dict[str, str] = {}
-    name = ""
-    for line in stanza.split("\n"):
-        if line[:1] in {" ", "\t"}:
-            if name:
-                fields[name] += f"\n{line.strip()}"
-        elif line and not line.startswith("#"):
-            name, _, value = line.partition(":")
-            fields[name] = value.strip()
-    return fields
 
 
 def render_index(packages: Iterable[Package]) -> str:

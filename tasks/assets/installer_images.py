@@ -8,8 +8,8 @@ from pathlib import Path
 
 from fleet.boot.cpio import Entry, read_cpio
 from fleet.errors import SetupFailed
+from fleet.host.apt_sources import fields_of, stanzas
 from fleet.models import Frozen
-from tasks.assets.debian_packages import fields_of, stanzas
 
 INSTALLER = "debian-installer-13-netboot-amd64"
 IPXE = "ipxe"

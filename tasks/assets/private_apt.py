@@ -9,7 +9,7 @@ from collections.abc import Iterable, Sequence
 from pathlib import Path
 
 from fleet.errors import SetupFailed
-from fleet.host.apt_sources import APT_DIR, AptSource
+from fleet.host.apt_sources import APT_DIR, AptSource, apt_options
 from fleet.redaction import Redactor
 from tasks.assets.debian_packages import PackageIndex
 from tasks.commands import output_of
@@ -146,14 +146,8 @@ def _host_access() -> str:
             "apt, which verifies Debian's archive, is not installed here.",
             remedy="Build the assets on a Debian host, or import them: ./muster assets import FILE",
         )
-    command = ["apt-config", "dump", "--format", "%f %v%n"]
-    _, lines = output_of(command, what="Asking for apt's proxies", timeout=60.0)
-    options = (line.partition(" ") for line in lines)
-    return "".join(
-        f'{name} "{value}";\n'
-        for name, _, value in options
-        if _ACCESS.match(name) and _is_plain(value)
-    )
+    options = ((name, value) for name, value in apt_options().items() if _ACCESS.match(name))
+    return "".join(f'{name} "{value}";\n' for name, value in options if _is_plain(value))
 
 
 def _is_plain(value: str) -> bool:

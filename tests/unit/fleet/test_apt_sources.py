@@ -149,8 +149,8 @@ def test_a_proxy_that_only_apt_knows_is_found(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, told: str, environment: dict, proxy: str | None
 ) -> None:
     """One of the environment comes first, and httpx takes that by itself."""
-    config = tmp_path / "apt-config"
-    config.write_text(f"#!/bin/sh\necho '{told}'; echo DIRECT\n")
+    config, name = tmp_path / "apt-config", "Acquire::http::Proxy"
+    config.write_text(f"#!/bin/sh\necho '{name} {told}'; echo '{name}::one.example DIRECT'\n")
     config.chmod(0o755)
     monkeypatch.setenv("PATH", f"{tmp_path}:/usr/bin:/bin")
     for name in ("http_proxy", "HTTP_PROXY"):

@@ -12,12 +12,12 @@ from hypothesis import strategies as st
 
 from fleet.boot.cpio import Entry, folders_of, read_cpio, write_cpio
 from fleet.errors import SetupFailed
+from fleet.host.apt_sources import fields_of
 from tasks.assets.apt_index import read_release, read_udeb_index
 from tasks.assets.debian_archive import NotOnMirror, describe_transfer
 from tasks.assets.debian_packages import (
     IndexUnreadable,
     PackageIndex,
-    fields_of,
     package_of,
     parse_packages,
     render_index,

@@ -15,7 +15,9 @@ from typing import Any, TypeVar
 
 from sqlalchemy.orm import Session
 
+from fleet.errors import MusterError
 from fleet.registry.database import Registry
+from fleet.registry.enrolment import Refused
 
 T = TypeVar("T")
 
@@ -51,6 +53,25 @@ class GroupWriter:
             self._start()
             self._waiting.put(work)
         return await asyncio.wrap_future(work.future)
+
+    async def run_refusable(
+        self, action: Callable[[Session], T | Refused], unwritten: type[MusterError]
+    ) -> T:
+        """Like `run`, but raise a refusal only after the commit, so the shared transaction stays.
+
+        `action` refuses by returning Refused, or by raising `unwritten` before it writes anything.
+        """
+
+        def attempt(session: Session) -> T | Refused:
+            try:
+                return action(session)
+            except unwritten as error:
+                return Refused(error)
+
+        outcome = await self.run(attempt)
+        if isinstance(outcome, Refused):
+            raise outcome.error
+        return outcome
 
     def close(self) -> None:
         """Finish the waiting writes, then stop."""

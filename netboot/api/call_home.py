@@ -2,11 +2,9 @@
 
 from fastapi import APIRouter, Request
 from pydantic import BaseModel, ConfigDict
-from sqlalchemy.orm import Session
 
 from fleet.errors import InvalidRequest, TokenUnknown
 from fleet.registry import enrolment
-from fleet.registry.enrolment import Accepted, Refused
 from fleet.registry.reports import CallHome
 from netboot.api.access import Token
 from netboot.api.metrics import CALL_HOME_PATH
@@ -53,18 +51,10 @@ async def call_home(
     """
     peer = _peer(request)
     now = utc_now()
-
-    def take(session: Session) -> Accepted | Refused:
-        try:
-            return enrolment.call_home(session, token, report, peer=peer, now=now)
-        except TokenUnknown as error:
-            # Nothing was written. Raising here would roll back the transaction that this call
-            # shares with others.
-            return Refused(error)
-
-    outcome = await services.writer.run(take)
-    if isinstance(outcome, Refused):
-        raise outcome.error
+    outcome = await services.writer.run_refusable(
+        lambda session: enrolment.call_home(session, token, report, peer=peer, now=now),
+        TokenUnknown,
+    )
     if outcome.new:
         services.wake_outbox()
     job = outcome.job

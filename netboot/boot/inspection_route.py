@@ -2,13 +2,10 @@
 
 from fastapi import APIRouter
 from pydantic import BaseModel, ConfigDict
-from sqlalchemy.orm import Session
 
 from fleet.errors import MusterError
 from fleet.hardware import Hardware
-from fleet.models import Grant
 from fleet.registry import installs
-from fleet.registry.enrolment import Refused
 from netboot.api.access import Token
 from netboot.api.problems import documented
 from netboot.boot.seeding import INSPECTION_PATH
@@ -58,14 +55,7 @@ class InspectionTaken(BaseModel):
 async def take_inspection(body: Inspection, services: Use, token: Token) -> InspectionTaken:
     """Store an inspection's result. Authenticate with the token from the initrd seed."""
     now = utc_now()
-
-    def take(session: Session) -> Grant | Refused:
-        try:
-            return installs.take_inspection(session, token, body, now=now)
-        except MusterError as error:
-            return Refused(error)
-
-    outcome = await services.writer.run(take)
-    if isinstance(outcome, Refused):
-        raise outcome.error
+    await services.writer.run_refusable(
+        lambda session: installs.take_inspection(session, token, body, now=now), MusterError
+    )
     return InspectionTaken(disks=len(body.disks))

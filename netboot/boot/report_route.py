@@ -6,12 +6,9 @@ from urllib.parse import parse_qsl
 
 from fastapi import APIRouter, Depends, Request
 from pydantic import BaseModel, ConfigDict, Field, ValidationError
-from sqlalchemy.orm import Session
 
 from fleet.errors import InvalidRequest, MusterError
-from fleet.models import Grant
 from fleet.registry import installs
-from fleet.registry.enrolment import Refused
 from fleet.registry.installs import Phase
 from netboot.api.access import Token
 from netboot.api.problems import documented
@@ -84,16 +81,8 @@ async def take_report(
     The fields may also come as a form.
     """
     now = utc_now()
-
-    def take(session: Session) -> Grant | Refused:
-        try:
-            return installs.report(session, token, report.phase, report.message, now=now)
-        except MusterError as error:
-            # Nothing was written. Raising here would roll back the transaction that this report
-            # shares with others.
-            return Refused(error)
-
-    outcome = await services.writer.run(take)
-    if isinstance(outcome, Refused):
-        raise outcome.error
+    outcome = await services.writer.run_refusable(
+        lambda session: installs.report(session, token, report.phase, report.message, now=now),
+        MusterError,
+    )
     return ReportTaken(phase=None if outcome.phase is None else Phase(outcome.phase))

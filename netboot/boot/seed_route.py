@@ -4,13 +4,10 @@ import asyncio
 from typing import Annotated
 
 from fastapi import APIRouter, Path, Request
-from sqlalchemy.orm import Session
 from starlette.responses import Response
 
 from fleet.errors import TokenUnknown
 from fleet.registry import seeds
-from fleet.registry.enrolment import Refused
-from fleet.registry.seeds import Fetched
 from netboot.api.problems import documented
 from netboot.boot import seeding
 from netboot.services import Use, utc_now
@@ -47,19 +44,10 @@ async def fetch_seed(token: FetchToken, request: Request, services: Use) -> Resp
     now = utc_now()
     settings = services.settings
     peer = request.client.host if request.client else ""
-
-    def redeem(session: Session) -> Fetched | Refused:
-        try:
-            return seeds.redeem_fetch(
-                session, token, now=now, peer=peer, token_life=settings.token_life
-            )
-        except TokenUnknown as error:
-            # Nothing was written. Raising here would roll back the transaction that this request
-            # shares with others.
-            return Refused(error)
-
-    outcome = await services.writer.run(redeem)
-    if isinstance(outcome, Refused):
-        raise outcome.error
+    life = settings.token_life
+    outcome = await services.writer.run_refusable(
+        lambda session: seeds.redeem_fetch(session, token, now=now, peer=peer, token_life=life),
+        TokenUnknown,
+    )
     content = await asyncio.to_thread(seeding.seed_of, settings, outcome)
     return Response(content, media_type="application/octet-stream")

@@ -24,7 +24,7 @@ PLACE_EXPERTS = "place-experts/place-experts"
 RECOVER_CLUSTER = "recover-cluster/recover-cluster"
 RUN_PLAYBOOK = "run-playbook/run-playbook"
 UPGRADE_CLUSTER = "upgrade-cluster/upgrade-cluster"
-_FOLLOW_SECONDS = 1.0
+_FOLLOW_SECONDS = 0.5
 _PROGRESS_SECONDS = 10.0
 # Prefect delivers the last lines of a log after the run has ended.
 _LAST_LINES_SECONDS = 2.0
@@ -96,7 +96,13 @@ def start(prefect: Prefect, deployment: str, parameters: Mapping[str, Any]) -> F
     return prefect.create_run(deployment, parameters, idempotency_key=key, name="", tags=tags)
 
 
-def follow(settings: Settings, prefect: Prefect, run: FlowRun, tell: Callable[[str], None]) -> None:
+def follow(
+    settings: Settings,
+    prefect: Prefect,
+    run: FlowRun,
+    tell: Callable[[str], None],
+    last_lines_seconds: float = _LAST_LINES_SECONDS,
+) -> None:
     """Pass the run's progress to `tell` until the run ends; with `verbose`, its whole log.
 
     Raises RunFailed, also if the run has not ended after four hours.
@@ -112,7 +118,7 @@ def follow(settings: Settings, prefect: Prefect, run: FlowRun, tell: Callable[[s
         return current.has_ended
 
     text_of = shown if settings.verbose else Progress()
-    for line in lines_until(prefect, lambda: run.id, has_ended):
+    for line in lines_until(prefect, lambda: run.id, has_ended, last_lines_seconds):
         if not _OF_PREFECT.match(line.message) and (text := text_of(line)):
             tell(text)
     if current.state_type != "COMPLETED":
@@ -125,20 +131,25 @@ def follow(settings: Settings, prefect: Prefect, run: FlowRun, tell: Callable[[s
 
 
 def lines_until(
-    prefect: Prefect, run_id: Callable[[], str | None], has_ended: Callable[[], bool]
+    prefect: Prefect,
+    run_id: Callable[[], str | None],
+    has_ended: Callable[[], bool],
+    last_lines_seconds: float = _LAST_LINES_SECONDS,
 ) -> Iterator[LogLine]:
     """Yield a run's log lines until the run ends and its last lines arrive.
 
     `run_id` returns None until the run exists.
     """
     told, over_since = 0, None
-    while over_since is None or time.monotonic() < over_since + _LAST_LINES_SECONDS:
+    while True:
         is_over = has_ended()
         if run := run_id():
             lines = prefect.logs(run, offset=told)
             told += len(lines)
             yield from lines
         over_since = (over_since or time.monotonic()) if is_over else None
+        if over_since is not None and time.monotonic() >= over_since + last_lines_seconds:
+            return
         time.sleep(_FOLLOW_SECONDS)
 
 

@@ -83,7 +83,7 @@ def _follow(settings: Settings, prefect: Prefect, run: FlowRun, *, as_json: bool
     progress(f"run {settings.flow_run_url(run.id)} (Ctrl-C does not stop it)")
     failure = None
     try:
-        follow(settings, prefect, run, progress)
+        follow(settings, prefect, run, progress, 0)  # the log's last lines repeat the results
     except RunFailed as error:
         failure = error
     (print_json if as_json else _print_results)(read_results(prefect.artifacts(run.id)))

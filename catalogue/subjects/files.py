@@ -14,7 +14,6 @@ from catalogue.parameters import Arg
 from catalogue.probes import probe
 from clients.ssh.shell import Shell
 from fleet.messages import Text
-from fleet.redaction import MASK
 
 _PATH = r"/[^\x00-\x1f\x7f]{0,1000}"
 _MOST_BYTES = 8_192
@@ -123,6 +122,8 @@ def text_in(data: bytes, start: bytes = b"", *, cut: bool = False) -> str | None
     if cut:
         text = text.partition("\n")[2] if start else text.rpartition("\n")[0]
     if (mark := _KEY_MARK.search(text)) and mark[1] == "END":
+        from fleet.redaction import MASK  # noqa: PLC0415 - slow
+
         text = MASK + text[mark.end() :]
     return _COLOUR.sub("", text).removeprefix("\ufeff")
 

@@ -5,7 +5,6 @@ import subprocess
 from collections.abc import Mapping
 from contextlib import suppress
 from functools import cache
-from importlib import metadata
 from pathlib import Path
 
 PRODUCT = Path(__file__).resolve().parents[2]
@@ -46,6 +45,8 @@ def users_folder(environment: Mapping[str, str], variable: str, usual: str) -> P
 @cache
 def version() -> str:
     """The version of this Muster and its commit, such as `0.1.0+578.g912022c`."""
+    from importlib import metadata  # noqa: PLC0415 - slow, and every command imports this module
+
     try:
         installed = metadata.version("muster")
     except metadata.PackageNotFoundError:

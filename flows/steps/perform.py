@@ -26,6 +26,7 @@ from flows.steps.actors import MachineActor
 from flows.steps.maintenance import maintenance_lock
 from flows.steps.operation import Batch, publish
 from flows.steps.target import Target
+from tasks import inventory
 
 _ELECTION_SECONDS = 45.0
 _POLL_SECONDS = 2.0
@@ -50,6 +51,7 @@ def perform(operation: Operation, given: Mapping[str, Any]) -> str:
         _on_machines(batch, operation, values, accepted, force=given["force"])
     finally:
         publish(batch.results.values())
+        inventory.refresh(batch.run.settings, batch.run.records.fleet)  # with what was remembered
     batch.raise_for_failures()
     return batch.summary
 

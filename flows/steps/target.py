@@ -13,7 +13,6 @@ from fleet.models import Machine
 from fleet.operations.models import MachineResult, Status
 from flows.runtime.runs import Run
 from flows.runtime.step import run_step
-from tasks import inventory
 
 T = TypeVar("T")
 
@@ -82,16 +81,12 @@ class Target:
         The playbook applies it from now on, also after a reinstallation.
         """
         self.run.records.remember(self.machine.id, name, value, key)
-        self._reload()
+        self.machine = self.run.records.machine(self.machine.id)
 
     def label(self, changes: Mapping[str, str | None]) -> None:
         """Set labels; None removes one. Raises InvalidRequest."""
         self.run.records.change_labels(self.machine.id, changes)
-        self._reload()
-
-    def _reload(self) -> None:
         self.machine = self.run.records.machine(self.machine.id)
-        inventory.refresh(self.run.settings, self.run.records.fleet)
 
     def result(self, outcome: str, status: Status = "ok", **fields: Any) -> MachineResult:
         return MachineResult(machine=self.name, status=status, outcome=outcome, **fields)

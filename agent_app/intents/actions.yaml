@@ -20,13 +20,7 @@ actions:
   cluster_jobs_on: {tool: cluster_jobs, arguments: {machine: "{machine}"}}
   cluster_logs: {tool: cluster_logs, arguments: {job: "{program}"}}
   cluster_capacity: {tool: cluster_capacity}
-  restart_job: {tool: flow_restart_job, arguments: {name: "{program}"}}
   deploy_job: {tool: flow_deploy_expert, arguments: {name: "{program}"}}
-  scale_job: {tool: flow_scale_expert, arguments: {name: "{program}", count: "{number}"}}
-  roll_back_job: {tool: flow_roll_back_expert, arguments: {name: "{program}"}}
-  stop_job: {tool: flow_stop_expert, arguments: {name: "{program}"}}
-  drain: {tool: flow_drain_machine, arguments: {machine: "{machine}"}}
-  undrain: {tool: flow_drain_machine, arguments: {machine: "{machine}", back: true}}
 
   provision: {tool: provision, arguments: {machine: "{machine}"}}
   check_playbook:

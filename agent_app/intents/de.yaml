@@ -220,52 +220,12 @@ intents:
     sentences:
       - "(wie viel|wieviel) (<ram>|platz) ist [noch] (im|auf) cluster [noch] <free>"
 
-  restart_job:
-    help: Einen Job auf dem Cluster neu starten (fragt vorher)
-    examples: ["starte den Job web neu"]
-    sentences:
-      - "(starte|start) job {program} neu"
-      - "(starte|start) [job] {program} (auf|im) cluster neu"
-
   deploy_job:
     help: Einen Job aus deinem Site-Ordner auf dem Cluster ausführen (fragt vorher)
     examples: [starte web auf dem Cluster]
     sentences:
       - "(starte|start|führe|deploye) [job] {program} (auf|im) [meinem|unserem] cluster [aus]"
       - "deploye [job] {program}"
-
-  scale_job:
-    help: Einen Job mehrmals zugleich ausführen (fragt vorher)
-    examples: [skaliere web auf 3]
-    sentences:
-      - "skaliere [job] {program} auf {number}"
-
-  roll_back_job:
-    help: Einen Job auf die letzte Version zurücksetzen, die lief (fragt vorher)
-    examples: [setz web zurück]
-    sentences:
-      - "(setz|setze) [job] {program} zurück"
-
-  stop_job:
-    help: Einen Job auf dem Cluster anhalten (fragt vorher)
-    examples: [stoppe web auf dem Cluster]
-    sentences:
-      - "(stoppe|stopp|beende|halte) [job] {program} (auf|im) [meinem|unserem] cluster [an]"
-      - "(stoppe|stopp|beende) job {program}"
-
-  drain:
-    help: Die Jobs des Clusters von einer Maschine wegnehmen (fragt vorher)
-    examples: [nimm die Jobs von lab-1 weg]
-    sentences:
-      - "(nimm|nehme) [alle] jobs von <m> weg"
-      - "(räum|räume) <m> (leer|frei)"
-
-  undrain:
-    help: Eine Maschine wieder Jobs des Clusters ausführen lassen (fragt vorher)
-    examples: [gib lab-1 wieder Jobs]
-    sentences:
-      - "gib <m> wieder jobs"
-      - "lass <m> wieder jobs ausführen"
 
   machine:
     help: Wie es einer Maschine geht, und warum
@@ -845,7 +805,7 @@ intents:
   later:
     help: Eine Zeit, die noch kommt
     examples: [später]
-    reply: "Es wurde nichts getan. Planen kann ich nur Pakete, Updates, Neustarts, Ein- und Ausschalten und Befehle, mit der Zeit im selben Satz: „starte {machine} heute Nacht um 3 neu“."
+    reply: "Es wurde nichts getan. Planen kann ich nur Operationen an Rechnern und Jobs, mit der Zeit im selben Satz: „starte {machine} heute Nacht um 3 neu“."
     sentences:
       - "[ja|aber|ja aber] (später|nachher|heute abend|erst morgen|erst später)"
 

@@ -227,54 +227,12 @@ intents:
     sentences:
       - "how much (memory|ram|cpu|room|capacity) is [still] <free> (in|on) [my|our] cluster"
 
-  restart_job:
-    help: Restart a job on the cluster (asks first)
-    examples: ["restart the web job"]
-    sentences:
-      - "restart (job {program}|{program} job)"
-      - "restart [job] {program} (on|in) [my|our] cluster"
-
   deploy_job:
     help: Run a job of your site folder on the cluster (asks first)
     examples: [deploy web on the cluster]
     sentences:
       - "(deploy|run|start) [job] {program} (on|in|to) [my|our] cluster"
       - "deploy [job] {program}"
-
-  scale_job:
-    help: Run a job several times at once (asks first)
-    examples: [scale web to 3]
-    sentences:
-      - "scale [job] {program} to {number} [instances|copies|times]"
-      - "run [job] {program} {number} times [(on|in) [my|our] cluster]"
-
-  roll_back_job:
-    help: Return a job to its last version that worked (asks first)
-    examples: [roll back web]
-    sentences:
-      - "(roll back|rollback|revert) [job] {program}"
-      - "roll [job] {program} back"
-
-  stop_job:
-    help: Stop a job on the cluster (asks first)
-    examples: [stop web on the cluster]
-    sentences:
-      - "(stop|end) [job] {program} (on|in) [my|our] cluster"
-      - "stop job {program}"
-
-  drain:
-    help: Move the cluster's jobs away from a machine (asks first)
-    examples: [move the jobs away from lab-1]
-    sentences:
-      - "drain <m>"
-      - "move [all] [of] [my|our] jobs (away|off) [from|of] <m>"
-
-  undrain:
-    help: Give a machine jobs of the cluster again (asks first)
-    examples: [let lab-1 run jobs again]
-    sentences:
-      - "(let|allow) <m> [to] (run|take|get) jobs again"
-      - "give <m> jobs again"
 
   machine:
     help: How one machine is, and why
@@ -838,7 +796,7 @@ intents:
   later:
     help: A time that is yet to come
     examples: [later]
-    reply: "Nothing was done. I can schedule only packages, updates, restarts, power and commands, with the time in the same sentence: “restart {machine} tonight at 3”."
+    reply: "Nothing was done. I can schedule only operations on machines and jobs, with the time in the same sentence: “restart {machine} tonight at 3”."
     sentences:
       - "[yes|but|yes but] (later|tonight|tomorrow)"
 

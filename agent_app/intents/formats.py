@@ -51,7 +51,8 @@ class Action(Strict):
     itself.
 
     The other fields are for the catalogue's entries. With `selects`, `machine` may be several
-    machines or groups, with exceptions. With `schedules`, a time becomes `when`.
+    machines or groups, with exceptions. With `schedules`, a time becomes `when`. The intents that
+    it `includes` are no second request in the same sentence.
     """
 
     tool: str | None
@@ -63,6 +64,7 @@ class Action(Strict):
     selects: bool = False
     schedules: bool = False
     risk: Risk | None = None
+    includes: frozenset[str] = frozenset()
 
     @property
     def slots(self) -> frozenset[str]:
@@ -97,6 +99,7 @@ class SubjectWording(Wording):
 
     tool: str = ""
     arguments: dict[str, Any] = Field(default_factory=dict)
+    includes: frozenset[str] = frozenset()
     words: dict[str, dict[str, Any]] = Field(default_factory=dict)
     label: str = ""
     cue: tuple[str, ...] = ()

@@ -10,7 +10,7 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
-from typing import Any, Protocol, runtime_checkable
+from typing import Any
 
 from agent_app.intents.formats import (
     Action,
@@ -24,28 +24,14 @@ from agent_app.intents.formats import (
     read_file,
 )
 from agent_app.intents.normalize import phrase
-from catalogue.entries import declared
-from catalogue.operation import Operation, Risk
+from catalogue.entries import facts, operations
+from catalogue.fact import Fact
+from catalogue.operation import Operation
 from catalogue.parameters import Parameter
 from fleet.messages import LOCALES
 
+Entry = Operation | Fact
 _SLOT = re.compile(r"\{(\w+)\}")
-
-
-@runtime_checkable
-class Entry(Protocol):
-    """An operation or a fact."""
-
-    @property
-    def name(self) -> str: ...
-    @property
-    def tool(self) -> str: ...
-    @property
-    def help(self) -> str: ...
-    @property
-    def risk(self) -> Risk: ...
-    @property
-    def parameters(self) -> tuple[Parameter, ...]: ...
 
 
 @dataclass(frozen=True)
@@ -63,7 +49,7 @@ def command_of(entry: Entry) -> str:
 
 
 def built_in() -> list[Entry]:
-    return declared(Entry)
+    return [*operations().values(), *facts().values()]
 
 
 @cache
@@ -118,7 +104,8 @@ def _written_action(
     if stray := {*used, *english.arguments, *words} - known:
         what = f"{entry.tool} has no {listed(stray)}; its parameters are {listed(known)}"
         raise file_error(path, name, what)
-    return action_of(entry, used, english.arguments, words)
+    action = action_of(entry, used, english.arguments, words)
+    return action.model_copy(update={"includes": english.includes})
 
 
 def action_of(
@@ -180,7 +167,7 @@ def command_wording(entry: Entry, forms: CommandForms, fillers: Collection[str])
     )
     example = example.format(words=command, values=shown, machine="lab-1")
     return Wording(
-        help=entry.help.partition("\n")[0].rstrip(".") or command,
+        help=entry.summary.rstrip(".") or command,
         examples=(" ".join(example.split()),),
         sentences=tuple(dict.fromkeys(" ".join(each.split()) for each in templates)),
     )
@@ -199,4 +186,4 @@ def _public(entry: Entry) -> list[Parameter]:
 
 
 def _is_on_cluster(entry: Entry) -> bool:
-    return getattr(entry, "on_cluster", False)
+    return isinstance(entry, Operation) and entry.on_cluster

@@ -222,8 +222,10 @@ class Interpreter:
         return bool(self._patterns["idioms"].match(self.masked(tokens)))
 
     def _are_several(self, requests: Sequence[Binding], whole: Binding) -> bool:
-        if whole.intent.name == "update_and_reboot" and not whole.unused:
-            requests = [each for each in requests if each.intent.name != "restart"]
+        if not whole.unused:
+            requests = [
+                each for each in requests if each.intent.name not in whole.intent.action.includes
+            ]
         return len({(each.intent.name, each.slots.get("machine")) for each in requests}) > 1
 
     def _has_cue(self, binding: Binding) -> bool:

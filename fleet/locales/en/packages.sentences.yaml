@@ -34,6 +34,7 @@ intents:
   update_and_reboot:
     tool: update_machine
     arguments: {reboot: true}
+    includes: [restart]
     help: Update, and reboot where needed (asks first)
     examples: ["update all machines and reboot if needed"]
     sentences:

@@ -168,24 +168,6 @@ intents:
        spiel die Konfiguration auf lab-1 nochmal ein, richte lab-1 noch einmal ein,
        Konfiguration auf lab-1 neu ausrollen]
 
-  drain:
-    label: Die Jobs von {machine} abziehen
-    cue:
-      - \w*räum\w*|leer\w*|\w*schieb\w*|\w*zieh\w*|verlager\w*|weg|runter
-    examples:
-      [räum lab-1 leer, verschiebe die Jobs von lab-1 weg, zieh alle Jobs von lab-1 ab,
-       lab-1 für die Wartung freiräumen, nimm die Jobs von lab-1 runter, lab-1 drainen,
-       verlagere die Arbeit von lab-1 woanders hin]
-
-  undrain:
-    label: "{machine} wieder Jobs geben"
-    cue:
-      - wieder
-    examples:
-      [lab-1 darf wieder Jobs annehmen, gib lab-1 wieder für Jobs frei, lass wieder Jobs auf lab-1 laufen,
-       die Wartung ist fertig lab-1 kann wieder arbeiten, nimm lab-1 wieder in Betrieb,
-       lab-1 soll wieder Jobs bekommen, lab-1 wieder freigeben]
-
   rename:
     label: "{machine} in {name} umbenennen"
     cue:
@@ -209,38 +191,6 @@ intents:
     examples:
       [deploye web, starte den Job web, roll web aus, bring web im Cluster zum Laufen, web bereitstellen,
        web auf dem Cluster ausrollen, web deployen]
-
-  stop_job:
-    label: Den Job {program} stoppen
-    cue:
-      - beend\w*|anhalten|halte|abschalt\w*|schalt\w* .*(ab|aus)|\w*runter\w*|vom netz
-    examples:
-      [stoppe web, beende den Job web, halt web an, web abschalten, nimm web offline, Job web stoppen,
-       fahr web runter, web anhalten]
-
-  restart_job:
-    label: Den Job {program} neu starten
-    cue:
-      - neu ?(ge|zu )?start\w*|start\w* .*neu|durchstart\w*|start\w* .*durch|neu booten
-      - boote .*neu
-    examples:
-      [starte web neu, den Job web neu starten, web durchstarten, web braucht einen Neustart, web neustarten]
-
-  roll_back_job:
-    label: Den Job {program} zurückrollen
-    cue:
-      - zurück\w*|rückgängig|vorherige\w*
-    examples:
-      [roll web zurück, setz web auf die vorherige Version zurück, mach das letzte Deployment von web rückgängig,
-       web zurückrollen, zurück zur alten Version von web, Rollback für web]
-
-  scale_job:
-    label: "{number} Instanzen von {program} ausführen"
-    cue:
-      - \w*skalier\w*|instanz\w*|kopien?|auf 3|3 laufen
-    examples:
-      [skaliere web auf 3, ich will 2 Instanzen von web, web auf 4 Instanzen hochskalieren, lass web 3 mal laufen,
-       reduziere web auf 1 Instanz, web soll mit 2 Kopien laufen, fahr web auf 3 Instanzen hoch]
 
   build_cluster:
     label: Den Cluster aufbauen

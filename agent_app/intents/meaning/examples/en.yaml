@@ -247,28 +247,6 @@ intents:
        run provisioning on lab-1 once more, set lab-1 up again, redo lab-1's configuration, re-provision lab-1,
        re-apply the playbook to lab-1]
 
-  drain:
-    label: Move the jobs away from {machine}
-    cue:
-      - drain\w*|evacuate|cordon|empty|clear|free|(move|migrate|shift|get|take) .*(off|away|elsewhere|from|else)
-      - out of rotation|(in|into) maintenance
-    examples:
-      [drain lab-1 for maintenance, evacuate lab-1, move the workloads off lab-1, get all jobs off lab-1,
-       clear lab-1 of jobs, migrate the work away from lab-1, take lab-1 out of rotation,
-       put lab-1 into maintenance mode, empty lab-1 so I can work on it, shift lab-1's jobs elsewhere, cordon lab-1,
-       free up lab-1, move everything off lab-1]
-
-  undrain:
-    label: Let {machine} run jobs again
-    cue:
-      - un ?drain\w*|uncordon|again|back|resume|out of maintenance|eligible|(end|lift) .*drain
-    examples:
-      [undrain lab-1, lab-1 can take jobs again, put lab-1 back into rotation, allow work on lab-1 again,
-       maintenance is over let lab-1 accept jobs, uncordon lab-1, take lab-1 out of maintenance mode,
-       let jobs back onto lab-1, resume scheduling on lab-1, make lab-1 available for workloads again,
-       end the drain on lab-1, return lab-1 back to service, lab-1 is fixed let it take work again,
-       bring lab-1 back into the pool]
-
   rename:
     label: Rename {machine} to {name}
     cue:
@@ -298,42 +276,6 @@ intents:
       [deploy web, launch the web job, spin up web, get web running on the cluster, roll out the new version of web,
        ship web, bring web up, start web, put web on the cluster, redeploy web, fire up the web job, push web out,
        deploy a web expert, submit the web job]
-
-  stop_job:
-    label: Stop the job {program}
-    cue:
-      - stop\w*|kill|halt|down|off|offline|terminate|end|undeploy|shutdown|pull the plug
-    examples:
-      [stop web, kill the web job, take web down, shut down web, turn off the web job, take web offline,
-       terminate web, we don't need web anymore stop it, halt web for now, undeploy web, tear down web,
-       pull the plug on web]
-
-  restart_job:
-    label: Restart the job {program}
-    cue:
-      - reboot\w*|restart\w*|bounce|cycle|reset|kick|off and (back )?on|fresh (boot|start)
-    examples:
-      [restart web, bounce the web job, give web a restart, web is stuck restart it, kick web,
-       cycle the web instances, reboot web, the web job needs restarting, restart web on the cluster]
-
-  roll_back_job:
-    label: Roll back the job {program}
-    cue:
-      - back|rollback|revert|undo|previous|downgrade|restore
-    examples:
-      [roll web back, revert web to the previous version, undo the last deploy of web,
-       go back to the old version of web, the new web is broken roll it back, put web back the way it worked,
-       downgrade the web job, restore the previous release of web, rollback of web]
-
-  scale_job:
-    label: Run {number} instances of {program}
-    cue:
-      - scale\w*|instances?|cop(y|ies)|replicas?|to 3|3 (of|times)
-    examples:
-      [scale web up to 4, run 3 copies of web, I want 2 instances of web, bump web to 5 replicas,
-       scale the web job down to 1, set web's count to 3, reduce web to 2 instances, give me 4 of web,
-       web should run 3 times, make it 2 web instances, increase web to 6, cut web back to 1 copy,
-       take web down to 1 instance, we need 3 web instances]
 
   build_cluster:
     label: Build the cluster

@@ -55,14 +55,8 @@ READING = {
 }
 WRITING = {
     "cancel_schedule",
-    "restart_job",
     "place_experts",
     "deploy_job",
-    "scale_job",
-    "roll_back_job",
-    "stop_job",
-    "drain",
-    "undrain",
     "build_cluster",
     "recover_cluster",
     "provision",

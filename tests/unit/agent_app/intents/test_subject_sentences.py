@@ -56,7 +56,7 @@ def load(locales: Path, text: str) -> Matcher:
     (locales / "en").mkdir()
     (locales / "en/clock.sentences.yaml").write_text(text)
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(subjects, "declared", lambda _: [set_clock])
+        patch.setattr(subjects, "operations", lambda: {"clock": set_clock})
         return Matcher.load(locales=locales)
 
 

@@ -135,6 +135,8 @@ class Operation:
     """What it sets, such as "service {service}". A run that was due later supersedes it there."""
     rolling: bool = False
     """It takes one machine at a time, and stops at the first failure."""
+    button: Literal["on", "off"] | None = None
+    """The page has a button for it while a machine is on, or off. Others are in its menu."""
     on_cluster: bool = False
     is_own: bool = False
     """The owner has added it to the site folder."""

@@ -29,7 +29,7 @@ _SECONDS = 300.0
 _SHOWN = 6
 
 
-@operation("package install", tool="install_package", sets="package {packages}")
+@operation("package install", tool="install_package", sets="package {packages}", button="on")
 def install_packages(shell: Shell, packages: Packages) -> Steps:
     """Install Debian packages. They are restored if a machine is reinstalled."""
     plan = _plan(shell, apt.planned_install(*packages))
@@ -56,6 +56,7 @@ def install_packages(shell: Shell, packages: Packages) -> Steps:
 @operation(
     "package remove",
     tool="remove_package",
+    button="on",
     disturbs=lambda values: Disturbance(removes=tuple(values["packages"])),
     sets="package {packages}",
 )
@@ -81,7 +82,7 @@ def _of_an_update(values: Values) -> Disturbance:
     return Disturbance(outage, restarts=("consul", "nomad"), drains=True)
 
 
-@operation("update", tool="update_machine", disturbs=_of_an_update, rolling=True)
+@operation("update", tool="update_machine", disturbs=_of_an_update, rolling=True, button="on")
 def update_machines(shell: Shell, reboot: Reboot = False) -> Steps:
     """Install all updates, one machine at a time."""
 

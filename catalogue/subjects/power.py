@@ -14,7 +14,13 @@ OnlyIfIdle = Annotated[
 ]
 
 
-@operation("reboot", tool="restart_machine", disturbs=lambda _: Disturbance("reboot"), rolling=True)
+@operation(
+    "reboot",
+    tool="restart_machine",
+    disturbs=lambda _: Disturbance("reboot"),
+    rolling=True,
+    button="on",
+)
 def reboot_machines(shell: Shell, only_if_required: OnlyIfRequired = False) -> Steps:
     """Reboot machines one at a time, moving the cluster's jobs away first."""
     is_needless = only_if_required and shell.run(apt.IS_REBOOT_REQUIRED).exit_code != 0
@@ -28,14 +34,16 @@ def reboot_machines(shell: Shell, only_if_required: OnlyIfRequired = False) -> S
     return actor.result("rebooted")
 
 
-@operation("power-off", tool="power_off", disturbs=lambda _: Disturbance("off"), sets="power")
+@operation(
+    "power-off", tool="power_off", disturbs=lambda _: Disturbance("off"), sets="power", button="on"
+)
 def power_off_machines(shell: Shell, only_if_idle: OnlyIfIdle = False) -> Steps:
     """Switch machines off, moving the cluster's jobs away first."""
     actor = yield Change(_state(shell, "wake"))
     return actor.power_off(sleep=only_if_idle)
 
 
-@operation("wake", tool="wake_machine", sets="power")
+@operation("wake", tool="wake_machine", sets="power", button="off")
 def wake_machines(shell: Shell) -> Steps:
     """Switch machines on, by Wake-on-LAN or their wake command."""
     actor = yield Change(_state(shell, "wake"))

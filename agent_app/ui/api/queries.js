@@ -1,5 +1,6 @@
 // One hook per document that the page reads, typed by its route.
 
+import { language } from "../lib/texts.js";
 import { path } from "./http.js";
 import { useLive } from "./live.js";
 import { refresh, useResource } from "./resource.js";
@@ -55,6 +56,8 @@ export const useDebug = () => useResource("api/debug");
 export const useMemories = words => useResource(path`api/memory?q=${words}`);
 /** @type {() => Loaded<Get<"/api/state">>} */
 export const useSnapshots = () => useResource("api/state");
+/** @type {() => Loaded<Get<"/api/operations">>} */
+export const useOperations = () => useResource(path`api/operations?language=${language.value}`);
 /** @type {() => Loaded<Get<"/api/keys">>} */
 export const useKeys = () => useResource("api/keys");
 /** @type {() => Loaded<Get<"/api/notifications">>} */

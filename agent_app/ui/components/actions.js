@@ -3,8 +3,8 @@
 import { callTool } from "../api/actions.js";
 import { isOperator } from "../api/session.js";
 import { h } from "../lib/dom.js";
-import { label, t } from "../lib/texts.js";
-import { button, field } from "./controls.js";
+import { label } from "../lib/texts.js";
+import { button } from "./controls.js";
 import { dialog, toast } from "./overlays.js";
 
 /** @param {string} tool @param {object} values */
@@ -25,8 +25,6 @@ export function formAction(tool, form, values, kind) {
   return isOperator() && button(title, open, kind);
 }
 
-const SCHEDULABLE = ["update_machine", "restart_machine", "power_off", "wake_machine"];
-
 /** @param {string} text @param {string} name @param {string[][]} options pairs of value and text */
 export const choice = (text, name, options) =>
   h(
@@ -39,35 +37,3 @@ export const choice = (text, name, options) =>
       options.map(([value, title]) => h("option", { value }, title)),
     ),
   );
-
-/** @param {string} machine */
-function schedule(machine) {
-  dialog.set({
-    title: t("schedule"),
-    body: [
-      choice(
-        t("what"),
-        "tool",
-        SCHEDULABLE.map(tool => [tool, label("action", tool)]),
-      ),
-      field(t("when"), "when", { placeholder: t("when-example") }),
-    ],
-    onSubmit: ({ tool, when }) => act(tool, { machine, when }),
-  });
-}
-
-/** The operations that make sense for these machines. @param {{name: string, status: string}[]} machines */
-export function machineActions(machines) {
-  const machine = machines.map(({ name }) => name).join(",");
-  const packages = () => field(t("packages"), "package", { placeholder: "htop, vlc" });
-  return [
-    machines.some(({ status }) => status !== "online") && action("wake_machine", { machine }, "primary"),
-    machines.some(({ status }) => !["offline", "off"].includes(status)) && [
-      ["install_package", "remove_package"].map(tool =>
-        formAction(tool, packages, fields => ({ machine, package: fields.package.match(/[^\s,]+/g)?.join(",") })),
-      ),
-      ["update_machine", "restart_machine", "power_off"].map(tool => action(tool, { machine })),
-    ],
-    isOperator() && button(t("schedule"), () => schedule(machine)),
-  ];
-}

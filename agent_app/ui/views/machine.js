@@ -2,12 +2,13 @@
 
 import { useMachine, useTimeline } from "../api/queries.js";
 import { isOperator } from "../api/session.js";
-import { action, machineActions } from "../components/actions.js";
+import { action } from "../components/actions.js";
 import { button } from "../components/controls.js";
 import { statusOf } from "../components/fleet.js";
 import { diskPicture, diskTitle, hardwareFacts } from "../components/hardware.js";
 import { Jobs } from "../components/jobs.js";
 import { badge, card, errorNote, heading, loaded, tabs, twoLines, updated } from "../components/layout.js";
+import { machineActions } from "../components/operations.js";
 import { Runs } from "../components/runs.js";
 import { div, h, useEffect, useState } from "../lib/dom.js";
 import { dotted, moment } from "../lib/format.js";

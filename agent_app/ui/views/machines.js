@@ -2,10 +2,10 @@
 
 import { useFleet } from "../api/queries.js";
 import { isOperator } from "../api/session.js";
-import { machineActions } from "../components/actions.js";
 import { button, checkbox, search, select } from "../components/controls.js";
 import { addMachineHelp, emptyFleet, fleetColumns, statusOf } from "../components/fleet.js";
 import { heading, loaded, updated } from "../components/layout.js";
+import { machineActions } from "../components/operations.js";
 import { dialog } from "../components/overlays.js";
 import { table } from "../components/table.js";
 import { div, h, span, useState } from "../lib/dom.js";

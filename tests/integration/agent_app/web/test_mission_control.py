@@ -293,6 +293,42 @@ def test_filters_survive_a_reload_and_limit_the_selection(page: Page) -> None:
     assert {"machine": "classroom-3"} == sent.value.post_data_json["arguments"]
 
 
+@pytest.mark.parametrize(
+    ("buttons", "fields", "tool", "expected"),
+    [
+        (
+            ["Install package"],
+            {"Debian packages": "htop vlc"},
+            "install_package",
+            {"package": "htop,vlc"},
+        ),
+        (["Schedule", "Reboot"], {"When": "at 3"}, "restart_machine", {"when": "at 3"}),
+        (
+            ["More…", "Run command"],
+            {"Command": "touch 'a b' --date=\"1 day\"", "Timeout": "9", "When": "at 3"},
+            "ssh",
+            {"command": ["touch", "a b", "--date=1 day"], "seconds": 9, "when": "at 3"},
+        ),
+    ],
+)
+def test_forms_send_their_operations_arguments(
+    page: Page, buttons: list[str], fields: dict[str, str], tool: str, expected: dict[str, Any]
+) -> None:
+    page.route("**/api/tools/*", lambda route: route.abort())
+    visit(page, "machines/attic-1")
+    press(page, buttons[0])
+    dialog = page.get_by_role("dialog")
+    for name in buttons[1:]:
+        assert [] == serious_violations(page)
+        press(dialog, name)
+    for label, text in fields.items():
+        dialog.get_by_label(label).fill(text)
+    assert [] == serious_violations(page)
+    with page.expect_request(f"**/api/tools/{tool}") as sent:
+        press(dialog, "Continue")
+    assert {"machine": "attic-1", **expected} == sent.value.post_data_json["arguments"]
+
+
 def test_buttons_ask_for_approval(page: Page) -> None:
     for view, name in ("overview", "Retry"), ("activity/schedules", "Cancel"):
         visit(page, f"{view}?chat=buttons")

@@ -36,7 +36,7 @@ ROUTES = {
         GET /api/cluster/jobs | GET /api/cluster/job | GET /api/cluster/logs
         GET /api/cluster/templates | GET /api/models | GET /api/models/plan | GET /api/runs
         GET /api/runs/{} | GET /api/schedules | GET /api/todo | GET /api/tools | POST /api/tools/{}
-        GET /api/manual | GET /api/manual/{} | GET /api/manual-search
+        GET /api/manual | GET /api/manual/{} | GET /api/manual-search | GET /api/operations
         POST /api/chat | GET /api/conversations | GET /api/conversation-summaries
         GET /api/conversations/{}/messages | POST /api/conversations/{}/interrupt
         GET /api/conversations/{}/files | GET /api/conversations/{}/files/{}

@@ -1,0 +1,101 @@
+"""The catalogue's operations, from which the page makes its buttons and forms."""
+
+import asyncio
+import re
+from typing import Annotated, Literal
+
+from fastapi import APIRouter, Query
+
+from agent_app.intents.matcher import Matcher
+from agent_app.web.context import Use
+from catalogue.entries import operations
+from catalogue.operation import Operation
+from catalogue.parameters import Parameter
+from fleet.messages import has_message, translate
+from fleet.models import Frozen
+
+router = APIRouter(tags=["tools"])
+Kind = Literal["text", "number", "flag", "list", "names", "command"]
+
+
+class FormField(Frozen):
+    """An argument of a tool. `names` is one text with commas, and `command` an argument list."""
+
+    name: str
+    label: str
+    kind: Kind
+    required: bool
+    default: str | int | bool | None
+    example: str
+    choices: tuple[str, ...]
+    least: int
+    most: int
+
+
+class OperationForm(Frozen):
+    """An operation. Its tool also takes `when`, and `machine` unless it is `on_cluster`.
+
+    `button` says whether the page shows it for machines that are on, or off, or only in a menu.
+    """
+
+    name: str
+    tool: str
+    title: str
+    on_cluster: bool
+    button: Literal["on", "off"] | None
+    parameters: list[FormField]
+
+
+@router.get("/api/operations")
+async def listing(
+    services: Use, language: Annotated[str, Query(max_length=16)] = "en"
+) -> list[OperationForm]:
+    """List Muster's operations and the owner's. `POST /api/tools/{tool}` starts one."""
+    found = await asyncio.to_thread(operations, services.settings.site)
+    return [form_of(each, services.matcher, language) for each in found.values()]
+
+
+def form_of(operation: Operation, matcher: Matcher, language: str) -> OperationForm:
+    """An operation's form in a language. Pure."""
+    return OperationForm(
+        name=operation.name,
+        tool=operation.tool,
+        title=_label(operation, "action", operation.name, language)
+        or _help(operation, matcher, language),
+        on_cluster=operation.on_cluster,
+        button=operation.button,
+        parameters=[
+            _field(each, _label(operation, "parameter", each.name, language))
+            for each in operation.public
+            if each.kind is not dict
+        ],
+    )
+
+
+def _label(operation: Operation, group: str, name: str, language: str) -> str:
+    key = f"page-{group}_{name.replace('_', '-')}"
+    return translate(key, language) if has_message(key) and not operation.is_own else ""
+
+
+def _help(operation: Operation, matcher: Matcher, language: str) -> str:
+    """The help of its first intent, which is translated, without "(asks first)"."""
+    if operation.is_own:
+        return operation.summary.rstrip(".")
+    return re.sub(r" \(.*\)$", "", matcher.wording_of(operation, language).help)
+
+
+def _field(parameter: Parameter, label: str) -> FormField:
+    arg, default = parameter.arg, parameter.default
+    kinds: dict[type, Kind] = {str: "text", int: "number", bool: "flag", list: "list"}
+    kind = "names" if arg.joined_as else kinds[parameter.kind]
+    return FormField(
+        name=parameter.tool_name,
+        label=label or arg.help.rstrip("."),
+        kind="command" if (kind, parameter.name) == ("list", "command") else kind,
+        required=parameter.is_required,
+        default=default if isinstance(default, str | int) else None,
+        example=arg.example,
+        choices=parameter.choices,
+        least=arg.least,
+        most=arg.most,
+    )

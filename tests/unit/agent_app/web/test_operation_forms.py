@@ -1,0 +1,37 @@
+"""The forms that the page gets for the catalogue's operations."""
+
+from dataclasses import replace
+from pathlib import Path
+
+from agent_app.web.api.operations import form_of
+from catalogue.entries import operations
+from tests.support.agent_matcher import MATCHER
+
+PLAYBOOK = """\
+# muster:
+#   help: Set the message of the day.
+#   parameters:
+#     command: {help: The text.}
+#     side: {help: Where it goes., choices: [left, right], default: left}
+"""
+
+
+def test_a_title_falls_back_to_the_translated_help() -> None:
+    reboot = operations()["reboot-machines"]
+    variants = reboot, replace(reboot, name="other")
+    titles = [form_of(each, MATCHER, "de").title for each in variants]
+    help_text = MATCHER.wordings("de")["restart"].help.partition(" (")[0]
+    assert ["Neu starten", help_text] == titles
+
+
+def test_an_owners_operation_has_its_own_labels(tmp_path: Path) -> None:
+    (tmp_path / "operations").mkdir()
+    (tmp_path / "operations/health.yaml").write_text(PLAYBOOK)
+
+    form = form_of(operations(tmp_path)["health"], MATCHER, "xx")
+
+    assert ("Set the message of the day", None) == (form.title, form.button)
+    assert [
+        ("The text", "text", True, ()),
+        ("Where it goes", "text", False, ("left", "right")),
+    ] == [(each.label, each.kind, each.required, each.choices) for each in form.parameters]

@@ -25,6 +25,7 @@ from clients.prefect.models import (
     FAILED_STATES,
     FINAL_STATES,
     MACHINE_TAG,
+    Deployment,
     FlowRun,
     LogLine,
     RunState,
@@ -181,15 +182,13 @@ class RunTools:
 
     async def _require_retryable(self, run: FlowRun) -> None:
         deployment = await self._prefect.deployment_of(run)
-        risk = risk_of(deployment.tags) if deployment else None
-        # The outbox starts calls home, and anybody may let one run again.
-        if deployment is None or (risk is None and deployment.name != "handle-call-home"):
-            raise ToolRefused(f"The agent may not start the run {run.name}.")
-        if risk is Risk.DESTRUCTIVE:
+        if deployment and risk_of(deployment.tags) is Risk.DESTRUCTIVE:
             raise ToolRefused(
                 f"The run {run.name} destroys something, so the agent cannot retry it.",
                 remedy="Start a new run instead; you will be asked to confirm the machine's name.",
             )
+        if not may_retry(deployment):
+            raise ToolRefused(f"The agent may not start the run {run.name}.")
 
     async def _runs(self) -> list[FlowRun]:
         runs = await self._prefect.recent_runs(limit=_LOOKED_AT)
@@ -283,6 +282,15 @@ class RunTools:
             data={"run": run.id},
             link=link,
         )
+
+
+def may_retry(deployment: Deployment | None) -> bool:
+    """Whether the agent may retry this deployment's runs. Pure."""
+    if deployment is None:
+        return False
+    # The outbox starts calls home, and anybody may let one run again.
+    is_call_home = deployment.name == "handle-call-home"
+    return is_call_home or risk_of(deployment.tags) in {Risk.READ, Risk.WRITE}
 
 
 def chosen_run(

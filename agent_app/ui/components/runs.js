@@ -1,4 +1,4 @@
-import { useRuns } from "../api/queries.js";
+import { useOperations, useRuns } from "../api/queries.js";
 import { div, h } from "../lib/dom.js";
 import { dotted, moment } from "../lib/format.js";
 import { label, t } from "../lib/texts.js";
@@ -59,18 +59,23 @@ export function Runs({ machine }) {
 }
 
 /** An entry of TODO.md with its cause. @param {Get<"/api/todo">[number]} entry */
-export function todoItem({ open, flow, machine, run, step, cause, title, at, retryable }) {
-  const subject = dotted(
-    run ? t("run-failed", { what: label("action", flow.split("+")[0]) }) : step && label("action", step),
+export const todoItem = entry => h(TodoItem, { key: `${entry.run} ${entry.title}`, ...entry });
+
+/** @param {Get<"/api/todo">[number]} entry */
+function TodoItem({ open, flow, subject, machine, run, step, cause, title, at, retryable }) {
+  const [name] = flow.split(/[+:]/);
+  const what = useOperations().data?.find(each => each.name === name)?.title ?? label("action", name);
+  const heading = dotted(
+    run ? t("run-failed", { what }) : step && label("action", step),
+    subject,
     /^\w/.test(machine) && machine,
   );
   return h(
     Item,
     {
-      key: `${run} ${title}`,
       name: open ? "failure" : "check",
       tone: open ? "bad" : "",
-      title: [subject, at && h("small", null, ` · ${moment(at)}`)],
+      title: [heading, at && h("small", null, ` · ${moment(at)}`)],
       detail: cause || title,
     },
     run && link(["runs", run], t("details"), "button quiet"),

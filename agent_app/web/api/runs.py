@@ -8,7 +8,7 @@ from uuid import UUID
 from fastapi import APIRouter, Query, Request, Response
 from pydantic import BaseModel
 
-from agent_app.tools.runs.run_tools import machines_of
+from agent_app.tools.runs.run_tools import machines_of, may_retry
 from agent_app.web.context import Services, Use
 from clients.errors import Refused, ServiceUnreachable
 from clients.prefect.failures import NOT_RECORDED, reason_of
@@ -136,6 +136,6 @@ async def _summary(services: Services, run: FlowRun, progress: float) -> Run:
         created=run.created,
         updated=run.state.timestamp if run.state else None,
         cause=services.gate.redact(reason_of(failure.message, failure.name)) if failure else None,
-        retryable=deployment is not None and "agent:destructive" not in deployment.tags,
+        retryable=may_retry(deployment),
         requested_by=str(run.parameters.get("requested_by") or "") or None,
     )

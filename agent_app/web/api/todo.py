@@ -1,5 +1,6 @@
 """The entries of TODO.md. They are available while Prefect is down."""
 
+import asyncio
 import re
 from contextlib import suppress
 from datetime import datetime
@@ -8,17 +9,26 @@ from typing import Annotated, Literal
 from fastapi import APIRouter, Query
 
 from agent_app.control_node import read_todo
+from agent_app.tools.runs.run_tools import may_retry
 from agent_app.web.context import Use
+from clients.prefect.client import AsyncPrefect
 from fleet import todo
+from fleet.errors import MusterError
 from fleet.models import Frozen
 from fleet.settings import Settings
 
 router = APIRouter(tags=["runs"])
 _TITLE = re.compile(r"(?P<at>[\d :-]{19}Z) · [^·]* · (?P<step>.*?): (?P<cause>.*)")
+_OPERATION_STEP = re.compile(r"\S+ (?P<subject>.+?)( \([^()]*\))?")
+_RUN_ID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
+_PREFECT_SECONDS = 2
 
 
 class TodoEntry(Frozen):
-    """A failure or a finding. If somebody rewrote its title, `cause` is that whole title."""
+    """A failure or a finding. If somebody rewrote its title, `cause` is that whole title.
+
+    `subject` is what a failed operation was about, such as its packages.
+    """
 
     open: bool
     title: str
@@ -26,6 +36,7 @@ class TodoEntry(Frozen):
     step: str | None
     cause: str
     flow: str
+    subject: str
     machine: str
     run: str | None
     link: str | None
@@ -42,7 +53,26 @@ async def entries(
     settings = services.settings
     found = await read_todo(settings)
     wanted = [each for each in reversed(found) if each.open or state == "all"]
-    return [entry_of(each, settings) for each in wanted[:limit]]
+    shown = [entry_of(each, settings) for each in wanted[:limit]]
+    refused = await services.on_main(_refused(services.prefect, shown))
+    return [
+        each.model_copy(update={"retryable": False}) if each.run in refused else each
+        for each in shown
+    ]
+
+
+async def _refused(prefect: AsyncPrefect, shown: list[TodoEntry]) -> set[str]:
+    """The runs whose retry would be refused; none while Prefect does not answer."""
+    ids = {each.run for each in shown if each.run and each.retryable}
+    valid = sorted(filter(_RUN_ID.fullmatch, ids))
+    try:
+        async with asyncio.timeout(_PREFECT_SECONDS):
+            for run in (await prefect.runs(valid)).values():
+                if run.has_ended and may_retry(await prefect.deployment_of(run)):
+                    ids.discard(run.id)
+    except (MusterError, TimeoutError):
+        return set()
+    return ids
 
 
 def entry_of(listed: todo.Listed, settings: Settings) -> TodoEntry:
@@ -51,6 +81,8 @@ def entry_of(listed: todo.Listed, settings: Settings) -> TodoEntry:
     if title := _TITLE.fullmatch(listed.title):
         with suppress(ValueError):
             at, step, cause = datetime.fromisoformat(title["at"]), title["step"], title["cause"]
+    # An operation's step reads "install-packages htop (apt)", and its flow "install-packages:htop".
+    about = _OPERATION_STEP.fullmatch(step) if step and ":" in listed.flow else None
     run = None if listed.flow_run_id == todo.NO_RUN else listed.flow_run_id
     return TodoEntry(
         open=listed.open,
@@ -59,6 +91,7 @@ def entry_of(listed: todo.Listed, settings: Settings) -> TodoEntry:
         step=step,
         cause=cause,
         flow=listed.flow,
+        subject=about["subject"] if about else "",
         machine="" if listed.machine == todo.SEVERAL else listed.machine,
         run=run,
         link=settings.flow_run_url(run) if run else None,

@@ -1,11 +1,14 @@
 """The data of Mission Control's views, from a real API and a real Prefect server."""
 
+import uuid
 from collections.abc import Iterator
+from dataclasses import replace
 from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
 
+from fleet import todo
 from fleet.health.readings import Readings
 from fleet.health.rules import Check
 from fleet.registry import health
@@ -115,3 +118,36 @@ def test_a_failed_run_has_its_cause_log_and_plan(prefect: PrefectStage, tmp_path
         entry["cause"],
         entry["run"],
     )
+
+
+def test_a_failed_operation_has_a_subject_and_no_retry_that_is_refused(
+    prefect: PrefectStage, tmp_path: Path
+) -> None:
+    def failed(flow: str, subject: str, state: str = "FAILED", **given: object) -> todo.Entry:
+        deployment = prefect.api("GET", f"/deployments/name/{flow}/{flow}")["id"]
+        body = {"parameters": {"machines": ["lab-1"], **given}}
+        run = prefect.api("POST", f"/deployments/{deployment}/create_flow_run", body)["id"]
+        prefect.set_state(run, state, "")
+        title = f"{flow} {subject}"
+        key = title.replace(" ", ":")
+        return todo.Entry(
+            datetime.now(UTC), key, "lab-1", f"{title} (start)", "No.", run, 1, "", ""
+        )
+
+    written = [
+        failed("install-packages", "sudo-ldap", packages=["sudo-ldap"]),
+        failed("install-packages", "vlc", "PENDING", packages=["vlc"]),
+        failed("run-command", "sh -c 'sleep 7 & (true)'", command=["true"]),
+    ]
+    deleted = replace(written[0], flow="reboot-machines", flow_run_id=str(uuid.uuid4()))
+    with (
+        web_stage(tmp_path, prefect_port=prefect.settings.prefect_port) as web,
+        web.client() as http,
+    ):
+        todo.update(web.settings.todo_file, [*written, deleted])
+        listed = http.get("/api/todo").json()
+    for each in written:
+        prefect.api("DELETE", f"/flow_runs/{each.flow_run_id}")
+    assert {"sudo-ldap": True, "vlc": False, "sh -c 'sleep 7 & (true)'": False, "": False} == {
+        each["subject"]: each["retryable"] for each in listed
+    }

@@ -9,13 +9,25 @@ from playwright.sync_api import expect
 from fleet import todo
 from tests.e2e.owner import Owner
 from tests.support.browser import browser_page
-from tests.support.mission_control import needs_you, press, row, visit
+from tests.support.mission_control import needs_you, press, row, sign_in, visit
 from tests.support.muster_up import wait_until
 from tests.support.remains import interfaces, leftovers
 
 pytestmark = [pytest.mark.root, pytest.mark.timeout(1500)]
 SECONDS = 180
 BROKEN_HOOK = "/etc/apt/apt.conf.d/99broken"
+OWN_OPERATION = """\
+# muster:
+#   help: Set the message of the day.
+#   parameters:
+#     message: {help: The message.}
+- hosts: machines
+  become: true
+  gather_facts: false
+  tasks:
+    - name: Write the message
+      ansible.builtin.copy: {content: "{{ message }}", dest: /etc/motd, mode: "0644"}
+"""
 
 
 @pytest.fixture(scope="module")
@@ -24,9 +36,10 @@ def host_interfaces():
 
 
 @pytest.fixture(scope="module")
-def muster(start_stand, host_interfaces):
+def muster(start_stand, host_interfaces, tmp_path_factory):
     """Without models, so that nothing is downloaded for them."""
-    started = start_stand(1, agent=True, local_expert=False, embedder="off")
+    site = tmp_path_factory.mktemp("site")
+    started = start_stand(1, agent=True, local_expert=False, embedder="off", site=site)
     started.start()
     started.wait_until_up()
     return started
@@ -76,6 +89,9 @@ def test_retry_on_the_page_completes_the_run_and_resolves_its_entry(muster):
     with browser_page() as page:
         page.set_default_timeout(SECONDS * 1000)
         page.goto(link)
+        expect(needs_you(page, "lab-1")).to_contain_text(
+            "Remove package failed · htop · lab-1", timeout=SECONDS * 1000
+        )
         press(needs_you(page, "lab-1"), "Retry")
         press(page, "Approve")
         expect(needs_you(page, "lab-1")).to_have_count(0, timeout=SECONDS * 1000)
@@ -85,6 +101,46 @@ def test_retry_on_the_page_completes_the_run_and_resolves_its_entry(muster):
     wait_until(lambda: not open_entries(muster), "the entry to be resolved", SECONDS)
     assert 2 == muster.prefect.run(entry.flow_run_id).run_count
     assert "" == muster.on_machine("lab-1", "which", "htop")
+
+
+def test_an_operation_added_by_a_file_runs_through_every_entrance(muster, owner):
+    def has_tool():
+        return "set_motd" in {tool["name"] for tool in owner.http.get("/api/tools").json()}
+
+    def motd():
+        return muster.on_machine("lab-1", "cat", "/etc/motd").strip()
+
+    def wait_for_motd(text):
+        wait_until(lambda: motd() == text, f"the message {text!r}", SECONDS, muster.explain)
+
+    (folder := muster.settings.site / "operations").mkdir()
+    (folder / "set-motd.yaml").write_text(OWN_OPERATION)
+
+    muster.muster("set-motd", "By command", "--on", "lab-1", "--yes", seconds=SECONDS)
+    assert "By command" == motd()
+
+    wait_until(has_tool, "the agent to find the file", SECONDS)
+    owner.asked(owner.says("run set motd 'By chat' on all machines"))
+    owner.says("approve")
+    wait_for_motd("By chat")
+
+    asked = owner.calls("set_motd", machine="lab-1", message="By MCP")["structured_content"]
+    approval = owner.asked({"meta": asked})
+    owner.http.post(f"/api/approvals/{approval['id']}/approve", json={}).raise_for_status()
+    wait_for_motd("By MCP")
+
+    with browser_page() as page:
+        page.set_default_timeout(SECONDS * 1000)
+        sign_in(page, muster.settings)
+        visit(page, "machines/lab-1")
+        press(page, "More…")
+        press(page, "Set the message of the day")
+        page.get_by_label("The message", exact=True).fill("By page")
+        press(page, "Continue")
+        press(page, "Approve")
+        wait_for_motd("By page")
+        assert [] == page.page_errors()
+    assert [] == open_entries(muster)
 
 
 def test_a_viewer_changes_nothing(muster, owner):

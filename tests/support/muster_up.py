@@ -114,7 +114,7 @@ class Stand:
         processes.end(self.marked(), grace=2.0)
         cleanup_leftovers(self.settings)
 
-    def muster(self, *arguments: str) -> str:
+    def muster(self, *arguments: str, seconds: float = _COMMAND_SECONDS) -> str:
         """Run `./muster` as a person does beside `up`; its output. Fails unless it succeeds."""
         done = subprocess.run(
             [str(CHECKOUT / "muster"), *arguments],
@@ -122,7 +122,7 @@ class Stand:
             capture_output=True,
             text=True,
             env=self._environment,
-            timeout=_COMMAND_SECONDS,
+            timeout=seconds,
             check=False,
         )
         assert 0 == done.returncode, f"muster {' '.join(arguments)}: {done.stdout}{done.stderr}"

@@ -47,7 +47,8 @@ __nomad_settings:
     template: {use_client_consul_token: true}
     # Language models, which the role `expert` brings, and ports that only the machine itself reaches.
     host_volume: "{{ __nomad_volumes }}"
-    host_network: {loopback: {interface: lo}}
+    # Only this address: while a static port is still taken, Nomad would go on to ::1, where no job listens.
+    host_network: {loopback: {interface: lo, cidr: 127.0.0.1/32}}
     # Home computers are in no cloud, and asking for one takes seconds.
     options: {fingerprint.denylist: "env_aws,env_gce,env_azure,env_digitalocean"}
   plugin:

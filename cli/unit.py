@@ -12,6 +12,7 @@ from cli.http_check import answers
 from cli.up import control_plane
 from cli.up.migrate_registry import make_registry
 from cli.up.preflight import make_folders
+from fleet.backup.contents import refuse_unfinished_restore
 from fleet.errors import MusterError, SetupFailed
 from fleet.host.processes import with_words
 from fleet.host.stall_timeout import Activity, activity_of
@@ -82,6 +83,7 @@ def main(arguments: list[str]) -> int:
     settings = load_settings()
     name = arguments[0] if arguments else ""
     try:
+        refuse_unfinished_restore(settings)
         if name in _WORK:
             _WORK[name](settings)
         else:

@@ -5,11 +5,13 @@ import asyncio
 from prefect.logging import get_run_logger
 
 from clients.cluster.recovery import survivors
+from fleet.backup import recovery
 from fleet.cluster import credentials, servers
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import current_run, label_run, machines_held
 from flows.runtime.step import run_step
 from flows.steps.join_cluster import RECOVERY, join_cluster, play
+from flows.steps.rebuild_cluster import rebuild_cluster
 
 
 @lifecycle_flow(name="recover-cluster")
@@ -20,6 +22,8 @@ def recover_cluster() -> str:
     afterwards to restore the number of servers.
     """
     run, log = current_run(), get_run_logger()
+    if server := recovery.lost_server(run.settings, run.records.fleet()):
+        return rebuild_cluster(run, server, log)
     rest = run_step(
         "find surviving servers", lambda: asyncio.run(survivors(run.settings, run.records.fleet()))
     )

@@ -68,6 +68,7 @@ TESTS = Path(__file__).parent
 # for one of them at the end.
 LONGEST = (
     "test_cluster_up",
+    "test_control_node_restore",
     "test_control_node",
     "test_cluster_recovery",
     "test_pc_boot",

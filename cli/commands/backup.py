@@ -18,13 +18,17 @@ if TYPE_CHECKING:
     from fleet.backup.repository import Repository
     from fleet.settings import Settings
     from tasks.backup.save import Saved
+    from tasks.volumes.backup import Outcome
 
 app = typer.Typer(
     cls=Group, help="Backups of Muster itself: setup, now, list, check.", no_args_is_help=True
 )
 Kit = Annotated[
     Path | None,
-    typer.Argument(help="A recovery kit; without one, this home's repository.", show_default=False),
+    typer.Argument(
+        help="A recovery kit, or the files of the timer muster-backup; else this home's backups.",
+        show_default=False,
+    ),
 ]
 
 
@@ -50,10 +54,15 @@ def setup(
     from cli.packages import ensure_packages
     from cli.registry import settings_for_machines
     from fleet.backup.repository import own_kit
+    from fleet.configuration.values import restic_address
+    from fleet.host import privileges
     from tasks.backup.setup import adopt
 
     if repository is not None and machine is not None:
         raise typer.BadParameter("Name a repository or a machine, not both.")
+    if repository is not None and repository.strip():
+        repository = restic_address(repository)  # a relative path, before the folder changes
+    privileges.drop()
     loaded = settings_for_machines()
     if shutil.which("restic") is None:
         ensure_packages(["restic"], Reporter(open_console(sys.stderr)))
@@ -64,25 +73,18 @@ def setup(
     typer.secho(f"Copy the recovery kit to another computer now: {kit}", bold=True, err=as_json)
     typer.echo("Nothing else opens the backups. Keep it secret, like an SSH key.", err=as_json)
     _start_schedules(loaded)
-    saved = _save(loaded, as_json=as_json)
+    saved, volumes = _save(loaded, as_json=as_json)
     if as_json:
-        print_json({"kit": kit, "backup": saved})
+        print_json({"kit": kit, "backup": saved, "volumes": volumes})
 
 
 @app.command("now")
 def now(as_json: AsJson = False) -> None:
     """Back up Muster and jobs' volumes, and delete old backups. Muster may be running."""
     from cli.output.render import print_json
-    from cli.output.steps import shown_steps
     from cli.registry import settings_for_machines
-    from tasks.volumes.backup import save_volumes
 
-    loaded = settings_for_machines()
-    saved = _save(loaded, as_json=as_json)
-    with _failure_recorded(loaded, "backup"):
-        volumes = save_volumes(loaded, shown_steps(as_json=as_json))
-    for each in volumes:
-        typer.echo(each.sentence(), err=as_json or not each.backup)
+    saved, volumes = _save(settings_for_machines(), as_json=as_json)
     if as_json:
         print_json(saved.model_dump() | {"volumes": volumes})
     if any(each.failure for each in volumes):
@@ -95,10 +97,14 @@ def list_backups(kit: Kit = None, as_json: AsJson = False) -> None:
     from cli.output.render import print_json, print_table
     from cli.registry import settings_for_machines
     from fleet.backup.repository import read_kit, repository_of
+    from tasks.backup import timer_files
     from tasks.backup.restic import Restic
 
     loaded = settings_for_machines()
-    found = Restic(loaded, read_kit(kit) if kit else repository_of(loaded)).snapshots()
+    if kit and timer_files.are_named(kit):
+        found = timer_files.listing(kit)
+    else:
+        found = Restic(loaded, read_kit(kit) if kit else repository_of(loaded)).snapshots()
     if as_json:
         print_json(found)
     elif found:
@@ -125,16 +131,21 @@ def check(as_json: AsJson = False) -> None:
         typer.echo(checked.sentence())
 
 
-def _save(settings: "Settings", *, as_json: bool) -> "Saved":
+def _save(settings: "Settings", *, as_json: bool) -> "tuple[Saved, list[Outcome]]":
     from cli.output.steps import shown_steps
     from tasks.backup.save import save
+    from tasks.volumes.backup import save_volumes
 
     with _failure_recorded(settings, "backup"):
         saved = save(settings, shown_steps(as_json=as_json))
     typer.echo(saved.sentence(), err=as_json)
     for warning in saved.warnings:
         typer.secho(warning, fg="yellow", err=True)
-    return saved
+    with _failure_recorded(settings, "backup"):
+        volumes = save_volumes(settings, shown_steps(as_json=as_json))
+    for each in volumes:
+        typer.echo(each.sentence(), err=as_json or not each.backup)
+    return saved, volumes
 
 
 @contextmanager
@@ -157,7 +168,6 @@ def _chosen(
 ) -> "Repository":
     """The repository that the arguments or the settings name, else one on a proposed machine."""
     from fleet.backup.repository import repository_of
-    from fleet.configuration.values import restic_address
     from fleet.errors import InvalidRequest
     from tasks.backup.setup import at_address
 
@@ -172,18 +182,17 @@ def _chosen(
         return _on_machine(settings, machine, yes=yes)
     if not address.strip():
         raise typer.BadParameter("The repository must not be empty.")
-    return at_address(settings, restic_address(address))
+    return at_address(settings, address)
 
 
 def _refuse_read_only_folder(settings: "Settings", repository: "Repository") -> None:
     """On a control node, this command could write where the nightly run cannot."""
+    from fleet.backup.repository import is_read_only
     from fleet.errors import InvalidRequest
-    from fleet.host import control_node
 
-    folder = repository.folder
-    if folder and control_node.addresses() and not folder.is_relative_to(settings.cache_dir):
+    if is_read_only(settings, repository):
         raise InvalidRequest(
-            f"A control node's services may not write to {folder}.",
+            f"A control node's services may not write to {repository.folder}.",
             remedy=f"Mount the disk below {settings.cache_dir}, or choose another machine.",
         )
 

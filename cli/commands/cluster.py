@@ -1,5 +1,6 @@
 """`./muster cluster`: create and manage the Nomad/Consul cluster."""
 
+from contextlib import nullcontext
 from pathlib import Path
 from typing import Annotated
 
@@ -200,10 +201,14 @@ def backup(
     from cli.registry import known_machines, settings_for_machines
     from clients.cluster.backups import save
     from fleet.cluster import servers as cluster
+    from fleet.host import privileges
     from fleet.pki import encryption
 
+    file = file.absolute()
+    privileges.drop()
     loaded = settings_for_machines()
-    asyncio.run(save(loaded, cluster.members(known_machines(loaded)), file))
+    with privileges.writable(file) as target:
+        asyncio.run(save(loaded, cluster.members(known_machines(loaded)), target))
     typer.echo(f"Written: {file}")
     typer.echo(f"Only this key opens it, so keep a copy elsewhere: {encryption.backup_key(loaded)}")
 
@@ -227,9 +232,16 @@ def restore(
     from cli.registry import known_machines, settings_for_machines
     from clients.cluster import backups
     from fleet.cluster import servers as cluster
+    from fleet.host import privileges
 
+    file, key = file.absolute(), key and key.absolute()
+    privileges.drop()
     loaded = settings_for_machines()
     if yes or typer.confirm("Replace what the cluster knows now?"):
         members = cluster.members(known_machines(loaded))
-        asyncio.run(backups.restore(loaded, members, file, key))
+        with (
+            privileges.readable(file) as source,
+            privileges.readable(key) if key else nullcontext() as opener,
+        ):
+            asyncio.run(backups.restore(loaded, members, source, opener))
         typer.echo("The backup is restored. See: muster cluster jobs")

@@ -7,6 +7,7 @@ In the repository, a backup of a home has these parts:
     databases/      a consistent copy of each database
     site/           the site folder
     files/          files that settings name outside of those two folders
+    identity/       a control node's SSH host keys and its ids in the cluster
 """
 
 import os
@@ -15,6 +16,8 @@ from collections.abc import Callable, Collection, Iterator
 from fnmatch import fnmatchcase
 from pathlib import Path
 from typing import Literal
+
+from pydantic import Field
 
 from fleet.configuration.product import PRODUCT
 from fleet.errors import BackupFailed
@@ -58,7 +61,9 @@ class Manifest(Frozen):
     """Describes a backup. `site` is None if the site was Muster's own clone.
 
     `files` has the original path of each file in `files/`. `count` is the number of files and links
-    in all parts, by which a restore recognises an incomplete backup.
+    in all parts, by which a restore recognises an incomplete backup. `places` has the path in the
+    backup of each file in `key_files`. `control_node` is the id of the machine in `identity/`. What
+    a partial backup lacks stays in place.
     """
 
     format: Literal[1] = 1
@@ -69,11 +74,19 @@ class Manifest(Frozen):
     files: dict[str, Path]
     cluster_snapshot: str | None
     count: int
+    places: dict[str, Path] = Field(default_factory=dict)
+    control_node: str | None = None
+    is_partial: bool = False
 
 
 def work_folder(settings: Settings) -> Path:
     """The private folder in which backups are assembled and unpacked."""
     return settings.home / "backup-work"
+
+
+def lock_path(settings: Settings) -> Path:
+    """The lock that a backup, a check or a restore holds."""
+    return settings.locks_dir / "backup.lock"
 
 
 def unfinished_restore(settings: Settings) -> Path:
@@ -118,16 +131,31 @@ def site_entries(settings: Settings, skip: Collection[Path]) -> Iterator[tuple[P
         yield from _walk(site, Path(), lambda name: name.name not in _NOT_OF_THE_SITE, skip)
 
 
-def named_files(settings: Settings) -> dict[str, Path]:
-    """The existing files that settings name and that the home and the site do not cover."""
-    named = {
+def key_files(settings: Settings) -> dict[str, Path]:
+    """The files of the home that settings can move elsewhere."""
+    return {
         "ssh_key": settings.ssh_key_file,
         "ssh_key.pub": Path(f"{settings.ssh_key_file}.pub"),
         "secrets": settings.secrets_file,
         "todo": settings.todo_file,
-        "policy": settings.agent_policy,
-        "playbook": settings.playbook,
     }
+
+
+def places(settings: Settings) -> dict[str, Path]:
+    """Where a backup has each of the `key_files`."""
+    named, found = named_files(settings), dict[str, Path]()
+    for name, path in key_files(settings).items():
+        for part, folder in (("site", settings.site), ("home", settings.home)):
+            if path.is_relative_to(folder):
+                found[name] = part / path.relative_to(folder)
+        if name in named:
+            found[name] = Path("files", name)
+    return found
+
+
+def named_files(settings: Settings) -> dict[str, Path]:
+    """The existing files that settings name and that the home and the site do not cover."""
+    named = key_files(settings) | {"policy": settings.agent_policy, "playbook": settings.playbook}
     covered = [settings.home] if settings.site == PRODUCT else [settings.home, settings.site]
     return {
         name: path

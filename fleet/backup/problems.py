@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 
 from sqlalchemy.orm import Session
 
-from fleet.backup import repository, status, volume_status
+from fleet.backup import recovery, repository, status, volume_status
 from fleet.cluster import volumes
 from fleet.errors import SetupFailed
 from fleet.health.models import Health
@@ -27,12 +27,15 @@ def find(
 ) -> dict[str, str]:
     """The text of each present problem, by its kind."""
     addresses = addresses_of_machines_older_than(session, now - MAX_AGE)
-    return decide(
+    found = decide(
         status.read(settings.home) if repository.is_configured(settings) else status.Status(),
         needs_copy=settings.backup_reminder and is_real(addresses, settings.lab_subnet),
         failed_units=[unit for each in fleet for unit in each.readings.failed_units or ()],
         now=now,
-    ) | _of_volumes(settings, session, now)
+    )
+    if recovery.is_stalled(settings):
+        found["backup_restore_unfinished"] = "A restore is unfinished, so no backup is made"
+    return found | _of_volumes(settings, session, now)
 
 
 def _of_volumes(settings: Settings, session: Session, now: datetime) -> dict[str, str]:

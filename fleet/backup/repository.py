@@ -7,6 +7,7 @@ from typing import Literal
 from pydantic import Field, ValidationError
 
 from fleet.errors import BackupFailed
+from fleet.host import control_node
 from fleet.host.atomic_files import atomic_write
 from fleet.models import Frozen
 from fleet.settings import Settings
@@ -75,6 +76,14 @@ def repository_of(settings: Settings) -> Repository:
     return Repository(
         address=settings.backup_repository.get_secret_value(),
         password=settings.backup_password.get_secret_value(),
+    )
+
+
+def is_read_only(settings: Settings, repository: Repository) -> bool:
+    """Whether the repository is a folder that a control node's services may not write to."""
+    folder = repository.folder
+    return bool(
+        folder and control_node.addresses() and not folder.is_relative_to(settings.cache_dir)
     )
 
 

@@ -22,6 +22,7 @@ REMEDIES = {
     "volume_backup_failed": "Fix the cause, then run: muster backup now",
     "volume_backup_old": "See: muster volume list",
     "backup_timer_failed": "See: journalctl -u muster-backup",
+    "backup_restore_unfinished": "Finish it: muster restore",
 }
 # A condition that came back must stay away this many times longer to count as resolved.
 _FLAP_FACTOR = 12

@@ -1,5 +1,6 @@
 """Whether this computer is a control node, made by the role `provisioning_api`."""
 
+import socket
 from collections.abc import Sequence
 from pathlib import Path
 
@@ -27,6 +28,12 @@ def own_member(members: Sequence[Machine]) -> Machine | None:
     """Find this host among the members; None unless it is a control node with an agent."""
     own = addresses() if has_agent() else ()
     return next((machine for machine in members if machine.address in own), None)
+
+
+def own_machine(fleet: Sequence[Machine]) -> Machine | None:
+    """Find this control node by its name, since a replacement may have another address."""
+    name = socket.gethostname() if addresses() else None
+    return next((machine for machine in fleet if machine.name == name), None)
 
 
 def folders(settings: Settings) -> dict[str, str]:

@@ -13,7 +13,7 @@ from fleet.settings import Settings
 from flows.place_experts import Wish, last_order, order_path, place_on
 from flows.runtime.runs import Run, now
 from flows.steps.cluster_jobs import on_jobs, redactor
-from flows.steps.expert_jobs import hosts
+from flows.steps.expert_jobs import hosts, read_coverage
 from tasks.models import own_models
 from tasks.retry import Log
 
@@ -66,6 +66,9 @@ def _serve(run: Run, here: Machine, log: Log) -> str:
     is_placed = bool(last_order(settings)) and not (
         state == _STARTED and _is_own(settings, earlier)
     )
+    # A new disk lacks the files of the model that the job serves.
+    if state == _DONE and not is_placed and any(here.name in j.down for j in read_coverage(run)):
+        state = _STARTED
     if reason := why_not(settings, state=state, is_placed=is_placed, jobs=on_jobs(run, hosts)):
         log.info("%s", reason)
         return reason

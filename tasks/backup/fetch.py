@@ -1,6 +1,7 @@
 """Read a backup back from its repository, and prove that it is whole."""
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -8,7 +9,7 @@ from pydantic import ValidationError
 
 from fleet.backup import contents, status
 from fleet.backup.contents import Manifest
-from fleet.backup.repository import repository_of
+from fleet.backup.repository import Repository, repository_of
 from fleet.errors import BackupFailed
 from fleet.models import Frozen
 from fleet.settings import Settings
@@ -30,6 +31,21 @@ class Checked(Frozen):
             f"Backup {self.backup.id} of {self.backup.time:%F %R %Z} is intact: {self.files} "
             f"files, with the databases {', '.join(self.databases)}."
         )
+
+
+@dataclass(frozen=True)
+class InRepository:
+    """A backup in a restic repository."""
+
+    restic: Restic
+    backup: Snapshot
+
+    @property
+    def repository(self) -> Repository:
+        return self.restic.repository
+
+    def unpack(self, target: Path, step: work.Steps) -> Manifest:
+        return fetch(self.restic, self.backup, target, step)
 
 
 def check(settings: Settings, step: work.Steps = work.quietly) -> Checked:

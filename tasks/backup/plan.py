@@ -9,6 +9,7 @@ from fleet.backup import contents
 from fleet.backup.contents import Manifest
 from fleet.configuration.product import PRODUCT
 from fleet.errors import BackupFailed
+from fleet.host import control_node
 from fleet.models import Frozen
 from fleet.registry.database import newest_revision
 from fleet.settings import Settings
@@ -17,7 +18,6 @@ from tasks.backup.moves import Move
 from tasks.backup.restic import Snapshot
 
 PREVIOUS = Path("previous")
-_ENGINES = {"sqlite": "SQLite", "postgresql": "PostgreSQL"}
 
 
 class Plan(Frozen):
@@ -41,23 +41,24 @@ def check_fit(settings: Settings, manifest: Manifest) -> None:
             remedy="Update Muster, then restore again.",
         )
     for database in databases_of(settings):
-        saved = manifest.databases.get(database.name, "sqlite")
-        if saved != database.engine:
-            change = "Unset {}" if saved == "sqlite" else "Set {} to a PostgreSQL database"
+        if (manifest.databases.get(database.name), database.engine) == ("postgresql", "sqlite"):
             raise BackupFailed(
-                f"The backup's {database.name} database is {_ENGINES[saved]}, but here it is "
-                f"{_ENGINES[database.engine]}. A restore cannot convert it.",
-                remedy=f"{change.format(database.setting)}, then restore again.",
+                f"The backup's {database.name} database is PostgreSQL, but here it is SQLite. A "
+                "restore converts only the other way.",
+                remedy=f"Set {database.setting} to a PostgreSQL database, then restore again.",
             )
 
 
 def make_plan(settings: Settings, backup: Snapshot, manifest: Manifest, folder: Path) -> Plan:
     """Plan the restore of the backup in `folder`. Raises BackupFailed if it would fail halfway."""
+    is_deployed = bool(control_node.addresses())  # its playbook owns all but the home
     # A site folder's files must not land in Muster's own clone.
     site = manifest.site if manifest.site and settings.site == PRODUCT else settings.site
+    site = settings.site if is_deployed else site
     outside = dict(_site_entries(site, Path("site"), folder))
     outside |= {path: Path("files", name) for name, path in manifest.files.items()}
-    moves, skipped = [*_home_moves(settings, folder), *_database_moves(settings, folder)], {}
+    moves = [*_home_moves(settings, manifest, folder), *_database_moves(settings, manifest, folder)]
+    skipped = {}
     for move in moves:
         if not _can_replace(move.target):
             raise BackupFailed(
@@ -65,11 +66,11 @@ def make_plan(settings: Settings, backup: Snapshot, manifest: Manifest, folder: 
                 remedy="Unmount it, or run the restore as its owner. Nothing was changed.",
             )
     for target, source in outside.items():
-        if _is_same(target, folder / source):
+        if _is_same(target, folder / source) or not os.path.lexists(folder / source):
             continue
         # Only the present site is overwritten: other paths may belong to another home.
         is_ours = source.parts[0] == "site" and site == settings.site and not target.is_dir()
-        if (is_ours or not os.path.lexists(target)) and _can_replace(target):
+        if not is_deployed and (is_ours or not os.path.lexists(target)) and _can_replace(target):
             moves.append(Move(source=source, target=target, aside=PREVIOUS / source))
         else:
             skipped[target] = source
@@ -85,8 +86,14 @@ def _site_entries(target: Path, source: Path, folder: Path) -> Iterator[tuple[Pa
             yield from _site_entries(target / entry.name, source / entry.name, folder)
 
 
-def _home_moves(settings: Settings, folder: Path) -> Iterator[Move]:
+def _home_moves(settings: Settings, manifest: Manifest, folder: Path) -> Iterator[Move]:
     """Replace each saved entry of the home, and remove those that the backup does not have."""
+    if manifest.is_partial:
+        home = folder / "home"
+        for entry in sorted({*home.iterdir(), *home.glob("agent/*")} - {home / "agent"}):
+            source, target = entry.relative_to(folder), settings.home / entry.relative_to(home)
+            yield Move(source=source, target=target, aside=PREVIOUS / source)
+        return
     names = {
         Path(entry.name) for home in (settings.home, folder / "home") for entry in home.iterdir()
     }
@@ -102,10 +109,12 @@ def _home_moves(settings: Settings, folder: Path) -> Iterator[Move]:
             )
 
 
-def _database_moves(settings: Settings, folder: Path) -> Iterator[Move]:
+def _database_moves(settings: Settings, manifest: Manifest, folder: Path) -> Iterator[Move]:
     """Replace the SQLite databases, and remove their journals, which would damage the copies."""
     for database in databases_of(settings):
         copy = copy_path(Path(), database.name, "sqlite")
+        if manifest.is_partial and database.name not in manifest.databases:
+            continue
         for file in database.files:
             is_restored = file == database.files[-1] and (folder / copy).exists()
             is_inside = file.is_relative_to(settings.home)

@@ -4,6 +4,7 @@ import os
 import subprocess
 from collections.abc import Sequence
 from pathlib import Path
+from typing import Any
 
 from sqlalchemy import URL
 
@@ -47,6 +48,15 @@ def other_sessions(url: URL) -> int:
     return int(_run(*_PSQL, "--tuples-only", *_commands([_OTHER_SESSIONS]), url=url))
 
 
+def connection_of(url: URL) -> dict[str, Any]:
+    """The arguments of `psycopg.connect`."""
+    return {"conninfo": _libpq_url(url), "password": _password(url) or None, "connect_timeout": 30}
+
+
+def _password(url: URL) -> str:
+    return str(url.password or url.query.get("password", ""))
+
+
 def _commands(statements: Sequence[str]) -> list[str]:
     return [f"--command={statement}" for statement in statements]
 
@@ -54,7 +64,7 @@ def _commands(statements: Sequence[str]) -> list[str]:
 def _run(program: str, *arguments: str, url: URL | None = None) -> str:
     environment, password = {"PGCONNECT_TIMEOUT": "30", **os.environ}, ""
     if url is not None:
-        password = str(url.password or url.query.get("password", ""))
+        password = _password(url)
         environment |= {"PGPASSWORD": password} if password else {}
         arguments = ("--no-password", f"--dbname={_libpq_url(url)}", *arguments)
     try:

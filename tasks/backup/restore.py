@@ -2,7 +2,8 @@
 
 A restore has two phases. The first unpacks and proves the backup, and changes nothing else. It ends
 by renaming its folder to `contents.unfinished_restore`, which keeps Muster from starting. The
-second phase carries out the plan in that folder, and can be repeated until it has succeeded.
+second phase carries out the plan in that folder, and can be repeated until it has succeeded. On a
+control node it then leaves a record in `recovery.folder`, from which the command line goes on.
 """
 
 import os
@@ -14,21 +15,27 @@ from contextlib import AbstractContextManager, ExitStack
 from datetime import UTC, datetime
 from pathlib import Path
 
-from fleet.backup import contents, status
+from fleet.backup import contents, recovery, status
+from fleet.backup.contents import Manifest
 from fleet.backup.repository import Repository, own_kit, write_kit
 from fleet.errors import BackupFailed
+from fleet.host import control_node
+from fleet.host.atomic_files import atomic_write
+from fleet.host.privileges import as_root
 from fleet.models import Frozen
 from fleet.settings import Settings
-from tasks.backup import postgresql, sqlite, work
-from tasks.backup.databases import after_restore, copy_path, databases_of
-from tasks.backup.fetch import fetch
+from tasks.backup import convert, postgresql, sqlite, work
+from tasks.backup.databases import Database, after_restore, copy_path, databases_of
+from tasks.backup.fetch import InRepository
 from tasks.backup.plan import PREVIOUS, Plan, check_fit, make_plan
-from tasks.backup.restic import Restic, Snapshot
+from tasks.backup.restic import Snapshot
 from tasks.backup.save import is_on_second_disk, refuse_nested
+from tasks.backup.timer_files import TimerFiles
 from tasks.backup.writers import wait_for_writers
 
 _PLAN = "plan.json"
 
+Source = InRepository | TimerFiles
 Stopped = Callable[[], AbstractContextManager[object]]
 """Stops Muster, and keeps it from starting until the context ends."""
 
@@ -38,6 +45,8 @@ class Restored(Frozen):
 
     plan: Plan
     folder: Path
+    is_new_disk: bool = False
+    """Whether a control node had lost its data as a member of the cluster."""
 
     @property
     def previous(self) -> Path:
@@ -45,20 +54,29 @@ class Restored(Frozen):
 
 
 def restore(
-    settings: Settings, restic: Restic, backup: Snapshot, stopped: Stopped, step: work.Steps
+    settings: Settings,
+    source: Source,
+    stopped: Stopped,
+    step: work.Steps,
+    check: Callable[[Path], None] | None = None,
 ) -> Restored:
-    """Restore a backup. Muster is stopped only once the backup has been read and verified."""
-    refuse_nested(settings, restic.repository)
+    """Restore a backup. Muster is stopped only once the backup has been verified and checked."""
+    if source.repository:
+        refuse_nested(settings, source.repository)
     # A new name each time, since the restic of a killed attempt may still be writing.
-    name = f"incoming-{uuid.uuid4().hex[:8]}"
+    name, backup = f"incoming-{uuid.uuid4().hex[:8]}", source.backup
     with work.locked(settings), work.scratch(settings, name) as folder, ExitStack() as held:
         contents.refuse_unfinished_restore(settings)
-        manifest = fetch(restic, backup, folder, step)
+        manifest = _unpack(source, folder, step)
         check_fit(settings, manifest)
+        if check:
+            check(folder)
         _stop_writers(settings, held, stopped, step)
         with step("prepare the new state"):
-            _prepare_databases(settings, folder)
-            _prepare_home(settings, restic.repository, backup, folder)
+            _prepare_databases(settings, manifest, folder)
+            if source.repository:
+                _continue_backups(settings, source.repository, backup, folder)
+            _prepare_home(settings, manifest, folder)
             plan = make_plan(settings, backup, manifest, folder)
             (folder / _PLAN).write_text(plan.model_dump_json())
             _sync(folder)
@@ -71,7 +89,7 @@ def resume(settings: Settings, wanted: str | None, stopped: Stopped, step: work.
     """Finish a restore that was interrupted in its second phase. Needs no repository."""
     with work.locked(settings), ExitStack() as held:
         begun = _stored_plan(settings).backup.id
-        if wanted is not None and wanted[:8] != begun:
+        if wanted is not None and not wanted.startswith(begun):
             raise BackupFailed(
                 f"The restore of backup {begun} is unfinished.",
                 remedy="Finish it first: muster restore",
@@ -80,25 +98,49 @@ def resume(settings: Settings, wanted: str | None, stopped: Stopped, step: work.
         return _carry_out(settings, step)
 
 
+def _unpack(source: Source, folder: Path, step: work.Steps) -> Manifest:
+    """On a control node root reads the backup, which may belong to any user."""
+    user, group = os.geteuid(), os.getegid()
+    with as_root():
+        try:
+            return source.unpack(folder, step)
+        finally:
+            if os.geteuid() != user:
+                for path in (folder, *folder.rglob("*")):
+                    os.lchown(path, user, group)
+
+
 def _stop_writers(settings: Settings, held: ExitStack, stopped: Stopped, step: work.Steps) -> None:
     with step("stop Muster"):
         held.enter_context(stopped())
         wait_for_writers(settings)
 
 
-def _prepare_databases(settings: Settings, folder: Path) -> None:
+def _prepare_databases(settings: Settings, manifest: Manifest, folder: Path) -> None:
     """Make the SQLite copies ready for use. For PostgreSQL, keep its contents and rehearse."""
-    for database in databases_of(settings):
-        copy = copy_path(folder, database.name, database.engine)
-        statements = after_restore(database, datetime.now(UTC))
-        if database.engine == "postgresql":
-            database.dump(folder / PREVIOUS)
-            postgresql.load(database.url, copy, statements, commit=False)
-        elif copy.exists():
-            sqlite.execute(copy, statements)
+    for database in _saved(settings, manifest):
+        copy = copy_path(folder, database.name, manifest.databases[database.name])
+        if database.engine == "sqlite":
+            sqlite.execute(copy, after_restore(database, datetime.now(UTC)))
+            continue
+        database.dump(folder / PREVIOUS)
+        if manifest.databases[database.name] == "sqlite":
+            convert.migrate(database, copy)
+        _load(database, manifest, folder, commit=False)
 
 
-def _prepare_home(
+def _saved(settings: Settings, manifest: Manifest) -> list[Database]:
+    return [each for each in databases_of(settings) if each.name in manifest.databases]
+
+
+def _load(database: Database, manifest: Manifest, folder: Path, *, commit: bool) -> None:
+    engine = manifest.databases[database.name]
+    load = convert.load if engine == "sqlite" else postgresql.load
+    statements = after_restore(database, datetime.now(UTC))
+    load(database.url, copy_path(folder, database.name, engine), statements, commit=commit)
+
+
+def _continue_backups(
     settings: Settings, repository: Repository, backup: Snapshot, folder: Path
 ) -> None:
     """Make the unpacked home go on with backups to the repository that it came from."""
@@ -114,6 +156,18 @@ def _prepare_home(
     if configured != repository.address:
         kit = repository.model_copy(update={"home_id": backup.home_id})
         write_kit(home / own_kit(settings).relative_to(settings.home), kit)
+
+
+def _prepare_home(settings: Settings, manifest: Manifest, folder: Path) -> None:
+    home = folder / "home"
+    if control_node.addresses():  # the settings that kept these files elsewhere do not apply here
+        places = {name: Path("files", name) for name in manifest.files} | manifest.places
+        for name, path in contents.key_files(settings).items():
+            saved = name in places and folder / places[name]
+            if saved and saved.is_file() and path.is_relative_to(settings.home):
+                target = home / path.relative_to(settings.home)
+                target.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+                saved.replace(target)
     if os.geteuid() == 0:  # restic has restored the user ids of the old computer
         owner = settings.home.stat()
         for path in (folder.parent, folder, home, *home.rglob("*"), *folder.glob("databases/*")):
@@ -126,10 +180,9 @@ def _carry_out(settings: Settings, step: work.Steps) -> Restored:
     check_fit(settings, plan.manifest)
     with step("put it in place"):
         try:
-            for database in databases_of(settings):
+            for database in _saved(settings, plan.manifest):
                 if database.engine == "postgresql":
-                    copy = copy_path(folder, database.name, database.engine)
-                    postgresql.load(database.url, copy, after_restore(database, now), commit=True)
+                    _load(database, plan.manifest, folder, commit=True)
             for move in plan.moves:
                 move.apply(folder)
         except (BackupFailed, OSError) as error:
@@ -139,9 +192,15 @@ def _carry_out(settings: Settings, step: work.Steps) -> Restored:
                 f"is in {folder / PREVIOUS}.",
             ) from error
         _sync(settings.home, plan.site)
-        kept = folder.rename(settings.home / f"before-restore-{now:%Y%m%dT%H%M%S.%fZ}")
-        shutil.rmtree(contents.work_folder(settings), ignore_errors=True)
-    return Restored(plan=plan, folder=kept)
+        done = Restored(plan=plan, folder=settings.home / f"before-restore-{now:%Y%m%dT%H%M%S.%fZ}")
+        if control_node.addresses():
+            recovery.folder(settings).mkdir(exist_ok=True)
+            atomic_write(recovery.record(settings), done.model_dump_json())
+        folder.rename(done.folder)
+        with as_root():  # a killed attempt leaves root's files
+            for left in contents.work_folder(settings).glob("incoming-*"):
+                shutil.rmtree(left, ignore_errors=True)
+    return done
 
 
 def _stored_plan(settings: Settings) -> Plan:

@@ -3,25 +3,26 @@
 import asyncio
 import os
 import shutil
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from contextlib import closing, suppress
 from datetime import UTC, datetime
 from pathlib import Path
 
 from clients.cluster import backups as cluster_backups
-from fleet.backup import contents, status
+from fleet.backup import contents, recovery, status
 from fleet.backup.problems import is_real
 from fleet.backup.repository import Repository, repository_of
 from fleet.cluster import credentials, servers
 from fleet.configuration.product import PRODUCT, version
 from fleet.errors import BackupFailed, MusterError
+from fleet.host import control_node
 from fleet.host.addresses import own_addresses
 from fleet.host.disks import is_on_another_disk
-from fleet.models import Frozen
+from fleet.models import Frozen, Machine
 from fleet.registry import machines
 from fleet.registry.database import newest_revision, open_registry
 from fleet.settings import Settings
-from tasks.backup import work
+from tasks.backup import identity, work
 from tasks.backup.databases import databases_of
 from tasks.backup.restic import NoRepository, Restic, Stored
 
@@ -74,6 +75,8 @@ def save(settings: Settings, step: work.Steps = work.quietly) -> Saved:
 def check_source(settings: Settings, repository: Repository) -> None:
     """Raise BackupFailed unless there is a home that can be backed up to this repository."""
     contents.refuse_unfinished_restore(settings)
+    if recovery.is_under_way(settings):  # the newest backup would have an empty cluster
+        raise BackupFailed("A restore is unfinished.", remedy="Finish it: muster restore")
     if not databases_of(settings)[0].exists:
         raise BackupFailed(
             f"There is nothing to back up: {settings.home} has no registry.",
@@ -115,8 +118,16 @@ def _store(
 
 def _assemble(settings: Settings, repository: Repository, folder: Path) -> list[str]:
     """Fill the folder with the parts of a backup; return warnings."""
+    with closing(open_registry(settings.registry_url)) as registry, registry.read() as session:
+        fleet = machines.listing(session)
     # First, because the first snapshot creates its key in the home.
-    warnings = _snapshot_cluster(settings, folder / "home" / _CLUSTER_SNAPSHOT)
+    warnings = _snapshot_cluster(settings, fleet, folder / "home" / _CLUSTER_SNAPSHOT)
+    own = control_node.own_machine(fleet)
+    if own and own.can_be_managed:
+        try:
+            identity.save(settings, own, folder)
+        except MusterError as error:
+            warnings.append(f"The backup lacks the SSH host keys of {own.name}: {error.detail}")
     has_snapshot = (folder / "home" / _CLUSTER_SNAPSHOT).exists()
     # Before the files, so that every file that a row refers to is saved too.
     databases = [each for each in databases_of(settings) if each.exists]
@@ -136,20 +147,20 @@ def _assemble(settings: Settings, repository: Repository, folder: Path) -> list[
         files=named,
         cluster_snapshot=_CLUSTER_SNAPSHOT if has_snapshot else None,
         count=len(contents.files_below(folder)),
+        places=contents.places(settings),
+        control_node=own.id if own and (folder / identity.FOLDER).exists() else None,
     )
     (folder / contents.MANIFEST).write_text(manifest.model_dump_json(indent=2))
     return warnings
 
 
-def _snapshot_cluster(settings: Settings, file: Path) -> list[str]:
+def _snapshot_cluster(settings: Settings, fleet: Sequence[Machine], file: Path) -> list[str]:
     """Save the cluster's state. A cluster that is down must not prevent the rest of the backup."""
     if not credentials.is_formed(settings):
         return []
-    with closing(open_registry(settings.registry_url)) as registry, registry.read() as session:
-        members = servers.members(machines.listing(session))
     file.parent.mkdir(mode=0o700, parents=True)
     try:
-        asyncio.run(cluster_backups.save(settings, members, file))
+        asyncio.run(cluster_backups.save(settings, servers.members(fleet), file))
     except MusterError as error:
         return [f"The backup has only the cluster's earlier snapshots: {error.detail}"]
     return []

@@ -24,7 +24,7 @@ def quietly(_name: str) -> AbstractContextManager[Callable[[str], None]]:
 
 def locked(settings: Settings) -> AbstractContextManager[None]:
     """Allow one backup, check or restore of a home at a time."""
-    path = settings.locks_dir / "backup.lock"
+    path = contents.lock_path(settings)
     return locks.hold(path, what="The backup lock", timeout=settings.lock_timeout)
 
 

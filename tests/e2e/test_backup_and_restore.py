@@ -27,7 +27,7 @@ from fleet.settings import Settings
 from tasks.backup.databases import databases_of
 from tests.conftest import forget_settings, free_port
 from tests.support.agent_prefect import PrefectStage
-from tests.support.backups import muster_json, settings_below
+from tests.support.backups import muster_json, postgresql_databases, settings_below
 from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.timeout(1800)
@@ -166,10 +166,17 @@ def test_everything_is_back_except_runs_that_would_repeat(restored: Restored) ->
 
 
 @pytest.mark.long
-def test_the_restored_home_runs(restored: Restored) -> None:
+@pytest.mark.parametrize("engine", ["sqlite", "postgresql"])
+def test_the_restored_home_runs(restored: Restored, engine: str, request) -> None:
+    """On PostgreSQL, the restore converts the registry and Prefect's database."""
     settings, agent = restored.settings, f"{restored.settings.agent_url}/api"
+    if engine == "postgresql":
+        urls = postgresql_databases(request.getfixturevalue("postgresql_server"))
+        settings = Settings(**settings.model_dump() | urls)
+        muster_json(settings, "restore", "--yes")
     with running(settings), closing(Prefect(settings)) as prefect:
         assert [restored.schedule] == [each.id for each in prefect.schedules()]
+        assert ["pc-1"] == [each["name"] for each in muster_json(settings, "machine", "list")]
         assert [MEMORY] == [each["text"] for each in ask(f"{agent}/memory", restored.key)]
         assert ["exam"] == [each["name"] for each in ask(f"{agent}/state", restored.key)]
         assert {"backup-cluster", "check-cluster"} == paused(settings)

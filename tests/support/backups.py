@@ -6,6 +6,7 @@ import json
 import os
 import sqlite3
 import subprocess
+import uuid
 from base64 import b64encode
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
@@ -16,6 +17,7 @@ from cryptography.hazmat.primitives.ciphers import Cipher
 from cryptography.hazmat.primitives.ciphers.algorithms import AES
 from cryptography.hazmat.primitives.ciphers.modes import CTR, ECB
 from cryptography.hazmat.primitives.poly1305 import Poly1305
+from sqlalchemy import create_engine, text
 
 from agent_app.storage.store import Store
 from fleet.backup import contents
@@ -36,6 +38,20 @@ def settings_below(folder: Path, **values: Any) -> Settings:
     return Settings(**{"home": folder / "home", "site": folder / "site"} | usual | values)
 
 
+def postgresql_databases(server: str) -> dict[str, str]:
+    """Settings for two new databases. As on a control node, their owner may not create others."""
+    name = f"owner_{uuid.uuid4().hex}"
+    admin = create_engine(f"{server}/postgres", isolation_level="AUTOCOMMIT")
+    with admin.connect() as connection:
+        connection.execute(text(f"CREATE ROLE {name} LOGIN"))
+        for each in ("registry", "prefect"):
+            connection.execute(text(f"CREATE DATABASE {name}_{each} OWNER {name}"))
+    admin.dispose()
+    url = f"{server.replace('muster@', f'{name}:{PASSWORD}@')}/{name}"
+    prefect_url = f"{url}_prefect".replace("psycopg", "asyncpg")
+    return {"database_url": f"{url}_registry", "prefect_database_url": prefect_url}
+
+
 def create_cheap_repository(folder: Path) -> None:
     """Create a repository that opens at once. restic's own keys cost half a second each time.
 
@@ -51,10 +67,10 @@ def create_cheap_repository(folder: Path) -> None:
     mask = Cipher(AES(key[32:48]), ECB()).encryptor().update(nonce)
     data = nonce + sealed + Poly1305.generate_tag(key[48:] + mask, sealed)
     encoded = {"salt": b64encode(salt).decode(), "data": b64encode(data).decode()}
-    text = json.dumps({"kdf": "scrypt", "N": 16, "r": 1, "p": 1} | encoded).encode()
+    file = json.dumps({"kdf": "scrypt", "N": 16, "r": 1, "p": 1} | encoded).encode()
     (own,) = (folder / "keys").iterdir()
     own.unlink()
-    (folder / "keys" / hashlib.sha256(text).hexdigest()).write_bytes(text)
+    (folder / "keys" / hashlib.sha256(file).hexdigest()).write_bytes(file)
 
 
 def use(settings: Settings, word: str) -> None:

@@ -9,8 +9,8 @@ import ssl
 import subprocess
 import sys
 import wave
-from collections.abc import Mapping
-from contextlib import closing
+from collections.abc import Iterator, Mapping
+from contextlib import closing, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -19,16 +19,21 @@ import yaml
 from agent_app.voice.downloads import piper_files, whisper_files
 from agent_app.voice.language import speech_language
 from cli.chat.websocket import WebSocket
+from cli.laboratory.cluster_programs import ensure_consul, ensure_nomad
 from cli.laboratory.control_agent import bring_models, expert_packages
 from clients import model_hub
+from fleet.host.checksums import sha256_of
 from fleet.host.namespaces import connect
 from fleet.settings import CHECKOUT, Settings
-from lab import control_node
+from lab import control_node, teardown
 from lab.addresses import lab_names
+from lab.image import ensure_base
 from lab.machine import LabMachine, console_command
+from lab.proxy_process import ensure_proxy
 from lab.wheels import bring_wheels
 from tasks.ssh import ensure_operator_key
 from tests.support import speech
+from tests.support.laboratory import require_laboratory
 
 NAME = control_node.NAME
 _VARS = CHECKOUT / "roles" / "provisioning_api" / "vars" / "main.yml"
@@ -190,9 +195,40 @@ class Node:
             heard = speech.transcribe(audio.readframes(audio.getnframes()), audio.getframerate())
         return done.stdout, heard
 
+    def offer_cluster_programs(self) -> None:
+        """Put Consul and Nomad on it, and name the files in the checkout's inventory."""
+        variables: dict[str, str] = {}
+        for name, ensure in (("consul", ensure_consul), ("nomad", ensure_nomad)):
+            program = Path(shutil.copy(ensure(self.settings), self.root / "srv" / name))
+            program.chmod(0o755)
+            variables |= {f"{name}_file": f"/srv/{name}", f"{name}_file_sha256": sha256_of(program)}
+        groups = self.folder / "checkout" / "inventory" / "group_vars"
+        (groups / "machines.yml").write_text(yaml.safe_dump(variables))
+
     def machines(self) -> list[dict[str, object]]:
         """What its registry has, as its own command line prints it."""
         return json.loads(self.inside("muster", "machine", "list", "--json"))
+
+
+@contextmanager
+def laboratory(folder: Path, subnet: str) -> Iterator[Settings]:
+    """An empty laboratory with its proxy."""
+    require_laboratory()
+    settings = Settings(home=folder / "home", lab_subnet=subnet)
+    ensure_base(settings)
+    try:
+        ensure_proxy(settings)
+        yield settings
+    finally:
+        close_connections(folder)
+        teardown.cleanup_leftovers(settings)
+
+
+def close_connections(folder: Path) -> None:
+    """End the SSH connections that the playbook has left open."""
+    for control in (folder / "cp").glob("*"):
+        command = ["ssh", "-S", str(control), "-O", "exit", "any"]
+        subprocess.run(command, capture_output=True, check=False, timeout=10)
 
 
 def boot(settings: Settings, folder: Path) -> Node:
@@ -201,7 +237,8 @@ def boot(settings: Settings, folder: Path) -> Node:
     machine = control_node.boot(settings)
     bring_wheels(settings, machine, also=expert_packages())
     bring_models(settings, machine)
-    _copy_checkout(folder / "checkout")
+    if not (folder / "checkout").exists():
+        _copy_checkout(folder / "checkout")
     return Node(settings, machine, folder)
 
 

@@ -11,7 +11,6 @@ import sqlite3
 import subprocess
 import sys
 import tempfile
-import uuid
 from collections.abc import Iterator
 from contextlib import closing, nullcontext
 from datetime import UTC, datetime, timedelta
@@ -19,18 +18,19 @@ from pathlib import Path
 
 import jinja2
 import pytest
-from sqlalchemy import create_engine, text
+from sqlalchemy import create_engine, make_url, text
 
 from cli.up.claim import claim
 from clients.prefect.environment import prefect_environment
-from fleet.backup import contents, status
+from fleet.backup import contents, recovery, status
 from fleet.backup.repository import own_kit, repository_of
 from fleet.cluster import credentials, servers
 from fleet.errors import BackupFailed
 from fleet.registry.database import open_registry
-from fleet.registry.tables import GrantRow
+from fleet.registry.tables import Base, GrantRow
 from fleet.settings import CHECKOUT, Settings
 from tasks.backup import restore, setup, work
+from tasks.backup.fetch import InRepository
 from tasks.backup.restic import Restic
 from tasks.backup.save import save
 from tasks.ssh import ensure_key
@@ -41,6 +41,7 @@ from tests.support.backups import (
     failure_of,
     muster,
     muster_json,
+    postgresql_databases,
     settings_below,
     small_disk,
     state_of,
@@ -230,10 +231,12 @@ def test_a_restore_refuses_what_it_cannot_stop(home: Settings) -> None:
     assert before == state_of(home)
 
 
-def test_on_a_control_node_a_backup_is_only_unpacked(home, tmp_path: Path, monkeypatch) -> None:
+def test_without_root_a_control_node_only_unpacks_a_backup(
+    home, tmp_path: Path, monkeypatch
+) -> None:
     monkeypatch.setattr("fleet.host.control_node.addresses", lambda: {"127.0.0.1"})
     before, folder = state_of(home), tmp_path / "unpacked"
-    assert "control node's services" in failure_of(home, "restore", "--yes")
+    assert "sudo muster restore" in failure_of(home, "restore", "--yes")
     assert "services may not write" in failure_of(home, "backup", "setup")
     muster_json(home, "restore", "--to", folder)
     assert "old" == (folder / "home" / "secrets.yaml").read_text()
@@ -256,7 +259,7 @@ def test_a_restore_killed_at_ten_random_moments(home: Settings, template, tmp_pa
 
         moments.value = 0
         sys.addaudithook(count)
-        restore.restore(home, repository, backup, nullcontext, work.quietly)
+        restore.restore(home, InRepository(repository, backup), nullcontext, work.quietly)
 
     def attempt(last: int) -> int | None:
         for name in ("home", "site"):
@@ -286,26 +289,18 @@ def test_a_restore_killed_at_ten_random_moments(home: Settings, template, tmp_pa
 
 
 def test_postgresql_is_restored_as_an_ordinary_user(postgresql_server: str, tmp_path: Path) -> None:
-    """As on a control node: Muster's user owns the two databases, and may not create others."""
-    name = f"owner_{uuid.uuid4().hex}"
-    admin = create_engine(f"{postgresql_server}/postgres", isolation_level="AUTOCOMMIT")
-    with admin.connect() as connection:
-        connection.execute(text(f"CREATE ROLE {name} LOGIN"))
-        for each in ("registry", "prefect"):
-            connection.execute(text(f"CREATE DATABASE {name}_{each} OWNER {name}"))
-    admin.dispose()
-    url = f"{postgresql_server.replace('muster@', f'{name}:{PASSWORD}@')}/{name}"
-    prefect_url = f"{url}_prefect".replace("psycopg", "asyncpg")
-    home = settings_below(
-        tmp_path, database_url=f"{url}_registry", prefect_database_url=prefect_url
-    )
+    urls = postgresql_databases(postgresql_server)
+    home, name = settings_below(tmp_path, **urls), make_url(urls["database_url"]).username
     migrate = [sys.executable, "-m", "prefect", "server", "database", "upgrade", "--yes"]
     variables = prefect_environment(home) | {"PREFECT_HOME": str(tmp_path / "prefect")}
     subprocess.run(migrate, env=os.environ | variables, check=True)
     home.home.mkdir()
     use(home, "old")
     add_grant(home)
-    saved, prefect = state_of(home), create_engine(f"{url}_prefect")
+    saved, prefect = (
+        state_of(home),
+        create_engine(urls["prefect_database_url"].replace("asyncpg", "psycopg")),
+    )
     with prefect.begin() as connection:
         connection.execute(text("INSERT INTO flow (name) VALUES ('reboot')"))
         add_run = text(
@@ -326,6 +321,73 @@ def test_postgresql_is_restored_as_an_ordinary_user(postgresql_server: str, tmp_
         assert ["later"] == list(connection.scalars(text("SELECT name FROM flow_run")))
     prefect.dispose()
     assert b"\tnew\t" in (previous / "databases" / "registry.dump").read_bytes()
+
+
+def test_a_laptops_backup_moves_to_a_control_node(
+    home: Settings, postgresql_server: str, tmp_path: Path, monkeypatch
+) -> None:
+    """From SQLite to PostgreSQL. The laptop's SSH key lies in its site folder."""
+    laptop = changed(home, ssh_key_path=ensure_key(home.site / "key"))
+    add_grant(laptop)
+    saved = rows_of(laptop, "machines", "events")
+    save(laptop)
+    url = postgresql_databases(postgresql_server)["database_url"]
+    node = settings_below(tmp_path / "node", database_url=url)
+    node.home.mkdir()
+    use(node, "fresh")
+    monkeypatch.setattr("fleet.host.control_node.addresses", lambda: {"127.0.0.1"})
+    repository = Restic(laptop, repository_of(laptop))
+    source = InRepository(repository, repository.snapshots()[-1])
+    restore.restore(node, source, nullcontext, work.quietly)
+
+    assert (saved, 0) == (rows_of(node, "machines", "events"), open_grants(node))
+    assert laptop.ssh_key_file.read_text() == node.ssh_key_file.read_text()
+    assert "fresh" == (node.site / "playbook.yaml").read_text()
+    assert "A restore is unfinished" in muster(node, "status").stdout
+    assert "Finish it: muster restore" in failure_of(node, "backup", "now")
+    recovery.record(node).unlink()
+    muster_json(node, "machine", "add", "next")  # its event needs an unused id
+
+
+def rows_of(settings: Settings, *tables: str) -> list[list]:
+    with closing(open_registry(settings.registry_url)) as registry, registry.read() as session:
+        found = (Base.metadata.tables[name] for name in tables)
+        return [list(session.execute(each.select().order_by(each.c.id))) for each in found]
+
+
+def test_the_files_of_the_timer_are_restored(postgresql_server: str, tmp_path: Path) -> None:
+    """The role's script writes them. What they lack stays in place."""
+    url = make_url(postgresql_databases(postgresql_server)["database_url"])
+    home, files = settings_below(tmp_path, database_url=url.render_as_string(False)), tmp_path / "f"
+    for folder in (home.home / "ca", home.agent_dir / "snapshots", files):
+        folder.mkdir(parents=True)
+    use(home, "old")
+    add_grant(home)
+    script = jinja2.Template(
+        (CHECKOUT / "roles/provisioning_api/templates/backup.sh.j2").read_text()
+    )
+    places = {"provisioning_api_home": home.home, "provisioning_api_backup_dir": files}
+    command = script.render(**places, provisioning_api_backup_keep=1)
+    libpq = url.set(drivername="postgresql")._replace(password=None)
+    subprocess.run(["sh", "-c", command.replace(".part muster", f".part {libpq}")], check=True)
+    saved = state_of(home)
+    use(home, "new")
+    (home.agent_dir / "examples.json").write_text("later")
+
+    (archive,) = files.glob("keys-*.tar")
+    whole, before = archive.read_bytes(), state_of(home)
+    archive.write_bytes(whole[:1536])
+    assert "is damaged" in failure_of(home, "restore", files, "--yes")
+    assert "There is no backup at" in failure_of(home, "restore", tmp_path, "--yes")
+    assert before == state_of(home)
+    archive.write_bytes(whole)
+    (listed,) = muster_json(home, "backup", "list", files)
+    muster_json(home, "restore", files, "--backup", listed["id"], "--yes")
+    replaced = ("machines", "agent", "secrets.yaml", "keys/operator_ed25519")
+    assert (before | {name: saved[name] for name in replaced}, 0) == (
+        state_of(home),
+        open_grants(home),
+    )
 
 
 @pytest.fixture

@@ -5,28 +5,19 @@ The last tests make it a cluster of one, in which its agent and model are jobs.
 
 import json
 import re
-import shutil
-import subprocess
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
 import pytest
-import yaml
 from websockets.exceptions import InvalidStatus
 
 from agent_app.memory.reference import compare
-from cli.laboratory.cluster_programs import ensure_consul, ensure_nomad
 from fleet.host.checksums import sha256_of
-from fleet.settings import CHECKOUT, Settings
-from lab import teardown
 from lab.control_node import MODEL, MODELS_FOLDER
-from lab.image import ensure_base
 from lab.processes import wait_until
-from lab.proxy_process import ensure_proxy
 from tasks.models.export_embedder import export_embedder
-from tests.support.control_node import NAME, Node, Run, boot
-from tests.support.laboratory import require_laboratory
+from tests.support.control_node import NAME, Node, Run, boot, laboratory
 from tests.support.waiting import wait_for
 
 # What systemd-analyze calls "OK" ends at 5; the API and what runs beside it must be well below.
@@ -63,31 +54,12 @@ class Made:
 
 @pytest.fixture(scope="module")
 def made(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Made]:
-    require_laboratory()
     folder = tmp_path_factory.mktemp("control")
-    settings = Settings(home=folder / "home", lab_subnet="10.214.2.0/24")
-    ensure_base(settings)
-    try:
-        ensure_proxy(settings)
+    with laboratory(folder, "10.214.2.0/24") as settings:
         node = boot(settings, folder)
-        _offer_cluster_programs(node)
+        node.offer_cluster_programs()
         alone = node.play(variables={"provisioning_api_agent": False})
         yield Made(node, alone, node.play(), node.play())
-    finally:
-        for control in (folder / "cp").glob("*"):
-            command = ["ssh", "-S", str(control), "-O", "exit", "any"]
-            subprocess.run(command, capture_output=True, check=False, timeout=10)
-        teardown.cleanup_leftovers(settings)
-
-
-def _offer_cluster_programs(node: Node) -> None:
-    variables: dict[str, str] = {}
-    for name, ensure in (("consul", ensure_consul), ("nomad", ensure_nomad)):
-        program = Path(shutil.copy(ensure(node.settings), node.root / "srv" / name))
-        program.chmod(0o755)
-        variables |= {f"{name}_file": f"/srv/{name}", f"{name}_file_sha256": sha256_of(program)}
-    groups = node.folder / "checkout" / "inventory" / "group_vars"
-    (groups / "machines.yml").write_text(yaml.safe_dump(variables))
 
 
 @pytest.fixture
@@ -363,26 +335,12 @@ def test_a_copy_brings_the_registry_back(node: Node) -> None:
     # What a newer Muster would have added, which refers to what the copy has.
     newer = "CREATE TABLE newer (machine TEXT REFERENCES machines); TRUNCATE machines CASCADE"
     node.inside("runuser", "-u", "musterd", "--", "psql", "-qc", newer, "muster")
-    times = {
-        "registry-<time>.dump": kept[-1],
-        "keys-<time>.tar": newest_keys,
-        "agent-<time>.db": max(copies.glob("agent-*")).name,
-    }
-    node.inside("sh", "-ec", _steps_back(times), timeout=600)
+    node.inside("muster", "restore", "/var/backups/muster", "--yes", timeout=_SECONDS)
     wanted = (added["machine_id"], "node-7")
     assert wanted in [(each["id"], each["name"]) for each in node.machines()]
     wait_until(lambda: 200 == node.agent("GET", "/", None).status, what="the agent", timeout=120)
     remembered = json.loads(node.agent("GET", "/api/memory", node.chat_key()).body)
     assert noise["text"] in [each["text"] for each in remembered]
-
-
-def _steps_back(times: Mapping[str, str]) -> str:
-    """What the role's README says to do, with these copies."""
-    readme = (CHECKOUT / "roles/provisioning_api/README.md").read_text()
-    steps = readme.partition("## Restoring a backup")[2].partition("```sh\n")[2].partition("```")[0]
-    for name, found in times.items():
-        steps = steps.replace(name, found)
-    return steps
 
 
 def test_a_failed_copy_is_no_copy(node: Node) -> None:

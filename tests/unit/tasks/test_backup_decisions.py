@@ -1,6 +1,6 @@
 """What a backup holds, which one a restore takes, and what it may overwrite."""
 
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 import pytest
@@ -17,7 +17,7 @@ from fleet.host.disks import is_on_another_disk, whole_disks
 from fleet.models import Machine
 from fleet.settings import Settings
 from fleet.states import MachineState
-from tasks.backup import postgresql, restic, work
+from tasks.backup import convert, identity, postgresql, restic, work
 from tasks.backup.fetch import choose
 from tasks.backup.moves import Move
 from tasks.backup.plan import check_fit, make_plan
@@ -90,6 +90,31 @@ def test_a_backup_of_a_newer_muster_is_refused(settings: Settings) -> None:
 def test_a_backup_of_another_database_engine_is_refused(settings: Settings) -> None:
     with pytest.raises(BackupFailed, match="Set database_url to a PostgreSQL database"):
         check_fit(settings, MANIFEST.model_copy(update={"databases": {"registry": "postgresql"}}))
+
+
+@pytest.mark.parametrize(
+    ("value", "kind", "expected"),
+    [
+        ("1970-01-02 00:00:01.500000", "interval", timedelta(days=1, seconds=1.5)),
+        ("a\0b", "text", "a\ufffdb"),
+        (r'["\u0000", "\\u0000"]', "jsonb", r'["\ufffd", "\\u0000"]'),
+        (None, "interval", None),
+    ],
+)
+def test_sqlite_values_that_postgresql_would_refuse(value: object, kind: str, expected) -> None:
+    assert expected == convert.converted(value, kind)
+
+
+def test_host_keys_are_put_back_and_the_replaced_ones_kept(tmp_path: Path) -> None:
+    key, root, backup = identity.HOST_KEYS[0], tmp_path / "root", tmp_path / "backup"
+    write(root, key)
+    write(backup / "identity", key, f"{key}.pub", "etc/passwd")
+    for _ in range(2):
+        identity.put_back(backup, identity.HOST_KEYS, tmp_path / "previous", root)
+    modes = {str(n): (root / n).stat().st_mode & 0o777 for n in contents.files_below(root)}
+    assert {key: 0o600, f"{key}.pub": 0o644} == modes
+    assert str(backup / "identity") == (root / key).read_text()
+    assert str(root) == (tmp_path / "previous" / "identity" / key).read_text()
 
 
 def test_a_new_empty_home_does_not_hide_the_backups_of_the_old_one() -> None:

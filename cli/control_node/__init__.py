@@ -1,0 +1,1 @@
+"""What only a control node needs: its systemd units, and its recovery after a restore."""

@@ -1,0 +1,261 @@
+"""Make a control node work again after a restore has replaced its home and databases.
+
+Every step looks at the present state first, so the whole can be repeated after an interruption.
+"""
+
+import asyncio
+import os
+import socket
+import subprocess
+import time
+from collections.abc import Callable
+from contextlib import closing, suppress
+from datetime import UTC, datetime
+from functools import cache
+from pathlib import Path
+
+from cli import flow_run
+from cli.control_node import units
+from cli.registry import known_machines, registry
+from clients.cluster.connection import led, on_nomad
+from clients.cluster.nomad import Nomad
+from clients.cluster.nomad_responses import ALIVE
+from clients.errors import ServiceUnreachable
+from clients.prefect.client import Prefect
+from fleet.backup import recovery, repository
+from fleet.cluster import credentials, servers
+from fleet.errors import BackupFailed, MusterError
+from fleet.host import control_node
+from fleet.host.privileges import as_root
+from fleet.host.ssh_logins import login
+from fleet.models import Job, Machine
+from fleet.registry import jobs, machines, tokens
+from fleet.settings import Settings
+from fleet.states import MachineState
+from lab.processes import wait_until
+from netboot.first_boot import installer
+from tasks import ssh
+from tasks.backup import identity, work
+from tasks.backup.restore import Restored
+from tasks.volumes.restore import restore_missing
+
+Tell = Callable[[str], None]
+
+# The role consul writes it, and retiring a member deletes it.
+_MEMBERS_CA = Path("/etc/consul.d/muster/ca.crt")
+# Missing with `bootstrap_agent_joins: false`.
+_CALLED_HOME = Path(installer.CONFIG_PATH)
+_FOLLOW_ATTEMPTS = 10
+_MONITOR_SECONDS = 60.0
+
+
+def check_cluster_fits(unpacked: Path) -> None:
+    """Raise BackupFailed if this computer is in another cluster than the backup's."""
+    saved, present = unpacked / "home" / "cluster" / "ca.crt", _members_ca()
+    if present and saved.exists() and saved.read_bytes().strip() != present:
+        raise BackupFailed(
+            "This control node is a member of another cluster than the one in the backup. Nothing "
+            "was changed.",
+            remedy=f"Take it out of that one first: muster machine retire {socket.gethostname()}",
+        )
+
+
+def finish(settings: Settings, done: Restored, step: work.Steps, tell: Tell) -> Restored:
+    """Bring back the control node's identity, its services and its cluster.
+
+    The caller holds the backup lock. Raises BackupFailed.
+    """
+    try:
+        _finish(settings, done, step, tell)
+    except MusterError as error:
+        raise BackupFailed(
+            f"The home and the databases are restored, but the rest is unfinished. {error.detail}",
+            remedy=f"{error.remedy or 'Fix the cause.'}\n  Then finish the restore: "
+            "muster restore. To begin again with another backup, add --backup ID.",
+        ) from error
+    is_new_disk = recovery.is_open(settings, "volumes")
+    recovery.end(settings)
+    return done.model_copy(update={"is_new_disk": is_new_disk})
+
+
+def _finish(settings: Settings, done: Restored, step: work.Steps, tell: Tell) -> None:
+    fleet = known_machines(settings)
+    own = control_node.own_machine(fleet)
+    with step("start Muster"):
+        _restore_identity(settings, done, fleet)
+        must_enrol = not _is_configured(settings, own) if own else _CALLED_HOME.exists()
+        # Before it accepts the restored key: until then `cluster recover` counts it as lost.
+        leaderless = _without_leader(settings, fleet, own) if must_enrol else []
+        here = _open_to_itself(settings, own) if own and not leaderless else None
+        units.start(settings)
+    if leaderless:
+        raise BackupFailed(
+            f"The cluster's servers {', '.join(leaderless)} have no leader.",
+            remedy="Switch them on. If some are lost: muster cluster recover. If all are lost, "
+            "retire them: muster machine retire NAME",
+        )
+    if here and recovery.is_open(settings, "volumes") and repository.is_configured(settings):
+        with step("restore its jobs' volumes"):
+            restore_missing(settings, here)
+    if must_enrol:
+        with step("configure the control node as one of its machines"):
+            _enrol(settings, own, tell)
+    if recovery.lost_server(settings, known_machines(settings)):
+        with step("rebuild the cluster"):
+            _run(settings, flow_run.RECOVER_CLUSTER, tell)
+    if credentials.is_formed(settings):
+        if control_node.own_member(servers.members(known_machines(settings))):
+            with step("run the agent on the cluster"):
+                _wait_for_agents_job(settings)
+                _run(settings, flow_run.BOOTSTRAP_AGENT, tell)
+        with step("check the cluster"):
+            _run(settings, flow_run.CHECK_CLUSTER, tell)
+    with step("check the machines' health"):
+        _wait_for_monitor(settings)
+
+
+def _restore_identity(settings: Settings, done: Restored, fleet: list[Machine]) -> None:
+    ssh.pin_fleet(settings, fleet)  # the timer's files have no known_hosts, which monitoring needs
+    own = control_node.own_machine(fleet)
+    if own and servers.LABEL in own.labels and not _members_ca():
+        recovery.add(settings, "volumes", "cluster")
+    lost = recovery.lost_server(settings, fleet)
+    if lost:
+        credentials.mark_as_forming(settings)  # so that no run waits for a leader
+    if own and own.id == done.plan.manifest.control_node:
+        # Among other servers it joins like a reinstalled member, under new ids.
+        names = (*identity.HOST_KEYS, *(identity.CLUSTER_IDS if lost else ()))
+        with as_root():
+            identity.put_back(done.folder, names, done.previous)
+        units.systemctl("try-reload-or-restart", "ssh.service")
+
+
+def _members_ca() -> bytes | None:
+    with as_root(), suppress(FileNotFoundError):
+        return _MEMBERS_CA.read_bytes().strip()
+    return None
+
+
+def _is_configured(settings: Settings, own: Machine) -> bool:
+    """Whether this disk is the machine that the registry describes."""
+    if own.state is not MachineState.READY or own.address not in control_node.addresses():
+        return False
+    try:
+        ssh.verify(settings, own)
+    except MusterError:
+        return False
+    return True
+
+
+def _without_leader(settings: Settings, fleet: list[Machine], own: Machine | None) -> list[str]:
+    """The cluster's other servers, if they have no leader: no machine can join then."""
+    others = [each for each in fleet if servers.is_server(each) and each != own]
+
+    async def connect() -> None:
+        async with led(settings, others):
+            pass
+
+    try:
+        if others and credentials.is_formed(settings):
+            asyncio.run(connect())
+    except MusterError:
+        return [each.name for each in others]
+    return []
+
+
+def _open_to_itself(settings: Settings, own: Machine) -> Machine:
+    """Let Muster log in to this computer before its call home; return the machine as it is now."""
+    address = own.address if own.address in control_node.addresses() else "127.0.0.1"
+    here = own.model_copy(update={"address": address, "ssh_host_keys": identity.host_keys()})
+    ssh.pin_host_keys(settings, here)
+    keys, users = installer.operator_keys(settings), {"root", login(settings, here).user}
+    with as_root():
+        for user in users:
+            identity.authorize(user, keys)
+    return here
+
+
+def _enrol(settings: Settings, own: Machine | None, tell: Tell) -> None:
+    """Call home with a new token, which also updates the address, hardware and host keys."""
+    now = datetime.now(UTC)
+    with registry(settings) as opened:
+        with opened.write() as session:
+            machine = own or machines.add(session, socket.gethostname(), now=now)
+            token = tokens.mint(session, machine, now=now, life=settings.token_life)
+        _install(installer.installer(settings), token)
+
+        def started() -> Job | None:
+            time.sleep(1)
+            with opened.read() as session:
+                called = tokens.token_row(session, token).ssh_host_keys is not None
+                found = jobs.listing(session, machine=machine.id, limit=1) if called else ()
+            return next((job for job in found if job.flow_run_id), None)
+
+        what = f"{machine.name} to call home; see `journalctl -u {installer.UNIT_NAME}`"
+        wait_until(lambda: started() is not None, what=what, timeout=settings.start_timeout)
+        run_id = str(job.flow_run_id) if (job := started()) else ""
+    with closing(Prefect(settings)) as prefect:
+        _follow(settings, prefect, run_id, tell)
+
+
+def _run(settings: Settings, deployment: str, tell: Tell) -> None:
+    with closing(Prefect(settings)) as prefect:
+        _follow(settings, prefect, flow_run.start(prefect, deployment, {}).id, tell)
+
+
+def _follow(settings: Settings, prefect: Prefect, run_id: str, tell: Tell) -> None:
+    """Follow a run to its end. While all jobs start at once, Prefect may answer too late."""
+    tell_once = cache(tell)  # each attempt reads the log from its start
+    for retries in reversed(range(_FOLLOW_ATTEMPTS)):
+        try:
+            return flow_run.follow(settings, prefect, prefect.runs([run_id])[run_id], tell_once)
+        except ServiceUnreachable:
+            if not retries:
+                raise
+            time.sleep(settings.transient_retry_delay)
+    return None
+
+
+def _install(script: str, token: str) -> None:
+    with as_root():
+        done = subprocess.run(
+            ["sh"],
+            input=script,
+            env=os.environ | {"MUSTER_TOKEN": token},
+            capture_output=True,
+            text=True,
+            check=False,
+        )
+    if done.returncode:
+        raise BackupFailed(f"The control node cannot enrol itself: {done.stderr.strip()[-400:]}")
+
+
+def _wait_for_agents_job(settings: Settings) -> None:
+    """Let Nomad finish restarting the job: a new version needs the port of every older one."""
+    members = servers.members(known_machines(settings))
+
+    def is_settled(nomad: Nomad) -> bool:
+        time.sleep(1)
+        with nomad.errors():
+            found = nomad.api.job.get_allocations("pipecatapp")
+        states = {(each["ClientStatus"], each["DesiredStatus"]) for each in found}
+        return all(
+            state not in ALIVE or (state, wish) == ("running", "run") for state, wish in states
+        )
+
+    with suppress(MusterError):  # the flow that follows reports what is wrong
+        wait_until(
+            lambda: asyncio.run(on_nomad(settings, members, is_settled)),
+            what="the agent's job",
+            timeout=settings.start_timeout,
+        )
+
+
+def _wait_for_monitor(settings: Settings) -> None:
+    """Wait for a first check of each machine. The report names those that have none."""
+    deadline = time.monotonic() + _MONITOR_SECONDS
+    while settings.health_every and time.monotonic() < deadline:
+        ready = [m for m in known_machines(settings) if m.state is MachineState.READY]
+        if all(machine.health.status != "unknown" for machine in ready):
+            return
+        time.sleep(1)

@@ -1,0 +1,102 @@
+"""Stop and start a control node's services. Needs root as the saved user id."""
+
+import subprocess
+import time
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager, suppress
+
+from cli.http_check import answers
+from cli.up.preflight import end_leftovers
+from fleet.backup import contents
+from fleet.errors import DeadlineExceeded, SetupFailed
+from fleet.host import locks
+from fleet.host.privileges import as_root
+from fleet.settings import Settings
+from lab.processes import wait_until
+
+_TARGET = "muster.target"
+_LOCK_SECONDS = 2.0
+_ANSWER_SECONDS = 30.0
+
+
+@contextmanager
+def stopped(settings: Settings) -> Iterator[None]:
+    """Stop the units, their flow runs and the agent's Nomad job, and wait for them.
+
+    If the restore fails before it has changed anything, the units start again.
+    """
+    try:
+        # Stopping only the target would return before its units have stopped.
+        systemctl("stop", _TARGET, *_units())
+        with _without_agent(settings):
+            yield
+    except BaseException:
+        if not contents.unfinished_restore(settings).exists():
+            with suppress(SetupFailed):
+                systemctl("start", "--no-block", _TARGET)
+        raise
+
+
+def start(settings: Settings) -> None:
+    """Start the units, and wait until flows can run. Raises MusterError."""
+    systemctl("reset-failed", "muster-*.service")
+    systemctl("start", "--no-block", _TARGET)
+    # Not a blocking start: a unit that fails is restarted for ever.
+    waits = {
+        "Muster's worker": _is_working,
+        "Muster's API": lambda: answers(f"{settings.own_api_url}/readyz", _ANSWER_SECONDS),
+    }
+    for what, condition in waits.items():
+        try:
+            wait_until(condition, what=what, timeout=settings.ready_timeout)
+        except DeadlineExceeded as error:
+            raise SetupFailed(error.detail, remedy="See: journalctl -u 'muster-*'") from None
+    systemctl("try-reload-or-restart", "nginx.service", check=False)  # for the restored certificate
+
+
+def systemctl(*arguments: str, check: bool = True) -> str:
+    """Run systemctl as root, and return its output. Raises SetupFailed."""
+    with as_root():
+        done = subprocess.run(
+            ["systemctl", *arguments], capture_output=True, text=True, check=False
+        )
+    if check and done.returncode:
+        raise SetupFailed(
+            f"`systemctl {arguments[0]}` failed: {done.stderr.strip()[-400:]}",
+            remedy="See: journalctl -u 'muster-*'",
+        )
+    return done.stdout
+
+
+def _is_working() -> bool:
+    """The worker starts after the flows are deployed."""
+    time.sleep(1)
+    states = systemctl("is-active", "muster-deploy.service", "muster-worker.service", check=False)
+    return set(states.split()) == {"active"}
+
+
+def _units() -> list[str]:
+    return systemctl("show", "--property=ConsistsOf", "--value", _TARGET).split()
+
+
+@contextmanager
+def _without_agent(settings: Settings) -> Iterator[None]:
+    """End what outlives the units, and hold the lock that every agent waits for.
+
+    Nomad restarts the agent's task, which then waits too. This needs no working cluster.
+    """
+    lock, deadline = settings.home / "agent.lock", time.monotonic() + settings.start_timeout
+    with ExitStack() as held:
+        while True:
+            with as_root():
+                end_leftovers(settings)
+            try:
+                held.enter_context(locks.hold(lock, what="The agent", timeout=_LOCK_SECONDS))
+                break
+            except DeadlineExceeded:
+                if time.monotonic() > deadline:
+                    raise DeadlineExceeded(
+                        f"An agent still holds {lock}.",
+                        remedy="Stop it, then run the restore again.",
+                    ) from None
+        yield

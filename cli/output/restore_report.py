@@ -1,0 +1,117 @@
+"""The end of `muster restore`: what came back, and what is left to do."""
+
+import os
+import shlex
+import socket
+from collections import Counter
+from collections.abc import Iterator
+
+import typer
+
+from cli.output.render import print_json
+from cli.registry import known_machines
+from fleet.backup import recovery, repository
+from fleet.boot.assets import live_id
+from fleet.cluster import credentials, volumes
+from fleet.host import control_node
+from fleet.host.privileges import as_root
+from fleet.settings import Settings
+from tasks.backup.restore import Restored
+
+_DATABASES = {
+    "prefect": "Prefect's database: schedules, runs and their logs",
+    "agent": "the agent's database: conversations, memories and sign-ins",
+}
+
+
+def report(settings: Settings, done: Restored, *, as_json: bool) -> None:
+    is_node = bool(control_node.addresses())
+    restored = [*_state(settings, done), *(_services if is_node else _site)(settings, done)]
+    to_do = [*(_on_control_node if is_node else _under_up)(settings, done), *_to_do(settings, done)]
+    backup = done.plan.backup
+    if as_json:
+        print_json(
+            {"backup": backup, "previous": done.previous, "restored": restored, "to_do": to_do}
+        )
+        return
+    titles = f"Restored from backup {backup.id} of {backup.time.astimezone():%F %R}", "Left to do"
+    for title, lines in zip(titles, (restored, to_do), strict=True):
+        typer.secho(f"\n{title}", bold=True)
+        typer.echo("\n".join(f"  {line}" for line in lines))
+
+
+def _state(settings: Settings, done: Restored) -> Iterator[str]:
+    yield f"the registry; machines: {len(known_machines(settings))}"
+    yield from (text for name, text in _DATABASES.items() if name in done.plan.manifest.databases)
+    yield f"the files in {settings.home}, such as keys, certificates and snapshots"
+
+
+def _site(_settings: Settings, done: Restored) -> Iterator[str]:
+    if not done.plan.manifest.is_partial:
+        yield f"the site's files in {done.plan.site}"
+    for move in done.plan.moves:
+        if move.source and move.source.parts[0] == "files":
+            yield str(move.target)
+
+
+def _services(settings: Settings, done: Restored) -> Iterator[str]:
+    fleet = known_machines(settings)
+    if own := control_node.own_machine(fleet):
+        has_keys = own.id == done.plan.manifest.control_node
+        yield f"{own.name} as a machine{', with its former SSH host keys' if has_keys else ''}"
+    for volume, exists in _own_volumes(settings):
+        if exists and done.is_new_disk:
+            yield f"the volume {volume.name} in {volume.path}"
+    if counts := Counter(machine.health.status for machine in fleet if machine.ready_at):
+        yield f"monitoring: {', '.join(f'{n} {status}' for status, n in counts.most_common())}"
+    if credentials.is_formed(settings):
+        yield "the cluster and its hourly check: muster cluster status"
+
+
+def _under_up(settings: Settings, done: Restored) -> Iterator[str]:
+    plan = done.plan
+    site = "" if plan.site == settings.site else f" --site {shlex.quote(str(plan.site))}"
+    yield f"Start Muster: muster{site} up"
+    for target, copy in plan.skipped.items():
+        yield f"{target} was left as it is. Compare it with the backup's: {done.folder / copy}"
+    if credentials.is_formed(settings):
+        file = recovery.newest_cluster_backup(settings) or "FILE"
+        command = f"muster cluster restore {file}"
+        yield f"The cluster was not touched. Only if it has lost its state too: {command}"
+
+
+def _on_control_node(settings: Settings, done: Restored) -> Iterator[str]:
+    plan = done.plan
+    if plan.manifest.is_partial:
+        yield "These files hold no schedules or runs. Check yours: muster schedule list"
+    elif plan.backup.host != socket.gethostname():
+        yield f"Keep Muster stopped on {plan.backup.host}: both would manage your machines."
+    for volume, exists in _own_volumes(settings):
+        if not exists:
+            yield f"The volume {volume} has no backup, so its jobs wait. See: muster volume list"
+    if credentials.is_formed(settings) and not done.is_new_disk:
+        yield "Jobs and volumes were not touched. To restore them too, see docs/backup.md."
+    if parts := sorted({str(done.folder / copy.parts[0]) for copy in plan.skipped.values()}):
+        yield (
+            "Site and settings come from the playbook, and were left as they are. The backup's "
+            f"differ: {', '.join(parts)}"
+        )
+    if not repository.is_configured(settings) or (
+        settings.backup_repository is None
+        and repository.is_read_only(settings, repository.repository_of(settings))
+    ):
+        yield "Choose where this control node keeps its backups: muster backup setup"
+
+
+def _own_volumes(settings: Settings) -> list[tuple[volumes.Volume, bool]]:
+    """This control node's volumes, and whether each exists."""
+    found = volumes.read(settings).on(socket.gethostname())
+    with as_root():
+        return [(volume, os.path.exists(volume.path)) for volume in found]
+
+
+def _to_do(settings: Settings, done: Restored) -> Iterator[str]:
+    if live_id(settings) is None:
+        yield "Before PCs boot from the network, build their files: muster assets build"
+    yield "Unused approvals to install, and runs that were due, were dropped. Repeat any you need."
+    yield f"Once everything works, delete the replaced state: {done.folder}"

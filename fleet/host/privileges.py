@@ -1,0 +1,81 @@
+"""Work as Muster's user on a control node, and as root only where that is needed.
+
+The wrapper `/usr/local/bin/muster` starts a few commands as root, since they read the owner's files
+or stop services. Elsewhere these functions change nothing.
+"""
+
+import os
+import pwd
+import shutil
+import tempfile
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+from fleet.host.atomic_files import atomic_write
+
+_USER = "MUSTER_SERVICE_USER"
+
+
+def drop() -> None:
+    """Become the user that the wrapper names. The working folder becomes `/`.
+
+    Root stays the saved user id, which `as_root` needs and child processes do not inherit.
+    """
+    if os.geteuid() == 0 and (name := os.environ.get(_USER)):
+        user = pwd.getpwnam(name)
+        os.chdir("/")
+        os.initgroups(name, user.pw_gid)
+        _become(user.pw_uid, user.pw_gid)
+
+
+def is_dropped() -> bool:
+    """Whether `drop` has given up root."""
+    _, effective, saved = os.getresuid()
+    return effective != 0 and saved == 0
+
+
+@contextmanager
+def as_root() -> Iterator[None]:
+    """Undo `drop` for the duration of the context."""
+    if not is_dropped():
+        yield
+        return
+    user, group = os.geteuid(), os.getegid()
+    os.setresuid(0, 0, 0)
+    os.setresgid(0, 0, 0)
+    try:
+        yield
+    finally:
+        _become(user, group)
+
+
+@contextmanager
+def readable(file: Path) -> Iterator[Path]:
+    """The file, or after `drop` a copy that this user can read. Raises OSError."""
+    if not is_dropped():
+        yield file
+        return
+    with tempfile.TemporaryDirectory(prefix="muster-") as folder:
+        copy = Path(folder, file.name)
+        with copy.open("wb") as writer, as_root(), file.open("rb") as reader:
+            shutil.copyfileobj(reader, writer)
+        yield copy
+
+
+@contextmanager
+def writable(file: Path) -> Iterator[Path]:
+    """The path of a private file to write; after `drop`, root moves it there. Raises OSError."""
+    if not is_dropped():
+        yield file
+        return
+    with tempfile.TemporaryDirectory(prefix="muster-") as folder:
+        yield (copy := Path(folder, file.name))
+        content = copy.read_bytes()
+        with as_root():
+            atomic_write(file, content, 0o600)
+
+
+def _become(user: int, group: int) -> None:
+    os.setresgid(group, group, group)
+    os.setresuid(user, user, 0)

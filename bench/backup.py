@@ -1,27 +1,35 @@
 """Measure a nightly backup of 100 simulated machines beside bare restic on the same bytes.
 
 Muster's time is that of the flow's one step. Both repositories are local, and have an earlier
-backup. The home has a registry with 30 days of history, and no database of Prefect or the agent.
+backup. The home has all three databases on SQLite, with 30 days of simulated history: health,
+a daily run of 20 log lines for each machine, and 100 chat messages a day.
 """
 
 import os
 import shutil
+import sqlite3
 import subprocess
 import tempfile
 import time
+import uuid
 from collections.abc import Callable
 from contextlib import closing
 from pathlib import Path
+from unittest.mock import patch
 
+from agent_app.storage.store import Store
 from bench.figures import Figure
 from bench.health import fill
+from cli.up.prefect_server import prepare
+from clients.prefect.environment import prefect_environment
 from fleet.registry.database import open_registry
-from fleet.settings import load_settings
+from fleet.settings import Settings, load_settings
 from tasks.backup.restic import RETENTION
 from tasks.backup.save import save
 
 MACHINES = 100
 RUNS = 3
+DAYS = 30
 _METRICS = "node_load1 0.42\nnode_memory_MemTotal_bytes 8e9\nnode_memory_MemAvailable_bytes 5e9\n"
 
 
@@ -34,6 +42,8 @@ def measure() -> list[Figure]:
         )
         with closing(open_registry(settings.registry_url)) as registry:
             fill(settings, registry, MACHINES, _METRICS)
+        _fill_prefect(settings)
+        _fill_agent(settings)
         size = save(settings).size
         shutil.copytree(ours, bare)  # the same key, so that opening it costs the same
 
@@ -59,6 +69,34 @@ def measure() -> list[Figure]:
             Figure(f"Muster / restic, {kind}", ratios, "×", "≤ 2 ×"),
         ]
     return figures
+
+
+def _fill_prefect(settings: Settings) -> None:
+    folder = settings.home / "prefect"
+    with patch.dict(os.environ, prefect_environment(settings)):
+        prepare(folder / "prefect.db.version", settings.cache_dir)
+    flow, runs = str(uuid.uuid4()), [str(uuid.uuid4()) for _ in range(MACHINES * DAYS)]
+    with closing(sqlite3.connect(folder / "prefect.db")) as database, database:
+        database.execute("INSERT INTO flow (id, name) VALUES (?, 'update-machines')", (flow,))
+        database.executemany(
+            "INSERT INTO flow_run (id, flow_id, name) VALUES (?, ?, 'nightly')",
+            ((run, flow) for run in runs),
+        )
+        database.executemany(
+            "INSERT INTO log (flow_run_id, name, level, message, timestamp) "
+            "VALUES (?, 'prefect.flow_runs', 20, ?, datetime())",
+            ((run, f"ok: pc: common : task {n} (0.4 s)") for run in runs for n in range(20)),
+        )
+
+
+def _fill_agent(settings: Settings) -> None:
+    insert = (
+        "INSERT INTO messages (conversation, turn, role, text, at) "
+        "VALUES ('bench', ?, 'user', ?, datetime())"
+    )
+    rows = [(str(n), f"how full is the disk of pc-{n % MACHINES}?") for n in range(100 * DAYS)]
+    with closing(Store(settings.agent_dir / "agent.db")) as store:
+        store.run_blocking(lambda database: database.executemany(insert, rows))
 
 
 def _timed(work: Callable[[], object]) -> tuple[float, float]:

@@ -9,7 +9,6 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from fleet.errors import SetupFailed
-from fleet.host.checksums import sha256_of as sha256_of  # noqa: PLC0414 - its former place
 
 Progress = Callable[[str, int | None], None]
 """Called with the present step and its progress in per cent, if that is known."""

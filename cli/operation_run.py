@@ -83,7 +83,8 @@ def _follow(settings: Settings, prefect: Prefect, run: FlowRun, *, as_json: bool
     progress(f"run {settings.flow_run_url(run.id)} (Ctrl-C does not stop it)")
     failure = None
     try:
-        follow(settings, prefect, run, progress, 0)  # the log's last lines repeat the results
+        # On machines, the log's last lines only repeat the results.
+        follow(settings, prefect, run, progress, 0 if "machines" in run.parameters else 2)
     except RunFailed as error:
         failure = error
     (print_json if as_json else _print_results)(read_results(prefect.artifacts(run.id)))

@@ -5,6 +5,7 @@ backup. The home has all three databases on SQLite, with 30 days of simulated hi
 a daily run of 20 log lines for each machine, and 100 chat messages a day.
 """
 
+import asyncio
 import os
 import shutil
 import sqlite3
@@ -96,7 +97,7 @@ def _fill_agent(settings: Settings) -> None:
     )
     rows = [(str(n), f"how full is the disk of pc-{n % MACHINES}?") for n in range(100 * DAYS)]
     with closing(Store(settings.agent_dir / "agent.db")) as store:
-        store.run_blocking(lambda database: database.executemany(insert, rows))
+        asyncio.run(store.run(lambda database: database.executemany(insert, rows)))
 
 
 def _timed(work: Callable[[], object]) -> tuple[float, float]:

@@ -18,7 +18,7 @@ from fleet.host.control_node import own_member
 from fleet.models import Machine
 from fleet.settings import CHECKOUT, Settings
 from flows.runtime.hooks import lifecycle_flow
-from flows.runtime.runs import Run, current_run, machines_held
+from flows.runtime.runs import Run, current_run, label_run, machines_held
 from flows.runtime.step import run_step
 from flows.steps.bootstrap_model import serve_model
 from flows.steps.cluster_jobs import on_jobs, redactor
@@ -47,6 +47,7 @@ def bootstrap_agent() -> str:
             "This computer is not a control node, or not a member of its own cluster.",
             remedy="On a control node: muster cluster create",
         )
+    label_run([here.name])  # so that a later success resolves this run's entry in TODO.md
     with machines_held(run, [here], log):
         agent = run_agent(run, here, log)
     return f"{agent} {serve_model(run, here, log)}"

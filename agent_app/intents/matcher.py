@@ -92,7 +92,7 @@ class Matcher:
             actions |= {name: command_action(each) for name, each in lacking.items()}
             compiled[language.code] = with_intents(language, wordings)
         self.actions: Mapping[str, Action] = actions
-        self._languages: Mapping[str, Language] = compiled
+        self._languages: dict[str, Language] = compiled
         self._narrowing = {code: Narrowing(one.intents) for code, one in compiled.items()}
 
     @property

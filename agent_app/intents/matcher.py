@@ -129,7 +129,7 @@ class Matcher:
             return None
         tried = (
             [self._languages[language]]
-            if language in self._languages
+            if language and language in self._languages
             else sorted(self._languages.values(), key=lambda one: one.code != first)
         )
         names = tuple(machines)

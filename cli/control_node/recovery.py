@@ -22,7 +22,7 @@ from clients.cluster.nomad import Nomad
 from clients.cluster.nomad_responses import ALIVE
 from clients.errors import ServiceUnreachable
 from clients.prefect.client import Prefect
-from fleet.backup import recovery, repository
+from fleet.backup import recovery, repository, status
 from fleet.cluster import credentials, servers
 from fleet.errors import BackupFailed, MusterError
 from fleet.host import control_node
@@ -74,6 +74,7 @@ def finish(settings: Settings, done: Restored, step: work.Steps, tell: Tell) -> 
             "muster restore. To begin again with another backup, add --backup ID.",
         ) from error
     is_new_disk = recovery.is_open(settings, "volumes")
+    status.record(settings.home, "backup", None)  # one that was refused meanwhile
     recovery.end(settings)
     return done.model_copy(update={"is_new_disk": is_new_disk})
 

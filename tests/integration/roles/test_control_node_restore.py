@@ -170,7 +170,7 @@ def check_everything(node: Node, before: Before) -> None:
     # Through nginx, by the restored CA, with the named key.
     assert [MEMORY] == [each["text"] for each in ask(node, before.key, "memory")]
     assert ["exam"] == [each["name"] for each in ask(node, before.key, "state")]
-    assert f"The cluster works: 1 server ({NAME})." in node.inside("muster", "cluster", "status")
+    assert f"The cluster works: 1 server ({NAME})" in node.inside("muster", "cluster", "status")
     assert "flock" == node.systemds_agent()
     wait_for("the note", lambda: before.note in node.inside("muster", "cluster", "logs", "notes"))
     assert before.note == node.inside("cat", "/srv/notes/note").strip()

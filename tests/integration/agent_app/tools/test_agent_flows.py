@@ -313,10 +313,8 @@ def test_what_destroys_wants_its_name_and_is_never_retried(stage, tmp_path):
     async def work(made: Flows) -> None:
         run_id = await made.approved("flow_wipe_machine", {"machine": "lab-3"}, typed="lab-3")
         await asyncio.to_thread(stage.set_state, run_id, "COMPLETED")
-        approval = await made.room.asked("retry_run", {"run": run_id})
-        await made.room.approval_queue.approve(approval.id, by="local")
-        done = await made.room.state(approval.id, State.DONE)
-        assert "destroys something" in (done.result or "")
+        with pytest.raises(ToolRefused, match="destroys something"):
+            await made.room.gate.call("retry_run", {"run": run_id}, ME)
         assert "COMPLETED" == (await asyncio.to_thread(stage.run, run_id))["state_type"]
 
     doing(tmp_path, stage, work)

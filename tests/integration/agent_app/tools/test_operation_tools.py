@@ -76,7 +76,8 @@ async def run_of(stage, approval):
 
 async def flow_tools(stage):
     async def look():
-        return {name for name in stage.services.gate.tools if name.startswith("flow_")}
+        names = {name for name in stage.services.gate.tools if name.startswith("flow_")}
+        return "flow_run_playbook" in names and names  # the catalogue's are there from the start
 
     return await until("the deployments' tools", look)
 
@@ -138,9 +139,9 @@ def test_a_denied_machine_is_denied_in_every_form(site, prefect):
         ]:
             with pytest.raises(ToolRefused, match="policy denies"):
                 await gate.call(tool, arguments, ME)
-        assert not {f"flow_{each.replace('-', '_')}" for each in operations()} & await flow_tools(
-            stage
-        )
+        on_machines = [name for name, each in operations().items() if not each.on_cluster]
+        second_names = {f"flow_{name.replace('-', '_')}" for name in on_machines}
+        assert not second_names & await flow_tools(stage)
         await cancel_denied_schedules(stage.services)
         assert [("lab-1",)] == [each.machines for each in await stage.services.prefect.schedules()]
         others = {"machine": "all", "exclude": "db-1", "force": True}

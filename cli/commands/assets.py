@@ -6,12 +6,13 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
+from cli.options import AsJson
+
 if TYPE_CHECKING:
     from fleet.boot.assets import Manifest
 
 app = typer.Typer(help="What PCs boot and install from.", no_args_is_help=True)
 
-AsJson = Annotated[bool, typer.Option("--json", help="Print JSON, for scripts.")]
 _MEBIBYTE = 1 << 20
 
 

@@ -11,8 +11,8 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from cli.commands.operations import AsJson
 from cli.groups import Group
+from cli.options import AsJson
 
 if TYPE_CHECKING:
     from fleet.backup.repository import Repository

@@ -1,8 +1,8 @@
 """`./muster ca`: the certificate authority for the API's HTTPS certificate."""
 
-from typing import Annotated
-
 import typer
+
+from cli.options import AsJson
 
 app = typer.Typer(help="The certificate authority for the API's HTTPS.", no_args_is_help=True)
 
@@ -14,7 +14,7 @@ def certificates() -> None:
 
 @app.command("show")
 def show(
-    as_json: Annotated[bool, typer.Option("--json", help="Print JSON, for scripts.")] = False,
+    as_json: AsJson = False,
 ) -> None:
     """Show the CA that machines trust, and when the server's certificate expires."""
     from cli.output.render import print_json, print_table

@@ -7,11 +7,10 @@ from typing import Annotated
 import typer
 
 from cli.commands import cluster_jobs
+from cli.options import AsJson
 
 app = typer.Typer(help="One cluster of machines: its servers and its jobs.", no_args_is_help=True)
 app.add_typer(cluster_jobs.app)
-
-AsJson = Annotated[bool, typer.Option("--json", help="Print JSON, for scripts.")]
 
 
 @app.command("create")

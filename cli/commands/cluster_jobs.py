@@ -5,6 +5,7 @@ from typing import Annotated
 import typer
 
 from cli.commands import cluster_open
+from cli.options import AsJson
 
 app = typer.Typer()
 app.add_typer(cluster_open.app)
@@ -21,7 +22,7 @@ def jobs(
         ),
     ] = None,
     stopped: Annotated[bool, typer.Option("--all", help="Also list stopped jobs.")] = False,
-    as_json: Annotated[bool, typer.Option("--json", help="Print JSON, for scripts.")] = False,
+    as_json: AsJson = False,
 ) -> None:
     """Show what runs on the cluster, on which machines and at which addresses."""
     from cli.output.render import print_json, print_table

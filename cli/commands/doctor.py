@@ -4,6 +4,8 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
+from cli.options import AsJson
+
 if TYPE_CHECKING:
     from netboot.doctor.model import Finding
 
@@ -20,7 +22,7 @@ def doctor(
             help="Look for DHCP servers on this interface (as root; takes no lease).",
         ),
     ] = None,
-    as_json: Annotated[bool, typer.Option("--json", help="Print JSON, for scripts.")] = False,
+    as_json: AsJson = False,
 ) -> None:
     """Explain why a PC did not boot and what to do. If no PC is given, check this host.
 

@@ -4,12 +4,14 @@ from typing import Annotated
 
 import typer
 
+from cli.options import AsJson
+
 
 def env(
     close: Annotated[
         bool, typer.Option("--close", help="Close the connection that an earlier call opened.")
     ] = False,
-    as_json: Annotated[bool, typer.Option("--json", help="Print JSON, for scripts.")] = False,
+    as_json: AsJson = False,
 ) -> None:
     """Print the cluster's addresses and tokens for your shell: eval "$(muster env)".
 

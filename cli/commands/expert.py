@@ -6,6 +6,8 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
+from cli.options import AsJson
+
 if TYPE_CHECKING:
     from cli.output.progress import Reporter
     from fleet.local_expert import LocalExpertStatus
@@ -14,8 +16,6 @@ if TYPE_CHECKING:
 app = typer.Typer(help="Language models: on this host, and on the cluster.", no_args_is_help=True)
 
 plans = typer.Typer(help="Show what Muster would do, and change nothing.", no_args_is_help=True)
-
-AsJson = Annotated[bool, typer.Option("--json", help="Print JSON, for scripts.")]
 
 
 @app.callback()

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from cli.groups import Group
+from cli.options import AsJson
 
 if TYPE_CHECKING:
     from clients.prefect.client import Prefect
@@ -23,7 +24,6 @@ JobId = Annotated[
         help="The job's id or its first characters; or a machine's name, for its newest job.",
     ),
 ]
-AsJson = Annotated[bool, typer.Option("--json", help="Print JSON, for scripts.")]
 
 _SHORT = 8
 

@@ -4,10 +4,11 @@ from typing import TYPE_CHECKING, Annotated, Literal
 
 import typer
 
+from cli.options import AsJson
+
 if TYPE_CHECKING:
     from fleet.settings import Settings
 
-AsJson = Annotated[bool, typer.Option("--json", help="Print JSON, for scripts.")]
 
 app = typer.Typer(help="Keys for the API and for the agent.", no_args_is_help=True)
 

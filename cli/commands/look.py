@@ -2,7 +2,7 @@
 
 import inspect
 from collections.abc import Callable
-from typing import Annotated, Any
+from typing import Any
 
 import typer
 
@@ -10,11 +10,11 @@ from catalogue.entries import facts
 from catalogue.fact import Fact
 from cli.commands.operations import Exclude, On, arguments_in, keyword, signature_of
 from cli.groups import Group
+from cli.options import AsJson
 
 app = typer.Typer(
     cls=Group, help="Look at machines, without changing anything.", no_args_is_help=True
 )
-AsJson = Annotated[bool, typer.Option("--json", help="Print JSON, for scripts.")]
 
 
 def _command_of(fact: Fact) -> Callable[..., None]:

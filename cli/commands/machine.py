@@ -7,6 +7,7 @@ import typer
 
 from cli.commands import machine_install
 from cli.groups import Group
+from cli.options import AsJson
 
 if TYPE_CHECKING:
     from fleet.hardware import Hardware
@@ -22,7 +23,6 @@ app = typer.Typer(
 app.add_typer(machine_install.app)
 
 Reference = Annotated[str, typer.Argument(metavar="MACHINE", help="The machine's name or id.")]
-AsJson = Annotated[bool, typer.Option("--json", help="Print JSON, for scripts.")]
 
 
 @app.command("list")

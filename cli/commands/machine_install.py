@@ -6,6 +6,8 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
+from cli.options import AsJson
+
 if TYPE_CHECKING:
     from fleet.hardware import Disk
     from fleet.models import DiskSelector, Grant, Machine
@@ -13,7 +15,6 @@ if TYPE_CHECKING:
 app = typer.Typer()
 
 Reference = Annotated[str, typer.Argument(metavar="MACHINE", help="The machine's name or id.")]
-AsJson = Annotated[bool, typer.Option("--json", help="Print JSON, for scripts.")]
 
 _BY = "the command line"
 

@@ -12,6 +12,7 @@ from catalogue.entries import operations
 from catalogue.operation import Operation
 from catalogue.parameters import REQUIRED, Parameter
 from cli.groups import Group
+from cli.options import AsJson
 from fleet.errors import MusterError
 
 _SELECTION = "Names, groups, labels (rack=attic) or all."
@@ -27,7 +28,6 @@ Yes = Annotated[bool, typer.Option("--yes", "-y", help="Do not ask.")]
 Force = Annotated[
     bool, typer.Option("--force", help="With --yes: accept the losses that the preview names.")
 ]
-AsJson = Annotated[bool, typer.Option("--json", help="Print JSON, for scripts.")]
 _FLAGS = {"plan": Plan, "yes": Yes, "force": Force, "as_json": AsJson}
 
 

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from cli.commands.backup import Kit
-from cli.commands.operations import AsJson
+from cli.options import AsJson
 
 if TYPE_CHECKING:
     from fleet.settings import Settings

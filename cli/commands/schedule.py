@@ -5,8 +5,8 @@ from typing import Annotated
 
 import typer
 
-from cli.commands.operations import AsJson
 from cli.groups import Group
+from cli.options import AsJson
 
 app = typer.Typer(
     cls=Group,

@@ -1,7 +1,9 @@
-"""Options that many commands have."""
+"""Options and arguments that several commands have."""
 
 from typing import Annotated
 
 import typer
 
 AsJson = Annotated[bool, typer.Option("--json", help="Print JSON, for scripts.")]
+Yes = Annotated[bool, typer.Option("--yes", help="Do not ask.")]
+Reference = Annotated[str, typer.Argument(metavar="MACHINE", help="The machine's name or id.")]

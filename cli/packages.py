@@ -8,6 +8,7 @@ from cli.output.next_command import UP, UpFailed, as_root
 from cli.output.progress import Reporter
 from fleet.errors import SetupFailed
 from lab.packages import install_packages, missing_packages
+from tasks.llama_cpp.toolchain import DEBIAN_PACKAGES, find_toolchain
 
 # Ansible connects with ssh.
 CONTROL_PLANE = ("openssh-client",)
@@ -46,6 +47,15 @@ def ensure_packages(wanted: Sequence[str], reporter: Reporter) -> None:
 def ensure_assets_packages(reporter: Reporter) -> None:
     """Install the Debian packages needed to build the assets. Raises SetupFailed."""
     ensure_packages(ASSETS if os.geteuid() != 0 else ASSETS_AS_ROOT, reporter)
+
+
+def ensure_toolchain(reporter: Reporter) -> None:
+    """Install compiler, cmake and ninja as root on Debian; elsewhere do nothing.
+
+    Elsewhere, the build reports missing tools. Raises SetupFailed with the end of apt's output.
+    """
+    if find_toolchain() is None and os.geteuid() == 0:
+        ensure_packages(DEBIAN_PACKAGES, reporter)
 
 
 def offer_packages(wanted: Sequence[str], reporter: Reporter) -> None:

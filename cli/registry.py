@@ -1,19 +1,20 @@
-"""Open settings and registry for a command."""
+"""Open settings, registry and Prefect for a command. Importing this module is cheap."""
+
+from __future__ import annotations
 
 import os
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 from typing import TYPE_CHECKING, TypeVar
 
-from cli.up.claim import holder
-from fleet.backup.contents import refuse_unfinished_restore
 from fleet.errors import SetupFailed
-from fleet.registry.database import Registry, open_registry
-from fleet.settings import Settings, load_settings
 
 if TYPE_CHECKING:
     from clients.cluster.nomad_jobs import Jobs
+    from clients.prefect.client import Prefect
     from fleet.models import Machine
+    from fleet.registry.database import Registry
+    from fleet.settings import Settings
 
 T = TypeVar("T")
 
@@ -23,6 +24,9 @@ def settings() -> Settings:
 
     A running `up`'s addresses take precedence, since its options may have changed them.
     """
+    from cli.up.claim import holder
+    from fleet.settings import load_settings
+
     loaded = load_settings()
     running = holder(loaded)
     if running is None:
@@ -44,17 +48,24 @@ def settings_for_machines() -> Settings:
 @contextmanager
 def registry(loaded: Settings | None = None) -> Iterator[Registry]:
     """Open the registry and close it at the end. Raises SetupFailed."""
+    from fleet.backup.contents import refuse_unfinished_restore
+    from fleet.registry.database import open_registry
+
     chosen = loaded or settings()
     _check_home(chosen)
     refuse_unfinished_restore(chosen)
-    opened = open_registry(chosen.registry_url)
-    try:
+    with closing(open_registry(chosen.registry_url)) as opened:
         yield opened
-    finally:
-        opened.close()
 
 
-def known_machines(loaded: Settings) -> "list[Machine]":
+def open_prefect(loaded: Settings) -> closing[Prefect]:
+    """A client of Prefect, for a `with` statement."""
+    from clients.prefect.client import Prefect
+
+    return closing(Prefect(loaded))
+
+
+def known_machines(loaded: Settings) -> list[Machine]:
     """Return all machines that are not retired, sorted by name."""
     from fleet.host.inventory_groups import with_inventory_groups
     from fleet.registry import machines
@@ -64,7 +75,14 @@ def known_machines(loaded: Settings) -> "list[Machine]":
     return with_inventory_groups(loaded, found)
 
 
-def on_jobs(loaded: Settings, work: "Callable[[Jobs], T]") -> T:
+def cluster_members(loaded: Settings) -> list[Machine]:
+    """Return the machines that belong to the cluster."""
+    from fleet.cluster import servers
+
+    return servers.members(known_machines(loaded))
+
+
+def on_jobs(loaded: Settings, work: Callable[[Jobs], T]) -> T:
     """Call `work` with the client for the cluster's Nomad jobs."""
     from clients.cluster import workload
 

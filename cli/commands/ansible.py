@@ -8,6 +8,7 @@ from typing import Annotated
 import typer
 
 from fleet.configuration.product import PRODUCT, playbook_path
+from fleet.errors import InvalidRequest
 
 _WITH_INVENTORY = frozenset({"playbook", "inventory", "console"})
 CONTEXT = {"ignore_unknown_options": True, "allow_extra_args": True, "help_option_names": []}
@@ -28,7 +29,6 @@ def ansible(
         return
     from fleet.configuration.inventory_files import check_inventories
     from fleet.configuration.site import ansible_environment, inventories
-    from fleet.errors import InvalidRequest
     from fleet.settings import load_settings
 
     settings = load_settings()

@@ -1,12 +1,13 @@
 """`./muster assets`: the boot files and the frozen mirror."""
 
-from contextlib import closing
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
 import typer
 
 from cli.options import AsJson
+from cli.output.render import print_json, print_table
+from cli.registry import open_prefect, settings
 
 if TYPE_CHECKING:
     from fleet.boot.assets import Manifest
@@ -14,11 +15,6 @@ if TYPE_CHECKING:
 app = typer.Typer(help="What PCs boot and install from.", no_args_is_help=True)
 
 _MEBIBYTE = 1 << 20
-
-
-@app.callback()
-def assets() -> None:
-    """Manage the boot files and the package mirror that PCs install from."""
 
 
 @app.command("build")
@@ -33,11 +29,9 @@ def build(
     Otherwise the build runs directly. Nothing is built if the assets are current.
     """
     from cli.commands.assets_build import build_by_flow, build_here
-    from cli.registry import settings
-    from clients.prefect.client import Prefect
 
     loaded = settings()
-    with closing(Prefect(loaded)) as prefect:
+    with open_prefect(loaded) as prefect:
         is_up = prefect.healthy()
     if here or not is_up:
         build_here(loaded)
@@ -48,8 +42,6 @@ def build(
 @app.command("list")
 def list_versions(as_json: AsJson = False) -> None:
     """List the boot asset versions on disk, newest first."""
-    from cli.output.render import print_json, print_table
-    from cli.registry import settings
     from fleet.boot import assets as layout
 
     loaded = settings()
@@ -82,8 +74,6 @@ def check(
     as_json: AsJson = False,
 ) -> None:
     """Verify a boot asset version's files against its manifest; exit with 1 on a problem."""
-    from cli.output.render import print_json
-    from cli.registry import settings
     from fleet.boot import assets as layout
     from tasks.assets.asset_versions import require_present
 
@@ -116,7 +106,6 @@ def rollback(
 ) -> None:
     """Verify and serve another boot asset version, older or newer than the live one."""
     from cli.commands.assets_build import note
-    from cli.registry import settings
     from tasks.assets import asset_versions
 
     loaded = settings()
@@ -137,7 +126,6 @@ def export(
 ) -> None:
     """Export a boot asset version to one file, for a site without Internet."""
     from cli.output.progress import Reporter
-    from cli.registry import settings
     from fleet.boot.assets import AssetsUnusable, live_id, read_manifest, version_dir
     from tasks.assets.asset_transfer import export_version, fingerprint_of
 
@@ -162,7 +150,6 @@ def import_file(
     """Import an exported boot asset version, verify every file, and make it live."""
     from cli.commands.assets_build import note
     from cli.output.progress import Reporter
-    from cli.registry import settings
     from tasks.assets.asset_transfer import fingerprint_of, import_version
 
     loaded = settings()
@@ -191,8 +178,6 @@ def pin(
 
     from cli.commands.assets_build import note
     from cli.output.progress import Reporter
-    from cli.output.render import print_json, print_table
-    from cli.registry import settings
     from tasks.assets.asset_pins import accept as accept_pins
     from tasks.assets.netboot_build import find_unpinned
 

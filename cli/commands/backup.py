@@ -13,6 +13,10 @@ import typer
 
 from cli.groups import Group
 from cli.options import AsJson
+from cli.output.render import print_json, print_result, print_table
+from cli.output.steps import shown_steps
+from cli.registry import known_machines, registry, settings_for_machines
+from fleet.errors import InvalidRequest, MusterError
 
 if TYPE_CHECKING:
     from fleet.backup.repository import Repository
@@ -50,9 +54,7 @@ def setup(
     backup every night and checks the newest one every week.
     """
     from cli.output.progress import Reporter, open_console
-    from cli.output.render import print_json
     from cli.packages import ensure_packages
-    from cli.registry import settings_for_machines
     from fleet.backup.repository import own_kit
     from fleet.configuration.values import restic_address
     from fleet.host import privileges
@@ -81,9 +83,6 @@ def setup(
 @app.command("now")
 def now(as_json: AsJson = False) -> None:
     """Back up Muster and jobs' volumes, and delete old backups. Muster may be running."""
-    from cli.output.render import print_json
-    from cli.registry import settings_for_machines
-
     saved, volumes = _save(settings_for_machines(), as_json=as_json)
     if as_json:
         print_json(saved.model_dump() | {"volumes": volumes})
@@ -94,8 +93,6 @@ def now(as_json: AsJson = False) -> None:
 @app.command("list")
 def list_backups(kit: Kit = None, as_json: AsJson = False) -> None:
     """List the backups in the repository, oldest first."""
-    from cli.output.render import print_json, print_table
-    from cli.registry import settings_for_machines
     from fleet.backup.repository import read_kit, repository_of
     from tasks.backup import timer_files
     from tasks.backup.restic import Restic
@@ -117,22 +114,15 @@ def list_backups(kit: Kit = None, as_json: AsJson = False) -> None:
 @app.command("check")
 def check(as_json: AsJson = False) -> None:
     """Check the repository, read the newest backup back, and open its databases."""
-    from cli.output.render import print_json
-    from cli.output.steps import shown_steps
-    from cli.registry import settings_for_machines
     from tasks.backup import fetch
 
     loaded = settings_for_machines()
     with _failure_recorded(loaded, "check"):
         checked = fetch.check(loaded, shown_steps(as_json=as_json))
-    if as_json:
-        print_json(checked)
-    else:
-        typer.echo(checked.sentence())
+    print_result(checked, checked.sentence(), as_json)
 
 
 def _save(settings: "Settings", *, as_json: bool) -> "tuple[Saved, list[Outcome]]":
-    from cli.output.steps import shown_steps
     from tasks.backup.save import save
     from tasks.volumes.backup import save_volumes
 
@@ -152,7 +142,6 @@ def _save(settings: "Settings", *, as_json: bool) -> "tuple[Saved, list[Outcome]
 def _failure_recorded(settings: "Settings", work: str) -> Iterator[None]:
     """Pass a failure on to `muster status`: cron may have run the command, with nobody watching."""
     from fleet.backup import repository, status
-    from fleet.errors import MusterError
 
     try:
         yield
@@ -168,7 +157,6 @@ def _chosen(
 ) -> "Repository":
     """The repository that the arguments or the settings name, else one on a proposed machine."""
     from fleet.backup.repository import repository_of
-    from fleet.errors import InvalidRequest
     from tasks.backup.setup import at_address
 
     if settings.backup_repository is not None:
@@ -188,7 +176,6 @@ def _chosen(
 def _refuse_read_only_folder(settings: "Settings", repository: "Repository") -> None:
     """On a control node, this command could write where the nightly run cannot."""
     from fleet.backup.repository import is_read_only
-    from fleet.errors import InvalidRequest
 
     if is_read_only(settings, repository):
         raise InvalidRequest(
@@ -200,7 +187,6 @@ def _refuse_read_only_folder(settings: "Settings", repository: "Repository") -> 
 def _on_machine(settings: "Settings", name: str | None, *, yes: bool) -> "Repository":
     """Give a machine the account that stores backups."""
     from cli.flow_run import RUN_PLAYBOOK, run_to_end
-    from cli.registry import known_machines, registry
     from fleet.host.addresses import own_addresses
     from fleet.registry import machines
     from tasks.backup import setup

@@ -1,15 +1,14 @@
 """`./muster ca`: the certificate authority for the API's HTTPS certificate."""
 
+from datetime import UTC, datetime
+
 import typer
 
 from cli.options import AsJson
+from cli.output.render import print_json, print_table
+from fleet.errors import SetupFailed
 
 app = typer.Typer(help="The certificate authority for the API's HTTPS.", no_args_is_help=True)
-
-
-@app.callback()
-def certificates() -> None:
-    """The certificate authority for the API's HTTPS."""
 
 
 @app.command("show")
@@ -17,8 +16,6 @@ def show(
     as_json: AsJson = False,
 ) -> None:
     """Show the CA that machines trust, and when the server's certificate expires."""
-    from cli.output.render import print_json, print_table
-    from fleet.errors import SetupFailed
     from fleet.pki.authority import authority_of, read_facts
     from fleet.settings import load_settings
 
@@ -52,7 +49,6 @@ def show(
 @app.command("issue")
 def issue() -> None:
     """Create missing certificates, and renew the server's certificate if it is due."""
-    from datetime import UTC, datetime
 
     from fleet.pki.authority import authority_of, ensure, server_names
     from fleet.settings import load_settings

@@ -5,6 +5,8 @@ from typing import Annotated
 
 import typer
 
+from cli.registry import settings
+
 
 def chat(
     text: Annotated[
@@ -32,7 +34,6 @@ def chat(
     from cli.chat.link import Link
     from cli.chat.session import ChatSession
     from cli.laboratory.passed_on import pass_on
-    from cli.registry import settings
 
     loaded = settings()
     if url is None and key_file is None:

@@ -1,13 +1,18 @@
 """`./muster cluster`: create and manage the Nomad/Consul cluster."""
 
+import re
 from contextlib import nullcontext
+from functools import partial
 from pathlib import Path
 from typing import Annotated
 
 import typer
 
 from cli.commands import cluster_jobs
-from cli.options import AsJson
+from cli.options import AsJson, Yes
+from cli.output.render import print_json, print_table
+from cli.registry import cluster_members, known_machines, settings_for_machines
+from fleet.errors import InvalidRequest, SetupFailed
 
 app = typer.Typer(help="One cluster of machines: its servers and its jobs.", no_args_is_help=True)
 app.add_typer(cluster_jobs.app)
@@ -21,7 +26,7 @@ def create(
             help="How many servers: 1, 3 or 5. As many as fit if left out.", show_default=False
         ),
     ] = None,
-    yes: Annotated[bool, typer.Option("--yes", help="Do not ask.")] = False,
+    yes: Yes = False,
     plan: Annotated[
         bool, typer.Option("--plan", help="Show the choice, and change nothing.")
     ] = False,
@@ -39,8 +44,6 @@ def create(
 
     from cli.flow_run import BUILD_CLUSTER, run_to_end
     from cli.laboratory.fallback_repository import NOTICE
-    from cli.output.render import print_json
-    from cli.registry import known_machines, settings_for_machines
     from clients.cluster.connection import present
     from fleet.cluster import servers as cluster
     from lab.store import fallback_folder
@@ -69,15 +72,11 @@ def status(as_json: AsJson = False) -> None:
     """Show the cluster's status and any remedies; the exit code is 1 if something is wrong."""
     import asyncio
 
-    from cli.output.render import print_json, print_table
-    from cli.registry import known_machines, settings_for_machines
     from clients.cluster.connection import read_status
     from fleet.cluster import credentials
-    from fleet.cluster import servers as cluster
-    from fleet.errors import SetupFailed
 
     loaded = settings_for_machines()
-    members, is_formed = cluster.members(known_machines(loaded)), credentials.is_formed(loaded)
+    members, is_formed = cluster_members(loaded), credentials.is_formed(loaded)
     if members and not is_formed and not as_json:
         raise SetupFailed(
             "The cluster is incomplete: creating or recovering it has not finished.",
@@ -103,7 +102,6 @@ def status(as_json: AsJson = False) -> None:
 def agent() -> None:
     """Run this control node's agent as a job of the cluster. This also runs after each update."""
     from cli.flow_run import BOOTSTRAP_AGENT, run_to_end
-    from cli.registry import settings_for_machines
 
     run_to_end(settings_for_machines(), BOOTSTRAP_AGENT, {})
 
@@ -112,14 +110,13 @@ def agent() -> None:
 def check() -> None:
     """Repair the cluster and list remaining problems in TODO.md. This also runs hourly."""
     from cli.flow_run import CHECK_CLUSTER, run_to_end
-    from cli.registry import settings_for_machines
 
     run_to_end(settings_for_machines(), CHECK_CLUSTER, {})
 
 
 @app.command("recover")
 def recover(
-    yes: Annotated[bool, typer.Option("--yes", help="Do not ask.")] = False,
+    yes: Yes = False,
 ) -> None:
     """Recover the cluster after it lost its quorum, or all addresses changed.
 
@@ -130,7 +127,6 @@ def recover(
     import asyncio
 
     from cli.flow_run import RECOVER_CLUSTER, run_to_end
-    from cli.registry import known_machines, settings_for_machines
     from clients.cluster.recovery import survivors
 
     loaded = settings_for_machines()
@@ -150,7 +146,7 @@ def upgrade(
     plan: Annotated[
         bool, typer.Option("--plan", help="Show the steps, and change nothing.")
     ] = False,
-    yes: Annotated[bool, typer.Option("--yes", help="Do not ask.")] = False,
+    yes: Yes = False,
     as_json: Annotated[
         bool, typer.Option("--json", help="Print the steps as JSON; the log goes to stderr.")
     ] = False,
@@ -160,22 +156,16 @@ def upgrade(
     Jobs keep running. Without a version, both programs go to the inventory's version, or else to
     the newest, by the steps that HashiCorp requires. After an interruption, run it again.
     """
-    import re
-    from functools import partial
 
     from cli.flow_run import UPGRADE_CLUSTER, run_to_end
-    from cli.output.render import print_json
-    from cli.registry import known_machines, settings_for_machines
-    from fleet.cluster import servers as cluster
     from fleet.cluster import upgrades
     from fleet.cluster.plan_digest import DIGEST_ARTIFACT
-    from fleet.errors import InvalidRequest
 
     for version in (nomad, consul):
         if version is not None and not re.fullmatch(upgrades.VERSION, version):
             raise InvalidRequest(f"{version[:40]!r} is not a version.", remedy="Write it as X.Y.Z.")
     loaded, wanted = settings_for_machines(), {"nomad": nomad, "consul": consul}
-    if not cluster.members(known_machines(loaded)):
+    if not cluster_members(loaded):
         raise InvalidRequest("There is no cluster.", remedy="Make one: muster cluster create")
     run = partial(run_to_end, loaded, UPGRADE_CLUSTER, tell=partial(typer.echo, err=as_json))
     # A mistyped version must fail in the preview, which leaves no entry in TODO.md.
@@ -197,9 +187,7 @@ def backup(
     """Back up the cluster's jobs, variables, settings and tokens to an encrypted file."""
     import asyncio
 
-    from cli.registry import known_machines, settings_for_machines
     from clients.cluster.backups import save
-    from fleet.cluster import servers as cluster
     from fleet.host import privileges
     from fleet.pki import encryption
 
@@ -207,7 +195,7 @@ def backup(
     privileges.drop()
     loaded = settings_for_machines()
     with privileges.writable(file) as target:
-        asyncio.run(save(loaded, cluster.members(known_machines(loaded)), target))
+        asyncio.run(save(loaded, cluster_members(loaded), target))
     typer.echo(f"Written: {file}")
     typer.echo(f"Only this key opens it, so keep a copy elsewhere: {encryption.backup_key(loaded)}")
 
@@ -219,7 +207,7 @@ def restore(
         Path | None,
         typer.Option(help="The key that opens it; this home's if left out.", show_default=False),
     ] = None,
-    yes: Annotated[bool, typer.Option("--yes", help="Do not ask.")] = False,
+    yes: Yes = False,
 ) -> None:
     """Replace the cluster's jobs, variables, settings and tokens with a backup.
 
@@ -228,16 +216,14 @@ def restore(
     """
     import asyncio
 
-    from cli.registry import known_machines, settings_for_machines
     from clients.cluster import backups
-    from fleet.cluster import servers as cluster
     from fleet.host import privileges
 
     file, key = file.absolute(), key and key.absolute()
     privileges.drop()
     loaded = settings_for_machines()
     if yes or typer.confirm("Replace what the cluster knows now?"):
-        members = cluster.members(known_machines(loaded))
+        members = cluster_members(loaded)
         with (
             privileges.readable(file) as source,
             privileges.readable(key) if key else nullcontext() as opener,

@@ -1,11 +1,14 @@
 """The `muster cluster` commands that show jobs."""
 
+from contextlib import suppress
 from typing import Annotated
 
 import typer
 
 from cli.commands import cluster_open
 from cli.options import AsJson
+from cli.output.render import print_json, print_table
+from cli.registry import known_machines, on_jobs, settings_for_machines
 
 app = typer.Typer()
 app.add_typer(cluster_open.app)
@@ -25,9 +28,6 @@ def jobs(
     as_json: AsJson = False,
 ) -> None:
     """Show what runs on the cluster, on which machines and at which addresses."""
-    from cli.output.render import print_json, print_table
-    from cli.registry import on_jobs, settings_for_machines
-
     loaded = settings_for_machines()
     if name:
         report = on_jobs(loaded, lambda jobs: jobs.report(name))
@@ -66,11 +66,8 @@ def logs(
 ) -> None:
     """Show what a job writes to stdout and stderr, on all its machines."""
     import asyncio
-    from contextlib import suppress
 
     from cli.output.job_logs import follow_logs, print_logs
-    from cli.output.render import print_json
-    from cli.registry import known_machines, settings_for_machines
     from clients.cluster.connection import on_nomad
     from clients.cluster.nomad_logs import LogReader
     from fleet.cluster.job_history import history_of

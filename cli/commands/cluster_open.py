@@ -1,8 +1,11 @@
 """`muster cluster open`: a job, or Nomad's or Consul's UI, in the browser."""
 
+from contextlib import suppress
 from typing import Annotated
 
 import typer
+
+from cli.registry import known_machines, settings_for_machines
 
 app = typer.Typer()
 
@@ -34,10 +37,8 @@ def open_in_browser(
     over SSH until Ctrl-C.
     """
     import asyncio
-    from contextlib import suppress
 
     from cli import cluster_browser
-    from cli.registry import known_machines, settings_for_machines
 
     loaded = settings_for_machines()
     target = asyncio.run(cluster_browser.find(loaded, known_machines(loaded), name, port, machine))

@@ -5,6 +5,8 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from cli.options import AsJson
+from cli.output.render import print_json
+from cli.registry import registry, settings
 
 if TYPE_CHECKING:
     from netboot.doctor.model import Finding
@@ -29,8 +31,6 @@ def doctor(
     The doctor checks the logs of dnsmasq and nginx, the registry, the boot files and the frozen
     mirror. The exit code is 1 if something keeps the PC from booting.
     """
-    from cli.output.render import print_json
-    from cli.registry import registry, settings
     from netboot.doctor.model import Severity
     from netboot.doctor.observe import observe, observe_host
     from netboot.doctor.rules import diagnose, diagnose_host

@@ -1,10 +1,13 @@
 """`./muster env`: let the tools `consul` and `nomad` reach the cluster from this shell."""
 
+import shlex
 from typing import Annotated
 
 import typer
 
 from cli.options import AsJson
+from cli.output.render import print_json
+from cli.registry import known_machines, settings_for_machines
 
 
 def env(
@@ -19,10 +22,7 @@ def env(
     full access, so keep them secret.
     """
     import asyncio
-    import shlex
 
-    from cli.output.render import print_json
-    from cli.registry import known_machines, settings_for_machines
     from clients.cluster.connection import ports
     from clients.ssh import tunnel
     from fleet.cluster import credentials

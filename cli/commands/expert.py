@@ -6,7 +6,10 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from cli.options import AsJson
+from cli.options import AsJson, Yes
+from cli.output.render import print_json, print_result, print_table
+from cli.registry import settings, settings_for_machines
+from fleet.errors import InvalidRequest
 
 if TYPE_CHECKING:
     from cli.output.progress import Reporter
@@ -18,27 +21,20 @@ app = typer.Typer(help="Language models: on this host, and on the cluster.", no_
 plans = typer.Typer(help="Show what Muster would do, and change nothing.", no_args_is_help=True)
 
 
-@app.callback()
-def experts() -> None:
-    """Language models: on this host, and on the cluster."""
-
-
 @app.command("list")
 def list_models(as_json: AsJson = False) -> None:
     """List the models that this host can serve, and the local model server's status."""
-    from cli.output.render import print_json, print_table
-    from cli.registry import settings as load
     from fleet.local_expert import read_status
     from tasks.models.model_choice import gigabytes
     from tasks.models.model_files import is_fetched
     from tasks.models.own_models import known_models
 
-    settings = load()
-    models, status = known_models(settings), read_status(settings.home)
+    loaded = settings()
+    models, status = known_models(loaded), read_status(loaded.home)
     if as_json:
         rows = [
             model.model_dump(mode="json", exclude={"parts", "weights"})
-            | {"size": model.bytes, "fetched": is_fetched(settings, model)}
+            | {"size": model.bytes, "fetched": is_fetched(loaded, model)}
             for model in models
         ]
         print_json({"models": rows, "local_expert": status})
@@ -54,12 +50,12 @@ def list_models(as_json: AsJson = False) -> None:
                 gigabytes(model.memory),
                 _yes(model.tools),
                 model.licence,
-                _yes(is_fetched(settings, model)),
+                _yes(is_fetched(loaded, model)),
             )
             for model in models
         ],
     )
-    typer.echo(f"\nlocal expert: {_describe(status, started=settings.local_expert)}")
+    typer.echo(f"\nlocal expert: {_describe(status, started=loaded.local_expert)}")
     if status is not None and status.why:
         typer.echo(status.why)
 
@@ -77,7 +73,7 @@ def place(
         int | None,
         typer.Option(help="How many machines serve --model together.", show_default=False),
     ] = None,
-    yes: Annotated[bool, typer.Option("--yes", help="Do not ask.")] = False,
+    yes: Yes = False,
 ) -> None:
     """Serve the best language model that fits on each machine of the cluster.
 
@@ -85,7 +81,6 @@ def place(
     again after machines were added.
     """
     from cli.flow_run import PLACE_EXPERTS, run_to_end
-    from cli.registry import settings_for_machines
     from fleet.cluster.plan_digest import DIGEST_ARTIFACT
 
     loaded, wanted = settings_for_machines(), {"model": model, "over": over}
@@ -94,11 +89,6 @@ def place(
         wanted["digest"] = preview[DIGEST_ARTIFACT]
     if not plan and (yes or typer.confirm("Do this?")):
         run_to_end(loaded, PLACE_EXPERTS, wanted)
-
-
-@plans.callback()
-def plan_something() -> None:
-    """Show what Muster would do, and change nothing."""
 
 
 @plans.command("experts")
@@ -115,26 +105,24 @@ def use(
 
     If `up` is running, it fetches the model and switches to it without losing a conversation.
     """
-    from cli.registry import settings as load
-    from fleet.errors import InvalidRequest
     from fleet.local_expert import choose_model, read_status
     from tasks.models.model_choice import gigabytes
     from tasks.models.own_models import offers, wanted
 
-    settings = load()
-    if settings.local_expert_model != "auto":
+    loaded = settings()
+    if loaded.local_expert_model != "auto":
         raise InvalidRequest(
             f"The setting MUSTER_LOCAL_EXPERT_MODEL already selects the model "
-            f"{settings.local_expert_model}.",
+            f"{loaded.local_expert_model}.",
             remedy="Change that setting, or remove it and run this command again.",
         )
-    choose_model(settings.home, name, offers(settings))
-    choice = wanted(settings)
-    offer = next(offer for offer in offers(settings) if offer.name == choice.model.name)
+    choose_model(loaded.home, name, offers(loaded))
+    choice = wanted(loaded)
+    offer = next(offer for offer in offers(loaded) if offer.name == choice.model.name)
     typer.echo(choice.why)
     if not offer.fetched:
         typer.echo(f"Its download is {gigabytes(choice.model.download_bytes)}.")
-    if read_status(settings.home) is None:
+    if read_status(loaded.home) is None:
         typer.echo("The next `./muster up` fetches and serves it.")
 
 
@@ -149,12 +137,11 @@ def add(
     ] = "",
 ) -> None:
     """Add your own model to the catalogue, from the Internet or from a file."""
-    from cli.registry import settings as load
     from tasks.models import own_models
 
-    settings = load()
+    loaded = settings()
     with _progress(_reporter(), name or "model") as progress:
-        model = own_models.add(settings, source, progress, name=name, digest=sha256.lower())
+        model = own_models.add(loaded, source, progress, name=name, digest=sha256.lower())
     typer.echo(f"{model.name} is in the list (SHA-256 {model.sha256}).")
     typer.echo(f"Serve it: ./muster expert use {model.name}")
 
@@ -162,16 +149,15 @@ def add(
 @app.command("build")
 def build(as_json: AsJson = False) -> None:
     """Build llama.cpp if this host has no build yet, and print its path."""
-    from cli.registry import settings as load
-    from cli.toolchain import ensure_toolchain
+    from cli.packages import ensure_toolchain
     from tasks.llama_cpp import build_cache
 
-    settings = load()
+    loaded = settings()
     reporter = _reporter()
     ensure_toolchain(reporter)
     with _progress(reporter, "llama.cpp") as progress:
-        server = build_cache.build(settings, progress)
-    _print_path("server", str(server), as_json)
+        server = build_cache.build(loaded, progress)
+    print_result({"server": server}, str(server), as_json)
 
 
 @app.command("fetch")
@@ -182,17 +168,16 @@ def fetch(
     as_json: AsJson = False,
 ) -> None:
     """Fetch a model if it is not in the cache, verify it, and print its path."""
-    from cli.registry import settings as load
     from tasks.models import model_files, own_models
 
-    settings = load()
+    loaded = settings()
     if name:
-        model = model_files.find_model(name, own_models.known_models(settings))
+        model = model_files.find_model(name, own_models.known_models(loaded))
     else:
-        model = own_models.wanted(settings).model
+        model = own_models.wanted(loaded).model
     with _progress(_reporter(), model.name) as progress:
-        path = model_files.fetch(settings, model, progress)
-    _print_path("model", str(path), as_json)
+        path = model_files.fetch(loaded, model, progress)
+    print_result({"model": path}, str(path), as_json)
 
 
 def _reporter() -> "Reporter":
@@ -208,15 +193,6 @@ def _reporter() -> "Reporter":
 def _progress(reporter: "Reporter", what: str) -> "Iterator[Progress]":
     with reporter.step(what) as step:
         yield lambda text, percent: step.detail(text if percent is None else f"{text} {percent} %")
-
-
-def _print_path(name: str, path: str, as_json: bool) -> None:
-    from cli.output.render import print_json
-
-    if as_json:
-        print_json({name: path})
-    else:
-        typer.echo(path)
 
 
 def _yes(is_so: bool) -> str:

@@ -6,6 +6,9 @@ from typing import Annotated
 
 import typer
 
+from fleet.configuration.product import PRODUCT
+from fleet.errors import SetupFailed
+
 TEMPLATE = Path(__file__).parents[1] / "site"
 # Git and the build of a package would obey the template's own.
 _RENAMED = {"gitignore": ".gitignore"}
@@ -21,9 +24,6 @@ def init(
     Existing files are left unchanged. Muster uses the site when you run commands in that folder, or
     with --site FOLDER. The folder can be its own git repository.
     """
-    from fleet.configuration.product import PRODUCT
-    from fleet.errors import SetupFailed
-
     place = folder.expanduser().resolve()
     if place == PRODUCT:
         raise SetupFailed(

@@ -1,6 +1,5 @@
 """`./muster job`: the provisioning jobs that Prefect runs."""
 
-from contextlib import closing
 from datetime import UTC, datetime
 from typing import TYPE_CHECKING, Annotated
 
@@ -8,6 +7,9 @@ import typer
 
 from cli.groups import Group
 from cli.options import AsJson
+from cli.output.render import print_json, print_table, since
+from cli.registry import open_prefect, registry, settings
+from fleet.errors import InvalidRequest, UnknownJob, UnknownMachine
 
 if TYPE_CHECKING:
     from clients.prefect.client import Prefect
@@ -41,8 +43,6 @@ def list_jobs(
     limit: Annotated[int, typer.Option(min=1, max=500, help="How many jobs at most.")] = 500,
 ) -> None:
     """List the newest jobs, newest first."""
-    from cli.output.render import print_json, print_table, since
-    from cli.registry import registry
     from fleet.registry import jobs
 
     wanted = _job_state(state)
@@ -67,9 +67,6 @@ def list_jobs(
 @app.command("show")
 def show_job(job_id: JobId, as_json: AsJson = False) -> None:
     """Show one job, with the address of its run in Prefect's UI."""
-    from cli.output.render import print_json, print_table
-    from cli.registry import registry, settings
-
     loaded = settings()
     with registry(loaded) as opened:
         job = _find(opened, job_id)
@@ -90,11 +87,9 @@ def print_log(
 ) -> None:
     """Print the log of the job's flow run."""
     from cli.flow_run import shown
-    from cli.registry import registry, settings
-    from clients.prefect.client import Prefect
 
     loaded = settings()
-    with registry(loaded) as opened, closing(Prefect(loaded)) as prefect:
+    with registry(loaded) as opened, open_prefect(loaded) as prefect:
         job = _find(opened, job_id)
         if not follow:
             for line in prefect.logs(_run_of(job)):
@@ -107,12 +102,10 @@ def print_log(
 @app.command("retry")
 def retry_job(job_id: JobId) -> None:
     """Run a failed or cancelled job again, from where it stopped."""
-    from cli.registry import registry, settings
-    from clients.prefect.client import Prefect
     from netboot.dispatch import job_control
 
     loaded = settings()
-    with registry(loaded) as opened, closing(Prefect(loaded)) as prefect:
+    with registry(loaded) as opened, open_prefect(loaded) as prefect:
         job = job_control.retry(opened, prefect, _find(opened, job_id).id)
     typer.echo(f"Job {job.id} of {job.machine_name} will run again.")
     typer.echo(f"Follow it: muster job log -f {job.id[:_SHORT]}")
@@ -121,13 +114,11 @@ def retry_job(job_id: JobId) -> None:
 @app.command("cancel")
 def cancel_job(job_id: JobId) -> None:
     """Cancel a job; if it is running, its Ansible processes are stopped too."""
-    from cli.registry import registry, settings
-    from clients.prefect.client import Prefect
     from fleet.states import JobState
     from netboot.dispatch import job_control
 
     loaded = settings()
-    with registry(loaded) as opened, closing(Prefect(loaded)) as prefect:
+    with registry(loaded) as opened, open_prefect(loaded) as prefect:
         job = job_control.cancel(opened, prefect, _find(opened, job_id).id)
     ended = job.state is JobState.CANCELLED
     typer.echo(
@@ -140,7 +131,6 @@ def _find(registry: "Registry", job_id: str) -> "Job":
 
     Raises UnknownJob, or InvalidRequest if the prefix is ambiguous.
     """
-    from fleet.errors import InvalidRequest, UnknownJob, UnknownMachine
     from fleet.registry import jobs, machines
 
     with registry.read() as session:
@@ -170,8 +160,6 @@ def _find(registry: "Registry", job_id: str) -> "Job":
 
 
 def _run_of(job: "Job") -> str:
-    from fleet.errors import InvalidRequest
-
     if job.flow_run_id is None:
         raise InvalidRequest(
             f"Job {job.id} has no run and so no log yet; it is {job.state}.",
@@ -210,7 +198,6 @@ def _has_ended(prefect: "Prefect", job: "Job") -> bool:
 
 
 def _job_state(text: str | None) -> "JobState | None":
-    from fleet.errors import InvalidRequest
     from fleet.states import JobState
 
     if text is None:

@@ -1,21 +1,19 @@
 """`./muster key`: keys for the API and for the agent."""
 
+import sys
 from typing import TYPE_CHECKING, Annotated, Literal
 
 import typer
 
 from cli.options import AsJson
+from cli.output.render import print_json, print_table
+from cli.registry import settings
 
 if TYPE_CHECKING:
     from fleet.settings import Settings
 
 
 app = typer.Typer(help="Keys for the API and for the agent.", no_args_is_help=True)
-
-
-@app.callback()
-def keys() -> None:
-    """Keys for the API and for the agent."""
 
 
 @app.command("new")
@@ -37,7 +35,6 @@ def new_key(
 
     Without NAME, only print an operator's key and its SHA-256 digest, for the settings.
     """
-    from cli.output.render import print_json
     from fleet.keys import Keyring, KeyRole
 
     if name is None:
@@ -62,7 +59,6 @@ def new_key(
 @app.command("list")
 def list_keys(as_json: AsJson = False) -> None:
     """Show the agent's keys and their roles."""
-    from cli.output.render import print_json, print_table
     from fleet.keys import Keyring
 
     found = Keyring(_settings()).listing()
@@ -85,10 +81,8 @@ def revoke(name: Annotated[str, typer.Argument(metavar="NAME", help="The key's n
 
 def _settings() -> "Settings":
     """Load the settings, or forward the command to the lab's control node if it is running."""
-    import sys
 
     from cli.laboratory.passed_on import pass_on
-    from cli.registry import settings
 
     loaded = settings()
     pass_on(loaded, "muster", *sys.argv[1:])
@@ -98,7 +92,6 @@ def _settings() -> "Settings":
 def _print_unnamed_key(as_json: bool) -> None:
     import secrets
 
-    from cli.output.render import print_json
     from fleet.registry.tokens import TOKEN_BYTES, digest
 
     made = secrets.token_urlsafe(TOKEN_BYTES)

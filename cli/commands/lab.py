@@ -1,11 +1,16 @@
 """`./muster lab`: virtual machines and containers for trying Muster without hardware."""
 
+import subprocess
 import time
 from collections.abc import Callable
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
 import typer
+
+from cli.output.render import print_json
+from cli.registry import settings
+from fleet.errors import InvalidRequest
 
 if TYPE_CHECKING:
     from rich.console import Console
@@ -31,16 +36,12 @@ def list_machines(
     as_json: Annotated[bool, typer.Option("--json", help="Print a JSON array.")] = False,
 ) -> None:
     """Show the laboratory's machines and PCs: name, kind, state, address, process, namespace."""
-    import dataclasses
-    import json
 
     from rich.console import Console
 
-    from fleet.settings import load_settings
-
-    machines = _all_machines(load_settings())
+    machines = _all_machines(settings())
     if as_json:
-        typer.echo(json.dumps([dataclasses.asdict(found) for found in machines], indent=2))
+        print_json(machines)
     else:
         Console().print(_table(machines))
 
@@ -55,29 +56,28 @@ def boot(names: Names) -> None:
     """
     from rich.console import Console
 
-    from fleet.settings import load_settings
     from lab import machine, pc, pxe
     from lab.packages import require_host
     from lab.pc_store import find_pc
     from lab.proxy_process import ensure_proxy
 
-    settings, console = load_settings(), Console(stderr=True)
+    loaded, console = settings(), Console(stderr=True)
     require_host()
-    for name in [name for name in names if find_pc(settings, name)]:
-        pxe.ensure_running(settings)
-        _timed(console, f"switching {name} on", lambda name=name: pc.power_on(settings, name))
-    machines = [name for name in names if not find_pc(settings, name)]
+    for name in [name for name in names if find_pc(loaded, name)]:
+        pxe.ensure_running(loaded)
+        _timed(console, f"switching {name} on", lambda name=name: pc.power_on(loaded, name))
+    machines = [name for name in names if not find_pc(loaded, name)]
     if machines:
-        ensure_proxy(settings)
+        ensure_proxy(loaded)
     for name in machines:
         _timed(
             console,
             f"booting {name}",
             lambda name=name: machine.boot(
-                settings, name, progress=lambda step: console.print(f"  {step}", style="dim")
+                loaded, name, progress=lambda step: console.print(f"  {step}", style="dim")
             ),
         )
-    wanted = [found for found in _all_machines(settings) if found.name in names]
+    wanted = [found for found in _all_machines(loaded) if found.name in names]
     Console().print(_table(wanted))
 
 
@@ -96,8 +96,8 @@ def stop(
     _end(
         _chosen(names, every),
         "stopping",
-        lambda settings, name: pc.shut_down(settings, name, timeout),
-        lambda settings, name: machine.stop(settings, name, timeout),
+        lambda loaded, name: pc.shut_down(loaded, name, timeout),
+        lambda loaded, name: machine.stop(loaded, name, timeout),
     )
 
 
@@ -112,14 +112,13 @@ def destroy(names: SomeNames = None, every: All = False) -> None:
 @app.command()
 def reset(names: Names) -> None:
     """Press the reset button of PCs: they boot again, from the network first."""
-    from fleet.settings import load_settings
     from lab import pc
     from lab.packages import require_host
 
-    settings = load_settings()
+    loaded = settings()
     require_host()
     for name in names:
-        pc.reset(settings, name)
+        pc.reset(loaded, name)
 
 
 @app.command()
@@ -132,15 +131,14 @@ def screen(
     lines: Annotated[int, typer.Option(min=1, help="How many of its last lines to show.")] = 25,
 ) -> None:
     """Show the last lines of a PC's serial console, or save a picture of its screen."""
-    from fleet.settings import load_settings
     from lab import pc
 
-    settings = load_settings()
+    loaded = settings()
     if save is not None:
-        pc.save_screen(settings, name, save)
+        pc.save_screen(loaded, name, save)
         typer.echo(f"{name}: {save}", err=True)
         return
-    for line in pc.last_lines(pc.serial_output(settings, name), lines):
+    for line in pc.last_lines(pc.serial_output(loaded, name), lines):
         typer.echo(line)
 
 
@@ -152,14 +150,12 @@ def console(
     ] = None,
 ) -> None:
     """Open a root shell in a machine, or run one command there (put `--` before it)."""
-    import subprocess
 
-    from fleet.settings import load_settings
     from lab import machine
     from lab.packages import require_host
 
     require_host()
-    enter = machine.console_command(load_settings(), name, command or ())
+    enter = machine.console_command(settings(), name, command or ())
     raise typer.Exit(subprocess.run(enter, check=False).returncode)
 
 
@@ -167,22 +163,19 @@ def _end(names: list[str], what: str, end_pc: "End", end_machine: "End") -> None
     """Stop machines; after the last one, remove the shared proxy and network."""
     from rich.console import Console
 
-    from fleet.settings import load_settings
     from lab import teardown
     from lab.packages import require_host
     from lab.pc_store import find_pc
 
-    settings, console = load_settings(), Console(stderr=True)
+    loaded, console = settings(), Console(stderr=True)
     require_host()
     for name in names:
-        end = end_pc if find_pc(settings, name) else end_machine
-        _timed(console, f"{what} {name}", lambda name=name, end=end: end(settings, name))
-    teardown.release_idle(settings)
+        end = end_pc if find_pc(loaded, name) else end_machine
+        _timed(console, f"{what} {name}", lambda name=name, end=end: end(loaded, name))
+    teardown.release_idle(loaded)
 
 
 def _chosen(names: list[str] | None, every: bool) -> list[str]:
-    from fleet.errors import InvalidRequest
-    from fleet.settings import load_settings
     from lab.pc_store import list_pcs
     from lab.store import list_records
 
@@ -191,14 +184,14 @@ def _chosen(names: list[str] | None, every: bool) -> list[str]:
             "Name machines or use --all, but not both.",
             remedy="For example: ./muster lab stop --all",
         )
-    settings = load_settings()
-    return names or [record.name for record in (*list_records(settings), *list_pcs(settings))]
+    loaded = settings()
+    return names or [record.name for record in (*list_records(loaded), *list_pcs(loaded))]
 
 
-def _all_machines(settings: "Settings") -> "list[LabMachine | LabPc]":
+def _all_machines(loaded: "Settings") -> "list[LabMachine | LabPc]":
     from lab import machine, pc
 
-    found: list[LabMachine | LabPc] = [*machine.list_machines(settings), *pc.list_all(settings)]
+    found: list[LabMachine | LabPc] = [*machine.list_machines(loaded), *pc.list_all(loaded)]
     return sorted(found, key=lambda one: one.name)
 
 

@@ -1,13 +1,18 @@
 """`./muster machine`: machines in the registry."""
 
+import sys
+from contextlib import redirect_stdout
 from datetime import UTC, datetime
 from typing import TYPE_CHECKING, Annotated
+from urllib.parse import urlsplit
 
 import typer
 
 from cli.commands import machine_install
 from cli.groups import Group
-from cli.options import AsJson
+from cli.options import AsJson, Reference
+from cli.output.render import print_json, print_result, print_table, since
+from cli.registry import registry, settings, settings_for_machines
 
 if TYPE_CHECKING:
     from fleet.hardware import Hardware
@@ -22,8 +27,6 @@ app = typer.Typer(
 )
 app.add_typer(machine_install.app)
 
-Reference = Annotated[str, typer.Argument(metavar="MACHINE", help="The machine's name or id.")]
-
 
 @app.command("list")
 def list_machines(
@@ -35,8 +38,6 @@ def list_machines(
 ) -> None:
     """List the machines with their state, health, address and time in that state."""
     from cli.output import health_text
-    from cli.output.render import print_json, print_table, since
-    from cli.registry import registry, settings
     from fleet import groups
     from fleet.registry import installs, machines
 
@@ -85,8 +86,6 @@ def show_machine(
 ) -> None:
     """Show one machine with its health and its timeline: the newest thousand events."""
     from cli.output import health_text
-    from cli.output.render import print_json, print_table
-    from cli.registry import registry, settings
     from fleet.registry import events, grants, health_history, installs, machines
 
     loaded, now = settings(), datetime.now(UTC)
@@ -134,8 +133,6 @@ def label_machine(
 
     You can limit a playbook run to a group, and set group variables in the inventory.
     """
-    from cli.output.render import print_json
-    from cli.registry import registry, settings
     from fleet import groups
     from fleet.registry import machines
     from tasks import inventory
@@ -147,10 +144,9 @@ def label_machine(
             machine = machines.label(session, reference, changes, now=datetime.now(UTC))
         with opened.read() as session:
             inventory.refresh(loaded, lambda: machines.listing(session))
-    if as_json:
-        print_json(machine)
-    else:
-        typer.echo(f"{machine.name} is in the groups: {', '.join(machine.groups) or 'none'}.")
+    print_result(
+        machine, f"{machine.name} is in the groups: {', '.join(machine.groups) or 'none'}.", as_json
+    )
 
 
 @app.command("add")
@@ -162,7 +158,6 @@ def add_machine(
 
     The command's token is valid for one enrolment and shown only once.
     """
-    from cli.registry import registry, settings
     from netboot.api.enrol import enrol
 
     loaded = settings()
@@ -174,7 +169,6 @@ def add_machine(
 @app.command("token")
 def renew_machine_token(reference: Reference, as_json: AsJson = False) -> None:
     """Create a new enrolment token for a machine and revoke its earlier ones."""
-    from cli.registry import registry, settings
     from netboot.api.enrol import renew_token
 
     loaded = settings()
@@ -193,8 +187,6 @@ def rename_machine(
 
     A cluster member keeps its name, because the other members identify it by name.
     """
-    from cli.output.render import print_json
-    from cli.registry import registry, settings
     from fleet.registry import machines
     from netboot.api.naming import rename
     from tasks import inventory
@@ -204,13 +196,12 @@ def rename_machine(
         old, machine = rename(opened, reference, name)
         with opened.read() as session:
             inventory.refresh(loaded, lambda: machines.listing(session))
-    if as_json:
-        print_json(machine)
-    else:
-        typer.echo(
-            f"{old.name} is called {name}. To give it this hostname: muster ansible playbook "
-            f"playbook.yaml --limit {name}"
-        )
+    print_result(
+        machine,
+        f"{old.name} is called {name}. To give it this hostname: muster ansible playbook "
+        f"playbook.yaml --limit {name}",
+        as_json,
+    )
 
 
 @app.command("address")
@@ -220,16 +211,11 @@ def readdress_machine(
     as_json: AsJson = False,
 ) -> None:
     """Change a machine's address, as after a new DHCP lease. Its host keys stay pinned."""
-    from cli.output.render import print_json
-    from cli.registry import registry
     from fleet.registry import machines
 
     with registry() as opened, opened.write() as session:
         machine = machines.readdress(session, reference, address, now=datetime.now(UTC))
-    if as_json:
-        print_json(machine)
-    else:
-        typer.echo(f"{machine.name} is reached at {machine.address}.")
+    print_result(machine, f"{machine.name} is reached at {machine.address}.", as_json)
 
 
 @app.command("downtime")
@@ -244,8 +230,6 @@ def plan_downtime(
     """
     import getpass
 
-    from cli.output.render import print_json
-    from cli.registry import registry
     from fleet.registry import health, machines
 
     now = datetime.now(UTC)
@@ -255,12 +239,8 @@ def plan_downtime(
         else:
             health.plan_downtime(session, reference, "off", by=getpass.getuser(), now=now)
         machine = machines.get(session, reference)
-    if as_json:
-        print_json(machine)
-    elif end:
-        typer.echo(f"{machine.name} is expected to be online.")
-    else:
-        typer.echo(f"{machine.name} counts as off on purpose until it is back.")
+    state = "is expected to be online" if end else "counts as off on purpose until it is back"
+    print_result(machine, f"{machine.name} {state}.", as_json)
 
 
 @app.command("retire")
@@ -277,13 +257,9 @@ def retire_machine(
     A cluster member first leaves the cluster: its jobs move, and another server takes its place.
     The command asks if that costs the quorum or a job's last instance.
     """
-    import sys
-    from contextlib import redirect_stdout
 
     from catalogue.subjects import members
     from cli.operation_run import operate
-    from cli.output.render import print_json
-    from cli.registry import registry, settings_for_machines
     from fleet.cluster import servers
     from fleet.registry import machines
 
@@ -302,16 +278,11 @@ def retire_machine(
         else:
             with opened.write() as session:
                 machine = machines.retire(session, machine.id, now=datetime.now(UTC))
-    if as_json:
-        print_json(machine)
-    else:
-        typer.echo(f"{machine.name} is retired.")
+    print_result(machine, f"{machine.name} is retired.", as_json)
 
 
 def print_timeline(machine: "Machine", timeline: "list[Event]") -> None:
     """Print a machine's events, each with the seconds elapsed since the first."""
-    from cli.output.render import print_table
-
     if not timeline:
         return
     first = timeline[0].at
@@ -323,8 +294,6 @@ def print_timeline(machine: "Machine", timeline: "list[Event]") -> None:
 
 
 def _print_machine(machine: "Machine") -> None:
-    from cli.output.render import print_table
-
     facts = machine.model_dump(
         exclude={"hardware", "health", "ssh_host_keys", "labels"}, exclude_none=True
     )
@@ -357,19 +326,12 @@ def _joined(*parts: str | None) -> str:
 
 
 def _print_enrolment(enrolment: "Enrolment", as_json: bool) -> None:
-    from cli.output.render import print_json
-
-    if as_json:
-        print_json(enrolment)
-        return
-    typer.echo("Run this on the machine, as root (the token is shown this once):\n")
-    typer.echo(enrolment.command)
+    heading = "Run this on the machine, as root (the token is shown this once):"
+    print_result(enrolment, f"{heading}\n\n{enrolment.command}", as_json)
 
 
 def _tell_if_unreachable(api_url: str, reference: str) -> None:
     """Warn if other machines cannot reach the API address in the enrolment command."""
-    from urllib.parse import urlsplit
-
     host = urlsplit(api_url).hostname or ""
     if host in {"localhost", "::1"} or host.startswith("127."):
         typer.echo(

@@ -6,7 +6,10 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from cli.options import AsJson
+from cli.options import AsJson, Reference
+from cli.output.render import print_json, print_result, print_table
+from cli.registry import registry, settings
+from fleet.errors import InvalidRequest
 
 if TYPE_CHECKING:
     from fleet.hardware import Disk
@@ -14,7 +17,6 @@ if TYPE_CHECKING:
 
 app = typer.Typer()
 
-Reference = Annotated[str, typer.Argument(metavar="MACHINE", help="The machine's name or id.")]
 
 _BY = "the command line"
 
@@ -43,8 +45,6 @@ def approve_machine(
     The approval is valid for one boot, within MUSTER_GRANT_LIFE. If the disk is missing, removable
     or not the only match, the installer stops and writes nothing.
     """
-    from cli.output.render import print_json
-    from cli.registry import registry, settings
     from fleet.registry import installs
     from fleet.registry.grant_rules import health_warning, resolve_disk
     from netboot.api import approval
@@ -77,21 +77,18 @@ def approve_machine(
 @app.command("inspect")
 def inspect_machine(reference: Reference, as_json: AsJson = False) -> None:
     """Let a PC's next network boot report its hardware; nothing is written to its disks."""
-    from cli.output.render import print_json
-    from cli.registry import registry, settings
     from netboot.api import approval
 
     loaded = settings()
     with registry(loaded) as opened:
         granted = approval.approve_inspection(opened, loaded, reference, by=_BY)
-    if as_json:
-        print_json(granted)
-        return
-    typer.echo(
+    print_result(
+        granted,
         f"The next boot of {granted.machine_name} from the network reports its parts and reboots, "
         f"until {granted.expires_at.astimezone():%F %T}.\n"
         "Restart it with network boot first; when it has rebooted, its disks are here: "
-        f"muster machine disks {granted.machine_name}"
+        f"muster machine disks {granted.machine_name}",
+        as_json,
     )
 
 
@@ -101,8 +98,6 @@ def revoke_grants(reference: Reference, as_json: AsJson = False) -> None:
 
     This does not stop a running installer: switch that PC off.
     """
-    from cli.output.render import print_json
-    from cli.registry import registry
     from fleet.registry import machines
     from fleet.states import MachineState
     from netboot.api import approval
@@ -126,8 +121,6 @@ def revoke_grants(reference: Reference, as_json: AsJson = False) -> None:
 @app.command("disks")
 def show_disks(reference: Reference, as_json: AsJson = False) -> None:
     """Show a PC's disks, from its last inspection or else from its own report."""
-    from cli.output.render import print_json, print_table
-    from cli.registry import registry
     from fleet.registry import grants, installs, machines
 
     with registry() as opened, opened.read() as session:
@@ -189,7 +182,6 @@ def show_log(
     whole: Annotated[bool, typer.Option("--all", help="All lines, not only the last.")] = False,
 ) -> None:
     """Show the last lines that a PC's installer logged."""
-    from cli.registry import registry, settings
     from fleet.registry import machines
     from netboot.api import approval
     from netboot.boot import log_files
@@ -207,7 +199,6 @@ def show_log(
 @app.command("preseed")
 def show_preseed(reference: Reference) -> None:
     """Print the preseed that a PC would be installed with; secrets are placeholders."""
-    from cli.registry import registry, settings
     from fleet.boot import assets
     from fleet.boot.assets import AssetsUnusable
     from fleet.registry import grants, machines
@@ -229,7 +220,6 @@ def _selector(disk: str | None, by_id: str | None, smallest: bool) -> "DiskSelec
     """Build the disk selector. Raises InvalidRequest unless exactly one valid disk is given."""
     from pydantic import ValidationError
 
-    from fleet.errors import InvalidRequest
     from fleet.models import DiskSelector
 
     named: list[dict[str, str]] = []

@@ -1,16 +1,12 @@
 """`./muster memory`: the embedding model for the agent's semantic memory search."""
 
+import time
 from pathlib import Path
 from typing import Annotated
 
 import typer
 
 app = typer.Typer(help="The agent's memory and its semantic search.", no_args_is_help=True)
-
-
-@app.callback()
-def memory() -> None:
-    """The agent's memory and its semantic search."""
 
 
 @app.command("embeddings")
@@ -38,7 +34,6 @@ def embeddings(
 
     A running agent starts using the model automatically, also for existing memories.
     """
-    import time
 
     from agent_app.memory.reference import compare
     from fleet.settings import load_settings

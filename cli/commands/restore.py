@@ -7,7 +7,11 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from cli.commands.backup import Kit
-from cli.options import AsJson
+from cli.options import AsJson, Yes
+from cli.output.render import print_result
+from cli.output.steps import shown_steps
+from cli.registry import settings_for_machines
+from fleet.errors import BackupFailed, InvalidRequest
 
 if TYPE_CHECKING:
     from fleet.settings import Settings
@@ -26,7 +30,7 @@ def restore(
         Path | None,
         typer.Option(metavar="FOLDER", help="Only unpack and verify the backup in a new folder."),
     ] = None,
-    yes: Annotated[bool, typer.Option("--yes", help="Do not ask.")] = False,
+    yes: Yes = False,
     as_json: AsJson = False,
 ) -> None:
     """Replace Muster's home, its databases and the site's files with a backup.
@@ -35,7 +39,6 @@ def restore(
     control node is started again, with its cluster. If the restore is interrupted, run it again.
     """
     from cli.output.restore_report import report
-    from cli.registry import settings_for_machines
     from fleet.host import control_node
 
     loaded, kit = settings_for_machines(), kit and kit.absolute()
@@ -55,7 +58,6 @@ def _replace(
 ) -> "Restored":
     """Stop Muster, and replace its home and databases."""
     from cli.control_node import recovery, units
-    from cli.output.steps import shown_steps
     from cli.up import stop
     from fleet.backup.contents import unfinished_restore
     from fleet.host import control_node, privileges
@@ -81,9 +83,7 @@ def _restore_control_node(
     settings: "Settings", kit: Path | None, backup: str | None, *, yes: bool, as_json: bool
 ) -> "Restored":
     from cli.control_node.recovery import finish
-    from cli.output.steps import shown_steps
     from fleet.backup import contents, recovery
-    from fleet.errors import BackupFailed
     from fleet.host import privileges
     from tasks.backup import work
     from tasks.backup.restore import Restored
@@ -118,24 +118,20 @@ def _chosen(settings: "Settings", kit: Path | None, backup: str | None) -> "Sour
 
 
 def _unpack(source: "Source", folder: Path, *, as_json: bool) -> None:
-    from cli.output.render import print_json
-    from cli.output.steps import shown_steps
-    from fleet.errors import InvalidRequest
-
     if folder.exists():
         raise InvalidRequest(f"{folder} exists already.", remedy="Name a new folder.")
     folder.mkdir(mode=0o700, parents=True)
     source.unpack(folder, shown_steps(as_json=as_json))
     backup = source.backup
-    if as_json:
-        print_json({"backup": backup, "folder": folder})
-    else:
-        typer.echo(f"Backup {backup.id} is in {folder}. It holds the SSH key of your machines.")
+    print_result(
+        {"backup": backup, "folder": folder},
+        f"Backup {backup.id} is in {folder}. It holds the SSH key of your machines.",
+        as_json,
+    )
 
 
 def _check_settings(used: "Settings", site: Path) -> None:
     """Raise BackupFailed if the restored muster.toml would start Muster on another state."""
-    from fleet.errors import BackupFailed
     from fleet.settings import load_settings
 
     restored = load_settings(site=site if site.is_dir() else None)

@@ -1,12 +1,13 @@
 """`./muster schedule`: the operations that were scheduled with `--when` or in the chat."""
 
-from contextlib import closing
 from typing import Annotated
 
 import typer
 
 from cli.groups import Group
 from cli.options import AsJson
+from cli.output.render import print_json, print_table
+from cli.registry import open_prefect, settings
 
 app = typer.Typer(
     cls=Group,
@@ -19,11 +20,8 @@ app = typer.Typer(
 def list_schedules(as_json: AsJson = False) -> None:
     """List the schedules, soonest first."""
     from agent_app.tools.machines.schedules import schedule_text
-    from cli.output.render import print_json, print_table
-    from cli.registry import settings
-    from clients.prefect.client import Prefect
 
-    with closing(Prefect(settings())) as prefect:
+    with open_prefect(settings()) as prefect:
         found = prefect.schedules()
     rows = [
         (
@@ -48,13 +46,11 @@ def cancel(
 ) -> None:
     """Cancel a schedule. A run that has already started continues."""
     from agent_app.tools.machines.schedules import schedule_text
-    from cli.registry import settings
-    from clients.prefect.client import Prefect
     from clients.prefect.schedules import find_schedule
 
     if not reference.strip():
         raise typer.BadParameter("The id must not be empty.")
-    with closing(Prefect(settings())) as prefect:
+    with open_prefect(settings()) as prefect:
         schedule = find_schedule(prefect.schedules(), reference)
         prefect.cancel_schedule(schedule)
     typer.echo(f"Cancelled: {schedule_text(schedule)}")

@@ -8,6 +8,7 @@ from urllib.parse import urlsplit
 
 import typer
 
+from cli.registry import settings
 from fleet.errors import SetupFailed
 
 if TYPE_CHECKING:
@@ -25,7 +26,6 @@ def sign_in() -> None:
     If a phone can reach the page, there is a QR code too.
     """
     from cli.laboratory.passed_on import pass_on
-    from cli.registry import settings
 
     loaded = settings()
     if not loaded.agent:

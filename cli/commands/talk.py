@@ -1,10 +1,13 @@
 """`./muster talk`: speak to the agent with this computer's microphone and speaker."""
 
+from contextlib import suppress
 from enum import StrEnum
 from pathlib import Path
 from typing import Annotated
 
 import typer
+
+from cli.registry import settings
 
 
 class WakeWord(StrEnum):
@@ -44,11 +47,9 @@ def talk(
 ) -> None:
     """Speak to the agent and hear it answer. It reconnects by itself; Ctrl-C ends it."""
     import asyncio
-    from contextlib import suppress
 
     from cli.agent_keys import read_key
     from cli.agent_tls import own_ca_file
-    from cli.registry import settings
     from cli.voice.connection import Endpoint
     from cli.voice.devices import open_devices
     from cli.voice.gate import Gate, wake_word_detector

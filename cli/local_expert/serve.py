@@ -20,7 +20,7 @@ from cli.local_expert.cluster_jobs import ModelJobs
 from cli.local_expert.server import ModelServer, server_command
 from cli.local_expert.status import ModelDownload, StatusWriter, retry_delay
 from cli.output.progress import Reporter
-from cli.toolchain import ensure_toolchain
+from cli.packages import ensure_toolchain
 from fleet.errors import DeadlineExceeded, MusterError, SetupFailed
 from fleet.host import locks
 from fleet.local_expert import LocalExpertState, choice_path, lock_path, status_path

@@ -1,12 +1,11 @@
-"""Output of commands: tables for people, and JSON for programs."""
+"""Output of commands: tables for people, and JSON for programs. Importing this is cheap."""
 
 import sys
 from collections.abc import Sequence
 from datetime import datetime
 from typing import Any
 
-from pydantic import BaseModel
-from pydantic_core import to_json
+import typer
 
 # From this many rows on, a table is made without rich.
 _LONG = 100
@@ -15,7 +14,17 @@ _GAP = "  "
 
 def print_json(value: Any) -> None:
     """Print models, or lists and dicts of plain values, as indented JSON."""
-    sys.stdout.write(to_json(_plain(value), indent=2).decode() + "\n")
+    from pydantic_core import to_json
+
+    sys.stdout.write(to_json(value, indent=2, by_alias=False).decode() + "\n")
+
+
+def print_result(value: Any, text: str, as_json: bool) -> None:
+    """Print `value` for a program, or else `text` for a person."""
+    if as_json:
+        print_json(value)
+    else:
+        typer.echo(text)
 
 
 def print_table(
@@ -85,13 +94,3 @@ def duration(seconds: int) -> str:
         if seconds >= 2 * size:
             return f"{seconds // size} {unit}"
     return f"{seconds} s"
-
-
-def _plain(value: Any) -> Any:
-    if isinstance(value, BaseModel):
-        return value.model_dump(mode="json")
-    if isinstance(value, list | tuple):
-        return [_plain(item) for item in value]
-    if isinstance(value, dict):
-        return {key: _plain(item) for key, item in value.items()}
-    return value

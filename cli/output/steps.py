@@ -4,11 +4,11 @@ import sys
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager
 
-from cli.output.progress import Reporter, open_console
-
 
 def shown_steps(*, as_json: bool) -> Callable[[str], AbstractContextManager[Callable[[str], None]]]:
     """A function that shows a named step while it runs; beside JSON, on standard error."""
+    from cli.output.progress import Reporter, open_console
+
     reporter = Reporter(open_console(sys.stderr) if as_json else None)
 
     @contextmanager

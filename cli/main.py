@@ -29,6 +29,7 @@ from cli.commands import (
     look,
     machine,
     memory,
+    mute,
     notify,
     operations,
     restore,
@@ -110,7 +111,9 @@ app.add_typer(cluster.app, name="cluster")
 app.add_typer(backup.app, name="backup")
 app.command("restore")(restore.restore)
 app.add_typer(volume.app, name="volume")
-app.command("todo")(todo.todo)
+app.add_typer(todo.app, name="todo")
+app.command("mute")(mute.mute)
+app.command("unmute")(mute.unmute)
 app.add_typer(notify.app, name="notify")
 app.command("deploy")(deploy.deploy)
 app.command("env")(env.env)

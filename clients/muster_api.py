@@ -11,6 +11,7 @@ from pydantic import BaseModel, ConfigDict, TypeAdapter, ValidationError
 
 from clients.errors import NotFound, Refused, ServiceUnreachable, refusal
 from clients.http import Async
+from fleet.conditions.model import Mute, Status
 from fleet.errors import MusterError
 from fleet.hardware import Hardware
 from fleet.health.models import Delivery, History, MachineHealth, NotificationSetup
@@ -67,6 +68,10 @@ _FLEET_HEALTH = TypeAdapter(tuple[MachineHealth, ...])
 _HISTORY = TypeAdapter(History)
 _NOTIFICATIONS = TypeAdapter(NotificationSetup)
 _DELIVERIES = TypeAdapter(tuple[Delivery, ...])
+_STATUS = TypeAdapter(Status)
+_MUTE = TypeAdapter(Mute)
+_MUTES = TypeAdapter(tuple[Mute, ...])
+_TITLES = TypeAdapter(tuple[str, ...])
 _ANY = TypeAdapter[Any](Any)
 
 
@@ -167,6 +172,28 @@ class MusterApi(Async):
     async def health_history(self, machine: str, hours: int = 24) -> History:
         """The machine's readings over the last 1 to 720 hours."""
         return await self._get(_HISTORY, f"{_of(machine)}/history", hours=hours)
+
+    async def status(self, language: str = "en") -> Status:
+        """What needs the owner, without the list of machines."""
+        return await self._get(_STATUS, "/api/v1/status", language=language, machines=0)
+
+    async def mutes(self) -> tuple[Mute, ...]:
+        """The mutes that are in force."""
+        return await self._get(_MUTES, "/api/v1/mutes")
+
+    async def mute(self, target: str, until: str, by: str) -> Mute:
+        """Mute a machine, a kind or a condition until a time, or for a duration such as 2h."""
+        return await self._post(
+            _MUTE, "/api/v1/mutes", {"target": target, "until": until, "by": by}
+        )
+
+    async def unmute(self, target: str) -> None:
+        """End a mute, if there is one."""
+        await self.run_steps(self.fetch("DELETE", "/api/v1/mutes", params={"target": target}))
+
+    async def dismiss(self, ids: Sequence[str] | None, by: str) -> tuple[str, ...]:
+        """Dismiss these failed requests, or all; returns their titles."""
+        return await self._post(_TITLES, "/api/v1/dismissals", {"ids": ids, "by": by})
 
     async def notifications(self) -> NotificationSetup:
         """The services that get notifications."""

@@ -98,6 +98,7 @@ class Settings(Places, BaseSettings):
     health_every: float = Field(default=10.0, ge=0, le=3600)
     offline_after: float = Field(default=15.0, ge=0)
     disk_full_percent: float = Field(default=90.0, gt=0, le=100)
+    grace_period: float = Field(default=300.0, ge=0, le=86_400)
     notify_urls: SecretStr | None = None
     notify_delay: float = Field(default=60.0, ge=0, le=86_400)
     notify_recovery_delay: float = Field(default=300.0, ge=0, le=86_400)

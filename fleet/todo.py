@@ -29,6 +29,8 @@ succeeds. Edit this file as you like, but keep the `muster:` comments where they
 SEVERAL = "-"
 # The run of entries that no flow run wrote.
 NO_RUN = "-"
+# How much of a run's id people are shown.
+SHORT_ID = 8
 _FINDING = 0
 _AS_IT_IS = "surrogateescape"
 _LOCK_SECONDS = 30
@@ -81,6 +83,14 @@ class Listed:
     def is_finding(self) -> bool:
         """Whether the entry comes from a periodic check rather than a failed run."""
         return self.attempt == _FINDING
+
+    @property
+    def at(self) -> datetime | None:
+        """When it was written, unless somebody has rewritten the title."""
+        with suppress(ValueError):
+            if found := _BEGINS_WITH_TIME.match(self.title):
+                return datetime.fromisoformat(found[0])
+        return None
 
     @property
     def summary(self) -> str:
@@ -225,6 +235,12 @@ def heals(*, flow_run_id: str, flow: str, machine: str, failed: Listed) -> bool:
     return is_same and (is_same_machine or is_for_cluster(flow))
 
 
+def is_run(said: str, entry: Listed) -> bool:
+    """Whether `said` is the id of the entry's run, or at least its short form."""
+    run = entry.flow_run_id
+    return said == run or (len(said) >= SHORT_ID and run.startswith(said.lower()))
+
+
 def is_for_cluster(flow: str) -> bool:
     """Whether the flow works on the whole cluster, whichever machines that has at the time."""
     return flow.endswith("-cluster")
@@ -240,7 +256,7 @@ def resolved(text: str, by: Resolution) -> str:
         if not failed.open or is_newer or not by.matches(failed):
             return found[0]
         head, _, mark = found[0].rpartition("\n")
-        return f"- [x]{head[5:]}\n  - {by.note}\n{mark}"
+        return f"- [x]{head[5:]}\n  - {_line(by.note)}\n{mark}"
 
     return _ENTRY.sub(change, text)
 

@@ -1,15 +1,16 @@
 """Keep alerts and their entries in TODO.md up to date, and send the messages that are due."""
 
 import logging
+from collections.abc import Mapping
 from datetime import UTC, datetime, timedelta
 
 from fleet import todo
-from fleet.backup import problems
+from fleet.conditions import current
+from fleet.conditions.model import Condition
 from fleet.health import alerts
 from fleet.host.worker_thread import WorkerThread
 from fleet.redaction import Redactor
 from fleet.registry import alerts as stored
-from fleet.registry import machines
 from fleet.registry.database import Registry
 from fleet.settings import Settings
 from monitor import delivery
@@ -32,31 +33,40 @@ class Notifier(WorkerThread):
             recovery=timedelta(seconds=settings.notify_recovery_delay),
         )
         self._failed_at: datetime | None = None
+        self._started_at = datetime.now(UTC)
 
     def notify(self, now: datetime) -> None:
         """Update the alerts once and send the notifications that are due."""
-        entries = todo.read(self._settings.todo_file)
         with self._registry.read() as session:
-            fleet = machines.listing(session)
-            backups = problems.find(self._settings, session, (m.health for m in fleet), now)
+            found = current.snapshot(session, self._settings, now, started_at=self._started_at)
+        by_id = {each.id: each for each in found.findings}
+        shown = {alerts.key_of(by_id[c.id]): c for c in found.conditions() if not c.muted_until}
         with self._registry.write() as session:
             known = stored.listing(session)
-            present = alerts.conditions(fleet, entries, known)
-            present |= {(f"{alerts.HEALTH}+{k}:", todo.SEVERAL): v for k, v in backups.items()}
-            current = list(alerts.advance(known, present, now, self._timing))
-            stored.store(session, known, current)
+            # What is muted, not due or a consequence gets no new alert, but is not resolved either.
+            tracked = shown.keys() | {each.key for each in known if each.closed_at is None}
+            present = {
+                key: finding.message("en")
+                for finding in by_id.values()
+                if (key := alerts.key_of(finding)) in tracked and finding.kind != "approval"
+            }
+            advanced = list(alerts.advance(known, present, now, self._timing))
+            stored.store(session, known, advanced)
         try:
-            findings = list(alerts.todo_entries(current, now, self._timing))
-            gone = todo.no_longer_found(alerts.HEALTH, findings, now)
-            todo.update(self._settings.todo_file, findings, gone)
+            new, staying = alerts.todo_entries(advanced, shown, now, self._timing)
+            gone = todo.no_longer_found(alerts.HEALTH, staying, now)
+            todo.update(self._settings.todo_file, new, gone)
         except OSError as error:
             logger.warning("cannot update TODO.md: %s", error)
+        audible = [each for each in advanced if each.closed_at or each.key in shown]
         is_paused = self._failed_at and abs(now - self._failed_at) < _RETRY_AFTER
-        if not is_paused and (due := alerts.due(current, now, self._timing)):
-            self._send(due, now)
+        if not is_paused and (due := alerts.due(audible, now, self._timing)):
+            self._send(due, shown, now)
 
-    def _send(self, due: list[alerts.Alert], now: datetime) -> None:
-        title, body = alerts.message(due)
+    def _send(
+        self, due: list[alerts.Alert], shown: Mapping[alerts.Key, Condition], now: datetime
+    ) -> None:
+        title, body = alerts.message(due, shown)
         is_warning = any(alert.closed_at is None for alert in due)
         results = delivery.send(self._settings, title, Redactor()(body), is_warning=is_warning)
         for each in results:

@@ -11,7 +11,17 @@ from clients.prefect.client import Prefect
 from fleet.registry.database import Registry
 from fleet.settings import Settings
 from fleet.web.boundary import Boundary
-from netboot.api import call_home, docs, jobs, machines, monitoring, probes, problems, screen_route
+from netboot.api import (
+    call_home,
+    conditions,
+    docs,
+    jobs,
+    machines,
+    monitoring,
+    probes,
+    problems,
+    screen_route,
+)
 from netboot.api.access import is_operator
 from netboot.api.limits import BodyLimit, RateLimit, parse_rate
 from netboot.api.metrics import CountRequests, Metrics
@@ -59,7 +69,7 @@ def create_app(
         orchestrator,
         outbox,
         writer,
-        Metrics(registry),
+        Metrics(registry, settings),
         BootLookups(writer),
         MovedMachines(settings, writer),
     )
@@ -86,6 +96,7 @@ def create_app(
         jobs,
         machines,
         monitoring,
+        conditions,
         screen_route,
         route,
         diagnosis,

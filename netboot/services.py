@@ -1,6 +1,6 @@
 """The dependencies that FastAPI passes to the endpoints."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from typing import Annotated
 
@@ -28,6 +28,7 @@ class Services:
     metrics: Metrics
     lookups: BootLookups
     moved: MovedMachines
+    started_at: datetime = field(default_factory=lambda: datetime.now(UTC))
 
     def wake_outbox(self) -> None:
         """Make the outbox, if there is one, check for queued jobs now."""

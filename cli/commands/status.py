@@ -1,81 +1,107 @@
 """`./muster status`: what needs attention, then the fleet."""
 
-from collections import Counter
 from collections.abc import Sequence
-from datetime import UTC, datetime
 from typing import TYPE_CHECKING, Annotated
 
 import typer
 
+from cli.options import AsJson
+
 if TYPE_CHECKING:
-    from fleet.health.attention import Item
-    from fleet.health.models import MachineHealth
+    from fleet.conditions.model import Condition, Status
+    from fleet.settings import Settings
 
 # 1 is a failure of the command itself, and 2 a usage error.
 NEEDS_ATTENTION = 3
 _MAX_ITEMS = 8
 _MAX_MACHINES = 20
+_COLOURS = {"critical": "red", "warning": "yellow", "request": None}
 
 
 def status(
     everything: Annotated[
-        bool, typer.Option("--all", help="Show every item and machine, not just one screen.")
+        bool,
+        typer.Option("--all", help="Show every item, with its evidence and id, and every machine."),
     ] = False,
-    as_json: Annotated[bool, typer.Option("--json", help="Print JSON, for scripts.")] = False,
+    as_json: AsJson = False,
 ) -> None:
     """Show what needs you, then the health of the fleet.
 
     Exits with 0 if nothing needs you, with 3 if something does, and with 1 on an error.
     """
     from cli.output.render import print_json
-    from cli.registry import registry, settings
-    from fleet import todo
-    from fleet.backup import problems
-    from fleet.health.attention import needing_attention
-    from fleet.registry import health
+    from cli.registry import settings
 
-    loaded, now = settings(), datetime.now(UTC)
-    with registry(loaded) as opened, opened.read() as session:
-        fleet = health.overview(session, loaded, now=now)
-        backups = problems.find(loaded, session, (each.health for each in fleet), now)
-    items = needing_attention(
-        fleet, todo.read(loaded.todo_file), is_monitored=bool(loaded.health_every), backups=backups
-    )
+    found = _ask(settings(), None if everything or as_json else _MAX_MACHINES)
     if as_json:
-        print_json({"ok": not items, "at": now, "attention": items, "machines": fleet})
+        print_json(found)
     else:
-        _print_items(items, len(items) if everything else _MAX_ITEMS)
-        urgent = {item.machine for item in items}
-        fleet.sort(key=lambda machine: machine.name not in urgent)
-        _print_fleet(fleet, len(fleet) if everything else _MAX_MACHINES, now)
-    if items:
+        _print_conditions(found, everything)
+        _print_fleet(found)
+    if not found.ok:
         raise typer.Exit(NEEDS_ATTENTION)
 
 
-def _print_items(items: "Sequence[Item]", limit: int) -> None:
+def _ask(loaded: "Settings", limit: int | None) -> "Status":
+    """The API's status. Without the API, the same is computed here, which takes longer."""
+    from datetime import UTC, datetime
+
+    from clients.status import fetch_status
+
+    answer, is_running = fetch_status(loaded, limit)
+    if answer:
+        return answer
+    from cli.registry import registry
+    from fleet.conditions import current
+
+    now, started_at = datetime.now(UTC), datetime.fromtimestamp(0, UTC) if is_running else None
+    with registry(loaded) as opened, opened.read() as session:
+        found = current.snapshot(session, loaded, now, started_at=started_at)
+        return current.status(session, loaded, found, "en", limit)
+
+
+def _print_conditions(found: "Status", everything: bool) -> None:
+    items = found.attention
     typer.secho(f"Needs you ({len(items)})" if items else "Nothing needs you.", bold=True)
-    for item in items[:limit]:
-        where = f"{item.machine}: " if item.machine else ""
-        typer.echo(f"  {where}{item.text.rstrip('.')}. {item.remedy}".rstrip())
-    _print_rest(len(items) - limit)
+    _print_items(found, items, everything)
+    if found.muted:
+        typer.secho(f"Muted ({len(found.muted)})", bold=True)
+        _print_items(found, found.muted, everything)
     typer.echo()
 
 
-def _print_fleet(fleet: "Sequence[MachineHealth]", limit: int, now: datetime) -> None:
+def _print_items(found: "Status", items: "Sequence[Condition]", everything: bool) -> None:
+    from cli.output.render import since
+
+    shown = items if everything else items[:_MAX_ITEMS]
+    for item in shown:
+        if item.muted_until:
+            typer.echo(f"  {item.line.rstrip('.')} (until {item.muted_until.astimezone():%F %R})")
+        else:
+            line = typer.style(item.line.rstrip("."), fg=_COLOURS[item.severity])
+            age = f" ({since(item.since, found.at)} ago)" if item.since else ""
+            typer.echo(f"  {line}{age}. {item.remedy}".rstrip())
+        if everything:
+            typer.secho(f"    {item.severity} · {item.id} · {item.evidence}".rstrip(" ·"), dim=True)
+    _print_rest(len(items) - len(shown))
+
+
+def _print_fleet(found: "Status") -> None:
     from cli.output import health_text
     from cli.output.render import print_table
 
-    if not fleet:
+    if not found.counts:
         typer.echo("There are no machines yet: muster machine add NAME")
         return
-    counts = Counter(machine.health.status for machine in fleet)
-    summary = ", ".join(f"{count} {name}" for name, count in counts.most_common())
-    typer.secho(f"Machines: {summary}", bold=True)
-    rows = [(m.name, m.state, *health_text.overview_row(m.health, now)) for m in fleet[:limit]]
+    counts = sorted(found.counts.items(), key=lambda each: -each[1])
+    typer.secho(f"Machines: {', '.join(f'{n} {name}' for name, n in counts)}", bold=True)
+    urgent = {item.machine for item in found.attention}
+    fleet = sorted(found.machines, key=lambda machine: machine.name not in urgent)
+    rows = [(m.name, m.state, *health_text.overview_row(m.health, found.at)) for m in fleet]
     print_table(("name", "state", *health_text.OVERVIEW_COLUMNS), rows)
-    _print_rest(len(fleet) - limit)
-    if used := [machine.energy for machine in fleet if machine.energy]:
-        typer.echo(f"\nLast 30 days: {health_text.energy(used)}")
+    _print_rest(sum(found.counts.values()) - len(fleet))
+    if found.energy:
+        typer.echo(f"\nLast 30 days: {health_text.energy(found.energy)}")
 
 
 def _print_rest(count: int) -> None:

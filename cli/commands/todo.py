@@ -4,12 +4,21 @@ from typing import Annotated
 
 import typer
 
+from cli.groups import Group
+from cli.options import AsJson
 
+app = typer.Typer(cls=Group, invoke_without_command=True)
+
+
+@app.callback()
 def todo(
+    context: typer.Context,
     everything: Annotated[bool, typer.Option("--all", help="Show solved entries too.")] = False,
-    as_json: Annotated[bool, typer.Option("--json", help="Print JSON, for scripts.")] = False,
+    as_json: AsJson = False,
 ) -> None:
     """Print the open entries of TODO.md: failures that no later run has solved."""
+    if context.invoked_subcommand:
+        return
     from dataclasses import asdict
 
     from cli.output.render import print_json, print_table
@@ -26,11 +35,35 @@ def todo(
         return
     rows = [
         (
-            "open" if e.open else "healed",
+            "open" if e.open else "closed",
+            None if e.is_finding else e.flow_run_id[: todo_file.SHORT_ID],
             e.title,
             None if e.flow_run_id == todo_file.NO_RUN else loaded.flow_run_url(e.flow_run_id),
         )
         for e in entries
     ]
-    print_table(("state", "failure", "run"), rows)
+    print_table(("state", "id", "failure", "run"), rows)
     typer.echo(f"Excerpts of their logs: {loaded.todo_file}")
+    if any(e.open and not e.is_finding for e in entries):
+        typer.echo("If you will not retry one: muster todo dismiss ID")
+
+
+@app.command()
+def dismiss(
+    ids: Annotated[
+        list[str] | None, typer.Argument(help="From `muster todo`.", show_default=False)
+    ] = None,
+    everything: Annotated[bool, typer.Option("--all", help="Every failed request.")] = False,
+) -> None:
+    """Tick failed requests that you will not retry. An outage ends only with its cause."""
+    from cli.commands.mute import conditions_at_hand
+    from fleet.conditions import silencing
+
+    if bool(ids) == everything:
+        raise typer.BadParameter("Give either ids or --all.")
+    with conditions_at_hand() as (session, loaded, found, user):
+        done = silencing.dismiss(session, loaded, found, None if everything else ids, user)
+    for entry in done:
+        typer.echo(f"Dismissed: {entry.title}")
+    if not done:
+        typer.echo("There are no failed requests.")

@@ -45,7 +45,7 @@ def facts(health: Health, history: History, now: datetime) -> dict[str, str]:
         rows |= {_name(r): _shown(r.unit, value) for r, value in health.readings.values().items()}
     if history.energy:
         watts = history.energy.assumed_watts
-        rows["last 30 days"] = f"{energy([history.energy])} at {watts:g} W"
+        rows["last 30 days"] = f"{energy(history.energy)} at {watts:g} W"
     hours = len(history.samples) * history.step_seconds // 3600
     series = {"online": ("percent", [s.online and 100 * s.online for s in history.samples])}
     for field in WITH_HISTORY:
@@ -58,10 +58,9 @@ def facts(health: Health, history: History, now: datetime) -> dict[str, str]:
     return rows
 
 
-def energy(used: Sequence[Energy]) -> str:
-    """Format the total powered-on hours and estimated energy use."""
-    hours, kwh = sum(each.hours_on for each in used), sum(each.estimated_kwh for each in used)
-    return f"{hours:.1f} hours on, an estimated {kwh:.1f} kWh"
+def energy(used: Energy) -> str:
+    """Format the powered-on hours and estimated energy use."""
+    return f"{used.hours_on:.1f} hours on, an estimated {used.estimated_kwh:.1f} kWh"
 
 
 def chart(values: Sequence[float | None]) -> str:

@@ -1,4 +1,4 @@
-"""Decide when backups need attention. The keys are those of `fleet.health.alerts.REMEDIES`."""
+"""Decide when backups need attention."""
 
 import ipaddress
 from collections.abc import Iterable, Sequence
@@ -8,62 +8,60 @@ from sqlalchemy.orm import Session
 
 from fleet.backup import recovery, repository, status, volume_status
 from fleet.cluster import volumes
+from fleet.conditions.finding import Finding
 from fleet.errors import SetupFailed
-from fleet.health.models import Health
-from fleet.registry import machines
+from fleet.health.models import Watched
 from fleet.registry.health import addresses_of_machines_older_than
 from fleet.settings import Settings
 
 MAX_AGE = timedelta(days=2)
 _TIMER = "muster-backup.service"
-_FAILED = {
-    "backup": ("backup_failed", "The last backup failed"),
-    "check": ("backup_unreadable", "The check of the newest backup failed"),
-}
+_FAILED = {"backup": "backup_failed", "check": "backup_unreadable"}
 
 
 def find(
-    settings: Settings, session: Session, fleet: Iterable[Health], now: datetime
-) -> dict[str, str]:
-    """The text of each present problem, by its kind."""
+    settings: Settings, session: Session, fleet: Sequence[Watched], now: datetime
+) -> list[Finding]:
+    """The problems of the home's and the volumes' backups."""
     addresses = addresses_of_machines_older_than(session, now - MAX_AGE)
     found = decide(
         status.read(settings.home) if repository.is_configured(settings) else status.Status(),
         needs_copy=settings.backup_reminder and is_real(addresses, settings.lab_subnet),
-        failed_units=[unit for each in fleet for unit in each.readings.failed_units or ()],
+        failed_units=[unit for each in fleet for unit in each.health.readings.failed_units or ()],
         now=now,
     )
     if recovery.is_stalled(settings):
-        found["backup_restore_unfinished"] = "A restore is unfinished, so no backup is made"
-    return found | _of_volumes(settings, session, now)
+        found.append(Finding(kind="backup_restore_unfinished"))
+    return found + _of_volumes(settings, {each.name for each in fleet}, now)
 
 
-def _of_volumes(settings: Settings, session: Session, now: datetime) -> dict[str, str]:
+def _of_volumes(settings: Settings, names: set[str], now: datetime) -> list[Finding]:
     if not (repository.is_configured(settings) and (latest := volume_status.read(settings))):
-        return {}
-    names = {machine.name for machine in machines.listing(session)}
+        return []
     try:
         known = [each for each in volumes.read(settings).volumes if each.machine in names]
     except SetupFailed as error:  # must not stop the other notifications
-        return {"volume_backup_failed": error.detail}
+        return [Finding(kind="volume_backup_failed", values={"reason": error.detail})]
     return volume_status.problems(known, latest, now, MAX_AGE)
 
 
 def decide(
     latest: status.Status, *, needs_copy: bool, failed_units: Sequence[str], now: datetime
-) -> dict[str, str]:
+) -> list[Finding]:
     """The problems with this status. Pure."""
-    found = {
-        kind: f"{text}: {latest.failures[work].rstrip('.')}"
-        for work, (kind, text) in _FAILED.items()
+    found = [
+        Finding(kind=kind, values={"reason": latest.failures[work].rstrip(".")})
+        for work, kind in _FAILED.items()
         if work in latest.failures
-    }
-    if latest.saved_at and now - latest.saved_at > MAX_AGE:
-        found["backup_old"] = f"The newest backup is from {latest.saved_at:%F}, over two days ago"
+    ]
+    if (at := latest.saved_at) and now - at > MAX_AGE:
+        values = {"day": f"{at:%F}"}
+        causes = ("backup_failed", "backup_restore_unfinished")
+        found.append(Finding(kind="backup_old", values=values, since=at + MAX_AGE, causes=causes))
     if needs_copy and not latest.is_on_second_disk:
-        found["backup_missing"] = "The key to your machines has no backup on a second disk"
+        found.append(Finding(kind="backup_missing"))
     if _TIMER in failed_units:
-        found["backup_timer_failed"] = "The control node's backup timer failed"
+        found.append(Finding(kind="backup_timer_failed", causes=("backup_failed",)))
     return found
 
 

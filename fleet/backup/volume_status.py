@@ -6,6 +6,7 @@ from datetime import datetime, timedelta
 from pydantic import TypeAdapter, ValidationError
 
 from fleet.cluster.volumes import Volume
+from fleet.conditions.finding import Finding
 from fleet.host.atomic_files import atomic_write
 from fleet.models import Frozen
 from fleet.settings import Settings
@@ -39,14 +40,14 @@ def record(settings: Settings, volume: Volume, latest: Latest) -> None:
 
 def problems(
     volumes: Iterable[Volume], latest: Mapping[str, Latest], now: datetime, max_age: timedelta
-) -> dict[str, str]:
-    """The text of each problem with these volumes' backups, by its kind. Pure."""
+) -> list[Finding]:
+    """The problems with these volumes' backups. Pure."""
     known = [(each, latest[each.id]) for each in volumes if each.backup and each.id in latest]
-    found = {}
+    found = []
     if failed := [
         f"{volume}: {last.failure.rstrip('.')}" for volume, last in known if last.failure
     ]:
-        found["volume_backup_failed"] = f"The last backup of a volume failed: {'; '.join(failed)}"
+        found.append(Finding(kind="volume_backup_failed", values={"reason": "; ".join(failed)}))
     if old := [str(v) for v, last in known if last.saved_at and now - last.saved_at > max_age]:
-        found["volume_backup_old"] = f"The newest backup is over two days old: {', '.join(old)}"
+        found.append(Finding(kind="volume_backup_old", values={"volumes": ", ".join(old)}))
     return found

@@ -5,25 +5,13 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
 from fleet import todo
-from fleet.models import Machine
+from fleet.conditions.finding import Finding
+from fleet.conditions.model import Condition
 
 HEALTH = "health"
 APPROVAL = f"{HEALTH}+approval:"
 NOMAD_JOB = "nomad-job+"
 """With a job's name, the flow of the entry in TODO.md about that job's failure."""
-REMEDIES = {
-    "offline": "Check its power and network. If it is off on purpose: muster machine downtime {}",
-    "disk_full": "Free some space. Details: muster machine show {}",
-    "disk_failing": "Back up the data of {} and replace the disk.",
-    "backup_failed": "Fix the cause, then run: muster backup now",
-    "backup_unreadable": "For details, run: muster backup check",
-    "backup_old": "Run: muster backup now",
-    "backup_missing": "Run: muster backup setup",
-    "volume_backup_failed": "Fix the cause, then run: muster backup now",
-    "volume_backup_old": "See: muster volume list",
-    "backup_timer_failed": "See: journalctl -u muster-backup",
-    "backup_restore_unfinished": "Finish it: muster restore",
-}
 # A condition that came back must stay away this many times longer to count as resolved.
 _FLAP_FACTOR = 12
 _MAX_LINES = 25
@@ -72,28 +60,10 @@ def is_own(entry: todo.Listed) -> bool:
     return entry.flow_run_id == todo.NO_RUN and not entry.flow.startswith(NOMAD_JOB)
 
 
-def conditions(
-    fleet: Sequence[Machine], entries: Sequence[todo.Listed], known: Sequence[Alert]
-) -> dict[Key, str]:
-    """Return the text of each active condition: health problems and open TODO.md entries."""
-    found = {
-        (f"{HEALTH}+{problem.kind}:{problem.subject}", machine.name): problem.text
-        for machine in fleet
-        for problem in machine.health.problems
-    }
-    down = {machine.name for machine in fleet if machine.health.status in {"offline", "off"}}
-    tracked = {alert.key for alert in known if alert.closed_at is None}
-    for entry in entries:
-        key = (entry.flow, entry.machine)
-        if not entry.is_finding:
-            # Failures of one flow on one machine are one condition, however often it is retried.
-            if entry.machine == todo.SEVERAL:
-                key = (f"{entry.flow}:{entry.flow_run_id}", entry.machine)
-        elif is_own(entry) or (entry.machine in down and key not in tracked):
-            continue  # our own entry, or the cluster's view of an outage that we cover
-        if entry.open:
-            found[key] = entry.summary
-    return found
+def key_of(finding: Finding) -> Key:
+    """The key of a finding's alert. A failed request keeps that of its entry."""
+    own = f"{HEALTH}+{finding.kind}:{finding.subject}"
+    return finding.subject if finding.kind == "todo" else own, finding.machine or todo.SEVERAL
 
 
 def advance(
@@ -131,12 +101,12 @@ def due(alerts: Sequence[Alert], now: datetime, timing: Timing) -> list[Alert]:
     return found
 
 
-def message(alerts: Sequence[Alert]) -> tuple[str, str]:
+def message(alerts: Sequence[Alert], shown: Mapping[Key, Condition]) -> tuple[str, str]:
     """The title and body of one message about these alerts."""
     lines = [
         ("Resolved: " if each.closed_at else "")
         + ("" if each.machine == todo.SEVERAL else f"{each.machine}: ")
-        + each.text
+        + (shown[each.key].text if each.key in shown else each.text)
         + (f" ({each.episodes} times)" if each.episodes > 1 else "")
         for each in alerts
     ]
@@ -148,23 +118,28 @@ def message(alerts: Sequence[Alert]) -> tuple[str, str]:
     return f"Muster: {title}", "\n".join(lines)
 
 
-def todo_entries(alerts: Sequence[Alert], now: datetime, timing: Timing) -> Iterator[todo.Entry]:
-    """The entries that should be open in TODO.md. A flapping condition keeps one entry open."""
+def todo_entries(
+    alerts: Sequence[Alert], shown: Mapping[Key, Condition], now: datetime, timing: Timing
+) -> tuple[list[todo.Entry], list[todo.Entry]]:
+    """The entries to add to TODO.md, and all that stay open: also muted and flapping ones."""
+    new, staying = list[todo.Entry](), list[todo.Entry]()
     for alert in alerts:
-        source, _, kind = alert.topic.partition(":")[0].partition("+")
         is_over = alert.closed_at and (alert.episodes == 1 or timing.is_settled(alert, now))
-        is_fresh_approval = alert.expires_at and now - alert.opened_at < timing.delay
-        if source != HEALTH or is_over or is_fresh_approval:
+        if is_over or not alert.topic.startswith(f"{HEALTH}+"):
             continue
-        remedy = REMEDIES.get(kind, "Approve or deny it in Mission Control.")
-        yield todo.Entry(
+        condition = shown.get(alert.key)
+        entry = todo.Entry(
             at=now,
             flow=alert.topic,
             machine=alert.machine,
             step="agent" if alert.expires_at else HEALTH,
-            reason=f"{alert.text}. {remedy.format(alert.machine)}",
+            reason=f"{condition.text.rstrip('.')}. {condition.remedy}" if condition else "",
             flow_run_id=todo.NO_RUN,
             attempt=0,
             run_url="",
-            excerpt="",
+            excerpt=condition.evidence if condition else "",
         )
+        staying.append(entry)
+        if condition:
+            new.append(entry)
+    return new, staying

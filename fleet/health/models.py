@@ -1,17 +1,17 @@
 """A machine's health: its status, problems, latest readings and history."""
 
 from datetime import datetime
-from typing import Any, Literal, Self
+from typing import Any, Literal, NamedTuple, Self
 
 from pydantic import BaseModel, ConfigDict, create_model
 
+from fleet.conditions.finding import Finding
 from fleet.health.readings import WITH_HISTORY, Readings
 from fleet.states import MachineState
 
 Status = Literal["online", "offline", "off", "unknown"]
 """`off` means switched off on purpose; `unknown` means never or not recently checked."""
 DowntimeKind = Literal["reboot", "off", "asleep"]
-ProblemKind = Literal["offline", "disk_full", "disk_failing"]
 
 
 class _Model(BaseModel):
@@ -35,30 +35,25 @@ class Wake(_Model):
     seconds: float | None = None
 
 
-class HealthProblem(_Model):
-    """A problem that needs attention. `subject` is a mount point or disk; `text` is English."""
-
-    kind: ProblemKind
-    subject: str = ""
-    text: str
-
-
 class Health(_Model):
     """A machine's health. `since` is when `status` last changed.
 
     The last `readings` are kept during downtime. `detail` explains a failed check or missing
     readings. `failing_since` is when the checks began to fail. Without another check, the status is
-    unknown after `valid_until`.
+    unknown after `valid_until`. `problems` are the findings of the machine's rules, and `pending`
+    those that do not count yet.
     """
 
     status: Status = "unknown"
     since: datetime | None = None
+    first_seen: datetime | None = None
     last_seen: datetime | None = None
     failing_since: datetime | None = None
     valid_until: datetime | None = None
     detail: str | None = None
     readings: Readings = Readings()
-    problems: tuple[HealthProblem, ...] = ()
+    problems: tuple[Finding, ...] = ()
+    pending: tuple[Finding, ...] = ()
     downtime: Downtime | None = None
     wake: Wake | None = None
 
@@ -70,6 +65,17 @@ class Health(_Model):
         return self.model_copy(
             update={"status": "unknown", "since": self.valid_until, "detail": detail}
         )
+
+
+class Watched(NamedTuple):
+    """What conditions need to know of a machine. It is quicker to read than a `Machine`."""
+
+    id: str
+    name: str
+    state: MachineState
+    ready_at: datetime | None
+    labels: dict[str, str]
+    health: Health
 
 
 _MEANS: dict[str, Any] = dict.fromkeys(WITH_HISTORY, (float | None, None))

@@ -1,16 +1,16 @@
 """Derive a machine's health from its previous health and one check. Pure."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from fleet.health.models import Downtime, Energy, Health, HealthProblem, Status
+from fleet.conditions.rule import apply
+from fleet.conditions.rules.machine import RULES, Seen
+from fleet.health.models import Downtime, Energy, Health, Status
 from fleet.health.readings import Readings
 from fleet.settings import Settings
 
 WATTS_LABEL = "watts"
-# A full disk must drop this many points below the limit, or one near it would flap.
-_DISK_HYSTERESIS = 2
 # A check can take this much longer than the interval before its predecessor counts as stale.
 _SLOW_CHECK_SECONDS = 60
 
@@ -25,7 +25,7 @@ class Check:
     error: str | None = None
 
 
-def after_check(before: Health, check: Check, settings: Settings) -> Health:
+def after_check(before: Health, check: Check, settings: Settings, name: str = "") -> Health:
     """The machine's health after this check."""
     answered = check.error is None
     current = before.as_of(check.at)
@@ -44,18 +44,19 @@ def after_check(before: Health, check: Check, settings: Settings) -> Health:
         is_overdue = (check.at - failing_since).total_seconds() >= settings.offline_after
         status = "offline" if is_overdue or before.status == "offline" else current.status
     readings = _merged(before.readings, check)
-    return Health(
+    health = Health(
         status=status,
         since=before.since if status == before.status else failing_since or check.at,
+        first_seen=check.at if answered and before.last_seen is None else before.first_seen,
         last_seen=check.at if answered else before.last_seen,
         failing_since=failing_since,
         valid_until=check.at + timedelta(seconds=settings.health_every + _SLOW_CHECK_SECONDS),
         detail=check.error or _missing_readings(readings),
         readings=readings,
-        problems=tuple(_problems(status, readings, before, settings.disk_full_percent)),
         downtime=downtime,
         wake=before.wake,
     )
+    return _with_findings(Seen(name, health, settings), before, check.at)
 
 
 def seconds_on(before: Health, check: Check) -> float:
@@ -113,19 +114,13 @@ def _missing_readings(readings: Readings) -> str | None:
     return "The node exporter does not answer. Run the playbook on this machine to install it."
 
 
-def _problems(
-    status: Status, readings: Readings, before: Health, limit: float
-) -> Iterator[HealthProblem]:
-    if status == "offline":
-        yield HealthProblem(kind="offline", text="offline")
-    full = {each.subject: each for each in before.problems if each.kind == "disk_full"}
-    if readings.filesystems is None:
-        yield from full.values()
-    for each in readings.filesystems or ():
-        if each.used_percent >= limit - (_DISK_HYSTERESIS if each.mount in full else 0):
-            text = f"filesystem {each.mount} is {each.used_percent:.0f}% full"
-            yield HealthProblem(kind="disk_full", subject=each.mount, text=text)
-    for disk in readings.smart or ():
-        if disk.health == "failing":
-            text = f"disk {disk.device} is failing (SMART)"
-            yield HealthProblem(kind="disk_failing", subject=disk.device, text=text)
+def _with_findings(seen: Seen, before: Health, now: datetime) -> Health:
+    """Apply the machine's rules. A new machine's warnings wait until its grace period is over."""
+    health, earlier = seen.health, (*before.problems, *before.pending)
+    found = apply(RULES, seen, earlier, now, machine=seen.name)
+    end = health.first_seen and health.first_seen + timedelta(seconds=seen.settings.grace_period)
+    if end and now < end:
+        found = [f.model_copy(update={"due": end}) if f.severity == "warning" else f for f in found]
+    problems = tuple(each for each in found if each.is_due(now))
+    pending = tuple(each for each in found if not each.is_due(now))
+    return health.model_copy(update={"problems": problems, "pending": pending}) if found else health

@@ -8,7 +8,7 @@ from sqlalchemy import delete, select, update
 from sqlalchemy.orm import Session
 
 from fleet import todo
-from fleet.health.alerts import APPROVAL, Alert
+from fleet.health.alerts import APPROVAL, Alert, Key
 from fleet.registry.tables import AlertRow
 
 
@@ -18,11 +18,22 @@ def listing(session: Session) -> list[Alert]:
     return [Alert(**row) for row in session.execute(query).mappings()]
 
 
+def approvals(session: Session, now: datetime) -> list[Alert]:
+    """The approvals that are waiting."""
+    query = select(AlertRow.__table__).where(AlertRow.expires_at > now)
+    return [Alert(**row) for row in session.execute(query).mappings()]
+
+
+def forget(session: Session, keys: Iterable[Key]) -> None:
+    """Delete alerts, so that no recovery message follows."""
+    for topic, machine in keys:
+        session.execute(delete(AlertRow).filter_by(topic=topic, machine=machine))
+
+
 def store(session: Session, before: Iterable[Alert], after: Iterable[Alert]) -> None:
     """Write the difference between two lists of alerts."""
     old, new = set(before), set(after)
-    for alert in old - new:
-        session.execute(delete(AlertRow).filter_by(topic=alert.topic, machine=alert.machine))
+    forget(session, (alert.key for alert in old - new))
     session.add_all(AlertRow(**asdict(alert)) for alert in new - old)
 
 
@@ -50,4 +61,4 @@ def open_approval(
 
 def close_approval(session: Session, approval_id: str) -> None:
     """Delete the alert for an approval that has been decided."""
-    session.execute(delete(AlertRow).filter_by(topic=APPROVAL + approval_id))
+    forget(session, [(APPROVAL + approval_id, todo.SEVERAL)])

@@ -3,7 +3,7 @@
 Functions that take a machine's name or id raise UnknownMachine.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from datetime import datetime, timedelta
 
 from sqlalchemy import select, update
@@ -12,12 +12,12 @@ from sqlalchemy.orm import Session
 from fleet.configuration import choices
 from fleet.errors import InvalidRequest
 from fleet.health import rules
-from fleet.health.models import Downtime, DowntimeKind, Health, MachineHealth, Wake
+from fleet.health.models import Downtime, DowntimeKind, Energy, Health, MachineHealth, Wake, Watched
 from fleet.health.rules import Check
 from fleet.registry import events, health_history, machines
 from fleet.registry.tables import MachineRow
 from fleet.settings import Settings
-from fleet.states import UNMONITORED_STATES
+from fleet.states import UNMONITORED_STATES, MachineState
 
 # A machine that a flow saw waking counts as online for this long without a check.
 _WAKE_VALID = timedelta(minutes=1)
@@ -36,7 +36,8 @@ def record_checks(session: Session, checks: Sequence[Check], settings: Settings)
     for check in checks:
         if (before := healths.get(check.machine_id)) is None:
             continue
-        after = healths[check.machine_id] = rules.after_check(before, check, settings)
+        name = names[check.machine_id]
+        after = healths[check.machine_id] = rules.after_check(before, check, settings, name)
         samples.append((check, rules.seconds_on(before, check)))
         if after.status != before.status and {before.status, after.status} & {"offline", "off"}:
             status = "off on purpose" if after.status == "off" else after.status
@@ -44,7 +45,7 @@ def record_checks(session: Session, checks: Sequence[Check], settings: Settings)
                 session,
                 at=check.at,
                 kind=after.status,
-                message=f"{names[check.machine_id]} is {status}",
+                message=f"{name} is {status}",
                 machine_id=check.machine_id,
             )
     if samples:
@@ -53,11 +54,42 @@ def record_checks(session: Session, checks: Sequence[Check], settings: Settings)
         health_history.add(session, samples)
 
 
-def overview(
-    session: Session, settings: Settings, *, now: datetime, sparklines: bool = False
-) -> list[MachineHealth]:
-    """Health and energy of all machines that are not retired, by name."""
+def watched(session: Session) -> list[Watched]:
+    """All machines that are not retired, by name, with their health as it was stored."""
+    row = MachineRow
+    query = select(row.id, row.name, row.state, row.ready_at, row.labels, row.stored_health)
+    rows = session.execute(query.where(row.state != MachineState.RETIRED).order_by(row.name))
+    return [
+        Watched(key, name, MachineState(state), ready_at, labels, stored or Health())
+        for key, name, state, ready_at, labels, stored in rows
+    ]
+
+
+def total_energy(
+    session: Session, settings: Settings, fleet: Iterable[Watched], now: datetime
+) -> Energy | None:
+    """The sum of the machines' hours and energy, with their mean power."""
     seconds = health_history.seconds_on(session, now)
+    each = (rules.energy(seconds.get(m.id), m.labels, settings.machine_watts) for m in fleet)
+    if not (used := list(filter(None, each))):
+        return None
+    return Energy(
+        hours_on=sum(one.hours_on for one in used),
+        assumed_watts=sum(one.assumed_watts for one in used) / len(used),
+        estimated_kwh=sum(one.estimated_kwh for one in used),
+    )
+
+
+def overview(
+    session: Session,
+    settings: Settings,
+    *,
+    now: datetime,
+    sparklines: bool = False,
+    only: Collection[str] | None = None,
+) -> list[MachineHealth]:
+    """Health and energy of the machines that are not retired, by name, or `only` of these ids."""
+    seconds = health_history.seconds_on(session, now, only)
     lines = health_history.sparklines(session, now) if sparklines else {}
     return [
         MachineHealth(
@@ -71,7 +103,11 @@ def overview(
             energy=rules.energy(seconds.get(machine.id), machine.labels, settings.machine_watts),
             sparklines=lines.get(machine.id),
         )
-        for machine in machines.listing(session)
+        for machine in (
+            machines.listing(session)
+            if only is None
+            else [machines.get(session, each) for each in only]
+        )
     ]
 
 

@@ -4,7 +4,7 @@ Intervals hold sums and counts, so that a missing reading does not lower a mean.
 """
 
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from datetime import UTC, datetime
 
 from sqlalchemy import ColumnElement, delete, func, select, text
@@ -83,10 +83,14 @@ def sparklines(session: Session, now: datetime) -> dict[str, Sparklines]:
     return {machine_id: Sparklines.model_validate(each) for machine_id, each in lines.items()}
 
 
-def seconds_on(session: Session, now: datetime) -> dict[str, float]:
+def seconds_on(
+    session: Session, now: datetime, only: Collection[str] | None = None
+) -> dict[str, float]:
     """How long each machine was seen online in the last 30 days, by machine id."""
     month = _within(_starts(now, max(RESOLUTIONS), MAX_HOURS))
     query = select(_COLUMN.machine_id, func.sum(_COLUMN.seconds_on)).where(month)
+    if only is not None:
+        query = query.where(_COLUMN.machine_id.in_(only))
     return {row[0]: row[1] for row in session.execute(query.group_by(_COLUMN.machine_id))}
 
 

@@ -159,6 +159,26 @@ class AlertRow(Base):
     notified: Mapped[bool]
 
 
+class WatchRow(Base):
+    """The fields of `fleet.registry.watches.Watch`."""
+
+    __tablename__ = "watches"
+
+    name: Mapped[str] = mapped_column(Text, primary_key=True)
+    valid_until: Mapped[datetime] = mapped_column(UtcDateTime)
+    findings: Mapped[list[dict[str, Any]]] = mapped_column(JSON)
+
+
+class MuteRow(Base):
+    """The fields of `fleet.conditions.model.Mute`."""
+
+    __tablename__ = "mutes"
+
+    target: Mapped[str] = mapped_column(Text, primary_key=True)
+    until: Mapped[datetime] = mapped_column(UtcDateTime)
+    by: Mapped[str] = mapped_column(Text)
+
+
 class GrantRow(Base):
     """Permission for one boot, to install or to inspect. Only digests of its tokens are stored."""
 

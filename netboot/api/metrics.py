@@ -1,8 +1,10 @@
 """Prometheus metrics: requests, call-home latency, and counts from the registry."""
 
+import collections
 import time
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from datetime import UTC, datetime
+from typing import get_args
 
 from prometheus_client import CollectorRegistry, Counter, Histogram, generate_latest
 from prometheus_client.core import GaugeMetricFamily, Metric
@@ -10,8 +12,12 @@ from prometheus_client.registry import Collector
 from sqlalchemy.exc import SQLAlchemyError
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
+from fleet.conditions import current
+from fleet.conditions.finding import Severity
+from fleet.conditions.model import Condition
 from fleet.registry import grants, jobs, machines
 from fleet.registry.database import Registry
+from fleet.settings import Settings
 from fleet.states import JobState
 
 CONTENT_TYPE = "text/plain; version=1.0.0; charset=utf-8"
@@ -23,7 +29,7 @@ _METHODS = frozenset({"GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"
 class Metrics:
     """The metrics of one application."""
 
-    def __init__(self, registry: Registry) -> None:
+    def __init__(self, registry: Registry, settings: Settings) -> None:
         self._collectors = CollectorRegistry(auto_describe=False)
         self._requests = Counter(
             "muster_http_requests",
@@ -43,7 +49,7 @@ class Metrics:
             ("kind",),
             registry=self._collectors,
         )
-        self._collectors.register(_RegistryFigures(registry))
+        self._collectors.register(_RegistryFigures(registry, settings))
 
     def note(self, method: str, route: str, status: int, seconds: float) -> None:
         """Count one request."""
@@ -64,8 +70,10 @@ class Metrics:
 class _RegistryFigures(Collector):
     """Metrics that are read from the registry at each scrape."""
 
-    def __init__(self, registry: Registry) -> None:
+    def __init__(self, registry: Registry, settings: Settings) -> None:
         self._registry = registry
+        self._settings = settings
+        self._started_at = datetime.now(UTC)
 
     def collect(self) -> Iterator[Metric]:
         up = GaugeMetricFamily("muster_registry_up", "1 if the registry's database responds.")
@@ -73,7 +81,9 @@ class _RegistryFigures(Collector):
             with self._registry.read() as session:
                 job_counts = jobs.counts(session)
                 machine_counts = machines.counts(session)
-                grant_counts = grants.counts(session, now=datetime.now(UTC))
+                now = datetime.now(UTC)
+                grant_counts = grants.counts(session, now=now)
+                found = current.snapshot(session, self._settings, now, started_at=self._started_at)
         except SQLAlchemyError:
             up.add_metric((), 0)
             yield up
@@ -86,6 +96,7 @@ class _RegistryFigures(Collector):
         depth = GaugeMetricFamily("muster_outbox_depth", "Jobs not yet submitted to Prefect.")
         depth.add_metric((), job_counts[JobState.QUEUED])
         yield depth
+        yield from _conditions(found.conditions())
 
 
 class CountRequests:
@@ -115,6 +126,24 @@ class CountRequests:
             # labels.
             route = getattr(scope.get("route"), "path", "unmatched")
             self._metrics.note(scope["method"], route, status, time.perf_counter() - began)
+
+
+def _conditions(found: Sequence[Condition]) -> Iterator[Metric]:
+    """Counts only: this route needs no key, so it names no machine, unit or job."""
+    needs = GaugeMetricFamily("muster_needs_you", "Unmuted conditions.", labels=("severity",))
+    for severity in get_args(Severity):
+        needs.add_metric(
+            (severity,), sum(c.severity == severity and not c.muted_until for c in found)
+        )
+    yield needs
+    labels = ("kind", "severity", "muted")
+    kinds = GaugeMetricFamily("muster_conditions", "Conditions by kind.", labels=labels)
+    counts = collections.Counter(
+        (c.kind, c.severity, str(bool(c.muted_until)).lower()) for c in found
+    )
+    for values, count in counts.items():
+        kinds.add_metric(values, count)
+    yield kinds
 
 
 def _by_state(name: str, text: str, counts: dict[str, int]) -> GaugeMetricFamily:

@@ -31,7 +31,7 @@ def state_words(machine: Machine, language: str, note: str = "") -> str:
     if not parts or machine.state is not MachineState.READY:
         parts.append(Text("machine-state", machine=machine.name, state=machine.state))
     parts += [
-        Text(f"health-{problem.kind.replace('_', '-')}", subject=one_line(problem.subject, 80))
+        Text("health-problem", text=one_line(problem.message(language), 160))
         for problem in health.problems
         if problem.kind != "offline"
     ]

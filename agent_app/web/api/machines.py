@@ -7,7 +7,8 @@ from fastapi import APIRouter, Path, Query
 
 from agent_app.web.context import Use
 from clients.muster_api import Diagnosis, Inspection
-from fleet.health.models import HealthProblem, History, MachineHealth, Status
+from fleet.conditions.finding import Finding
+from fleet.health.models import History, MachineHealth, Status
 from fleet.health.readings import READINGS, Unit
 from fleet.messages import translations
 from fleet.models import Event, Frozen, Grant, GrantKind, InstallStatus, Machine
@@ -40,7 +41,7 @@ class FleetRow(Frozen):
     status: Status
     since: datetime | None
     last_seen: datetime | None
-    problems: tuple[HealthProblem, ...]
+    problems: tuple[Finding, ...]
     readings_at: datetime | None
     load: float | None
     cores: int | None

@@ -6,8 +6,7 @@ health-status-reboot = im Neustart
 health-status-unknown = Zustand unbekannt
 health-down = { $machine } ist { $status }
 health-down-since = { health-down }, zuletzt gesehen { $ago }
-health-disk-full = { $subject } ist fast voll
-health-disk-failing = Platte { $subject } fällt aus
+health-problem = { $text }
 health-warning = { $reading ->
         [memory_used] Arbeitsspeicher zu { $amount } % belegt
         [temperature] heiß ({ $amount } °C)

@@ -6,8 +6,7 @@ health-status-reboot = rebooting
 health-status-unknown = health unknown
 health-down = { $machine } is { $status }
 health-down-since = { health-down }, last seen { $ago }
-health-disk-full = { $subject } is nearly full
-health-disk-failing = disk { $subject } is failing
+health-problem = { $text }
 health-warning = { $reading ->
         [memory_used] memory is { $amount } % full
         [temperature] hot ({ $amount } °C)

@@ -20,7 +20,6 @@ from fleet import todo
 from fleet.cluster.job_history import History
 from fleet.configuration import job_files
 from fleet.errors import DeploymentFailed, InvalidRequest
-from fleet.health import alerts
 from fleet.redaction import Redactor
 from fleet.settings import Settings, load_settings
 from monitor.job_watcher import JobWatcher
@@ -269,8 +268,7 @@ def test_a_failure_is_shown_recorded_and_resolved(nomad, jobs, history, tmp_path
     assert "Exit Code: 3. Output: settings are missing" in " ".join(jobs.report(name).sentences)
     [entry] = entries()
     assert [entry] == entries()
-    [notification] = alerts.conditions([], [entry], []).values()
-    assert f"job {name}: failed on lab-1. main: Exit Code: 3" in notification
+    assert f"job {name}: failed on lab-1. main: Exit Code: 3" in entry.summary
     assert not any("hunter22" in path.read_text() for path in tmp_path.rglob("*.[jm][sd]*"))
     run("exec sleep 3600" if '"system"' in top else "true")
     assert not jobs.report(name).state.is_failing

@@ -4,6 +4,7 @@ import asyncio
 import json
 from collections.abc import Iterator
 from contextlib import closing
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
 import pytest
@@ -12,11 +13,12 @@ from sqlalchemy import func, select
 from clients.muster_api import MusterApi
 from fleet import todo
 from fleet.backup import status
+from fleet.conditions.model import Mute
 from fleet.errors import InvalidRequest
 from fleet.health.exporter import SmartDisk
 from fleet.health.readings import Readings
 from fleet.health.rules import Check
-from fleet.registry import alerts, events, health, health_history, machines
+from fleet.registry import alerts, events, health, health_history, machines, mutes
 from fleet.registry.database import Registry
 from fleet.registry.tables import HEALTH_SAMPLES
 from fleet.settings import Settings
@@ -24,6 +26,7 @@ from monitor.collector import Collector
 from monitor.notifier import Notifier
 from monitor.probe import Probe
 from tasks import inventory
+from tests.conftest import free_port
 from tests.integration.conftest import OPERATOR_KEY
 from tests.support.command_line import run_muster
 from tests.support.enrolled import key
@@ -218,10 +221,17 @@ def test_remembered_packages_reach_the_inventory(registry: Registry, settings: S
     assert "tree" not in view
 
 
-def test_status_command(fleet, monkeypatch):
+def test_status_command(fleet, monkeypatch, serve_api):
     monkeypatch.setenv("MUSTER_HOME", str(fleet.settings.home))
-    assert "No recent health check" in run_muster("status").stdout
+    monkeypatch.setenv("MUSTER_API_PORT", str(free_port()))
     fleet.run(300, load=0.25)
+    stopped = run_muster("status")
+    assert (3, True) == (stopped.returncode, "Muster is not running" in stopped.stdout)
+    api = serve_api(fleet.registry, fleet.settings)
+    monkeypatch.setenv("MUSTER_API_PORT", str(api.http.base_url.port))
+    assert 0 == run_muster("status").returncode, "without the key, it reads the registry"
+    api.settings.operator_key_file.parent.mkdir(parents=True, exist_ok=True)
+    api.settings.operator_key_file.write_text(OPERATOR_KEY)
     well = run_muster("status")
     assert (0, "Nothing needs you.") == (well.returncode, well.stdout.splitlines()[0])
     assert "battery unknown" in " ".join(run_muster("machine", "show", "pc-1").stdout.split())
@@ -275,6 +285,7 @@ def test_problems_with_backups_reach_todo_status_and_notifications(fleet, receiv
 
     def add_old(name: str, address: str) -> None:
         machine = add_ready(fleet.registry, name, address=address)
+        fleet.machines.append(machine)
         with fleet.registry.write() as session:
             machines.locked(session, machine.id).created_at = long_ago
 
@@ -287,7 +298,51 @@ def test_problems_with_backups_reach_todo_status_and_notifications(fleet, receiv
 
     fleet.settings = Settings(**fleet.settings.model_dump() | {"backup_repository": "/mnt/usb"})
     status.update(home, saved_at=long_ago, is_on_second_disk=True, failures={"backup": "Full."})
-    assert ["backup_failed", "backup_old"] == reported()
-    assert "The last backup failed: Full\nThe newest backup is from" in receiver.messages[1]
+    assert ["backup_failed"] == reported()
+    assert "The last backup failed: Full, so the newest backup is from" in receiver.messages[1]
     status.update(home, saved_at=fleet.now, failures={})
     assert [] == reported()
+
+
+def test_a_muted_outage_is_silent_but_not_resolved(fleet, receiver):
+    def mute(minutes: int) -> None:
+        until = fleet.now + timedelta(minutes=minutes)
+        with fleet.registry.write() as session:
+            mutes.put(session, Mute(target="pc-1", until=until, by="op"), fleet.now)
+
+    mute(10)
+    fleet.run(540, down=1, step=60)
+    assert ([], []) == (receiver.messages, fleet.open_entries())
+    fleet.run(240, down=1, step=60)
+    mute(60)
+    fleet.run(1200, down=1, step=60)
+    assert (["pc-1: offline"], [True]) == (receiver.messages, fleet.open_entries())
+
+
+def test_requests_are_dismissed_and_outages_are_muted(fleet, receiver, serve_api, settings):
+    api = serve_api(fleet.registry, settings)
+    key = {"Authorization": f"Bearer {OPERATOR_KEY}"}
+    fleet.now -= timedelta(seconds=180)
+    typo = todo.Entry(fleet.now, "install:hop", "", "apt", "No hop.", "0123abcd-ef", 1, "", "")
+    todo.update(settings.todo_file, [replace(typo, machine=name) for name in ("pc-1", "pc-2")])
+    fleet.run(180, down=1)
+
+    def attention() -> list[str]:
+        answer = api.http.get("/api/v1/status", headers=key).json()
+        return [each["text"] for each in answer["attention"]]
+
+    def post(path: str, **body: object) -> int:
+        return api.http.post(f"/api/v1/{path}", json=body, headers=key).status_code
+
+    assert ["offline", "apt: No hop (also on pc-2)"] == attention()
+    assert 'muster_needs_you{severity="critical"} 1.0' in api.http.get("/metrics").text
+    assert (422, 422) == (post("dismissals", ids=["offline:pc-1"]), post("dismissals", ids=["0"]))
+    assert 0 == run_muster("todo", "dismiss", "0123abcd", **settings.to_environment()).returncode
+    assert (["offline"], [False, False, True]) == (attention(), fleet.open_entries())
+    assert 422 == post("mutes", target="pc-9", until="2h")
+    assert 200 == post("mutes", target="offline:pc-1", until="2h")
+    assert [] == attention()
+    assert 0 == run_muster("unmute", "offline:pc-1", **settings.to_environment()).returncode
+    assert ["offline"] == attention()
+    fleet.run(600, down=1, step=60)
+    assert not any("Resolved" in message for message in receiver.messages)

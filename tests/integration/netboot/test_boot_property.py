@@ -110,7 +110,7 @@ class World:
             orchestrator,
             None,
             self.writer,
-            Metrics(registry),
+            Metrics(registry, settings),
             BootLookups(self.writer),
             MovedMachines(chosen, self.writer),
         )

@@ -127,7 +127,7 @@ def test_status(settings: Settings, planned: str | None, checks: str, expected: 
 
 
 def problems(settings: Settings, *series: Readings) -> list[int]:
-    health = Health()
+    health = Health(last_seen=NOW)
     return [
         len((health := after_check(health, Check("id", NOW, r), settings)).problems) for r in series
     ]

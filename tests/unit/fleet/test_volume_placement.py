@@ -14,7 +14,7 @@ from fleet.cluster import credentials, volumes
 from fleet.cluster.placement_failures import sentences
 from fleet.cluster.volumes import Folder, Placement
 from fleet.errors import InvalidRequest
-from fleet.health.alerts import REMEDIES
+from fleet.registry import health
 from tasks import inventory
 from tests.support.cluster import ready_machine
 from tests.support.health import add_ready
@@ -132,10 +132,9 @@ def test_a_failed_or_old_backup_is_a_problem_until_its_machine_retires(
         give(settings, name)
         volume_status.record(settings, volumes.read(settings).choose("data", name), latest)
     with registry.read() as session:
-        found = problems.find(settings, session, (), NOW)
-    assert kinds == list(found)
-    for kind, text in found.items():
-        assert kind in REMEDIES
+        found = problems.find(settings, session, health.watched(session), NOW)
+    assert kinds == [each.kind for each in found]
+    for text in (each.message("en") for each in found):
         assert ("data on a" in text, "retired" in text) == (True, False)
 
 

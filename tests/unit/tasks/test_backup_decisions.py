@@ -146,7 +146,7 @@ def test_a_relative_repository_is_fixed_when_the_settings_are_read() -> None:
 def test_a_failed_timer_of_a_control_node_is_a_problem() -> None:
     units = ["nginx.service", "muster-backup.service"]
     found = problems.decide(status.Status(), needs_copy=False, failed_units=units, now=NOW)
-    assert ["backup_timer_failed"] == list(found)
+    assert ["backup_timer_failed"] == [each.kind for each in found]
 
 
 def test_a_backup_resolves_the_entries_of_failed_nightly_runs(settings: Settings) -> None:

@@ -3,7 +3,8 @@
 from datetime import UTC, datetime, timedelta
 
 from agent_app.tools.machines.sentences import machine_sentence, machines_sentence
-from fleet.health.models import Health, HealthProblem
+from fleet.conditions.finding import Finding
+from fleet.health.models import Health
 from fleet.health.readings import Readings
 from fleet.states import MachineState
 from tests.unit.tasks.test_inventory_view import machine
@@ -16,20 +17,18 @@ def ready(name, **health):
 
 
 def test_problems_come_first_and_a_machine_that_is_down_is_not_ready():
-    full = HealthProblem(kind="disk_full", subject="/home", text="")
+    full = Finding(kind="disk_full", subject="/home", values={"percent": 95})
     fleet = [
         ready("a"),
         ready("b", status="off"),
-        ready(
-            "c", status="offline", last_seen=THEN, problems=[HealthProblem(kind="offline", text="")]
-        ),
+        ready("c", status="offline", last_seen=THEN, problems=[Finding(kind="offline", text="")]),
         ready("d", status="online", problems=[full]),
     ]
     assert [
         "2 computers need attention.",
         "2 of 4 computers are ready:",
         "- c is offline, last seen 2 days ago",
-        "- d is ready; /home is nearly full",
+        "- d is ready; filesystem /home is 95% full",
         "- a is ready; health unknown",
         "- b is switched off on purpose",
     ] == machines_sentence(fleet).splitlines()

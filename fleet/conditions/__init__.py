@@ -1,0 +1,1 @@
+"""What needs the owner: rules give findings, and findings with one cause make one condition."""

@@ -1,0 +1,85 @@
+"""The one place where conditions are computed. Every entrance and the notifier ask here."""
+
+from collections import Counter
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+from sqlalchemy.orm import Session
+
+from fleet import todo
+from fleet.backup import problems
+from fleet.conditions.finding import Finding
+from fleet.conditions.model import Condition, Mute, Status, conditions
+from fleet.conditions.rules import requests, silence
+from fleet.health.models import Watched
+from fleet.registry import alerts, health, mutes, watches
+from fleet.settings import Settings
+
+
+@dataclass(frozen=True)
+class Snapshot:
+    """Everything that is wrong at one time, also what is not yet due, muted or a consequence."""
+
+    at: datetime
+    fleet: list[Watched]
+    findings: list[Finding]
+    mutes: list[Mute]
+
+    def conditions(self, language: str = "en") -> list[Condition]:
+        return conditions(self.findings, self.mutes, self.at, language)
+
+
+def snapshot(
+    session: Session, settings: Settings, now: datetime, *, started_at: datetime | None
+) -> Snapshot:
+    """Collect the findings. `started_at` is when the monitor started; None if it is not running."""
+    fleet, watched = health.watched(session), watches.listing(session)
+    failed = requests.failed_requests(todo.read(settings.todo_file))
+    delay = timedelta(seconds=settings.notify_delay)
+    findings = [
+        *(
+            finding if finding.machine == each.name else _about(each.name, finding)
+            for each in fleet
+            for finding in (*each.health.problems, *each.health.pending)
+        ),
+        *(finding for each in watched for finding in each.findings),
+        *problems.find(settings, session, fleet, now),
+        *requests.waiting_approvals(alerts.approvals(session, now), delay),
+        *requests.failed_setups(fleet, failed),
+        *failed,
+    ]
+    if settings.health_every:
+        valid_until = {each.name: each.valid_until for each in watched}
+        findings += silence.unwatched(fleet, valid_until, started_at, now)
+    return Snapshot(now, fleet, findings, mutes.listing(session, now))
+
+
+def status(
+    session: Session, settings: Settings, found: Snapshot, language: str, limit: int | None
+) -> Status:
+    """The status, with `limit` machines, of which those that need the owner come first."""
+    everything = found.conditions(language)
+    attention = tuple(each for each in everything if each.muted_until is None)
+    urgent = {each.machine for each in attention}
+    shown = sorted(found.fleet, key=lambda each: each.name not in urgent)[:limit]
+    return Status(
+        ok=not attention,
+        at=found.at,
+        attention=attention,
+        muted=tuple(each for each in everything if each.muted_until),
+        counts=Counter(each.health.as_of(found.at).status for each in found.fleet),
+        energy=health.total_energy(session, settings, found.fleet, found.at),
+        machines=tuple(
+            health.overview(
+                session,
+                settings,
+                now=found.at,
+                only=None if limit is None else [each.id for each in shown],
+            )
+        ),
+    )
+
+
+def _about(machine: str, finding: Finding) -> Finding:
+    """The machine was renamed, or an earlier release stored the finding."""
+    return finding.model_copy(update={"machine": machine})

@@ -1,0 +1,70 @@
+"""Findings for failed requests, failed setups and waiting approvals. Pure."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from datetime import timedelta
+
+from fleet import todo
+from fleet.conditions.finding import Finding, id_of
+from fleet.health.alerts import APPROVAL, Alert, is_own
+from fleet.health.models import Watched
+from fleet.states import MachineState
+
+TODO = "todo"
+# These flows' failures are also found in the backup's own status.
+_EXPLAINED_BY = {"backup-home": "backup_failed", "check-backup": "backup_unreadable"}
+
+
+def failed_requests(entries: Iterable[todo.Listed]) -> list[Finding]:
+    """One finding for each flow and machine with an open entry, however often it was retried.
+
+    The same failure on several machines has the first of them as its cause.
+    """
+    newest = {(e.flow, _where(e)): e for e in entries if e.open and not is_own(e)}
+    findings, first = list[Finding](), dict[tuple[str, str], str]()
+    for (flow, where), entry in newest.items():
+        machine = "" if entry.machine == todo.SEVERAL else entry.machine
+        subject = flow if machine or entry.is_finding else f"{flow}:{where}"
+        same = (flow, entry.summary.replace(machine, ""))
+        causes = [
+            first.get(same),
+            _EXPLAINED_BY.get(flow),
+            id_of("offline", machine) if entry.is_finding else None,
+        ]
+        findings.append(
+            Finding(
+                kind=TODO,
+                machine=machine,
+                subject=subject,
+                severity="warning" if entry.is_finding else "request",
+                values={"summary": entry.summary, "flow": flow, "run": entry.flow_run_id},
+                causes=tuple(filter(None, causes)),
+                since=entry.at,
+                text=entry.summary,
+            )
+        )
+        first.setdefault(same, findings[-1].id)
+    return findings
+
+
+def _where(entry: todo.Listed) -> str:
+    is_about_run = entry.machine == todo.SEVERAL and not entry.is_finding
+    return entry.flow_run_id if is_about_run else entry.machine
+
+
+def failed_setups(fleet: Iterable[Watched], requests: Sequence[Finding]) -> Iterator[Finding]:
+    for machine in fleet:
+        if machine.state is MachineState.FAILED:
+            causes = tuple(each.id for each in requests if each.machine == machine.name)
+            yield Finding(kind="failed", machine=machine.name, causes=causes)
+
+
+def waiting_approvals(approvals: Iterable[Alert], delay: timedelta) -> Iterator[Finding]:
+    for each in approvals:
+        yield Finding(
+            kind="approval",
+            subject=each.topic.removeprefix(APPROVAL),
+            severity="request",
+            values={"title": each.text.partition(": ")[2]},
+            since=each.opened_at,
+            due=each.opened_at + delay,
+        )

@@ -1,0 +1,70 @@
+"""Mute conditions, and dismiss failed requests."""
+
+import re
+from collections.abc import Collection
+from datetime import datetime, timedelta
+
+from sqlalchemy.orm import Session
+
+from fleet import todo
+from fleet.conditions.current import Snapshot
+from fleet.conditions.model import Mute
+from fleet.conditions.rules.requests import failed_requests
+from fleet.errors import InvalidRequest
+from fleet.health.alerts import key_of
+from fleet.messages import has_message, localized
+from fleet.registry import alerts, mutes
+from fleet.settings import Settings
+
+_DURATION = re.compile(r"(\d{1,4}) ?([mhdw])")
+_UNITS = {"m": "minutes", "h": "hours", "d": "days", "w": "weeks"}
+_LONGEST = timedelta(days=366)
+
+
+def parse_until(text: str, now: datetime) -> datetime:
+    """A duration such as 2h, or a time such as "tomorrow at 8". Raises InvalidRequest."""
+    from fleet.schedules import next_run, parse_when  # noqa: PLC0415 - loads Babel
+
+    if duration := _DURATION.fullmatch(text.strip().lower()):
+        length = timedelta(**{_UNITS[duration[2]]: int(duration[1])})
+        if not timedelta(0) < length <= _LONGEST:
+            raise localized(InvalidRequest, "mute-too-long")
+        return now + length
+    return next_run(parse_when(text, now), now)
+
+
+def mute(session: Session, found: Snapshot, wanted: Mute) -> None:
+    """Store a mute. Raises InvalidRequest unless it names a machine, a kind or a condition."""
+    kind, _, rest = wanted.target.partition(":")
+    names = {each.name for each in found.fleet}
+    is_kind = has_message(f"condition-{kind.replace('_', '-')}-remedy") and "-" not in kind
+    is_present = any(map(wanted.covers, found.findings))
+    if not (wanted.target in names or is_present or (is_kind and rest in {"", *names})):
+        raise localized(InvalidRequest, "mute-unknown", target=repr(wanted.target[:80]))
+    mutes.put(session, wanted, found.at)
+
+
+def dismiss(
+    session: Session, settings: Settings, found: Snapshot, wanted: Collection[str] | None, by: str
+) -> list[todo.Listed]:
+    """Tick the entries of failed requests, and return them. None means all.
+
+    Each is named by its condition's id, or by the start of its run's id. Raises InvalidRequest.
+    """
+    entries = [e for e in todo.read(settings.todo_file) if e.open and not e.is_finding]
+    findings = {entry: failed_requests([entry])[0] for entry in entries}
+    groups = {each.id: {each.id, *each.consequences} for each in found.conditions()}
+    chosen = set(entries) if wanted is None else set[todo.Listed]()
+    for name in wanted or ():
+        ids = groups.get(name, {name})
+        named = {e for e in entries if findings[e].id in ids or todo.is_run(name, e)}
+        if not named:
+            key = "dismiss-condition" if name in groups else "dismiss-unknown"
+            raise localized(InvalidRequest, key, name=name[:200])
+        chosen |= named
+    note = f"dismissed {found.at:%F %T}Z by {by}"
+    # An entry from a clock that ran ahead can be dismissed too.
+    at = max([found.at, *(each.at for each in chosen if each.at)])
+    todo.update(settings.todo_file, resolves=todo.Resolution(chosen.__contains__, at, note))
+    alerts.forget(session, {key_of(findings[each]) for each in chosen})  # nothing was resolved
+    return [each for each in entries if each in chosen]

@@ -1,0 +1,46 @@
+condition-so = { $text }; die Folge: { $consequences }
+condition-also-on = { $text } (auch auf { $machines })
+condition-more = { $count } weitere
+
+condition-todo = { $summary }
+condition-todo-remedy = Siehe: muster todo
+condition-failed = die Einrichtung ist fehlgeschlagen
+condition-failed-remedy = Siehe: muster machine show { $machine }
+condition-approval = Eine Freigabe wartet: { $title }
+condition-approval-remedy = Erteile oder verweigere sie in Mission Control.
+condition-unknown = { $subject ->
+        [stopped] Muster läuft nicht, daher wird nichts überwacht
+        [cluster] Der Cluster wurde länger nicht geprüft
+        [muster] Musters eigene Dienste wurden länger nicht geprüft
+       *[other] Für { $count } der Rechner fehlt eine aktuelle Prüfung
+    }
+condition-unknown-remedy = { $subject ->
+        [stopped] Starte es mit muster up, auf einem Steuerrechner mit: systemctl start muster-api
+       *[other] Das Protokoll der API nennt den Grund. Starte Muster neu, wenn es so bleibt.
+    }
+
+condition-backup-failed = Die letzte Sicherung ist fehlgeschlagen: { $reason }
+condition-backup-failed-remedy = Behebe die Ursache, dann: muster backup now
+condition-backup-unreadable = Die Prüfung der neuesten Sicherung ist fehlgeschlagen: { $reason }
+condition-backup-unreadable-remedy = Einzelheiten: muster backup check
+condition-backup-old = Die neueste Sicherung ist vom { $day }, also über zwei Tage alt
+condition-backup-old-remedy = Sichere jetzt: muster backup now
+condition-backup-old-consequence = die neueste Sicherung ist vom { $day }
+condition-backup-missing = Der Schlüssel zu deinen Rechnern ist auf keiner zweiten Platte gesichert
+condition-backup-missing-remedy = Richte die Sicherung ein: muster backup setup
+condition-backup-timer-failed = Der Sicherungs-Timer des Steuerrechners ist fehlgeschlagen
+condition-backup-timer-failed-remedy = Siehe: journalctl -u muster-backup
+condition-backup-restore-unfinished = Eine Wiederherstellung ist unvollendet, daher wird nicht gesichert
+condition-backup-restore-unfinished-remedy = Beende sie: muster restore
+condition-volume-backup-failed = Die letzte Sicherung eines Volumes ist fehlgeschlagen: { $reason }
+condition-volume-backup-failed-remedy = Behebe die Ursache, dann: muster backup now
+condition-volume-backup-old = Die neueste Sicherung ist über zwei Tage alt: { $volumes }
+condition-volume-backup-old-remedy = Siehe: muster volume list
+
+mute-unknown = { $target } ist weder ein Rechner noch ein Zustand.
+mute-unknown-remedy = `muster status --all` zeigt die Kennungen.
+mute-too-long = Stummschalten geht für eine Minute bis zu einem Jahr.
+dismiss-unknown = Kein fehlgeschlagener Auftrag heißt { $name }.
+dismiss-unknown-remedy = `muster todo` listet sie auf.
+dismiss-condition = { $name } ist kein fehlgeschlagener Auftrag, sondern endet mit seiner Ursache.
+dismiss-condition-remedy = Du kannst es stummschalten: muster mute { $name } --until 1d

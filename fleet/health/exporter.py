@@ -8,7 +8,6 @@ import re
 from collections import defaultdict
 from collections.abc import Callable, Iterator
 from contextlib import suppress
-from typing import Literal
 
 from pydantic import BaseModel
 
@@ -34,16 +33,6 @@ class Filesystem(BaseModel, frozen=True):
 
     def __str__(self) -> str:
         return f"{self.mount} {self.used_percent:.0f} % ({self.size_bytes / 1e9:.0f} GB)"
-
-
-class SmartDisk(BaseModel, frozen=True):
-    """A disk's SMART self-assessment. `device` is a name such as sda."""
-
-    device: str
-    health: Literal["passed", "failing", "unknown"]
-
-    def __str__(self) -> str:
-        return f"{self.device} {self.health}"
 
 
 class Metrics:
@@ -132,20 +121,6 @@ def hottest(metrics: Metrics, name: str) -> float | None:
 
 def lowest_percent(metrics: Metrics, name: str) -> float | None:
     return min((min(each, 100) for each in metrics.values(name)), default=None)
-
-
-def smart(metrics: Metrics, name: str) -> tuple[SmartDisk, ...] | None:
-    healthy, listed, enabled = (
-        metrics.by_label(each, "disk")
-        for each in (name, "smartmon_device_active", "smartmon_device_smart_enabled")
-    )
-    disks = []
-    for path in sorted(listed)[:_MAX_ITEMS]:
-        # smartmon.sh reports a disk without SMART as unhealthy, and NVMe's SMART as disabled.
-        is_failing = healthy.get(path) == 0 and (enabled.get(path) or "nvme" in path)
-        health = "passed" if healthy.get(path) else "failing" if is_failing else "unknown"
-        disks.append(SmartDisk(device=_text(path.removeprefix("/dev/")), health=health))
-    return tuple(disks) or None
 
 
 def upgrades(metrics: Metrics, name: str) -> int | None:

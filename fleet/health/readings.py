@@ -8,7 +8,8 @@ from typing import TYPE_CHECKING, Annotated, Any, Literal
 from pydantic import BaseModel
 
 from fleet.health import exporter as read
-from fleet.health.exporter import Filesystem, Metrics, SmartDisk
+from fleet.health.exporter import Filesystem, Metrics
+from fleet.health.smart import SmartDisk, read_disks
 
 if TYPE_CHECKING:
     from fleet.settings import Settings
@@ -84,7 +85,7 @@ class Readings(BaseModel, frozen=True, from_attributes=True):
         "temperature", "celsius", "node_hwmon_temp_celsius", read.hottest,
         threshold=HOT_CELSIUS, column="temp", history=True)] = None
     smart: Annotated[tuple[SmartDisk, ...] | None, Reading(
-        "smart", "text", "smartmon_device_smart_healthy", read.smart)] = None
+        "smart", "text", "smartmon_device_smart_healthy", read_disks)] = None
     battery_percent: Annotated[float | None, Reading(
         "battery", "percent", "node_power_supply_capacity", read.lowest_percent,
         history=True)] = None

@@ -5,9 +5,11 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 
 from fleet.conditions.rule import apply
+from fleet.conditions.rules import disks
 from fleet.conditions.rules.machine import RULES, Seen
 from fleet.health.models import Downtime, Energy, Health, Status
 from fleet.health.readings import Readings
+from fleet.health.smart import track_disks
 from fleet.settings import Settings
 
 WATTS_LABEL = "watts"
@@ -97,14 +99,7 @@ def _merged(before: Readings, check: Check) -> Readings:
     """Merge new readings. A failing disk stays failing while asleep or without SMART data."""
     if check.readings is None:
         return before
-    failing = {disk.device: disk for disk in before.smart or () if disk.health == "failing"}
-    if check.readings.smart is None:
-        smart = tuple(failing.values()) or None
-    else:
-        smart = tuple(
-            failing.get(disk.device, disk) if disk.health == "unknown" else disk
-            for disk in check.readings.smart
-        )
+    smart = track_disks(before.smart, check.readings.smart, check.at)
     return check.readings.model_copy(update={"at": check.at, "smart": smart})
 
 
@@ -117,7 +112,7 @@ def _missing_readings(readings: Readings) -> str | None:
 def _with_findings(seen: Seen, before: Health, now: datetime) -> Health:
     """Apply the machine's rules. A new machine's warnings wait until its grace period is over."""
     health, earlier = seen.health, (*before.problems, *before.pending)
-    found = apply(RULES, seen, earlier, now, machine=seen.name)
+    found = apply((*RULES, *disks.RULES), seen, earlier, now, machine=seen.name)
     end = health.first_seen and health.first_seen + timedelta(seconds=seen.settings.grace_period)
     if end and now < end:
         found = [f.model_copy(update={"due": end}) if f.severity == "warning" else f for f in found]

@@ -9,9 +9,10 @@ from typing import Any
 from sqlalchemy.orm import Session
 
 from fleet.hardware import Disk, Hardware, Nic, Partition
-from fleet.health.exporter import Filesystem, SmartDisk
+from fleet.health.exporter import Filesystem
 from fleet.health.readings import Readings
 from fleet.health.rules import Check
+from fleet.health.smart import SmartDisk
 from fleet.registry import events, health
 from fleet.registry.tables import MachineRow
 from fleet.settings import Settings

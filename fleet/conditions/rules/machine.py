@@ -38,11 +38,4 @@ def disk_full(seen: Seen, before: Before) -> Iterator[Finding]:
             yield Finding(subject=each.mount, values={"percent": round(each.used_percent)}, fix=fix)
 
 
-@rule("critical")
-def disk_failing(seen: Seen, _: Before) -> Iterator[Finding]:
-    for disk in known(seen.health.readings.smart):
-        if disk.health == "failing":
-            yield Finding(subject=disk.device)
-
-
-RULES = (offline, disk_full, disk_failing)
+RULES = (offline, disk_full)

@@ -2,5 +2,3 @@ condition-offline = offline
 condition-offline-remedy = Prüfe Strom und Netzwerk. Falls er absichtlich aus ist: muster machine downtime { $machine }
 condition-disk-full = das Dateisystem { $subject } ist zu { $percent } % voll
 condition-disk-full-remedy = Schaffe Platz: muster clean { $machine }. Was es füllt, zeigt: muster look space --on { $machine }
-condition-disk-failing = die Platte { $subject } droht auszufallen (SMART)
-condition-disk-failing-remedy = Sichere die Daten von { $machine } und tausche die Platte.

@@ -2,5 +2,3 @@ condition-offline = offline
 condition-offline-remedy = Check its power and network. If it is off on purpose: muster machine downtime { $machine }
 condition-disk-full = filesystem { $subject } is { $percent }% full
 condition-disk-full-remedy = Free some space: muster clean { $machine }. To see what fills it: muster look space --on { $machine }
-condition-disk-failing = disk { $subject } is failing (SMART)
-condition-disk-failing-remedy = Back up the data of { $machine } and replace the disk.

@@ -15,9 +15,9 @@ from fleet import todo
 from fleet.backup import status
 from fleet.conditions.model import Mute
 from fleet.errors import InvalidRequest
-from fleet.health.exporter import SmartDisk
 from fleet.health.readings import Readings
 from fleet.health.rules import Check
+from fleet.health.smart import SmartDisk
 from fleet.registry import alerts, events, health, health_history, machines, mutes
 from fleet.registry.database import Registry
 from fleet.registry.tables import HEALTH_SAMPLES

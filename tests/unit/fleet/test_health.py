@@ -6,10 +6,11 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from fleet.errors import SetupFailed
-from fleet.health.exporter import Filesystem, SmartDisk
+from fleet.health.exporter import Filesystem
 from fleet.health.models import Downtime, Health
 from fleet.health.readings import Readings, parse_readings
 from fleet.health.rules import Check, after_check
+from fleet.health.smart import SmartDisk
 from fleet.settings import Settings, load_settings
 
 NOW = datetime(2026, 11, 24, 12, tzinfo=UTC)

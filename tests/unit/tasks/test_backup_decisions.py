@@ -10,9 +10,10 @@ from fleet import todo
 from fleet.backup import contents, problems, status
 from fleet.backup.repository import Repository, read_kit
 from fleet.errors import BackupFailed, InvalidRequest
-from fleet.health.exporter import Filesystem, SmartDisk
+from fleet.health.exporter import Filesystem
 from fleet.health.models import Health
 from fleet.health.readings import Readings
+from fleet.health.smart import SmartDisk
 from fleet.host.disks import is_on_another_disk, whole_disks
 from fleet.models import Machine
 from fleet.settings import Settings

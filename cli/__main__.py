@@ -1,9 +1,12 @@
 """`python -m cli`, which ./muster calls."""
 
+import atexit
 import gc
 
-# Looking for rubbish among what is imported took a tenth of a short command's time.
+# Looking for rubbish among what is imported took a tenth of a short command's time, and as much
+# again at its exit.
 gc.set_threshold(200_000)
+atexit.register(gc.freeze)
 
 from cli.main import main  # noqa: E402
 

@@ -6,42 +6,13 @@ imports that only `up` needs.
 
 import os
 import sys
+from importlib import import_module
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from cli.commands import (
-    ansible,
-    assets,
-    backup,
-    ca,
-    chat,
-    cluster,
-    deploy,
-    doctor,
-    env,
-    expert,
-    init,
-    job,
-    key,
-    lab,
-    look,
-    machine,
-    memory,
-    mute,
-    notify,
-    operations,
-    restore,
-    schedule,
-    sign_in,
-    status,
-    talk,
-    todo,
-    up,
-    volume,
-)
-from cli.dev import bench, test
+from cli.groups import Group
 from cli.output.failure import host_error, print_failure
 from cli.output.next_command import suggest_next_command
 from fleet.configuration.product import IS_INSTALLED
@@ -50,15 +21,42 @@ from fleet.errors import MusterError
 if TYPE_CHECKING:
     from pydantic_core import ErrorDetails
 
-app = typer.Typer(
-    name="muster",
-    cls=operations.WithOwnOperations,
-    help="From a pile of old PCs to a cluster you can talk to.",
-    epilog="Settings come from options, MUSTER_ variables or muster.toml: see docs/settings.md.",
-    no_args_is_help=True,
-    add_completion=False,
-    pretty_exceptions_enable=False,
-)
+# Where in `cli` each command or group is. The catalogue adds its operations.
+_COMMANDS = {
+    "up": "commands.up.up",
+    "status": "commands.status.status",
+    "init": "commands.init.init",
+    "ansible": "commands.ansible.ansible",
+    "test": "dev.test.test",
+    "bench": "dev.bench.bench",
+    "chat": "commands.chat.chat",
+    "talk": "commands.talk.talk",
+    "sign-in": "commands.sign_in.sign_in",
+    "machine": "commands.machine.app",
+    "look": "commands.look.app",
+    "schedule": "commands.schedule.app",
+    "job": "commands.job.app",
+    "cluster": "commands.cluster.app",
+    "backup": "commands.backup.app",
+    "restore": "commands.restore.restore",
+    "volume": "commands.volume.app",
+    "todo": "commands.todo.app",
+    "mute": "commands.mute.mute",
+    "unmute": "commands.mute.unmute",
+    "notify": "commands.notify.app",
+    "deploy": "commands.deploy.deploy",
+    "env": "commands.env.env",
+    "doctor": "commands.doctor.doctor",
+    "lab": "commands.lab.app",
+    "key": "commands.key.app",
+    "ca": "commands.ca.app",
+    "assets": "commands.assets.app",
+    "expert": "commands.expert.app",
+    "plan": "commands.expert.plans",
+    "memory": "commands.memory.app",
+}
+if IS_INSTALLED:  # a package has no tests
+    del _COMMANDS["test"], _COMMANDS["bench"]
 
 
 def _print_version(wanted: bool) -> None:
@@ -69,7 +67,6 @@ def _print_version(wanted: bool) -> None:
         raise typer.Exit
 
 
-@app.callback()
 def muster(
     version: Annotated[
         bool,
@@ -93,45 +90,50 @@ def muster(
         os.environ["MUSTER_VERBOSE"] = "true"
 
 
-app.command("up")(up.up)
-app.command("status")(status.status)
-app.command("init")(init.init)
-app.command("ansible", context_settings=ansible.CONTEXT)(ansible.ansible)
-if not IS_INSTALLED:  # a package has no tests
-    app.command("test", context_settings=test.CONTEXT)(test.test)
-    app.command("bench", context_settings=test.CONTEXT)(bench.bench)
-app.command("chat")(chat.chat)
-app.command("talk")(talk.talk)
-app.command("sign-in")(sign_in.sign_in)
-app.add_typer(machine.app, name="machine")
-app.add_typer(look.app, name="look")
-app.add_typer(schedule.app, name="schedule")
-app.add_typer(job.app, name="job")
-app.add_typer(cluster.app, name="cluster")
-app.add_typer(backup.app, name="backup")
-app.command("restore")(restore.restore)
-app.add_typer(volume.app, name="volume")
-app.add_typer(todo.app, name="todo")
-app.command("mute")(mute.mute)
-app.command("unmute")(mute.unmute)
-app.add_typer(notify.app, name="notify")
-app.command("deploy")(deploy.deploy)
-app.command("env")(env.env)
-app.command("doctor")(doctor.doctor)
-app.add_typer(lab.app, name="lab")
-app.add_typer(key.app, name="key")
-app.add_typer(ca.app, name="ca")
-app.add_typer(assets.app, name="assets")
-app.add_typer(expert.app, name="expert")
-app.add_typer(expert.plans, name="plan")
-app.add_typer(memory.app, name="memory")
-operations.register(app)
+def make_app(first: str = "", second: str = "") -> typer.Typer:
+    """The application. Given a command's first words, it leaves out the other commands."""
+    app = typer.Typer(
+        name="muster",
+        cls=Group,
+        callback=muster,
+        epilog="Settings come from options, MUSTER_ variables or muster.toml: "
+        "see docs/settings.md.",
+        no_args_is_help=True,
+        add_completion=False,
+        pretty_exceptions_enable=False,
+    )
+    for name in [first] if first in _COMMANDS else _COMMANDS:
+        place, _, attribute = _COMMANDS[name].rpartition(".")
+        module = import_module(f"cli.{place}")
+        if isinstance(found := getattr(module, attribute), typer.Typer):
+            app.add_typer(found, name=name)
+            is_complete = any(each.name == second for each in found.registered_commands)
+        else:
+            app.command(name, context_settings=getattr(module, "CONTEXT", None))(found)
+            is_complete = True
+        if name == first and is_complete:
+            return app
+    from cli.commands import operations
+
+    operations.register(app)
+    if first == "--help":  # it shows neither the commands' parameters nor the groups' commands
+        for command in app.registered_commands:
+            command.help, command.callback = command.help or command.callback.__doc__, lambda: None
+        for group in app.registered_groups:
+            group.typer_instance = typer.Typer(help=typer.main.solve_typer_info_help(group))
+    return app
+
+
+def __getattr__(name: str) -> typer.Typer:
+    if name != "app":
+        raise AttributeError(name)
+    return make_app()
 
 
 def main() -> None:
     """Run a command; on failure, print one line with the error and one with the remedy."""
     try:
-        app(prog_name="muster")
+        make_app(*sys.argv[1:3])(prog_name="muster")
     except MusterError as error:
         print_failure(error.detail, error.remedy)
         suggest_next_command(error)

@@ -33,6 +33,7 @@ _FLAGS = {"plan": Plan, "yes": Yes, "force": Force, "as_json": AsJson}
 
 def register(app: typer.Typer) -> None:
     """Add a command for each operation. One of two words joins the group of its first word."""
+    app.info.cls = WithOwnOperations
     groups = {each.name: inner for each in app.registered_groups if (inner := each.typer_instance)}
     for operation in operations().values():
         group, _, name = operation.command.rpartition(" ")

@@ -7,6 +7,8 @@ import typer
 
 from fleet.configuration.product import PRODUCT
 
+CONTEXT = {"allow_extra_args": True, "ignore_unknown_options": True}
+
 
 def bench(context: typer.Context) -> None:
     """Run all benchmarks, or the named ones: latency, throughput, boot, playbook, memory, recall,

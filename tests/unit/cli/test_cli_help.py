@@ -8,7 +8,7 @@ import pytest
 from typer.testing import CliRunner
 
 from cli.groups import MEANT
-from cli.main import app
+from cli.main import app, make_app
 from cli.up.session import LabRequest
 from fleet.settings import CHECKOUT, Settings
 
@@ -116,10 +116,25 @@ def test_the_version_is_told() -> None:
     assert told.output == launched.stdout
 
 
+@pytest.mark.parametrize(
+    "typed", ["--help", "bench --help", "cluster --help", "cluster stop --help", "machine lits"]
+)
+def test_the_shortened_application_answers_like_the_whole(typed: str) -> None:
+    words = typed.split()
+    whole, short = (CliRunner().invoke(each, words).output for each in (app, make_app(*words[:2])))
+    assert whole == short
+
+
+def test_a_listing_loads_no_other_command() -> None:
+    code = "import sys, cli.main; cli.main.make_app('machine', 'list'); print(*sys.modules)"
+    loaded = subprocess.check_output([sys.executable, "-c", code], cwd=CHECKOUT, text=True).split()
+    assert set() == {"catalogue", "cli.commands.up"} & set(loaded)
+
+
 def test_a_short_command_loads_little() -> None:
     """What only the laboratory, templates or another database need would double its time."""
     slow = {"jinja2", "lab.machine", "prefect", "psutil", "sqlalchemy.dialects.postgresql", "yaml"}
     modules = "cli.main, cli.registry, fleet.registry.installs"
-    code = f"import sys, {modules}; print({slow} & {{*sys.modules}})"
+    code = f"import sys, {modules}; cli.main.app; print({slow} & {{*sys.modules}})"
     loaded = subprocess.check_output([sys.executable, "-c", code], cwd=CHECKOUT, text=True)
     assert "set()" == loaded.strip()

@@ -5,24 +5,31 @@ leave out SSH. The peer is Debian's node exporter with its default collectors.
 """
 
 import asyncio
+import gc
+import hashlib
 import os
 import resource
+import secrets
 import subprocess
 import tempfile
+import threading
 import time
 from collections.abc import Callable, Iterator
-from contextlib import closing
+from contextlib import ExitStack, closing, contextmanager
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 import psutil
+import uvicorn
 from sqlalchemy import insert, select
 
 from bench.figures import Figure
 from bench.plane import Plane, control_plane, settings_in, wait_for
 from cli.commands.status import NEEDS_ATTENTION
+from clients.prefect.client import Prefect
+from fleet.conditions import current
 from fleet.health.readings import parse_readings
-from fleet.health.rules import Check
+from fleet.health.rules import Check, after_check
 from fleet.registry import health, health_history, machines
 from fleet.registry.database import Registry, open_registry
 from fleet.registry.tables import HEALTH_SAMPLES, MachineRow
@@ -31,9 +38,11 @@ from lab import machine
 from monitor.collector import Collector
 from monitor.notifier import Notifier
 from monitor.probe import CHECKS_PER_READING, SCRIPT, Probe
+from netboot.app import create_app
 
 SIZES = (100, 1000)
 RUNS = 3
+COMMAND_RUNS = 9
 _NAME = "lab-1"
 _WATCH_SECONDS = 120
 _APT_EVERY = 900
@@ -105,11 +114,15 @@ def simulate(size: int, metrics: str) -> Iterator[Figure]:
         with closing(open_registry(settings.registry_url)) as registry:
             fill(settings, registry, size, metrics)
             shares = asyncio.run(_monitor_shares(settings, registry))
-        yield Figure(f"checks and alerts, CPU, {size} machines", shares, "%", "linear", 1)
-        for words, goal in (("status", "≤ 1 s"), ("machine list", "–")):
-            wall, cpu = zip(*(_command(settings, words) for _ in range(RUNS)), strict=True)
-            note = f"{min(cpu):.2f} s of CPU"
-            yield Figure(f"`muster {words}`, {size} machines", wall, "s", goal, note=note)
+            yield Figure(f"checks and alerts, CPU, {size} machines", shares, "%", "linear", 1)
+            rules = tuple(_rules_share(settings, registry) for _ in range(RUNS))
+            yield Figure(f"of which all rules, {size} machines", rules, "%", "≤ 10 %", 1)
+            with _serving(settings, registry):
+                for words, goal in (("status", "≤ 0.5 s"), ("machine list", "–"), ("--help", "–")):
+                    runs = [_command(settings, words) for _ in range(COMMAND_RUNS)]
+                    wall, cpu = zip(*runs, strict=True)
+                    note = f"{min(cpu):.2f} s of CPU in the command"
+                    yield Figure(f"`muster {words}`, {size} machines", wall, "s", goal, note=note)
         stored = sum(path.stat().st_size for path in settings.home.glob("*.db")) / 1e6
         yield Figure(f"registry with 30 days, {size} machines", (stored,), "MB", "linear", 0)
 
@@ -144,6 +157,44 @@ async def _monitor_shares(settings: Settings, registry: Registry) -> tuple[float
             cycle = CHECKS_PER_READING * settings.health_every
             shares.append(100 * (time.process_time() - began) / cycle)
     return tuple(shares[1:])
+
+
+def _rules_share(settings: Settings, registry: Registry) -> float:
+    """Percent of a core for each machine's rules on new readings, and the conditions from them."""
+    now = datetime.now(UTC)
+    with registry.read() as session:
+        fleet = health.watched(session)
+        began = time.thread_time()
+        for each in fleet:
+            after_check(each.health, Check(each.id, now, each.health.readings), settings, each.name)
+        current.snapshot(session, settings, now, started_at=now).conditions()
+    return 100 * (time.thread_time() - began) / settings.health_every
+
+
+@contextmanager
+def _serving(settings: Settings, registry: Registry) -> Iterator[None]:
+    """The API with its health checks and notifier, as in `netboot.serve`."""
+    key = secrets.token_urlsafe()
+    settings.operator_key_file.parent.mkdir(parents=True, exist_ok=True)
+    settings.operator_key_file.write_text(key)
+    keyed = settings.model_copy(update={"api_keys": (hashlib.sha256(key.encode()).hexdigest(),)})
+    with ExitStack() as stack:
+        app = create_app(keyed, registry, stack.enter_context(closing(Prefect(settings))))
+        server = uvicorn.Server(uvicorn.Config(app, port=settings.api_port, log_level="error"))
+        threading.Thread(target=server.run, daemon=True).start()
+        stack.callback(setattr, server, "should_exit", True)
+        for thread in (Collector(settings, registry, SimulatedProbe), Notifier(settings, registry)):
+            thread.start()
+            stack.callback(thread.stop)
+        gc.freeze()
+        began = datetime.now(UTC)
+
+        def is_checked() -> bool:
+            with registry.read() as session:
+                return all((m.health.last_seen or began) > began for m in health.watched(session))
+
+        wait_for("the first checks", lambda: server.started and is_checked(), 300)
+        yield
 
 
 def _command(settings: Settings, words: str) -> tuple[float, float]:

@@ -72,12 +72,16 @@ def energy(seconds: float | None, labels: Mapping[str, str], usual_watts: float)
     """Estimate the energy used in `seconds` of running. None if that time is unknown."""
     if seconds is None:
         return None
-    label = labels.get(WATTS_LABEL, "")
-    watts = float(label) if label.replace(".", "", 1).isdecimal() else usual_watts
-    hours = seconds / 3600
+    power, hours = watts(labels, usual_watts), seconds / 3600
     return Energy(
-        hours_on=round(hours, 2), assumed_watts=watts, estimated_kwh=round(hours * watts / 1000, 3)
+        hours_on=round(hours, 2), assumed_watts=power, estimated_kwh=round(hours * power / 1000, 3)
     )
+
+
+def watts(labels: Mapping[str, str], usual: float) -> float:
+    """A machine's power: its label, if that is a number."""
+    label = labels.get(WATTS_LABEL, "")
+    return float(label) if label.replace(".", "", 1).isdecimal() else usual
 
 
 def _remaining_downtime(before: Health, check: Check) -> Downtime | None:

@@ -69,15 +69,14 @@ def total_energy(
     session: Session, settings: Settings, fleet: Iterable[Watched], now: datetime
 ) -> Energy | None:
     """The sum of the machines' hours and energy, with their mean power."""
-    seconds = health_history.seconds_on(session, now)
-    each = (rules.energy(seconds.get(m.id), m.labels, settings.machine_watts) for m in fleet)
-    if not (used := list(filter(None, each))):
-        return None
-    return Energy(
-        hours_on=sum(one.hours_on for one in used),
-        assumed_watts=sum(one.assumed_watts for one in used) / len(used),
-        estimated_kwh=sum(one.estimated_kwh for one in used),
-    )
+    total = health_history.total_seconds_on(session, now)
+    if not total:
+        return rules.energy(total, {}, settings.machine_watts)
+    measured = {each.id: each.labels for each in fleet if rules.WATTS_LABEL in each.labels}
+    seconds = health_history.seconds_on(session, now, measured)
+    usual = settings.machine_watts
+    extra = sum(on * (rules.watts(measured[key], usual) - usual) for key, on in seconds.items())
+    return rules.energy(total, {}, usual + extra / total)
 
 
 def overview(

@@ -13,7 +13,8 @@ from sqlalchemy.orm import Session
 from fleet.health import rules
 from fleet.health.models import History, Sample, Sparklines
 from fleet.models import Machine
-from fleet.registry.tables import HEALTH_SAMPLES, SAMPLED
+from fleet.registry.tables import HEALTH_SAMPLES, SAMPLED, MachineRow
+from fleet.states import MachineState
 
 MAX_HOURS = 30 * 24
 RESOLUTIONS = {300: 24, 3600: 7 * 24, 21_600: MAX_HOURS}
@@ -53,12 +54,12 @@ def history(
     """Return the last `hours` (up to MAX_HOURS) at the finest resolution that covers them."""
     step = min(step for step, kept in RESOLUTIONS.items() if kept >= hours)
     starts = _starts(now, step, hours)
-    query = select(_COLUMN.start, *map(_mean, SAMPLED)).where(_of_machine(starts, machine.id))
+    query = select(_COLUMN.start, *map(_mean, SAMPLED)).where(_of(starts, [machine.id]))
     found = {
         start: dict(zip(SAMPLED, map(_rounded, means), strict=True))
         for start, *means in map(list, session.execute(query))
     }
-    month = _of_machine(_starts(now, max(RESOLUTIONS), MAX_HOURS), machine.id)
+    month = _of(_starts(now, max(RESOLUTIONS), MAX_HOURS), [machine.id])
     seconds = session.scalar(select(func.sum(_COLUMN.seconds_on)).where(month))
     return History(
         machine=machine.name,
@@ -87,11 +88,18 @@ def seconds_on(
     session: Session, now: datetime, only: Collection[str] | None = None
 ) -> dict[str, float]:
     """How long each machine was seen online in the last 30 days, by machine id."""
+    month = _starts(now, max(RESOLUTIONS), MAX_HOURS)
+    query = select(_COLUMN.machine_id, func.sum(_COLUMN.seconds_on)).group_by(_COLUMN.machine_id)
+    rows = session.execute(query.where(_within(month) if only is None else _of(month, only)))
+    return {row[0]: row[1] for row in rows}
+
+
+def total_seconds_on(session: Session, now: datetime) -> float | None:
+    """The sum of `seconds_on`, without retired machines. It needs no sorting, and so is quicker."""
+    retired = select(MachineRow.id).where(MachineRow.state == MachineState.RETIRED)
     month = _within(_starts(now, max(RESOLUTIONS), MAX_HOURS))
-    query = select(_COLUMN.machine_id, func.sum(_COLUMN.seconds_on)).where(month)
-    if only is not None:
-        query = query.where(_COLUMN.machine_id.in_(only))
-    return {row[0]: row[1] for row in session.execute(query.group_by(_COLUMN.machine_id))}
+    total = select(func.sum(_COLUMN.seconds_on)).where(month, _COLUMN.machine_id.not_in(retired))
+    return session.scalar(total)
 
 
 def _start(at: datetime, step: int) -> int:
@@ -107,10 +115,10 @@ def _within(starts: range) -> ColumnElement[bool]:
     return (_COLUMN.step == starts.step) & _COLUMN.start.between(starts[0], starts[-1])
 
 
-def _of_machine(starts: range, machine_id: str) -> ColumnElement[bool]:
+def _of(starts: range, machine_ids: Collection[str]) -> ColumnElement[bool]:
     # Listing the starts makes each row a primary key lookup, so no second index is needed.
     is_wanted = (_COLUMN.step == starts.step) & _COLUMN.start.in_(starts)
-    return is_wanted & (_COLUMN.machine_id == machine_id)
+    return is_wanted & _COLUMN.machine_id.in_(machine_ids)
 
 
 def _mean(name: str) -> ColumnElement[float]:

@@ -194,10 +194,12 @@ def test_history_has_means_gaps_and_energy(registry: Registry, settings: Setting
     ]
     with registry.write() as session:
         health.record_checks(session, checks, settings)
+        total = health.total_energy(session, settings, health.watched(session), checks[-1].at)
         found = health_history.history(session, machine, hours=48, now=checks[-1].at, watts=40)
     assert [1.5, None, 1.5] == [sample.load for sample in found.samples[-3:]]
     assert {None} == {sample.battery_percent for sample in found.samples}
     assert (1, 0.1) == (found.energy.hours_on, found.energy.estimated_kwh)
+    assert found.energy == total
 
 
 def test_history_is_bounded(registry: Registry, settings: Settings):

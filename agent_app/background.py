@@ -3,7 +3,7 @@
 import asyncio
 import logging
 from collections.abc import AsyncIterator, Awaitable, Callable
-from contextlib import asynccontextmanager, suppress
+from contextlib import asynccontextmanager
 from datetime import UTC, datetime
 
 from agent_app.approvals.policy import Verdict, judge
@@ -13,6 +13,7 @@ from agent_app.tools.machines.schedules import schedule_text
 from catalogue.entries import operations
 from catalogue.requests import arguments_of
 from fleet.errors import MusterError
+from fleet.host.async_tasks import cancel_all
 from fleet.messages import translate
 
 log = logging.getLogger(__name__)
@@ -36,9 +37,7 @@ async def repeating(job: Callable[[], Awaitable[None]], seconds: float) -> Async
     try:
         yield
     finally:
-        task.cancel()
-        with suppress(asyncio.CancelledError):
-            await task
+        await cancel_all(task)
 
 
 async def report_approvals(services: Services, reported: set[str]) -> None:

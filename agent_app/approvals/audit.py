@@ -3,6 +3,7 @@
 import json
 import sqlite3
 from collections.abc import Callable, Mapping
+from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from typing import Any, Literal
 
@@ -38,26 +39,18 @@ class CallRow(Frozen):
     error: str | None
 
 
+@dataclass(frozen=True)
 class Audit:
     """Reads, writes and prunes the `tool_calls` table.
 
     `clock` gives the time in UTC.
     """
 
-    def __init__(
-        self,
-        store: Store,
-        redact: AgentRedactor,
-        *,
-        most: int = MOST_KEPT,
-        kept_for: timedelta = KEPT_FOR,
-        clock: Callable[[], datetime] = lambda: datetime.now(UTC),
-    ) -> None:
-        self._store = store
-        self._redact = redact
-        self._most = most
-        self._kept_for = kept_for
-        self._clock = clock
+    store: Store
+    redact: AgentRedactor
+    most: int = MOST_KEPT
+    kept_for: timedelta = KEPT_FOR
+    clock: Callable[[], datetime] = lambda: datetime.now(UTC)
 
     async def add(
         self,
@@ -77,9 +70,9 @@ class Audit:
         With `lazily`, the insert waits briefly so that it can be committed with another write.
         """
         row = {
-            "at": moment(self._clock()),
-            "tool": self._redact(tool)[:100],
-            "arguments": truncated(_written(self._redact.value(dict(arguments))), _LONGEST),
+            "at": moment(self.clock()),
+            "tool": self.redact(tool)[:100],
+            "arguments": truncated(_written(self.redact.value(dict(arguments))), _LONGEST),
             "risk": risk.value if risk else None,
             "conversation": caller.conversation,
             "turn": caller.turn,
@@ -88,7 +81,7 @@ class Audit:
             "approval": approval or caller.approval,
             "outcome": outcome,
             "seconds": None if seconds is None else round(seconds, 6),
-            "error": self._redact(error)[:_LONGEST] if error else None,
+            "error": self.redact(error)[:_LONGEST] if error else None,
         }
 
         def work(connection: sqlite3.Connection) -> int:
@@ -98,39 +91,37 @@ class Audit:
             self._prune(connection, done.lastrowid)
             return done.lastrowid
 
-        return await self._store.run(work, shares=True, lazily=lazily)
+        return await self.store.run(work, shares=True, lazily=lazily)
 
     def _prune(self, connection: sqlite3.Connection, newest: int) -> None:
         """Delete the oldest rows beyond the count or age limit; ids increase with time.
 
         Runs on every insert, and usually reads only one row.
         """
-        last = moment(self._clock() - self._kept_for)
+        last = moment(self.clock() - self.kept_for)
         oldest = connection.execute("SELECT id, at FROM tool_calls ORDER BY id LIMIT 1").fetchone()
-        if oldest["id"] > newest - self._most and oldest["at"] >= last:
+        if oldest["id"] > newest - self.most and oldest["at"] >= last:
             return
         connection.execute(
             "DELETE FROM tool_calls WHERE id IN"
             " (SELECT id FROM tool_calls WHERE id <= ? ORDER BY id LIMIT ?)"
             " AND (id <= ? OR at < ?)",
-            (newest - 1, _PRUNED_AT_ONCE, newest - self._most, last),
+            (newest - 1, _PRUNED_AT_ONCE, newest - self.most, last),
         )
 
     async def end(
         self, number: int, outcome: Outcome, seconds: float, error: str | None = None
     ) -> None:
         """Record a call's outcome."""
-        told = self._redact(error)[:_LONGEST] if error else None
+        told = self.redact(error)[:_LONGEST] if error else None
         values = (outcome, round(seconds, 6), told, number)
         query = "UPDATE tool_calls SET outcome = ?, seconds = ?, error = ? WHERE id = ?"
-        await self._store.run(lambda c: c.execute(query, values))
+        await self.store.execute(query, values)
 
     async def recent(self, limit: int = 100) -> list[CallRow]:
         """The newest calls, newest first."""
         query = "SELECT * FROM tool_calls ORDER BY id DESC LIMIT ?"
-        return await self._store.run(
-            lambda c: [CallRow.model_validate(dict(row)) for row in c.execute(query, (limit,))]
-        )
+        return [CallRow(**row) for row in await self.store.execute(query, (limit,))]
 
 
 def _written(value: Any) -> str:

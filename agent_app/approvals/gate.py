@@ -29,6 +29,7 @@ from agent_app.storage.secrets import AgentRedactor
 from agent_app.storage.store import Store
 from agent_app.tools.model import Arguments, Tool
 from fleet.errors import MusterError
+from fleet.host.async_tasks import cancel_all
 from fleet.keys import Forbidden, KeyRole
 from fleet.messages import translate
 from fleet.operations.output import visible_to
@@ -213,9 +214,7 @@ class Gate:
         self.previews.cancel()
         if self._tasks:
             await asyncio.wait(self._tasks, timeout=seconds)
-        for task in tuple(self._tasks):
-            task.cancel()
-        await asyncio.gather(*self._tasks, return_exceptions=True)
+        await cancel_all(*self._tasks)
         await self._record.close()
 
     def clean(self, error: MusterError) -> MusterError:
@@ -306,13 +305,8 @@ class Gate:
 
     def _ended(self, task: "asyncio.Task[Any]") -> None:
         self._tasks.discard(task)
-        _forget(task)
-
-
-def _forget(task: "asyncio.Future[Any]") -> None:
-    """Retrieve a task's exception, so that asyncio does not warn about it."""
-    if not task.cancelled():
-        task.exception()
+        if not task.cancelled():
+            task.exception()  # retrieved, so that asyncio does not warn about it
 
 
 def _require_operator(caller: Caller) -> None:

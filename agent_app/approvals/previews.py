@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Awaitable, Callable, Coroutine, Mapping
+from dataclasses import dataclass
 from typing import Any, Protocol, TypeVar
 
 from agent_app.approvals.canonical import canonical
@@ -25,28 +26,21 @@ class Limited(Protocol):
     ) -> Coroutine[Any, Any, T]: ...
 
 
+@dataclass
 class Previews:
     """Makes the previews of open approvals, one task each.
 
     `tools` is the gate's live mapping of tools. `begin` starts a task that outlives its caller.
     """
 
-    def __init__(
-        self,
-        tools: Mapping[str, Tool],
-        approval_queue: ApprovalQueue,
-        *,
-        begin: Callable[[Coroutine[Any, Any, None]], "asyncio.Task[None]"],
-        limited: Limited,
-        redact: Callable[[str], str],
-        longest: int,
-    ) -> None:
-        self._tools = tools
-        self._approval_queue = approval_queue
-        self._begin = begin
-        self._limited = limited
-        self._redact = redact
-        self._longest = longest
+    tools: Mapping[str, Tool]
+    approval_queue: ApprovalQueue
+    begin: Callable[[Coroutine[Any, Any, None]], "asyncio.Task[None]"]
+    limited: Limited
+    redact: Callable[[str], str]
+    longest: int
+
+    def __post_init__(self) -> None:
         self._making: dict[str, asyncio.Task[None]] = {}
 
     def prepare(self, approval: Approval) -> None:
@@ -54,14 +48,14 @@ class Previews:
 
         Does nothing if generation is in progress or the tool is unavailable.
         """
-        tool = self._tools.get(approval.tool)
+        tool = self.tools.get(approval.tool)
         if tool is not None and approval.id not in self._making:
-            self._making[approval.id] = self._begin(self._prepare(tool, approval))
+            self._making[approval.id] = self.begin(self._prepare(tool, approval))
 
     async def cancel_decided(self) -> None:
         """Cancel the previews of approvals that have been decided."""
         for approval_id, task in tuple(self._making.items()):
-            if (await self._approval_queue.get(approval_id)).state is not ApprovalState.OPEN:
+            if (await self.approval_queue.get(approval_id)).state is not ApprovalState.OPEN:
                 task.cancel()
 
     def cancel(self) -> None:
@@ -74,7 +68,7 @@ class Previews:
             made = await self._made(tool, approval)
             text = made.texts.get(approval.language, made.text)
             others = {code: each for code, each in made.texts.items() if each != text}
-            await self._approval_queue.prepare(
+            await self.approval_queue.prepare(
                 approval.id,
                 self._shown(text),
                 previews={code: self._shown(each) for code, each in others.items()},
@@ -85,14 +79,14 @@ class Previews:
             self._making.pop(approval.id, None)
 
     def _shown(self, text: str) -> str:
-        return truncated(self._redact(text), self._longest)
+        return truncated(self.redact(text), self.longest)
 
     async def _made(self, tool: Tool, approval: Approval) -> Preview:
         given = approval.arguments
         try:
             if tool.preview is None:
                 return Preview(text=plan_of(given))
-            made = await self._limited(tool.preview(given), PREVIEW_SECONDS, "The preview", "")
+            made = await self.limited(tool.preview(given), PREVIEW_SECONDS, "The preview", "")
             found = made if isinstance(made, Preview) else Preview(text=made)
             unsaid = plan_of(given, approval.title)
             return found.below(unsaid) if unsaid else found

@@ -28,17 +28,12 @@ class StoredApprovals:
         """All approvals in these states, oldest first."""
         marks = ", ".join("?" * len(states))
         query = f"SELECT * FROM approvals WHERE state IN ({marks}) ORDER BY created_at, id"  # noqa: S608 - ours
-        values = [state.value for state in states]
-        return await self._store.run(
-            lambda c: [approval_of(row) for row in c.execute(query, values)]
-        )
+        return await self._select(query, *(state.value for state in states))
 
     async def recent(self, limit: int = 50, offset: int = 0) -> list[Approval]:
         """List the most recent approvals in any state, newest first."""
         query = "SELECT * FROM approvals ORDER BY created_at DESC, id LIMIT ? OFFSET ?"
-        return await self._store.run(
-            lambda c: [approval_of(row) for row in c.execute(query, (limit, offset))]
-        )
+        return await self._select(query, limit, offset)
 
     async def untold(self) -> list[Approval]:
         """Closed approvals whose outcome was not reported to the conversation yet, oldest first."""
@@ -46,12 +41,14 @@ class StoredApprovals:
             "SELECT * FROM approvals WHERE told = 0 AND state NOT IN "
             "('open', 'approved', 'running') ORDER BY created_at, id"
         )
-        return await self._store.run(lambda c: [approval_of(row) for row in c.execute(query)])
+        return await self._select(query)
+
+    async def _select(self, query: str, *values: object) -> list[Approval]:
+        return [approval_of(row) for row in await self._store.execute(query, values)]
 
     async def note_told(self, approval_id: str) -> None:
         """Record that the approval's outcome was reported to its conversation."""
-        query = "UPDATE approvals SET told = 1 WHERE id = ?"
-        await self._store.run(lambda c: c.execute(query, (approval_id,)))
+        await self._store.execute("UPDATE approvals SET told = 1 WHERE id = ?", (approval_id,))
 
     async def seconds_to_expiry(self) -> float | None:
         """Seconds until the next open approval expires; None without one, never negative."""

@@ -3,7 +3,6 @@
 import asyncio
 import logging
 from collections.abc import Awaitable, Callable
-from contextlib import suppress
 from datetime import timedelta
 from typing import Any
 
@@ -17,6 +16,7 @@ from agent_app.models import Approval, ApprovalState, Caller, Risk, ToolResult
 from agent_app.tools.model import Tool
 from clients.errors import ServiceUnreachable
 from fleet.errors import MusterError
+from fleet.host.async_tasks import cancel_all, wait_at_most
 from fleet.keys import KeyRole
 
 log = logging.getLogger(__name__)
@@ -144,10 +144,7 @@ class ApprovalRunner:
 
     async def stop(self) -> None:
         """Stop the background loop. Running tool calls continue in the gate's own tasks."""
-        if self._loop is not None:
-            self._loop.cancel()
-            with suppress(asyncio.CancelledError):
-                await self._loop
+        await cancel_all(self._loop)
 
     async def tend(self) -> None:
         """Expire, preview, run and report the approvals that are due; `start` loops over this."""
@@ -183,9 +180,8 @@ class ApprovalRunner:
                 left = None
             is_short = self._adopted or self._busy or self._unprepared
             waiting = _AGAIN_SECONDS if is_short else _LOOK_SECONDS
-            with suppress(TimeoutError):
-                async with asyncio.timeout(waiting if left is None else min(left + 0.01, waiting)):
-                    await self._approval_queue.changes.wait()
+            seconds = waiting if left is None else min(left + 0.01, waiting)
+            await wait_at_most(self._approval_queue.changes, seconds)
 
     def _run_soon(self, approval_id: str) -> None:
         if approval_id not in self._busy:

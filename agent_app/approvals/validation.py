@@ -1,5 +1,6 @@
 """Validate a call's arguments, and redact and truncate its result. Pure."""
 
+import json
 from collections.abc import Callable, Mapping
 from functools import lru_cache
 from typing import Any
@@ -120,8 +121,6 @@ def _validator(tool: Tool) -> Any:
 
 @lru_cache(maxsize=256)
 def _compiled(schema: str) -> Any:
-    import json  # noqa: PLC0415 - with jsonschema, whose import is slow
-
-    from jsonschema import Draft202012Validator  # noqa: PLC0415
+    from jsonschema import Draft202012Validator  # noqa: PLC0415 - its import is slow
 
     return Draft202012Validator(json.loads(schema))

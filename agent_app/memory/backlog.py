@@ -4,7 +4,6 @@ import asyncio
 import logging
 import sqlite3
 from collections.abc import Sequence
-from contextlib import suppress
 
 from agent_app.errors import NoEmbedder
 from agent_app.memory import rows
@@ -13,6 +12,7 @@ from agent_app.memory.live_index import LiveIndex
 from agent_app.memory.rows import NewMemory, Remembered
 from agent_app.memory.vectors import Vectors
 from agent_app.storage.store import Store
+from fleet.host.async_tasks import cancel_all
 
 _log = logging.getLogger(__name__)
 
@@ -46,10 +46,7 @@ class Backlog:
 
     async def close(self) -> None:
         """Stop embedding; the backlog resumes at the next start."""
-        if self._task is not None:
-            self._task.cancel()
-            with suppress(asyncio.CancelledError):
-                await self._task
+        await cancel_all(self._task)
 
     async def _work(self) -> None:
         """Embed all memories that have no vector, in batches, newest first."""

@@ -80,30 +80,24 @@ class ConversationLog:
     ) -> list[Message]:
         """Return the newest `limit` messages, oldest first; `before` is an exclusive id bound."""
 
-        def read(connection: sqlite3.Connection) -> list[Message]:
-            rows = connection.execute(
-                "SELECT * FROM messages WHERE conversation = ? AND id < ? ORDER BY id DESC LIMIT ?",
-                (conversation, (1 << 62) if before is None else before, limit),
-            )
-            return [_message(row) for row in rows][::-1]
-
-        return await self._store.run(read)
+        rows = await self._store.execute(
+            "SELECT * FROM messages WHERE conversation = ? AND id < ? ORDER BY id DESC LIMIT ?",
+            (conversation, (1 << 62) if before is None else before, limit),
+        )
+        return [_message(row) for row in reversed(rows)]
 
     async def unanswered(self) -> list[Message]:
         """Return recent unanswered messages, oldest first."""
 
-        def read(connection: sqlite3.Connection) -> list[Message]:
-            rows = connection.execute(
-                "SELECT * FROM messages AS said WHERE role = 'user'"
-                " AND id > (SELECT coalesce(max(id), 0) FROM messages) - ?"
-                " AND NOT EXISTS (SELECT 1 FROM messages AS answer"
-                " WHERE answer.conversation = said.conversation AND answer.id > said.id"
-                " AND answer.turn = said.turn AND answer.role = 'assistant') ORDER BY id",
-                (_LATELY,),
-            )
-            return [_message(row) for row in rows]
-
-        return await self._store.run(read)
+        rows = await self._store.execute(
+            "SELECT * FROM messages AS said WHERE role = 'user'"
+            " AND id > (SELECT coalesce(max(id), 0) FROM messages) - ?"
+            " AND NOT EXISTS (SELECT 1 FROM messages AS answer"
+            " WHERE answer.conversation = said.conversation AND answer.id > said.id"
+            " AND answer.turn = said.turn AND answer.role = 'assistant') ORDER BY id",
+            (_LATELY,),
+        )
+        return [_message(row) for row in rows]
 
     async def past(self, conversation: str, budget_tokens: int | None) -> Past:
         """Load the summary and the later messages that may fit the token budget (None: all)."""
@@ -128,16 +122,13 @@ class ConversationLog:
         """
         row = (conversation, upto, self._redact(storable(text)), datetime.now(UTC).isoformat())
 
-        def save(connection: sqlite3.Connection) -> None:
-            connection.execute(
-                "INSERT INTO summaries (conversation, upto, text, at) VALUES (?, ?, ?, ?)"
-                " ON CONFLICT (conversation) DO UPDATE"
-                " SET upto = excluded.upto, text = excluded.text, at = excluded.at"
-                " WHERE excluded.upto > summaries.upto",
-                row,
-            )
-
-        await self._store.run(save)
+        await self._store.execute(
+            "INSERT INTO summaries (conversation, upto, text, at) VALUES (?, ?, ?, ?)"
+            " ON CONFLICT (conversation) DO UPDATE"
+            " SET upto = excluded.upto, text = excluded.text, at = excluded.at"
+            " WHERE excluded.upto > summaries.upto",
+            row,
+        )
 
     async def summarise(
         self,

@@ -143,32 +143,9 @@ class Memory:
         """Return a memory by id. Raises UnknownMemory."""
         return await self._store.run(lambda connection: rows.get(connection, number))
 
-    async def listing(
-        self,
-        query: str | None = None,
-        *,
-        kind: str | None = None,
-        machine: str | None = None,
-        history: bool = False,
-        limit: int = 50,
-        offset: int = 0,
-    ) -> list[Remembered]:
-        """List memories, newest first. All words of `query` must match, as prefixes. Without a
-        query, `history` includes replaced memories.
-        """
-
-        def read(connection: sqlite3.Connection) -> list[Remembered]:
-            return rows.listing(
-                connection,
-                query=query,
-                kind=kind,
-                machine=machine,
-                history=history,
-                limit=limit,
-                offset=offset,
-            )
-
-        return await self._store.run(read)
+    async def listing(self, query: str | None = None, **filters: Any) -> list[Remembered]:
+        """List memories, newest first; `rows.listing` describes the arguments."""
+        return await self._store.run(lambda c: rows.listing(c, query, **filters))
 
     async def recall(
         self,
@@ -220,8 +197,7 @@ class Memory:
 
     async def reload(self) -> None:
         """Rebuild the index after an external change to the database."""
-        await self._index.alone(self._open)
-        self._backlog.work_soon()
+        await self.start()
 
     def status(self) -> dict[str, Any]:
         """Return the number of memories and the status of the embedder and the index."""

@@ -124,15 +124,17 @@ def erase(connection: sqlite3.Connection, number: int) -> list[Remembered]:
 
 def listing(
     connection: sqlite3.Connection,
-    *,
     query: str | None,
-    kind: str | None,
-    machine: str | None,
-    history: bool,
-    limit: int,
-    offset: int,
+    *,
+    kind: str | None = None,
+    machine: str | None = None,
+    history: bool = False,
+    limit: int = 50,
+    offset: int = 0,
 ) -> list[Remembered]:
-    """List memories, newest first; with `query`, valid ones that match each word as a prefix."""
+    """List memories, newest first. All words of `query` must match, as prefixes. Without a query,
+    `history` includes replaced memories.
+    """
     wanted, values = _narrowed([kind] if kind else None, machine)
     if not history:
         wanted.append("valid_to IS NULL")

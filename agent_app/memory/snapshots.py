@@ -8,6 +8,7 @@ import sqlite3
 import tempfile
 from collections.abc import Awaitable, Callable, Iterable, Sequence
 from contextlib import closing
+from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
@@ -18,7 +19,7 @@ from agent_app.memory.archive import Manifest
 from agent_app.memory.restoring import Content, read, restore
 from agent_app.storage.store import Store
 from fleet.errors import InvalidRequest
-from fleet.host.atomic_files import atomic_replace, remove_leftovers, sync_folder
+from fleet.host.atomic_files import atomic_replace, remove_leftovers, sync_paths
 from fleet.models import Frozen
 from fleet.redaction import Redactor
 
@@ -43,35 +44,25 @@ class Snapshot(Frozen):
     models: list[str]
 
 
+@dataclass
 class Snapshots:
     """Manages the archives in `directory` as their only writer, and deletes crash leftovers.
 
     No snapshot is loaded while `open_approvals` returns any approvals. `loaded` is awaited after a
-    load, so that other components reread the database.
+    load, so that other components reread the database. Leftovers are files named `.*.tmp`.
     """
 
-    def __init__(
-        self,
-        store: Store,
-        directory: Path,
-        *,
-        open_approvals: Callable[[], Awaitable[Sequence[Any]]],
-        loaded: Callable[[], Awaitable[None]],
-        redact: Callable[[str], str] | None = None,
-    ) -> None:
-        self._store = store
-        self._directory = directory
-        self._open_approvals = open_approvals
-        self._loaded = loaded
-        self._redact = redact or Redactor()
-        self._alone = asyncio.Lock()
-        directory.mkdir(parents=True, exist_ok=True, mode=0o700)
-        remove_leftovers(directory)
+    store: Store
+    directory: Path
+    open_approvals: Callable[[], Awaitable[Sequence[Any]]]
+    loaded: Callable[[], Awaitable[None]]
+    redact: Callable[[str], str] | None = None
 
-    @property
-    def directory(self) -> Path:
-        """The archives' folder. Leftover `.*.tmp` files are deleted at the next start."""
-        return self._directory
+    def __post_init__(self) -> None:
+        self._redact = self.redact or Redactor()
+        self._alone = asyncio.Lock()
+        self.directory.mkdir(parents=True, exist_ok=True, mode=0o700)
+        remove_leftovers(self.directory)
 
     async def save(self, name: str) -> Snapshot:
         """Save the current state as `name`, replacing an older snapshot of that name.
@@ -106,8 +97,8 @@ class Snapshots:
                 return before
 
             await self._require_no_approval()
-            before = await self._store.run(replace)
-            await self._loaded()
+            before = await self.store.run(replace)
+            await self.loaded()
             await asyncio.to_thread(self._prune)
             return before
 
@@ -136,7 +127,7 @@ class Snapshots:
             return await asyncio.to_thread(self._take_in, source, name)
 
     async def _require_no_approval(self) -> None:
-        waiting = await self._open_approvals()
+        waiting = await self.open_approvals()
         if waiting:
             raise ApprovalsOpen(
                 f"{len(waiting)} approval(s) are open, and their conversations would be lost.",
@@ -149,7 +140,7 @@ class Snapshots:
                 "Invalid snapshot name.",
                 remedy="Up to 64 of a-z, 0-9, '.', '_' and '-', beginning with a letter or digit.",
             )
-        return self._directory / f"{name}{_SUFFIX}"
+        return self.directory / f"{name}{_SUFFIX}"
 
     def _existing(self, name: str) -> Path:
         path = self._path(name)
@@ -163,7 +154,7 @@ class Snapshots:
 
     def _write(self, path: Path, name: str) -> Snapshot:
         written = self._temporary()
-        uri = f"{self._store.path.absolute().as_uri()}?mode=ro"
+        uri = f"{self.store.path.absolute().as_uri()}?mode=ro"
         try:
             # A separate connection reads a consistent state without blocking writers.
             with closing(sqlite3.connect(uri, uri=True, isolation_level=None)) as connection:
@@ -207,7 +198,7 @@ class Snapshots:
         return sorted(found, key=lambda snapshot: snapshot.created, reverse=True)
 
     def _archives(self) -> Iterable[Path]:
-        return (path for path in self._directory.glob(f"*{_SUFFIX}") if _NAME.fullmatch(path.stem))
+        return (path for path in self.directory.glob(f"*{_SUFFIX}") if _NAME.fullmatch(path.stem))
 
     def _prune(self) -> None:
         automatic = sorted(p for p in self._archives() if p.name.startswith(_AUTOMATIC))
@@ -215,7 +206,7 @@ class Snapshots:
             _delete(path)
 
     def _temporary(self) -> Path:
-        descriptor, name = tempfile.mkstemp(prefix=".", suffix=".tmp", dir=self._directory)
+        descriptor, name = tempfile.mkstemp(prefix=".", suffix=".tmp", dir=self.directory)
         with open(descriptor, "wb"):
             return Path(name)
 
@@ -237,7 +228,7 @@ def _copy(source: Path | bytes, target: Path) -> None:
 
 def _delete(path: Path) -> None:
     path.unlink(missing_ok=True)
-    sync_folder(path.parent)
+    sync_paths(path.parent)
 
 
 def _snapshot(name: str, path: Path, manifest: Manifest) -> Snapshot:

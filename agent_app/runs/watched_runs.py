@@ -9,7 +9,7 @@ import logging
 import sqlite3
 import time
 from collections.abc import Awaitable, Callable
-from contextlib import suppress
+from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Any
 
@@ -25,6 +25,7 @@ from clients.prefect.client import AsyncPrefect
 from clients.prefect.failures import can_begin_again, never_began, reason_of
 from clients.prefect.models import FAILED_STATES, Artifact, FlowRun
 from fleet.errors import MusterError
+from fleet.host.async_tasks import cancel_all, wait_at_most
 from fleet.models import Frozen
 from fleet.operations.models import read_results
 from fleet.settings import Settings
@@ -54,6 +55,7 @@ class Watched(Frozen):
     notice: str | None
 
 
+@dataclass
 class RunWatcher:
     """Follows flow runs; used on the agent's event loop.
 
@@ -61,22 +63,14 @@ class RunWatcher:
     message repeated after a crash is dropped.
     """
 
-    def __init__(
-        self,
-        store: Store,
-        hub: Hub,
-        prefect: AsyncPrefect,
-        tell: Tell,
-        settings: Settings,
-        *,
-        redact: Callable[[str], str] = lambda text: text,
-    ) -> None:
-        self._store = store
-        self._hub = hub
-        self._prefect = prefect
-        self._tell = tell
-        self._settings = settings
-        self._redact = redact
+    store: Store
+    hub: Hub
+    prefect: AsyncPrefect
+    tell: Tell
+    settings: Settings
+    redact: Callable[[str], str] = lambda text: text
+
+    def __post_init__(self) -> None:
         self._woken = asyncio.Event()
         self._task: asyncio.Task[None] | None = None
         self._missing: dict[str, int] = {}
@@ -90,10 +84,7 @@ class RunWatcher:
 
     async def stop(self) -> None:
         """Stop polling; the watched runs remain in the database."""
-        if self._task is not None:
-            self._task.cancel()
-            with suppress(asyncio.CancelledError):
-                await self._task
+        await cancel_all(self._task)
 
     async def watch(
         self, run: FlowRun, conversation: str, *, requester: str = "local", language: str = "en"
@@ -102,11 +93,11 @@ class RunWatcher:
         now = datetime.now(UTC)
         row = {
             "id": run.id,
-            "name": self._redact(run.name),
+            "name": self.redact(run.name),
             "deployment": run.deployment,
             "conversation": conversation,
             "requester": requester,
-            "link": self._settings.flow_run_url(run.id),
+            "link": self.settings.flow_run_url(run.id),
             "state": run.state_type,
             "watched_at": moment(now),
             "language": language,
@@ -126,9 +117,9 @@ class RunWatcher:
             old = (moment(now - KEPT_FOR),)
             connection.execute("DELETE FROM watched_runs WHERE told = 1 AND watched_at < ?", old)
 
-        await self._store.run(work)
+        await self.store.run(work)
         told = {name: row[name] for name in ("id", "name", "deployment", "state", "link")}
-        self._hub.publish("run", conversation, progress=0.0, **told)
+        self.hub.publish("run", conversation, progress=0.0, **told)
         self._woken.set()
 
     async def watch_for(self, caller: Caller, run: FlowRun) -> None:
@@ -140,7 +131,7 @@ class RunWatcher:
     async def watched(self) -> list[Watched]:
         """The runs whose end has not been reported yet, oldest first."""
         query = "SELECT * FROM watched_runs WHERE told = 0 ORDER BY watched_at, id"
-        return await self._store.run(lambda c: [_watched(row) for row in c.execute(query)])
+        return [Watched(**row) for row in await self.store.execute(query)]
 
     async def _watch_all(self) -> None:
         backoff = POLL_SECONDS
@@ -151,15 +142,13 @@ class RunWatcher:
                 self.reachable, backoff = True, POLL_SECONDS
             except MusterError as error:
                 if self.reachable:
-                    log.warning("runs cannot be watched: %s", self._redact(str(error)))
+                    log.warning("runs cannot be watched: %s", self.redact(str(error)))
                 self.reachable, left = False, 1
                 backoff = min(backoff * 2, LONGEST_BACKOFF)
             except Exception:
                 log.exception("watching runs failed")
                 left, backoff = 1, min(backoff * 2, LONGEST_BACKOFF)
-            with suppress(TimeoutError):
-                async with asyncio.timeout(backoff if left else None):
-                    await self._woken.wait()
+            await wait_at_most(self._woken, backoff if left else None)
 
     async def look(self) -> int:
         """Check all watched runs once; returns how many are left.
@@ -174,7 +163,7 @@ class RunWatcher:
         live = [known for known in left if known.notice is None]
         if not live:
             return 0
-        runs = await self._prefect.runs(known.id for known in live)
+        runs = await self.prefect.runs(known.id for known in live)
         failures: list[Exception] = []
         for known in live:
             try:
@@ -203,11 +192,11 @@ class RunWatcher:
         now = time.monotonic()
         if now - self._looked.get(known.id, 0.0) >= PROGRESS_SECONDS:
             self._looked[known.id] = now
-            progress = await self._prefect.progress(known.id)
+            progress = await self.prefect.progress(known.id)
         if (run.state_type, progress) != (known.state, known.progress):
             query = "UPDATE watched_runs SET state = ?, progress = ? WHERE id = ?"
             values = (run.state_type, progress, known.id)
-            await self._store.run(lambda c: c.execute(query, values))
+            await self.store.execute(query, values)
             self._signal(known, run.state_type, progress)
 
     async def _will_restart(self, run: FlowRun) -> bool:
@@ -215,15 +204,15 @@ class RunWatcher:
         if run.state is None or not never_began(run, now=datetime.now(UTC)):
             return False
         # The next attempt may have begun since `run` was read.
-        history = await self._prefect.history(run.id)
+        history = await self.prefect.history(run.id)
         return can_begin_again([each for each in history if each.timestamp <= run.state.timestamp])
 
     async def _note_waiting(self, known: Watched, run: FlowRun) -> None:
         if known.id in self._waiting:
             return
-        text = self._redact(waiting_text(run, known.language))
+        text = self.redact(waiting_text(run, known.language))
         key = f"run-waits:{known.id}:{known.watched_at}"
-        await self._tell(known.conversation, text, {"key": key})
+        await self.tell(known.conversation, text, {"key": key})
         self._waiting.add(known.id)
 
     async def _note_missing(self, known: Watched) -> None:
@@ -240,7 +229,7 @@ class RunWatcher:
             "WHERE id = ? AND notice IS NULL"
         )
         values = (state, progress, moment(datetime.now(UTC)), notice, known.id)
-        await self._store.run(lambda c: c.execute(query, values))
+        await self.store.execute(query, values)
         self._missing.pop(known.id, None)
         self._looked.pop(known.id, None)
         self._waiting.discard(known.id)
@@ -255,15 +244,14 @@ class RunWatcher:
             # It may quote what a machine said.
             "untrusted": True,
         }
-        await self._tell(known.conversation, notice, meta)
-        query = "UPDATE watched_runs SET told = 1 WHERE id = ?"
-        await self._store.run(lambda c: c.execute(query, (known.id,)))
+        await self.tell(known.conversation, notice, meta)
+        await self.store.execute("UPDATE watched_runs SET told = 1 WHERE id = ?", (known.id,))
 
     async def _ending(self, known: Watched, run: FlowRun) -> Ending:
-        shown = await self._prefect.artifacts(run.id)
+        shown = await self.prefect.artifacts(run.id)
         reason = None
         if run.state_type in FAILED_STATES:
-            entries = await todo_entries(self._settings, run.id)
+            entries = await todo_entries(self.settings, run.id)
             listed = entries[-1].title.split(" · ")[-1] if entries else None
             message = run.state.message if run.state else None
             reason = listed or reason_of(message, run.state_type.lower())
@@ -276,10 +264,10 @@ class RunWatcher:
             results=tuple(read_results(shown if run.is_operation else ())),
         )
 
-        return cleaned(ending, self._redact)
+        return cleaned(ending, self.redact)
 
     def _signal(self, known: Watched, state: str, progress: float) -> None:
-        self._hub.publish(
+        self.hub.publish(
             "run",
             known.conversation,
             id=known.id,
@@ -297,7 +285,3 @@ def _description(shown: tuple[Artifact, ...], key: str) -> str | None:
 
 def _text(shown: tuple[Artifact, ...], key: str) -> str | None:
     return next((a.data for a in reversed(shown) if a.key == key and isinstance(a.data, str)), None)
-
-
-def _watched(row: sqlite3.Row) -> Watched:
-    return Watched.model_validate({name: row[name] for name in Watched.model_fields})

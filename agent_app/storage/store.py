@@ -8,7 +8,7 @@ import asyncio
 import logging
 import sqlite3
 from collections import deque
-from collections.abc import Callable
+from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import closing, suppress
 from dataclasses import dataclass, field
@@ -18,6 +18,7 @@ from typing import Any, Generic, TypeVar
 from fleet.errors import SetupFailed
 
 T = TypeVar("T")
+Values = Sequence[Any] | Mapping[str, Any]
 
 SCHEMA_DIR = Path(__file__).parents[1] / "schema"
 _BUSY_SECONDS = 10.0
@@ -83,6 +84,10 @@ class Store:
         else:
             self._wake()
         return await asyncio.shield(asyncio.wrap_future(job.done))
+
+    async def execute(self, query: str, values: Values = ()) -> list[sqlite3.Row]:
+        """Run one statement, like `run`, and return its rows."""
+        return await self.run(lambda connection: connection.execute(query, values).fetchall())
 
     def close(self) -> None:
         """Finish pending work and close the database."""

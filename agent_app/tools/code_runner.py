@@ -6,11 +6,11 @@ import hashlib
 from collections.abc import Mapping
 
 from agent_app.errors import ToolRefused
-from agent_app.models import Caller, Risk, ToolResult
+from agent_app.models import Caller, ToolResult
 from agent_app.plain_text import plain
 from agent_app.sandbox.sandbox import PROGRAM, Done, Job, Limits, run_in_sandbox
 from agent_app.sandbox.workspaces import Workspace, check_name
-from agent_app.tools.model import Arguments, Tool
+from agent_app.tools.model import Arguments, Tool, takes, tool
 from fleet.host.children import Ended
 from fleet.settings import Settings
 
@@ -30,18 +30,17 @@ _NAMES = {
     "maxItems": _FILES,
     "uniqueItems": True,
 }
-_PARAMETERS = {
-    "type": "object",
-    "additionalProperties": False,
-    "required": ["language", "code"],
-    "properties": {
+_PARAMETERS = takes(
+    {
         "language": {"type": "string", "enum": sorted(COMMANDS)},
         "code": {"type": "string", "minLength": 1, "maxLength": _CODE_LIMIT},
         "inputs": _NAMES | {"description": "Files of this conversation to put beside the code"},
         "outputs": _NAMES | {"description": "Files that the code writes, to keep afterwards"},
         "seconds": {"type": "integer", "minimum": 1, "maximum": _LONGEST_SECONDS},
     },
-}
+    "language",
+    "code",
+)
 
 
 def make_tools(settings: Settings, *, search_path: str | None = None) -> list[Tool]:
@@ -55,7 +54,11 @@ def make_tools(settings: Settings, *, search_path: str | None = None) -> list[To
     # A semaphore belongs to the loop that first waits on it: the agent's.
     slots = asyncio.Semaphore(_AT_ONCE)
 
-    async def run(arguments: Arguments, caller: Caller) -> ToolResult:
+    @tool(_PARAMETERS, timeout=_LONGEST_SECONDS + _SPARE_SECONDS)
+    async def code_runner(arguments: Arguments, caller: Caller) -> ToolResult:
+        """Run Python or shell code in a sandbox without network; the files of this conversation go
+        in and come out by name. For computing, parsing and converting.
+        """
         workspace = Workspace(settings, caller.conversation)
         limits = make_limits(settings, arguments)
         async with slots:
@@ -64,17 +67,7 @@ def make_tools(settings: Settings, *, search_path: str | None = None) -> list[To
             await asyncio.to_thread(_keep, workspace, done)
         return make_result(done, untrusted=bool(job.files))
 
-    return [
-        Tool(
-            name="code_runner",
-            description="Run Python or shell code in a sandbox without network; the files of this "
-            "conversation go in and come out by name. For computing, parsing and converting.",
-            parameters=_PARAMETERS,
-            run=run,
-            risk=lambda _: Risk.READ,
-            timeout=_LONGEST_SECONDS + _SPARE_SECONDS,
-        )
-    ]
+    return [code_runner]
 
 
 def make_limits(settings: Settings, arguments: Arguments) -> Limits:

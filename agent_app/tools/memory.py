@@ -7,7 +7,7 @@ from agent_app.errors import ToolFailed
 from agent_app.memory.corrections import corrects
 from agent_app.memory.facts import Memory
 from agent_app.models import Caller, Recalled, ToolResult
-from agent_app.tools.model import MACHINE, Arguments, Tool, takes
+from agent_app.tools.model import MACHINE, Arguments, Tool, takes, tool
 from fleet.messages import translate, word_pattern
 
 _TEXT = takes({"text": {"type": "string", "minLength": 1, "maxLength": 4000}}, "text")
@@ -22,7 +22,9 @@ _NEAR = 3
 def make_tools(memory: Memory) -> list[Tool]:
     """Build the memory tools, which modify only the agent's own memory."""
 
+    @tool(_TEXT)
     async def remember(arguments: Arguments, caller: Caller) -> ToolResult:
+        """Remember a fact that the owner says."""
         _require_untainted(caller)
         new, source = arguments["text"], f"{caller.requester} in {caller.conversation}"
         near = await memory.recall(new, limit=_LOOKED_AT, kinds=["fact"])
@@ -37,7 +39,9 @@ def make_tools(memory: Memory) -> list[Tool]:
         text = remembered_text(outdated[:1], caller.language)
         return ToolResult(ok=True, text=text, data={"memory": number})
 
+    @tool(_TEXT)
     async def recall(arguments: Arguments, caller: Caller) -> ToolResult:
+        """Say what is remembered of something."""
         found = await memory.recall(arguments["text"], limit=_RECALLED)
         data = {"memories": [m.model_dump(mode="json") for m in found]}
         return ToolResult(
@@ -47,7 +51,9 @@ def make_tools(memory: Memory) -> list[Tool]:
             data=data,
         )
 
+    @tool(_ONE)
     async def where(arguments: Arguments, caller: Caller) -> ToolResult:
+        """Where a machine stands, if the owner told it."""
         machine = arguments["machine"]
         found = await memory.recall(f"where is {machine}", limit=_LOOKED_AT)
         about = [m for m in found if _names(m.text, machine)]
@@ -59,7 +65,9 @@ def make_tools(memory: Memory) -> list[Tool]:
             data={"memories": [m.model_dump(mode="json") for m in placed[:1]]},
         )
 
+    @tool(_TEXT)
     async def forget(arguments: Arguments, caller: Caller) -> ToolResult:
+        """Forget the one remembered fact that the text or its number names."""
         _require_untainted(caller)
         wanted = arguments["text"].strip()
         if number := _NUMBER.fullmatch(wanted):
@@ -75,17 +83,7 @@ def make_tools(memory: Memory) -> list[Tool]:
         text = translate("memory-forgotten", caller.language, text=named.text)
         return ToolResult(ok=True, text=text)
 
-    return [
-        Tool("remember", "Remember a fact that the owner says.", _TEXT, remember),
-        Tool("recall", "Say what is remembered of something.", _TEXT, recall),
-        Tool("where", "Where a machine stands, if the owner told it.", _ONE, where),
-        Tool(
-            "forget",
-            "Forget the one remembered fact that the text or its number names.",
-            _TEXT,
-            forget,
-        ),
-    ]
+    return [remember, recall, where, forget]
 
 
 def outdated_by(new: str, memories: Sequence[Recalled]) -> list[Recalled]:

@@ -1,7 +1,8 @@
 """The definition of a tool. Only `approvals.gate` calls its `run`."""
 
 from collections.abc import Awaitable, Callable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from functools import partial
 from typing import Any
 
 from agent_app.approvals.titles import titles_of
@@ -75,3 +76,29 @@ class Tool:
     def title(self, arguments: Arguments, language: str = "en") -> str:
         """Describe a call with these arguments in one sentence in the given language."""
         return titles_of(self.name, self.titled, arguments)[language]
+
+
+def tool(
+    parameters: dict[str, Any] | None = None,
+    risk: Risk | Callable[[Arguments], Risk] = Risk.READ,
+    **fields: Any,
+) -> Callable[[Callable[..., Awaitable[ToolResult]]], Tool]:
+    """Declare a function as the tool of its name. Its docstring is the description for models."""
+
+    def declare(run: Callable[..., Awaitable[ToolResult]]) -> Tool:
+        description = " ".join(str(run.__doc__).split())
+        risk_of = risk if callable(risk) else lambda _: Risk(risk)
+        return Tool(run.__name__, description, parameters or takes({}), run, risk_of, **fields)
+
+    return declare
+
+
+class ToolSet:
+    """Tools that are declared as methods. Their `settle` and `preview` are methods too."""
+
+    def tools(self) -> list[Tool]:
+        return [self._bound(each) for each in vars(type(self)).values() if isinstance(each, Tool)]
+
+    def _bound(self, declared: Tool) -> Tool:
+        methods = {name: getattr(declared, name) for name in ("run", "settle", "preview")}
+        return replace(declared, **{name: partial(m, self) for name, m in methods.items() if m})

@@ -5,8 +5,10 @@ import uuid
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Annotated, Any
 
-from fastapi import Depends, Path, Request, WebSocket
+from fastapi import Depends, Path, Request
+from fastapi.requests import HTTPConnection
 
+from agent_app.models import Origin
 from agent_app.voice.call_state import CallState
 from agent_app.web.auth.access import key_of
 from agent_app.web.auth.roles import stored_name
@@ -46,13 +48,22 @@ class Web:
     """The voice calls, by conversation."""
     epoch: str = field(default_factory=lambda: uuid.uuid4().hex[:12])
 
+    async def say(
+        self, key: Key, conversation: str, text: str, origin: Origin = Origin.CHAT
+    ) -> str:
+        """Begin a turn in one of the key's conversations, and return its id."""
+        turn = self.services.conversations.say(
+            stored_name(key, conversation),
+            text,
+            requester=key.requester,
+            role=key.role,
+            origin=origin,
+        )
+        return await self.services.on_main(turn)
 
-async def _web(request: Request) -> Web:
-    return request.app.state.web
 
-
-async def _web_of_socket(socket: WebSocket) -> Web:
-    return socket.app.state.web
+async def _web(connection: HTTPConnection) -> Web:
+    return connection.app.state.web
 
 
 async def _services(request: Request) -> Services:
@@ -72,7 +83,6 @@ async def _conversation(request: Request, conversation: Annotated[str, Path(patt
 
 
 UseWeb = Annotated[Web, Depends(_web)]
-UseWebOfSocket = Annotated[Web, Depends(_web_of_socket)]
 Use = Annotated[Services, Depends(_services)]
 Requester = Annotated[str, Depends(_requester)]
 UseKey = Annotated[Key, Depends(_key)]

@@ -8,11 +8,11 @@ import asyncio
 import json
 import time
 from collections.abc import Awaitable, Callable, Collection
-from contextlib import suppress
 from dataclasses import dataclass, field
 
 import httpx
 
+from fleet.host.async_tasks import wait_at_most
 from fleet.keys import KeyRole
 from fleet.operations.output import json_visible_to
 
@@ -86,9 +86,7 @@ class Feeds:
             # A slow source rests at least as long as it worked.
             pause = max(feed.read_at - started, min(_MIN_PAUSE_SECONDS, self._seconds))
             await asyncio.sleep(pause)
-            with suppress(TimeoutError):
-                async with asyncio.timeout(self._seconds - pause):
-                    await feed.outdated.wait()
+            await wait_at_most(feed.outdated, self._seconds - pause)
 
 
 class Subscription:

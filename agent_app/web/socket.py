@@ -27,10 +27,11 @@ from agent_app.web.api.status import VERSION
 from agent_app.web.auth.access import key_of
 from agent_app.web.auth.roles import as_seen_by, require, role_for, stored_name
 from agent_app.web.bodies import StrictBody
-from agent_app.web.context import CONVERSATION_PATTERN, UseWebOfSocket, Web
+from agent_app.web.context import CONVERSATION_PATTERN, UseWeb, Web
 from agent_app.web.live import MAX_PATHS, Subscription, url_of
 from agent_app.web.protocols import rtvi
 from fleet.errors import InvalidRequest, MusterError
+from fleet.host.async_tasks import cancel_all
 from fleet.keys import Key, KeyRole
 
 HEARTBEAT_SECONDS = 20.0
@@ -106,7 +107,7 @@ def parse(text: str) -> Inbound | rtvi.Inbound:
 @router.websocket("/ws")
 async def ws(
     socket: WebSocket,
-    web: UseWebOfSocket,
+    web: UseWeb,
     since: Annotated[int | None, Query(ge=0, le=2**62)] = None,
     conversation: Annotated[str | None, Query(pattern=CONVERSATION_PATTERN)] = None,
 ) -> None:
@@ -153,9 +154,7 @@ class Connection:
                 await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
             finally:
                 self._subscription.watch(())
-                for task in tasks:
-                    task.cancel()
-                ended = await asyncio.gather(*tasks, return_exceptions=True)
+                ended = await cancel_all(*tasks)
         for error in ended:
             gone = (WebSocketDisconnect, asyncio.CancelledError, RuntimeError)
             if isinstance(error, BaseException) and not isinstance(error, gone):
@@ -242,7 +241,9 @@ class Connection:
                 self._speaks_rtvi = True
                 return rtvi.bot_ready(message, VERSION)
             case rtvi.SendText(content=content):
-                turn = await self._say(content, self._conversation or MAIN, Origin.VOICE)
+                turn = await self._web.say(
+                    self._key, self._conversation or MAIN, content, Origin.VOICE
+                )
                 answered = rtvi.ClientMessage(id=message.id, t="send-text")
                 return rtvi.server_response(answered, {"turn": turn})
             case rtvi.ClientMessage():
@@ -267,7 +268,7 @@ class Connection:
                 self._subscription.watch(message.paths)
                 return {}
             case Chat():
-                turn = await self._say(message.text, message.conversation, Origin.CHAT)
+                turn = await self._web.say(self._key, message.conversation, message.text)
                 return {"turn": turn}
             case Approve():
                 work = services.approval_queue.approve(
@@ -286,18 +287,6 @@ class Connection:
                 return {}
             case Ping():
                 return {"seq": services.hub.seq}
-
-    async def _say(self, text: str, conversation: str, origin: Origin) -> str:
-        services = self._web.services
-        return await services.on_main(
-            services.conversations.say(
-                stored_name(self._key, conversation),
-                text,
-                requester=self._requester,
-                role=self._key.role,
-                origin=origin,
-            )
-        )
 
 
 async def _next(watcher: Watcher) -> Signal | None:

@@ -11,9 +11,10 @@ from pydantic import BaseModel
 
 from agent_app.events import Watcher
 from agent_app.models import Origin, Signal
-from agent_app.web.auth.roles import as_seen_by, stored_name
-from agent_app.web.context import Services, Web
+from agent_app.web.auth.roles import as_seen_by
+from agent_app.web.context import Web
 from agent_app.web.problems import NoAnswerInTime
+from fleet.host.async_tasks import cancel_all
 from fleet.keys import Key
 
 # A turn ends by itself before that.
@@ -77,17 +78,8 @@ class StartedTurn:
 
     async def say(self, text: str) -> None:
         """Begin the turn. Raises what `Conversations.say` raises."""
-        services: Services = self._web.services
-        self._since = services.hub.seq
-        self.id = await services.on_main(
-            services.conversations.say(
-                stored_name(self._key, self._conversation),
-                text,
-                requester=self._key.requester,
-                role=self._key.role,
-                origin=self._origin,
-            )
-        )
+        self._since = self._web.services.hub.seq
+        self.id = await self._web.say(self._key, self._conversation, text, self._origin)
 
     async def result(self) -> TurnResult:
         """Wait for the turn to end and return its result. Raises NoAnswerInTime."""
@@ -116,9 +108,7 @@ class StartedTurn:
                         if signal.kind == "turn-end":
                             return
             finally:
-                pump.cancel()
-                closing.cancel()
-                await asyncio.gather(pump, closing, return_exceptions=True)
+                await cancel_all(pump, closing)
 
     async def asked(self, seconds: float) -> list[dict[str, Any]]:
         """The turn's pending approvals, after waiting briefly for their previews."""

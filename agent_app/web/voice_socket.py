@@ -14,7 +14,7 @@ from agent_app.voice.connection import REPLACED, VoiceConnection
 from agent_app.web.api.chat import MAIN
 from agent_app.web.auth.access import key_of
 from agent_app.web.auth.roles import stored_name
-from agent_app.web.context import CONVERSATION_PATTERN, UseWebOfSocket, Web
+from agent_app.web.context import CONVERSATION_PATTERN, UseWeb, Web
 from fleet.messages import LANGUAGES, translate
 
 MAX_CALLS = 8
@@ -25,7 +25,7 @@ router = APIRouter()
 @router.websocket("/ws/voice")
 async def voice(
     socket: WebSocket,
-    web: UseWebOfSocket,
+    web: UseWeb,
     conversation: Annotated[str, Query(pattern=CONVERSATION_PATTERN)] = MAIN,
     language: str = "en",
     mode: Literal["hands-free", "push-to-talk"] = "hands-free",

@@ -40,32 +40,28 @@ class Boot:
         return self.calls_home and (job is None or job.id == self.job_before)
 
 
+@dataclass
 class Watch:
     """Polls one machine; each `look` call reads the new lines of its run's log."""
 
-    def __init__(
-        self,
-        registry: Registry,
-        prefect: Prefect,
-        running: Supervisor,
-        boot: Boot,
-    ) -> None:
-        self._registry = registry
-        self._prefect = prefect
-        self._running = running
-        self._boot = boot
+    registry: Registry
+    prefect: Prefect
+    running: Supervisor
+    boot: Boot
+
+    def __post_init__(self) -> None:
         self._run_id: str | None = None
         self._read = 0
         self._lines: deque[str] = deque(maxlen=_LINES_KEPT)
 
     def look(self) -> MachineProgress:
         """Poll the machine's progress. Raises SetupFailed if the control plane has failed."""
-        raise_if_failed(self._running)
-        with self._registry.read() as session:
-            machine = machines.get(session, self._boot.name)
+        raise_if_failed(self.running)
+        with self.registry.read() as session:
+            machine = machines.get(session, self.boot.name)
             newest = jobs.listing(session, machine=machine.id, limit=1)
         job = newest[0] if newest else None
-        look = MachineProgress(machine, job, stale=self._boot.is_stale(job))
+        look = MachineProgress(machine, job, stale=self.boot.is_stale(job))
         if not look.stale:
             self._read_log(look.run_id)
         return look.with_log(self._lines[-1] if self._lines else "")
@@ -81,7 +77,7 @@ class Watch:
         if run_id is None:
             return
         try:
-            lines = self._prefect.logs(run_id, offset=self._read)
+            lines = self.prefect.logs(run_id, offset=self._read)
         except MusterError:
             return  # Prefect is restarting; the next look reads the rest
         self._read += len(lines)

@@ -6,8 +6,9 @@ and two background tasks, which is most of its idle CPU time.
 
 import asyncio
 import time
-from contextlib import suppress
 from typing import Any
+
+from fleet.host.async_tasks import wait_at_most
 
 # Below half of the 10 s by which workers prefetch, so that scheduled runs still start on time.
 HOLD_SECONDS = 4.0
@@ -33,8 +34,7 @@ class LongPoll:
         path = scope["path"] if scope.get("method") == "POST" else ""
         if path.endswith("/get_scheduled_flow_runs") and time.monotonic() >= self._busy_until:
             self._changed.clear()
-            with suppress(TimeoutError):
-                await asyncio.wait_for(self._changed.wait(), self._hold)
+            await wait_at_most(self._changed, self._hold)
         await self._app(scope, receive, send)
         # A worker's WebSocket closes at shutdown, which would otherwise wait for the held poll.
         if path.endswith(_RUN_CHANGES) or scope["type"] == "websocket":

@@ -21,6 +21,7 @@ from fleet.cluster import credentials, volumes
 from fleet.cluster import servers as cluster
 from fleet.cluster.status import ClusterStatus, Member
 from fleet.errors import InvalidRequest, MusterError
+from fleet.host.async_tasks import cancel_all
 from fleet.messages import localized, translate
 from fleet.models import Machine
 from fleet.settings import Settings
@@ -63,9 +64,7 @@ async def reached(settings: Settings, machines: Sequence[Machine]) -> AsyncItera
     try:
         yield await _best(answers, len(servers))
     finally:
-        for each in tries:
-            each.cancel()
-        await asyncio.gather(*tries, return_exceptions=True)
+        await cancel_all(*tries)
 
 
 async def answering(settings: Settings, machines: Sequence[Machine]) -> set[str]:

@@ -8,6 +8,7 @@ import re
 from collections import defaultdict
 from collections.abc import Callable, Mapping
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
 from functools import partial
 
 from clients.cluster.job_queries import JobQueries
@@ -24,23 +25,18 @@ _MIN_TAIL_BYTES = 64 * 1024
 _PARALLEL = 8
 
 
+@dataclass
 class LogReader:
     """The first `read` returns the last `lines` of each log; later ones return what was added."""
 
-    def __init__(
-        self,
-        job: str,
-        redact: Callable[[str], str],
-        *,
-        lines: int,
-        machine: str | None = None,
-        history: History | None = None,
-    ) -> None:
-        self._history = history
-        self._job = job
-        self._redact = redact
-        self._lines = lines
-        self._machine = machine.lower() if machine else None
+    job: str
+    redact: Callable[[str], str]
+    lines: int
+    machine: str | None = None
+    history: History | None = None
+
+    def __post_init__(self) -> None:
+        self._machine = self.machine.lower() if self.machine else None
         self._offsets: dict[str, dict[str, int]] = {}
         self._unfinished: dict[tuple[str, str, str], bytes] = {}
         self._ended: set[str] = set()
@@ -54,20 +50,20 @@ class LogReader:
         """
         is_first = self._initial is None
         try:
-            job = JobQueries(nomad).observe(self._job)
+            job = JobQueries(nomad).observe(self.job)
         except NotFound:
             if not self._kept():
                 raise
             self._initial = set()
             return self._kept() if is_first else []
-        self._job = name_of(job.listed)
+        self.job = name_of(job.listed)
         found = [
             a for a in map(allocation_of, job.allocations) if self._machine in {None, a.machine}
         ]
         if is_first:
             if self._machine and not found and not self._kept():
                 raise NotFound(
-                    f"{self._job} has not run on {self._machine}.",
+                    f"{self.job} has not run on {self._machine}.",
                     remedy="See: muster cluster jobs",
                 )
             failing = {each["ID"] for each in job.failing()}
@@ -89,7 +85,7 @@ class LogReader:
         """The history's logs of this allocation, or of the newest one that has any."""
         found = [
             each
-            for each in (self._history.read(self._job).ended if self._history else ())
+            for each in (self.history.read(self.job).ended if self.history else ())
             if each.logs and allocation in {None, each.allocation}
             if self._machine in {None, each.machine}
         ]
@@ -108,7 +104,7 @@ class LogReader:
             offsets = self._offsets.get(allocation.id, {})
             is_tail = allocation.id in (self._initial or ()) and not offsets
             if is_tail:
-                limit = max(_MIN_TAIL_BYTES, self._lines * _BYTES_PER_LINE)
+                limit = max(_MIN_TAIL_BYTES, self.lines * _BYTES_PER_LINE)
                 for sizes in files.values():
                     offsets = offsets | tail_offsets(sizes, limit)
             added = {
@@ -120,7 +116,7 @@ class LogReader:
             if allocation.id not in self._offsets and (kept := self._kept(allocation.id)):
                 return kept
             reason = f"The log on {allocation.machine} cannot be read. {error.detail}"
-            return [log(task=allocation.group, stream="stderr", error=self._redact(reason))]
+            return [log(task=allocation.group, stream="stderr", error=self.redact(reason))]
         self._offsets[allocation.id] = {n: s for sizes in files.values() for n, s in sizes.items()}
         logs = []
         for (task, stream), data in added.items():
@@ -135,10 +131,10 @@ class LogReader:
         return logs
 
     def _tail(self, data: bytes, *, is_cut: bool) -> str:
-        lines = self._redact(printable(data)).splitlines(keepends=True)
+        lines = self.redact(printable(data)).splitlines(keepends=True)
         if is_cut and len(lines) > 1:
             del lines[0]  # it may start in the middle
-        return "".join(lines[max(0, len(lines) - self._lines) :])
+        return "".join(lines[max(0, len(lines) - self.lines) :])
 
     def _whole_lines(self, key: tuple[str, str, str], added: bytes) -> str:
         """Buffer an incomplete last line, which could end mid-character or mid-secret."""
@@ -146,7 +142,7 @@ class LogReader:
         end = data.rfind(b"\n") + 1
         if key[0] not in self._ended and len(data) - end < _MIN_TAIL_BYTES:
             data, self._unfinished[key] = data[:end], data[end:]
-        return self._redact(printable(data))
+        return self.redact(printable(data))
 
 
 def tail_offsets(sizes: Mapping[str, int], limit: int) -> dict[str, int]:

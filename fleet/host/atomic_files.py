@@ -22,7 +22,7 @@ def atomic_replace(written: Path, path: Path) -> None:
     """Rename a file within its folder, durably. Raises OSError."""
     sync_paths(written)
     os.replace(written, path)
-    sync_folder(path.parent)
+    sync_paths(path.parent)
 
 
 def sync_paths(*paths: Path) -> None:
@@ -33,11 +33,6 @@ def sync_paths(*paths: Path) -> None:
             os.fsync(descriptor)
         finally:
             os.close(descriptor)
-
-
-def sync_folder(folder: Path) -> None:
-    """Make the folder's entries durable."""
-    sync_paths(folder)
 
 
 def remove_leftovers(folder: Path) -> None:

@@ -11,6 +11,8 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import IO, Any, cast
 
+from fleet.host.async_tasks import cancel_all, wait_at_most
+
 # A child that says this much more than is kept is not worth the reading.
 _FLOOD_FACTOR = 64
 _WATCH_SECONDS = 0.1
@@ -164,16 +166,13 @@ async def _supervise(
         await asyncio.wait(tasks, timeout=timeout, return_when=asyncio.FIRST_COMPLETED)
         if child.exited.is_set():
             # What it wrote is still in the pipes, which another process may keep open.
-            with contextlib.suppress(TimeoutError):
-                await asyncio.wait_for(child.silent.wait(), _GRACE_SECONDS)
+            await wait_at_most(child.silent, _GRACE_SECONDS)
             return None
         if watcher is not None and watcher.done():
             return watcher.result()
         return Stop.OUTPUT if child.flooded.is_set() else Stop.TIME
     finally:
-        for task in tasks:
-            task.cancel()
-        await asyncio.gather(*tasks, return_exceptions=True)
+        await cancel_all(*tasks)
 
 
 async def _watch(pid: int, watch: Callable[[int], Stop | None]) -> Stop:
@@ -244,10 +243,8 @@ async def wait_gone(pid: int, *, timeout: float) -> bool:
     loop = asyncio.get_running_loop()
     loop.add_reader(descriptor, gone.set)
     try:
-        await asyncio.wait_for(gone.wait(), timeout)
-    except TimeoutError:
-        return False
+        await wait_at_most(gone, timeout)
     finally:
         loop.remove_reader(descriptor)
         os.close(descriptor)
-    return True
+    return gone.is_set()

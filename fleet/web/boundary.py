@@ -7,6 +7,7 @@ import asyncio
 import random
 import uuid
 from collections.abc import Callable, Mapping
+from dataclasses import dataclass
 
 from starlette.datastructures import MutableHeaders
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
@@ -62,6 +63,7 @@ class Boundary:
             await respond(answer, scope)(scope, receive, send_safely)
 
 
+@dataclass(frozen=True)
 class BodyLimit:
     """ASGI middleware that reads the request body, up to `limit_of(path)` bytes, before the
     application runs. If the limit is None, the route must read and limit the body itself.
@@ -70,36 +72,28 @@ class BodyLimit:
     with `remedy`, and BodyTooSlow after `seconds`.
     """
 
-    def __init__(
-        self,
-        app: ASGIApp,
-        limit_of: Callable[[str], int | None],
-        *,
-        remedy: str = "Send less.",
-        seconds: float = BODY_SECONDS,
-    ) -> None:
-        self._app = app
-        self._limit_of = limit_of
-        self._remedy = remedy
-        self._seconds = seconds
+    app: ASGIApp
+    limit_of: Callable[[str], int | None]
+    remedy: str = "Send less."
+    seconds: float = BODY_SECONDS
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        limit = self._limit_of(scope.get("path", "")) if scope["type"] == "http" else None
+        limit = self.limit_of(scope.get("path", "")) if scope["type"] == "http" else None
         if limit is None:
-            await self._app(scope, receive, send)
+            await self.app(scope, receive, send)
             return
         self._check(_announced(scope), limit)
         try:
-            async with asyncio.timeout(self._seconds):
+            async with asyncio.timeout(self.seconds):
                 body = await self._read(receive, limit)
         except TimeoutError as error:
             raise BodyTooSlow(
-                f"The body was not complete after {self._seconds:.0f} s.",
+                f"The body was not complete after {self.seconds:.0f} s.",
                 remedy="Send the request again.",
             ) from error
         if body is None:
             return  # the client has disconnected
-        await self._app(scope, _replay(body, receive), send)
+        await self.app(scope, _replay(body, receive), send)
 
     async def _read(self, receive: Receive, limit: int) -> bytes | None:
         chunks: list[bytes] = []
@@ -117,7 +111,7 @@ class BodyLimit:
 
     def _check(self, size: int, limit: int) -> None:
         if size > limit:
-            raise BodyTooLarge(f"The body exceeds {limit} bytes.", remedy=self._remedy)
+            raise BodyTooLarge(f"The body exceeds {limit} bytes.", remedy=self.remedy)
 
 
 def _replay(body: bytes, receive: Receive) -> Receive:

@@ -6,7 +6,7 @@ import os
 import shutil
 from pathlib import Path
 
-from fleet.host.atomic_files import sync_folder
+from fleet.host.atomic_files import sync_paths
 from fleet.models import Frozen
 
 
@@ -70,7 +70,7 @@ def _copy(source: Path, target: Path) -> None:
     else:
         _copy_file(source, part)
     part.replace(target)
-    sync_folder(target.parent)
+    sync_paths(target.parent)
 
 
 def _copy_file(source: str | Path, target: str | Path) -> None:

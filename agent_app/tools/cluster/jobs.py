@@ -6,7 +6,7 @@ from typing import TypeVar
 
 from agent_app.models import Caller, ToolResult
 from agent_app.storage.secrets import AgentRedactor
-from agent_app.tools.model import MACHINE, Arguments, Tool, takes
+from agent_app.tools.model import MACHINE, Arguments, ToolSet, takes, tool
 from clients.cluster.connection import on_nomad
 from clients.cluster.nomad import Nomad
 from clients.cluster.nomad_jobs import Jobs
@@ -23,40 +23,24 @@ _LINES = 20
 _JOB = {"type": "string", "minLength": 1, "maxLength": 100}
 
 
-class JobTools:
+class JobTools(ToolSet):
     """Builds the read-only tools for Nomad jobs."""
 
     def __init__(self, api: MusterApi, settings: Settings) -> None:
         self._api = api
         self._settings = settings
 
-    def tools(self) -> list[Tool]:
-        return [
-            Tool(
-                name="cluster_jobs",
-                description="What runs on the cluster or on one machine, and at which address; or "
-                "one job, and why it does not run.",
-                parameters=takes({"job": _JOB, "machine": MACHINE}),
-                run=self._jobs,
-                timeout=_SECONDS,
-            ),
-            Tool(
-                name="cluster_logs",
-                description="The last lines of a cluster job's log.",
-                parameters=takes({"job": _JOB}, "job"),
-                run=self._logs,
-                timeout=_SECONDS,
-            ),
-            Tool(
-                name="cluster_capacity",
-                description="How much memory and CPU the cluster has left for jobs.",
-                parameters=takes({}),
-                run=self._capacity,
-                timeout=_SECONDS,
-            ),
-        ]
+    async def _history(self) -> History:
+        return History(self._settings.home, await asyncio.to_thread(AgentRedactor, self._settings))
 
-    async def _jobs(self, given: Arguments, caller: Caller) -> ToolResult:
+    async def _on_nomad(self, work: Callable[[Nomad], T]) -> T:
+        return await on_nomad(self._settings, await self._api.machines(), work)
+
+    @tool(takes({"job": _JOB, "machine": MACHINE}), timeout=_SECONDS)
+    async def cluster_jobs(self, given: Arguments, caller: Caller) -> ToolResult:
+        """What runs on the cluster or on one machine, and at which address; or one job, and why it
+        does not run.
+        """
         language, history = caller.language, await self._history()
         if name := given.get("job"):
             report = await self._on_nomad(lambda nomad: Jobs(nomad, history).report(name))
@@ -72,7 +56,9 @@ class JobTools:
             data = {"jobs": [job.model_dump(mode="json") for job in jobs]}
         return ToolResult(ok=True, text="\n".join(lines), data=data, untrusted=True)
 
-    async def _logs(self, given: Arguments, caller: Caller) -> ToolResult:
+    @tool(takes({"job": _JOB}, "job"), timeout=_SECONDS)
+    async def cluster_logs(self, given: Arguments, caller: Caller) -> ToolResult:
+        """The last lines of a cluster job's log."""
         job, history = given["job"], await self._history()
         reader = LogReader(job, history.redact, lines=_LINES, history=history)
         logs = await self._on_nomad(reader.read)
@@ -88,8 +74,9 @@ class JobTools:
         text = f"{translate('nomad-log-tail', caller.language, job=job)}\n```\n{block}\n```"
         return ToolResult(ok=True, text=text, untrusted=True)
 
-    async def _capacity(self, given: Arguments, caller: Caller) -> ToolResult:
-        del given
+    @tool(timeout=_SECONDS)
+    async def cluster_capacity(self, _: Arguments, caller: Caller) -> ToolResult:
+        """How much memory and CPU the cluster has left for jobs."""
         machines = await self._on_nomad(lambda nomad: Jobs(nomad).capacity())
         return ToolResult(
             ok=True,
@@ -97,12 +84,6 @@ class JobTools:
             details="\n".join(f"{m.machine}: {_free([m], caller.language)}" for m in machines),
             data={"machines": [each.model_dump() for each in machines]},
         )
-
-    async def _history(self) -> History:
-        return History(self._settings.home, await asyncio.to_thread(AgentRedactor, self._settings))
-
-    async def _on_nomad(self, work: Callable[[Nomad], T]) -> T:
-        return await on_nomad(self._settings, await self._api.machines(), work)
 
 
 def _free(machines: Sequence[Capacity], language: str) -> str:

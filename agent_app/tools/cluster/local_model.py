@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from agent_app.errors import ToolFailed
 from agent_app.models import Caller, Risk, ToolResult
-from agent_app.tools.model import Arguments, Tool, takes, titled
+from agent_app.tools.model import Arguments, Tool, takes, titled, tool
 from fleet.errors import InvalidRequest
 from fleet.local_expert import LocalExpertStatus, ModelOffer, choose_model, read_status
 from fleet.messages import translate
@@ -22,14 +22,18 @@ _MEGABYTE = 1e6
 def make_tools(settings: Settings) -> list[Tool]:
     """Build the local model tools. If this host serves no model, the tools report that."""
 
-    async def look(_: Arguments, caller: Caller) -> ToolResult:
+    @tool()
+    async def language_models(_: Arguments, caller: Caller) -> ToolResult:
+        """Say which language model answers here and why, and which there are."""
         status = _status(settings)
         text = translate(
             "local-model-serving", caller.language, model=status.model, why=status.why
         ).strip()
         return ToolResult(ok=True, text=text, details="\n".join(map(_line, status.offers)))
 
-    async def use(arguments: Arguments, caller: Caller) -> ToolResult:
+    @tool(takes({"model": _MODEL}, "model"), Risk.WRITE, titled=titled("local-model-title"))
+    async def use_language_model(arguments: Arguments, caller: Caller) -> ToolResult:
+        """Have this computer answer with another language model."""
         status = _status(settings)
         if settings.local_expert_model != "auto":
             raise ToolFailed(
@@ -41,22 +45,7 @@ def make_tools(settings: Settings) -> list[Tool]:
             raise ToolFailed(str(error)) from error
         return ToolResult(ok=True, text=chosen_text(chosen, caller.language))
 
-    return [
-        Tool(
-            name="language_models",
-            description="Say which language model answers here and why, and which there are.",
-            parameters=takes({}),
-            run=look,
-        ),
-        Tool(
-            name="use_language_model",
-            description="Have this computer answer with another language model.",
-            parameters=takes({"model": _MODEL}, "model"),
-            run=use,
-            risk=lambda _: Risk.WRITE,
-            titled=titled("local-model-title"),
-        ),
-    ]
+    return [language_models, use_language_model]
 
 
 def chosen_text(chosen: ModelOffer | None, language: str) -> str:

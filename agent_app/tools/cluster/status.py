@@ -7,7 +7,7 @@ from typing import Any
 from agent_app.models import Caller, Preview, ToolResult
 from agent_app.tools.cluster.jobs import JobTools
 from agent_app.tools.machines.sentences import machines_sentence
-from agent_app.tools.model import Arguments, Tool, takes
+from agent_app.tools.model import Arguments, Tool, tool
 from clients.cluster.connection import on_nomad, read_status
 from clients.cluster.nomad_jobs import Jobs
 from clients.cluster.recovery import survivors
@@ -23,8 +23,11 @@ _SECONDS = 60.0
 def make_tools(api: MusterApi, settings: Settings) -> list[Tool]:
     """The read-only cluster tools."""
 
-    async def status(given: Arguments, caller: Caller) -> ToolResult:
-        del given
+    @tool(timeout=_SECONDS)
+    async def cluster(_: Arguments, caller: Caller) -> ToolResult:
+        """How the cluster of all machines is: its servers, who leads, how many may fail, and who is
+        missing.
+        """
         known = await api.machines()
         if not servers.members(known):
             text = machines_sentence(known, caller.language)
@@ -37,17 +40,7 @@ def make_tools(api: MusterApi, settings: Settings) -> list[Tool]:
             data=found.model_dump(mode="json"),
         )
 
-    return [
-        *JobTools(api, settings).tools(),
-        Tool(
-            name="cluster",
-            description="How the cluster of all machines is: its servers, who leads, how many may "
-            "fail, and who is missing.",
-            parameters=takes({}),
-            run=status,
-            timeout=_SECONDS,
-        ),
-    ]
+    return [*JobTools(api, settings).tools(), cluster]
 
 
 def previews(api: MusterApi, settings: Settings) -> Mapping[str, Any]:
@@ -68,9 +61,8 @@ async def _changes(api: MusterApi, settings: Settings, given: Arguments) -> Prev
     return Preview.of(lambda language: "\n".join([heading.to(language), *plan.sentences]))
 
 
-async def _rest(api: MusterApi, settings: Settings, given: Arguments) -> Preview:
+async def _rest(api: MusterApi, settings: Settings, _: Arguments) -> Preview:
     """Preview a recovery: which servers would keep the cluster's data. Raises InvalidRequest."""
-    del given
     rest = await survivors(settings, await api.machines())
     return Preview.of(lambda language: "\n".join(rest.sentences(language)))
 

@@ -1,7 +1,7 @@
 """Tools that list and cancel scheduled operations."""
 
 from agent_app.models import Caller, Preview, Risk, ToolResult
-from agent_app.tools.model import Arguments, Tool, takes
+from agent_app.tools.model import Arguments, Tool, takes, tool
 from catalogue.entries import operations
 from catalogue.requests import arguments_of, title
 from clients.prefect.client import AsyncPrefect
@@ -23,15 +23,6 @@ def make_tools(prefect: AsyncPrefect) -> list[Tool]:
     async def find(given: Arguments) -> Schedule:
         return find_schedule(await matching(given), given.get("schedule", ""))
 
-    async def show(given: Arguments, caller: Caller) -> ToolResult:
-        found, language = await matching(given), caller.language
-        lines = [f"- {each.short_id}: {schedule_text(each, language)}" for each in found]
-        return ToolResult(
-            ok=True,
-            text="\n".join(lines) or translate("schedule-none", language),
-            data={"schedules": [each.model_dump(mode="json") for each in found]},
-        )
-
     async def settle(given: Arguments) -> Arguments:
         schedule = await find(given)
         return {"schedule": schedule.id, "machine": ",".join(schedule.machines)}
@@ -41,31 +32,31 @@ def make_tools(prefect: AsyncPrefect) -> list[Tool]:
         texts = {language: schedule_text(schedule, language) for language in LANGUAGES}
         return Preview(text=texts["en"], texts=texts, effects=texts)
 
-    async def cancel(given: Arguments, caller: Caller) -> ToolResult:
+    @tool(takes({"machine": _MACHINE}))
+    async def list_schedules(given: Arguments, caller: Caller) -> ToolResult:
+        """The scheduled operations, one-off and recurring."""
+        found, language = await matching(given), caller.language
+        lines = [f"- {each.short_id}: {schedule_text(each, language)}" for each in found]
+        return ToolResult(
+            ok=True,
+            text="\n".join(lines) or translate("schedule-none", language),
+            data={"schedules": [each.model_dump(mode="json") for each in found]},
+        )
+
+    @tool(
+        takes({"schedule": {"type": "string", "description": "Its id."}, "machine": _MACHINE}),
+        Risk.WRITE,
+        settle=settle,
+        preview=preview,
+    )
+    async def cancel_schedule(given: Arguments, caller: Caller) -> ToolResult:
+        """Cancel a scheduled operation, for all of its machines."""
         schedule = await find(given)
         await prefect.cancel_schedule(schedule)
         text = translate("schedule-cancelled", caller.language, id=schedule.short_id)
         return ToolResult(ok=True, text=text, data={"schedule": schedule.id})
 
-    return [
-        Tool(
-            name="list_schedules",
-            description="The scheduled operations, one-off and recurring.",
-            parameters=takes({"machine": _MACHINE}),
-            run=show,
-        ),
-        Tool(
-            name="cancel_schedule",
-            description="Cancel a scheduled operation, for all of its machines.",
-            parameters=takes(
-                {"schedule": {"type": "string", "description": "Its id."}, "machine": _MACHINE}
-            ),
-            run=cancel,
-            risk=lambda _: Risk.WRITE,
-            settle=settle,
-            preview=preview,
-        ),
-    ]
+    return [list_schedules, cancel_schedule]
 
 
 def schedule_text(schedule: Schedule, language: str = "en") -> str:

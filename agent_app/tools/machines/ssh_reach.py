@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from agent_app.control_node import ssh_key
 from agent_app.models import Caller, ToolResult
 from agent_app.tools.machines.ssh import run_on_machine
-from agent_app.tools.model import MACHINE, Arguments, Tool, takes
+from agent_app.tools.model import MACHINE, Arguments, Tool, takes, tool
 from clients.muster_api import MusterApi, chosen_machine
 from fleet.errors import MusterError, Unreachable
 from fleet.host.ssh_logins import Login, login
@@ -37,7 +37,9 @@ def make_tools(api: MusterApi, settings: Settings) -> list[Tool]:
                 return True  # it answers, if only to refuse us
             return True
 
+    @tool(takes({"machine": MACHINE}), timeout=120.0)
     async def awake(given: Arguments, caller: Caller) -> ToolResult:
+        """Which machines are switched on and answer now; one of them or all."""
         known = await api.machines()
         if name := given.get("machine"):
             known = (chosen_machine(name, known),)
@@ -55,7 +57,9 @@ def make_tools(api: MusterApi, settings: Settings) -> list[Tool]:
             data={"on": on, "off": off, "new": new},
         )
 
+    @tool(takes({"machine": MACHINE}, "machine"))
     async def shell(given: Arguments, caller: Caller) -> ToolResult:
+        """The command that gives the owner a shell on a machine."""
         machine = chosen_machine(given["machine"], await api.machines())
         if not machine.can_be_managed:
             text = translate("shell-not-joined", caller.language, machine=machine.name)
@@ -65,21 +69,7 @@ def make_tools(api: MusterApi, settings: Settings) -> list[Tool]:
         told = translate("shell-command", caller.language, machine=machine.name)
         return ToolResult(ok=True, text=f"{told}\n\n```\n{command}\n```", data={"command": command})
 
-    return [
-        Tool(
-            name="awake",
-            description="Which machines are switched on and answer now; one of them or all.",
-            parameters=takes({"machine": MACHINE}),
-            run=awake,
-            timeout=120.0,
-        ),
-        Tool(
-            name="shell",
-            description="The command that gives the owner a shell on a machine.",
-            parameters=takes({"machine": MACHINE}, "machine"),
-            run=shell,
-        ),
-    ]
+    return [awake, shell]
 
 
 def shell_command(settings: Settings, machine: Machine, chosen: Login) -> list[str]:

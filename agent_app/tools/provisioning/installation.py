@@ -9,7 +9,7 @@ from pydantic import ValidationError
 from agent_app.errors import ToolFailed, ToolRefused
 from agent_app.models import Caller, Preview, Risk, ToolResult
 from agent_app.plain_text import one_line
-from agent_app.tools.model import Arguments, Tool, takes
+from agent_app.tools.model import MACHINE, THIS_MACHINE, Arguments, ToolSet, takes, tool
 from agent_app.tools.provisioning.installation_text import (
     diagnosis_text,
     inspection_plan,
@@ -30,13 +30,8 @@ NEW = "(new)"
 
 SMALLEST = "smallest"
 _MAC = re.compile(r"(?:[0-9a-f]{2}[:-]){5}[0-9a-f]{2}", re.IGNORECASE)
-_MACHINE = {
-    "type": "string",
-    "minLength": 1,
-    "maxLength": 253,
-    "description": f"The machine's name or id; {NEW} for the only PC that waits.",
-}
-_MACHINE_ID = {"type": "string", "maxLength": 63, "description": "Leave this out: it is filled in."}
+_MACHINE = MACHINE | {"description": f"The machine's name or id; {NEW} for the only PC that waits."}
+_THIS_PC = THIS_MACHINE | {"machine": _MACHINE}
 _DISK = {
     "type": "string",
     "minLength": 1,
@@ -46,117 +41,17 @@ _DISK = {
 }
 
 
-class InstallationTools:
+_INSTALLATION = _THIS_PC | {
+    "disk": _DISK,
+    "name": {"type": "string", "minLength": 1, "maxLength": 63},
+    "disk_by": {"enum": ["serial", "id", SMALLEST]},
+}
+
+
+class InstallationTools(ToolSet):
     def __init__(self, api: MusterApi, settings: Settings) -> None:
         self._api = api
         self._minutes = settings.grant_life // 60
-
-    def tools(self) -> list[Tool]:
-        return [
-            Tool(
-                name="waiting_pcs",
-                description="The PCs that have booted from the network and wait for a decision.",
-                parameters=takes({}),
-                run=self._waiting,
-            ),
-            Tool(
-                name="inspection",
-                description="What a PC is made of: processor, memory and disks, as its last "
-                "inspection found them.",
-                parameters=takes({"machine": _MACHINE}, "machine"),
-                run=self._inspection,
-            ),
-            Tool(
-                name="doctor",
-                description="Why a PC did not boot or is not ready, from what the servers saw.",
-                parameters=takes({"machine": _MACHINE}, "machine"),
-                run=self._diagnose,
-            ),
-            Tool(
-                name="inspect_machine",
-                description="Let a PC's next boot from the network report its parts. Nothing is "
-                "written to its disks.",
-                parameters=takes({"machine": _MACHINE, "machine_id": _MACHINE_ID}, "machine"),
-                run=self._inspect,
-                risk=lambda _: Risk.WRITE,
-                settle=self._settle,
-                preview=self._preview_inspection,
-            ),
-            Tool(
-                name="approve_install",
-                description="Install Debian on a PC at its next boot from the network. Everything "
-                "on the disk is lost. `name` is the machine's new name.",
-                parameters=takes(
-                    {
-                        "machine": _MACHINE,
-                        "disk": _DISK,
-                        "name": {"type": "string", "minLength": 1, "maxLength": 63},
-                        "machine_id": _MACHINE_ID,
-                        "disk_by": {"enum": ["serial", "id", SMALLEST]},
-                    },
-                    "machine",
-                ),
-                run=self._install,
-                risk=lambda _: Risk.DESTRUCTIVE,
-                challenge=lambda given: given["machine"],
-                settle=self._settle_install,
-                preview=self._preview_install,
-            ),
-        ]
-
-    async def _waiting(self, given: Arguments, caller: Caller) -> ToolResult:
-        del given
-        waiting = waiting_among(await self._api.machines())
-        rows = [{"name": m.name, "mac": m.mac, "firmware": m.firmware} for m in waiting]
-        text = waiting_text(waiting, caller.language)
-        return ToolResult(ok=True, text=text, data={"machines": rows}, untrusted=bool(waiting))
-
-    async def _inspection(self, given: Arguments, caller: Caller) -> ToolResult:
-        del caller
-        machine = await self._meant(given)
-        found = await self._api.inspection(machine.id)
-        text = inspection_text(machine, found)
-        return ToolResult(
-            ok=found.facts is not None,
-            text=text,
-            data=found.model_dump(mode="json"),
-            untrusted=found.facts is not None,
-        )
-
-    async def _diagnose(self, given: Arguments, caller: Caller) -> ToolResult:
-        del caller
-        name = given["machine"].strip()
-        # A PC that never got as far as the registry is known by its MAC alone.
-        who = name.lower().replace("-", ":") if _MAC.fullmatch(name) else ""
-        found = await self._api.diagnosis(who or (await self._meant(given)).id)
-        data = found.model_dump(mode="json")
-        return ToolResult(ok=True, text=diagnosis_text(found), data=data, untrusted=True)
-
-    async def _inspect(self, given: Arguments, caller: Caller) -> ToolResult:
-        del caller
-        machine = await self._meant(given)
-        grant = await self._api.approve_inspection(machine.id)
-        return ToolResult(
-            ok=True,
-            text=f"{machine.name} may be inspected until {grant.expires_at:%F %H:%M}Z: switch it "
-            f"on, or restart it, with its network first. Then say “which disks does "
-            f"{machine.name} have”.",
-            data={"grant": grant.id},
-        )
-
-    async def _install(self, given: Arguments, caller: Caller) -> ToolResult:
-        del caller
-        machine = await self._meant(given)
-        disk = DiskSelector(
-            by=given["disk_by"], value="" if given["disk_by"] == SMALLEST else given["disk"]
-        )
-        approved = await self._api.approve_install(machine.id, disk, name=given.get("name"))
-        return ToolResult(
-            ok=True,
-            text=f"{approved.name} may be installed within {self._minutes} minutes: switch it on, "
-            "or restart it, with its network first.",
-            data={"machine": approved.name},
-        )
 
     async def _settle(self, given: Arguments) -> Arguments:
         machine = check_has_booted(await self._meant(given))
@@ -187,6 +82,75 @@ class InstallationTools:
     async def _meant(self, given: Arguments) -> Machine:
         known = await self._api.machines()
         return resolve_machine(given["machine"], given.get("machine_id"), known)
+
+    @tool()
+    async def waiting_pcs(self, _: Arguments, caller: Caller) -> ToolResult:
+        """The PCs that have booted from the network and wait for a decision."""
+        waiting = waiting_among(await self._api.machines())
+        rows = [{"name": m.name, "mac": m.mac, "firmware": m.firmware} for m in waiting]
+        text = waiting_text(waiting, caller.language)
+        return ToolResult(ok=True, text=text, data={"machines": rows}, untrusted=bool(waiting))
+
+    @tool(takes({"machine": _MACHINE}, "machine"))
+    async def inspection(self, given: Arguments, _: Caller) -> ToolResult:
+        """What a PC is made of: processor, memory and disks, as its last inspection found them."""
+        machine = await self._meant(given)
+        found = await self._api.inspection(machine.id)
+        text = inspection_text(machine, found)
+        return ToolResult(
+            ok=found.facts is not None,
+            text=text,
+            data=found.model_dump(mode="json"),
+            untrusted=found.facts is not None,
+        )
+
+    @tool(takes({"machine": _MACHINE}, "machine"))
+    async def doctor(self, given: Arguments, _: Caller) -> ToolResult:
+        """Why a PC did not boot or is not ready, from what the servers saw."""
+        name = given["machine"].strip()
+        # A PC that never got as far as the registry is known by its MAC alone.
+        who = name.lower().replace("-", ":") if _MAC.fullmatch(name) else ""
+        found = await self._api.diagnosis(who or (await self._meant(given)).id)
+        data = found.model_dump(mode="json")
+        return ToolResult(ok=True, text=diagnosis_text(found), data=data, untrusted=True)
+
+    @tool(takes(_THIS_PC, "machine"), Risk.WRITE, settle=_settle, preview=_preview_inspection)
+    async def inspect_machine(self, given: Arguments, _: Caller) -> ToolResult:
+        """Let a PC's next boot from the network report its parts. Nothing is written to its
+        disks.
+        """
+        machine = await self._meant(given)
+        grant = await self._api.approve_inspection(machine.id)
+        return ToolResult(
+            ok=True,
+            text=f"{machine.name} may be inspected until {grant.expires_at:%F %H:%M}Z: switch it "
+            f"on, or restart it, with its network first. Then say “which disks does "
+            f"{machine.name} have”.",
+            data={"grant": grant.id},
+        )
+
+    @tool(
+        takes(_INSTALLATION, "machine"),
+        Risk.DESTRUCTIVE,
+        challenge=lambda given: given["machine"],
+        settle=_settle_install,
+        preview=_preview_install,
+    )
+    async def approve_install(self, given: Arguments, _: Caller) -> ToolResult:
+        """Install Debian on a PC at its next boot from the network. Everything on the disk is lost.
+        `name` is the machine's new name.
+        """
+        machine = await self._meant(given)
+        disk = DiskSelector(
+            by=given["disk_by"], value="" if given["disk_by"] == SMALLEST else given["disk"]
+        )
+        approved = await self._api.approve_install(machine.id, disk, name=given.get("name"))
+        return ToolResult(
+            ok=True,
+            text=f"{approved.name} may be installed within {self._minutes} minutes: switch it on, "
+            "or restart it, with its network first.",
+            data={"machine": approved.name},
+        )
 
 
 def waiting_among(machines: Sequence[Machine]) -> list[Machine]:

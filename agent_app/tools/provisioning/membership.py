@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from agent_app.errors import ToolFailed
 from agent_app.models import Caller, Preview, Risk, ToolResult
 from agent_app.tools.machines.operations import ACCEPTANCE, OperationTools, preview_of
-from agent_app.tools.model import MACHINE, THIS_MACHINE, Arguments, Tool, takes, titled
+from agent_app.tools.model import MACHINE, THIS_MACHINE, Arguments, ToolSet, takes, titled, tool
 from agent_app.tools.provisioning.installation import resolve_machine, waiting_among
 from agent_app.tools.provisioning.installation_text import pc_line
 from catalogue.subjects.members import retire_machine
@@ -18,60 +18,16 @@ from fleet.names import check_name
 _SHOWN = 5
 
 
-class MemberTools:
+class MemberTools(ToolSet):
     def __init__(self, api: MusterApi, operations: OperationTools) -> None:
         self._api = api
         self._operations = operations
-
-    def tools(self) -> list[Tool]:
-        return [
-            Tool(
-                name="new_pc",
-                description="How a new PC joins, and which ones wait to do so.",
-                parameters=takes({}),
-                run=self._new_pc,
-            ),
-            Tool(
-                name="add_machine",
-                description="Make a name known for a machine that runs Debian already.",
-                parameters=takes({"name": {**MACHINE, "maxLength": 63}}, "name"),
-                run=self._add,
-                risk=lambda _: Risk.WRITE,
-                titled=titled("member-add-title"),
-                settle=self._settle_name,
-            ),
-            Tool(
-                name="remove_machine",
-                description="Take a machine out of the cluster. Its disk is not touched.",
-                parameters=takes(THIS_MACHINE | ACCEPTANCE, "machine"),
-                run=self._remove,
-                risk=lambda _: Risk.DESTRUCTIVE,
-                challenge=lambda given: given["machine"],
-                titled=titled("member-remove-title"),
-                settle=self._settle,
-                preview=self._preview,
-            ),
-        ]
-
-    async def _new_pc(self, given: Arguments, caller: Caller) -> ToolResult:
-        del given
-        waiting = waiting_among(await self._api.machines())
-        text = joining_text(waiting, caller.language)
-        return ToolResult(
-            ok=True, text=text, data={"waiting": [m.name for m in waiting]}, untrusted=bool(waiting)
-        )
 
     async def _settle_name(self, given: Arguments) -> Arguments:
         name = check_name(given["name"].strip().lower())
         if any(machine.name == name for machine in await self._api.machines()):
             raise ToolFailed(f"There is a machine {name} already.", remedy=f"Ask “how is {name}”.")
         return {"name": name}
-
-    async def _add(self, given: Arguments, caller: Caller) -> ToolResult:
-        name = (await self._api.add(given["name"])).name
-        # The reply names a command instead of the token, which no conversation may hold.
-        text = translate("member-added", caller.language, name=name)
-        return ToolResult(ok=True, text=text, data={"machine": name})
 
     async def _settle(self, given: Arguments) -> Arguments:
         machine = await self._meant(given)
@@ -81,17 +37,48 @@ class MemberTools:
     async def _preview(self, given: Arguments) -> Preview:
         return preview_of(await self._operations.examine(retire_machine, given))
 
-    async def _remove(self, given: Arguments, caller: Caller) -> ToolResult:
+    async def _meant(self, given: Arguments) -> Machine:
+        known = await self._api.machines()
+        return resolve_machine(given["machine"], given.get("machine_id"), known)
+
+    @tool()
+    async def new_pc(self, _: Arguments, caller: Caller) -> ToolResult:
+        """How a new PC joins, and which ones wait to do so."""
+        waiting = waiting_among(await self._api.machines())
+        text = joining_text(waiting, caller.language)
+        return ToolResult(
+            ok=True, text=text, data={"waiting": [m.name for m in waiting]}, untrusted=bool(waiting)
+        )
+
+    @tool(
+        takes({"name": {**MACHINE, "maxLength": 63}}, "name"),
+        Risk.WRITE,
+        titled=titled("member-add-title"),
+        settle=_settle_name,
+    )
+    async def add_machine(self, given: Arguments, caller: Caller) -> ToolResult:
+        """Make a name known for a machine that runs Debian already."""
+        name = (await self._api.add(given["name"])).name
+        # The reply names a command instead of the token, which no conversation may hold.
+        text = translate("member-added", caller.language, name=name)
+        return ToolResult(ok=True, text=text, data={"machine": name})
+
+    @tool(
+        takes(THIS_MACHINE | ACCEPTANCE, "machine"),
+        Risk.DESTRUCTIVE,
+        challenge=lambda given: given["machine"],
+        titled=titled("member-remove-title"),
+        settle=_settle,
+        preview=_preview,
+    )
+    async def remove_machine(self, given: Arguments, caller: Caller) -> ToolResult:
+        """Take a machine out of the cluster. Its disk is not touched."""
         machine = await self._meant(given)
         if servers.LABEL in machine.labels:
             return await self._operations.tool(retire_machine).run(given, caller)
         await self._api.retire(machine.id)
         text = translate("member-removed", caller.language, machine=machine.name)
         return ToolResult(ok=True, text=text)
-
-    async def _meant(self, given: Arguments) -> Machine:
-        known = await self._api.machines()
-        return resolve_machine(given["machine"], given.get("machine_id"), known)
 
 
 def joining_text(waiting: Sequence[Machine], language: str = "en") -> str:

@@ -2,13 +2,14 @@
 
 import asyncio
 from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 from functools import partial
 from typing import Any
 
 from agent_app.errors import ToolRefused
 from agent_app.models import Caller, Preview, Risk, ToolResult
 from agent_app.runs.watched_runs import RunWatcher
-from agent_app.tools.model import Arguments, Tool
+from agent_app.tools.model import MACHINE, Arguments, ToolSet, takes, tool
 from agent_app.tools.runs.playbooks import (
     LONGEST_LIMIT,
     PLANNED,
@@ -26,9 +27,8 @@ from fleet.settings import Settings
 
 _TAG = {"type": "string", "pattern": "^[A-Za-z0-9_][A-Za-z0-9_.-]*$", "maxLength": 100}
 
-ANSIBLE_PARAMETERS: dict[str, Any] = {
-    "type": "object",
-    "properties": {
+ANSIBLE_PARAMETERS = takes(
+    {
         "machine": {
             "type": "string",
             "minLength": 1,
@@ -59,112 +59,86 @@ ANSIBLE_PARAMETERS: dict[str, Any] = {
             "default": False,
             "description": "Only show what would change, and change nothing.",
         },
-    },
-    "additionalProperties": False,
-}
-PROVISION_PARAMETERS: dict[str, Any] = {
-    "type": "object",
-    "properties": {
-        "machine": {
-            "type": "string",
-            "minLength": 1,
-            "maxLength": 253,
-            "description": "The machine's name.",
-        }
-    },
-    "required": ["machine"],
-    "additionalProperties": False,
-}
+    }
+)
 
 
-class AnsibleTools:
+@dataclass(frozen=True)
+class AnsibleTools(ToolSet):
     """Builds the tools `ansible` and `provision`."""
 
-    def __init__(
-        self, playbooks: Playbooks, api: MusterApi, watcher: RunWatcher, settings: Settings
-    ) -> None:
-        self._playbooks = playbooks
-        self._api = api
-        self._watcher = watcher
-        self._settings = settings
-
-    def tools(self) -> list[Tool]:
-        return [
-            Tool(
-                name="ansible",
-                description="Run an Ansible playbook on machines. With check=true it only shows "
-                "what would change; otherwise the owner sees that first and is asked.",
-                parameters=ANSIBLE_PARAMETERS,
-                run=self._run_playbook,
-                risk=lambda given: Risk.READ if given.get("check") is True else Risk.WRITE,
-                preview=self._preview_playbook,
-                settle=self._settle_playbook,
-                idempotent=True,
-            ),
-            Tool(
-                name="provision",
-                description="Provision a machine: configure it with the whole playbook, verify "
-                "it and call it ready.",
-                parameters=PROVISION_PARAMETERS,
-                run=self._provision,
-                risk=lambda _: Risk.WRITE,
-                preview=self._preview_provisioning,
-                settle=self._settle_machine,
-                idempotent=True,
-            ),
-        ]
+    playbooks: Playbooks
+    api: MusterApi
+    watcher: RunWatcher
+    settings: Settings
 
     async def _settle_playbook(self, given: Arguments) -> Arguments:
-        await asyncio.to_thread(check_playbook, given, self._settings)
-        settled = settled_playbook(given, await self._api.machines())
-        await self._playbooks.silent(settled["machine"])
+        await asyncio.to_thread(check_playbook, given, self.settings)
+        settled = settled_playbook(given, await self.api.machines())
+        await self.playbooks.unreachable(settled["machine"])
         return settled
 
     async def _settle_machine(self, given: Arguments) -> Arguments:
-        machine = chosen_machine(given["machine"], await self._api.machines())
-        await self._playbooks.silent(machine.name)
+        machine = chosen_machine(given["machine"], await self.api.machines())
+        await self.playbooks.unreachable(machine.name)
         return {"machine": machine.name}
-
-    async def _run_playbook(self, given: Arguments, caller: Caller) -> ToolResult:
-        machines = still_reached(given["machine"], await self._api.machines())
-        parameters = playbook_parameters({**given, "machine": machines})
-        check = " (check)" if parameters["check"] else ""
-        name = f"{parameters['limit']}{check}"[:200]
-        run = await self._playbooks.start(RUN_PLAYBOOK, parameters, name=name, key=caller.approval)
-        await self._watcher.watch(
-            run, caller.conversation, requester=caller.requester, language=caller.language
-        )
-        machines = parameters["limit"].replace(",", ", ")
-        return self._started(run.id, "check" if check else "playbook", machines, caller.language)
-
-    async def _provision(self, given: Arguments, caller: Caller) -> ToolResult:
-        machine = given["machine"]
-        run = await self._playbooks.start(
-            PROVISION, {"machine": machine}, name=machine, key=caller.approval
-        )
-        await self._watcher.watch(
-            run, caller.conversation, requester=caller.requester, language=caller.language
-        )
-        return self._started(run.id, "provision", machine, caller.language)
 
     def _started(self, run_id: str, what: str, machines: str, language: str) -> ToolResult:
         return ToolResult(
             ok=True,
             text=translate("run-started", language, kind=what, machines=machines),
             data={"run": run_id},
-            link=self._settings.flow_run_url(run_id),
+            link=self.settings.flow_run_url(run_id),
         )
 
     async def _preview_playbook(self, given: Arguments) -> Preview:
-        return await self._playbooks.changes(playbook_parameters(given))
+        return await self.playbooks.changes(playbook_parameters(given))
 
     async def _preview_provisioning(self, given: Arguments) -> Preview:
-        machine = chosen_machine(given["machine"], await self._api.machines())
-        playbook = self._settings.playbook.name
+        machine = chosen_machine(given["machine"], await self.api.machines())
+        playbook = self.settings.playbook.name
         plan = Preview.of(Text("provision-plan", machine=machine.name, playbook=playbook).to)
         if machine.can_be_managed:
-            return (await self._playbooks.changes({"limit": machine.name})).above(plan.texts)
+            return (await self.playbooks.changes({"limit": machine.name})).above(plan.texts)
         return plan.above(translations("check-impossible", machine=machine.name))
+
+    @tool(
+        ANSIBLE_PARAMETERS,
+        risk=lambda given: Risk.READ if given.get("check") is True else Risk.WRITE,
+        preview=_preview_playbook,
+        settle=_settle_playbook,
+        idempotent=True,
+    )
+    async def ansible(self, given: Arguments, caller: Caller) -> ToolResult:
+        """Run an Ansible playbook on machines. With check=true it only shows what would change;
+        otherwise the owner sees that first and is asked.
+        """
+        machines = still_reached(given["machine"], await self.api.machines())
+        parameters = playbook_parameters({**given, "machine": machines})
+        check = " (check)" if parameters["check"] else ""
+        name = f"{parameters['limit']}{check}"[:200]
+        run = await self.playbooks.start(RUN_PLAYBOOK, parameters, name=name, key=caller.approval)
+        await self.watcher.watch_for(caller, run)
+        machines = parameters["limit"].replace(",", ", ")
+        return self._started(run.id, "check" if check else "playbook", machines, caller.language)
+
+    @tool(
+        takes({"machine": MACHINE | {"description": "The machine's name."}}, "machine"),
+        Risk.WRITE,
+        preview=_preview_provisioning,
+        settle=_settle_machine,
+        idempotent=True,
+    )
+    async def provision(self, given: Arguments, caller: Caller) -> ToolResult:
+        """Provision a machine: configure it with the whole playbook, verify it and call it
+        ready.
+        """
+        machine = given["machine"]
+        run = await self.playbooks.start(
+            PROVISION, {"machine": machine}, name=machine, key=caller.approval
+        )
+        await self.watcher.watch_for(caller, run)
+        return self._started(run.id, "provision", machine, caller.language)
 
 
 def settled_playbook(given: Arguments, known: Sequence[Machine]) -> dict[str, Any]:

@@ -8,7 +8,8 @@ import asyncio
 import logging
 import uuid
 from collections.abc import Awaitable, Callable, Mapping, Sequence
-from contextlib import suppress
+from dataclasses import dataclass, field
+from functools import partial
 from typing import Any
 
 from agent_app.approvals.gate import Gate
@@ -17,7 +18,7 @@ from agent_app.errors import ToolRefused
 from agent_app.models import Approval, Caller, Preview, Risk, ToolResult
 from agent_app.runs.watched_runs import RunWatcher
 from agent_app.tools.machines.reachability import Silent
-from agent_app.tools.model import Arguments, Tool
+from agent_app.tools.model import Arguments, Tool, takes
 from agent_app.tools.runs.playbooks import (
     EVERY_MACHINE,
     PLANNED,
@@ -39,6 +40,7 @@ from fleet.cluster import servers
 from fleet.configuration import job_files
 from fleet.errors import InvalidRequest, MusterError
 from fleet.groups import without_groups
+from fleet.host.async_tasks import cancel_all
 from fleet.messages import localized
 from fleet.settings import Settings
 
@@ -54,6 +56,7 @@ _SEVEREST_FIRST = (Risk.DESTRUCTIVE, Risk.WRITE, Risk.READ)
 MakePreview = Callable[[Arguments], Awaitable[str | Preview]]
 
 
+@dataclass
 class FlowTools:
     """Keeps the tools in the approval gate in sync with the Prefect deployments.
 
@@ -61,29 +64,20 @@ class FlowTools:
     up front, so users need not wait for a flow to time out.
     """
 
-    def __init__(
-        self,
-        prefect: AsyncPrefect,
-        watcher: RunWatcher,
-        api: MusterApi,
-        settings: Settings,
-        *,
-        previews: Mapping[str, MakePreview] | None = None,
-        silent: Silent | None = None,
-        approval: Callable[[str], Awaitable[Approval]] | None = None,
-    ) -> None:
-        self._approval = approval
-        self._prefect = prefect
-        self._watcher = watcher
-        self._api = api
-        self._settings = settings
-        self._previews = previews or {}
-        self._silent = silent
+    prefect: AsyncPrefect
+    watcher: RunWatcher
+    api: MusterApi
+    settings: Settings
+    previews: Mapping[str, MakePreview] = field(default_factory=dict)
+    silent: Silent | None = None
+    approval: Callable[[str], Awaitable[Approval]] | None = None
+
+    def __post_init__(self) -> None:
         self._task: asyncio.Task[None] | None = None
 
     async def refresh(self, gate: Gate) -> int:
         """Rebuild the tools from Prefect deployments; return their count. Raises MusterError."""
-        tools = self.made_of(await self._prefect.deployments())
+        tools = self.made_of(await self.prefect.deployments())
         gate.offer(GROUP, tools)
         return len(tools)
 
@@ -92,10 +86,7 @@ class FlowTools:
         self._task = asyncio.create_task(self._keep_fresh(gate))
 
     async def stop(self) -> None:
-        if self._task is not None:
-            self._task.cancel()
-            with suppress(asyncio.CancelledError):
-                await self._task
+        await cancel_all(self._task)
 
     def made_of(self, deployments: Sequence[Deployment]) -> list[Tool]:
         """Build a tool for each deployment that is tagged for the agent."""
@@ -106,8 +97,6 @@ class FlowTools:
         return [self._tool(names[each.id], each, risk) for each, risk in chosen]
 
     def _tool(self, name: str, deployment: Deployment, risk: Risk) -> Tool:
-        async def run(given: Arguments, caller: Caller) -> ToolResult:
-            return await self._start(deployment, given, caller)
 
         return Tool(
             name=name,
@@ -115,9 +104,9 @@ class FlowTools:
                 :_LONGEST_DESCRIPTION
             ],
             parameters=parameters_of(deployment.parameters),
-            run=run,
+            run=partial(self._start, deployment),
             risk=lambda given: risk_of_call(deployment.path, risk, given),
-            preview=self._previews.get(deployment.path),
+            preview=self.previews.get(deployment.path),
             challenge=machine_in,
             settle=self._settles.get(deployment.path),
             idempotent=True,
@@ -134,13 +123,13 @@ class FlowTools:
     async def _settle_deploy(self, given: Arguments) -> Arguments:
         """Add the Nomad job file's digest, so a later edit voids the approval or stops the run."""
         await self._settle_on_cluster(given)
-        known, variables = await self._api.machines(), given.get("variables") or {}
+        known, variables = await self.api.machines(), given.get("variables") or {}
         try:
             file = await asyncio.to_thread(
-                job_files.load, known, self._settings.site, given["name"], variables
+                job_files.load, known, self.settings.site, given["name"], variables
             )
             if file.includes():
-                file = await on_nomad(self._settings, known, lambda n: Jobs(n).resolve(file))
+                file = await on_nomad(self.settings, known, lambda n: Jobs(n).resolve(file))
         except InvalidRequest:
             # An agent on the cluster has no site folder. Its preview says that it has no plan.
             # A digest from the model could select a job that was approved earlier.
@@ -148,7 +137,7 @@ class FlowTools:
         return {**given, "digest": file.digest}
 
     async def _settle_on_cluster(self, given: Arguments) -> Arguments:
-        if not servers.members(await self._api.machines()):
+        if not servers.members(await self.api.machines()):
             raise localized(ToolRefused, "flow-needs-cluster")
         return given
 
@@ -157,13 +146,13 @@ class FlowTools:
         return given
 
     async def _see_who_answers(self, names: str) -> None:
-        if self._silent is not None:
-            await self._silent(names)
+        if self.silent is not None:
+            await self.silent(names)
 
     async def _settle_playbook(self, given: Arguments) -> Arguments:
-        await asyncio.to_thread(check_playbook, given, self._settings)
+        await asyncio.to_thread(check_playbook, given, self.settings)
         limit = given.get("limit", EVERY_MACHINE).strip()
-        known = await self._api.machines()
+        known = await self.api.machines()
         limit = without_groups(limit, known)
         if limit == EVERY_MACHINE or "," in limit:
             limit = settled_limit(limit, known)
@@ -172,30 +161,28 @@ class FlowTools:
 
     async def _start(self, deployment: Deployment, given: Arguments, caller: Caller) -> ToolResult:
         if deployment.path == RUN_PLAYBOOK and "," in given["limit"]:
-            limit = still_reached(given["limit"], await self._api.machines())
+            limit = still_reached(given["limit"], await self.api.machines())
             given = {**given, "limit": limit}
-        if deployment.path in PLANNED and caller.approval and self._approval:
+        if deployment.path in PLANNED and caller.approval and self.approval:
             # This plan takes a check run, so its digest is in the preview, not in the arguments.
-            given = {**given, "digest": digest_in((await self._approval(caller.approval)).preview)}
+            given = {**given, "digest": digest_in((await self.approval(caller.approval)).preview)}
         if "requested_by" in deployment.parameters.get("properties", {}):
             given = {**given, "requested_by": f"{caller.requester} ({caller.origin})"}
         named = (machine_in(given) or "")[:200]
-        run = await self._prefect.create_run(
+        run = await self.prefect.create_run(
             deployment.path,
             given,
             idempotency_key=caller.approval or uuid.uuid4().hex,
             name=named or f"{deployment.name}-{uuid.uuid4().hex[:6]}",
             tags=(PREVIEW,) if deployment.path in PLANNED and given.get("check") else (),
         )
-        await self._watcher.watch(
-            run, caller.conversation, requester=caller.requester, language=caller.language
-        )
+        await self.watcher.watch_for(caller, run)
         what = f"{deployment.name} for {named}" if named else deployment.name
         return ToolResult(
             ok=True,
             text=f"{what} is started; its end will be told here.",
             data={"run": run.id, "deployment": deployment.path},
-            link=self._settings.flow_run_url(run.id),
+            link=self.settings.flow_run_url(run.id),
         )
 
     async def _keep_fresh(self, gate: Gate) -> None:
@@ -241,12 +228,8 @@ def parameters_of(schema: Mapping[str, Any]) -> dict[str, Any]:
     Local references are inlined; external ones accept any value.
     """
     properties: Mapping[str, Any] = schema.get("properties") or {}
-    made: dict[str, Any] = {
-        "type": "object",
-        "properties": {name: inlined(part, schema) for name, part in properties.items()},
-        "additionalProperties": False,
-    }
-    return made | ({"required": schema["required"]} if schema.get("required") else {})
+    own = {name: inlined(part, schema) for name, part in properties.items()}
+    return takes(own, *(schema.get("required") or ()))
 
 
 def machine_in(given: Arguments) -> str | None:

@@ -5,6 +5,7 @@ import re
 import uuid
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
+from dataclasses import dataclass
 from typing import Any
 
 from pydantic import ValidationError
@@ -37,34 +38,27 @@ CHECK_SECONDS = 360.0
 _CHANGES, _RECAP, _PLAN = "changes", "recap", "plan"
 
 
+@dataclass(frozen=True)
 class Playbooks:
     """Starts playbook deployments and previews their changes.
 
     `silent` returns the unreachable machines; if omitted, reachability is not checked.
     """
 
-    def __init__(
-        self,
-        prefect: AsyncPrefect,
-        settings: Settings,
-        *,
-        silent: Silent | None = None,
-        check_seconds: float = CHECK_SECONDS,
-    ) -> None:
-        self._prefect = prefect
-        self._settings = settings
-        self._silent = silent
-        self._seconds = check_seconds
+    prefect: AsyncPrefect
+    settings: Settings
+    silent: Silent | None = None
+    check_seconds: float = CHECK_SECONDS
 
-    async def silent(self, names: str) -> tuple[str, ...]:
+    async def unreachable(self, names: str) -> tuple[str, ...]:
         """Return the unreachable machines. Raises MachineSilent if all are unreachable."""
-        return () if self._silent is None else await self._silent(names)
+        return () if self.silent is None else await self.silent(names)
 
     async def start(
         self, deployment: str, parameters: Mapping[str, Any], *, name: str, key: str | None
     ) -> FlowRun:
         """Start a flow run. `key` is an idempotency key; None always starts a new run."""
-        return await self._prefect.create_run(
+        return await self.prefect.create_run(
             deployment,
             parameters,
             idempotency_key=key or uuid.uuid4().hex,
@@ -80,7 +74,7 @@ class Playbooks:
         machines' locks.
         """
         limit = str(parameters.get("limit", ""))
-        silent = await self.silent(limit)
+        silent = await self.unreachable(limit)
         names = ",".join(name for name in limit.split(",") if name not in silent)
         check = {**parameters, "limit": names, "check": True}
         starting = asyncio.ensure_future(
@@ -90,7 +84,7 @@ class Playbooks:
             found = await self._found(await asyncio.shield(starting))
         except asyncio.CancelledError:
             with suppress(MusterError):  # no run was made, or it has ended
-                await self._prefect.cancel((await starting).id)
+                await self.prefect.cancel((await starting).id)
             raise
         if not silent:
             return found
@@ -100,21 +94,21 @@ class Playbooks:
     async def plan(self, deployment: str, given: Mapping[str, Any]) -> Preview:
         """Preview one of the `PLANNED` deployments."""
         run = await self.start(deployment, {**given, "check": True}, name="plan", key=None)
-        run = await self._prefect.ended(run.id, seconds=self._seconds)
-        shown = {each.key: each.data for each in await self._prefect.artifacts(run.id)}
+        run = await self.prefect.ended(run.id, seconds=self.check_seconds)
+        shown = {each.key: each.data for each in await self.prefect.artifacts(run.id)}
         if not {_PLAN, DIGEST_ARTIFACT} <= shown.keys():
             raise ToolRefused(reason_of(run.state.message if run.state else None, "It failed."))
         text = f"{shown[_PLAN]}\n\nSHA-256: {shown[DIGEST_ARTIFACT]}"
         return Preview.of(lambda _: text, format="markdown")
 
     async def _found(self, run: FlowRun) -> Preview:
-        link = self._settings.flow_run_url(run.id)
+        link = self.settings.flow_run_url(run.id)
         try:
-            run = await self._prefect.ended(run.id, seconds=self._seconds)
-            shown = await self._prefect.artifacts(run.id)
+            run = await self.prefect.ended(run.id, seconds=self.check_seconds)
+            shown = await self.prefect.artifacts(run.id)
         except MusterError as error:
             with suppress(MusterError):
-                await self._prefect.cancel(run.id)
+                await self.prefect.cancel(run.id)
             return Preview.of(Text("check-unfinished", reason=error, link=link).to)
         effects = effects_among(shown) if run.state_type == "COMPLETED" else {}
         return Preview.of(

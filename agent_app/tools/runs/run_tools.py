@@ -2,7 +2,8 @@
 
 import asyncio
 from collections.abc import Callable, Sequence
-from datetime import datetime
+from dataclasses import dataclass
+from functools import partial
 from typing import Any
 
 from agent_app.control_node import todo_entries
@@ -13,7 +14,7 @@ from agent_app.runs.watched_runs import RunWatcher
 from agent_app.storage.secrets import cleaned
 from agent_app.tools.machines.operations import ACCEPTANCE, OperationTools, preview_of
 from agent_app.tools.machines.sentences import run_sentence, runs_sentence
-from agent_app.tools.model import Arguments, Tool, takes
+from agent_app.tools.model import Arguments, ToolSet, takes, tool
 from agent_app.tools.runs.flows import machine_in, risk_of
 from agent_app.tools.runs.playbooks import EVERY_MACHINE, LONGEST_LIMIT
 from catalogue.entries import operations
@@ -58,11 +59,7 @@ _MACHINE = {
     "maxLength": LONGEST_LIMIT,
     "description": "Only runs about this machine.",
 }
-RUN_PARAMETERS: dict[str, Any] = {
-    "type": "object",
-    "properties": {"run": _RUN, "machine": _MACHINE},
-    "additionalProperties": False,
-}
+RUN_PARAMETERS = takes({"run": _RUN, "machine": _MACHINE})
 _FILLED_IN = {"description": "Leave this out: it is filled in."}
 _RETRY_PARAMETERS = takes(
     {
@@ -73,9 +70,8 @@ _RETRY_PARAMETERS = takes(
         **ACCEPTANCE,
     }
 )
-LIST_PARAMETERS: dict[str, Any] = {
-    "type": "object",
-    "properties": {
+LIST_PARAMETERS = takes(
+    {
         "machine": _MACHINE,
         "state": {
             "type": "string",
@@ -84,64 +80,19 @@ LIST_PARAMETERS: dict[str, Any] = {
             "description": "live: not ended yet.",
         },
         "limit_to": {"type": "integer", "minimum": 1, "maximum": 50, "default": _SHOWN},
-    },
-    "additionalProperties": False,
-}
+    }
+)
 
 
-class RunTools:
+@dataclass(frozen=True)
+class RunTools(ToolSet):
     """Builds the tools that list, explain, retry and cancel flow runs."""
 
-    def __init__(
-        self,
-        prefect: AsyncPrefect,
-        watcher: RunWatcher,
-        settings: Settings,
-        *,
-        redact: Callable[[str], str] = lambda text: text,
-        operation_tools: OperationTools | None = None,
-    ) -> None:
-        self._operation_tools = operation_tools
-        self._redact = redact
-        self._prefect = prefect
-        self._watcher = watcher
-        self._settings = settings
-
-    def tools(self) -> list[Tool]:
-        return [
-            Tool(
-                name="list_runs",
-                description="The newest flow runs: what, for which machine, in which state.",
-                parameters=LIST_PARAMETERS,
-                run=self._list,
-            ),
-            Tool(
-                name="explain_run",
-                description="What a flow run did and why it failed: states, failing task, log, "
-                "TODO entry.",
-                parameters=RUN_PARAMETERS,
-                run=self._explain,
-                settle=self._settle,
-            ),
-            Tool(
-                name="retry_run",
-                description="Let a finished flow run run again.",
-                parameters=_RETRY_PARAMETERS,
-                run=self._retry,
-                risk=lambda _: Risk.WRITE,
-                settle=lambda given: self._settle(given, ended=True),
-                preview=self._preview_retry,
-            ),
-            Tool(
-                name="cancel_run",
-                description="End a flow run that has not ended yet.",
-                parameters=RUN_PARAMETERS,
-                run=self._cancel,
-                risk=lambda _: Risk.WRITE,
-                settle=lambda given: self._settle(given, ended=False),
-                preview=self._describe,
-            ),
-        ]
+    prefect: AsyncPrefect
+    watcher: RunWatcher
+    settings: Settings
+    redact: Callable[[str], str] = lambda text: text
+    operation_tools: OperationTools | None = None
 
     async def _settle(self, given: Arguments, *, ended: bool | None = None) -> Arguments:
         """Resolve the flow run's id and machines for the approval policy check."""
@@ -162,18 +113,18 @@ class RunTools:
 
     async def _examined(self, run: FlowRun) -> tuple[Operation, Request] | None:
         """What an operation's retry would do now, on the machines that it has yet to change."""
-        operation = (await asyncio.to_thread(operations, self._settings.site)).get(run.deployment)
-        if operation is None or self._operation_tools is None:
+        operation = (await asyncio.to_thread(operations, self.settings.site)).get(run.deployment)
+        if operation is None or self.operation_tools is None:
             return None
         given = arguments_of(operation, run.parameters)
         if not operation.on_cluster:
-            results = read_results(await self._prefect.artifacts(run.id))
+            results = read_results(await self.prefect.artifacts(run.id))
             left = [each.machine for each in results if not each.ok and each.outcome != "gone"]
             given["machine"] = ",".join(left) or given["machine"]
-        return operation, await self._operation_tools.examine(operation, given)
+        return operation, await self.operation_tools.examine(operation, given)
 
     async def _preview_retry(self, given: Arguments) -> str | Preview:
-        run = await self._prefect.run(given["run"])
+        run = await self.prefect.run(given["run"])
         if (found := await self._examined(run)) is None:
             return run_line(run)
         operation, request = found
@@ -181,7 +132,7 @@ class RunTools:
         return preview_of(request).below(titles)
 
     async def _require_retryable(self, run: FlowRun) -> None:
-        deployment = await self._prefect.deployment_of(run)
+        deployment = await self.prefect.deployment_of(run)
         if deployment and risk_of(deployment.tags) is Risk.DESTRUCTIVE:
             raise ToolRefused(
                 f"The run {run.name} destroys something, so the agent cannot retry it.",
@@ -191,17 +142,31 @@ class RunTools:
             raise ToolRefused(f"The agent may not start the run {run.name}.")
 
     async def _runs(self) -> list[FlowRun]:
-        runs = await self._prefect.recent_runs(limit=_LOOKED_AT)
+        runs = await self.prefect.recent_runs(limit=_LOOKED_AT)
         return [run for run in runs if run.deployment not in NOT_RECORDED]
 
-    async def _list(self, given: Arguments, caller: Caller) -> ToolResult:
+    async def _describe(self, given: Arguments) -> str:
+        return run_line(await self.prefect.run(given["run"]))
+
+    def _done(self, run: FlowRun, what: str) -> ToolResult:
+        link = self.settings.flow_run_url(run.id)
+        return ToolResult(
+            ok=True,
+            text=f"{run.deployment or run.name} for {machines_of(run) or '-'} {what}",
+            data={"run": run.id},
+            link=link,
+        )
+
+    @tool(LIST_PARAMETERS)
+    async def list_runs(self, given: Arguments, caller: Caller) -> ToolResult:
+        """The newest flow runs: what, for which machine, in which state."""
         runs = await self._runs()
         wanted = [
             run
             for run in runs
             if _in_state(run, given["state"]) and _is_about(run, given.get("machine"))
         ][: given["limit_to"]]
-        data = {"runs": [_short(run, self._settings) for run in wanted]}
+        data = {"runs": [_short(run, self.settings) for run in wanted]}
         told = [(run, machines_of(run)) for run in wanted]
         return ToolResult(
             ok=True,
@@ -210,78 +175,69 @@ class RunTools:
             data=data,
         )
 
-    async def _explain(self, given: Arguments, caller: Caller) -> ToolResult:
-        run = await self._prefect.run(given["run"])
+    @tool(RUN_PARAMETERS, settle=_settle)
+    async def explain_run(self, given: Arguments, caller: Caller) -> ToolResult:
+        """What a flow run did and why it failed: states, failing task, log, TODO entry."""
+        run = await self.prefect.run(given["run"])
         history, log, step = await asyncio.gather(
-            self._prefect.history(run.id),
-            self._prefect.log_tail(run.id, lines=_LOG_LINES),
-            self._prefect.unfinished_step(run.id),
+            self.prefect.history(run.id),
+            self.prefect.log_tail(run.id, lines=_LOG_LINES),
+            self.prefect.unfinished_step(run.id),
         )
-        listed = await todo_entries(self._settings, run.id)
+        listed = await todo_entries(self.settings, run.id)
         entries = [f"[{' ' if entry.open else 'x'}] {entry.title}" for entry in listed]
         failed = [each.message for each in history if each.type in FAILED_STATES and each.message]
-        why = self._redact(failed[-1]) if failed else None
+        why = self.redact(failed[-1]) if failed else None
         text = run_sentence(run, machines_of(run), why, step, caller.language)
-        artifacts = await self._prefect.artifacts(run.id) if run.is_operation else ()
+        artifacts = await self.prefect.artifacts(run.id) if run.is_operation else ()
         # The gate could not recognise a command's output once it is formatted.
         visible = [visible_to(caller.role, each) for each in read_results(artifacts)]
-        if results := [cleaned(each, self._redact) for each in visible]:
+        if results := [cleaned(each, self.redact) for each in visible]:
             text += f"\n{results_text(results, caller.language)}"
         return ToolResult(
             ok=True,
             text=text,
             details=explanation(
-                cleaned(run, self._redact),
-                [cleaned(state, self._redact) for state in history],
-                [cleaned(line, self._redact) for line in log],
+                cleaned(run, self.redact),
+                [cleaned(state, self.redact) for state in history],
+                [cleaned(line, self.redact) for line in log],
                 step,
                 entries,
             ),
             data={
-                "run": _short(run, self._settings),
+                "run": _short(run, self.settings),
                 "step": step,
                 "todo": entries,
                 "results": [each.model_dump() for each in results],
             },
-            link=self._settings.flow_run_url(run.id),
+            link=self.settings.flow_run_url(run.id),
             untrusted=True,
         )
 
-    async def _retry(self, given: Arguments, caller: Caller) -> ToolResult:
-        run = await self._prefect.run(given["run"])
+    @tool(
+        _RETRY_PARAMETERS, Risk.WRITE, settle=partial(_settle, ended=True), preview=_preview_retry
+    )
+    async def retry_run(self, given: Arguments, caller: Caller) -> ToolResult:
+        """Let a finished flow run run again."""
+        run = await self.prefect.run(given["run"])
         if not run.has_ended:
             raise ToolFailed(f"{run.name} has not ended: it is {run.state_type.lower()}.")
         await self._require_retryable(run)
         # It accepts the losses that this approval named, and no longer those of the first.
         parameters = run.parameters | acceptance(given) if "action" in given else None
-        await self._prefect.retry(run.id, parameters)
-        again = await self._prefect.run(run.id)
-        await self._watcher.watch(
-            again, caller.conversation, requester=caller.requester, language=caller.language
-        )
+        await self.prefect.retry(run.id, parameters)
+        await self.watcher.watch_for(caller, await self.prefect.run(run.id))
         return self._done(run, "runs again; its end will be told here.")
 
-    async def _cancel(self, given: Arguments, caller: Caller) -> ToolResult:
-        run = await self._prefect.run(given["run"])
+    @tool(RUN_PARAMETERS, Risk.WRITE, settle=partial(_settle, ended=False), preview=_describe)
+    async def cancel_run(self, given: Arguments, caller: Caller) -> ToolResult:
+        """End a flow run that has not ended yet."""
+        run = await self.prefect.run(given["run"])
         if run.has_ended:
             raise ToolFailed(f"{run.name} has ended already: it is {run.state_type.lower()}.")
-        await self._prefect.cancel(run.id)
-        await self._watcher.watch(
-            run, caller.conversation, requester=caller.requester, language=caller.language
-        )
+        await self.prefect.cancel(run.id)
+        await self.watcher.watch_for(caller, run)
         return self._done(run, "is being cancelled.")
-
-    async def _describe(self, given: Arguments) -> str:
-        return run_line(await self._prefect.run(given["run"]))
-
-    def _done(self, run: FlowRun, what: str) -> ToolResult:
-        link = self._settings.flow_run_url(run.id)
-        return ToolResult(
-            ok=True,
-            text=f"{run.deployment or run.name} for {machines_of(run) or '-'} {what}",
-            data={"run": run.id},
-            link=link,
-        )
 
 
 def may_retry(deployment: Deployment | None) -> bool:
@@ -368,8 +324,7 @@ def explanation(
 
 
 def _state(state: RunState) -> str:
-    at: datetime = state.timestamp
-    return f"{state.name} {at:%T}"
+    return f"{state.name} {state.timestamp:%T}"
 
 
 def _in_state(run: FlowRun, state: str) -> bool:

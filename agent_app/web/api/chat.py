@@ -147,5 +147,4 @@ async def _summaries(
     services: Services, key: Key, limit: int, offset: int
 ) -> list[ConversationSummary]:
     values = {"prefix": namespace(key), "limit": limit, "offset": offset}
-    rows = await services.store.run(lambda db: db.execute(_SUMMARIES, values).fetchall())
-    return [ConversationSummary.model_validate(dict(row)) for row in rows]
+    return [ConversationSummary(**row) for row in await services.store.execute(_SUMMARIES, values)]

@@ -48,8 +48,7 @@ class SignIns:
 
     async def load(self) -> None:
         """Load the stored sessions at startup."""
-        query = "SELECT digest, requester, expires_at FROM sign_ins"
-        rows = await self._store.run(lambda c: c.execute(query).fetchall())
+        rows = await self._store.execute("SELECT digest, requester, expires_at FROM sign_ins")
         self._known = {row["digest"]: (row["requester"], row["expires_at"]) for row in rows}
 
     async def make_link(self, requester: str) -> str:
@@ -68,13 +67,11 @@ class SignIns:
         """Redeem a one-time link; None if it is unknown, used or expired."""
         now, digest = moment(self._clock()), digest_of(link_token)
 
-        def work(connection: sqlite3.Connection) -> str | None:
-            query = "DELETE FROM sign_in_links WHERE digest = ? RETURNING requester, expires_at"
-            row = connection.execute(query, (digest,)).fetchone()
-            return row["requester"] if row and row["expires_at"] > now else None
-
-        requester = await self._store.run(work)
-        return None if requester is None else await self.sign_in(requester)
+        query = "DELETE FROM sign_in_links WHERE digest = ? RETURNING requester, expires_at"
+        valid = [
+            row for row in await self._store.execute(query, (digest,)) if row["expires_at"] > now
+        ]
+        return await self.sign_in(valid[0]["requester"]) if valid else None
 
     async def sign_in(self, requester: str) -> SignedIn:
         """Sign a browser in; committed when this returns."""
@@ -95,8 +92,7 @@ class SignIns:
         """End a browser's session and invalidate its cookie."""
         digest = digest_of(token)
         self._known.pop(digest, None)
-        query = "DELETE FROM sign_ins WHERE digest = ?"
-        await self._store.run(lambda c: c.execute(query, (digest,)))
+        await self._store.execute("DELETE FROM sign_ins WHERE digest = ?", (digest,))
 
     def holder(self, token: str) -> str | None:
         """The requester that this cookie belongs to; None if it is unknown or expired."""

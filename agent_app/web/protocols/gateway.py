@@ -9,7 +9,7 @@ import asyncio
 import hashlib
 import json
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping, Sequence
-from contextlib import asynccontextmanager, suppress
+from contextlib import asynccontextmanager
 from typing import Any
 
 from fastapi import APIRouter, FastAPI, Request, Response
@@ -28,11 +28,9 @@ from agent_app.web.auth.access import key_of
 from agent_app.web.auth.roles import require
 from agent_app.web.protocols.background_requests import is_background_request
 from fleet.errors import MusterError
+from fleet.host.async_tasks import cancel_all
 from fleet.keys import KeyRole
 from fleet.models import Frozen
-
-LONGEST_BODY = 32 * 2**20
-"""The maximum request body size in bytes, large enough for inline images."""
 
 AGENT = "muster"
 """The model name that selects the agent itself."""
@@ -47,7 +45,7 @@ class Problem(Frozen):
 
     status: int
     message: str
-    type: str
+    type: str = "invalid_request_error"
     code: str | None = None
     param: str | None = None
 
@@ -104,7 +102,7 @@ def routes(router: Router, talk: Talk | None = None) -> APIRouter:
         try:
             experts = router.roster.experts()
             known = router.roster.known()
-            body = read_body(await _body(request), known, with_agent=bool(talk))
+            body = read_body(await request.body(), known, with_agent=bool(talk))
         except Unfit as unfit:
             return unfit.problem.response()
         except ClientDisconnect:
@@ -122,7 +120,6 @@ def routes(router: Router, talk: Talk | None = None) -> APIRouter:
             status=404,
             message=f"There is no /v1/{other[:80]} here. For chat, choose /v1/chat/completions in "
             "your client; in the AI SDK it is `openai.chat(…)`.",
-            type="invalid_request_error",
             code="not-found",
         ).response()
 
@@ -206,17 +203,11 @@ def problem_of(error: MusterError) -> Problem:
     """Convert a router error to OpenAI's error format. Pure."""
     if isinstance(error, AllFailed) and (refusal := error.refused_request) is not None:
         return Problem(
-            status=refusal.status or 400,
-            message=refusal.words,
-            type="invalid_request_error",
-            code="refused_by_expert",
+            status=refusal.status or 400, message=refusal.words, code="refused_by_expert"
         )
     if isinstance(error, NobodySees):
-        message, kind = str(error), "invalid_request_error"
-        return Problem(status=400, message=message, type=kind, code=error.slug, param="messages")
-    if isinstance(error, BrokenOff):
-        return Problem(status=502, message=str(error), type="server_error", code=error.slug)
-    status = 503 if isinstance(error, NoExpert) else 500
+        return Problem(status=400, message=str(error), code=error.slug, param="messages")
+    status = 502 if isinstance(error, BrokenOff) else 503 if isinstance(error, NoExpert) else 500
     return Problem(status=status, message=str(error), type="server_error", code=error.slug)
 
 
@@ -232,12 +223,6 @@ async def _from_experts(request: Request, router: Router, body: Mapping[str, Any
         return problem.response()
     work = _streamed(router, body) if body.get("stream") else _whole(router, body)
     return await _unless_gone(request, work)
-
-
-async def _answer(router: Router, body: Mapping[str, Any]) -> Answer:
-    return await router.stream(
-        _request(body), conversation=affinity_of(body), wanted=_as(body), guarded=False
-    )
 
 
 async def _whole(router: Router, body: Mapping[str, Any]) -> Response:
@@ -256,7 +241,9 @@ async def _streamed(router: Router, body: Mapping[str, Any]) -> Response:
     """Stream an answer. The response waits for the first chunk, so that an earlier failure can
     still set the HTTP status.
     """
-    answer = await _answer(router, body)
+    answer = await router.stream(
+        _request(body), conversation=affinity_of(body), wanted=_as(body), guarded=False
+    )
     try:
         first = await anext(answer, None)
     except MusterError as error:
@@ -323,21 +310,6 @@ def _as(body: Mapping[str, Any]) -> str | None:
     return None if body["model"] == AUTO else body["model"].lower()
 
 
-async def _body(request: Request) -> bytes:
-    read = bytearray()
-    async for piece in request.stream():
-        read += piece
-        if len(read) > LONGEST_BODY:
-            raise Unfit(
-                Problem(
-                    status=413,
-                    message=f"The body is larger than {LONGEST_BODY // 2**20} MiB.",
-                    type="invalid_request_error",
-                )
-            )
-    return bytes(read)
-
-
 async def _unless_gone(request: Request, work: Any) -> Response:
     """Await `work` and return its result; cancel it if the client disconnects."""
     doing = asyncio.ensure_future(work)
@@ -348,10 +320,7 @@ async def _unless_gone(request: Request, work: Any) -> Response:
             return doing.result()
         return Response(status_code=_DISCONNECTED)
     finally:
-        for task in (doing, going):
-            task.cancel()
-        with suppress(Exception):
-            await asyncio.gather(doing, going, return_exceptions=True)
+        await cancel_all(doing, going)
 
 
 async def _gone(request: Request) -> None:
@@ -360,14 +329,13 @@ async def _gone(request: Request) -> None:
 
 
 def _unfit(message: str, *, param: str | None = None) -> Unfit:
-    return Unfit(Problem(status=400, message=message, type="invalid_request_error", param=param))
+    return Unfit(Problem(status=400, message=message, param=param))
 
 
 def _no_such_model(name: str) -> Problem:
     return Problem(
         status=404,
         message=f"There is no model {name[:80]!r}. /v1/models lists those that there are.",
-        type="invalid_request_error",
         code="model_not_found",
         param="model",
     )

@@ -30,8 +30,7 @@ async def answer(web: Web, request: Request, body: Mapping[str, Any]) -> Respons
     text = text_of(last) if last.get("role") == "user" else ""
     if not text:
         message = f"The model `{AGENT}` answers a user's text; pictures go to an expert."
-        kind = "invalid_request_error"
-        return Problem(status=400, message=message, type=kind, param="messages").response()
+        return Problem(status=400, message=message, param="messages").response()
     key = key_of(request.scope)
     turn = StartedTurn(web, await conversation_for(web.services, key, body), key)
     try:

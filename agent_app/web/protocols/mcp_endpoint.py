@@ -25,6 +25,7 @@ from starlette.routing import Route
 from agent_app.errors import UnknownApproval
 from agent_app.models import Caller, Origin, Risk, ToolResult
 from agent_app.tools.model import Tool as OurTool
+from agent_app.tools.model import takes
 from agent_app.tools.schemas import inlined
 from agent_app.web.api.status import VERSION
 from agent_app.web.auth.access import key_of
@@ -71,8 +72,7 @@ class McpEndpoint:
         async with self._manager.run():
             yield
 
-    async def _list(self, context: Any, params: PaginatedRequestParams | None) -> ListToolsResult:
-        del params
+    async def _list(self, context: Any, _: PaginatedRequestParams | None) -> ListToolsResult:
         tools = self._services.gate.tools_for(key_of(context.request.scope).role)
         return ListToolsResult(
             tools=[*(described(tool) for tool in tools), _SAY_TOOL, _APPROVAL_TOOL]
@@ -190,21 +190,13 @@ def _text(
 _SAY_TOOL = Tool(
     name=SAY,
     description="Ask or tell Muster something in plain words, such as “how is lab-1”.",
-    input_schema={
-        "type": "object",
-        "properties": {"text": {"type": "string", "minLength": 1, "maxLength": 20000}},
-        "required": ["text"],
-        "additionalProperties": False,
-    },
+    input_schema=takes({"text": {"type": "string", "minLength": 1, "maxLength": 20000}}, "text"),
 )
 _APPROVAL_TOOL = Tool(
     name=APPROVAL_STATE,
     description="What became of an approval that a call of yours has asked for.",
-    input_schema={
-        "type": "object",
-        "properties": {"approval": {"type": "string", "description": "The approval's id."}},
-        "required": ["approval"],
-        "additionalProperties": False,
-    },
+    input_schema=takes(
+        {"approval": {"type": "string", "description": "The approval's id."}}, "approval"
+    ),
     annotations=ToolAnnotations(read_only_hint=True, open_world_hint=False),
 )

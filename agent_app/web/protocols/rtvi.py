@@ -9,10 +9,11 @@ from collections.abc import Mapping
 from datetime import UTC, datetime
 from typing import Any, Literal
 
-from pydantic import BaseModel, ConfigDict, Field, ValidationError
+from pydantic import BaseModel, Field, ValidationError
 
 from agent_app.models import Signal
 from fleet.errors import InvalidRequest
+from fleet.models import Frozen
 
 LABEL = "rtvi-ai"
 VERSION = "2.2.0"
@@ -20,38 +21,31 @@ VERSION = "2.2.0"
 
 ALLOWED = ("client-ready", "send-text", "client-message", "disconnect-bot")
 LONGEST_TEXT = 20_000
-_STRICT = ConfigDict(frozen=True, extra="ignore")
 
 
-class ClientReady(BaseModel):
+class _Message(Frozen):
+    id: str
+
+
+class ClientReady(_Message):
     """A client has connected and expects `bot-ready`."""
 
-    model_config = _STRICT
-    id: str
 
-
-class SendText(BaseModel):
+class SendText(_Message):
     """A typed or transcribed user message."""
 
-    model_config = _STRICT
-    id: str
     content: str = Field(min_length=1, max_length=LONGEST_TEXT)
 
 
-class ClientMessage(BaseModel):
+class ClientMessage(_Message):
     """An application-defined request; it is answered by `server-response`."""
 
-    model_config = _STRICT
-    id: str
     t: str = Field(min_length=1, max_length=64)
     d: dict[str, Any] = Field(default_factory=dict)
 
 
-class Disconnect(BaseModel):
+class Disconnect(_Message):
     """The client disconnects."""
-
-    model_config = _STRICT
-    id: str
 
 
 Inbound = ClientReady | SendText | ClientMessage | Disconnect

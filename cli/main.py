@@ -43,6 +43,7 @@ _COMMANDS = {
     "todo": "commands.todo.app",
     "mute": "commands.mute.mute",
     "unmute": "commands.mute.unmute",
+    "limit": "commands.limit.app",
     "notify": "commands.notify.app",
     "deploy": "commands.deploy.deploy",
     "env": "commands.env.env",

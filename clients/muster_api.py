@@ -14,6 +14,7 @@ from clients.http import Async
 from fleet.conditions.model import Mute, Status
 from fleet.errors import MusterError
 from fleet.hardware import Hardware
+from fleet.health.limits import ALL, Limit
 from fleet.health.models import Delivery, History, MachineHealth, NotificationSetup
 from fleet.models import DiskSelector, Event, Frozen, Grant, InstallStatus, Job, Machine
 from fleet.names import near_names
@@ -71,6 +72,8 @@ _DELIVERIES = TypeAdapter(tuple[Delivery, ...])
 _STATUS = TypeAdapter(Status)
 _MUTE = TypeAdapter(Mute)
 _MUTES = TypeAdapter(tuple[Mute, ...])
+_LIMIT = TypeAdapter(Limit)
+_LIMITS = TypeAdapter(tuple[Limit, ...])
 _TITLES = TypeAdapter(tuple[str, ...])
 _ANY = TypeAdapter[Any](Any)
 
@@ -194,6 +197,20 @@ class MusterApi(Async):
     async def dismiss(self, ids: Sequence[str] | None, by: str) -> tuple[str, ...]:
         """Dismiss these failed requests, or all; returns their titles."""
         return await self._post(_TITLES, "/api/v1/dismissals", {"ids": ids, "by": by})
+
+    async def limits(self) -> tuple[Limit, ...]:
+        """The owner's limits."""
+        return await self._get(_LIMITS, "/api/v1/limits")
+
+    async def set_limit(self, reading: str, value: float, target: str, by: str) -> Limit:
+        """Set the limit of a reading for a machine, a group or "all"."""
+        body = {"reading": reading, "value": value, "target": target, "by": by}
+        return await self._post(_LIMIT, "/api/v1/limits", body)
+
+    async def remove_limit(self, reading: str, target: str = ALL) -> Limit:
+        """Remove a limit, and return it."""
+        params = {"reading": reading, "target": target}
+        return await self.run_steps(self.ask(_LIMIT, "DELETE", "/api/v1/limits", params=params))
 
     async def notifications(self) -> NotificationSetup:
         """The services that get notifications."""

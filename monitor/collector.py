@@ -5,9 +5,10 @@ import logging
 import time
 
 from fleet.health.rules import Check
+from fleet.host.inventory_groups import with_inventory_groups
 from fleet.host.worker_thread import WorkerThread
 from fleet.models import Machine
-from fleet.registry import health, machines
+from fleet.registry import health, limits, machines
 from fleet.registry.database import Registry
 from fleet.settings import Settings
 from monitor.probe import Probe
@@ -28,13 +29,20 @@ class Collector(WorkerThread):
         self._registry = registry
         self._new_probe = probe
         self._logins = asyncio.Semaphore(_MAX_LOGINS)
+        self._fleet: list[Machine] = []
         self._probes: dict[object, Probe] = {}
         self._running: dict[object, asyncio.Task[Check]] = {}
 
     async def collect(self) -> None:
         """Run one round of checks."""
         with self._registry.read() as session:
-            fleet = {_identity(each): each for each in machines.listing(session)}
+            self._fleet = machines.listing(session)
+            has_group_limits = any(each.scope == "group" for each in limits.listing(session))
+        fleet = {_identity(each): each for each in self._fleet}
+        if has_group_limits:
+            self._fleet = await asyncio.to_thread(
+                with_inventory_groups, self._settings, self._fleet
+            )
         for key in self._probes.keys() - fleet.keys():
             self._drop(key)
         for key, machine in fleet.items():
@@ -84,7 +92,7 @@ class Collector(WorkerThread):
                 checks.append(task.result())
         if checks:
             with self._registry.write() as session:
-                health.record_checks(session, checks, self._settings)
+                health.record_checks(session, checks, self._settings, self._fleet)
 
     def _drop(self, key: object) -> None:
         if task := self._running.pop(key, None):

@@ -20,6 +20,7 @@ from netboot.api import (
     monitoring,
     probes,
     problems,
+    reading_limits,
     screen_route,
 )
 from netboot.api.access import is_operator
@@ -97,6 +98,7 @@ def create_app(
         machines,
         monitoring,
         conditions,
+        reading_limits,
         screen_route,
         route,
         diagnosis,

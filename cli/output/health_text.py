@@ -24,7 +24,7 @@ def status(health: Health) -> str:
 
 def overview_row(health: Health, now: datetime) -> tuple[str | None, ...]:
     """The cells for OVERVIEW_COLUMNS. Only a machine that is online has current readings."""
-    values, warnings = health.readings.values(), health.readings.warnings()
+    values, warnings = health.readings.values(), health.readings.warnings(health.limits)
     cells = [_shown(reading.unit, value) for reading, value in values.items() if reading.column]
     cells.append(", ".join(_warning(reading, amount) for reading, amount in warnings.items()))
     current = (cell if health.status == "online" else None for cell in cells)

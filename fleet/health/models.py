@@ -41,7 +41,7 @@ class Health(_Model):
     The last `readings` are kept during downtime. `detail` explains a failed check or missing
     readings. `failing_since` is when the checks began to fail. Without another check, the status is
     unknown after `valid_until`. `problems` are the findings of the machine's rules, and `pending`
-    those that do not count yet.
+    those that do not count yet. `limits` are the owner's that apply to it, by the reading's name.
     """
 
     status: Status = "unknown"
@@ -54,6 +54,7 @@ class Health(_Model):
     readings: Readings = Readings()
     problems: tuple[Finding, ...] = ()
     pending: tuple[Finding, ...] = ()
+    limits: dict[str, float] = {}
     downtime: Downtime | None = None
     wake: Wake | None = None
 

@@ -1,6 +1,6 @@
 """The table of readings. Parsing, history, questions, texts and the page all follow it. Pure."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import KW_ONLY, dataclass
 from datetime import datetime
 from typing import TYPE_CHECKING, Annotated, Any, Literal
@@ -30,9 +30,10 @@ class Reading:
     """A measured value. `name` is its attribute in `query_fleet`, and its key in `query.ftl`.
 
     From `threshold` on it is a warning; a list counts its items. If a `setting` holds the
-    threshold instead, `rules.py` raises an alert. `column` is its heading in `muster status`, and
+    threshold instead, only a condition shows it. `column` is its heading in `muster status`, and
     puts it into the chat's summary. `history` needs two columns in the registry. An `optional`
-    reading is something that a machine has or lacks.
+    reading is something that a machine has or lacks. The owner can set a limit for a reading that
+    has a `sign`: 1 if high values are bad, and -1 if low ones are.
     """
 
     name: str
@@ -45,10 +46,16 @@ class Reading:
     column: str | None = None
     history: bool = False
     optional: bool = False
+    sign: Literal[-1, 0, 1] = 0
 
-    def limit(self, settings: "Settings") -> float | None:
-        """The threshold that applies with these settings."""
+    def limit(self, settings: "Settings", own: Mapping[str, float] | None = None) -> float | None:
+        """The threshold that applies with these settings, and a machine's `health.limits`."""
+        if own and self.name in own:
+            return own[self.name]
         return getattr(settings, self.setting) if self.setting else self.threshold
+
+    def has_reached(self, amount: float, limit: float | None) -> bool:
+        return limit is not None and (amount <= limit if self.sign < 0 else amount >= limit)
 
     def in_unit(self, stored: Any) -> Value:
         if isinstance(stored, tuple):
@@ -68,38 +75,39 @@ class Readings(BaseModel, frozen=True, from_attributes=True):
     at: datetime | None = None
     # fmt: off
     load: Annotated[float | None, Reading(
-        "load", "number", "node_load1", column="load", history=True)] = None
+        "load", "number", "node_load1", column="load", history=True, sign=1)] = None
     cores: Annotated[int | None, Reading(
         "cores", "count", "muster_cores", read.whole)] = None
     memory_bytes: Annotated[int | None, Reading(
         "memory", "gb", "node_memory_MemTotal_bytes", read.whole)] = None
     memory_percent: Annotated[float | None, Reading(
         "memory_used", "percent", "node_memory_MemAvailable_bytes", read.memory_percent,
-        threshold=MEMORY_FULL_PERCENT, column="memory", history=True)] = None
+        threshold=MEMORY_FULL_PERCENT, column="memory", history=True, sign=1)] = None
     disk_percent: Annotated[float | None, Reading(
         "disk_used", "percent", "node_filesystem_size_bytes", read.fullest,
-        setting="disk_full_percent", column="disk", history=True)] = None
+        setting="disk_full_percent", column="disk", history=True, sign=1)] = None
     filesystems: Annotated[tuple[Filesystem, ...] | None, Reading(
         "filesystems", "text", "node_filesystem_size_bytes", read.filesystems)] = None
     temperature_celsius: Annotated[float | None, Reading(
         "temperature", "celsius", "node_hwmon_temp_celsius", read.hottest,
-        threshold=HOT_CELSIUS, column="temp", history=True)] = None
+        threshold=HOT_CELSIUS, column="temp", history=True, sign=1)] = None
     smart: Annotated[tuple[SmartDisk, ...] | None, Reading(
         "smart", "text", "smartmon_device_smart_healthy", read_disks)] = None
     battery_percent: Annotated[float | None, Reading(
         "battery", "percent", "node_power_supply_capacity", read.lowest_percent,
-        history=True)] = None
+        history=True, sign=-1)] = None
     os: Annotated[str | None, Reading(
         "os", "text", "node_os_info", read.label("pretty_name"))] = None
     kernel: Annotated[str | None, Reading(
         "kernel", "text", "node_uname_info", read.label("release"))] = None
     uptime_seconds: Annotated[int | None, Reading(
-        "uptime", "hours", "muster_uptime_seconds", read.whole)] = None
+        "uptime", "hours", "muster_uptime_seconds", read.whole, sign=1)] = None
     pending_updates: Annotated[int | None, Reading(
         "updates", "count", "apt_upgrades_pending", read.unheld_upgrades,
-        column="updates", optional=True)] = None
+        column="updates", optional=True, sign=1)] = None
     held_updates: Annotated[int | None, Reading(
-        "held_updates", "count", "apt_upgrades_held", read.upgrades, optional=True)] = None
+        "held_updates", "count", "apt_upgrades_held", read.upgrades,
+        optional=True, sign=1)] = None
     reboot_required: Annotated[bool | None, Reading(
         "reboot_required", "flag", "muster_reboot_required", read.flag,
         threshold=1, optional=True)] = None
@@ -107,7 +115,7 @@ class Readings(BaseModel, frozen=True, from_attributes=True):
         "failed_units", "text", "node_systemd_unit_state", read.failed_units,
         threshold=1, optional=True)] = None
     users: Annotated[int | None, Reading(
-        "users", "count", "muster_terminals", read.users, optional=True)] = None
+        "users", "count", "muster_terminals", read.users, optional=True, sign=1)] = None
     auto_reboot_at: Annotated[str | None, Reading(
         "auto_reboot_at", "text", "muster_auto_reboot", read.reboot_time)] = None
     # fmt: on
@@ -116,17 +124,30 @@ class Readings(BaseModel, frozen=True, from_attributes=True):
         """Every reading with its value."""
         return {each: each.in_unit(getattr(self, field)) for field, each in READINGS.items()}
 
-    def warnings(self) -> dict[Reading, float]:
-        """The readings that have reached their `threshold`, with their amounts."""
-        found = {each: getattr(self, field) or 0 for field, each in READINGS.items()}
-        amounts = {each: len(v) if isinstance(v, tuple) else v for each, v in found.items()}
-        return {r: amount for r, amount in amounts.items() if r.threshold and amount >= r.threshold}
+    def amount(self, reading: Reading) -> float | None:
+        """A number in the reading's unit, or the length of a list."""
+        stored = getattr(self, _FIELDS[reading.name])
+        amount = len(stored) if isinstance(stored, tuple) else reading.in_unit(stored)
+        return None if isinstance(amount, str) else amount
+
+    def warnings(self, limits: Mapping[str, float] | None = None) -> dict[Reading, float]:
+        """The readings that have reached their `threshold` or the owner's limit, with amounts."""
+        return {
+            each: amount
+            for each in READINGS.values()
+            if (limit := (limits or {}).get(each.name, each.threshold))
+            and (amount := self.amount(each)) is not None
+            and each.has_reached(amount, limit)
+        }
 
 
 READINGS: dict[str, Reading] = {
     field: info.metadata[0] for field, info in Readings.model_fields.items() if info.metadata
 }
 """The readings by field, as stored and in JSON."""
+LIMITED = {each.name: each for each in READINGS.values() if each.sign}
+"""The readings that can have a limit, by name."""
+_FIELDS = {each.name: field for field, each in READINGS.items()}
 WITH_HISTORY = tuple(field for field, each in READINGS.items() if each.history)
 
 

@@ -55,6 +55,7 @@ def after_check(before: Health, check: Check, settings: Settings, name: str = ""
         valid_until=check.at + timedelta(seconds=settings.health_every + _SLOW_CHECK_SECONDS),
         detail=check.error or _missing_readings(readings),
         readings=readings,
+        limits=before.limits,
         downtime=downtime,
         wake=before.wake,
     )

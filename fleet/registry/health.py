@@ -12,9 +12,11 @@ from sqlalchemy.orm import Session
 from fleet.configuration import choices
 from fleet.errors import InvalidRequest
 from fleet.health import rules
+from fleet.health.limits import applying
 from fleet.health.models import Downtime, DowntimeKind, Energy, Health, MachineHealth, Wake, Watched
 from fleet.health.rules import Check
-from fleet.registry import events, health_history, machines
+from fleet.models import Machine
+from fleet.registry import events, health_history, limits, machines
 from fleet.registry.tables import MachineRow
 from fleet.settings import Settings
 from fleet.states import UNMONITORED_STATES, MachineState
@@ -23,8 +25,13 @@ from fleet.states import UNMONITORED_STATES, MachineState
 _WAKE_VALID = timedelta(minutes=1)
 
 
-def record_checks(session: Session, checks: Sequence[Check], settings: Settings) -> None:
-    """Update health, history and timelines with these checks, which are in order of time."""
+def record_checks(
+    session: Session, checks: Sequence[Check], settings: Settings, fleet: Sequence[Machine] = ()
+) -> None:
+    """Update health, history and timelines with these checks, which are in order of time.
+
+    The groups of `fleet` decide which limits apply; by default they are the registry's.
+    """
     query = select(MachineRow.id, MachineRow.name, MachineRow.stored_health).where(
         MachineRow.id.in_({check.machine_id for check in checks}),
         MachineRow.state.not_in(UNMONITORED_STATES),
@@ -32,6 +39,12 @@ def record_checks(session: Session, checks: Sequence[Check], settings: Settings)
     rows = session.execute(query).all()
     names = {row.id: row.name for row in rows}
     healths = {row.id: row.stored_health or Health() for row in rows}
+    chosen = limits.listing(session)
+    known = {each.id: each for each in fleet or machines.listing(session)} if chosen else {}
+    for key, stored in healths.items():
+        own = applying(chosen, known[key]) if key in known else {}
+        if own != stored.limits:
+            healths[key] = stored.model_copy(update={"limits": own})
     samples = []
     for check in checks:
         if (before := healths.get(check.machine_id)) is None:

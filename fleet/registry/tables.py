@@ -15,6 +15,7 @@ from sqlalchemy import (
     DateTime,
     Dialect,
     Double,
+    Float,
     ForeignKey,
     Index,
     Integer,
@@ -176,6 +177,18 @@ class MuteRow(Base):
 
     target: Mapped[str] = mapped_column(Text, primary_key=True)
     until: Mapped[datetime] = mapped_column(UtcDateTime)
+    by: Mapped[str] = mapped_column(Text)
+
+
+class LimitRow(Base):
+    """The fields of `fleet.health.limits.Limit`. A machine's `target` is its id."""
+
+    __tablename__ = "limits"
+
+    reading: Mapped[str] = mapped_column(Text, primary_key=True)
+    scope: Mapped[str] = mapped_column(Text, primary_key=True)
+    target: Mapped[str] = mapped_column(Text, primary_key=True)
+    value: Mapped[float] = mapped_column(Float)
     by: Mapped[str] = mapped_column(Text)
 
 

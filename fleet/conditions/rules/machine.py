@@ -32,7 +32,8 @@ def offline(seen: Seen, _: Before) -> Iterator[Finding]:
 def disk_full(seen: Seen, before: Before) -> Iterator[Finding]:
     full = {each.subject for each in before}
     for each in known(seen.health.readings.filesystems):
-        limit = seen.settings.disk_full_percent - _DISK_HYSTERESIS * (each.mount in full)
+        limit = seen.health.limits.get("disk_used", seen.settings.disk_full_percent)
+        limit -= _DISK_HYSTERESIS * (each.mount in full)
         if each.used_percent >= limit:
             fix = Fix(tool="free_disk_space", arguments={"machine": seen.name})
             yield Finding(subject=each.mount, values={"percent": round(each.used_percent)}, fix=fix)

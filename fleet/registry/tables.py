@@ -160,6 +160,15 @@ class AlertRow(Base):
     notified: Mapped[bool]
 
 
+class OutboxRow(Base):
+    """A `fleet.health.outbox.Outbox`. `target` is a digest, because the URL is a secret."""
+
+    __tablename__ = "outboxes"
+
+    target: Mapped[str] = mapped_column(Text, primary_key=True)
+    content: Mapped[dict[str, Any]] = mapped_column(JSON)
+
+
 class WatchRow(Base):
     """The fields of `fleet.registry.watches.Watch`."""
 

@@ -6,7 +6,7 @@ Each file is parsed on first use, so a message can refer only to others in its o
 import re
 import sys
 import unicodedata
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from functools import cache
@@ -60,6 +60,13 @@ def localized(kind: type[MusterError], key: str, /, **values: object) -> MusterE
     error = kind(details["en"], remedy=remedies.get("en", ""))
     error.translations = {code: (text, remedies.get(code, "")) for code, text in details.items()}
     return error
+
+
+def language_of(environment: Mapping[str, str]) -> str:
+    """The language that the usual locale variables name, else English."""
+    chosen = (environment.get(name) for name in ("LC_ALL", "LC_MESSAGES", "LANG"))
+    code = next(filter(None, chosen), "")[:2].lower()
+    return code if code in LANGUAGES else "en"
 
 
 def has_message(key: str) -> bool:

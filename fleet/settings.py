@@ -35,6 +35,7 @@ from fleet.configuration.places import Places
 from fleet.configuration.product import PRODUCT as CHECKOUT
 from fleet.configuration.product import state_folder
 from fleet.errors import SetupFailed
+from fleet.messages import LANGUAGES
 
 CommaSeparated = Annotated[tuple[str, ...], NoDecode]
 
@@ -102,6 +103,8 @@ class Settings(Places, BaseSettings):
     notify_urls: SecretStr | None = None
     notify_delay: float = Field(default=60.0, ge=0, le=86_400)
     notify_recovery_delay: float = Field(default=300.0, ge=0, le=86_400)
+    notify_language: str | None = None
+    heartbeat_url: SecretStr | None = None
     time_zone: str | None = None
     sleep_idle_minutes: float | None = Field(default=None, gt=0, allow_inf_nan=False)
     wake_commands: SecretStr | None = None
@@ -251,6 +254,22 @@ class Settings(Places, BaseSettings):
     @classmethod
     def _absolute_repository(cls, value: SecretStr | None) -> SecretStr | None:
         return value and SecretStr(values.restic_address(value.get_secret_value()))
+
+    @field_validator("notify_language")
+    @classmethod
+    def _known_language(cls, value: str | None) -> str | None:
+        code = value and re.split(r"[-_.]", value)[0].lower()
+        if code is not None and code not in LANGUAGES:
+            raise ValueError(f"must be one of {', '.join(LANGUAGES)}")
+        return code
+
+    @field_validator("heartbeat_url")
+    @classmethod
+    def _secret_url(cls, value: SecretStr | None) -> SecretStr | None:
+        url = value and values.unquoted(value.get_secret_value())
+        if url and not re.fullmatch(r"(?i)https?://[^\s/]\S*", url):
+            raise ValueError("must be a URL that starts with https:// or http://")
+        return SecretStr(url) if url else None
 
     @field_validator("time_zone")
     @classmethod

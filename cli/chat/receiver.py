@@ -8,9 +8,8 @@ from typing import Any
 
 from cli.chat.link import Link, Signal
 from cli.chat.screen import Screen, as_diff
-from cli.chat.texts import language_of
 from fleet.errors import DeadlineExceeded, SetupFailed
-from fleet.messages import translate
+from fleet.messages import language_of, translate
 
 
 class ChatReceiver:

@@ -3,14 +3,7 @@
 from collections.abc import Mapping
 from typing import Any
 
-from fleet.messages import LANGUAGES, word_list
-
-
-def language_of(environment: Mapping[str, str]) -> str:
-    """The terminal's language from the usual locale variables."""
-    chosen = (environment.get(name) for name in ("LC_ALL", "LC_MESSAGES", "LANG"))
-    code = next(filter(None, chosen), "")[:2].lower()
-    return code if code in LANGUAGES else "en"
+from fleet.messages import word_list
 
 
 def is_yes(typed: str) -> bool:

@@ -12,8 +12,9 @@ from rich.console import Console
 
 from cli.agent_keys import ensure_local_keys, read_key
 from cli.chat.screen import Screen, as_diff, as_preview, printable
-from cli.chat.texts import is_sentence, is_yes, language_of, title_of
+from cli.chat.texts import is_sentence, is_yes, title_of
 from fleet.errors import SetupFailed
+from fleet.messages import language_of
 from fleet.registry.tokens import digest
 from fleet.settings import Settings
 

@@ -1,20 +1,33 @@
 """What the registry's functions return: frozen models, independent of the database."""
 
 import re
+from contextlib import suppress
 from datetime import datetime
 from enum import StrEnum
+from pathlib import Path
 from typing import Any, Literal, Self
 
-from pydantic import BaseModel, ConfigDict, Field, computed_field, model_validator
+from pydantic import BaseModel, ConfigDict, Field, ValidationError, computed_field, model_validator
 
 from fleet.groups import groups_of
-from fleet.hardware import Hardware
+from fleet.hardware import Disk, Hardware
 from fleet.health.models import Health
 from fleet.states import UNMONITORED_STATES, JobState, MachineState
 
 
 class Frozen(BaseModel):
     model_config = ConfigDict(frozen=True, from_attributes=True)
+
+    @classmethod
+    def from_file(cls, path: Path) -> Self | None:
+        """The model in a JSON file; None if the file is missing, unreadable or invalid."""
+        with suppress(OSError, ValidationError):
+            return cls.model_validate_json(path.read_bytes())
+
+
+def example(**fields: Any) -> ConfigDict:
+    """A model's configuration that shows this example in the API's documentation."""
+    return ConfigDict(json_schema_extra={"examples": [fields]})
 
 
 class Machine(Frozen):
@@ -108,6 +121,12 @@ class DiskSelector(Frozen):
         if self.by == "smallest":
             return "its smallest disk"
         return f"the disk {self.value}"
+
+    def names(self, disk: Disk) -> bool:
+        """Whether this selects the disk by its serial number or id."""
+        if self.by == "serial":
+            return (disk.serial or "").strip() == self.value
+        return self.by == "id" and self.value in disk.by_id
 
 
 class GrantKind(StrEnum):

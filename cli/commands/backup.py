@@ -30,8 +30,7 @@ app = typer.Typer(
 Kit = Annotated[
     Path | None,
     typer.Argument(
-        help="A recovery kit, or the files of the timer muster-backup; else this home's backups.",
-        show_default=False,
+        help="A recovery kit, or the files of the timer muster-backup; else this home's backups."
     ),
 ]
 
@@ -40,7 +39,7 @@ Kit = Annotated[
 def setup(
     repository: Annotated[
         str | None,
-        typer.Argument(help="A folder on a second disk, or a restic address.", show_default=False),
+        typer.Argument(help="A folder on a second disk, or a restic address."),
     ] = None,
     machine: Annotated[
         str | None, typer.Option(metavar="NAME", help="Keep the backups on this machine.")

@@ -11,7 +11,7 @@ from cli.registry import settings
 def chat(
     text: Annotated[
         list[str] | None,
-        typer.Argument(help="Send only this, and exit when it is done.", show_default=False),
+        typer.Argument(help="Send only this, and exit when it is done."),
     ] = None,
     conversation: Annotated[
         str, typer.Option("--conversation", "-c", help="Which conversation; the page's is main.")
@@ -20,7 +20,7 @@ def chat(
         str | None, typer.Option("--url", help="Where the agent is.", show_default="this host's")
     ] = None,
     key_file: Annotated[
-        str | None, typer.Option("--key-file", help="A file with your key.", show_default=False)
+        str | None, typer.Option("--key-file", help="A file with your key.")
     ] = None,
     ca_file: Annotated[Path | None, typer.Option(help="The remote Muster's ca.crt.")] = None,
 ) -> None:

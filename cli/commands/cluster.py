@@ -22,9 +22,7 @@ app.add_typer(cluster_jobs.app)
 def create(
     servers: Annotated[
         int | None,
-        typer.Option(
-            help="How many servers: 1, 3 or 5. As many as fit if left out.", show_default=False
-        ),
+        typer.Option(help="How many servers: 1, 3 or 5. As many as fit if left out."),
     ] = None,
     yes: Yes = False,
     plan: Annotated[
@@ -182,7 +180,7 @@ def upgrade(
 
 @app.command("backup")
 def backup(
-    file: Annotated[Path, typer.Argument(help="The file to write.", show_default=False)],
+    file: Annotated[Path, typer.Argument(help="The file to write.")],
 ) -> None:
     """Back up the cluster's jobs, variables, settings and tokens to an encrypted file."""
     import asyncio
@@ -202,10 +200,10 @@ def backup(
 
 @app.command("restore")
 def restore(
-    file: Annotated[Path, typer.Argument(help="What `backup` wrote.", show_default=False)],
+    file: Annotated[Path, typer.Argument(help="What `backup` wrote.")],
     key: Annotated[
         Path | None,
-        typer.Option(help="The key that opens it; this home's if left out.", show_default=False),
+        typer.Option(help="The key that opens it; this home's if left out."),
     ] = None,
     yes: Yes = False,
 ) -> None:

@@ -13,7 +13,7 @@ from cli.registry import known_machines, on_jobs, settings_for_machines
 app = typer.Typer()
 app.add_typer(cluster_open.app)
 
-JobName = Annotated[str, typer.Argument(metavar="JOB", help="The job.", show_default=False)]
+JobName = Annotated[str, typer.Argument(metavar="JOB", help="The job.")]
 
 
 @app.command("jobs")

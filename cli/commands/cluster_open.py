@@ -14,7 +14,7 @@ app = typer.Typer()
 def open_in_browser(
     name: Annotated[
         str,
-        typer.Argument(metavar="JOB", help="A job, or `nomad` or `consul`.", show_default=False),
+        typer.Argument(metavar="JOB", help="A job, or `nomad` or `consul`."),
     ],
     *,
     port: Annotated[

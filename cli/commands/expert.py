@@ -71,7 +71,7 @@ def place(
     ] = "",
     over: Annotated[
         int | None,
-        typer.Option(help="How many machines serve --model together.", show_default=False),
+        typer.Option(help="How many machines serve --model together."),
     ] = None,
     yes: Yes = False,
 ) -> None:
@@ -129,12 +129,8 @@ def use(
 @app.command("add")
 def add(
     source: Annotated[str, typer.Argument(help="The address or the path of a GGUF file.")],
-    name: Annotated[
-        str, typer.Option(help="Its name here; by default that of its file.", show_default=False)
-    ] = "",
-    sha256: Annotated[
-        str, typer.Option(help="The SHA-256 that it must have.", show_default=False)
-    ] = "",
+    name: Annotated[str, typer.Option(help="Its name here; by default that of its file.")] = "",
+    sha256: Annotated[str, typer.Option(help="The SHA-256 that it must have.")] = "",
 ) -> None:
     """Add your own model to the catalogue, from the Internet or from a file."""
     from tasks.models import own_models

@@ -25,7 +25,6 @@ def up(
         typer.Option(
             metavar="N",
             min=0,
-            show_default=False,
             help="Boot N laboratory machines; needs root. One if only their kind is said.",
         ),
     ] = None,
@@ -48,32 +47,22 @@ def up(
         bool,
         typer.Option("--check", help="Stop once all is up; exit code 0 only if it came up."),
     ] = False,
-    site: Annotated[
-        Path | None, typer.Option(help="Your site folder (MUSTER_SITE).", show_default=False)
-    ] = None,
-    home: Annotated[
-        Path | None, typer.Option(help="Where state is kept (MUSTER_HOME).", show_default=False)
-    ] = None,
-    api_port: Annotated[
-        int | None, typer.Option(help="Port of the API (MUSTER_API_PORT).", show_default=False)
-    ] = None,
+    site: Annotated[Path | None, typer.Option(help="Your site folder (MUSTER_SITE).")] = None,
+    home: Annotated[Path | None, typer.Option(help="Where state is kept (MUSTER_HOME).")] = None,
+    api_port: Annotated[int | None, typer.Option(help="Port of the API (MUSTER_API_PORT).")] = None,
     prefect_port: Annotated[
-        int | None, typer.Option(help="Port of Prefect (MUSTER_PREFECT_PORT).", show_default=False)
+        int | None, typer.Option(help="Port of Prefect (MUSTER_PREFECT_PORT).")
     ] = None,
     agent_port: Annotated[
-        int | None, typer.Option(help="Port of the agent (MUSTER_AGENT_PORT).", show_default=False)
+        int | None, typer.Option(help="Port of the agent (MUSTER_AGENT_PORT).")
     ] = None,
     expert_port: Annotated[
         int | None,
-        typer.Option(
-            help="Port of the local language model (MUSTER_LOCAL_EXPERT_PORT).", show_default=False
-        ),
+        typer.Option(help="Port of the local language model (MUSTER_LOCAL_EXPERT_PORT)."),
     ] = None,
     agent: Annotated[
         bool | None,
-        typer.Option(
-            "--agent/--no-agent", help="With the agent (MUSTER_AGENT).", show_default=False
-        ),
+        typer.Option("--agent/--no-agent", help="With the agent (MUSTER_AGENT)."),
     ] = None,
     phone: Annotated[
         bool,

@@ -9,10 +9,11 @@ import ipaddress
 import re
 from typing import Annotated, Any
 
-from pydantic import AfterValidator, BaseModel, BeforeValidator, ConfigDict, Field
+from pydantic import AfterValidator, BaseModel, BeforeValidator, Field
 
 from fleet.errors import InvalidName
 from fleet.hardware import Hardware, read_hardware
+from fleet.models import example
 from fleet.names import check_name
 
 MAX_HOST_KEYS = 16
@@ -79,27 +80,18 @@ def _valid_mac(value: str) -> str:
     return value
 
 
-class CallHome(BaseModel):
+class CallHome(BaseModel, frozen=True, extra="forbid"):
     """The body of a call home. `address` and `hostname` are unverified: stored, never used."""
 
-    model_config = ConfigDict(
-        frozen=True,
-        extra="forbid",
-        json_schema_extra={
-            "examples": [
-                {
-                    "hostname": "node-3",
-                    "boot_id": "7f0c2c0e-5a5a-4c1e-9a57-8f3d4c1b2a90",
-                    "address": "10.0.0.23",
-                    "mac": "52:54:00:12:34:56",
-                    "ssh_host_keys": [
-                        "ssh-ed25519 "
-                        "AAAAC3NzaC1lZDI1NTE5AAAAIJ0FQvY6dCkVrGhPn3lVKf3dP1Vv0Yk5nJ2Q5rQ4yq1s"
-                    ],
-                    "hardware": {"cpu_model": "Intel Core 2 Duo", "cores": 2},
-                }
-            ]
-        },
+    model_config = example(
+        hostname="node-3",
+        boot_id="7f0c2c0e-5a5a-4c1e-9a57-8f3d4c1b2a90",
+        address="10.0.0.23",
+        mac="52:54:00:12:34:56",
+        ssh_host_keys=[
+            "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ0FQvY6dCkVrGhPn3lVKf3dP1Vv0Yk5nJ2Q5rQ4yq1s"
+        ],
+        hardware={"cpu_model": "Intel Core 2 Duo", "cores": 2},
     )
 
     hostname: Annotated[str, AfterValidator(_valid_name), Field(max_length=253)]

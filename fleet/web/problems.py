@@ -14,12 +14,13 @@ from typing import Any, cast
 
 from fastapi import FastAPI, Request
 from fastapi.exceptions import RequestValidationError
-from pydantic import BaseModel, ConfigDict
+from pydantic import BaseModel
 from starlette.exceptions import HTTPException
 from starlette.responses import Response
 from starlette.types import Scope
 
 from fleet.errors import InvalidRequest, MusterError, TokenSpent
+from fleet.models import example
 from fleet.redaction import Redactor
 from fleet.registry.database_errors import failure_of
 
@@ -60,20 +61,14 @@ class FieldProblem(BaseModel):
 class Problem(BaseModel):
     """A problem document (RFC 9457) with Muster's extensions."""
 
-    model_config = ConfigDict(
-        json_schema_extra={
-            "examples": [
-                {
-                    "type": "/problems/token-expired",
-                    "title": "This token has expired",
-                    "status": 403,
-                    "detail": "The token of node-3 expired at 2026-11-24 10:00:00Z.",
-                    "instance": "urn:uuid:0b0f6a0e-6f0e-4a39-9a1b-6a4b8d1f2c3d",
-                    "request_id": "0b0f6a0e-6f0e-4a39-9a1b-6a4b8d1f2c3d",
-                    "remedy": "Make a new token on the control node: muster machine token node-3",
-                }
-            ]
-        }
+    model_config = example(
+        type="/problems/token-expired",
+        title="This token has expired",
+        status=403,
+        detail="The token of node-3 expired at 2026-11-24 10:00:00Z.",
+        instance="urn:uuid:0b0f6a0e-6f0e-4a39-9a1b-6a4b8d1f2c3d",
+        request_id="0b0f6a0e-6f0e-4a39-9a1b-6a4b8d1f2c3d",
+        remedy="Make a new token on the control node: muster machine token node-3",
     )
 
     type: str

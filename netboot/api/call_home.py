@@ -1,9 +1,10 @@
 """POST /api/v1/call-home: a machine reports that it has booted and is ready to be configured."""
 
 from fastapi import APIRouter, Request
-from pydantic import BaseModel, ConfigDict
+from pydantic import BaseModel
 
 from fleet.errors import InvalidRequest, TokenUnknown
+from fleet.models import example
 from fleet.registry import enrolment
 from fleet.registry.reports import CallHome
 from netboot.api.access import Token
@@ -17,16 +18,10 @@ router = APIRouter(tags=["machines"])
 class CallHomeAnswer(BaseModel):
     """`status_url` is a path on this API that the machine can read with its token."""
 
-    model_config = ConfigDict(
-        json_schema_extra={
-            "examples": [
-                {
-                    "job_id": "5f1c4f0e-3c0b-4a7e-9d3e-2f6f1d1f9a11",
-                    "machine_id": "0c3a8f5e-58a5-4a9f-8f0e-6f2f3f3a7b42",
-                    "status_url": "/api/v1/jobs/5f1c4f0e-3c0b-4a7e-9d3e-2f6f1d1f9a11",
-                }
-            ]
-        }
+    model_config = example(
+        job_id="5f1c4f0e-3c0b-4a7e-9d3e-2f6f1d1f9a11",
+        machine_id="0c3a8f5e-58a5-4a9f-8f0e-6f2f3f3a7b42",
+        status_url="/api/v1/jobs/5f1c4f0e-3c0b-4a7e-9d3e-2f6f1d1f9a11",
     )
 
     job_id: str

@@ -5,9 +5,10 @@ Both `POST /api/v1/machines` and `muster machine add` use this module.
 
 from datetime import UTC, datetime
 
-from pydantic import BaseModel, ConfigDict
+from pydantic import BaseModel
 
 from fleet.errors import IllegalTransition
+from fleet.models import example
 from fleet.registry import machines, tokens
 from fleet.registry.database import Registry
 from fleet.settings import Settings
@@ -15,21 +16,14 @@ from fleet.states import MachineState
 from netboot.first_boot.installer import enrolling
 
 
-class Enrolment(BaseModel):
+class Enrolment(BaseModel, frozen=True):
     """`token` is shown only once: Muster stores its hash. Run `command` as root on the machine."""
 
-    model_config = ConfigDict(
-        frozen=True,
-        json_schema_extra={
-            "examples": [
-                {
-                    "machine_id": "0c3a8f5e-58a5-4a9f-8f0e-6f2f3f3a7b42",
-                    "token": "(43 letters, digits, - and _)",
-                    "command": "curl -fsS http://10.0.0.1:8100/first-boot/install.sh "
-                    "| MUSTER_TOKEN=(the token) sh",
-                }
-            ]
-        },
+    model_config = example(
+        machine_id="0c3a8f5e-58a5-4a9f-8f0e-6f2f3f3a7b42",
+        token="(43 letters, digits, - and _)",  # noqa: S106
+        command="curl -fsS http://10.0.0.1:8100/first-boot/install.sh "
+        "| MUSTER_TOKEN=(the token) sh",
     )
 
     machine_id: str

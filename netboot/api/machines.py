@@ -4,12 +4,12 @@ from datetime import datetime
 from typing import Annotated
 
 from fastapi import APIRouter, Query, Request, Response
-from pydantic import BaseModel, ConfigDict, Field
+from pydantic import BaseModel, Field
 from starlette.responses import PlainTextResponse
 
 from fleet.hardware import Hardware
 from fleet.host.inventory_groups import with_inventory_groups
-from fleet.models import DiskSelector, Event, Grant, InstallStatus, Machine
+from fleet.models import DiskSelector, Event, Grant, InstallStatus, Machine, example
 from fleet.names import RFC1123_LABEL
 from fleet.registry import events, grants, installs, machines
 from fleet.states import MachineState
@@ -32,10 +32,10 @@ After = Annotated[
 ]
 
 
-class NewMachine(BaseModel):
+class NewMachine(BaseModel, extra="forbid"):
     """A machine to add. `name`: 1 to 63 characters (a-z, 0-9, inner hyphens), not reserved."""
 
-    model_config = ConfigDict(extra="forbid", json_schema_extra={"examples": [{"name": "node-3"}]})
+    model_config = example(name="node-3")
 
     # The pattern is only documented here. fleet.names checks the name, with a clearer error.
     name: Annotated[
@@ -43,19 +43,12 @@ class NewMachine(BaseModel):
     ]
 
 
-class Approval(BaseModel):
+class Approval(BaseModel, extra="forbid"):
     """`disk` names the only disk that may be wiped, and requires `wipe` to be true. Without `disk`,
     no disk is written. `name` renames the machine.
     """
 
-    model_config = ConfigDict(
-        extra="forbid",
-        json_schema_extra={
-            "examples": [
-                {"disk": {"by": "serial", "value": "WD-WCAV5000"}, "wipe": True, "name": "node-3"}
-            ]
-        },
-    )
+    model_config = example(disk={"by": "serial", "value": "WD-WCAV5000"}, wipe=True, name="node-3")
 
     disk: DiskSelector | None = None
     wipe: bool = False

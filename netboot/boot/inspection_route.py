@@ -1,10 +1,11 @@
 """POST /api/v1/installs/inspection: an inspected PC reports its hardware."""
 
 from fastapi import APIRouter
-from pydantic import BaseModel, ConfigDict
+from pydantic import BaseModel
 
 from fleet.errors import MusterError
 from fleet.hardware import Hardware
+from fleet.models import example
 from fleet.registry import installs
 from netboot.api.access import Token
 from netboot.api.problems import documented
@@ -17,36 +18,30 @@ router = APIRouter(tags=["boot"])
 class Inspection(Hardware):
     """The hardware that an inspection found. Invalid values count as not reported."""
 
-    model_config = ConfigDict(
-        json_schema_extra={
-            "examples": [
-                {
-                    "cpu_model": "Intel(R) Core(TM)2 Duo CPU E8400 @ 3.00GHz",
-                    "cores": 2,
-                    "memory_bytes": 4_294_967_296,
-                    "firmware": "bios",
-                    "nics": [{"name": "enp0s25", "mac": "52:54:00:12:34:56", "link": True}],
-                    "disks": [
-                        {
-                            "name": "sda",
-                            "model": "WDC WD2500AAJS",
-                            "serial": "WD-WCAV5000",
-                            "size_bytes": 250_059_350_016,
-                            "removable": False,
-                            "table": "dos",
-                            "partitions": [{"number": 1, "filesystem": "ntfs"}],
-                        }
-                    ],
-                }
-            ]
-        },
+    model_config = example(
+        cpu_model="Intel(R) Core(TM)2 Duo CPU E8400 @ 3.00GHz",
+        cores=2,
+        memory_bytes=4_294_967_296,
+        firmware="bios",
+        nics=[{"name": "enp0s25", "mac": "52:54:00:12:34:56", "link": True}],
+        disks=[
+            {
+                "name": "sda",
+                "model": "WDC WD2500AAJS",
+                "serial": "WD-WCAV5000",
+                "size_bytes": 250_059_350_016,
+                "removable": False,
+                "table": "dos",
+                "partitions": [{"number": 1, "filesystem": "ntfs"}],
+            }
+        ],
     )
 
 
 class InspectionTaken(BaseModel):
     """`disks` is the number of disks that were stored."""
 
-    model_config = ConfigDict(json_schema_extra={"examples": [{"disks": 1}]})
+    model_config = example(disks=1)
 
     disks: int
 

@@ -5,9 +5,10 @@ from typing import Annotated, Any
 from urllib.parse import parse_qsl
 
 from fastapi import APIRouter, Depends, Request
-from pydantic import BaseModel, ConfigDict, Field, ValidationError
+from pydantic import BaseModel, Field, ValidationError
 
 from fleet.errors import InvalidRequest, MusterError
+from fleet.models import example
 from fleet.registry import installs
 from fleet.registry.installs import Phase
 from netboot.api.access import Token
@@ -18,15 +19,10 @@ from netboot.services import Use, utc_now
 router = APIRouter(tags=["boot"])
 
 
-class Report(BaseModel):
+class Report(BaseModel, extra="forbid"):
     """A progress report. `message` is a line for people; only 500 characters are stored."""
 
-    model_config = ConfigDict(
-        extra="forbid",
-        json_schema_extra={
-            "examples": [{"phase": "disk-chosen", "message": "sda, 250 GB, WD-WCAV5000"}]
-        },
-    )
+    model_config = example(phase="disk-chosen", message="sda, 250 GB, WD-WCAV5000")
 
     phase: Phase
     message: str = Field(default="", max_length=4096)
@@ -35,7 +31,7 @@ class Report(BaseModel):
 class ReportTaken(BaseModel):
     """The boot grant's current phase, which may be later than the reported one."""
 
-    model_config = ConfigDict(json_schema_extra={"examples": [{"phase": "disk-chosen"}]})
+    model_config = example(phase="disk-chosen")
 
     phase: Phase | None
 

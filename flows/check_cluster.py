@@ -69,7 +69,8 @@ def check_cluster() -> str:
     texts = [finding.text for finding in findings] + (_failing_jobs(run) if status.leader else [])
     for text in texts:
         log.warning(text)
-    entries, now = _entries(run, findings), datetime.now(UTC)
+    entries = [run.todo_entry(f"{_FLOW}+{f.topic}", f.where, _FLOW, f.text) for f in findings]
+    now = datetime.now(UTC)
     todo.update(run.settings.todo_file, entries, todo.no_longer_found(_FLOW, entries, now))
     if not texts:
         log.info("the cluster is well")
@@ -238,20 +239,3 @@ def _failing_jobs(run: Run) -> list[str]:
         return asyncio.run(asked.on_nomad(run.settings, members, look))
     except InvalidRequest:  # a cluster without Nomad
         return []
-
-
-def _entries(run: Run, findings: Sequence[Finding]) -> list[todo.Entry]:
-    return [
-        todo.Entry(
-            at=datetime.now(UTC),
-            flow=f"{_FLOW}+{finding.topic}",
-            machine=finding.where,
-            step=_FLOW,
-            reason=finding.text,
-            flow_run_id=run.id,
-            attempt=0,
-            run_url=run.settings.flow_run_url(run.id),
-            excerpt="",
-        )
-        for finding in findings
-    ]

@@ -20,6 +20,7 @@ from fleet.host.atomic_files import atomic_write
 from fleet.host.control_node import own_member
 from fleet.models import Frozen, Machine
 from fleet.settings import Settings
+from flows.build_netboot_assets import logged_progress
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import Run, current_run, machines_held
 from flows.runtime.step import run_step, step
@@ -27,7 +28,6 @@ from flows.steps.cluster_jobs import on_jobs
 from flows.steps.expert_engines import Engines, engines_for
 from flows.steps.expert_jobs import Plan, hosts, is_served, models_of, names, serve
 from flows.steps.join_cluster import play
-from tasks.cache import Progress
 from tasks.llama_cpp import llama_engine
 from tasks.models import model_files, own_models
 from tasks.models.model_choice import gigabytes
@@ -95,7 +95,7 @@ def place_on(
     taken = _taken(run, machines)
     if wish.model and not check:
         model = model_files.find_model(wish.model, own_models.known_models(run.settings))
-        model_files.fetch(run.settings, model, _progress(log))
+        model_files.fetch(run.settings, model, logged_progress(log))
     plan = _planned(run, machines, taken, wish, log)
     require_approved(plan.assignments, digest, "muster expert place")
     if not check:
@@ -121,7 +121,7 @@ def _planned(
     models, team = own_models.known_models(run.settings), None
     if wish.model:
         chosen = model_files.find_model(wish.model, models)
-        header = own_models.header_of(run.settings, chosen, _progress(log))
+        header = own_models.header_of(run.settings, chosen, logged_progress(log))
         team = split_model(
             machines, chosen, header.layers, output=header.output, over=wish.over, taken=taken
         )
@@ -176,7 +176,7 @@ def fetched(
     while missing := [model for model in models_of(places) if model.name not in ready]:
         model = missing[0]
         try:
-            model_files.fetch(run.settings, model, _progress(log))
+            model_files.fetch(run.settings, model, logged_progress(log))
             ready.add(model.name)
         except MusterError as error:
             if model == stand_in:
@@ -191,7 +191,7 @@ def fetched(
 def _bring(run: Run, machines: Sequence[Machine], plan: Plan, wish: Wish, log: Log) -> None:
     """Copy llama.cpp and the models to their machines."""
     share = plan.team is not None
-    engines = engines_for(run, machines, plan.places, log, _progress(log), share=share)
+    engines = engines_for(run, machines, plan.places, log, logged_progress(log), share=share)
     known = {each.machine: each for each in plan.places}
     served = on_jobs(run, hosts)
     order = {
@@ -251,16 +251,3 @@ def _command(engine: Path | None) -> str:
     there = f"/experts/{engine.name}"
     started = f"/usr/bin/python3 -I -S /experts/llama_serve.py --engine {there}"
     return f"{there}/llama-server" if engine.name == "bin" else started
-
-
-def _progress(log: Log) -> Progress:
-    """Return a callback that logs each step once, and long steps at every 25%."""
-    told = set[str]()
-
-    def tell(what: str, percent: int | None) -> None:
-        line = what if percent is None else f"{what} {percent // 25 * 25} %"
-        if line not in told:
-            told.add(line)
-            log.info("%s", line)
-
-    return tell

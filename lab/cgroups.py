@@ -10,6 +10,7 @@
 import os
 import subprocess
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from enum import StrEnum
 from pathlib import Path
@@ -111,12 +112,6 @@ def _removed(top: Path) -> bool:
     if not top.is_dir():
         return True
     for folder, _, _ in os.walk(top, topdown=False):
-        _rmdir(Path(folder))
+        with suppress(OSError):  # absent, or not empty yet
+            os.rmdir(folder)
     return not top.is_dir()
-
-
-def _rmdir(path: Path) -> None:
-    try:
-        path.rmdir()
-    except OSError:
-        return  # absent, or not empty yet

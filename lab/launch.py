@@ -15,8 +15,10 @@ import uuid
 from pathlib import Path, PurePosixPath
 from typing import Annotated
 
-from pydantic import AfterValidator, Base64Bytes, BaseModel, ConfigDict, Field
+from pydantic import AfterValidator, Base64Bytes, Field
 
+from fleet.host.atomic_files import atomic_write
+from fleet.models import Frozen
 from lab.cgroups import CgroupKind, enter_group, plan_for
 from lab.image import INIT
 from lab.processes import mark_process
@@ -36,20 +38,16 @@ def check_inner_path(path: str) -> str:
     return path
 
 
-class FileSpec(BaseModel):
+class FileSpec(Frozen):
     """A root-owned file to write to the machine's disk."""
-
-    model_config = ConfigDict(frozen=True)
 
     path: Annotated[str, AfterValidator(check_inner_path)]
     content: Base64Bytes
     mode: int = Field(ge=0, le=0o7777)
 
 
-class LaunchSpec(BaseModel):
+class LaunchSpec(Frozen):
     """Everything needed to start a machine. Paths are host paths unless noted otherwise."""
-
-    model_config = ConfigDict(frozen=True)
 
     name: str
     machine: str
@@ -67,24 +65,8 @@ class LaunchSpec(BaseModel):
         return self.folder / "root"
 
     @property
-    def upper(self) -> Path:
-        return self.folder / "upper"
-
-    @property
-    def work(self) -> Path:
-        return self.folder / "work"
-
-    @property
     def prepared(self) -> Path:
         return self.folder / "prepared"
-
-    @property
-    def log(self) -> Path:
-        return self.folder / "console.log"
-
-    @property
-    def process_file(self) -> Path:
-        return self.folder / "process.json"
 
 
 def main() -> int:
@@ -132,10 +114,10 @@ def _mount_clone(spec: LaunchSpec) -> None:
     libc = ctypes.CDLL(None, use_errno=True)
     if libc.unshare(_CLONE_NEWNS) != 0 or libc.mount(None, b"/", None, _MS_REC_SLAVE, None) != 0:
         raise OSError(ctypes.get_errno(), "cannot create a private mount namespace")
-    for folder in (spec.root, spec.upper, spec.work):
-        folder.mkdir(parents=True, exist_ok=True)
+    for name in ("root", "upper", "work"):
+        (spec.folder / name).mkdir(parents=True, exist_ok=True)
     # Relative paths, because a comma or colon in the home's path would split the options.
-    options = f"lowerdir=lower,upperdir={spec.upper.name},workdir={spec.work.name}"
+    options = "lowerdir=lower,upperdir=upper,workdir=work"
     lower = spec.folder / "lower"
     lower.unlink(missing_ok=True)
     lower.symlink_to(spec.base)
@@ -163,7 +145,7 @@ def _prepare(spec: LaunchSpec) -> None:
         _inside(spec, "systemctl", "enable", *spec.enable)
     if first:
         # Otherwise a power cut of this host could leave the machine with empty files for ever.
-        subprocess.run(["sync", "--file-system", str(spec.upper)], check=True, capture_output=True)
+        subprocess.run(["sync", "--file-system", spec.folder], check=True, capture_output=True)
         spec.prepared.touch()
 
 
@@ -176,22 +158,11 @@ def _write_inside(root: Path, files: tuple[FileSpec, ...], first: bool) -> None:
         if first:
             Path("/etc/machine-id").write_text(f"{uuid.uuid4().hex}\n")
         for file in files:
-            _write(file)
+            Path(file.path).parent.mkdir(parents=True, exist_ok=True)
+            atomic_write(Path(file.path), file.content, file.mode)
         status = 0
     finally:
         os._exit(status)
-
-
-def _write(file: FileSpec) -> None:
-    path = Path(file.path)
-    path.parent.mkdir(parents=True, exist_ok=True)
-    fresh = path.with_name(f".{path.name}.new")
-    fresh.unlink(missing_ok=True)
-    descriptor = os.open(fresh, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
-    with os.fdopen(descriptor, "wb") as stream:
-        stream.write(file.content)
-        os.fchmod(stream.fileno(), file.mode)
-    fresh.replace(path)
 
 
 def _inside(spec: LaunchSpec, *command: str) -> None:
@@ -207,7 +178,7 @@ def _inside(spec: LaunchSpec, *command: str) -> None:
 
 def _start(spec: LaunchSpec) -> None:
     """Fork the machine's first process and wait until it has become systemd-nspawn's parent."""
-    log = os.open(spec.log, os.O_WRONLY | os.O_CREAT | os.O_APPEND, 0o600)
+    log = os.open(spec.folder / "console.log", os.O_WRONLY | os.O_CREAT | os.O_APPEND, 0o600)
     reader, writer = os.pipe()  # closed in the child by exec
     if os.fork() == 0:
         _become_machine(spec, log, writer)
@@ -243,9 +214,7 @@ def _record_self(spec: LaunchSpec) -> None:
     """Record this process before it starts the machine, so it can be found after a crash."""
     mark = mark_process(os.getpid())
     assert mark is not None  # noqa: S101 - this process is alive
-    fresh = spec.process_file.with_suffix(".new")
-    fresh.write_text(mark.model_dump_json())
-    fresh.replace(spec.process_file)
+    atomic_write(spec.folder / "process.json", mark.model_dump_json())
 
 
 if __name__ == "__main__":

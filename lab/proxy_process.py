@@ -6,8 +6,6 @@ import subprocess
 import sys
 from pathlib import Path
 
-from pydantic import ValidationError
-
 from fleet.errors import DeadlineExceeded, SetupFailed
 from fleet.host.atomic_files import atomic_write
 from fleet.host.namespaces import connect
@@ -48,11 +46,8 @@ def record_proxy(settings: Settings, *, standalone: bool) -> None:
 
 def find_proxy(settings: Settings) -> ProxyRecord | None:
     """The proxy of this laboratory, if it is running."""
-    try:
-        record = ProxyRecord.model_validate_json(_record_file(settings).read_text())
-    except (FileNotFoundError, ValidationError):
-        return None
-    return record if is_alive(record.process) else None
+    record = ProxyRecord.from_file(_record_file(settings))
+    return record if record and is_alive(record.process) else None
 
 
 def ensure_proxy(settings: Settings) -> None:

@@ -62,14 +62,6 @@ class PcSpec:
     clock: datetime | None = None
 
     @property
-    def pid_file(self) -> Path:
-        return self.folder / "qemu.pid"
-
-    @property
-    def serial_log(self) -> Path:
-        return self.folder / "serial.log"
-
-    @property
     def firmware_variables(self) -> Path:
         return self.folder / "firmware-vars.fd"
 
@@ -110,13 +102,13 @@ def qemu_command(spec: PcSpec) -> list[str]:
         "virtio-rng-pci",
         *(word for name in _NOT_OFFERED for word in ("-fw_cfg", f"name={name},string=n")),
         "-chardev",
-        f"file,id=serial0,append=on,path={_value(spec.serial_log)}",
+        f"file,id=serial0,append=on,path={_value(spec.folder / 'serial.log')}",
         "-serial",
         "chardev:serial0",
         "-qmp",
         f"unix:{QMP_SOCKET},server=on,wait=off",
         "-pidfile",
-        str(spec.pid_file),
+        str(spec.folder / "qemu.pid"),
         "-daemonize",
     ]
 

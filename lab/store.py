@@ -11,7 +11,7 @@ console.log    output of systemd-nspawn and of the machine's console
 from contextlib import AbstractContextManager
 from pathlib import Path
 
-from pydantic import BaseModel, ValidationError
+from pydantic import BaseModel
 
 from fleet.errors import UnknownMachine
 from fleet.host.atomic_files import atomic_write
@@ -96,11 +96,8 @@ def taken_numbers(settings: Settings) -> set[int]:
 
 def read_mark(file: Path) -> ProcessMark | None:
     """Read a process record; return None if the file is missing or the process has exited."""
-    try:
-        mark = ProcessMark.model_validate_json(file.read_text())
-    except (FileNotFoundError, ValidationError):
-        return None
-    return mark if is_alive(mark) else None
+    mark = ProcessMark.from_file(file)
+    return mark if mark and is_alive(mark) else None
 
 
 def lab_lock(settings: Settings) -> AbstractContextManager[int]:

@@ -9,6 +9,8 @@ import shutil
 import subprocess
 from pathlib import Path
 
+import psutil
+
 from fleet.settings import Settings
 from lab import cgroups, network, pc, pxe
 from lab.addresses import lab_names
@@ -35,7 +37,7 @@ def cleanup_leftovers(settings: Settings) -> tuple[str, ...]:
         *_end_pxe(settings),
         *_end_namespaces(settings),
     ]
-    for mount in mounts_below(Path("/proc/self/mountinfo").read_text(), lab_folder(settings)):
+    for mount in mounts_below(lab_folder(settings)):
         subprocess.run(["umount", "--lazy", str(mount)], check=True, capture_output=True)
         found.append(f"mount {mount}")
     return tuple(found)
@@ -52,16 +54,10 @@ def release_idle(settings: Settings) -> None:
         cleanup_leftovers(settings)
 
 
-def mounts_below(mountinfo: str, folder: Path) -> tuple[Path, ...]:
-    """Parse /proc/self/mountinfo text for the mount points below `folder`, deepest first."""
-    points = (_unescape(line.split()[4]) for line in mountinfo.splitlines())
-    return tuple(point for point in reversed([*points]) if point.is_relative_to(folder))
-
-
-def _unescape(text: str) -> Path:
-    for code, character in (("\\040", " "), ("\\011", "\t"), ("\\012", "\n"), ("\\134", "\\")):
-        text = text.replace(code, character)
-    return Path(text)
+def mounts_below(folder: Path) -> tuple[Path, ...]:
+    """The mount points below `folder`, deepest first."""
+    points = [Path(mount.mountpoint) for mount in psutil.disk_partitions(all=True)]
+    return tuple(point for point in reversed(points) if point.is_relative_to(folder))
 
 
 def _end_machines(settings: Settings) -> list[str]:

@@ -100,15 +100,12 @@ def verify(path: Path, sha256: str, what: str) -> None:
     """Raise HashMismatch unless the file has this SHA-256."""
     found = sha256_of(path)
     if found != sha256:
-        raise mismatch(what, sha256, found)
-
-
-def mismatch(what: str, wanted: str, found: str) -> HashMismatch:
-    return HashMismatch(
-        f"{what} is not the file pinned in tasks/models.yaml: its SHA-256 is {found}, "
-        f"not {wanted}. It was not used.",
-        remedy="Check where the file came from. If the file is correct, update its pinned SHA-256.",
-    )
+        raise HashMismatch(
+            f"{what} is not the file pinned in tasks/models.yaml: its SHA-256 is {found}, "
+            f"not {sha256}. It was not used.",
+            remedy="Check where the file came from. If the file is correct, update its pinned "
+            "SHA-256.",
+        )
 
 
 def _command(wanted: Distribution, arrived: Path, pins: Path) -> list[str]:

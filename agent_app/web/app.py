@@ -82,8 +82,7 @@ def create_app(services: Services) -> FastAPI:
     endpoint = McpEndpoint(web)
 
     @asynccontextmanager
-    async def lifespan(app: FastAPI) -> AsyncIterator[None]:
-        del app
+    async def lifespan(_: FastAPI) -> AsyncIterator[None]:
         await web.sign_ins.load()
         async with endpoint.lifespan():
             yield

@@ -3,9 +3,8 @@
 import asyncio
 import sys
 import time
-from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import closing, contextmanager, suppress
+from contextlib import closing, suppress
 from datetime import UTC, datetime
 
 from cli.commands.machine import print_timeline
@@ -25,7 +24,7 @@ from fleet import todo
 from fleet.cluster import credentials
 from fleet.errors import MusterError
 from fleet.registry import events, jobs, machines, tokens
-from fleet.registry.database import Registry, open_registry
+from fleet.registry.database import Registry
 from fleet.settings import Settings
 from fleet.states import MachineState
 from lab import machine as lab_machine
@@ -233,14 +232,6 @@ class Laboratory(BaseLaboratory):
             machine = machines.get(session, name)
             timeline = events.timeline(session, machine.id)
         print_timeline(machine, timeline)
-
-    @contextmanager
-    def _registry(self) -> Iterator[Registry]:
-        registry = open_registry(self.settings.registry_url)
-        try:
-            yield registry
-        finally:
-            registry.close()
 
 
 def laboratory_settings(settings: Settings) -> Settings:

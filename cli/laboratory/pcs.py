@@ -19,7 +19,6 @@ from fleet.boot.assets import live_id
 from fleet.errors import SetupFailed
 from fleet.models import Machine
 from fleet.registry import machines
-from fleet.registry.database import open_registry
 from fleet.settings import Settings
 from lab import pc, pxe
 from lab.packages import HOST_PACKAGES, PC_PACKAGES
@@ -100,12 +99,8 @@ class PcLaboratory(BaseLaboratory):
                 pc.cut_power(self.settings, record.name)
 
     def _find(self, record: PcRecord) -> Machine | None:
-        registry = open_registry(self.settings.registry_url)
-        try:
-            with registry.read() as session:
-                return find_by_mac(machines.listing(session), record.mac)
-        finally:
-            registry.close()
+        with self._registry() as registry, registry.read() as session:
+            return find_by_mac(machines.listing(session), record.mac)
 
     def _last_line(self, record: PcRecord) -> str:
         lines = pc.last_lines(pc.serial_output(self.settings, record.name), 1)

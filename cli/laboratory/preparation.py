@@ -1,6 +1,7 @@
 """The parts that all laboratories of `up` share: checking the host, the network, the clean-up."""
 
 import os
+from contextlib import closing
 from typing import ClassVar
 
 from cli.output.next_command import UP, UpFailed, as_root
@@ -8,6 +9,7 @@ from cli.output.progress import Reporter
 from cli.packages import ensure_packages
 from cli.up.supervisor import Program
 from fleet.errors import SetupFailed
+from fleet.registry.database import Registry, open_registry
 from fleet.settings import Settings
 from lab import network
 from lab.addresses import lab_names, lab_subnet
@@ -50,6 +52,9 @@ class BaseLaboratory:
         """Create the laboratory network that `programs` listen on."""
         with self._reporter.step(f"laboratory's network {self.settings.lab_subnet}"):
             network.up(lab_names(self.settings.home), lab_subnet(self.settings))
+
+    def _registry(self) -> closing[Registry]:
+        return closing(open_registry(self.settings.registry_url))
 
     def clean_up(self) -> None:
         """Remove network, mounts and remaining processes of this laboratory."""

@@ -9,9 +9,7 @@ On a control node it stands by while a Nomad job serves the same model there.
 import signal
 import socket
 import sys
-import threading
 import time
-from contextlib import suppress
 from pathlib import Path
 
 import psutil
@@ -22,7 +20,7 @@ from cli.local_expert.status import ModelDownload, StatusWriter, retry_delay
 from cli.output.progress import Reporter
 from cli.packages import ensure_toolchain
 from fleet.errors import DeadlineExceeded, MusterError, SetupFailed
-from fleet.host import locks
+from fleet.host import locks, processes
 from fleet.local_expert import LocalExpertState, choice_path, lock_path, status_path
 from fleet.settings import Settings, load_settings
 from tasks.cache import Progress
@@ -90,16 +88,17 @@ class LocalExpert:
                     failures = 0
                     while True:
                         self._poll()
-                        _pause(_POLL_SECONDS)
+                        time.sleep(_POLL_SECONDS)
                 except (MusterError, OSError) as error:
                     failures += 1
                     delay = retry_delay(failures, first=_FIRST_SETUP_RETRY, last=_LAST_SETUP_RETRY)
                     self._stop_servers()
                     self._status.unavailable(error, delay)
-                    _pause(delay)
+                    time.sleep(delay)
         finally:
             self._stop_servers()
-            _kill_children()
+            children = psutil.Process().children(recursive=True)  # such as pip from a download
+            processes.end(children, grace=_HANDOVER_SECONDS, at_once=True)
 
     def _reload_choice(self) -> None:
         """Reload the user's model selection if its configuration files have changed."""
@@ -194,7 +193,7 @@ class LocalExpert:
             self._status.model = wanted if wanted.name in self._jobs.models else server.model
             self._status.report(LocalExpertState.STANDBY, what="a Nomad job serves the model")
             self._old = [each for each in self._old if not _has_finished(*each)]
-            _pause(_POLL_SECONDS)
+            time.sleep(_POLL_SECONDS)
             self._follow_choice()
         self._set_up()
 
@@ -211,7 +210,7 @@ class LocalExpert:
         if self._crashes > _MAX_RESTARTS:
             raise SetupFailed(f"{reason}, several times in a row.", remedy="See its log.")
         self._status.report(LocalExpertState.STARTING, what=reason, reason=reason)
-        _pause(retry_delay(self._crashes, first=_FIRST_RESTART, last=_LAST_RESTART))
+        time.sleep(retry_delay(self._crashes, first=_FIRST_RESTART, last=_LAST_RESTART))
         self._server = self._start(model)
 
     def _switch_model(self, server: ModelServer) -> None:
@@ -270,24 +269,10 @@ def _require_port(port: int) -> None:
         ) from error
 
 
-def _kill_children() -> None:
-    """End remaining child processes, such as pip from a download."""
-    children = psutil.Process().children(recursive=True)
-    for child in children:
-        with suppress(psutil.NoSuchProcess):
-            child.kill()
-    psutil.wait_procs(children, timeout=_HANDOVER_SECONDS)
-
-
 def _end(*_: object) -> None:
     # A second signal must not interrupt the clean-up.
     signal.signal(signal.SIGTERM, signal.SIG_IGN)
     raise SystemExit(0)
-
-
-def _pause(seconds: float) -> None:
-    """Sleep; SIGTERM interrupts it."""
-    threading.Event().wait(seconds)
 
 
 def _log(line: str) -> None:

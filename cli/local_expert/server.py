@@ -12,6 +12,7 @@ from pathlib import Path
 import httpx
 import psutil
 
+from fleet.host.processes import end_child
 from tasks.commands import environment
 from tasks.llama_cpp import build_cache
 from tasks.models.gguf_header import CHECKPOINTS, SLOTS
@@ -82,13 +83,7 @@ class ModelServer:
 
     def end(self) -> None:
         """Stop the server, even during a request."""
-        if self.process.poll() is None:
-            self.process.terminate()
-            try:
-                self.process.wait(_GRACE_SECONDS)
-            except subprocess.TimeoutExpired:
-                self.process.kill()
-        self.process.wait()
+        end_child(self.process, grace=_GRACE_SECONDS)
 
     def _ask(self, url: str) -> str | None:
         headers = {"Authorization": f"Bearer {self.key}"}

@@ -7,12 +7,7 @@ from datetime import UTC, datetime
 
 from cli.local_expert.server import ModelServer
 from fleet.errors import MusterError, SetupFailed
-from fleet.local_expert import (
-    LocalExpertState,
-    LocalExpertStatus,
-    ModelOffer,
-    write_status,
-)
+from fleet.local_expert import LocalExpertState, LocalExpertStatus, ModelOffer, write_status
 from fleet.settings import Settings
 from tasks.models import model_files
 from tasks.models.model_choice import Choice, gigabytes
@@ -93,8 +88,7 @@ class ModelDownload:
         except (MusterError, OSError) as error:
             self._error = error
 
-    def _note(self, what: str, percent: int | None) -> None:
-        del what
+    def _note(self, _what: str, percent: int | None) -> None:
         self.percent = percent
         if self._fetched != self._model and threading.current_thread() is self._thread:
             raise SetupFailed("Another model was chosen.")

@@ -6,8 +6,6 @@ from contextlib import ExitStack, contextmanager
 from datetime import UTC, datetime
 from pathlib import Path
 
-from pydantic import ValidationError
-
 from cli.output.next_command import UpFailed
 from fleet.backup.contents import refuse_unfinished_restore
 from fleet.errors import DeadlineExceeded
@@ -59,8 +57,9 @@ def claim(settings: Settings) -> Iterator[bool]:
         try:
             held.enter_context(locks.hold(lock_path(settings), what="this home", timeout=0))
         except DeadlineExceeded as error:
+            other = Claim.from_file(_record(settings))
             raise UpFailed(
-                f"Muster is already running on {settings.home}{_who(_read(settings))}.",
+                f"Muster is already running on {settings.home}{_who(other)}.",
                 remedy="Stop it with Ctrl-C in its terminal, or use another home folder: --home "
                 "DIR (MUSTER_HOME).",
                 command="./muster machine list",
@@ -86,7 +85,7 @@ def claim(settings: Settings) -> Iterator[bool]:
 def holder(settings: Settings) -> Claim | None:
     """Return the `up` process that is running in this Muster home, if any."""
     try:
-        return _read(settings) if locks.is_held(lock_path(settings)) else None
+        return Claim.from_file(_record(settings)) if locks.is_held(lock_path(settings)) else None
     except PermissionError:
         return None  # another user's home
 
@@ -98,13 +97,6 @@ def lock_path(settings: Settings) -> Path:
 
 def _record(settings: Settings) -> Path:
     return run_dir(settings) / "up.json"
-
-
-def _read(settings: Settings) -> Claim | None:
-    try:
-        return Claim.model_validate_json(_record(settings).read_text())
-    except (OSError, ValidationError):
-        return None
 
 
 def _who(found: Claim | None) -> str:

@@ -23,6 +23,7 @@ from xml.parsers.expat import ExpatError
 from supervisor.xmlrpc import SupervisorTransport
 
 from fleet.errors import DeadlineExceeded, SetupFailed
+from fleet.host.processes import end_child
 from fleet.host.stall_timeout import StallTimeout, activity_of
 from fleet.settings import CHECKOUT
 
@@ -104,14 +105,8 @@ def render_config(programs: Sequence[Program], *, run_dir: Path, logs_dir: Path,
     places = {"run": _literal(run_dir), "logs": _literal(logs_dir), "checkout": _literal(CHECKOUT)}
     parts = [_HEAD.format(**places, user="user=root\n" if root else "")]
     for program in programs:
-        values = {
-            "name": program.name,
-            "command": _literal(shlex.join(program.command)),
-            "priority": program.priority,
-            "autostart": str(program.autostart).lower(),
-            "start_seconds": program.start_seconds,
-            "stop_seconds": program.stop_seconds,
-        }
+        values = vars(program) | {"command": _literal(shlex.join(program.command))}
+        values["autostart"] = str(program.autostart).lower()
         parts.append(_PROGRAM.format(**places, **values))
     return "".join(parts)
 
@@ -161,13 +156,7 @@ class Supervisor:
 
     def shut_down(self, *, timeout: float) -> None:
         """Stop supervisord with all its programs; kill it after `timeout` seconds."""
-        if self.alive():
-            self.process.terminate()
-        try:
-            self.process.wait(timeout)
-        except subprocess.TimeoutExpired:
-            self.process.kill()
-            self.process.wait()
+        end_child(self.process, grace=timeout)
 
     def log_tail(self, name: str, lines: int = 12) -> str:
         """The end of a program's log."""

@@ -12,8 +12,6 @@ from datetime import datetime
 from pathlib import Path
 from typing import Any, Literal
 
-from pydantic import ValidationError
-
 from fleet.cluster.deployments import TaskLog
 from fleet.configuration.secrets import forms_of, read_secrets
 from fleet.host.atomic_files import atomic_write
@@ -62,9 +60,7 @@ class History:
 
     def read(self, job: str) -> Record:
         """A job's record; an empty one if there is none, or if it is damaged."""
-        with suppress(OSError, ValidationError):
-            return Record.model_validate_json(self._path(job).read_bytes())
-        return Record(job=job)
+        return Record.from_file(self._path(job)) or Record(job=job)
 
     def write(self, record: Record) -> None:
         """Store a record, and delete those that have not changed for a long time."""

@@ -13,8 +13,8 @@ import ipaddress
 import os
 import re
 import socket
-import threading
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
 from typing import TypeVar
@@ -63,22 +63,13 @@ def run_in_namespace(netns: str, action: Callable[[], T]) -> T:
     The calling thread stays in its own namespace. Raises SetupFailed if the namespace does not
     exist or cannot be entered, and whatever `action` raises.
     """
-    results: list[T] = []
-    failures: list[BaseException] = []
 
-    def enter_and_act() -> None:
-        try:
-            _enter(netns)
-            results.append(action())
-        except BaseException as failure:
-            failures.append(failure)
+    def enter_and_act() -> T:
+        _enter(netns)
+        return action()
 
-    thread = threading.Thread(target=enter_and_act, name=f"netns-{netns}")
-    thread.start()
-    thread.join()
-    if failures:
-        raise failures[0]
-    return results[0]
+    with ThreadPoolExecutor(1, thread_name_prefix=f"netns-{netns}") as thread:
+        return thread.submit(enter_and_act).result()
 
 
 def open_listening_socket(netns: str, host: str, port: int) -> socket.socket:
@@ -152,10 +143,7 @@ def _enter(netns: str) -> None:
 
 
 def _setns(descriptor: int) -> None:
-    setns = getattr(os, "setns", None)  # Python 3.12 and later
-    if setns is not None:
-        setns(descriptor, _CLONE_NEWNET)
-        return
+    # os.setns needs Python 3.12.
     libc = ctypes.CDLL(None, use_errno=True)
     if libc.setns(descriptor, _CLONE_NEWNET) != 0:
         number = ctypes.get_errno()

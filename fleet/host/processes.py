@@ -6,6 +6,7 @@ processes that a crash left running.
 
 import os
 import signal
+import subprocess
 import time
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
@@ -63,6 +64,15 @@ def end(processes: list[psutil.Process], *, grace: float, at_once: bool = False)
         _signal(process, kill=True)
     _wait(processes, grace)
     return len(processes)
+
+
+def end_child(child: subprocess.Popen[bytes], *, grace: float) -> None:
+    """Terminate a child of this process, kill it after `grace` seconds, and collect its status."""
+    child.terminate()
+    with suppress(subprocess.TimeoutExpired):
+        child.wait(grace)
+    child.kill()
+    child.wait()
 
 
 def _wait(processes: list[psutil.Process], seconds: float) -> list[psutil.Process]:

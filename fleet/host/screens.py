@@ -4,8 +4,6 @@ import os
 import tempfile
 from pathlib import Path
 
-from pydantic import ValidationError
-
 from fleet.errors import DeadlineExceeded, NoScreen, SetupFailed
 from fleet.host.qmp import QMP_SOCKET, execute
 from fleet.models import Frozen, Machine
@@ -51,9 +49,7 @@ def find_folder(settings: Settings, machine: Machine) -> Path | None:
     They match by MAC address, or by name if the machine has no known MAC address.
     """
     for file in sorted((settings.home / "lab").glob("*/pc.json")):
-        try:
-            pc = _Pc.model_validate_json(file.read_text(encoding="utf-8"))
-        except (OSError, ValidationError):
+        if (pc := _Pc.from_file(file)) is None:
             continue
         known = (pc.mac.lower(), machine.mac.lower()) if machine.mac else (pc.name, machine.name)
         if known[0] == known[1] and (file.parent / QMP_SOCKET).is_socket():

@@ -103,7 +103,7 @@ def _check_disk(name: str, selector: DiskSelector, inspection: Hardware | None) 
     disks = inspection.disks if inspection else ()
     if not disks or selector.by == "smallest":
         return
-    found = [disk for disk in disks if _is_named(disk, selector)]
+    found = [disk for disk in disks if selector.names(disk)]
     unfit = [why for disk in found if (why := disk.unfit or _too_small(disk))]
     if len(found) == 1 and not unfit:
         return
@@ -130,15 +130,9 @@ def resolve_disk(selector: DiskSelector, inspection: Hardware | None) -> Disk | 
     if selector.by == "smallest":
         fit = [disk for disk in disks if not disk.unfit and not _too_small(disk)]
         return min(fit, key=lambda disk: disk.size_bytes or 0, default=None)
-    return next((disk for disk in disks if _is_named(disk, selector)), None)
+    return next((disk for disk in disks if selector.names(disk)), None)
 
 
 def _too_small(disk: Disk) -> str:
     size = disk.size_bytes
     return TOO_SMALL if size is not None and size < SMALLEST_DISK else ""
-
-
-def _is_named(disk: Disk, selector: DiskSelector) -> bool:
-    if selector.by == "serial":
-        return (disk.serial or "").strip() == selector.value
-    return selector.value in disk.by_id

@@ -9,6 +9,7 @@ from contextlib import chdir, closing, redirect_stderr, redirect_stdout
 from uuid import UUID
 
 import httpx
+import yaml
 from prefect.cli import app
 from prefect.client.orchestration import get_client
 from prefect.client.schemas.actions import DeploymentUpdate, WorkPoolCreate, WorkPoolUpdate
@@ -31,25 +32,6 @@ from flows.steps import standing_schedules
 POOL_TYPE = "process"
 AUTOMATION = "record failures"
 RECORDER = "record-failure/record-failure"
-RECORDED = (
-    "backup-cluster",
-    "backup-home",
-    "bootstrap-agent",
-    "build-cluster",
-    "build-llama-cpp",
-    "build-netboot-assets",
-    "check-backup",
-    "check-cluster",
-    "deploy-expert",
-    "handle-call-home",
-    "move-volume",
-    "place-experts",
-    "provision-machine",
-    "recover-cluster",
-    "restore-volume",
-    "run-playbook",
-    "upgrade-cluster",
-)
 # `python -m prefect.engine` without garbage collection during its imports, which is a fifth faster.
 _ENGINE = (
     "import gc, runpy; gc.disable(); import prefect.flow_engine; gc.freeze(); gc.enable(); "
@@ -179,7 +161,7 @@ def automation(recorder_id: UUID) -> AutomationCore:
             match_related=ResourceSpecification(
                 {
                     "prefect.resource.role": "deployment",
-                    "prefect.resource.name": [*RECORDED, *operations()],
+                    "prefect.resource.name": recorded(),
                 }
             ),
             posture=Posture.Reactive,
@@ -200,6 +182,12 @@ def automation(recorder_id: UUID) -> AutomationCore:
             )
         ],
     )
+
+
+def recorded() -> list[str]:
+    """The names of the deployments whose failures are recorded: all except the recorder."""
+    written = yaml.safe_load((CHECKOUT / "prefect.yaml").read_bytes())["deployments"]
+    return sorted({*(each["name"] for each in written), *operations()} - {"record-failure"})
 
 
 def _told(automation: AutomationCore) -> dict[str, object]:

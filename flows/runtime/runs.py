@@ -16,6 +16,7 @@ from fleet.errors import DeadlineExceeded
 from fleet.host import locks, processes
 from fleet.models import Machine
 from fleet.settings import Settings, load_settings
+from fleet.todo import Entry
 from tasks.retry import Log
 
 if TYPE_CHECKING:
@@ -36,6 +37,22 @@ class Run:
     id: str
     settings: Settings
     records: "Records"
+
+    def todo_entry(
+        self, flow: str, machine: str, step: str, reason: str, excerpt: str = ""
+    ) -> Entry:
+        """An entry for TODO.md about a problem that this run found, without failing."""
+        return Entry(
+            at=now(),
+            flow=flow,
+            machine=machine,
+            step=step,
+            reason=reason,
+            flow_run_id=self.id,
+            attempt=0,
+            run_url=self.settings.flow_run_url(self.id),
+            excerpt=excerpt,
+        )
 
 
 def current_run() -> Run:

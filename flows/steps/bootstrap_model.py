@@ -33,7 +33,10 @@ def serve_model(run: Run, here: Machine, log: Log) -> str:
     except (MusterError, OSError) as error:
         told = f"No model runs as a job on {here.name}: {error}"
         log.warning("%s", told)
-        entries.append(_entry(run, here, error))
+        reason = "No model runs as a job. Try again: muster cluster agent"
+        entries = [
+            run.todo_entry(f"{_CHECK}+model", here.name, "serve a model", reason, str(error))
+        ]
     gone = todo.no_longer_found(_CHECK, entries, now())
     todo.update(run.settings.todo_file, entries, gone, redactor(run))
     return told
@@ -104,17 +107,3 @@ def _is_own(settings: Settings, model: str) -> bool:
 def _record(settings: Settings) -> Path:
     """Nomad forgets a stopped job after some hours; this file remembers that there was one."""
     return credentials.folder_of(settings) / "bootstrap-model"
-
-
-def _entry(run: Run, here: Machine, error: Exception) -> todo.Entry:
-    return todo.Entry(
-        at=now(),
-        flow=f"{_CHECK}+model",
-        machine=here.name,
-        step="serve a model",
-        reason="No model runs as a job. Try again: muster cluster agent",
-        flow_run_id=run.id,
-        attempt=0,
-        run_url=run.settings.flow_run_url(run.id),
-        excerpt=str(error),
-    )

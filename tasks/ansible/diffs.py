@@ -106,7 +106,7 @@ def changes_markdown(
     found = sorted(changes, key=lambda change: change.host)
     parts = [] if is_whole else ["The check did not finish. So far:\n"]
     if not found and not hidden:
-        parts.append(f"Nothing would change on {', '.join(map(_inline, hosts))}.\n")
+        parts.append(f"Nothing would change on {', '.join(map(inline, hosts))}.\n")
     size, shown = 0, 0
     for change in found:
         block = _block(change)
@@ -128,7 +128,7 @@ def changes_summary(count: int, hosts: Sequence[str]) -> str:
 
 
 def _block(change: Change) -> str:
-    title = f"**{_inline(change.host)}**: {_inline(change.step)}\n"
+    title = f"**{inline(change.host)}**: {inline(change.step)}\n"
     if not change.diff:
         return title
     longest = max((len(run) for run in _FENCE.findall(change.diff)), default=2)
@@ -136,5 +136,6 @@ def _block(change: Change) -> str:
     return f"{title}\n{fence}diff\n{change.diff}\n{fence}\n"
 
 
-def _inline(text: str) -> str:
+def inline(text: str) -> str:
+    """A text on one line, with Markdown's signs escaped."""
     return _MARKDOWN.sub(r"\\\1", " ".join(text.split()))

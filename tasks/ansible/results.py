@@ -1,6 +1,5 @@
 """Make a result, a typed error and a recap from a playbook's events. Pure."""
 
-import re
 from collections.abc import Iterable, Sequence
 from enum import StrEnum
 
@@ -16,6 +15,7 @@ from fleet.errors import (
 )
 from fleet.models import Frozen
 from tasks.ansible.causes import TaskFailure, cause_of
+from tasks.ansible.diffs import inline
 from tasks.ansible.events import TEXT_LENGTH, Event, is_failure
 from tasks.ansible.remedies import remedy_for
 
@@ -235,10 +235,6 @@ def failure_blocks(failures: Sequence[TaskFailure]) -> list[str]:
     """The failed tasks as Markdown, messages as indented code."""
     lines: list[str] = []
     for failure in failures:
-        lines += ["", f"**{_inline(failure.host)}** at task **{_inline(failure.step)}**:", ""]
+        lines += ["", f"**{inline(failure.host)}** at task **{inline(failure.step)}**:", ""]
         lines += [f"    {line}" for line in failure.message.splitlines()]
     return lines
-
-
-def _inline(text: str) -> str:
-    return re.sub(r"([\\`*_\[\]<>|])", r"\\\1", " ".join(text.split()))

@@ -74,11 +74,7 @@ def import_version(settings: Settings, source: Path, progress: Progress) -> Mani
     Raises ImportRefused, with the reason, for anything that is not a complete export, and then
     keeps no imported files.
     """
-    with (
-        asset_versions.changing(settings, lambda: progress("waiting for another build", None)),
-        asset_versions.building(settings) as scratch,
-        _opened(source) as archive,
-    ):
+    with asset_versions.building(settings, progress) as scratch, _opened(source) as archive:
         staged = scratch / "staged"
         staged.mkdir()
         manifest = _take_in(archive, staged, progress)

@@ -7,7 +7,7 @@ import os
 import shutil
 import uuid
 from collections.abc import Callable, Iterator
-from contextlib import AbstractContextManager, contextmanager
+from contextlib import contextmanager
 from pathlib import Path
 
 from fleet.boot.assets import (
@@ -27,7 +27,7 @@ from fleet.host.atomic_files import sync_paths
 from fleet.host.checksums import sha256_of
 from fleet.host.locks import exclusively
 from fleet.settings import Settings
-from tasks.cache import staging
+from tasks.cache import Progress, staging
 
 _LOCK_TIMEOUT = 3600.0
 _MOST_TOLD = 5
@@ -46,9 +46,12 @@ def changing(settings: Settings, waiting: Callable[[], None] = lambda: None) -> 
         yield
 
 
-def building(settings: Settings) -> AbstractContextManager[Path]:
-    """Yield an empty staging folder on the assets' file system, and remove it on exit."""
-    return staging(settings.assets_dir / f".building-{uuid.uuid4().hex}")
+@contextmanager
+def building(settings: Settings, progress: Progress = lambda *_: None) -> Iterator[Path]:
+    """Like `changing`; yields an empty folder on the assets' file system, and removes it."""
+    lock = changing(settings, lambda: progress("waiting for another build", None))
+    with lock, staging(settings.assets_dir / f".building-{uuid.uuid4().hex}") as scratch:
+        yield scratch
 
 
 def describe_files(folder: Path) -> dict[str, AssetFile]:

@@ -15,7 +15,7 @@ from fleet.host.checksums import sha256_of
 from fleet.host.programs import run_checked
 from tasks.assets.debian_packages import Package
 from tasks.assets.installer_images import unpack
-from tasks.assets.own_udebs import build_udeb, provided
+from tasks.assets.own_udebs import build_udeb
 from tasks.assets.udebs import OWN_NAMES
 
 DEPMOD_PACKAGES = ("kmod", "libkmod2", "libc6", "libzstd1", "liblzma5", "libssl3t64", "zlib1g")
@@ -126,7 +126,7 @@ def build_module_udeb(
         "Version": kernel.version,
         "Kernel-Version": kernel_version,
         "Priority": "standard",
-        "Provides": provided(OWN_NAMES),
+        "Provides": ", ".join(sorted(OWN_NAMES)),
         "Description": f"modules for disks and file systems from {kernel}",
     }
     return build_udeb(root, fields, folder)

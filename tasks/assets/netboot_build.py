@@ -44,17 +44,11 @@ class Outcome(Frozen):
         return f"nothing new: assets {self.id} are live and complete"
 
 
-def do_directly(name: str, call: Callable[[], Any]) -> Any:
-    """Run a step as a plain function call, without Prefect."""
-    del name
-    return call()
-
-
 def build_assets(
     settings: Settings,
     progress: Progress,
     *,
-    step: Step = do_directly,
+    step: Step = lambda _name, call: call(),
 ) -> Outcome:
     """Snapshot the mirror's current packages and make them live; a no-op if nothing changed.
 
@@ -63,10 +57,7 @@ def build_assets(
     AptFailed, MirrorFailed, SetupFailed.
     """
     mirror = find_mirrors(settings).debian
-    with (
-        asset_versions.changing(settings, lambda: progress("waiting for another build", None)),
-        asset_versions.building(settings) as scratch,
-    ):
+    with asset_versions.building(settings, progress) as scratch:
         seen = step(
             "observe the archive",
             lambda: netboot_assets.observe(settings, mirror, scratch / "observed", progress),
@@ -105,10 +96,7 @@ def build_assets(
 def find_unpinned(settings: Settings, progress: Progress) -> tuple[Pin, ...]:
     """List unsigned packages awaiting an operator's acceptance. Raises like `build_assets`."""
     mirror = find_mirrors(settings).debian
-    with (
-        asset_versions.changing(settings, lambda: progress("waiting for another build", None)),
-        asset_versions.building(settings) as scratch,
-    ):
+    with asset_versions.building(settings, progress) as scratch:
         seen = netboot_assets.observe(settings, mirror, scratch, progress)
     if seen.udebs_signed:
         return ()

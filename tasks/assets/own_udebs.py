@@ -3,7 +3,7 @@
 import os
 import re
 import shutil
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from pathlib import Path
 
 from fleet.host.checksums import sha256_of
@@ -140,8 +140,3 @@ def _settle(root: Path) -> None:
 
 def _is_program(path: Path) -> bool:
     return path.parent.name in {"bin", "sbin"}
-
-
-def provided(names: Iterable[str]) -> str:
-    """Format package names as the value of a Provides field."""
-    return ", ".join(sorted(names))

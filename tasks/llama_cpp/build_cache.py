@@ -6,8 +6,6 @@ The cache's key has sources, options, compiler and architecture. Only one build 
 import platform
 from pathlib import Path
 
-from pydantic import ValidationError
-
 from fleet.errors import SetupFailed
 from fleet.host.locks import exclusively
 from fleet.models import Frozen
@@ -98,22 +96,17 @@ def build(
 def read_made(server: Path) -> Made:
     """Read the build record of this `llama-server`. Raises SetupFailed if it is missing."""
     manifest = server.parent.parent / "manifest.json"
-    try:
-        return Made.model_validate_json(manifest.read_bytes())
-    except (OSError, ValidationError) as error:
-        raise SetupFailed(
-            f"{manifest} is damaged.",
-            remedy=f"Delete {manifest.parent}, and build again: muster expert build",
-        ) from error
+    if made := Made.from_file(manifest):
+        return made
+    raise SetupFailed(
+        f"{manifest} is damaged.",
+        remedy=f"Delete {manifest.parent}, and build again: muster expert build",
+    )
 
 
 def read_build(settings: Settings) -> BuildStatus | None:
     """The status of the newest build; None if there was none."""
-    try:
-        text = (settings.cache_dir / "llama.cpp" / "build.json").read_bytes()
-        return BuildStatus.model_validate_json(text)
-    except (OSError, ValidationError):
-        return None
+    return BuildStatus.from_file(settings.cache_dir / "llama.cpp" / "build.json")
 
 
 def _percent_of(status: BuildStatus | None) -> int | None:
@@ -123,11 +116,7 @@ def _percent_of(status: BuildStatus | None) -> int | None:
 def _find_finished(root: Path, sources: str, options: tuple[str, ...]) -> Path | None:
     """Find a cached build of these sources and options, for a host without a compiler."""
     for manifest in sorted(root.glob("*/manifest.json")):
-        try:
-            made = Recipe.model_validate_json(manifest.read_bytes())
-        except (OSError, ValidationError):
-            continue
-        wanted = (sources, options, platform.machine())
-        if (made.sources, made.options, made.machine) == wanted:
+        made, wanted = Recipe.from_file(manifest), (sources, options, platform.machine())
+        if made and (made.sources, made.options, made.machine) == wanted:
             return manifest.parent / "bin" / PROGRAMS[0]
     return None

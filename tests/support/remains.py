@@ -1,7 +1,6 @@
 """What a laboratory must not leave behind."""
 
 import os
-from pathlib import Path
 
 from fleet.host.processes import HOME_MARK, marked
 from fleet.settings import Settings
@@ -15,7 +14,7 @@ def leftovers(settings: Settings) -> list[object]:
     return [
         *marked(HOME_MARK, str(settings.home)),
         *namespaces_of(lab_names(settings.home)),
-        *mounts_below(Path("/proc/self/mountinfo").read_text(), settings.home),
+        *mounts_below(settings.home),
     ]
 
 

@@ -15,7 +15,6 @@ from agent_app.tools.provisioning.installation_text import (
     inspection_plan,
     inspection_text,
     install_plan,
-    is_named,
     waiting_text,
 )
 from clients.muster_api import MusterApi, chosen_machine
@@ -208,7 +207,7 @@ def settled_disk(name: str, disk: str, by: str | None, facts: Hardware | None) -
     if facts is None:
         return tried[0]
     for selector in tried:
-        found = [d for d in facts.disks if is_named(d, selector)]
+        found = [d for d in facts.disks if selector.names(d)]
         if len(found) == 1 and not found[0].unfit:
             return selector
         if found:

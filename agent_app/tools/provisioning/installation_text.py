@@ -95,7 +95,7 @@ def install_plan(
 ) -> str:
     """Return the approval preview for an installation, including the data it destroys."""
     key = "install-plan-renamed" if name else "install-plan"
-    chosen = next((d for d in facts.disks if is_named(d, selector)), None) if facts else None
+    chosen = next((d for d in facts.disks if selector.names(d)), None) if facts else None
     disk = disk_line(chosen) if chosen else Text("install-disk-unseen", selector=selector.words)
     others = [d for d in facts.disks if d is not chosen] if facts and chosen else []
     lines = [Text(key, machine=machine.name, pc=pc_line(machine), name=name)]
@@ -105,13 +105,6 @@ def install_plan(
     lines += [Text("install-disk-kept", disk=disk_line(other)) for other in others]
     lines.append(Text("install-begins", minutes=minutes))
     return "\n".join(line.to(language) for line in lines)
-
-
-def is_named(disk: Disk, selector: DiskSelector) -> bool:
-    """Whether a serial-number or by-id selector matches this disk."""
-    if selector.by == "serial":
-        return (disk.serial or "").strip() == selector.value
-    return selector.by == "id" and selector.value in disk.by_id
 
 
 def diagnosis_text(diagnosis: Diagnosis) -> str:

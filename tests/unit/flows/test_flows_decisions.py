@@ -10,6 +10,7 @@ from typing import Any, cast
 import pytest
 import yaml
 
+from catalogue.entries import operations
 from clients.prefect.failures import (
     PREVIEW,
     entries_of,
@@ -31,7 +32,7 @@ from flows.run_playbook import (
     run_with_retries,
     still_there,
 )
-from flows.runtime.deployments import RECORDED
+from flows.runtime.deployments import recorded
 from flows.runtime.failures import Work, redactor, work_of
 from flows.steps.configure import unless_lost
 from flows.steps.playbook_report import Reporter
@@ -267,7 +268,8 @@ def test_who_may_start_what_is_said_by_tags() -> None:
         "record-failure": ["internal"],
     }
     assert expected == tags
-    assert {*RECORDED, "record-failure"} == set(tags)
+    assert {*tags, *operations()} == {*recorded(), "record-failure"}
+    assert "record-failure" not in recorded()
 
 
 @pytest.mark.parametrize("is_cut", [True, False])

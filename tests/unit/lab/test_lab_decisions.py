@@ -171,10 +171,7 @@ def test_another_process_of_the_same_pid_is_not_ours() -> None:
 
 def test_only_mounts_below_the_folder_are_taken_down() -> None:
     """Inner mounts come first; a folder whose name merely begins alike is not touched."""
-    mountinfo = (
-        "1 0 0:1 / / rw - ext4 x rw\n"
-        "2 1 0:2 / /v/lab rw - tmpfs x rw\n"
-        "3 2 0:3 / /v/lab/a\\040b rw - tmpfs x rw\n"
-        "4 1 0:4 / /v/laboratory rw - tmpfs x rw\n"
-    )
-    assert mounts_below(mountinfo, Path("/v/lab")) == (Path("/v/lab/a b"), Path("/v/lab"))
+    below_dev = mounts_below(Path("/dev"))
+    assert below_dev.index(Path("/dev/pts")) < below_dev.index(Path("/dev"))
+    assert Path("/proc") not in below_dev
+    assert () == mounts_below(Path("/de"))

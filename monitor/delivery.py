@@ -1,53 +1,137 @@
 """Send notifications through Apprise. The URLs are secrets: results name only their services."""
 
+import hashlib
 import logging
+import os
 from contextlib import suppress
+from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
 from fleet.health.models import Delivery
+from fleet.health.outbox import Message
+from fleet.messages import language_of, translate
 from fleet.settings import Settings
 
 if TYPE_CHECKING:
-    from apprise import Apprise
+    from apprise import NotifyBase
 
 INVALID = "invalid URL"
+# The attributes in which Apprise's plugins list their recipients.
+_RECIPIENTS = (
+    "targets channels devices events groups phone rooms subreddits topics users "
+    "target_contacts target_groups target_phones"
+)
+# ntfy's default limit is 4,096 bytes, which is below what Apprise assumes.
+_MAX_BYTES = 4_000
+# For the markup with which Apprise puts the title into the body.
+_MARKUP_BYTES = 20
+# After Apprise's 4 s, a slow service that has accepted a message would get it again.
+_READ_SECONDS = 20.0
+
+
+@dataclass(frozen=True)
+class Target:
+    """One recipient of the URL with this `number`. `recipient` is 0 if the URL has only one."""
+
+    id: str
+    number: int
+    recipient: int
+    plugin: "NotifyBase | None" = field(repr=False)
+
+    @property
+    def service(self) -> str:
+        return _service(self.plugin)
+
+    def fits(self, message: Message) -> bool:
+        """Whether the message is within the service's limits, however it counts the title."""
+        from apprise.conversion import convert_between  # noqa: PLC0415 - see `_plugin`
+
+        if (plugin := self.plugin) is None:
+            return True
+        text = f"{message.title}\n{message.body}"
+        size = len(convert_between("text", plugin.notify_format, text).encode()) + _MARKUP_BYTES
+        has_too_many_lines = 0 < plugin.body_max_line_count <= text.count("\n")
+        return size <= min(plugin.body_maxlen, _MAX_BYTES) and not has_too_many_lines
+
+    def send(self, message: Message) -> bool:
+        """Whether the service accepted the message. Never raises."""
+        return _send(self.plugin, message)
+
+
+def language(settings: Settings) -> str:
+    """The language of notifications: `notify_language`, else this computer's."""
+    return settings.notify_language or language_of(os.environ)
+
+
+def targets(settings: Settings) -> list[Target]:
+    """One target for each recipient, because Apprise fails a whole URL if one of them fails."""
+    found = dict[str, Target]()
+    for number, url in enumerate(_urls(settings), 1):
+        plugins = _by_recipient(url)
+        for recipient, plugin in enumerate(plugins, len(plugins) > 1):
+            if plugin is not None and "rto=" not in url:
+                plugin.socket_read_timeout = _READ_SECONDS
+            # A slow hash, since the URL may contain a password that a person chose.
+            salt = f"muster-target-{recipient}".encode()
+            key = hashlib.pbkdf2_hmac("sha256", url.encode(), salt, 100_000, 8).hex()
+            found.setdefault(key, Target(key, number, recipient, plugin))
+    return list(found.values())
 
 
 def services(settings: Settings) -> tuple[str, ...]:
     """The name of each URL's service, such as ntfy."""
-    return tuple(map(_service, _targets(settings)))
-
-
-def send(settings: Settings, title: str, body: str, *, is_warning: bool = False) -> list[Delivery]:
-    """Send plain text to every URL. Failures are returned, never raised."""
-    results = []
-    kind = "warning" if is_warning else "info"
-    for number, target in enumerate(_targets(settings), 1):
-        delivered = False
-        with suppress(Exception):  # its text may quote the URL
-            delivered = bool(target.notify(body, title, notify_type=kind, body_format="text"))
-        results.append(Delivery(number=number, service=_service(target), delivered=delivered))
-    return results
+    return tuple(_service(_plugin(url)) for url in _urls(settings))
 
 
 def send_test(settings: Settings) -> list[Delivery]:
-    """Send a test message to every URL."""
-    return send(settings, "Muster: test", "Notifications from Muster reach you here.")
+    """Send a test message to every URL. Failures are returned, never raised."""
+    title, body = (translate(key, language(settings)) for key in ("notify-test", "notify-works"))
+    message = Message(title=title, body=body)
+    return [
+        Delivery(number=number, service=_service(plugin), delivered=_send(plugin, message))
+        for number, plugin in enumerate(map(_plugin, _urls(settings)), 1)
+    ]
 
 
-def _targets(settings: Settings) -> "list[Apprise]":
-    if settings.notify_urls is None:
-        return []
+def _urls(settings: Settings) -> list[str]:
+    return settings.notify_urls.get_secret_value().splitlines() if settings.notify_urls else []
+
+
+def _plugin(url: str) -> "NotifyBase | None":
     from apprise import Apprise  # noqa: PLC0415 - large, and rarely needed
 
     logging.getLogger("apprise").disabled = True  # it logs parts of URLs
-    targets = []
-    for url in settings.notify_urls.get_secret_value().splitlines():
-        targets.append(Apprise())
-        with suppress(Exception):  # an empty target is reported as an invalid URL
-            targets[-1].add(url)
-    return targets
+    with suppress(Exception):  # reported as an invalid URL
+        return Apprise.instantiate(url)
+    return None
 
 
-def _service(target: "Apprise") -> str:
-    return ", ".join(str(each.service_name) for each in target) or INVALID
+def _by_recipient(url: str) -> "list[NotifyBase | None]":
+    whole = _plugin(url)
+    # DingTalk's recipients are mentions in a single message.
+    if whole is None or len(whole) == 1 or whole.service_name == "DingTalk":
+        return [whole]
+    attributes = {name: getattr(whole, name, None) for name in _RECIPIENTS.split()}
+    lists = {name: each for name, each in attributes.items() if isinstance(each, list)}
+    parts = list["NotifyBase | None"]()
+    for name, recipients in lists.items():
+        for recipient in sorted(recipients, key=str):
+            parts.append(part := _plugin(url))
+            for other in lists:
+                setattr(part, other, [recipient] if other == name else [])
+    return parts if parts and all(part and len(part) == 1 for part in parts) else [whole]
+
+
+def _send(plugin: "NotifyBase | None", message: Message) -> bool:
+    from apprise import Apprise  # noqa: PLC0415 - see `_plugin`
+
+    kind = "warning" if message.is_warning else "info"
+    with suppress(Exception):  # its text may quote the URL
+        if plugin is not None:
+            client = Apprise([plugin])
+            return bool(client.notify(message.body, message.title, kind, body_format="text"))
+    return False
+
+
+def _service(plugin: "NotifyBase | None") -> str:
+    return INVALID if plugin is None else str(plugin.service_name)

@@ -1,86 +1,143 @@
-"""Keep alerts and their entries in TODO.md up to date, and send the messages that are due."""
+"""Keep alerts and their entries in TODO.md up to date, and queue the messages that are due."""
 
 import logging
-from collections.abc import Mapping
+import time
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
+
+from sqlalchemy.exc import SQLAlchemyError
 
 from fleet import todo
 from fleet.conditions import current
-from fleet.conditions.model import Condition
+from fleet.conditions.rules import muster
 from fleet.health import alerts
+from fleet.health.alerts import Alert
+from fleet.health.outbox import Outbox
 from fleet.host.worker_thread import WorkerThread
-from fleet.redaction import Redactor
 from fleet.registry import alerts as stored
+from fleet.registry import watches
 from fleet.registry.database import Registry
 from fleet.settings import Settings
 from monitor import delivery
+from monitor.sender import Sender
 
 logger = logging.getLogger(__name__)
 
 _EVERY_SECONDS = 10.0
-_RETRY_AFTER = timedelta(minutes=1)
+_STALE_SECONDS = 60.0
 
 
 class Notifier(WorkerThread):
-    """Sends notifications in its own thread, so slow mail does not delay health checks."""
+    """Decides what each target must learn; its `senders` deliver that.
+
+    While the registry fails, as on a full disk, it continues from memory.
+    """
 
     def __init__(self, settings: Settings, registry: Registry) -> None:
         super().__init__("notifier")
         self._settings = settings
         self._registry = registry
+        self._language = delivery.language(settings)
         self._timing = alerts.Timing(
             delay=timedelta(seconds=settings.notify_delay),
             recovery=timedelta(seconds=settings.notify_recovery_delay),
         )
-        self._failed_at: datetime | None = None
         self._started_at = datetime.now(UTC)
+        self._found = current.Snapshot(self._started_at, [], [], [])
+        self._worked_at: float | None = None
+        self._is_saved = True
+        self._alerts, self.senders = self._load()
+
+    def start(self) -> None:
+        super().start()
+        for sender in self.senders:
+            sender.start()
+
+    def stop(self) -> None:
+        super().stop()
+        for sender in self.senders:
+            sender.stop()
+
+    def is_monitoring(self) -> bool:
+        """Whether the conditions were computed lately, and none says that the monitor fails."""
+        return self._worked_at is not None and time.monotonic() - self._worked_at < _STALE_SECONDS
 
     def notify(self, now: datetime) -> None:
-        """Update the alerts once and send the notifications that are due."""
-        with self._registry.read() as session:
-            found = current.snapshot(session, self._settings, now, started_at=self._started_at)
+        """Update the alerts once and queue the notifications that are due."""
+        found, known = self._read(now)
         by_id = {each.id: each for each in found.findings}
         shown = {alerts.key_of(by_id[c.id]): c for c in found.conditions() if not c.muted_until}
-        with self._registry.write() as session:
-            known = stored.listing(session)
-            # What is muted, not due or a consequence gets no new alert, but is not resolved either.
-            tracked = shown.keys() | {each.key for each in known if each.closed_at is None}
-            present = {
-                key: finding.message("en")
-                for finding in by_id.values()
-                if (key := alerts.key_of(finding)) in tracked and finding.kind != "approval"
-            }
-            advanced = list(alerts.advance(known, present, now, self._timing))
-            stored.store(session, known, advanced)
+        # What is muted, not due or a consequence gets no new alert, but is not resolved either.
+        tracked = shown.keys() | {each.key for each in known if each.closed_at is None}
+        present = {
+            key: finding.message("en")
+            for finding in by_id.values()
+            if (key := alerts.key_of(finding)) in tracked and finding.kind != "approval"
+        }
+        advanced = list(alerts.advance(known, present, now, self._timing))
+        audible = [each for each in advanced if each.closed_at or each.key in shown]
+        due = alerts.due(audible, now, self._timing)
+        self._alerts = alerts.marked(advanced, due, has_targets=bool(self.senders))
+        if self.senders:
+            own = shown.values() if self._language == "en" else found.conditions(self._language)
+            news = alerts.news(self._alerts, due, own, by_id, self._language)
+            for sender in self.senders:
+                sender.queue(news)
+        self._save(known)
         try:
             new, staying = alerts.todo_entries(advanced, shown, now, self._timing)
             gone = todo.no_longer_found(alerts.HEALTH, staying, now)
             todo.update(self._settings.todo_file, new, gone)
         except OSError as error:
             logger.warning("cannot update TODO.md: %s", error)
-        audible = [each for each in advanced if each.closed_at or each.key in shown]
-        is_paused = self._failed_at and abs(now - self._failed_at) < _RETRY_AFTER
-        if not is_paused and (due := alerts.due(audible, now, self._timing)):
-            self._send(due, shown, now)
+        self._worked_at = None if muster.is_blind(found.findings, now) else time.monotonic()
 
-    def _send(
-        self, due: list[alerts.Alert], shown: Mapping[alerts.Key, Condition], now: datetime
-    ) -> None:
-        title, body = alerts.message(due, shown)
-        is_warning = any(alert.closed_at is None for alert in due)
-        results = delivery.send(self._settings, title, Redactor()(body), is_warning=is_warning)
-        for each in results:
-            if not each.delivered:
-                logger.warning(
-                    "notification URL %d (%s) failed; check it with `muster notify test`",
-                    each.number,
-                    each.service,
-                )
-        if any(each.delivered for each in results):
+    def _load(self) -> tuple[list[Alert], list[Sender]]:
+        targets = delivery.targets(self._settings)
+        with self._registry.read() as session:
+            known, saved = stored.listing(session), stored.outboxes(session)
+        # Earlier releases had no outboxes, and sent each alert to all targets.
+        told = {} if saved else {alerts.id_of(e.key): e.line for e in known if e.notified}
+        self._removed = saved.keys() - {each.id for each in targets}
+        return known, [
+            Sender(each, self._registry, saved.get(each.id, Outbox(told=told)), self._language)
+            for each in targets
+        ]
+
+    def _read(self, now: datetime) -> tuple[current.Snapshot, list[Alert]]:
+        """The findings and the alerts. Without the registry, only Muster's own findings are new."""
+        try:
+            with self._registry.read() as session:
+                found = current.snapshot(session, self._settings, now, started_at=self._started_at)
+                known = stored.listing(session)
+        except (SQLAlchemyError, OSError) as error:
+            logger.warning("cannot read the conditions: %s", type(error).__name__)
+            if not (watched := watches.unsaved(self._registry.engine)):
+                raise
+            own = [finding for watch in watched for finding in watch.findings]
+            findings = muster.explained([*self._found.findings, *own])
+            return replace(self._found, at=now, findings=findings), self._alerts
+        self._found = found
+        if self._is_saved:
+            return found, known
+        # The API adds and deletes approvals, so the registry says which of them exist.
+        unsaved = {each.key: each for each in self._alerts}
+        approvals = [unsaved.get(each.key, each) for each in known if each.expires_at]
+        return found, [*(each for each in self._alerts if not each.expires_at), *approvals]
+
+    def _save(self, known: list[Alert]) -> None:
+        """Store the outboxes first: an alert may be marked as notified only once it is queued."""
+        was_saved, self._is_saved = self._is_saved, False
+        if not all(sender.save() for sender in self.senders):
+            return
+        try:
             with self._registry.write() as session:
-                stored.mark_sent(session, due)
+                stored.forget_outboxes(session, self._removed)
+                stored.store(session, known if was_saved else stored.listing(session), self._alerts)
+        except SQLAlchemyError as error:
+            logger.warning("cannot store the alerts: %s", type(error).__name__)
         else:
-            self._failed_at = now
+            self._is_saved = True
 
     def _run(self) -> None:
         every = min(self._settings.health_every or _EVERY_SECONDS, _EVERY_SECONDS)

@@ -10,6 +10,7 @@ import resource
 import signal
 import socket
 import sys
+from collections.abc import Sequence
 from contextlib import ExitStack, suppress
 from types import FrameType
 
@@ -19,12 +20,15 @@ from clients.prefect.client import Prefect
 from fleet.errors import MusterError, SetupFailed
 from fleet.host.listening import listen
 from fleet.host.namespaces import open_listening_socket, parse_namespace_bind
-from fleet.registry.database import open_registry
+from fleet.host.worker_thread import WorkerThread
+from fleet.registry.database import Registry, open_registry
 from fleet.settings import Settings, load_settings
 from monitor.collector import Collector
+from monitor.heartbeat import Heartbeat
 from monitor.job_watcher import JobWatcher
 from monitor.notifier import Notifier
 from monitor.power_manager import PowerManager
+from monitor.self_watch import SelfWatch
 from netboot.app import create_app
 from netboot.boot import syslog
 from netboot.dispatch.outbox import Outbox
@@ -83,8 +87,9 @@ def run(settings: Settings) -> None:
         # before the callbacks above have closed everything.
         for signum in (signal.SIGINT, signal.SIGTERM):
             signal.signal(signum, _noted)
-        monitor = [each(settings, registry) for each in (Collector, JobWatcher, Notifier)]
-        for thread in (*monitor, outbox, reconciler, power, installer_log):
+        monitor = [each(settings, registry) for each in (Collector, JobWatcher)]
+        threads = [*monitor, outbox, reconciler, power, installer_log]
+        for thread in (*threads, *_reporters(settings, registry, threads)):
             thread.start()
             opened.callback(thread.stop)
         _tune_garbage_collection()
@@ -104,6 +109,19 @@ def main() -> int:
         logger.error("%s", error)
         return 1
     return 0
+
+
+def _reporters(
+    settings: Settings, registry: Registry, others: Sequence[WorkerThread]
+) -> list[WorkerThread]:
+    """The notifier, the heartbeat, and the watch of Muster itself, which looks at all threads."""
+    notifier = Notifier(settings, registry)
+    heartbeat = Heartbeat(settings, notifier.is_monitoring)
+    threads = [*others, notifier, *notifier.senders, heartbeat]
+    watch = SelfWatch(
+        settings, registry, threads=threads, senders=notifier.senders, heartbeat=heartbeat
+    )
+    return [notifier, heartbeat, watch]
 
 
 def _config(app: object) -> uvicorn.Config:

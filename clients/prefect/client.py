@@ -19,6 +19,7 @@ from clients.prefect.models import (
     LogLine,
     PrefectAnswer,
     RunState,
+    Worker,
 )
 from clients.prefect.schedules import Schedules
 from fleet.errors import DeadlineExceeded
@@ -38,6 +39,7 @@ class _NewState(PrefectAnswer):
 _NEW_STATE = TypeAdapter(_NewState)
 _RUNS = TypeAdapter(tuple[FlowRun, ...])
 _STATES = TypeAdapter(tuple[RunState, ...])
+_WORKERS = TypeAdapter(tuple[Worker, ...])
 _LOGS = TypeAdapter(tuple[LogLine, ...])
 _ARTIFACTS = TypeAdapter(tuple[Artifact, ...])
 
@@ -102,6 +104,13 @@ class _Runs(Schedules):
             "state": {"type": {"any_": sorted(FINAL_STATES)}},
         }
         return (yield from self._filter(wanted, in_pool=True, sort="END_TIME_DESC"))
+
+    @operation
+    def latest_worker(self) -> Steps[Worker | None]:
+        """The pool's worker with the newest heartbeat. Raises NotFound without the pool."""
+        path = f"/work_pools/{self._pool}/workers/filter"
+        found = yield from self.ask(_WORKERS, "POST", path, json={"limit": 1})
+        return found[0] if found else None
 
     @operation
     def history(self, run_id: str) -> Steps[tuple[RunState, ...]]:

@@ -57,6 +57,8 @@ def prefect_environment(settings: Settings) -> dict[str, str]:
         "PREFECT_WORKER_ENABLE_CANCELLATION": "false",
         "PREFECT_LOGGING_COLORS": "false",
         "PREFECT_WORKER_QUERY_SECONDS": _WORKER_QUERY_SECONDS,
+        # With the default of 30 s, the monitor would notice a stopped worker too late.
+        "PREFECT_WORKER_HEARTBEAT_SECONDS": "10",
     }
     if settings.prefect_auth_string is not None:
         secret = settings.prefect_auth_string.get_secret_value()

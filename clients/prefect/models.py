@@ -20,6 +20,11 @@ class PrefectAnswer(BaseModel):
     model_config = ConfigDict(frozen=True, extra="ignore")
 
 
+class Worker(PrefectAnswer):
+    last_heartbeat_time: datetime
+    heartbeat_interval_seconds: int | None = None
+
+
 class RunState(PrefectAnswer):
     """One state in a run's history. `type` is Prefect's state type, such as RUNNING."""
 

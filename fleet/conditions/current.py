@@ -10,7 +10,7 @@ from fleet import todo
 from fleet.backup import problems
 from fleet.conditions.finding import Finding
 from fleet.conditions.model import Condition, Mute, Status, conditions
-from fleet.conditions.rules import requests, silence
+from fleet.conditions.rules import muster, requests, silence
 from fleet.health.models import Watched
 from fleet.registry import alerts, health, mutes, watches
 from fleet.settings import Settings
@@ -51,7 +51,7 @@ def snapshot(
     if settings.health_every:
         valid_until = {each.name: each.valid_until for each in watched}
         findings += silence.unwatched(fleet, valid_until, started_at, now)
-    return Snapshot(now, fleet, findings, mutes.listing(session, now))
+    return Snapshot(now, fleet, muster.explained(findings), mutes.listing(session, now))
 
 
 def status(

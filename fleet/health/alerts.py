@@ -1,12 +1,14 @@
 """Decide which conditions to notify and when: delay, bundling and flap damping. Pure."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
 from fleet import todo
 from fleet.conditions.finding import Finding
 from fleet.conditions.model import Condition
+from fleet.health.outbox import News, Notice
+from fleet.redaction import Redactor
 
 HEALTH = "health"
 APPROVAL = f"{HEALTH}+approval:"
@@ -14,7 +16,6 @@ NOMAD_JOB = "nomad-job+"
 """With a job's name, the flow of the entry in TODO.md about that job's failure."""
 # A condition that came back must stay away this many times longer to count as resolved.
 _FLAP_FACTOR = 12
-_MAX_LINES = 25
 
 Key = tuple[str, str]
 """An alert's (topic, machine name); also the flow and machine of its TODO.md entry."""
@@ -24,7 +25,7 @@ Key = tuple[str, str]
 class Alert:
     """A condition, active until `closed_at`. `episodes` counts its occurrences.
 
-    `notified` means that the alert was sent, but not yet its recovery. An alert with `expires_at`
+    `notified` means that the alert was queued, but not yet its recovery. An alert with `expires_at`
     is a pending approval, which expires at that time and needs no recovery message.
     """
 
@@ -40,6 +41,10 @@ class Alert:
     @property
     def key(self) -> Key:
         return self.topic, self.machine
+
+    @property
+    def line(self) -> str:
+        return self.text if self.machine == todo.SEVERAL else f"{self.machine}: {self.text}"
 
 
 @dataclass(frozen=True)
@@ -64,6 +69,11 @@ def key_of(finding: Finding) -> Key:
     """The key of a finding's alert. A failed request keeps that of its entry."""
     own = f"{HEALTH}+{finding.kind}:{finding.subject}"
     return finding.subject if finding.kind == "todo" else own, finding.machine or todo.SEVERAL
+
+
+def id_of(key: Key) -> str:
+    """An alert's key as text, for an outbox."""
+    return " ".join(key)
 
 
 def advance(
@@ -101,21 +111,34 @@ def due(alerts: Sequence[Alert], now: datetime, timing: Timing) -> list[Alert]:
     return found
 
 
-def message(alerts: Sequence[Alert], shown: Mapping[Key, Condition]) -> tuple[str, str]:
-    """The title and body of one message about these alerts."""
-    lines = [
-        ("Resolved: " if each.closed_at else "")
-        + ("" if each.machine == todo.SEVERAL else f"{each.machine}: ")
-        + (shown[each.key].text if each.key in shown else each.text)
-        + (f" ({each.episodes} times)" if each.episodes > 1 else "")
+def marked(alerts: Sequence[Alert], sent: Sequence[Alert], *, has_targets: bool) -> list[Alert]:
+    """The alerts after the messages about `sent` were queued."""
+    changed = set(sent if has_targets else alerts)
+    return [
+        replace(each, notified=has_targets and each.closed_at is None) if each in changed else each
         for each in alerts
     ]
-    resolved = sum(each.closed_at is not None for each in alerts)
-    counts = {"to check": len(alerts) - resolved, "resolved": resolved}
-    title = ", ".join(f"{count} {what}" for what, count in counts.items() if count)
-    if len(lines) > _MAX_LINES:
-        lines[_MAX_LINES:] = [f"… and {len(lines) - _MAX_LINES} more. See: muster status"]
-    return f"Muster: {title}", "\n".join(lines)
+
+
+def news(
+    alerts: Sequence[Alert],
+    sent: Sequence[Alert],
+    conditions: Iterable[Condition],
+    findings: Mapping[str, Finding],
+    language: str,
+) -> News:
+    """What every target should know. `alerts` are marked, and `conditions` are in `language`."""
+    announced, redact = frozenset(id_of(e.key) for e in alerts if e.notified), Redactor()
+    notices = dict[str, Notice]()
+    for each in conditions:
+        finding = findings[each.id]
+        if (key := id_of(key_of(finding))) in announced and not each.muted_until:
+            summary = each.model_copy(update={"text": finding.message(language)}).line
+            notices[key] = Notice(
+                kind=each.kind, text=redact(each.line), summary=redact(summary), remedy=each.remedy
+            )
+    resolved = {id_of(each.key): each.episodes for each in sent if each.closed_at}
+    return News(open=notices, resolved=resolved, announced=announced)
 
 
 def todo_entries(

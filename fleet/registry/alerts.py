@@ -1,4 +1,4 @@
-"""Store alerts in the registry, so a restart neither repeats nor loses a notification."""
+"""Store alerts and outboxes, so a restart neither repeats nor loses a notification."""
 
 from collections.abc import Iterable
 from dataclasses import asdict
@@ -9,7 +9,8 @@ from sqlalchemy.orm import Session
 
 from fleet import todo
 from fleet.health.alerts import APPROVAL, Alert, Key
-from fleet.registry.tables import AlertRow
+from fleet.health.outbox import Outbox
+from fleet.registry.tables import AlertRow, OutboxRow
 
 
 def listing(session: Session) -> list[Alert]:
@@ -31,17 +32,31 @@ def forget(session: Session, keys: Iterable[Key]) -> None:
 
 
 def store(session: Session, before: Iterable[Alert], after: Iterable[Alert]) -> None:
-    """Write the difference between two lists of alerts."""
+    """Write the difference between two lists of alerts. One that was deleted meanwhile stays so."""
     old, new = set(before), set(after)
-    forget(session, (alert.key for alert in old - new))
-    session.add_all(AlertRow(**asdict(alert)) for alert in new - old)
+    old_keys = {alert.key for alert in old}
+    forget(session, old_keys - {alert.key for alert in new})
+    for alert in new - old:
+        if alert.key in old_keys:
+            row = update(AlertRow).filter_by(topic=alert.topic, machine=alert.machine)
+            session.execute(row.values(**asdict(alert)))
+        else:
+            session.add(AlertRow(**asdict(alert)))
 
 
-def mark_sent(session: Session, sent: Iterable[Alert]) -> None:
-    """Record that the notifications or recovery messages for these alerts were sent."""
-    for alert in sent:
-        row = update(AlertRow).filter_by(topic=alert.topic, machine=alert.machine)
-        session.execute(row.values(notified=alert.closed_at is None))
+def outboxes(session: Session) -> dict[str, Outbox]:
+    """The outboxes, by their targets' ids."""
+    rows = session.scalars(select(OutboxRow))
+    return {row.target: Outbox.model_validate(row.content) for row in rows}
+
+
+def put_outbox(session: Session, target: str, outbox: Outbox) -> None:
+    session.merge(OutboxRow(target=target, content=outbox.model_dump(mode="json")))
+
+
+def forget_outboxes(session: Session, targets: Iterable[str]) -> None:
+    for target in targets:
+        session.execute(delete(OutboxRow).filter_by(target=target))
 
 
 def open_approval(

@@ -2,13 +2,16 @@
 
 from collections.abc import Iterable
 from datetime import datetime, timedelta
+from weakref import WeakKeyDictionary
 
-from sqlalchemy import select
+from sqlalchemy import Engine, select
+from sqlalchemy.exc import SQLAlchemyError
 from sqlalchemy.orm import Session
 
 from fleet.conditions.finding import Finding
 from fleet.conditions.rule import Rule, View, apply
 from fleet.models import Frozen
+from fleet.registry.database import Registry
 from fleet.registry.tables import WatchRow
 
 
@@ -20,8 +23,31 @@ class Watch(Frozen):
     findings: tuple[Finding, ...]
 
 
+# A full disk must be reported although it cannot be recorded.
+_UNSAVED = WeakKeyDictionary[Engine, dict[str, Watch]]()
+
+
 def listing(session: Session) -> list[Watch]:
-    return [Watch.model_validate(row) for row in session.scalars(select(WatchRow))]
+    saved = map(Watch.model_validate, session.scalars(select(WatchRow)))
+    newest = {each.name: each for each in (*saved, *unsaved(session.get_bind().engine))}
+    return list(newest.values())
+
+
+def unsaved(engine: Engine) -> list[Watch]:
+    """The watches that this process could not save."""
+    return list(_UNSAVED.get(engine, {}).values())
+
+
+def save(registry: Registry, watch: Watch) -> None:
+    """Store a watch. Raises SQLAlchemyError; `listing` in this process has it even then."""
+    pending = _UNSAVED.setdefault(registry.engine, {})
+    try:
+        with registry.write() as session:
+            _put(session, watch)
+    except SQLAlchemyError:
+        pending[watch.name] = watch
+        raise
+    pending.pop(watch.name, None)
 
 
 def record(
@@ -36,7 +62,11 @@ def record(
     """Apply a watch's rules to what it has seen; store and return the findings."""
     row = session.get(WatchRow, name)
     findings = apply(rules, view, Watch.model_validate(row).findings if row else (), now)
-    stored = [each.model_dump(mode="json") for each in findings]
     until = now + timedelta(seconds=valid_for)
-    session.merge(WatchRow(name=name, valid_until=until, findings=stored))
+    _put(session, Watch(name=name, valid_until=until, findings=tuple(findings)))
     return findings
+
+
+def _put(session: Session, watch: Watch) -> None:
+    findings = [each.model_dump(mode="json") for each in watch.findings]
+    session.merge(WatchRow(name=watch.name, valid_until=watch.valid_until, findings=findings))

@@ -2,7 +2,7 @@
 
 import json
 import threading
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from datetime import UTC, datetime
 from http.server import BaseHTTPRequestHandler, HTTPServer
@@ -21,7 +21,14 @@ class Receiver(HTTPServer):
         super().__init__(("127.0.0.1", 0), _Handler)
         self.url = f"json://127.0.0.1:{self.server_port}/{URL_SECRET}"
         self.messages: list[str] = []
+        self.titles: list[str] = []
         self.status = 200
+        self.accepts: Callable[[str], bool] = lambda message: True
+
+    @property
+    def headlines(self) -> list[str]:
+        """The first line of each message, which leaves out the remedy."""
+        return [each.splitlines()[0] for each in self.messages]
 
 
 class _Handler(BaseHTTPRequestHandler):
@@ -29,8 +36,15 @@ class _Handler(BaseHTTPRequestHandler):
 
     def do_POST(self) -> None:
         body = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
-        if self.server.status == 200:
+        status = self.server.status if self.server.accepts(body["message"]) else 400
+        if status == 200:
+            self.server.titles.append(body["title"])
             self.server.messages.append(body["message"])
+        self.send_response(status)
+        self.end_headers()
+
+    def do_GET(self) -> None:
+        self.server.messages.append(self.path)
         self.send_response(self.server.status)
         self.end_headers()
 

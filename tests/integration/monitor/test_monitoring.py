@@ -50,6 +50,8 @@ class SimulatedFleet:
             with self.registry.write() as session:
                 health.record_checks(session, checks, self.settings)
             notifier.notify(self.now)
+            for sender in notifier.senders:
+                sender.deliver(self.now)
 
     def open_entries(self) -> list[bool]:
         return [entry.open for entry in todo.read(self.settings.todo_file)]
@@ -74,9 +76,9 @@ def test_one_message_for_an_outage_and_one_for_the_recovery(settings, registry, 
     fleet.run(120, down=1)
     fleet.run(120, down=1)
     fleet.run(60)
-    assert (["pc-1: offline"], [False]) == (receiver.messages, fleet.open_entries())
+    assert (["pc-1: offline"], [False]) == (receiver.headlines, fleet.open_entries())
     fleet.run(7200, step=600)
-    assert ["pc-1: offline", "Resolved: pc-1: offline"] == receiver.messages
+    assert ["pc-1: offline", "Resolved: pc-1: offline"] == receiver.headlines
     with registry.read() as session:
         assert [] == alerts.listing(session)
         timeline = events.timeline(session, fleet.machines[0].id)
@@ -100,7 +102,7 @@ def test_twenty_flaps_give_one_message(fleet, receiver, step):
         fleet.run(2 * step, step=step)
     assert (1, [False, True]) == (len(receiver.messages), fleet.open_entries())
     fleet.run(4200, step=600)
-    assert ["Resolved: pc-1: offline (20 times)"] == receiver.messages[1:]
+    assert ["Resolved: pc-1: offline (20 times)"] == receiver.headlines[1:]
     assert not any(fleet.open_entries())
 
 
@@ -123,7 +125,7 @@ def test_planned_downtime_is_silent_and_ends_with_the_wake(fleet, receiver):
 
 def test_a_failing_disk_is_reported_until_the_machine_is_retired(fleet, receiver):
     fleet.run(120, smart=[SmartDisk(device="sda", health="failing")])
-    assert ["pc-1: disk sda is failing (SMART)"] == receiver.messages
+    assert ["pc-1: disk sda is failing (SMART)"] == receiver.headlines
     with fleet.registry.write() as session:
         assert machines.get(session, "pc-1").has_failing_disk
         machines.retire(session, "pc-1", now=fleet.now)
@@ -142,7 +144,7 @@ def test_a_failed_flow_is_notified_once_over_its_retries(fleet, receiver):
         path, resolves=todo.run_succeeded(flow_run_id="r", flow="f", machine="pc-1", now=fleet.now)
     )
     fleet.run(360)
-    assert ["pc-1: apt: locked", "Resolved: pc-1: apt: locked"] == receiver.messages
+    assert ["pc-1: apt: locked", "Resolved: pc-1: apt: locked"] == receiver.headlines
 
 
 def test_a_refused_message_is_retried_and_its_url_never_logged(fleet, receiver, caplog):
@@ -151,7 +153,7 @@ def test_a_refused_message_is_retried_and_its_url_never_logged(fleet, receiver, 
     fleet.run(180, down=1)
     receiver.status = 200
     fleet.run(180, down=1)
-    assert ["pc-1: offline"] == receiver.messages
+    assert ["pc-1: offline"] == receiver.headlines
     assert "URL 1 (JSON) failed" in caplog.text
     assert URL_SECRET not in caplog.text
 
@@ -179,7 +181,7 @@ def test_the_client_reads_health_and_reports_approvals(fleet, receiver, serve_ap
     fleet.run(600, step=300)
     assert [True] == fleet.open_entries()
     fleet.run(1200, step=300)
-    assert ["Approval waiting: Reboot slow"] == receiver.messages[1:]
+    assert ["Approval waiting: Reboot slow"] == receiver.headlines[1:]
     assert [False] == fleet.open_entries()
 
 
@@ -296,7 +298,7 @@ def test_problems_with_backups_reach_todo_status_and_notifications(fleet, receiv
     assert [] == reported()
     add_old("real", "127.0.0.1")
     assert ["backup_missing"] == reported()
-    assert ["The key to your machines has no backup on a second disk"] == receiver.messages
+    assert ["The key to your machines has no backup on a second disk"] == receiver.headlines
 
     fleet.settings = Settings(**fleet.settings.model_dump() | {"backup_repository": "/mnt/usb"})
     status.update(home, saved_at=long_ago, is_on_second_disk=True, failures={"backup": "Full."})
@@ -318,7 +320,7 @@ def test_a_muted_outage_is_silent_but_not_resolved(fleet, receiver):
     fleet.run(240, down=1, step=60)
     mute(60)
     fleet.run(1200, down=1, step=60)
-    assert (["pc-1: offline"], [True]) == (receiver.messages, fleet.open_entries())
+    assert (["pc-1: offline"], [True]) == (receiver.headlines, fleet.open_entries())
 
 
 def test_requests_are_dismissed_and_outages_are_muted(fleet, receiver, serve_api, settings):

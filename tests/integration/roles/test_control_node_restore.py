@@ -156,8 +156,9 @@ def recovered(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Recovered]:
 
 
 def check_everything(node: Node, before: Before) -> None:
-    status = node.attempt("muster", "status")
-    assert (0, "Nothing needs you.") == (status.returncode, status.stdout.split("\n")[0]), status
+    status = json.loads(node.attempt("muster", "status", "--json").stdout)
+    # These tests build no boot files.
+    assert ["boot_files_missing"] == [each["kind"] for each in status["attention"]], status
     assert [(each, "ready", "online") for each in before.machines] == [
         (each["id"], each["state"], each["health"]["status"])
         for each in muster(node, "machine", "list")

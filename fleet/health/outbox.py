@@ -1,0 +1,144 @@
+"""One target's outbox: the lines that wait for it, and how they become messages. Pure."""
+
+from bisect import bisect_left
+from collections.abc import Callable, Collection, Mapping, Sequence
+
+from fleet.messages import translate
+from fleet.models import Frozen
+
+MAX_WAITING = 200
+"""A longer queue takes no new conditions. Those still open follow when there is room."""
+_MAX_BUNDLE = 25
+_FIRST_RETRY_SECONDS = 10.0
+_LAST_RETRY_SECONDS = 300.0
+_SHORTEST_PART = 20
+
+
+class Line(Frozen):
+    """Text about `opened` new conditions, or about `resolved` ones."""
+
+    text: str
+    opened: int = 0
+    resolved: int = 0
+
+
+class Notice(Frozen):
+    """An open condition in the owner's language. `summary` omits its consequences."""
+
+    kind: str
+    text: str
+    summary: str
+    remedy: str
+
+
+class Outbox(Frozen):
+    """`told` has the summary of each open alert that is waiting or delivered, by the alert's id.
+
+    `failures` counts the attempts since the last delivery.
+    """
+
+    waiting: tuple[Line, ...] = ()
+    told: Mapping[str, str] = {}
+    failures: int = 0
+
+
+class Message(Frozen):
+    title: str
+    body: str
+    is_warning: bool = False
+
+
+class News(Frozen):
+    """What every target should know, by the alerts' ids. `open` has the most urgent first.
+
+    `resolved` has each alert's number of episodes. `announced` includes those that are muted.
+    """
+
+    open: Mapping[str, Notice]
+    resolved: Mapping[str, int]
+    announced: frozenset[str]
+
+
+def updated(outbox: Outbox, news: News, language: str, *, omit: Collection[str] = ()) -> Outbox:
+    """Queue what this target does not know yet. It gets a recovery only after its alert."""
+    new = {key: e for key, e in news.open.items() if key not in outbox.told and key not in omit}
+    lines = list[Line]()
+    if len(outbox.waiting) < MAX_WAITING:
+        lines += _bundled(_opened(list(new.values())), language)
+    else:
+        overflow = Line(text=translate("notify-overflow", language))
+        lines += [overflow] if new and overflow not in outbox.waiting else []
+        new = {}
+    resolved = [
+        Line(text=translate("notify-resolved", language, text=text, episodes=episodes), resolved=1)
+        for key, episodes in news.resolved.items()
+        if (text := outbox.told.get(key))
+    ]
+    told = {key: text for key, text in outbox.told.items() if key in news.announced}
+    return outbox.model_copy(
+        update={
+            "waiting": (*outbox.waiting, *lines, *_bundled(resolved, language)),
+            "told": told | {key: each.summary for key, each in new.items()},
+        }
+    )
+
+
+def next_message(
+    waiting: Sequence[Line], fits: Callable[[Message], bool], language: str
+) -> tuple[Message, tuple[Line, ...]]:
+    """The longest message that `fits` from the start of the queue, and the lines that remain."""
+
+    def most(limit: int, build: Callable[[int], Sequence[Line]]) -> int:
+        sizes = range(1, limit + 1)
+        return bisect_left(sizes, True, key=lambda n: not fits(_message(build(n), language)))
+
+    if count := most(len(waiting), lambda n: waiting[:n]):
+        return _message(waiting[:count], language), tuple(waiting[count:])
+    first, text = waiting[0], waiting[0].text
+
+    def part(start: int, end: int | None) -> Line:
+        return first.model_copy(update={"text": text[start:end].strip()})
+
+    end = max(most(len(text), lambda n: [part(0, n)]), _SHORTEST_PART)
+    if end < len(text) and (blank := max(text.rfind(c, 0, end + 1) for c in " \n")) > end // 2:
+        end = blank
+    rest = [part(end, None)] if text[end:].strip() else []
+    return _message([part(0, end)], language), (*rest, *waiting[1:])
+
+
+def backoff(failures: int) -> float:
+    """The seconds until the next attempt."""
+    return min(_FIRST_RETRY_SECONDS * 2 ** min(failures - 1, 10), _LAST_RETRY_SECONDS)
+
+
+def _opened(notices: Sequence[Notice]) -> list[Line]:
+    """The remedy is given once for each kind."""
+    first = {each.kind: each for each in reversed(notices)}
+    return [
+        Line(text=f"{e.text}\n{e.remedy}".strip() if first[e.kind] is e else e.text, opened=1)
+        for e in notices
+    ]
+
+
+def _bundled(lines: list[Line], language: str) -> list[Line]:
+    if not (rest := lines[_MAX_BUNDLE:]):
+        return lines
+    more = Line(
+        text=translate("notify-more", language, count=len(rest)),
+        opened=sum(each.opened for each in rest),
+        resolved=sum(each.resolved for each in rest),
+    )
+    return [*lines[:_MAX_BUNDLE], more]
+
+
+def _message(lines: Sequence[Line], language: str) -> Message:
+    counts = {
+        "notify-count-open": sum(each.opened for each in lines),
+        "notify-count-resolved": sum(each.resolved for each in lines),
+    }
+    summary = ", ".join(translate(key, language, count=n) for key, n in counts.items() if n)
+    return Message(
+        title=f"Muster: {summary}" if summary else "Muster",
+        body="\n".join(each.text for each in lines),
+        is_warning=any(each.opened for each in lines),
+    )

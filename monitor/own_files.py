@@ -1,0 +1,72 @@
+"""Look at the files that Muster itself depends on: boot files, certificates, the home's disk."""
+
+import socket
+from collections.abc import Iterator, Sequence
+from datetime import datetime
+from pathlib import Path
+
+import psutil
+
+from fleet.boot import assets
+from fleet.cluster import credentials
+from fleet.conditions.rules.muster import Certificate, Files
+from fleet.errors import SetupFailed
+from fleet.health.models import Watched
+from fleet.host import control_node
+from fleet.pki import authority
+from fleet.settings import Settings
+
+
+def look(settings: Settings, fleet: Sequence[Watched]) -> Files:
+    """Raises OSError if the home cannot be read."""
+    usage, home = psutil.disk_usage(str(settings.home)), settings.home.resolve()
+    name = socket.gethostname() if control_node.addresses() else None
+    return Files(
+        is_control_node=name is not None,
+        machine=next((each.name for each in fleet if each.name == name), ""),
+        mount=str(next(each for each in (home, *home.parents) if each.is_mount())),
+        used_percent=usage.percent,
+        free_bytes=usage.free,
+        missing_boot_files=_missing_boot_files(settings),
+        certificates=tuple(_certificates(settings, fleet)),
+    )
+
+
+def _missing_boot_files(settings: Settings) -> tuple[str, ...]:
+    """Compares sizes only; `muster doctor` also compares checksums."""
+    live = assets.live_dir(settings)
+    is_served = settings.dnsmasq_log_path or settings.nginx_log_path
+    if not (is_served or live.is_symlink() or assets.list_versions(settings)):
+        return ()  # network boot is not set up
+    try:
+        manifest = assets.live_manifest(settings)
+    except assets.AssetsUnusable:
+        manifest = None
+    sizes = {name: each.size for name, each in manifest.files.items()} if manifest else {}
+    return tuple(
+        name
+        for name in assets.BOOT_FILES
+        if not (live / name).is_file() or (live / name).stat().st_size != sizes.get(name)
+    )
+
+
+def _certificates(settings: Settings, fleet: Sequence[Watched]) -> Iterator[Certificate]:
+    own, cluster = authority.authority_of(settings), credentials.folder_of(settings)
+    paths = {("cluster-ca", ""): authority.Authority(cluster).certificate}
+    if any(url.startswith("https:") for url in (settings.api_url, settings.agent_page_url)):
+        paths |= {("ca", ""): own.certificate, ("https", ""): own.server_certificate}
+    if settings.agent and authority.phone_host(settings):
+        paths |= {("ca", ""): own.certificate, ("agent", ""): own.folder / "agent.crt"}
+    # The certificate of a machine that is off on purpose is renewed when it is back.
+    running = (each for each in fleet if each.health.status != "off")
+    paths |= {("member", each.name): cluster / each.id / "node.crt" for each in running}
+    for (role, machine), path in paths.items():
+        if path.exists():
+            yield Certificate(role, machine, _expiry(path))
+
+
+def _expiry(path: Path) -> datetime | None:
+    try:
+        return authority.read_facts(path).ends
+    except SetupFailed:
+        return None

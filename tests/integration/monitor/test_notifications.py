@@ -1,0 +1,313 @@
+"""Outboxes and the watch of Muster itself, with a real registry and webhooks on loopback."""
+
+import json
+import threading
+from contextlib import ExitStack, closing
+from datetime import UTC, datetime, timedelta
+from urllib.parse import parse_qs
+
+import httpx
+import pytest
+import requests
+from sqlalchemy import event
+
+from clients.prefect.client import Prefect
+from fleet.conditions import current
+from fleet.conditions.finding import Finding
+from fleet.health import outbox
+from fleet.health.alerts import Alert
+from fleet.host.worker_thread import WorkerThread
+from fleet.pki import authority
+from fleet.registry import alerts, watches
+from fleet.settings import Settings
+from monitor.heartbeat import Heartbeat
+from monitor.notifier import Notifier
+from monitor.self_watch import SelfWatch
+from tests.conftest import free_port
+from tests.support.health import URL_SECRET, receiving
+
+TELEGRAM = f"tgram://123456789:{'t' * 35}/1001"
+PUSHOVER = f"pover://{'u' * 30}@{'t' * 30}"
+
+
+class Monitor:
+    """The notifier and the watch of Muster itself on a simulated clock. Prefect never starts."""
+
+    def __init__(self, home, registry, stack):
+        self.home, self.registry, self.stack = home, registry, stack
+        self.now = datetime.now(UTC)
+        self.http = stack.enter_context(httpx.Client())
+
+    def restart(self, *urls, threads=(), **more):
+        quick = {"notify_delay": 0, "notify_recovery_delay": 0, "disk_full_percent": 100}
+        self.settings = Settings(
+            home=self.home, notify_urls=urls, prefect_port=free_port(), **quick, **more
+        )
+        self.prefect = self.stack.enter_context(closing(Prefect(self.settings)))
+        self.notifier = Notifier(self.settings, self.registry)
+        self.heartbeat = Heartbeat(self.settings, self.notifier.is_monitoring)
+        self.watch = SelfWatch(
+            self.settings,
+            self.registry,
+            threads=threads,
+            senders=self.notifier.senders,
+            heartbeat=self.heartbeat,
+        )
+
+    def find(self, *reasons):
+        """Make these the only problems, each on a machine of its name's first word."""
+        findings = tuple(
+            Finding(kind="backup_failed", machine=each.split()[0], values={"reason": each})
+            for each in reasons
+        )
+        until = self.now + timedelta(days=9)
+        watches.save(self.registry, watches.Watch(name="t", valid_until=until, findings=findings))
+
+    def run(self, rounds=1, step=300):
+        for _ in range(rounds):
+            self.now += timedelta(seconds=step)
+            self.watch.look(self.prefect, self.http, self.now)
+            self.notifier.notify(self.now)
+            for sender in self.notifier.senders:
+                sender.deliver(self.now)
+
+    def status(self):
+        with self.registry.read() as session:
+            found = current.snapshot(session, self.settings, self.now, started_at=self.now)
+        return [each.kind for each in found.conditions()]
+
+
+@pytest.fixture
+def stack():
+    with ExitStack() as opened:
+        yield opened
+
+
+@pytest.fixture
+def monitor(settings, make_registry, stack):
+    return Monitor(settings.home, make_registry(settings.registry_url), stack)
+
+
+@pytest.fixture
+def good(stack):
+    return stack.enter_context(receiving())
+
+
+@pytest.fixture
+def bad(stack):
+    return stack.enter_context(receiving())
+
+
+@pytest.fixture
+def fake_service(monkeypatch):
+    """Answers Apprise's requests in place of Telegram and Pushover: `accepts(fields)` decides."""
+
+    def serve(accepts):
+        accepted = []
+
+        def send(_, request, **__):
+            body = request.body
+            fields = json.loads(body) if body[0] == "{" else parse_qs(body)
+            answer = requests.Response()
+            answer.status_code, answer._content = 200 if accepts(fields) else 400, b"{}"
+            accepted.extend([fields] if answer.ok else [])
+            return answer
+
+        monkeypatch.setattr(requests.Session, "send", send)
+        monkeypatch.setattr("apprise.URLBase.throttle", lambda *_, **__: None)
+        return accepted
+
+    return serve
+
+
+def failed(name):
+    return f"{name}: The last backup failed: {name}"
+
+
+def test_a_target_that_was_down_catches_up_in_order_after_a_restart(monitor, good, bad):
+    bad.status = 500
+    monitor.restart(good.url, bad.url)
+    monitor.find("a")
+    monitor.run(3)
+    monitor.find()
+    monitor.run(3)
+    assert ["notification_failing"] == monitor.status()
+    bad.status = 200
+    monitor.restart(bad.url, good.url)
+    monitor.run(3)
+    remedy = "Fix the cause, then run: muster backup now"
+    assert [f"{failed('a')}\n{remedy}\nResolved: {failed('a')}"] == bad.messages
+    down = "Notifications cannot be delivered to URL 2 (JSON)"
+    assert [failed("a"), down, f"Resolved: {failed('a')}", f"Resolved: {down}"] == good.headlines
+    assert [] == monitor.status()
+    assert not any(URL_SECRET.encode() in e.read_bytes() for e in monitor.home.rglob("*.*"))
+
+
+def test_retries_back_off(monitor, bad):
+    attempts = []
+    bad.accepts = lambda message: attempts.append(monitor.now) if "backup" in message else None
+    monitor.restart(bad.url)
+    monitor.find("a")
+    monitor.run(16, step=10)
+    assert [0, 10, 30, 70, 150] == [(each - attempts[0]).seconds for each in attempts]
+
+
+def test_a_later_target_learns_what_is_open_in_the_owners_language(monitor, good, bad):
+    monitor.restart(good.url)
+    monitor.find("a", "b")
+    monitor.run()
+    monitor.find("b")
+    monitor.restart(good.url, bad.url, notify_language="de")
+    monitor.run()
+    monitor.find()
+    monitor.run()
+    assert ["Muster: 1 zu prüfen", "Muster: 1 behoben"] == bad.titles
+    assert f"Behoben: {bad.headlines[0]}" == bad.messages[1]
+    assert "backup failed" not in "".join(bad.messages)
+    assert 1 == sum("to check" in each or "zu prüfen" in each for each in good.titles)
+    assert "The last backup failed: b" in monitor.settings.todo_file.read_text()
+
+
+def test_an_update_repeats_nothing(monitor, good):
+    with monitor.registry.write() as session:
+        sent = Alert("health+backup_failed:", "a", "old text", monitor.now, notified=True)
+        alerts.store(session, [], [sent])
+    monitor.restart(good.url)
+    monitor.find("a")
+    monitor.run()
+    monitor.find()
+    monitor.run()
+    assert ["Resolved: a: old text"] == good.messages
+
+
+def test_a_rejected_message_does_not_block_the_next(monitor, bad):
+    bad.accepts = lambda message: "spam" not in message
+    monitor.restart(bad.url)
+    monitor.find("a", "spam", "c")
+    monitor.run(6)
+    rejected = "This service did not accept a notification. See: muster status"
+    assert ([rejected, failed("a"), failed("c")], ["backup_failed"] * 3) == (
+        bad.headlines,
+        monitor.status(),
+    )
+
+
+def test_a_full_queue_loses_no_open_condition(monitor, bad, monkeypatch):
+    monkeypatch.setattr(outbox, "MAX_WAITING", 2)
+    bad.status = 500
+    monitor.restart(bad.url)
+    for name in "abcdef":
+        monitor.find(name)
+        monitor.run()
+    bad.status = 200
+    monitor.run(2)
+    assert "Too many messages were waiting" in bad.messages[0]
+    assert (failed("f"), False) == (bad.headlines[1], failed("d") in "".join(bad.messages))
+
+
+def test_parts_fit_the_limit_and_a_failed_part_repeats_no_other(monitor, fake_service):
+    answers = iter([True, False])
+    sent = fake_service(lambda fields: len(fields["message"][0]) <= 1024 and next(answers, True))
+    monitor.restart(PUSHOVER)
+    words = [[f"w{n}x{word}y" for word in range(300 if n == 3 else 30)] for n in range(10)]
+    monitor.find(*(" ".join([f"pc{n}", *each]) for n, each in enumerate(words)))
+    monitor.run(2)
+    received = " ".join(each["message"][0] for each in sent).split()
+    assert [w for each in words for w in each] == [w for w in received if w.endswith("y")]
+
+
+def test_a_recipient_that_fails_does_not_flood_the_other(monitor, fake_service):
+    sent = fake_service(lambda fields: fields["chat_id"] == 1001)
+    monitor.restart(f"{TELEGRAM}/1002")
+    monitor.find("a")
+    monitor.run(6)
+    first, second = (each["text"] for each in sent)
+    assert (True, True) == (failed("a") in first, "recipient 2 of URL 1 (Telegram)" in second)
+
+
+def test_a_hanging_target_delays_no_other(monitor, good, bad, stack):
+    released, arrived = threading.Event(), threading.Event()
+    bad.accepts, good.accepts = lambda _: released.wait(60), lambda _: arrived.set() or True
+    monitor.restart(bad.url, good.url, health_every=0.1)
+    monitor.find("a")
+    monitor.notifier.start()
+    stack.callback(monitor.notifier.stop)
+    stack.callback(released.set)
+    assert (True, []) == (arrived.wait(15), bad.messages)
+
+
+@pytest.mark.parametrize("broken", ["PRAGMA query_only=ON", "no such statement"])
+def test_a_failing_registry_is_notified_once(monitor, good, broken):
+    """First it cannot be written, as on a full disk; then it cannot be read either."""
+
+    def fail(connection):
+        connection.exec_driver_sql(broken)
+
+    monitor.restart(good.url, heartbeat_url=f"http://127.0.0.1:{good.server_port}/ping")
+    monitor.find("a")
+    monitor.run()
+    event.listen(monitor.registry.engine, "engine_connect", fail)
+    monitor.run(4)
+    monitor.heartbeat.beat()
+    text = "Muster's registry cannot be written: the machines are not watched"
+    assert [failed("a"), text] == good.headlines
+    event.remove(monitor.registry.engine, "engine_connect", fail)
+    monitor.registry.engine.dispose()
+    monitor.run(3)
+    monitor.heartbeat.beat()
+    assert [failed("a"), text, f"Resolved: {text}", "/ping"] == good.headlines
+
+
+def test_a_failing_heartbeat_is_a_condition(monitor, bad, caplog):
+    monitor.restart(heartbeat_url=f"http://127.0.0.1:{bad.server_port}/{URL_SECRET}")
+    monitor.run()
+    seen = []
+    for bad.status in (404, 404, 200):
+        pause = monitor.heartbeat.beat()
+        monitor.run()
+        seen.append((pause, monitor.status()))
+    assert [(5, []), (20, ["heartbeat_failing"]), (60, [])] == seen
+    assert URL_SECRET not in caplog.text + monitor.settings.todo_file.read_text()
+
+
+def test_a_hanging_thread_is_a_condition_and_stops_the_heartbeat(monitor, stack, monkeypatch):
+    entered, released = threading.Event(), threading.Event()
+
+    class Hanging(WorkerThread):
+        def _run(self):
+            while not self._stopping.is_set():
+                entered.set()
+                released.wait(60)
+
+    monkeypatch.setattr("monitor.self_watch._HANG_SECONDS", 0)
+    monitor.restart(threads=[thread := Hanging("power")])
+    thread.start()
+    stack.callback(thread.stop)
+    stack.callback(released.set)
+    entered.wait(60)
+    monitor.run()
+    assert (["thread_stopped"], False) == (monitor.status(), monitor.notifier.is_monitoring())
+
+
+def test_boot_files_and_certificates(monitor):
+    monitor.restart(public_url="https://127.0.0.1", dnsmasq_log_path=monitor.home / "log")
+    own = authority.authority_of(monitor.settings)
+    authority.ensure(own, ["127.0.0.1"], monitor.now - timedelta(days=380))
+    monitor.run()
+    assert ["boot_files_missing", "certificate_expiring"] == monitor.status()
+    authority.ensure(own, ["127.0.0.1"], monitor.now)
+    monitor.run()
+    assert ["boot_files_missing"] == monitor.status()
+
+
+def test_a_stopped_prefect_is_one_item_with_its_worker_and_unit(monitor, monkeypatch):
+    monitor.restart()
+    monitor.run(2)
+    assert [] == monitor.status(), "it may still be starting"
+    monkeypatch.setattr("monitor.progress.PATIENCE_SECONDS", 0)
+    monitor.run(2, step=30)
+    unit = Finding(kind="unit_failed", machine="control", subject="muster-prefect.service")
+    watches.save(
+        monitor.registry, watches.Watch(name="t", valid_until=monitor.now, findings=(unit,))
+    )
+    assert ["prefect_down"] == monitor.status()

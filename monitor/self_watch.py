@@ -37,7 +37,9 @@ _HANG_SECONDS = 300.0
 _ANSWERS = Program("answers")
 
 
-class _ImpatientPrefect(Prefect):
+class _Probe(Prefect):
+    """A client with a short timeout and no retries."""
+
     pauses = ()
     timeout = _TIMEOUT_SECONDS
 
@@ -57,8 +59,8 @@ class SelfWatch(WorkerThread):
         super().__init__("self-watch", stop_timeout=2.0)
         self._settings, self._registry = settings, registry
         self._threads, self._senders, self._heartbeat = threads, senders, heartbeat
-        self._prefect = Progress(settings, "prefect", "server")
-        self._worker = Progress(settings, "worker", "start")
+        self._prefect = Progress(settings, "prefect server")
+        self._worker = Progress(settings, "worker start", "flows.runtime.register")
         self._agent = Progress(settings, "agent_app.app")
         # `up` and systemd's units set the mark. An API that was started alone has no agent.
         self._expects_agent = settings.agent and processes.HOME_MARK in os.environ
@@ -103,6 +105,7 @@ class SelfWatch(WorkerThread):
         except NotFound:  # the pool has not been created yet
             worker = None
         except MusterError as error:
+            self._worker.postpone()
             return _silent(self._prefect, error.detail), Program("unknown")
         self._prefect.answered()
         if worker is None:
@@ -134,7 +137,7 @@ class SelfWatch(WorkerThread):
 
     def _run(self) -> None:
         http = httpx.Client(timeout=_TIMEOUT_SECONDS, trust_env=False)
-        with http, closing(_ImpatientPrefect(self._settings)) as prefect:
+        with http, closing(_Probe(self._settings)) as prefect:
             while not self._stopping.is_set():
                 try:
                     self.look(prefect, http, datetime.now(UTC))

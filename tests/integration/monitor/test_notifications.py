@@ -304,7 +304,7 @@ def test_a_stopped_prefect_is_one_item_with_its_worker_and_unit(monitor, monkeyp
     monitor.restart()
     monitor.run(2)
     assert [] == monitor.status(), "it may still be starting"
-    monkeypatch.setattr("monitor.progress.PATIENCE_SECONDS", 0)
+    monkeypatch.setattr("monitor.progress.GRACE_SECONDS", 0)
     monitor.run(2, step=30)
     unit = Finding(kind="unit_failed", machine="control", subject="muster-prefect.service")
     watches.save(

@@ -1,0 +1,94 @@
+"""The rules for Muster itself, and the settings of notifications."""
+
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
+
+import pytest
+
+from fleet.conditions.finding import Finding
+from fleet.conditions.model import conditions
+from fleet.conditions.rule import apply
+from fleet.conditions.rules.muster import RULES, Certificate, Files, Own, Program, explained
+from fleet.errors import SetupFailed
+from fleet.settings import Settings, load_settings
+
+NOW = datetime(2026, 12, 1, 12, tzinfo=UTC)
+UP, DOWN, BUSY = Program("answers"), Program("silent"), Program("unknown")
+FILES = Files(False, "", "/var", 50, 10**9, (), ())
+FULL = replace(FILES, used_percent=100, free_bytes=0)
+
+
+def items(*views, others=(), language="en"):
+    """The conditions after each view; the views are 30 s apart."""
+    well, found, shown = Own(NOW, Settings(), UP, UP, UP, (), (), "", "", FILES), [], []
+    for number, changes in enumerate(views):
+        now = NOW + timedelta(seconds=30 * number)
+        found = apply(RULES, replace(well, now=now, **changes), found, now)
+        shown.append(conditions(explained([*found, *others]), [], now, language))
+    return shown
+
+
+@pytest.mark.parametrize(
+    ("states", "expected"),
+    [
+        ([DOWN, BUSY, BUSY, UP], [0, 0, 0, 0]),
+        ([DOWN, DOWN, BUSY, UP], [0, 1, 1, 0]),
+    ],
+    ids=["a quick restart is silent", "only an answer ends it"],
+)
+@pytest.mark.parametrize("program", ["prefect", "worker", "agent"])
+def test_a_program_that_stops(program, states, expected):
+    assert expected == [len(each) for each in items(*({program: state} for state in states))]
+
+
+def test_the_worker_gets_time_to_return_after_prefect():
+    down = {"prefect": DOWN, "worker": BUSY}
+    shown = items(down, down, {"worker": DOWN}, {})
+    text = "Prefect does not answer, so no operation, backup or schedule can start"
+    assert [[], [text], [], []] == [[each.text for each in found] for found in shown]
+
+
+@pytest.mark.parametrize(
+    ("files", "expected"),
+    [
+        (FULL, ["home_disk_full"]),
+        (replace(FULL, machine="control"), []),
+        (replace(FILES, used_percent=95, free_bytes=10**11), []),
+    ],
+    ids=["full", "the machine's own rule reports it", "a large disk"],
+)
+def test_the_homes_disk(files, expected):
+    assert expected == [each.id for each in items({"files": files})[0]]
+
+
+@pytest.mark.parametrize("machine", ["", "control"])
+def test_a_full_disk_is_one_item_with_all_that_it_stops(machine):
+    view = {"files": replace(FULL, machine=machine), "registry_error": "full", "prefect": DOWN}
+    others = [Finding(kind="unknown", values={"count": 3})]
+    others += [Finding(kind="disk_full", machine=machine, subject="/var")] if machine else []
+    (only,) = items(view, view, others=others)[1]
+    assert only.text.startswith("Muster's own disk (/var) is full")
+
+
+def test_the_members_certificates_are_one_item_until_they_are_renewed():
+    def view(*expiries):
+        found = tuple(Certificate("member", f"pc-{n}", each) for n, each in enumerate(expiries))
+        return {"files": replace(FILES, certificates=found)}
+
+    soon, late = NOW + timedelta(days=9), NOW + timedelta(days=45)
+    shown = items(view(soon, soon, late), view(None, None, late), view(late, late), language="de")
+    line = "pc-0: das Cluster-Zertifikat läuft am 2026-12-10 ab (auch auf pc-1)"
+    assert [[line], [line], []] == [[each.line for each in found] for found in shown]
+
+
+def test_a_locale_names_a_language():
+    assert "de" == Settings(notify_language="de_DE.UTF-8").notify_language
+
+
+@pytest.mark.parametrize(
+    "wrong", [{"notify_language": "made-up"}, {"heartbeat_url": "example.org/made-up"}]
+)
+def test_a_wrong_setting_is_refused_without_its_value(wrong):
+    with pytest.raises(SetupFailed, match="must be") as raised:
+        load_settings(**wrong)
+    assert "made-up" not in str(raised.value)

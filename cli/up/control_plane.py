@@ -150,7 +150,8 @@ def stop(settings: Settings, running: Supervisor | None, *, grace: float) -> Non
     if running is not None:
         running.shut_down(timeout=grace)
     home = str(settings.home)
-    processes.end(processes.marked(processes.HOME_MARK, home), grace=min(grace, 5.0))
+    masters = processes.with_argument(f"ssh: {home}/run/")  # their title overwrites the mark
+    processes.end(masters + processes.marked(processes.HOME_MARK, home), grace=min(grace, 5.0))
     left = processes.marked(processes.HOME_MARK, home)
     if left:
         raise DeadlineExceeded(

@@ -5,14 +5,17 @@ A failed connection raises Unreachable, HostKeysChanged, or VerificationFailed (
 
 import asyncio
 import contextlib
+import hashlib
 import math
 import os
 import re
 import shlex
+import socket
 from enum import StrEnum
 
 from fleet.errors import MusterError, SetupFailed
 from fleet.host.children import Ended, PipeReader, Stop, run_child
+from fleet.host.processes import PREFECT_RUN_MARK
 from fleet.host.ssh_logins import login
 from fleet.host.ssh_options import SSH_FAILED, connection_error, ssh_command, unreachable
 from fleet.models import Machine
@@ -24,6 +27,9 @@ _BACKUP_LIMIT = 2**28
 _ROOT_SECONDS = 600
 _LOG_LIMIT = 262_144
 _LOG_SECONDS = 2.0
+_MASTER = ("-o", "ControlMaster=auto", "-o", "ControlPersist=60", "-o", "LogLevel=INFO")
+# A socket's path has at most 107 bytes, ssh needs 17 of them, and it expands `%` and `$`.
+_SOCKET = re.compile(r"[\w/.-]{1,90}", re.ASCII)
 # So much later than we do, the machine gives up by itself, should it not hear that we did.
 _REMOTE_SPARE_SECONDS = 5
 # The command takes the place of this shell, whose process group sshd made for it alone. Beside it
@@ -37,7 +43,8 @@ _REMOTE_SCRIPT = (
 )
 # ssh's log says so when the machine told how the command ended.
 _TOLD = re.compile(r"client_input_channel_req: channel \d+ rtype exit-(status|signal)")
-# Nothing but this one command goes over the connection, and nobody's agent or terminal with it.
+_MULTIPLEXED = "debug1: mux_client_request_session: master session id"
+# Nothing but commands goes over the connection, and nobody's agent or terminal with them.
 _CLOSED = (
     "ClearAllForwardings=yes",
     "ForwardAgent=no",
@@ -70,15 +77,16 @@ class CommandInterrupted(MusterError):
 
 async def query(settings: Settings, machine: Machine, command: str) -> Ended:
     """Run one of Muster's own quick shell commands. A timeout counts as Unreachable."""
-    seconds = settings.connect_timeout + _SPARE_SECONDS
-    return await _run(settings, machine, command, b"", seconds, _QUERY_LIMIT)
+    ssh = await asyncio.to_thread(ssh_command, settings, machine)
+    return await _run(machine, [*ssh, command], b"", settings.connect_timeout + _SPARE_SECONDS)
 
 
 async def run(settings: Settings, machine: Machine, command: str, given: bytes = b"") -> bytes:
     """Run one of Muster's own shell commands as root, with `given` as stdin; return its stdout."""
     user = (await asyncio.to_thread(login, settings, machine)).user
     as_root = command if user == "root" else f"sudo --non-interactive {command}"
-    ended = await _run(settings, machine, as_root, given, _ROOT_SECONDS, _BACKUP_LIMIT)
+    ssh = await asyncio.to_thread(ssh_command, settings, machine)
+    ended = await _run(machine, [*ssh, as_root], given, _ROOT_SECONDS, _BACKUP_LIMIT)
     if ended.exit_code or ended.cut:
         cause = "its output is too large" if ended.cut else error_output(ended.stderr)[-400:]
         raise SetupFailed(f"`{command}` failed on {machine.name}: {cause}")
@@ -86,10 +94,9 @@ async def run(settings: Settings, machine: Machine, command: str, given: bytes =
 
 
 async def _run(
-    settings: Settings, machine: Machine, command: str, stdin: bytes, seconds: float, limit: int
+    machine: Machine, ssh: list[str], stdin: bytes, seconds: float, limit: int = _QUERY_LIMIT
 ) -> Ended:
-    ssh = await asyncio.to_thread(ssh_command, settings, machine)
-    ended = await _launch([*ssh, command], stdin, seconds, limit)
+    ended = await _launch(ssh, stdin, seconds, limit)
     if ended.stopped:
         raise unreachable(
             machine, "it took too long" if ended.stopped is Stop.TIME else ended.stopped
@@ -100,10 +107,18 @@ async def _run(
 
 
 async def run_bounded(
-    settings: Settings, machine: Machine, argv: list[str], *, seconds: float, limit: int
+    settings: Settings,
+    machine: Machine,
+    argv: list[str],
+    *,
+    seconds: float,
+    limit: int,
+    persist: bool = False,
 ) -> Ended:
     """Run any command, and keep `limit` bytes of each stream. When this call ends, the command's
     process group is killed on the machine. Raises CommandInterrupted (timeout, connection lost).
+
+    It uses the machine's master connection, if there is one. `persist` opens one.
     """
     # ssh closes what it inherits, but opens its log by name: here, our end of a pipe.
     receiving, sending = os.pipe()
@@ -115,14 +130,37 @@ async def run_bounded(
             command = await asyncio.to_thread(
                 make_command, settings, machine, argv, log=log, seconds=seconds
             )
+            master = await _master(settings, machine, command, persist=persist)
+            command[1:1] = ["-S", master]
             ended = await _launch(command, None, seconds, limit)
             mine.close()
             with contextlib.suppress(TimeoutError):
                 await asyncio.wait_for(reader.closed.wait(), _LOG_SECONDS)
         finally:
             reader.stop()
-    _raise_for_connection(machine, ended, error_output(bytes(reader.heard.kept)))
+    _raise_for_connection(machine, ended, error_output(bytes(reader.heard.kept)), master)
     return ended
+
+
+async def _master(settings: Settings, machine: Machine, ssh: list[str], *, persist: bool) -> str:
+    """The socket of the master connection for a command line of `make_command`, or "none"."""
+    options, destination = ssh[1:-5], ssh[-3:-1]
+    digest = hashlib.sha256(repr((options, destination, machine.ssh_host_keys)).encode())
+    path = settings.home / "run" / f"ssh-{digest.hexdigest()[:16]}"
+    if not _SOCKET.fullmatch(str(path)):
+        return "none"
+    if persist and not _listens(str(path)):
+        path.parent.mkdir(0o700, exist_ok=True)
+        # Without this run's mark: if the run is cancelled, the next may be using the connection.
+        master = ["env", "-u", PREFECT_RUN_MARK, "ssh", "-S", str(path), *_MASTER, *options]
+        master += [*destination, "true"]
+        await _run(machine, master, b"", settings.connect_timeout + _SPARE_SECONDS)
+    return str(path) if _listens(str(path)) else "none"
+
+
+def _listens(path: str) -> bool:
+    with socket.socket(socket.AF_UNIX) as probe:
+        return probe.connect_ex(path) == 0
 
 
 async def _launch(ssh: list[str], stdin: bytes | None, seconds: float, limit: int) -> Ended:
@@ -155,29 +193,32 @@ def make_command(
     return [*options, *closed, "-E", log, dashes, address, remote]
 
 
-def judge_connection(exit_code: int, said: str) -> Reached:
+def judge_connection(exit_code: int, said: str, *, has_master: bool = False) -> Reached:
     """Determine the stage that a connection reached, from ssh's exit code and log. Pure.
 
-    ssh exits with 255 if it got no exit status, and with a negative code if we killed it.
+    ssh exits with 255 if it got no exit status, and with a negative code if we killed it. Through a
+    master connection it does not log the status: the command has ended if the master is still up.
     """
     if 0 <= exit_code != SSH_FAILED:
         return Reached.COMMAND
     lines = said.splitlines()
     if any(line.startswith("debug1: ") and _TOLD.search(line) for line in lines):
         return Reached.COMMAND
+    if any(line.startswith(_MULTIPLEXED) for line in lines):
+        return Reached.COMMAND if has_master else Reached.LOST
     if any(line.startswith("Authenticated to ") for line in lines):
         return Reached.LOST
     return Reached.NOT
 
 
-def _raise_for_connection(machine: Machine, ended: Ended, said: str) -> None:
+def _raise_for_connection(machine: Machine, ended: Ended, said: str, master: str) -> None:
     if ended.stopped is not None:
         raise CommandInterrupted(
             f"The command on {machine.name} was stopped after {ended.seconds:.0f} s: "
             f"{ended.stopped.value}.",
             remedy="It was killed on the machine too. Allow more time, or ask for less output.",
         )
-    reached = judge_connection(ended.exit_code, said)
+    reached = judge_connection(ended.exit_code, said, has_master=_listens(master))
     if reached is Reached.NOT:
         words = [line for line in said.splitlines() if not line.startswith("debug")]
         raise connection_error(machine, "\n".join(words))

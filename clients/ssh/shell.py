@@ -5,6 +5,7 @@ The catalogue imports this module, so its slow imports wait for the first comman
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from functools import partial
 from typing import TYPE_CHECKING
 
 from fleet.errors import ConfigurationFailed
@@ -36,12 +37,15 @@ class CommandResult:
 class Shell:
     """Runs commands over SSH. Raises SSH errors such as Unreachable and CommandInterrupted.
 
-    In a preview somebody is waiting, so a machine that is known to be down is not tried.
+    In a preview somebody is waiting, so a machine that is known to be down is not tried. With
+    `persist`, the connection stays open for later commands, until it has been idle for a minute.
+    Only flows ask for that: a connection ends with the service that opened it.
     """
 
     settings: "Settings"
     machine: "Machine"
     is_preview: bool = False
+    persist: bool = False
 
     @property
     def user(self) -> str:
@@ -71,9 +75,8 @@ class Shell:
             raise unreachable(self.machine, f"it is {self.machine.health.status}")
         if as_root and self.user != "root":
             argv = ["sudo", "--non-interactive", *argv]
-        ended = asyncio.run(
-            run_bounded(self.settings, self.machine, list(argv), seconds=seconds, limit=limit)
-        )
+        run = partial(run_bounded, self.settings, self.machine, persist=self.persist)
+        ended = asyncio.run(run(list(argv), seconds=seconds, limit=limit))
         return CommandResult(
             exit_code=ended.exit_code,
             stdout=error_output(ended.stdout.expandtabs()),

@@ -6,6 +6,7 @@ method of `Async` clients.
 """
 
 import asyncio
+import ssl
 import time
 from collections.abc import Callable, Coroutine, Generator
 from functools import partial
@@ -40,6 +41,8 @@ class Client:
 
     def __init__(self, url: str, **more: Any) -> None:
         # Ignore proxies from the environment: they would see credentials and data.
+        if url.startswith("http:"):  # loading the trusted certificates takes 40 ms
+            more.setdefault("verify", ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT))
         self.http = self.kind(base_url=url, trust_env=False, **more)
 
     def ask(self, into: TypeAdapter[T], method: str, path: str, **more: Any) -> Steps[T]:

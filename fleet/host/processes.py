@@ -8,7 +8,7 @@ import os
 import signal
 import subprocess
 import time
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from contextlib import suppress
 
 import psutil
@@ -25,17 +25,13 @@ _POLL_SECONDS = 0.02
 
 def marked(name: str, value: str) -> list[psutil.Process]:
     """The live processes with `name=value` in their environment, except this one."""
-    return [p for p, environment in _environments() if environment.get(name) == value]
+    return [process for process, found in _values(name) if found == value]
 
 
 def marked_with_machine(*machine_ids: str) -> list[psutil.Process]:
     """The live processes that work on one of these machines."""
     wanted = set(machine_ids)
-    return [
-        process
-        for process, environment in _environments()
-        if not wanted.isdisjoint(environment.get(MACHINE_MARK, "").split(","))
-    ]
+    return [p for p, found in _values(MACHINE_MARK) if not wanted.isdisjoint(found.split(","))]
 
 
 def with_argument(start: str) -> list[psutil.Process]:
@@ -102,8 +98,11 @@ def _commands() -> Iterator[tuple[psutil.Process, list[str]]]:
             yield process, process.cmdline()
 
 
-def _environments() -> Iterator[tuple[psutil.Process, Mapping[str, str]]]:
-    for process in psutil.process_iter():
-        if process.pid != os.getpid():
-            with suppress(psutil.Error, OSError):
-                yield process, process.environ()
+def _values(name: str) -> Iterator[tuple[psutil.Process, str]]:
+    """The other processes with this variable, and its value. psutil is too slow to ask for all."""
+    for pid in psutil.pids():
+        with suppress(psutil.Error, OSError), open(f"/proc/{pid}/environ", "rb", 0) as file:
+            if pid != os.getpid() and name.encode() in file.read():
+                process = psutil.Process(pid)
+                if (value := process.environ().get(name)) is not None:
+                    yield process, value

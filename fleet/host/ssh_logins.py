@@ -51,10 +51,15 @@ def _files_with_logins(settings: Settings) -> Iterator[tuple[Path, int]]:
     for folder in (*inventories(settings.site), *beside):
         for path in sorted(folder.rglob("*")):
             try:
-                if _SET.search(path.read_bytes().decode("utf-8", "replace")):
+                if _sets_login(path.read_bytes()):
                     yield path, path.stat().st_mtime_ns
             except OSError:
                 continue
+
+
+@lru_cache(maxsize=1024)
+def _sets_login(content: bytes) -> bool:
+    return bool(_SET.search(content.decode("utf-8", "replace")))
 
 
 @lru_cache(maxsize=1024)

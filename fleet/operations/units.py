@@ -11,19 +11,22 @@ POWER_UNITS = re.compile(
     r"systemd-(poweroff|reboot|soft-reboot|halt|kexec|exit|suspend|hibernate|hybrid-sleep)"
 )
 
-_SHOW = """
-systemctl show -p Id,LoadState,ActiveState,SubState,Result \
-    -p InvocationID,Conflicts,TriggeredBy,SuccessAction,RefuseManualStart,RefuseManualStop \
-    -- "$1" || exit
-echo "Enabled=$(systemctl is-enabled -- "$(systemctl show --value -p Id -- "$1")" 2>/dev/null)"
-"""
 # A stop or restart spreads to the units that require this one, or are bound to it or part of it.
-_DEPENDENTS = """
-set -f; new=$1; all=
-while [ -n "$new" ]; do
-    all="$all $new"
-    found=$(systemctl show --value -p RequiredBy,RequisiteOf,BoundBy,ConsistsOf -- $new); new=
+_NEEDED_BY = "RequiredBy,RequisiteOf,BoundBy,ConsistsOf"
+_SHOW = f"""
+set -f
+shown=$(systemctl show -p Id,LoadState,ActiveState,SubState,Result,{_NEEDED_BY} \
+    -p InvocationID,Conflicts,TriggeredBy,SuccessAction,RefuseManualStart,RefuseManualStop \
+    -- "$1") || exit
+for word in $shown; do case $word in Id=*) id=${{word#Id=}} ;; esac; done
+printf '%s\\n' "$shown" "Enabled=$(systemctl is-enabled -- "$id" 2>/dev/null)"
+"""
+_DEPENDENTS = f"""
+all=$1; found=$(printf %s "$shown" | sed -En 's/^({_NEEDED_BY.replace(",", "|")})=//p')
+while new=; do
     for unit in $found; do case " $all $new " in *" $unit "*) ;; *) new="$new $unit" ;; esac; done
+    [ -n "$new" ] || break
+    all="$all $new"; found=$(systemctl show --value -p {_NEEDED_BY} -- $new)
 done
 echo "Dependents=$all"
 """

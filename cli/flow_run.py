@@ -51,6 +51,8 @@ class Progress:
         """The text to print for this line, if any."""
         if line.message == _NO_HOSTS or line.message.startswith("play: "):
             return None
+        if line.name.endswith(".results"):  # the command prints them at the end
+            return None
         found = _ROUTINE.match(line.message)
         if found is None:
             self._shown_at = line.timestamp

@@ -73,11 +73,12 @@ class FlowRun(PrefectAnswer):
 
 
 class LogLine(PrefectAnswer):
-    """One line of a run's log. `level` is a level of Python's logging."""
+    """One line of a run's log. `level` and `name` are those of Python's logging."""
 
     timestamp: datetime
     level: int
     message: str
+    name: str = ""
 
 
 class DeploymentSchedule(PrefectAnswer):

@@ -8,10 +8,11 @@ from typing import Any, ParamSpec, TypeVar
 from prefect import task
 from prefect.client.schemas.objects import State
 from prefect.logging import get_run_logger
+from tenacity import stop_after_attempt
 
 from clients.prefect.failures import STEP_FAILED
 from flows.runtime.runs import current_run
-from tasks.retry import LONGEST_DELAY, TRANSIENT
+from tasks.retry import LONGEST_DELAY, TRANSIENT, retry_transient
 
 P = ParamSpec("P")
 R = TypeVar("R")
@@ -19,13 +20,16 @@ R = TypeVar("R")
 _MAX_DELAYS = 50  # Prefect's limit; later retries use the last one
 
 
-def run_step(name: str, call: Callable[[], R], *, retry: bool = False) -> R:
-    """Run `call` as a task. With `retry`, Prefect retries transient errors with backoff.
+def run_step(name: str, call: Callable[[], R], *, retry: bool = False, as_task: bool = True) -> R:
+    """Run `call`, by default as a task. With `retry`, transient errors are retried with backoff.
 
     The result is not stored: it may hold secrets, and a retried run must check the state again.
     """
     settings, log = current_run().settings, get_run_logger()
     retries = settings.transient_retries if retry else 0
+    if not as_task:
+        with logged_as_step(name):
+            return retry_transient(settings, log).copy(stop=stop_after_attempt(retries + 1))(call)
     delays = [settings.transient_retry_delay * 2**n for n in range(min(retries, _MAX_DELAYS))]
 
     def is_transient(task: Any, task_run: Any, state: State[Any]) -> bool:  # noqa: ARG001

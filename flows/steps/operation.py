@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterable, Sequence
 from contextlib import closing
 from contextvars import copy_context
 from datetime import timedelta
+from logging import INFO, WARNING
 from multiprocessing.pool import ThreadPool
 
 from prefect.artifacts import create_table_artifact
@@ -39,6 +40,8 @@ from tasks.ssh import pin_host_keys
 Action = Callable[[Target], MachineResult]
 
 _MAX_PARALLEL = 16
+# A Prefect task costs flow and server about 0.1 s of CPU, more than most steps on a machine.
+_MAX_WITH_TASKS = 8
 _MAX_LATENESS = timedelta(hours=2)
 
 
@@ -77,7 +80,9 @@ class Batch:
                 self.results[name] = MachineResult.model_validate(saved["result"])
             else:
                 pin_host_keys(self.run.settings, machine)
-                self.pending.append(Target(self.run, machine, requester, name == own, saved))
+                target = Target(self.run, machine, requester, name == own, saved)
+                target.has_tasks = len(names) <= _MAX_WITH_TASKS
+                self.pending.append(target)
 
     def skip_if_missed(self) -> None:
         """Raise DeadlineExceeded if the run's first attempt starts hours after it was due."""
@@ -129,7 +134,7 @@ class Batch:
         if self._sets and result.ok:
             data |= {"sets": self._sets, "due": flow_run.scheduled_start_time.timestamp()}
         self._note(target, "operation-finished", result.sentence(), **data)
-        (self.log.info if result.ok else self.log.warning)("%s", result.sentence())
+        log_result(result)
         if result.ok:
             success = todo.machine_succeeded(
                 flow_run_id=self.run.id, flow=self._work, machine=target.name, now=now()
@@ -182,6 +187,11 @@ class Batch:
     def _note(self, target: Target, kind: str, message: str, **data: object) -> None:
         data |= {"operation": self.operation, "requested_by": target.requested_by}
         target.save(kind, message, **data)
+
+
+def log_result(result: MachineResult) -> None:
+    """Log it under a name of its own, by which the command line leaves it out of the progress."""
+    get_run_logger().getChild(RESULTS).log(INFO if result.ok else WARNING, "%s", result.sentence())
 
 
 def publish(results: Iterable[MachineResult]) -> None:

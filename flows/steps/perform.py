@@ -24,7 +24,7 @@ from flows.runtime.step import run_step
 from flows.steps import rolling
 from flows.steps.actors import MachineActor
 from flows.steps.maintenance import maintenance_lock
-from flows.steps.operation import Batch, publish
+from flows.steps.operation import Batch, log_result, publish
 from flows.steps.target import Target
 from tasks import inventory
 
@@ -146,7 +146,7 @@ def _on_cluster(
             run_step("guard", lambda: check(run, {disturbs.machine: disturbs}, accepted))
         result = _finish(steps, ClusterActor(run, log))
     publish([result])
-    log.info("%s", result.sentence())
+    log_result(result)
     return result.sentence()
 
 

@@ -33,6 +33,8 @@ def roll(batch: Batch, action: Action) -> None:
         if is_switched_off(machine) and not systemd.is_on(target.shell):
             batch.record(target, target.result("switched-off", "skipped"))
             continue
+        if (total := len(batch.pending)) > 1:
+            batch.log.info("Machine %d of %d: %s.", total - len(waiting), total, target.name)
         with maintenance_lock(batch.run) if target.is_member else nullcontext():
             if batch.apply(action, target).status == "failed":
                 failed = target.name

@@ -35,6 +35,7 @@ class Target:
     steps: list[str] = field(default_factory=list)
     cluster: Snapshot | None = None
     force: bool = False
+    has_tasks: bool = True
 
     @property
     def name(self) -> str:
@@ -42,7 +43,7 @@ class Target:
 
     @property
     def shell(self) -> Shell:
-        return Shell(self.run.settings, self.machine)
+        return Shell(self.run.settings, self.machine, persist=True)
 
     @property
     def is_member(self) -> bool:
@@ -66,7 +67,7 @@ class Target:
     def step(self, name: str, call: Callable[[], T], *, retry: bool = False) -> T:
         """Run `call` as a named step of this machine."""
         self.steps.append(name)
-        return run_step(f"{self.name}: {name}", call, retry=retry)
+        return run_step(f"{self.name}: {name}", call, retry=retry, as_task=self.has_tasks)
 
     def save(self, kind: str, message: str, **data: Any) -> None:
         """Add an event to the machine's timeline. A retry finds the event's data in `saved`."""

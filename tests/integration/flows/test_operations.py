@@ -6,7 +6,11 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from cli.flow_run import Progress
+from clients.prefect.models import LogLine
+from clients.ssh.client import CommandInterrupted
 from clients.ssh.shell import Shell
+from fleet import todo
 from fleet.health.readings import Readings
 from fleet.health.rules import Check
 from fleet.operations.power import magic_packet
@@ -110,6 +114,43 @@ def test_a_neighbour_relays_the_magic_packet(fleet: Operations) -> None:
     laboratory.stop(fleet.settings, TWO)
     assert wake.relay(neighbour, sleeper.address, [magic_packet(sleeper.mac)])
     wait_for("it to boot", lambda: systemd.is_on(Shell(fleet.settings, sleeper)))
+
+
+def test_commands_share_a_connection_and_notice_its_loss(fleet: Operations) -> None:
+    flow = Shell(fleet.settings, fleet.machine(ONE), persist=True)
+    preview = Shell(fleet.settings, fleet.machine(ONE), is_preview=True)
+    port = ["printenv", "SSH_CLIENT"]
+    first = flow.output(port)
+    assert first == flow.output(port) == preview.output(port)
+    assert [255, 255] == [flow.run(["sh", "-c", end]).exit_code for end in ("exit 255", "kill $$")]
+
+    with pytest.raises(CommandInterrupted, match="was stopped"):
+        flow.run(["sleep", "4711"], seconds=1)
+    find = ["sh", "-c", "grep -las 'sleep.471[1]' /proc/[0-9]*/cmdline"]
+    wait_for("its end on the machine", lambda: not flow.run(find).stdout)
+
+    with pytest.raises(CommandInterrupted, match="was lost"):
+        flow.run(["sh", "-c", "kill -9 $PPID; sleep 60"])
+    assert preview.output(port) != preview.output(port)
+    assert first != flow.output(port) == flow.output(port)
+
+
+def test_a_large_run_has_no_tasks_and_names_the_failed_step(
+    fleet: Operations, stage: Stage
+) -> None:
+    gone = [f"gone-{number}" for number in range(8)]
+    ended = fleet.run("stop-service", ONE, *gone, service="absent")
+    assert ["gone"] * 8 + ["failed"] == ended.outcomes
+    entries = todo.read(fleet.settings.todo_file)
+    (entry,) = [each for each in entries if (each.flow_run_id, each.machine) == (ended.id, ONE)]
+    assert "(look)" in entry.title
+    wanted = {"flow_runs": {"id": {"any_": [ended.id]}}}
+    assert 0 == stage.api("POST", "/task_runs/count", wanted)
+
+    def results() -> list[LogLine]:
+        return [each for each in fleet.prefect.logs(ended.id) if each.name.endswith(".results")]
+
+    assert [None] == list(map(Progress(), wait_for("the result in the log", results)))
 
 
 def test_a_terminal_counts_as_a_login(fleet: Operations) -> None:

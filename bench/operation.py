@@ -1,10 +1,11 @@
 """Compare one operation on 20 laboratory machines with `ansible -m` for the same change.
 
 Both are whole commands, as an owner types them. The machines have Debian's base system and SSH; no
-role has run on them.
+role has run on them. Both keep their SSH connections for a minute, so the counted runs reuse them.
 """
 
 import os
+import resource
 import subprocess
 import time
 import uuid
@@ -43,6 +44,7 @@ def measure() -> list[Figure]:
                 f"name={UNIT} state=stopped",
             ]
             pairs = [(_timed(plane, ours), _timed(plane, theirs)) for _ in range(RUNS + 1)][1:]
+            short = [_short_command(plane, words) for words in ("--help", "machine list")]
         finally:
             for name in NAMES:
                 laboratory.destroy(plane.settings, name)
@@ -53,7 +55,19 @@ def measure() -> list[Figure]:
             "`ansible -m systemd_service`, the same", peer, "s", "–", note="10 forks, pipelining"
         ),
         Figure("Muster / Ansible", tuple(a / b for a, b in pairs), "×", "≤ 0.8 ×"),
+        *short,
     ]
+
+
+def _short_command(plane: Plane, words: str) -> Figure:
+    """Its CPU time, which depends less on other work than its duration does."""
+    environment, samples = os.environ | plane.settings.to_environment(), []
+    for _ in range(RUNS):
+        before = resource.getrusage(resource.RUSAGE_CHILDREN)
+        subprocess.check_output([CHECKOUT / "muster", *words.split()], env=environment)
+        after = resource.getrusage(resource.RUSAGE_CHILDREN)
+        samples.append(after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime)
+    return Figure(f"`muster {words}`", tuple(samples), "s", "–", note="CPU time")
 
 
 def _enrol(plane: Plane) -> None:

@@ -9,13 +9,12 @@ from prefect.logging import get_run_logger
 
 from clients.cluster import connection as asked
 from clients.cluster import programs
-from clients.cluster.job_monitor import JobMonitor
-from clients.cluster.nomad import Nomad
 from clients.cluster.nomad_jobs import Jobs
 from clients.errors import Refused, ServiceUnreachable
 from fleet import todo
-from fleet.cluster import clocks, credentials, upgrades, volumes
+from fleet.cluster import clocks, credentials, failed_repairs, upgrades, volumes
 from fleet.cluster import servers as cluster
+from fleet.cluster.failed_repairs import FailedRepair
 from fleet.cluster.job_history import history_of
 from fleet.cluster.status import ClusterStatus, Finding
 from fleet.errors import InvalidRequest, MusterError
@@ -34,7 +33,7 @@ _CLOCKS = "clocks.yaml"
 
 @lifecycle_flow(name=_FLOW)
 def check_cluster() -> str:
-    """Repair the cluster where possible, and record other problems in TODO.md.
+    """Repair the cluster where possible, and report the other problems.
 
     Renews expiring and expired certificates, corrects wrong clocks, replaces a server whose disk
     begins to fail, promotes more servers once there are enough machines, and gives members back
@@ -46,7 +45,7 @@ def check_cluster() -> str:
     members = cluster.members(run.records.fleet())
     if cluster.is_shut_down(members):
         return "The cluster is switched off."
-    status, problems = _read_status(run, members), list[Finding]()
+    status, problems, findings = _read_status(run, members), list[Finding](), list[Finding]()
     if members and not status.leader:
         problems = _find_leader(run, members, log)
         status = _read_status(run, members)
@@ -58,19 +57,19 @@ def check_cluster() -> str:
         status = _read_status(run, cluster.members(run.records.fleet()))
         working = {member.name for member in status.members if member.is_in}
         able = [machine for machine in cluster.candidates(members) if machine.name in working]
-        problems += [*repair_models(run, able, log), *_versions(run, able)]
+        problems += repair_models(run, able, log)
+        findings += _versions(run, able)
+    findings += _clocks(run, members, log)
+    # The cluster's watch reports what is still broken, with these attempts as its evidence.
+    redact, now = history_of(run.settings).redact, datetime.now(UTC)
+    attempts = [FailedRepair(at=now, where=e.where, text=redact(e.text)) for e in problems]
+    failed_repairs.write(run.settings, attempts)
     known = {problem.where for problem in problems}
-    findings = [
-        *problems,
-        *(finding for finding in status.findings if finding.where not in known),
-        *(_jobs(run, status) if status.leader else ()),
-        *_clocks(run, members, log),
-    ]
-    texts = [finding.text for finding in findings] + (_failing_jobs(run) if status.leader else [])
+    broken = [*problems, *(each for each in status.findings if each.where not in known)]
+    texts = [each.text for each in (*broken, *findings)] + (_jobs(run) if status.leader else [])
     for text in texts:
         log.warning(text)
     entries = [run.todo_entry(f"{_FLOW}+{f.topic}", f.where, _FLOW, f.text) for f in findings]
-    now = datetime.now(UTC)
     todo.update(run.settings.todo_file, entries, todo.no_longer_found(_FLOW, entries, now))
     if not texts:
         log.info("the cluster is well")
@@ -207,35 +206,19 @@ def _clocks(run: Run, members: Sequence[Machine], log: Log) -> list[Finding]:
 
 
 @step("check jobs")
-def _jobs(run: Run, status: ClusterStatus) -> list[Finding]:
-    """Report Nomad jobs that cannot be placed, unless drained machines account for that."""
-    drained = sum(member.is_drained for member in status.members)
+def _jobs(run: Run) -> list[str]:
+    """Describe the Nomad jobs that fail or cannot be placed."""
 
-    def look(jobs: Jobs) -> list[Finding]:
+    def look(jobs: Jobs) -> list[str]:
         return [
-            Finding(topic=f"job:{job.name}", where="cluster", text=" ".join(report.sentences))
+            " ".join(report.sentences)
             for job in jobs.listing()
-            if job.waiting > drained or (job.health == "pending" and not job.wanted)
+            if job.is_failing or job.waiting or (job.health == "pending" and not job.wanted)
             for report in [jobs.report(job.name)]
-            if job.waiting or report.obstacles
+            if job.is_failing or report.obstacles
         ]
 
     try:
         return on_jobs(run, look)
-    except InvalidRequest:  # a cluster without Nomad
-        return []
-
-
-@step("check for failing jobs")
-def _failing_jobs(run: Run) -> list[str]:
-    """Describe the jobs that fail. The job monitor keeps their entries in TODO.md."""
-    history, members = history_of(run.settings), cluster.members(run.records.fleet())
-
-    def look(nomad: Nomad) -> list[str]:
-        names = JobMonitor(run.settings.todo_file).check(nomad, history)
-        return [" ".join(Jobs(nomad, history).report(name).sentences) for name in names]
-
-    try:
-        return asyncio.run(asked.on_nomad(run.settings, members, look))
     except InvalidRequest:  # a cluster without Nomad
         return []

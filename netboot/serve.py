@@ -23,9 +23,9 @@ from fleet.host.namespaces import open_listening_socket, parse_namespace_bind
 from fleet.host.worker_thread import WorkerThread
 from fleet.registry.database import Registry, open_registry
 from fleet.settings import Settings, load_settings
+from monitor.cluster_watch import ClusterWatch
 from monitor.collector import Collector
 from monitor.heartbeat import Heartbeat
-from monitor.job_watcher import JobWatcher
 from monitor.notifier import Notifier
 from monitor.power_manager import PowerManager
 from monitor.self_watch import SelfWatch
@@ -87,7 +87,7 @@ def run(settings: Settings) -> None:
         # before the callbacks above have closed everything.
         for signum in (signal.SIGINT, signal.SIGTERM):
             signal.signal(signum, _noted)
-        monitor = [each(settings, registry) for each in (Collector, JobWatcher)]
+        monitor = [each(settings, registry) for each in (Collector, ClusterWatch)]
         threads = [*monitor, outbox, reconciler, power, installer_log]
         for thread in (*threads, *_reporters(settings, registry, threads)):
             thread.start()

@@ -53,8 +53,14 @@ class HealthCheck(_Answer):
     id: str = Field(default="", validation_alias="CheckID")
     name: str = Field(validation_alias="Name")
     service: str = Field(default="", validation_alias="ServiceName")
+    service_id: str = Field(default="", validation_alias="ServiceID")
     status: str = Field(validation_alias="Status")
     output: str = Field(default="", validation_alias="Output")
+
+    @property
+    def is_alive(self) -> bool:
+        """Whether it says that its node is alive in the gossip pool."""
+        return (self.id, self.status) == (_IS_ALIVE, "passing")
 
 
 class Service(_Answer):
@@ -164,13 +170,16 @@ class Consul:
         async with self._connected(_SNAPSHOT_SECONDS) as consul:
             await consul.snapshot.restore(snapshot)
 
+    async def nodes(self) -> tuple[Node, ...]:
+        """All nodes in the catalog."""
+        async with self._connected(_TIMEOUT_SECONDS) as consul:
+            return _NODES.validate_python((await consul.catalog.nodes())[1])
+
     async def has_nomad(self) -> bool:
         """Whether any member reports running Nomad. Raises ServiceUnreachable until a member has
         published its metadata, which needs its ACL token.
         """
-        async with self._connected(_TIMEOUT_SECONDS) as consul:
-            nodes = _NODES.validate_python((await consul.catalog.nodes())[1])
-        said = {node.meta["nomad"] for node in nodes if "nomad" in node.meta}
+        said = {node.meta["nomad"] for node in await self.nodes() if "nomad" in node.meta}
         if not said:
             raise ServiceUnreachable("The cluster's members have not published their metadata yet.")
         return "yes" in said
@@ -187,7 +196,7 @@ class Consul:
 
     async def alive(self) -> set[str]:
         """The names of the members that are alive in the gossip pool."""
-        return {c.node for c in await self.checks() if (c.id, c.status) == (_IS_ALIVE, "passing")}
+        return {check.node for check in await self.checks() if check.is_alive}
 
     async def checks(self) -> tuple[HealthCheck, ...]:
         """All checks of all nodes."""

@@ -1,61 +1,73 @@
-"""Keep the logs of ended allocations, and keep failing jobs in TODO.md. Blocking."""
+"""Keep the logs of ended allocations, and find out why jobs do not work. Blocking."""
 
-from datetime import UTC, datetime
-from pathlib import Path
+from collections.abc import Iterable
+from contextlib import suppress
+from typing import NamedTuple
 
 from clients.cluster.job_queries import JobQueries
-from clients.cluster.job_status import Observed, Raw
+from clients.cluster.job_status import Observed
 from clients.cluster.nomad import Nomad
 from clients.cluster.nomad_logs import LogReader
-from clients.cluster.nomad_responses import ALIVE, allocation_of, name_of
-from clients.cluster.task_failures import time_of
-from fleet import todo
-from fleet.cluster.deployments import JobReport
+from clients.cluster.nomad_responses import ALIVE, allocation_of
+from clients.cluster.task_failures import failures_of, time_of
+from clients.errors import NotFound
 from fleet.cluster.job_history import KEPT_ALLOCATIONS, Ended, History, Record
-from fleet.health.alerts import NOMAD_JOB
+from fleet.cluster.view import Job
+from fleet.remote_text import sanitize
 
 _KEPT_LINES = 100
 _MAX_CHARACTERS = 16_000
+_SHOWN_LINES = 8
+_LONGEST_REASON = 200
+
+
+class Explanation(NamedTuple):
+    """Redacted texts. They hold as long as the job's `state` is the same."""
+
+    state: object
+    reason: str
+    evidence: str
 
 
 class JobMonitor:
-    """Each failure opens an entry once, so an entry that the owner ticks stays ticked.
+    """Asks Nomad only about jobs that have changed. `explanations` are by job."""
 
-    The entry is resolved when the job works again or is stopped, not when Nomad forgets the job.
-    """
+    def __init__(self) -> None:
+        self.explanations: dict[str, Explanation] = {}
 
-    def __init__(self, todo_file: Path) -> None:
-        self._todo_file = todo_file
-        self._specs: dict[str, Raw] = {}
-
-    def check(self, nomad: Nomad, history: History) -> list[str]:
-        """Look at every job once, and return the names of those that fail."""
-        jobs, now = JobQueries(nomad, history), datetime.now(UTC)
-        failing, recovered = list[str](), set[str]()
-        for job in jobs.observe_all(self._specs):
-            before = history.read(name_of(job.listed))
-            record, state = _with_ended(nomad, history, job, before), jobs.state(job)
-            if not state.is_stopped:
-                history.forget_stopped(state.name)
-            if state.is_failing:
-                failing.append(state.name)
-                failure = next((each["ID"] for each in reversed(job.failing())), record.reported)
-                if failure != record.reported:
-                    entry = _entry(jobs.explain(job), record, now)
-                    todo.update(self._todo_file, [entry], redact=history.redact)
-                    record = record.model_copy(update={"reported": failure})
-            # A new version or a retry has not proved anything yet.
-            elif state.health != "pending" and not (
-                state.is_parameterized and _is_same(job, record)
-            ):
-                recovered.add(f"{NOMAD_JOB}{state.name}")
-            if record != before:
+    def check(self, nomad: Nomad, history: History, jobs: Iterable[tuple[Observed, Job]]) -> None:
+        """Update the history and the explanations. Raises ServiceUnreachable or Refused."""
+        names = set[str]()
+        for job, view in jobs:
+            before = history.read(view.name)
+            if (record := _with_ended(nomad, history, job, before)) != before:
                 history.write(record)
-        if any(each.open and each.flow in recovered for each in todo.read(self._todo_file)):
-            note = f"gone {now:%F %T}Z"
-            gone = todo.Resolution(lambda each: each.flow in recovered, now, note)
-            todo.update(self._todo_file, resolves=gone)
-        return failing
+            if not job.spec["Stop"]:
+                history.forget_stopped(view.name)
+            if view.why:
+                names.add(view.name)
+            if view.why not in {"", "starting", "unhealthy"}:
+                with suppress(NotFound):  # it was deleted meanwhile
+                    self._explain(JobQueries(nomad, history), history, job, view, record)
+        self.explanations = {k: v for k, v in self.explanations.items() if k in names}
+
+    def _explain(
+        self, jobs: JobQueries, history: History, job: Observed, view: Job, record: Record
+    ) -> None:
+        failures = [each.at for failing in job.failing() for each in failures_of(failing)]
+        state = (view.why, view.machines, job.spec["Version"], max(failures, default=None))
+        if (known := self.explanations.get(view.name)) and known.state == state and known.reason:
+            return
+        report = jobs.explain(job)
+        causes = "; ".join(dict.fromkeys(each.cause for each in report.causes))
+        reason = causes if view.why == "unplaced" else " ".join(report.troubles)
+        logs = [log for each in record.ended[-1:] if each.has_failed for log in each.logs]
+        lines = [line for log in logs for line in log.text.splitlines()[-_SHOWN_LINES:]]
+        self.explanations[view.name] = Explanation(
+            state,
+            sanitize(history.redact(reason), _LONGEST_REASON),
+            history.redact("\n".join((*report.sentences[1:], *lines))),
+        )
 
 
 def _with_ended(nomad: Nomad, history: History, job: Observed, record: Record) -> Record:
@@ -85,26 +97,3 @@ def _with_ended(nomad: Nomad, history: History, job: Observed, record: Record) -
         if each["ID"] not in known and (since is None or time_of(each["ModifyTime"]) > since)
     ]
     return record.with_ended(*new)
-
-
-def _is_same(job: Observed, record: Record) -> bool:
-    """Whether the job has not been changed or stopped since its last failure."""
-    changed = time_of(job.spec["SubmitTime"])
-    return not job.spec["Stop"] and any(e.has_failed and e.at > changed for e in record.ended)
-
-
-def _entry(report: JobReport, record: Record, now: datetime) -> todo.Entry:
-    state = report.state
-    logs = [log for each in record.ended[-1:] if each.has_failed for log in each.logs]
-    lines = [line for log in logs for line in log.text.splitlines()[-8:]]
-    return todo.Entry(
-        at=now,
-        flow=f"{NOMAD_JOB}{state.name}",
-        machine="cluster",
-        step=f"job {state.name}",
-        reason=" ".join((f"failed on {', '.join(state.failed_on)}.", *report.troubles)),
-        flow_run_id=todo.NO_RUN,
-        attempt=0,
-        run_url="",
-        excerpt="\n".join((*lines, f"See: muster cluster logs {state.name}")),
-    )

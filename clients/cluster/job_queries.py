@@ -114,7 +114,7 @@ class JobQueries:
     def capacity(self) -> list[Capacity]:
         """The resources of the machines that accept jobs, by name."""
         allocations = self._allocations()
-        return [capacity_of(node, allocations) for node in self._nodes() if accepts_jobs(node)]
+        return [capacity_of(node, allocations) for node in self.nodes() if accepts_jobs(node)]
 
     def report(self, name: str) -> JobReport:
         """A job's status, with the reasons if it is not running. Raises NotFound."""
@@ -163,7 +163,7 @@ class JobQueries:
         waiting = [run for run in job.runs if run["Status"] != "dead"] or [job.listed]
         evaluations = [e for e in self._ask(waiting[-1], "evaluations") if e.get("FailedTGAllocs")]
         newest = max(evaluations, key=lambda each: each["CreateIndex"], default={})
-        return causes_in(job.spec, newest.get("FailedTGAllocs") or {}, self._nodes())
+        return causes_in(job.spec, newest.get("FailedTGAllocs") or {}, self.nodes())
 
     def hosts(self, name: str) -> set[str]:
         """The names of machines on which a job runs."""
@@ -250,7 +250,14 @@ class JobQueries:
             found = self._api.allocations.request(method="get", params=query).json()
         return sorted(found, key=lambda each: (each["CreateIndex"], each["ID"]))
 
-    def _nodes(self) -> list[Raw]:
+    def deregistered(self) -> set[str]:
+        """The jobs that somebody has stopped or purged lately, unlike those that Nomad deleted."""
+        query = _EVERYWHERE | {"filter": 'TriggeredBy == "job-deregister"'}
+        with self._nomad.errors():
+            found = self._api.evaluations.request(method="get", params=query).json()
+        return {name_of(each, "JobID") for each in found}
+
+    def nodes(self) -> list[Raw]:
         """All nodes, by name."""
         with self._nomad.errors():
             nodes = self._api.nodes.get_nodes(resources=True)

@@ -48,9 +48,9 @@ class Observed:
         """The job's state. `kept` is its last run, in case Nomad has deleted that."""
         alive = [each for each in self.allocations if each["ClientStatus"] in ALIVE]
         failing, last_run = self.failing(), self._last_run() or kept if self.has_runs else None
-        down = set() if self.has_runs else set(map(self._instance, failing))
+        down = set() if self.has_runs else set(map(self.instance, failing))
         running = sum(
-            a["ClientStatus"] == "running" and self._instance(a) not in down for a in alive
+            a["ClientStatus"] == "running" and self.instance(a) not in down for a in alive
         )
         waiting = sum(map(_queued, self.runs if self.has_runs else [self.listed]))
         wanted = 0
@@ -111,22 +111,22 @@ class Observed:
             return self._failed_in(run) if run else []
         if self.spec["Stop"]:
             return []
-        return [each for each in map(self._unproven, self._current()) if self._is_failing(each)]
+        return [each for each in map(self._unproven, self.current()) if self._is_failing(each)]
 
     def _unproven(self, allocation: Raw) -> Raw:
         """The allocation or, while it is a system job's new retry, the failed one before it."""
         is_new = self.now - time_of(allocation["CreateTime"]) < _RECOVERED_AFTER
         if self.spec["Type"] != "system" or allocation["ClientStatus"] not in ALIVE or not is_new:
             return allocation
-        same = (self._instance(allocation), allocation["JobVersion"], "failed")
+        same = (self.instance(allocation), allocation["JobVersion"], "failed")
         failed = (
             each
             for each in reversed(self.allocations)
-            if (self._instance(each), each["JobVersion"], each["ClientStatus"]) == same
+            if (self.instance(each), each["JobVersion"], each["ClientStatus"]) == same
         )
         return next(failed, allocation)
 
-    def _current(self) -> list[Raw]:
+    def current(self) -> list[Raw]:
         """The newest allocation of each instance."""
         if self.spec["Type"] != "service":
             version = self.spec["Version"]
@@ -141,9 +141,9 @@ class Observed:
         )
 
     def _newest(self, allocations: Iterable[Raw]) -> list[Raw]:
-        return list({self._instance(each): each for each in allocations}.values())
+        return list({self.instance(each): each for each in allocations}.values())
 
-    def _instance(self, allocation: Raw) -> tuple[str, str]:
+    def instance(self, allocation: Raw) -> tuple[str, str]:
         """What an allocation has in common with its replacements."""
         is_per_node = self.spec["Type"] in ON_EVERY_MACHINE
         return allocation["Name"], allocation["NodeID"] if is_per_node else ""
@@ -165,12 +165,12 @@ class Observed:
         if self.spec["Type"] == "service":
             return sum(group["Count"] for group in self.spec["TaskGroups"])
         unfinished = {*ALIVE, "failed"}
-        return waiting + sum(each["ClientStatus"] in unfinished for each in self._current())
+        return waiting + sum(each["ClientStatus"] in unfinished for each in self.current())
 
     def _health(self, running: int, wanted: int, waiting: int, *, has_failed: bool) -> Health:
         if has_failed and running < wanted:
             return "degraded" if running else "failed"
-        current = self._current()
+        current = self.current()
         if self.spec["Type"] in FINITE and not wanted:
             # Without any allocation, a sysbatch job has found no machine.
             is_over = self.listed["Status"] == "dead" and (current or self.spec["Type"] == "batch")

@@ -116,7 +116,7 @@ class Jobs(JobQueries):
             list(warnings_of(found.get("Warnings"))),
         )
         is_everywhere = job.body["Type"] in ON_EVERY_MACHINE
-        causes = causes_in(job.body, failed, self._nodes()) if failed or is_everywhere else []
+        causes = causes_in(job.body, failed, self.nodes()) if failed or is_everywhere else []
         if is_everywhere and any(_placed(each) for each in updates.values()):
             warnings += [
                 f"On some machines, {text}" for text in placement_failures.sentences(causes)

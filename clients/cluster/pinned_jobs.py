@@ -44,11 +44,12 @@ def coverage_of(
         own = {a["NodeName"] for a in allocations if a["TaskGroup"] == group["Name"] and _is_up(a)}
         up |= own
         if len(own) < group["Count"]:
-            down |= able.intersection(_machines(group)) - own
+            down |= able.intersection(machines_of(group)) - own
     return Coverage(job=job["ID"], up=frozenset(up - down), down=frozenset(down))
 
 
-def _machines(group: Mapping[str, Any]) -> Iterator[str]:
+def machines_of(group: Mapping[str, Any]) -> Iterator[str]:
+    """The machines that the constraints of a job or group name."""
     for each in group.get("Constraints") or ():
         if each["LTarget"] == _NAME and each["Operand"] in {"=", "set_contains_any"}:
             yield from each["RTarget"].split(",")

@@ -29,6 +29,7 @@ from typing import Any
 
 from fleet.cluster import servers
 from fleet.errors import SetupFailed
+from fleet.health.models import Watched
 from fleet.host.atomic_files import atomic_write
 from fleet.models import Machine
 from fleet.settings import Settings
@@ -108,7 +109,7 @@ def forget_offers(settings: Settings, machine: Machine) -> None:
         file.unlink()
 
 
-def is_given_up(settings: Settings, machine: Machine) -> bool:
+def is_given_up(settings: Settings, machine: Machine | Watched) -> bool:
     """Whether a recovery went on without this server, and it must not return with its old data."""
     return (folder_of(settings) / machine.id / "given-up").exists()
 

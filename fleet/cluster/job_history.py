@@ -35,7 +35,7 @@ class Ended(Frozen):
 
 
 class Record(Frozen):
-    """One job's history, oldest first. `reported` is the failure last written to TODO.md."""
+    """One job's history, oldest first. Only earlier releases use `reported`."""
 
     format: Literal[1] = 1
     job: str

@@ -3,10 +3,14 @@
 A marker outlives a killed run, so that a retry or the API process can end the drain.
 """
 
+import time
+from contextlib import suppress
 from pathlib import Path
 
 from fleet.models import Machine
 from fleet.settings import Settings
+
+_BEGINS_WITHIN_SECONDS = 120
 
 
 def mark(settings: Settings, machine: Machine) -> None:
@@ -21,6 +25,29 @@ def unmark(settings: Settings, machine: Machine) -> None:
 
 def is_marked(settings: Settings, machine: Machine) -> bool:
     return _path(settings, machine).exists()
+
+
+def request(settings: Settings, machine: Machine) -> None:
+    """Record that the owner wants this machine drained, so that its drain is no condition."""
+    path = _request_path(settings, machine.id)
+    path.parent.mkdir(exist_ok=True)
+    path.touch()
+
+
+def is_requested(settings: Settings, machine_id: str) -> bool:
+    return _request_path(settings, machine_id).exists()
+
+
+def forget_request(settings: Settings, machine_id: str, *, at_once: bool = False) -> None:
+    """The machine takes jobs. A new request stays, because its drain may be about to begin."""
+    path = _request_path(settings, machine_id)
+    with suppress(FileNotFoundError):
+        if at_once or time.time() - path.stat().st_mtime > _BEGINS_WITHIN_SECONDS:
+            path.unlink()
+
+
+def _request_path(settings: Settings, machine_id: str) -> Path:
+    return settings.home / "drained" / f"{machine_id}.requested"
 
 
 def _path(settings: Settings, machine: Machine) -> Path:

@@ -10,6 +10,7 @@ from clients.cluster.nomad_jobs import Jobs
 from fleet.cluster import servers
 from fleet.cluster.deployments import Deployment, JobState
 from fleet.models import Machine
+from fleet.operations import drains
 from fleet.operations.impact import Allocation
 from fleet.operations.models import MachineResult
 from flows.runtime.runs import Run, machines_held
@@ -72,11 +73,13 @@ class ClusterActor:
         drain = partial(
             ask_nomad, self.run, lambda n: n.drain(machine.name, _DRAIN_SECONDS, self.log.info)
         )
+        drains.request(self.run.settings, machine)
         run_step("drain", drain, retry=True)
 
     def undrain(self, machine: Machine) -> None:
         undrain = partial(ask_nomad, self.run, lambda nomad: nomad.undrain(machine.name))
         run_step("undrain", undrain, retry=True)
+        drains.forget_request(self.run.settings, machine.id, at_once=True)
         expert_moves.restore_models(self.run, self._members(), machine, self.log)
 
     def retire(self, machine: Machine) -> None:

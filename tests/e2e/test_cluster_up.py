@@ -204,18 +204,18 @@ def test_a_model_moves_before_its_machine_is_drained(
 
 
 def test_a_full_disk_is_named(muster: Muster, settings: Settings) -> None:
-    """It stands in TODO.md until it is free."""
+    """The repair that it defeats is the evidence of the agent's condition."""
     fill = "systemctl stop consul; mount -t tmpfs -o size=8k tmpfs /var/lib/consul; "
     fill += "cat /dev/zero > /var/lib/consul/big; systemctl start consul"
     inside(settings, "lab-3", "sh", "-c", f"{fill} || true")
     wait_for("Consul to miss it", lambda: "does not answer" in muster("cluster", "status").stdout)
     muster("cluster", "check")
-    assert "no space left on device" in muster("todo").stdout
+    cause = "no space left on device"
+    wait_for("the evidence", lambda: cause in muster("status", "--json").stdout)
     free = "systemctl stop consul; umount /var/lib/consul; systemctl start consul"
     inside(settings, "lab-3", "sh", "-c", free)
     wait_for("Consul to find it", lambda: 0 == muster("cluster", "status").returncode)
-    muster("cluster", "check")
-    assert "Nothing to do" in muster("todo").stdout
+    wait_for("the entry to be ticked", lambda: "Nothing to do" in muster("todo").stdout)
 
 
 def test_a_token_that_has_ended_comes_back(muster: Muster, settings: Settings) -> None:

@@ -4,27 +4,27 @@ import json
 import logging
 import subprocess
 from contextlib import ExitStack
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 
 import httpx
 import pytest
 
 from cli.laboratory.cluster_programs import ensure_nomad
 from clients.cluster import workload
-from clients.cluster.job_monitor import JobMonitor
 from clients.cluster.nomad import Nomad
 from clients.cluster.nomad_jobs import Jobs
 from clients.cluster.nomad_logs import LogReader
 from clients.errors import Conflict, NotFound
-from fleet import todo
 from fleet.cluster.job_history import History
 from fleet.configuration import job_files
 from fleet.errors import DeploymentFailed, InvalidRequest
 from fleet.redaction import Redactor
+from fleet.registry import watches
 from fleet.settings import Settings, load_settings
-from monitor.job_watcher import JobWatcher
+from monitor.cluster_watch import ClusterWatch
 from monitor.notifier import Notifier
 from tasks.nomad import deployment
+from tests.support.cluster_watch import watching
 from tests.support.command_line import run_muster
 from tests.support.health import receiving
 from tests.support.nomad import dev_nomad
@@ -83,6 +83,15 @@ def history(tmp_path):
 def jobs(nomad, history, monkeypatch):
     monkeypatch.setattr(deployment, "_STABLE_SECONDS", 3)
     return Jobs(nomad, history)
+
+
+@pytest.fixture
+def watch(agent, tmp_path, make_registry):
+    watched = Settings(home=tmp_path, site=tmp_path, nomad_url=agent.url)
+    watched.secrets_file.write_text("password: hunter22\n")
+    watched.secrets_file.chmod(0o600)
+    with watching(watched, make_registry(watched.registry_url)) as running:
+        yield running
 
 
 def deploy(jobs, text, **options):
@@ -251,28 +260,23 @@ def test_a_job_in_a_namespace_is_listed_logged_scaled_and_stopped(agent, nomad, 
     ],
     ids=lambda value: value if value.isalpha() else "",
 )
-def test_a_failure_is_shown_recorded_and_resolved(nomad, jobs, history, tmp_path, name, top, group):
+def test_a_failure_is_shown_recorded_and_resolved(watch, jobs, tmp_path, name, top, group):
     def run(script):
         deploy(jobs, job(name, script, top=top, group=group))
         if jobs.report(name).state.has_runs:
             dispatch(jobs, name)
-
-    def entries():
-        JobMonitor(tmp_path / "TODO.md").check(nomad, history)
-        return [e for e in todo.read(tmp_path / "TODO.md") if e.flow == f"nomad-job+{name}"]
 
     reason = r"main: Exit Code: 3\. Output: settings are missing"
     with pytest.raises(DeploymentFailed, match=reason):
         run(FAILS)
     assert ["failed"] == [each.health for each in jobs.listing() if each.name.startswith(name)]
     assert "Exit Code: 3. Output: settings are missing" in " ".join(jobs.report(name).sentences)
-    [entry] = entries()
-    assert [entry] == entries()
-    assert f"job {name}: failed on lab-1. main: Exit Code: 3" in entry.summary
+    found = watch.wait_for(name, "main: Exit Code: 3. Output: settings are missing")
+    assert "hunter22" not in found.model_dump_json()
     assert not any("hunter22" in path.read_text() for path in tmp_path.rglob("*.[jm][sd]*"))
     run("exec sleep 3600" if '"system"' in top else "true")
     assert not jobs.report(name).state.is_failing
-    assert [False] == [each.open for each in entries()]
+    watch.wait_until_gone(name)
     if top == YEARLY:  # it has no deployments, so no version is ever marked as stable
         jobs.roll_back(name)
         assert FAILS in jobs.observe(name).spec["TaskGroups"][0]["Tasks"][0]["Config"]["args"]
@@ -290,11 +294,18 @@ def test_a_failure_that_nobody_watches_reaches_the_webhook(agent, jobs, settings
             notify_urls=webhook.url,
             notify_delay=0,
         )
-        for thread in (JobWatcher(watched, registry), Notifier(watched, registry)):
-            thread.start()
-            threads.callback(thread.stop)
-        wanted = "job unseen: failed on lab-1. main: Exit Code: 3"
-        wait_for("the message", lambda: wanted in "".join(webhook.messages))
+        thread, notifier = ClusterWatch(watched, registry), Notifier(watched, registry)
+        thread.start()
+        threads.callback(thread.stop)
+
+        def is_notified():
+            with registry.read() as session:
+                found = [f for each in watches.listing(session) for f in each.findings]
+            if any(each.subject == "unseen" and each.evidence for each in found):
+                notifier.notify(datetime.now(UTC) + timedelta(seconds=30))  # after the hold
+            return "Job unseen has failed: main: Exit Code: 3" in "".join(webhook.messages)
+
+        wait_for("the message", is_notified)
     jobs.stop("unseen")
 
 
@@ -325,29 +336,29 @@ def test_an_unchanged_deployment_waits_for_an_instance_that_restarts(jobs, tmp_p
     jobs.stop("restarting")
 
 
-def test_a_failure_and_its_log_outlive_nomads_garbage_collection(
-    agent, nomad, jobs, history, tmp_path
-):
-    group, monitor = NO_RETRY + NO_RESCHEDULE, JobMonitor(tmp_path / "TODO.md")
+def test_a_failure_and_its_log_outlive_nomads_garbage_collection(agent, watch, jobs, tmp_path):
+    group = NO_RETRY + NO_RESCHEDULE
     deploy(jobs, job("once", FAILS, top='type = "batch"', group=group), detach=True)
     deploy(jobs, job("nightly", FAILS, top=YEARLY, group=group))
     jobs.dispatch("nightly", {}, "")
-    wait_for("both failures", lambda: {"once", "nightly"} <= set(monitor.check(nomad, history)))
+    deploy(jobs, job("purged", FAILS, top='type = "batch"', group=group), detach=True)
+    for name in ("once", "nightly", "purged"):
+        watch.wait_for(name, "Exit Code: 3")
+    agent.api("DELETE", "job/purged?purge=true")
+    watch.wait_until_gone("purged")
 
     def is_collected():
         httpx.put(f"{agent.url}/v1/system/gc", trust_env=False)
         return not any(j["ID"].startswith(("once", "nightly/")) for j in agent.api("GET", "jobs"))
 
     wait_for("Nomad to delete them", is_collected)
-    monitor.check(nomad, history)
     for name in ("once", "nightly"):
         assert (
             "Exit Code: 3. Output: settings"
             in muster(agent, tmp_path, "cluster", "jobs", name).stdout
         )
         assert "| settings are missing" in muster(agent, tmp_path, "cluster", "logs", name).stdout
-    still_open = {each.flow for each in todo.read(tmp_path / "TODO.md") if each.open}
-    assert {"nomad-job+once", "nomad-job+nightly"} <= still_open
+    assert {"job_failed:once", "job_failed:nightly"} <= {each.id for each in watch.look()}
 
 
 def test_a_failed_deployment_shows_output_that_nomad_has_deleted_since(agent, jobs):

@@ -1,0 +1,74 @@
+cluster-program = { $subject ->
+        [consul] Consul
+       *[nomad] Nomad
+    }
+condition-no-leader = { cluster-program } hat keinen Leader: seine Server haben das Quorum verloren
+condition-no-leader-remedy = Prüfe das Netzwerk zwischen den Servern, dann: muster cluster check. Falls Server verloren sind oder neue Adressen haben: muster cluster recover
+condition-no-leader-consequence = { $follows ->
+        [1] auch Nomad hat keinen
+       *[0] der Cluster hat keinen Leader
+    }
+condition-cluster-unreachable = Der Cluster kann nicht geprüft werden: { $reason }
+condition-cluster-unreachable-remedy = Siehe: muster cluster status. Falls nach einer Wiederherstellung ein Token abgelehnt wird, wiederhole sie.
+condition-cluster-unreachable-consequence = der Cluster ist nicht erreichbar
+condition-cluster-certificate-expired = Die Zertifikate des Clusters sind auf { $machines } abgelaufen
+condition-cluster-certificate-expired-remedy = Erneuere sie: muster cluster check
+condition-agent-down = { cluster-program } { $state ->
+        [stopped] läuft nicht
+        [hangs] hängt
+        [cut_off] läuft, ist aber vom Cluster abgeschnitten
+       *[missing] antwortet dem Cluster nicht
+    }
+condition-agent-down-remedy = { $state ->
+        [cut_off] Prüfe Firewall und Netzwerk, dann:
+       *[other] Führe aus:
+    } muster service { $verb } { $subject } --on { $machine }. Falls das fehlschlägt: muster cluster check
+condition-member-drained = { $requested ->
+        [1] geräumt (Drain)
+       *[0] bekommt keine Jobs (Drain oder ineligible), obwohl niemand Muster darum gebeten hat
+    }
+condition-member-drained-remedy = Gib ihm wieder Jobs: muster cluster drain { $machine } --back{ $requested ->
+        [1] . Oder verschiebe die Daten eines Jobs: muster volume move NAME --to MACHINE
+       *[0] . Falls er geräumt bleiben soll: muster cluster drain { $machine }
+    }
+condition-wrong-vote = { $votes ->
+        [1] ist Client, stimmt aber noch im Quorum von { cluster-program } mit
+       *[0] ist Server, hat aber keine Stimme im Quorum von { cluster-program }
+    }
+condition-wrong-vote-remedy = Repariere das: muster cluster check
+condition-maintenance-overdue = geplante Arbeiten sind nach 20 Minuten nicht fertig
+condition-maintenance-overdue-remedy = Was dort arbeitet, zeigt: muster machine show { $machine }
+condition-member-away = zurzeit nicht im Cluster
+condition-member-away-remedy = Siehe: muster cluster status
+
+cluster-job-why = { $why ->
+        [unplaced] kein Rechner passt
+        [failing] Fehler auf { $machines }
+        [unhealthy] der Health-Check schlägt auf { $machines } fehl
+        [stuck] der Start hängt auf { $machines }
+       *[missing] Nomad hat eine Instanz nicht ersetzt
+    }{ $reason }
+cluster-job-data = { $data ->
+        [1] ; seine Daten liegen dort
+       *[0] { "" }
+    }
+cluster-job-down = { $up ->
+        [0] { $subject } läuft nicht
+       *[other] { $subject } hat nur { $up } von { $wanted } Instanzen
+    }
+cluster-model-down = das Modell { $subject } { $up ->
+        [0] antwortet nicht
+       *[other] hat nur { $up } von { $wanted } Instanzen
+    }
+condition-job-down = Der Job { cluster-job-down }; { cluster-job-why }
+condition-job-down-remedy = Den Grund zeigt: muster cluster jobs { $subject }. Seine Ausgabe: muster cluster logs { $subject }
+condition-job-down-consequence = { cluster-job-down }{ cluster-job-data }
+condition-job-failed = Der Job { $subject } { $why ->
+        [unplaced] findet keinen Rechner
+       *[failing] ist fehlgeschlagen
+    }{ $reason }
+condition-job-failed-remedy = Den Grund zeigt: muster cluster jobs { $subject }. Noch einmal ausführen: muster cluster dispatch { $subject }
+condition-job-failed-consequence = { $subject } kann nicht laufen{ cluster-job-data }
+condition-model-down = { cluster-model-down }; { cluster-job-why }
+condition-model-down-remedy = Den Grund zeigt: muster cluster jobs { $subject }. Neu starten: muster cluster restart { $subject }
+condition-model-down-consequence = { cluster-model-down }

@@ -1,0 +1,74 @@
+cluster-program = { $subject ->
+        [consul] Consul
+       *[nomad] Nomad
+    }
+condition-no-leader = { cluster-program } has no leader: its servers have lost quorum
+condition-no-leader-remedy = Check the network between the servers, then run: muster cluster check. If servers are lost, or have new addresses: muster cluster recover
+condition-no-leader-consequence = { $follows ->
+        [1] Nomad has none either
+       *[0] the cluster has no leader
+    }
+condition-cluster-unreachable = The cluster cannot be checked: { $reason }
+condition-cluster-unreachable-remedy = See: muster cluster status. If a token is refused after a restore, run that restore again.
+condition-cluster-unreachable-consequence = the cluster cannot be reached
+condition-cluster-certificate-expired = The cluster's certificates have expired on { $machines }
+condition-cluster-certificate-expired-remedy = Renew them: muster cluster check
+condition-agent-down = { cluster-program } { $state ->
+        [stopped] is not running
+        [hangs] hangs
+        [cut_off] runs, but is cut off from the cluster
+       *[missing] does not answer the cluster
+    }
+condition-agent-down-remedy = { $state ->
+        [cut_off] Check the firewall and the network, then run:
+       *[other] Run:
+    } muster service { $verb } { $subject } --on { $machine }. If that fails: muster cluster check
+condition-member-drained = { $requested ->
+        [1] drained
+       *[0] gets no jobs (drained or ineligible), though nobody asked Muster for that
+    }
+condition-member-drained-remedy = Give it jobs again: muster cluster drain { $machine } --back{ $requested ->
+        [1] . Or move a job's data away: muster volume move NAME --to MACHINE
+       *[0] . If it should stay drained: muster cluster drain { $machine }
+    }
+condition-wrong-vote = { $votes ->
+        [1] is a client, but still votes in { cluster-program }'s quorum
+       *[0] is a server, but has no vote in { cluster-program }'s quorum
+    }
+condition-wrong-vote-remedy = Repair it: muster cluster check
+condition-maintenance-overdue = planned work has not finished after 20 minutes
+condition-maintenance-overdue-remedy = See what works on it: muster machine show { $machine }
+condition-member-away = away from the cluster
+condition-member-away-remedy = See: muster cluster status
+
+cluster-job-why = { $why ->
+        [unplaced] it cannot be placed
+        [failing] it fails on { $machines }
+        [unhealthy] its health check fails on { $machines }
+        [stuck] it does not start on { $machines }
+       *[missing] Nomad has not replaced an instance
+    }{ $reason }
+cluster-job-data = { $data ->
+        [1] ; its data is there
+       *[0] { "" }
+    }
+cluster-job-down = { $up ->
+        [0] { $subject } is down
+       *[other] { $subject } has only { $up } of { $wanted } instances
+    }
+cluster-model-down = the model { $subject } { $up ->
+        [0] does not answer
+       *[other] has only { $up } of { $wanted } instances
+    }
+condition-job-down = Job { cluster-job-down }; { cluster-job-why }
+condition-job-down-remedy = See why: muster cluster jobs { $subject }. Its output: muster cluster logs { $subject }
+condition-job-down-consequence = { cluster-job-down }{ cluster-job-data }
+condition-job-failed = Job { $subject } { $why ->
+        [unplaced] cannot be placed
+       *[failing] has failed
+    }{ $reason }
+condition-job-failed-remedy = See why: muster cluster jobs { $subject }. To run it again: muster cluster dispatch { $subject }
+condition-job-failed-consequence = { $subject } cannot run{ cluster-job-data }
+condition-model-down = { cluster-model-down }; { cluster-job-why }
+condition-model-down-remedy = See why: muster cluster jobs { $subject }. To restart it: muster cluster restart { $subject }
+condition-model-down-consequence = { cluster-model-down }

@@ -1,0 +1,93 @@
+"""Build the view for the cluster's rules from a survey and from what Muster has planned."""
+
+import re
+from collections import defaultdict
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from dataclasses import replace
+from datetime import datetime
+
+from clients.cluster.consul import HealthCheck
+from clients.cluster.job_monitor import Explanation
+from clients.cluster.job_status import Observed
+from clients.cluster.job_views import EXPERT, Context, failing_checks
+from clients.cluster.survey import Survey
+from fleet.cluster import credentials, servers, view
+from fleet.cluster.view import NOMAD, Job, Member
+from fleet.health.models import Watched
+from fleet.host import locks
+from fleet.operations import drains
+from fleet.remote_text import sanitize
+from fleet.settings import Settings
+
+_OF_NOMAD = re.compile(r"_nomad-task-([0-9a-f-]{36})")
+_LOADING = "Loading model"  # llama-server's answer to its health check
+_LONGEST_REASON = 200
+
+
+def member_of(
+    settings: Settings,
+    machine: Watched,
+    found: Survey,
+    programs: Sequence[str],
+    electing: Collection[str],
+    now: datetime,
+) -> Member:
+    """A member that runs these programs. The `electing` ones have had no leader just now."""
+    name, agents = machine.name, dict[str, view.Agent | None]()
+    for program in programs:
+        is_heard = name in found.heard[program] if program in found.heard else None
+        if program in electing and not is_heard:  # it needs time to find the new leader
+            is_heard = None
+        agents[program] = view.agent_of(found.answers.get((name, program)), is_heard=is_heard)
+    is_locked = locks.is_held(locks.machine_lock_path(settings.locks_dir, machine.id))
+    presence = view.presence_of(machine, now, is_locked=is_locked, every=settings.health_every)
+    is_drained = found.nodes.get(name, {}).get("SchedulingEligibility") == "ineligible"
+    return Member(
+        name=name,
+        is_server=machine.labels[servers.LABEL] == servers.SERVER,
+        presence="off" if credentials.is_given_up(settings, machine) else presence,
+        agents=agents,
+        is_drained=is_drained if NOMAD in found.heard or NOMAD not in programs else None,
+        is_drain_requested=is_drained and drains.is_requested(settings, machine.id),
+        votes={program: name in voters for program, voters in found.voters.items()},
+        back_at=view.back_at(machine.health),
+        seen_at=machine.health.last_seen if settings.health_every else None,
+    )
+
+
+def by_allocation(checks: Sequence[HealthCheck]) -> Mapping[str, Sequence[HealthCheck]]:
+    found = defaultdict[str, list[HealthCheck]](list)
+    for check in checks:
+        if allocation := _OF_NOMAD.match(check.service_id):
+            found[allocation[1]].append(check)
+    return dict(found)
+
+
+def explained(
+    job: Job,
+    observed: Observed,
+    context: Context,
+    known: Explanation | None,
+    redact: Callable[[str], str],
+) -> Job:
+    """The job with its reason: what its checks say, or what Nomad's events and logs do."""
+    if job.why == "unhealthy":
+        return _with_outputs(job, failing_checks(observed, context), redact)
+    return replace(job, reason=known.reason, evidence=known.evidence) if known else job
+
+
+def other_models(checks: Sequence[HealthCheck], redact: Callable[[str], str]) -> Iterator[Job]:
+    """The models that run outside of Nomad, and whose check fails."""
+    for each in checks:
+        is_ours = each.service == EXPERT and not _OF_NOMAD.match(each.service_id)
+        if is_ours and each.status == "critical":
+            name, machine = sanitize(each.service_id), sanitize(each.node)
+            why = "starting" if _LOADING in each.output else "unhealthy"
+            job = Job(name, "model", why, wanted=1, machine=machine, machines=(machine,))
+            yield _with_outputs(job, [each], redact)
+
+
+def _with_outputs(job: Job, checks: Sequence[HealthCheck], redact: Callable[[str], str]) -> Job:
+    lines = [sanitize(redact(f"{each.node}: {each.name}: {each.output}")) for each in checks]
+    reason = sanitize(redact(checks[0].output), _LONGEST_REASON) if checks else ""
+    return replace(job, reason=reason, evidence="\n".join(lines))

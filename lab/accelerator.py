@@ -8,6 +8,7 @@ import tempfile
 from functools import lru_cache
 from pathlib import Path
 
+from fleet.host.programs import captured
 from fleet.settings import Settings
 from lab.qemu import OLD_CPU, PROGRAM, Accelerator
 
@@ -51,13 +52,7 @@ def runs_code(accelerator: Accelerator) -> bool:
         image.truncate(_PROBE_DISK)  # firmware refuses a disk with a single sector
         image.flush()
         try:
-            done = subprocess.run(
-                _probe_command(accelerator, image.name),
-                stdin=subprocess.DEVNULL,
-                capture_output=True,
-                timeout=_TIMEOUT,
-                check=False,
-            )
+            done = captured(_probe_command(accelerator, image.name), timeout=_TIMEOUT)
         except (subprocess.TimeoutExpired, FileNotFoundError):
             return False
     return done.returncode == _PROBE_STATUS

@@ -18,6 +18,7 @@ from typing import Annotated
 from pydantic import AfterValidator, Base64Bytes, Field
 
 from fleet.host.atomic_files import atomic_write
+from fleet.host.programs import captured
 from fleet.models import Frozen
 from lab.cgroups import CgroupKind, enter_group, plan_for
 from lab.image import INIT
@@ -121,12 +122,10 @@ def _mount_clone(spec: LaunchSpec) -> None:
     lower = spec.folder / "lower"
     lower.unlink(missing_ok=True)
     lower.symlink_to(spec.base)
-    subprocess.run(
+    captured(
         ["mount", "-t", "overlay", "overlay", "-o", options, spec.root.name],
         cwd=spec.folder,
         check=True,
-        capture_output=True,
-        text=True,
     )
 
 
@@ -167,13 +166,7 @@ def _write_inside(root: Path, files: tuple[FileSpec, ...], first: bool) -> None:
 
 def _inside(spec: LaunchSpec, *command: str) -> None:
     environment = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "SYSTEMD_OFFLINE": "1"}
-    subprocess.run(
-        ["chroot", str(spec.root), *command],
-        check=True,
-        capture_output=True,
-        text=True,
-        env=environment,
-    )
+    captured(["chroot", str(spec.root), *command], check=True, env=environment)
 
 
 def _start(spec: LaunchSpec) -> None:

@@ -12,7 +12,7 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from fleet.errors import SetupFailed
-from fleet.host.programs import run_checked
+from fleet.host.programs import captured, run_checked
 from fleet.settings import CHECKOUT
 
 HOST_PACKAGES = (
@@ -52,11 +52,8 @@ _LOCK_SECONDS = 300
 
 def missing_packages(wanted: Sequence[str] = HOST_PACKAGES) -> tuple[str, ...]:
     """The packages in `wanted` that are not installed, in the same order."""
-    result = subprocess.run(
-        ["dpkg-query", "--show", "--showformat", "${Package}\t${db:Status-Status}\n", *wanted],
-        capture_output=True,
-        text=True,
-        check=False,
+    result = captured(
+        ["dpkg-query", "--show", "--showformat", "${Package}\t${db:Status-Status}\n", *wanted]
     )
     return not_installed(wanted, result.stdout)
 

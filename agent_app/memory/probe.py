@@ -16,6 +16,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from fleet.host.atomic_files import atomic_write
+from fleet.host.programs import captured
 from fleet.models import Frozen
 
 _SECONDS = 120
@@ -78,13 +79,7 @@ def _run(package: Package, version: str, arguments: Sequence[str]) -> tuple[Verd
     """Test the package in a subprocess; return the verdict and whether it can be cached."""
     named = f"{package.distribution} {version}"
     try:
-        done = subprocess.run(
-            [sys.executable, "-c", package.code, *arguments],
-            stdin=subprocess.DEVNULL,
-            capture_output=True,
-            timeout=_SECONDS,
-            check=False,
-        )
+        done = captured([sys.executable, "-c", package.code, *arguments], timeout=_SECONDS)
     except subprocess.TimeoutExpired:
         return Verdict(ok=False, why=f"{named} did not load within {_SECONDS} s"), False
     except OSError as error:
@@ -95,7 +90,7 @@ def _run(package: Package, version: str, arguments: Sequence[str]) -> tuple[Verd
         name = signal.Signals(-done.returncode).name
         why = f"{named} dies of {name} on this processor"
         return Verdict(ok=False, why=why), name in {"SIGILL", "SIGSEGV", "SIGFPE", "SIGBUS"}
-    last = (done.stderr.decode("utf-8", "replace").strip().splitlines() or ["no reason given"])[-1]
+    last = (done.stderr.strip().splitlines() or ["no reason given"])[-1]
     return Verdict(ok=False, why=f"{named} cannot be loaded: {last[:200]}"), False
 
 

@@ -6,7 +6,6 @@ Every step looks at the present state first, so the whole can be repeated after 
 import asyncio
 import os
 import socket
-import subprocess
 import time
 from collections.abc import Callable
 from contextlib import closing, suppress
@@ -27,6 +26,7 @@ from fleet.cluster import credentials, servers
 from fleet.errors import BackupFailed, MusterError
 from fleet.host import control_node
 from fleet.host.privileges import as_root
+from fleet.host.programs import captured
 from fleet.host.ssh_logins import login
 from fleet.models import Job, Machine
 from fleet.registry import jobs, machines, tokens
@@ -219,14 +219,7 @@ def _follow(settings: Settings, prefect: Prefect, run_id: str, tell: Tell) -> No
 
 def _install(script: str, token: str) -> None:
     with as_root():
-        done = subprocess.run(
-            ["sh"],
-            input=script,
-            env=os.environ | {"MUSTER_TOKEN": token},
-            capture_output=True,
-            text=True,
-            check=False,
-        )
+        done = captured(["sh"], input=script, env=os.environ | {"MUSTER_TOKEN": token})
     if done.returncode:
         raise BackupFailed(f"The control node cannot enrol itself: {done.stderr.strip()[-400:]}")
 

@@ -14,6 +14,7 @@ from fleet.configuration.site import ansible_environment, inventories
 from fleet.errors import SetupFailed
 from fleet.groups import group_of
 from fleet.host.atomic_files import atomic_write
+from fleet.host.programs import captured
 from fleet.models import Machine
 from fleet.settings import Settings
 
@@ -75,15 +76,11 @@ def _cached(settings: Settings, files: list[Path], *, with_view: bool) -> Parent
             return kept["parents"]
     home = settings.home if with_view else Path(os.devnull)
     try:
-        asked = subprocess.run(
+        # The exit code is ignored: an inventory that Ansible cannot read has no groups.
+        asked = captured(
             [Path(sys.executable).with_name("ansible-inventory"), "--graph"],
             env=ansible_environment(settings.site, home, os.environ),
-            stdin=subprocess.DEVNULL,
-            capture_output=True,
-            encoding="utf-8",
-            errors="replace",
             timeout=_SECONDS,
-            check=False,  # an inventory that Ansible cannot read has no groups
         )
     except (OSError, subprocess.TimeoutExpired):
         return {}

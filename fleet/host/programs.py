@@ -2,11 +2,23 @@
 
 import subprocess
 from collections.abc import Sequence
+from pathlib import Path
 from typing import Any
 
 from fleet.errors import SetupFailed
 
 _LONGEST_REASON = 500
+
+
+def captured(
+    command: Sequence[str | Path], *, check: bool = False, **options: Any
+) -> subprocess.CompletedProcess[str]:
+    """Run a command and keep what it prints. It reads `input` or nothing, never the terminal."""
+    if "input" not in options:
+        options["stdin"] = subprocess.DEVNULL
+    return subprocess.run(
+        command, capture_output=True, encoding="utf-8", errors="replace", check=check, **options
+    )
 
 
 def run_checked(command: Sequence[str], failure: str, *, remedy: str = "", **options: Any) -> str:

@@ -13,6 +13,7 @@ from typing import Any
 
 from fleet.configuration.ansible_config import ssh_arguments
 from fleet.configuration.site import ansible_environment, inventories
+from fleet.host.programs import captured
 from fleet.models import Frozen, Machine
 from fleet.settings import Settings
 
@@ -74,11 +75,9 @@ def _variables(
     """The machine's inventory variables; empty if Ansible cannot read the inventory."""
     program = Path(sys.executable).with_name("ansible-inventory")
     try:
-        asked = subprocess.run(
+        asked = captured(
             [str(program), "--host", name, "--playbook-dir", str(playbooks)],
             env=ansible_environment(site, home, os.environ),
-            stdin=subprocess.DEVNULL,
-            capture_output=True,
             timeout=_SECONDS,
             check=True,
         )

@@ -6,7 +6,6 @@ values go through COPY as text, which PostgreSQL parses by the column's type.
 
 import os
 import sqlite3
-import subprocess
 import sys
 import tempfile
 from collections.abc import Sequence
@@ -20,6 +19,7 @@ from psycopg.sql import SQL, Identifier, Literal
 from sqlalchemy import URL
 
 from fleet.errors import BackupFailed
+from fleet.host.programs import captured
 from fleet.redaction import Redactor
 from fleet.registry.database import open_registry
 from tasks.backup import postgresql, sqlite
@@ -130,15 +130,11 @@ def _migrate_prefect(url: URL) -> None:
             "PREFECT_SERVER_DATABASE_CONNECTION_URL": url.render_as_string(hide_password=False),
             "DO_NOT_TRACK": "1",
         }
-        done = subprocess.run(
+        done = captured(
             [sys.executable, "-P", "-m", "prefect", "server", "database", "upgrade", "--yes"],
             env=inherited | variables,
             cwd=home,
-            stdin=subprocess.DEVNULL,
-            capture_output=True,
-            text=True,
             timeout=_SECONDS,
-            check=False,
         )
     if done.returncode:
         cause = Redactor([str(url.password or "")])(done.stderr).strip().rpartition("\n")[2]

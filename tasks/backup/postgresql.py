@@ -1,7 +1,6 @@
 """Dump and load PostgreSQL databases with its own programs. Each function raises BackupFailed."""
 
 import os
-import subprocess
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
@@ -9,6 +8,7 @@ from typing import Any
 from sqlalchemy import URL
 
 from fleet.errors import BackupFailed
+from fleet.host.programs import captured
 from fleet.redaction import Redactor
 
 _SECONDS = 3600
@@ -68,15 +68,7 @@ def _run(program: str, *arguments: str, url: URL | None = None) -> str:
         environment |= {"PGPASSWORD": password} if password else {}
         arguments = ("--no-password", f"--dbname={_libpq_url(url)}", *arguments)
     try:
-        done = subprocess.run(
-            [program, *arguments],
-            env=environment,
-            stdin=subprocess.DEVNULL,
-            capture_output=True,
-            text=True,
-            timeout=_SECONDS,
-            check=False,
-        )
+        done = captured([program, *arguments], env=environment, timeout=_SECONDS)
     except FileNotFoundError:
         remedy = "Run as root: apt-get install postgresql-client"
         raise BackupFailed(f"{program} is missing.", remedy=remedy) from None

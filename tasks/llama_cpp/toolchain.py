@@ -1,12 +1,12 @@
 """Detect this host's compiler, cmake and x86-64 microarchitecture level."""
 
 import shutil
-import subprocess
 from collections.abc import Iterable
 from pathlib import Path
 from typing import Literal
 
 from fleet.errors import SetupFailed
+from fleet.host.programs import captured
 from fleet.models import Frozen
 
 DEBIAN_PACKAGES = ("cmake", "g++", "ninja-build")
@@ -47,9 +47,7 @@ def find_toolchain(path: str | None = None) -> Toolchain | None:
     cmake, ninja, make = first("cmake"), first("ninja"), first("make")
     if not (cc and cxx and cmake and (ninja or make)):
         return None
-    said = subprocess.run(
-        [cxx, "--version"], capture_output=True, text=True, check=False, timeout=_CHECK_SECONDS
-    )
+    said = captured([cxx, "--version"], timeout=_CHECK_SECONDS)
     return Toolchain(
         cc=cc,
         cxx=cxx,

@@ -8,6 +8,7 @@ import asyncio
 import gc
 import hashlib
 import os
+import re
 import resource
 import secrets
 import subprocess
@@ -62,6 +63,8 @@ def measure() -> list[Figure]:
     with control_plane("--lab", "1") as plane:
         _wait_for_status(plane, "online")
         metrics = _inside(plane, f"echo readings | {{\n{SCRIPT.read_text()}}}")
+        # Replayed, these would be a wrong clock and a reason for real logins.
+        metrics = re.sub(r"(?m)^muster_(time_seconds|login_state).*", "", metrics)
         figures = list(_collector_cost(plane))
         samples = tuple(_kill(plane) for _ in range(RUNS))
         figures.append(Figure("killed machine → offline", samples, "s", "≤ 60 s", 0))

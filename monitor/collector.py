@@ -3,8 +3,9 @@
 import asyncio
 import logging
 import time
+from datetime import UTC, datetime
 
-from fleet.health.rules import Check
+from fleet.health.rules import Check, needs_readings
 from fleet.host.inventory_groups import with_inventory_groups
 from fleet.host.worker_thread import WorkerThread
 from fleet.models import Machine
@@ -49,8 +50,10 @@ class Collector(WorkerThread):
             if key not in self._probes and _is_monitored(machine):
                 self._probes[key] = self._new_probe(self._settings, machine, self._logins)
         self._record()
+        now = datetime.now(UTC)
         for key in self._probes.keys() - self._running.keys():
-            self._running[key] = asyncio.create_task(self._probes[key].check())
+            check = self._probes[key].check(with_readings=needs_readings(fleet[key].health, now))
+            self._running[key] = asyncio.create_task(check)
         if self._running:
             timeout = self._settings.health_every * _ROUND_SHARE
             await asyncio.wait(self._running.values(), timeout=timeout)

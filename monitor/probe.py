@@ -16,6 +16,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 from fleet.errors import MusterError, Unreachable
+from fleet.health.models import Refusal
 from fleet.health.readings import parse_readings
 from fleet.health.rules import Check
 from fleet.host.ssh_options import (
@@ -26,18 +27,15 @@ from fleet.host.ssh_options import (
     write_known_hosts,
 )
 from fleet.models import Machine
-from fleet.redaction import Redactor
-from fleet.remote_text import sanitize
 from fleet.settings import Settings
+from monitor.logins import LoginCheck, describe, reason_of, retry_seconds
 
 SCRIPT = Path(__file__).with_suffix(".sh")
-CHECKS_PER_READING = 6
+CHECKS_PER_READING = 3
 _END = b"\n# muster: end\n"
 _MAX_ANSWER = 4 << 20
-_MAX_ERROR = 600
 _ANSWER_SECONDS = 8.0
-# Frequent refused logins would make sshd or fail2ban block the control node.
-_REFUSED_PAUSE_SECONDS = 300.0
+_READINGS_SECONDS = 12.0
 
 
 class Probe:
@@ -51,33 +49,49 @@ class Probe:
         self._streams: tuple[asyncio.StreamReader, asyncio.StreamWriter] | None = None
         self._checks = 0
         self._error = ""
+        self._refusal: Refusal | None = None
         self._paused_until = 0.0
+        self._login_check = LoginCheck(settings, machine, logins)
+        system = machine.health.readings.system
+        self._bans_logins = system is None or system.bans_logins
 
     def command(self) -> list[str]:
         """The command that runs probe.sh on the machine."""
         remote = shlex.join(["exec", "sh", "-c", SCRIPT.read_text(encoding="utf-8")])
         return [*ssh_command(self._settings, self._machine), remote]
 
-    async def check(self) -> Check:
-        """Find out whether the machine answers. Every sixth check also fetches its readings."""
+    async def check(self, *, with_readings: bool = False) -> Check:
+        """Find out whether the machine answers. Every third check also fetches its readings."""
         if time.monotonic() >= self._paused_until:
+            wants_readings = with_readings or self._checks % CHECKS_PER_READING == 0
+            timeout = _READINGS_SECONDS if wants_readings else _ANSWER_SECONDS
             try:
                 if self._streams:
-                    return await self._ask(*self._streams, _ANSWER_SECONDS)
+                    return await self._ask(*self._streams, timeout, wants_readings)
                 async with self._logins:
                     self._streams = await self._connect()
-                    timeout = self._settings.connect_timeout + _ANSWER_SECONDS
-                    return await self._ask(*self._streams, timeout)
+                    timeout += self._settings.connect_timeout
+                    return await self._ask(*self._streams, timeout, wants_readings)
             except MusterError as error:
-                self.close()
-                self._error = sanitize(Redactor()(error.detail), _MAX_ERROR)
-                if not isinstance(error, Unreachable):
-                    self._error += f" {error.remedy}"
-                    self._paused_until = time.monotonic() + _REFUSED_PAUSE_SECONDS
-        return Check(self._machine.id, datetime.now(UTC), error=self._error)
+                self._failed(error)
+        return Check(self._machine.id, datetime.now(UTC), error=self._error, refusal=self._refusal)
+
+    def _failed(self, error: MusterError) -> None:
+        reason = None if self._checks else reason_of(error)
+        self.close()
+        self._error = describe(error)
+        if reason and reason != "port" and self._refusal and self._refusal.reason == reason:
+            pause = retry_seconds(reason, bans_logins=self._bans_logins)
+            self._paused_until = time.monotonic() + pause
+        self._refusal = None
+        if reason:
+            self._refusal = Refusal(reason=reason, detail=self._error, since=datetime.now(UTC))
+        if not isinstance(error, Unreachable):
+            self._error += f" {error.remedy}"
 
     def close(self) -> None:
         """End the connection. The next check opens a new one."""
+        self._login_check.reset()
         if self._streams:
             self._streams[1].close()
         if self._process:
@@ -101,15 +115,19 @@ class Probe:
             return await asyncio.open_connection(sock=ours.dup(), limit=_MAX_ANSWER)
 
     async def _ask(
-        self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter, timeout: float
+        self,
+        reader: asyncio.StreamReader,
+        writer: asyncio.StreamWriter,
+        timeout: float,
+        wants_readings: bool,
     ) -> Check:
-        wants_readings = self._checks % CHECKS_PER_READING == 0
         try:
             async with asyncio.timeout(timeout):
                 if not self._checks:
                     # Wait for the greeting: unread input would reset the socket if ssh fails,
                     # and its error message would be lost.
                     await reader.readuntil(_END)
+                sent = time.time()
                 writer.write(b"readings\n" if wants_readings else b"ping\n")
                 answer = await reader.readuntil(_END)
         except asyncio.IncompleteReadError as error:
@@ -119,6 +137,11 @@ class Probe:
             raise unreachable(self._machine, f"its metrics exceed {_MAX_ANSWER >> 20} MB") from None
         except OSError as error:
             raise unreachable(self._machine, error.strerror or "timed out") from None
-        self._checks += 1
-        readings = parse_readings(answer.decode(errors="replace")) if wants_readings else None
-        return Check(self._machine.id, datetime.now(UTC), readings)
+        self._checks, self._refusal, readings = self._checks + 1, None, None
+        if wants_readings:
+            metrics = answer.decode(errors="replace")
+            readings = parse_readings(metrics, (sent, time.time()))
+            self._bans_logins = readings.system is None or readings.system.bans_logins
+            self._login_check.consider(metrics, bans_logins=self._bans_logins)
+        refusal = self._login_check.refusal
+        return Check(self._machine.id, datetime.now(UTC), readings, refusal=refusal)

@@ -1,6 +1,74 @@
 # Runs on a machine for as long as Muster's SSH connection lasts, and answers one request per line.
 # The muster_ metrics are those that the node exporter lacks, or refreshes only every 15 minutes.
+
+# A checksum of what a new login depends on. Muster tries a login when it changes.
+login_state() {
+    {
+        stat -Lc '%n %i %z' /etc/ssh /etc/ssh/* /etc/ssh/*/* ~/.ssh/authorized_keys* \
+            /etc/passwd /etc/shadow /etc/group /etc/sudoers /etc/sudoers.d /etc/sudoers.d/* \
+            /etc/pam.d/* /etc/security/* /etc/hosts.* /etc/nologin /run/nologin /run/sshd \
+            /run/sshd.pid /usr/sbin/sshd /usr/lib/openssh/* /usr/bin/sudo "$SHELL"
+        stat -Lc '%a %u' ~ ~/.ssh
+        readlink /run/systemd/units/invocation:ssh.s*
+        read -r pid < /run/sshd.pid && grep -c stopped "/proc/$pid/status"
+        timeout 1 nft --stateless --terse list ruleset
+    } | cksum | cut -d ' ' -f 1
+}
+
+mounts() {
+    awk '
+        function path(text) { gsub(/\\040/, " ", text); sub(/\/+$/, "", text); return text ? text : "/" }
+        function has(option) { return ("," $4 ",") ~ ("," option ",") }
+        $1 ~ /^#/ || $2 !~ /^\// || path($2) ~ /[\\"]/ { next }
+        FILENAME == "/proc/mounts" {
+            mounted[path($2)]
+            if (has("(emergency_ro|shutdown)")) print "stopped", path($2)
+            next
+        }
+        $3 != "swap" && !has("noauto") { print (has("ro") ? "ro" : "rw") (path($2) in mounted ? "" : "?"), path($2) }
+    ' /proc/mounts /etc/fstab | while read -r state path; do
+        # fstab may name a symbolic link.
+        case $state in *\?) timeout 1 mountpoint -q "$path" || state=missing ;; esac
+        case $state in
+            stopped) echo "muster_emergency_ro{mountpoint=\"$path\"} 1" ;;
+            *) echo "muster_fstab{mountpoint=\"$path\",state=\"${state%\?}\"} 1" ;;
+        esac
+    done
+}
+
+# The kernel's counter includes kills at a cgroup's own limit; only its log tells them apart.
+# The log is read twice after each kill, because the journal lags behind the counter.
+oom_kill() {
+    kills=$(grep '^oom_kill [1-9]' /proc/vmstat)
+    if [ "$kills" != "$kills_before_last" ]; then
+        [ "$(id -u)" = 0 ] || as_root='sudo --non-interactive'
+        last_kill=$(timeout 2 $as_root journalctl --dmesg --quiet --output short-unix --priority err \
+            --grep '^Out of memory.*: Killed process' | tail -n 1 | tr -d '\\"' |
+            sed -n 's/^\([0-9]*\).*Killed process [0-9]* (\([^)]*\)).*/muster_oom_kill_seconds{process="\2"} \1/p')
+    fi
+    kills_before_last=$last_kills last_kills=$kills
+    echo "$last_kill"
+}
+
+system() {
+    echo "muster_time_seconds $(date +%s)"
+    echo "muster_login_state{uid=\"$(id -u)\"} $(login_state)"
+    echo "muster_bans_logins $(ls /run/systemd/units | grep -Ec 'fail2ban|sshguard|crowdsec')"
+    if [ -e /run/systemd/container ]; then
+        echo "muster_container 1"
+        grep -q ' /proc/meminfo ' /proc/mounts || echo "muster_host_memory 1"
+    fi
+    exporter=absent
+    [ ! -e /etc/systemd/system/muster-health.socket ] || exporter=disabled
+    [ ! -e /etc/systemd/system/sockets.target.wants/muster-health.socket ] || exporter=enabled
+    echo "muster_exporter{state=\"$exporter\"} 1"
+    stat -c 'muster_package_lists_seconds %Y' /var/lib/apt/lists /var/lib/apt/periodic/update-stamp | sort -r
+    mounts
+    oom_kill
+}
+
 readings() {
+    system
     echo "muster_cores $(nproc)"
     # The age of init, because a container shares /proc/uptime with its host.
     echo "muster_uptime_seconds $(ps -o etimes= -p 1 || cut -d ' ' -f 1 /proc/uptime)"
@@ -10,7 +78,8 @@ readings() {
     echo "muster_terminals $((consoles + $(ls /dev/pts | grep -c '^[0-9]')))"
     echo "muster_auto_reboot{time=\"$(apt-config dump --format %v Muster::Reboot-Time)\"} 1"
     curl --disable --silent --fail --max-time 6 --noproxy '*' \
-        --unix-socket /run/muster-health.sock http://localhost/metrics
+        --unix-socket /run/muster-health.sock http://localhost/metrics |
+        grep -aEv '^#|^node_systemd_(socket|timer|unit_state.*state="[^f]|(unit_state|service_restart).* 0$)'
 }
 
 while printf '\n# muster: end\n' && read -r request; do

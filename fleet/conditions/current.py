@@ -40,7 +40,7 @@ def snapshot(
         *(
             finding if finding.machine == each.name else _about(each.name, finding)
             for each in fleet
-            for finding in (*each.health.problems, *each.health.pending)
+            for finding in each.health.findings(now)
         ),
         *(finding for each in watched for finding in each.findings),
         *problems.find(settings, session, fleet, now),

@@ -7,16 +7,21 @@ Each function here takes the metrics and the name that `readings.py` declares wi
 import re
 from collections import defaultdict
 from collections.abc import Callable, Iterator
-from contextlib import suppress
+from itertools import islice
 
 from pydantic import BaseModel
 
 from fleet.remote_text import sanitize
 
 _LINE = re.compile(r"^(\w+)[ {].{0,900}$", re.MULTILINE)
+# prometheus_client's parser takes 50 µs a line, which is too slow for 1,000 machines.
+_SAMPLE = re.compile(r"\w+(?:\{(.*)\})? +(\d[\d.]*(?:e[+-]?\d+)?)(?: +-?\d+)?\s*")
+_LABEL = re.compile(r'(\w+)="([^"\\]*(?:\\.[^"\\]*)*)"')
+_ESCAPE = re.compile(r"\\(.)")
 _TIME_OF_DAY = re.compile(r"([01]?\d|2[0-3]):[0-5]\d")
 _MAX_SAMPLES = 500
-_MAX_ITEMS = 32
+MAX_ITEMS = 32
+NOT_ZERO = "(?<! 0)$"
 _MAX_TEXT = 120
 _MAX_VALUE = 2.0**62
 # Sensors that are not connected report values such as 127 or 255.
@@ -30,6 +35,9 @@ class Filesystem(BaseModel, frozen=True):
     size_bytes: int
     free_bytes: int
     used_percent: float
+    device: str = ""
+    inodes_percent: float | None = None
+    read_only: bool = False
 
     def __str__(self) -> str:
         return f"{self.mount} {self.used_percent:.0f} % ({self.size_bytes / 1e9:.0f} GB)"
@@ -45,21 +53,32 @@ class Metrics:
 
     def samples(self, name: str, matching: str = "") -> Iterator[tuple[dict[str, str], float]]:
         """The labels and value of each of a metric's lines that match a regular expression."""
-        # Imported on use: every command loads this module, and only the monitor parses.
-        from prometheus_client.parser import text_string_to_metric_families  # noqa: PLC0415
-
-        for line in [*filter(re.compile(matching).search, self._lines[name])][:_MAX_SAMPLES]:
-            with suppress(ValueError, IndexError, OverflowError):
-                for family in text_string_to_metric_families(line):
-                    yield from (
-                        (s.labels, s.value) for s in family.samples if 0 <= s.value < _MAX_VALUE
-                    )
+        lines = filter(re.compile(matching).search, self._lines[name])
+        return filter(None, map(_sample, islice(lines, _MAX_SAMPLES)))
 
     def values(self, name: str, matching: str = "") -> list[float]:
         return [value for _, value in self.samples(name, matching)]
 
     def by_label(self, name: str, label: str, matching: str = "") -> dict[str, float]:
         return {labels.get(label, ""): value for labels, value in self.samples(name, matching)}
+
+
+def _sample(line: str) -> tuple[dict[str, str], float] | None:
+    """A line's labels and value. None if it is invalid, or the value is negative or huge."""
+    if not (found := _SAMPLE.fullmatch(line)):
+        return None
+    try:
+        value = float(found[2])
+    except ValueError:
+        return None
+    labels = dict(_LABEL.findall(found[1] or ""))
+    if "\\" in line:
+        labels = {key: _ESCAPE.sub(_unescaped, text) for key, text in labels.items()}
+    return (labels, value) if value < _MAX_VALUE else None
+
+
+def _unescaped(escape: re.Match[str]) -> str:
+    return "\n" if escape[1] == "n" else escape[1]
 
 
 def number(metrics: Metrics, name: str) -> float | None:
@@ -75,7 +94,7 @@ def flag(metrics: Metrics, name: str) -> bool | None:
 
 
 def label(key: str) -> Callable[[Metrics, str], str | None]:
-    return lambda metrics, name: _text(next(iter(metrics.by_label(name, key)), "")) or None
+    return lambda metrics, name: clean(next(iter(metrics.by_label(name, key)), "")) or None
 
 
 def memory_percent(metrics: Metrics, name: str) -> float | None:
@@ -86,32 +105,43 @@ def memory_percent(metrics: Metrics, name: str) -> float | None:
 
 
 def filesystems(metrics: Metrics, name: str) -> tuple[Filesystem, ...] | None:
-    """One entry per device, under its shortest mount point. Read-only media are left out."""
-    free, available, read_only = (
+    """One entry per device, under its shortest mount point. Read-only ones come last."""
+    free, available, inodes, free_inodes = (
         metrics.by_label(f"node_filesystem_{each}", "mountpoint")
-        for each in ("free_bytes", "avail_bytes", "readonly")
+        for each in ("free_bytes", "avail_bytes", "files", "files_free")
     )
-    found: dict[str, Filesystem] = {}
-    for labels, size in sorted(
-        metrics.samples(name), key=lambda s: len(s[0].get("mountpoint", ""))
-    ):
-        mount = labels.get("mountpoint", "")
-        if mount not in free or mount not in available or (read_only.get(mount) and mount != "/"):
-            continue
-        used = max(0, size - free[mount])
-        if usable := used + available[mount]:
+    # The exporter of Debian 13 does not know ext4's `emergency_ro`.
+    read_only = {
+        mount
+        for each in ("node_filesystem_readonly", "muster_emergency_ro")
+        for mount in metrics.by_label(each, "mountpoint", NOT_ZERO)
+    }
+    sizes = {labels.get("mountpoint", ""): (labels, n) for labels, n in metrics.samples(name)}
+    found: dict[object, Filesystem] = {}
+    for mount in sorted(sizes, key=lambda each: (each in read_only and each != "/", len(each))):
+        labels, size = sizes[mount]
+        used = max(0, size - free.get(mount, 0))
+        if mount in free and mount in available and (usable := used + available[mount]):
+            total, unused = inodes.get(mount), free_inodes.get(mount)
+            taken = max(0, 1 - unused / total) if total and unused is not None else None
             filesystem = Filesystem(
-                mount=_text(mount),
+                mount=clean(mount),
                 size_bytes=int(size),
                 free_bytes=int(available[mount]),
                 used_percent=round(100 * used / usable, 1),
+                device=clean(labels.get("device", "")),
+                inodes_percent=taken and round(100 * taken, 1),
+                read_only=mount in read_only,
             )
-            found.setdefault(labels.get("device", mount), filesystem)
-    return tuple(found.values())[:_MAX_ITEMS] or None
+            # All overlays have the same device name.
+            device = filesystem.device if filesystem.device.startswith("/") else None
+            found.setdefault((device or (filesystem.device, size), mount in read_only), filesystem)
+    return tuple(found.values())[:MAX_ITEMS] or None
 
 
 def fullest(metrics: Metrics, name: str) -> float | None:
-    return max((each.used_percent for each in filesystems(metrics, name) or ()), default=None)
+    found = filesystems(metrics, name) or ()
+    return max((e.used_percent for e in found if not e.read_only or e.mount == "/"), default=None)
 
 
 def hottest(metrics: Metrics, name: str) -> float | None:
@@ -136,7 +166,7 @@ def unheld_upgrades(metrics: Metrics, name: str) -> int | None:
 
 def failed_units(metrics: Metrics, name: str) -> tuple[str, ...] | None:
     names = sorted(metrics.by_label(name, "name", matching='state="failed".* 1$'))
-    return tuple(map(_text, names[:_MAX_ITEMS])) if metrics.values("node_systemd_version") else None
+    return tuple(map(clean, names[:MAX_ITEMS])) if metrics.values("node_systemd_version") else None
 
 
 def users(metrics: Metrics, name: str) -> int | None:
@@ -147,7 +177,7 @@ def users(metrics: Metrics, name: str) -> int | None:
     terminals = whole(metrics, name)
     seated = sum(
         count
-        for labels, count in metrics.samples("node_logind_sessions", matching="(?<! 0)$")
+        for labels, count in metrics.samples("node_logind_sessions", matching=NOT_ZERO)
         if labels.get("seat") and labels.get("class") != "greeter"
     )
     return None if terminals is None else max(terminals, int(seated))
@@ -161,5 +191,5 @@ def reboot_time(metrics: Metrics, name: str) -> str | None:
     return text if text == "now" else None
 
 
-def _text(text: str) -> str:
+def clean(text: str) -> str:
     return sanitize(text, _MAX_TEXT)

@@ -1,16 +1,18 @@
 """A machine's health: its status, problems, latest readings and history."""
 
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any, Literal, NamedTuple, Self
 
 from pydantic import BaseModel, ConfigDict, create_model
 
 from fleet.conditions.finding import Finding
 from fleet.health.readings import WITH_HISTORY, Readings
+from fleet.health.trends import Trends
 from fleet.states import MachineState
 
 Status = Literal["online", "offline", "off", "unknown"]
-"""`off` means switched off on purpose; `unknown` means never or not recently checked."""
+"""`off` means switched off on purpose; `unknown` means not recently checked, or no login."""
+RefusalReason = Literal["port", "key", "host_key", "account", "sudo", "other"]
 DowntimeKind = Literal["reboot", "off", "asleep"]
 
 
@@ -35,6 +37,15 @@ class Wake(_Model):
     seconds: float | None = None
 
 
+class Refusal(_Model):
+    """Why a machine that is on accepts no new login. It `is_lasting` once that is confirmed."""
+
+    reason: RefusalReason
+    detail: str
+    since: datetime
+    is_lasting: bool = False
+
+
 class Health(_Model):
     """A machine's health. `since` is when `status` last changed.
 
@@ -55,8 +66,18 @@ class Health(_Model):
     problems: tuple[Finding, ...] = ()
     pending: tuple[Finding, ...] = ()
     limits: dict[str, float] = {}
+    trends: Trends = Trends()
+    refusal: Refusal | None = None
     downtime: Downtime | None = None
     wake: Wake | None = None
+
+    def findings(self, now: datetime) -> tuple[Finding, ...]:
+        """All findings. A pending one does not count until a check has confirmed it."""
+        later = now + timedelta(seconds=1)
+        pending = (
+            f.model_copy(update={"due": later}) if f.is_due(now) else f for f in self.pending
+        )
+        return (*self.problems, *pending)
 
     def as_of(self, now: datetime) -> Self:
         """Return the health, with the status set to unknown if the last check is stale."""

@@ -10,6 +10,7 @@ from pydantic import BaseModel
 from fleet.health import exporter as read
 from fleet.health.exporter import Filesystem, Metrics
 from fleet.health.smart import SmartDisk, read_disks
+from fleet.health.system import System, read_system
 
 if TYPE_CHECKING:
     from fleet.settings import Settings
@@ -119,6 +120,7 @@ class Readings(BaseModel, frozen=True, from_attributes=True):
     auto_reboot_at: Annotated[str | None, Reading(
         "auto_reboot_at", "text", "muster_auto_reboot", read.reboot_time)] = None
     # fmt: on
+    system: System | None = None
 
     def values(self) -> dict[Reading, Value]:
         """Every reading with its value."""
@@ -151,7 +153,11 @@ _FIELDS = {each.name: field for field, each in READINGS.items()}
 WITH_HISTORY = tuple(field for field, each in READINGS.items() if each.history)
 
 
-def parse_readings(text: str) -> Readings:
-    """The readings in the exporter's output. Missing metrics give None."""
+def parse_readings(text: str, asked: tuple[float, float] | None = None) -> Readings:
+    """The readings in the exporter's output. Missing metrics give None.
+
+    `asked` has the Unix times of the request and of its answer, to judge the machine's clock.
+    """
     metrics = Metrics(text)
-    return Readings.model_validate({f: r.parse(metrics, r.metric) for f, r in READINGS.items()})
+    found = {field: each.parse(metrics, each.metric) for field, each in READINGS.items()}
+    return Readings.model_validate(found | {"system": read_system(metrics, asked)})

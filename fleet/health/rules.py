@@ -4,27 +4,38 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
+from fleet.conditions.finding import Finding
 from fleet.conditions.rule import apply
-from fleet.conditions.rules import disks
-from fleet.conditions.rules.machine import RULES, Seen
-from fleet.health.models import Downtime, Energy, Health, Status
+from fleet.conditions.rules import disks, filesystems, machine, resources, units
+from fleet.conditions.rules.machine import Seen
+from fleet.health.models import Downtime, Energy, Health, Refusal, Status
 from fleet.health.readings import Readings
 from fleet.health.smart import track_disks
+from fleet.health.trends import Trends
 from fleet.settings import Settings
 
+RULES = (*machine.RULES, *disks.RULES, *filesystems.RULES, *resources.RULES, *units.RULES)
+"""The rules of one machine. A rule can name the findings of those before it as causes."""
 WATTS_LABEL = "watts"
+# A machine that boots refuses connections until its sshd has started.
+_BOOT_SECONDS = 30
+_SOON = timedelta(minutes=1)
 # A check can take this much longer than the interval before its predecessor counts as stale.
 _SLOW_CHECK_SECONDS = 60
 
 
 @dataclass(frozen=True)
 class Check:
-    """One attempt to reach a machine; successful unless `error` is set."""
+    """One attempt to reach a machine; successful unless `error` is set.
+
+    With a `refusal`, the machine is on but accepts no new login.
+    """
 
     machine_id: str
     at: datetime
     readings: Readings | None = None
     error: str | None = None
+    refusal: Refusal | None = None
 
 
 def after_check(before: Health, check: Check, settings: Settings, name: str = "") -> Health:
@@ -37,15 +48,23 @@ def after_check(before: Health, check: Check, settings: Settings, name: str = ""
         earlier = before.failing_since if current is before else None
         failing_since = min(earlier or check.at, check.at)
     downtime = _remaining_downtime(before, check)
+    refusal = _refusal(before, check, settings)
     status: Status
     if failing_since is None:
         status = "online"
     elif downtime:
         status = "off"
+    elif refusal and refusal.is_lasting:
+        status = "unknown"
+    elif refusal:
+        status = current.status
     else:
         is_overdue = (check.at - failing_since).total_seconds() >= settings.offline_after
         status = "offline" if is_overdue or before.status == "offline" else current.status
-    readings = _merged(before.readings, check)
+    readings, trends = before.readings, before.trends
+    if check.readings:
+        trends = trends.after(readings, check.readings, check.at.timestamp())
+        readings = _without_media(_merged(readings, check), trends)
     health = Health(
         status=status,
         since=before.since if status == before.status else failing_since or check.at,
@@ -56,10 +75,21 @@ def after_check(before: Health, check: Check, settings: Settings, name: str = ""
         detail=check.error or _missing_readings(readings),
         readings=readings,
         limits=before.limits,
+        trends=trends,
+        refusal=refusal,
         downtime=downtime,
         wake=before.wake,
     )
-    return _with_findings(Seen(name, health, settings), before, check.at)
+    return _with_findings(name, health, before, settings, check.at)
+
+
+def needs_readings(health: Health, now: datetime) -> bool:
+    """Whether the next check should take readings out of turn, to confirm or end a finding."""
+    return (
+        any(each.is_due(now + _SOON) for each in health.pending)
+        or any(each.kind == "unit_failed" and each.causes for each in health.problems)
+        or any((now - _SOON).timestamp() < each.last for each in health.trends.restarts.values())
+    )
 
 
 def seconds_on(before: Health, check: Check) -> float:
@@ -100,6 +130,26 @@ def _remaining_downtime(before: Health, check: Check) -> Downtime | None:
     return None if has_expired or is_back else planned
 
 
+def _refusal(before: Health, check: Check, settings: Settings) -> Refusal | None:
+    if check.refusal is None or check.refusal.is_lasting:
+        return check.refusal
+    since = (before.refusal or check.refusal).since
+    wait = _BOOT_SECONDS if before.status in {"offline", "off"} else settings.offline_after
+    is_lasting = (check.at - since).total_seconds() >= wait
+    return check.refusal.model_copy(update={"since": since, "is_lasting": is_lasting})
+
+
+def _without_media(readings: Readings, trends: Trends) -> Readings:
+    """Leave out the read-only filesystems that were never meant to be writable."""
+    if not any(each.read_only for each in readings.filesystems or ()):
+        return readings
+    fstab = readings.system.fstab if readings.system else {}
+    wanted = {"/", *trends.usage, *(mount for mount, state in fstab.items() if state == "rw")}
+    kept = tuple(each for each in readings.filesystems or () if each.mount in wanted)
+    fullest = max((each.used_percent for each in kept), default=None)
+    return readings.model_copy(update={"filesystems": kept, "disk_percent": fullest})
+
+
 def _merged(before: Readings, check: Check) -> Readings:
     """Merge new readings. A failing disk stays failing while asleep or without SMART data."""
     if check.readings is None:
@@ -114,13 +164,23 @@ def _missing_readings(readings: Readings) -> str | None:
     return "The node exporter does not answer. Run the playbook on this machine to install it."
 
 
-def _with_findings(seen: Seen, before: Health, now: datetime) -> Health:
+def _with_findings(
+    name: str, health: Health, before: Health, settings: Settings, now: datetime
+) -> Health:
     """Apply the machine's rules. A new machine's warnings wait until its grace period is over."""
-    health, earlier = seen.health, (*before.problems, *before.pending)
-    found = apply((*RULES, *disks.RULES), seen, earlier, now, machine=seen.name)
-    end = health.first_seen and health.first_seen + timedelta(seconds=seen.settings.grace_period)
+    # Only a machine that answers and is not shutting down can confirm a pending finding.
+    can_confirm = health.failing_since is None and health.downtime is None
+    earlier = (*before.problems, *(before.pending if can_confirm else ()))
+    found = list[Finding]()
+    seen = Seen(name, health, settings, earlier, found)
+    for each in RULES:
+        found += apply((each,), seen, earlier, now, machine=name)
+    end = health.first_seen and health.first_seen + timedelta(seconds=settings.grace_period)
     if end and now < end:
-        found = [f.model_copy(update={"due": end}) if f.severity == "warning" else f for f in found]
+        found = [
+            f.model_copy(update={"due": max(end, f.due or end)}) if f.severity == "warning" else f
+            for f in found
+        ]
     problems = tuple(each for each in found if each.is_due(now))
-    pending = tuple(each for each in found if not each.is_due(now))
+    pending = tuple(each for each in found if can_confirm and not each.is_due(now))
     return health.model_copy(update={"problems": problems, "pending": pending}) if found else health

@@ -53,7 +53,8 @@ def record_checks(
         after = healths[check.machine_id] = rules.after_check(before, check, settings, name)
         samples.append((check, rules.seconds_on(before, check)))
         if after.status != before.status and {before.status, after.status} & {"offline", "off"}:
-            status = "off on purpose" if after.status == "off" else after.status
+            words = {"off": "off on purpose", "unknown": "on, but refuses the login"}
+            status = words.get(after.status, after.status)
             events.record(
                 session,
                 at=check.at,

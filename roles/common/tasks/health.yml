@@ -102,3 +102,10 @@
     state: stopped
   loop: "{{ __common_health_units | rejectattr('wanted') | map(attribute='name') }}"
   when: item in common_health_found.stdout_lines
+
+# Otherwise Muster would report that the readings have stopped.
+- name: Remove the exporter's socket if it is no longer wanted
+  ansible.builtin.file:
+    path: /etc/systemd/system/muster-health.socket
+    state: absent
+  when: not common_health_enabled | bool

@@ -98,7 +98,64 @@ def test_a_person_counts_as_logged_in_and_muster_does_not(site: Site, health: Lo
 
 def test_no_machine_reports_for_another(health: Look):
     wait_for("the refusal", lambda: "other SSH host keys" in (health("former").detail or ""))
-    assert ("offline", None) == (health("former").status, health("former").readings.at)
+    former = health("former")
+    assert ("unknown", None) == (former.status, former.readings.at)
+    assert ["answers with another SSH host key"] == [each.text for each in former.problems]
+
+
+def findings(health: Look) -> dict[str, str]:
+    """The texts of the findings that have no cause, without waiting for their holds."""
+    now = health()
+    return {each.kind: each.text for each in (*now.problems, *now.pending) if not each.causes}
+
+
+def test_faults_are_found_and_end_with_their_repair(site: Site, health: Look):
+    def expect(script: str, **expected: str) -> None:
+        site.inside("sh", "-ec", script)
+        # The host's disk, which the machine shares, may be nearly full.
+        wait_for(expected or "the repair", lambda: expected == without_root(findings(health)))
+
+    def without_root(found: dict[str, str]) -> dict[str, str]:
+        return {kind: text for kind, text in found.items() if " / " not in text}
+
+    expect("systemctl reset-failed")
+    full = "filesystem /mnt/photos is 100% full"
+    expect(
+        """mkdir -p /mnt/disk /mnt/photos; mount -t tmpfs -o size=1m tmpfs /mnt/disk
+        cd /mnt/disk; mkdir lower upper work
+        mount -t overlay -o lowerdir=lower,upperdir=upper,workdir=work photos /mnt/photos
+        head -c 2m /dev/zero > /mnt/photos/all || systemd-run --unit import false""",
+        disk_full=full,
+    )
+    expect(
+        "mount -o remount,bind,ro /mnt/photos",
+        disk_full=full,
+        filesystem_read_only="filesystem /mnt/photos has become read-only",
+    )
+    expect(
+        """systemctl reset-failed; umount /mnt/photos /mnt/disk
+        echo 'photos /mnt/photos overlay nofail 0 0' >> /etc/fstab""",
+        filesystem_missing="filesystem /mnt/photos is not mounted",
+    )
+    expect(
+        """sed -i /photos/d /etc/fstab
+        systemd-run --unit loop -p Restart=always -p RestartSec=0.3 -p StartLimitBurst=0 false""",
+        unit_failed="loop.service keeps restarting",
+    )
+    expect("systemctl stop loop; systemctl reset-failed")
+    expect(
+        "systemctl stop muster-health.socket",
+        readings_missing="its node exporter does not answer, "
+        "so disks, memory and services are not watched",
+    )
+    expect(
+        "systemctl start muster-health.socket; mv /root/.ssh /root/.ssh.gone",
+        ssh_login_failing="refuses Muster's SSH key",
+    )
+    assert "online" == health().status
+    expect("mv /root/.ssh.gone /root/.ssh")
+    expect("systemctl stop ssh", ssh_login_failing="accepts no new SSH login")
+    expect("systemctl start ssh")
 
 
 @pytest.mark.long

@@ -4,9 +4,10 @@ import random
 from datetime import UTC, datetime, timedelta
 
 import pytest
+from prometheus_client.parser import text_string_to_metric_families
 
 from fleet.errors import SetupFailed
-from fleet.health.exporter import Filesystem
+from fleet.health.exporter import Filesystem, Metrics
 from fleet.health.models import Downtime, Health
 from fleet.health.readings import Readings, parse_readings
 from fleet.health.rules import Check, after_check
@@ -47,7 +48,11 @@ def test_metrics_become_readings():
         memory_bytes=4 * 10**9,
         memory_percent=75,
         disk_percent=90,
-        filesystems=(Filesystem(mount="/", size_bytes=105, free_bytes=10, used_percent=90),),
+        filesystems=(
+            Filesystem(
+                mount="/", size_bytes=105, free_bytes=10, used_percent=90, device="/dev/sda1"
+            ),
+        ),
         temperature_celsius=61,
         battery_percent=0,
         os="Debian 13",
@@ -69,6 +74,20 @@ def test_the_reboot_time_is_a_time_of_day_or_now(given: str, read: str | None):
 )
 def test_missing_readings_are_unknown(text: str):
     assert {None} == set(parse_readings(text).model_dump().values())
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        r'a{b="x\\x2dy",c="\"1\", d=\"2\"} 3\n"} 1.5e+09',
+        'a{b="",c="ä"} 0 1700000000',
+        "a   12",
+        "a 1e-05",
+    ],
+)
+def test_samples_are_read_as_prometheus_reads_them(line: str):
+    [family] = text_string_to_metric_families(line)
+    assert [(s.labels, s.value) for s in family.samples] == list(Metrics(line).samples("a"))
 
 
 def test_damaged_metrics_always_give_storable_readings():

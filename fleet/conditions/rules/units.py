@@ -1,0 +1,66 @@
+"""The rule for a machine's systemd units. It runs last: other faults make units fail. Pure."""
+
+import re
+from collections.abc import Iterator
+from datetime import datetime, timedelta
+
+from fleet.conditions.finding import Finding, id_of
+from fleet.conditions.rule import Before, known, rule
+from fleet.conditions.rules.machine import SHORT_HOLD, Seen
+from fleet.operations.units import SERVICE
+
+# Many package changes in a row exceed its start limit. `readings_stale` watches its result.
+_IGNORED = {"prometheus-node-exporter-apt.service"}
+_AGENTS = {"nomad.service": "nomad", "consul.service": "consul"}
+_SSH = {"ssh.service", "ssh.socket"}
+_SYSTEM_MOUNTS = {"/", "/var"}
+_NO_WRITES = {"filesystem_read_only", "filesystem_unusable", "filesystem_missing"}
+_NO_SPACE = {"disk_full", "inodes_full"}
+# Readings come twice a minute, so a unit can be seen to fail shortly before its cause.
+_SOON_AFTER = (timedelta(seconds=-30), timedelta(minutes=5))
+
+
+@rule("warning", hold=SHORT_HOLD)
+def unit_failed(seen: Seen, before: Before) -> Iterator[Finding]:
+    """A systemd unit has failed or keeps restarting; until it runs, or is stopped or reset."""
+    readings = seen.health.readings
+    states, now = dict.fromkeys(known(readings.failed_units), "failed"), known(readings.at)
+    for unit, restarts in seen.health.trends.restarts.items():
+        if restarts.is_loop(now.timestamp()):
+            states.setdefault(unit, "looping")
+    since = {each.subject: each.since for each in before}
+    for unit in sorted(states.keys() - _IGNORED):
+        can_restart = unit.endswith((".service", ".socket", ".timer")) and re.match(SERVICE, unit)
+        yield Finding(
+            subject=unit,
+            values={"state": states[unit]},
+            causes=tuple(_causes(seen, unit, since.get(unit) or now)),
+            fix=seen.fix("restart_service", service=unit) if can_restart else None,
+        )
+
+
+def _causes(seen: Seen, unit: str, since: datetime) -> Iterator[str]:
+    if unit in _AGENTS:
+        yield id_of("agent_down", seen.name, _AGENTS[unit])
+    if unit == "muster-backup.service":
+        yield "backup_timer_failed"
+    yield from (each.id for each in seen.found if _explains(each, unit, since))
+
+
+def _explains(fault: Finding, unit: str, since: datetime) -> bool:
+    if fault.kind == "ssh_login_failing":
+        return unit in _SSH
+    if fault.kind == "filesystem_missing" and unit.endswith(".mount"):
+        return unit.replace(r"\x2d", "-") == f"{fault.subject[1:].replace('/', '-')}.mount"
+    is_blocking = (
+        fault.kind in _NO_WRITES
+        or (fault.kind in _NO_SPACE and fault.values.get("percent") == 100)  # noqa: PLR2004
+        or (fault.kind == "memory_full" and fault.values.get("killed") == "yes")
+    )
+    if not is_blocking or fault.since is None:
+        return False
+    earliest, latest = (fault.since + each for each in _SOON_AFTER)
+    return earliest <= since and (fault.subject in _SYSTEM_MOUNTS or since <= latest)
+
+
+RULES = (unit_failed,)

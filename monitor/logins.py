@@ -1,0 +1,150 @@
+"""Find out whether a machine still accepts new logins, although its lasting connection works.
+
+Each login fills the machine's journal, and refused ones count for fail2ban. So a login is tried
+when the machine reports a change to what logins depend on, and otherwise rarely.
+"""
+
+import asyncio
+import logging
+import os
+import re
+import signal
+import time
+import zlib
+from contextlib import suppress
+from datetime import UTC, datetime
+
+from fleet.errors import HostKeysChanged, MusterError, VerificationFailed
+from fleet.health.models import Refusal, RefusalReason
+from fleet.host.ssh_options import connection_error, ssh_command
+from fleet.models import Machine
+from fleet.redaction import Redactor
+from fleet.remote_text import sanitize
+from fleet.settings import Settings
+
+logger = logging.getLogger(__name__)
+
+_LOGGED_IN = "muster: logged in"
+_COMMAND = f'echo {_LOGGED_IN}; [ "$(id -u)" = 0 ] || sudo --non-interactive true'
+_STATE = re.compile(r'^muster_login_state\{uid="(\d+)"\} (\d+)$', re.MULTILINE)
+_REASONS: dict[RefusalReason, re.Pattern[str]] = {
+    "port": re.compile(r"connection refused", re.IGNORECASE),
+    "account": re.compile(
+        r"account is currently not|(account|password) has expired|not permitted to"
+    ),
+    # A ProxyCommand that cannot reach the machine is "UNKNOWN port 65535".
+    "other": re.compile(r"Connection (closed|reset) by [\d.:a-f]+ port"),
+}
+_MAX_ERROR = 600
+_MAX_OUTPUT = 1 << 16
+_COMMAND_SECONDS = 10
+_CONFIRM_SECONDS = 5
+_ROUTINE_SECONDS = 720
+_SPREAD_SECONDS = 360
+_RETRY_SECONDS = 40
+# By default, fail2ban blocks an address after five failures in ten minutes.
+_CAREFUL_RETRY_SECONDS = 210
+
+
+def describe(error: MusterError) -> str:
+    return sanitize(Redactor()(error.detail), _MAX_ERROR)
+
+
+def reason_of(error: MusterError) -> RefusalReason | None:
+    """Why the machine refused a login; None if it did not answer at all. Pure."""
+    if isinstance(error, HostKeysChanged):
+        return "host_key"
+    if isinstance(error, VerificationFailed):
+        return "key"
+    return next((reason for reason, text in _REASONS.items() if text.search(error.detail)), None)
+
+
+def retry_seconds(reason: RefusalReason, *, bans_logins: bool) -> float:
+    """The pause after a login was refused twice. Pure."""
+    is_counted = bans_logins and reason not in {"port", "host_key", "sudo"}
+    return _CAREFUL_RETRY_SECONDS if is_counted else _RETRY_SECONDS
+
+
+class LoginCheck:
+    """Test logins to one machine, in the background. `refusal` is the latest result."""
+
+    def __init__(self, settings: Settings, machine: Machine, logins: asyncio.Semaphore) -> None:
+        self._settings = settings
+        self._machine = machine
+        self._logins = logins
+        self._task: asyncio.Task[None] | None = None
+        self._state: str | None = None
+        self._due = 0.0
+        self._routine = _ROUTINE_SECONDS + zlib.crc32(machine.id.encode()) % _SPREAD_SECONDS
+        self.refusal = machine.health.refusal
+        self.reset()
+
+    def reset(self) -> None:
+        """The lasting connection has ended. The next one is a login, but it does not use sudo."""
+        if self._task:
+            self._task.cancel()
+        self._task, self._state = None, None
+        if self.refusal and self.refusal.reason != "sudo":
+            self.refusal = None
+
+    def consider(self, metrics: str, *, bans_logins: bool) -> None:
+        """Start a login if these metrics show a change, or if one is due."""
+        found = _STATE.search(metrics)
+        if found is None or (self._task and not self._task.done()):
+            return
+        if self._state is None and found[1] == "0":
+            self.refusal, self._due = None, time.monotonic() + self._routine
+        elif found[2] != self._state or time.monotonic() >= self._due:
+            self._task = asyncio.create_task(self._verify(bans_logins=bans_logins))
+        self._state = found[2]
+
+    async def _verify(self, *, bans_logins: bool) -> None:
+        try:
+            refusal = await self._attempt()
+            if refusal and not self.refusal:  # sshd may be restarting
+                await asyncio.sleep(_CONFIRM_SECONDS)
+                refusal = await self._attempt()
+        except (OSError, MusterError) as error:  # a fault of this computer is no verdict
+            logger.error("a test login could not run: %r", error)
+            self._due = 0
+            return
+        pause = self._routine
+        if refusal:
+            pause = retry_seconds(refusal.reason, bans_logins=bans_logins)
+        self.refusal, self._due = refusal, time.monotonic() + pause
+
+    async def _attempt(self) -> Refusal | None:
+        async with self._logins:
+            code, output = await self._run()
+        if code == 0 and _LOGGED_IN in output:
+            return None
+        error = connection_error(self._machine, output.replace(_LOGGED_IN, "") or "timed out")
+        reason = "sudo" if code and _LOGGED_IN in output else reason_of(error) or "other"
+        detail = describe(error)
+        if reason == "sudo":
+            detail = describe(MusterError(output.partition(_LOGGED_IN)[2].strip()))
+        return Refusal(reason=reason, detail=detail, since=datetime.now(UTC), is_lasting=True)
+
+    async def _run(self) -> tuple[int | None, str]:
+        """The exit code, or None after a timeout, and the output."""
+        command = await asyncio.to_thread(ssh_command, self._settings, self._machine)
+        process = await asyncio.create_subprocess_exec(
+            *command,
+            _COMMAND,
+            stdin=asyncio.subprocess.DEVNULL,
+            stdout=asyncio.subprocess.PIPE,
+            stderr=asyncio.subprocess.STDOUT,
+            start_new_session=True,
+        )
+        code, output = None, b""
+        try:
+            with suppress(TimeoutError):
+                async with asyncio.timeout(self._settings.connect_timeout + _COMMAND_SECONDS):
+                    while process.stdout and (more := await process.stdout.read(_MAX_OUTPUT)):
+                        output = (output + more)[-_MAX_OUTPUT:]
+                    code = await process.wait()
+        finally:
+            with suppress(ProcessLookupError):  # the group includes ssh's ProxyCommand
+                os.killpg(process.pid, signal.SIGKILL)
+            await process.communicate()
+        return code, output.decode(errors="replace")

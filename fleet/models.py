@@ -74,10 +74,11 @@ class Machine(Frozen):
 
     @property
     def has_failing_disk(self) -> bool:
-        """Whether SMART predicts a failure: by the live readings, else by the inspection."""
-        live = [disk for disk in self.health.readings.smart or () if disk.health != "unknown"]
-        disks = live or (self.hardware.disks if self.hardware else ())
-        return any(disk.health == "failing" for disk in disks)
+        """Whether a disk fails SMART or has pending sectors: live, else by the inspection."""
+        live = self.health.readings.smart or ()
+        judged = [disk for disk in live if disk.health != "unknown"]
+        disks = judged or (self.hardware.disks if self.hardware else ())
+        return any(d.health == "failing" for d in disks) or any(d.pending for d in live)
 
     @property
     def can_be_managed(self) -> bool:

@@ -77,6 +77,7 @@ readings() {
     consoles=$(cat /proc/[0-9]*/comm | grep -cx login)
     echo "muster_terminals $((consoles + $(ls /dev/pts | grep -c '^[0-9]')))"
     echo "muster_auto_reboot{time=\"$(apt-config dump --format %v Muster::Reboot-Time)\"} 1"
+    /usr/local/sbin/muster-disks list
     curl --disable --silent --fail --max-time 6 --noproxy '*' \
         --unix-socket /run/muster-health.sock http://localhost/metrics |
         grep -aEv '^#|^node_systemd_(socket|timer|unit_state.*state="[^f]|(unit_state|service_restart).* 0$)'

@@ -21,8 +21,8 @@ if TYPE_CHECKING:
 
 app = typer.Typer(
     cls=Group,
-    help="Machines: list, show, add, label, rename, token, address, downtime, retire; approve, "
-    "inspect, disks, log, preseed, revoke.",
+    help="Machines: list, show, add, label, rename, token, address, downtime, forget-disk, "
+    "retire; approve, inspect, disks, log, preseed, revoke.",
     no_args_is_help=True,
 )
 app.add_typer(machine_install.app)
@@ -241,6 +241,21 @@ def plan_downtime(
         machine = machines.get(session, reference)
     state = "is expected to be online" if end else "counts as off on purpose until it is back"
     print_result(machine, f"{machine.name} {state}.", as_json)
+
+
+@app.command("forget-disk")
+def forget_disk(
+    reference: Reference,
+    disk: Annotated[str, typer.Argument(help="Its serial number, or its last name such as sdb.")],
+    as_json: AsJson = False,
+) -> None:
+    """Confirm that you removed a disk, so that it is no longer reported as gone."""
+    from fleet.registry import health, machines
+
+    with registry() as opened, opened.write() as session:
+        health.forget_disk(session, reference, disk)
+        machine = machines.get(session, reference)
+    print_result(machine, f"{machine.name} no longer expects the disk {disk}.", as_json)
 
 
 @app.command("retire")

@@ -26,6 +26,8 @@ _MAX_TEXT = 120
 _MAX_VALUE = 2.0**62
 # Sensors that are not connected report values such as 127 or 255.
 _MAX_CELSIUS = 120
+_CPU_SENSOR = re.compile("coretemp|k8temp|k10temp|zenpower|cpu.thermal|x86_pkg_temp")
+_DISK_SENSOR = re.compile("nvme|drivetemp")
 
 
 class Filesystem(BaseModel, frozen=True):
@@ -145,8 +147,24 @@ def fullest(metrics: Metrics, name: str) -> float | None:
 
 
 def hottest(metrics: Metrics, name: str) -> float | None:
-    sensors = metrics.values(name) + metrics.values("node_thermal_zone_temp")
-    return max((each for each in sensors if 0 < each < _MAX_CELSIUS), default=None)
+    """The CPU's own sensor, else the hottest other one: a board's open inputs can read 107 °C."""
+    drivers = {
+        labels.get("chip"): labels.get("chip_name", "")
+        for labels, _ in metrics.samples("node_hwmon_chip_names")
+    }
+    sensors = {
+        (labels.get("chip"), labels.get("label")): labels.get("sensor")
+        for labels, _ in metrics.samples("node_hwmon_sensor_label", matching="Tctl|Tdie")
+    }
+    found = [(at.get("type", ""), value) for at, value in metrics.samples("node_thermal_zone_temp")]
+    for labels, value in metrics.samples(name):
+        chip = labels.get("chip", "")
+        # Where a Ryzen has both, Tctl is up to 27 °C above the real temperature.
+        if (chip, "Tdie") not in sensors or labels.get("sensor") != sensors.get((chip, "Tctl")):
+            found.append((drivers.get(chip, chip), value))
+    valid = [(source, value) for source, value in found if 0 < value < _MAX_CELSIUS]
+    own = [value for source, value in valid if _CPU_SENSOR.search(source)]
+    return max(own or (v for source, v in valid if not _DISK_SENSOR.search(source)), default=None)
 
 
 def lowest_percent(metrics: Metrics, name: str) -> float | None:

@@ -93,7 +93,7 @@ class Readings(BaseModel, frozen=True, from_attributes=True):
         "temperature", "celsius", "node_hwmon_temp_celsius", read.hottest,
         threshold=HOT_CELSIUS, column="temp", history=True, sign=1)] = None
     smart: Annotated[tuple[SmartDisk, ...] | None, Reading(
-        "smart", "text", "smartmon_device_smart_healthy", read_disks)] = None
+        "smart", "text", "muster_disk", read_disks)] = None
     battery_percent: Annotated[float | None, Reading(
         "battery", "percent", "node_power_supply_capacity", read.lowest_percent,
         history=True, sign=-1)] = None

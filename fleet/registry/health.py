@@ -182,6 +182,24 @@ def record_wake(
         )
 
 
+def forget_disk(session: Session, reference: str, name: str) -> None:
+    """Stop expecting a disk that is gone, by its id or device. Raises InvalidRequest."""
+    row = machines.locked(session, reference)
+    disks = row.health.readings.smart or ()
+    absent = [each for each in disks if each.state in {"gone", "stale"}]
+    named = [d for d in absent if d.key == name] or [d for d in absent if d.device == name]
+    if len(named) != 1:
+        gone = ", ".join(each.key for each in absent if each.state == "gone")
+        hint = f"Name one of these: {gone}." if gone else "Remove it first, then wait a minute."
+        raise InvalidRequest(f"{row.name} has no missing disk with the id {name[:80]!r}. {hint}")
+    smart = tuple(each for each in disks if each is not named[0])
+    _change(
+        row,
+        readings=row.health.readings.model_copy(update={"smart": smart}),
+        problems=tuple(each for each in row.health.problems if each.subject != named[0].key),
+    )
+
+
 def remember_packages(session: Session, reference: str, names: Iterable[str]) -> None:
     """Have the role `common` keep these packages installed. Raises InvalidRequest."""
     try:

@@ -31,7 +31,8 @@ def from_records(machine: Machine, events: Sequence[Event]) -> Iterator[Finding]
     """Findings that need no connection to the machine."""
     name, celsius = machine.name, machine.health.readings.temperature_celsius
     if machine.has_failing_disk:
-        evidence = [each.text for each in machine.health.problems if each.kind == "disk_failing"]
+        kinds = {"disk_gone", "disk_failing", "disk_bad_sectors"}
+        evidence = [each.text for each in machine.health.problems if each.kind in kinds]
         yield Finding("smart", Text("why-smart", machine=name), evidence, Text("why-fix-disk"))
     if celsius and celsius >= HOT_CELSIUS:
         cause = Text("why-heat", machine=name, celsius=round(celsius))

@@ -55,22 +55,13 @@
 - name: Set up health readings and Wake-on-LAN
   when: common_optional_warning is not defined
   block:
-    - name: Make the folder for the SMART timer's settings
-      ansible.builtin.file:
-        path: /etc/systemd/system/prometheus-node-exporter-smartmon.timer.d
-        state: directory
-        owner: root
-        group: root
-        mode: "0755"
-      when: __common_smart_wanted
-
     - name: Write the units
       ansible.builtin.copy:
-        src: "{{ item.path | basename }}"
+        src: "{{ item.source | default(item.path | basename) }}"
         dest: "{{ item.path }}"
         owner: root
         group: root
-        mode: "0644"
+        mode: "{{ item.mode | default('0644') }}"
       loop: "{{ __common_health_files | selectattr('wanted') }}"
       loop_control:
         label: "{{ item.path }}"
@@ -88,12 +79,17 @@
         label: "{{ item.name }}"
       when: not (ansible_check_mode and common_health_files is changed)
 
-    # Without any disk that has SMART, the timer never becomes active.
-    - name: Start the SMART timer # noqa: no-handler
-      ansible.builtin.systemd_service:
-        name: prometheus-node-exporter-smartmon.timer
-        state: started
-      when: __common_smart_wanted and common_health_files is changed and not ansible_check_mode
+    # It would keep idle disks awake. An exporter that the owner runs keeps its SMART metrics.
+    - name: Turn off Debian's SMART collector, which Muster's replaces # noqa: no-handler
+      ansible.builtin.shell:
+        cmd: |
+          set -e
+          [ "$(systemctl is-enabled prometheus-node-exporter.service)" = masked ] || exit 0
+          systemctl disable --now prometheus-node-exporter-smartmon.timer
+          rm -f /var/lib/prometheus/node-exporter/smartmon.prom \
+            /etc/systemd/system/prometheus-node-exporter-smartmon.timer.d/muster-nvme.conf
+      changed_when: true
+      when: __common_smart_wanted and common_health_files is changed
 
 - name: Stop the units that are no longer wanted
   ansible.builtin.systemd_service:

@@ -64,7 +64,13 @@ __common_health_files:
     wanted: "{{ common_health_enabled | bool }}"
   - path: /etc/apt/apt.conf.d/60muster-health
     wanted: "{{ common_health_enabled | bool }}"
-  - path: /etc/systemd/system/prometheus-node-exporter-smartmon.timer.d/muster-nvme.conf
+  - path: /usr/local/sbin/muster-disks
+    source: muster_disks.py
+    mode: "0755"
+    wanted: "{{ __common_smart_wanted }}"
+  - path: /etc/systemd/system/muster-disks.service
+    wanted: "{{ __common_smart_wanted }}"
+  - path: /etc/systemd/system/muster-disks.timer
     wanted: "{{ __common_smart_wanted }}"
   - path: /etc/systemd/system/muster-wake-on-lan.service
     wanted: "{{ __common_wake_wanted }}"
@@ -72,6 +78,8 @@ __common_health_files:
 __common_health_units:
   - name: muster-health.socket
     wanted: "{{ common_health_enabled | bool }}"
+  - name: muster-disks.timer
+    wanted: "{{ __common_smart_wanted }}"
   - name: muster-wake-on-lan.service
     wanted: "{{ __common_wake_wanted }}"
 

@@ -15,6 +15,7 @@ from lab.proxy_process import ensure_proxy
 from monitor.collector import Collector
 from tasks.ssh import pin_host_keys
 from tests.integration.roles.test_role_common import NAME, Site, boot, close_connections
+from tests.support.disks import FakeDisks, ata
 from tests.support.enrolled import key
 from tests.support.health import add_ready
 from tests.support.laboratory import laboratory, traces
@@ -171,6 +172,22 @@ def test_the_role_as_on_a_real_pc(site: Site):
     assert "" == site.inside("systemctl", "--failed", "--no-legend")
     assert "enabled" == site.inside("systemctl", "is-enabled", "muster-wake-on-lan").strip()
     assert 1 == play(site, "health", common_wake_on_lan=False, **real)
+    assert "muster_disks " in site.inside("/usr/local/sbin/muster-disks", "list")
+    timers = site.inside("systemctl", "list-unit-files", "--state=enabled", "*.timer")
+    assert ("muster-disks" in timers, "smartmon" in timers) == (True, False)
+
+
+def test_a_failing_disk_and_its_loss_reach_the_monitor(site: Site, health: Look):
+    def found() -> set[str]:
+        return {each.kind for each in health().problems if each.subject == "S1"}
+
+    disks = FakeDisks.on_machine(site.inside)
+    disks.attach("sda", "S1", ata(passed=False))
+    site.inside("systemctl", "start", "muster-disks.service")
+    site.inside("systemctl", "start", "muster-disks.service")  # the first may join a running one
+    wait_for("the verdict", lambda: {"disk_failing"} == found())
+    disks.detach("sda")
+    wait_for("the loss", lambda: "disk_gone" in found())
 
 
 @pytest.mark.long

@@ -173,9 +173,10 @@ def ask(disk: Disk, output: Path) -> Facts:
         file.truncate(0)
         process = subprocess.Popen(["smartctl", *options, *disk.arguments], stdout=file)
     try:
-        if process.wait(TIMEOUT_SECONDS) == ASLEEP:
-            return {"state": "asleep"}
-        return summary(_parsed(output.read_bytes()))
+        status, answer = process.wait(TIMEOUT_SECONDS), output.read_bytes()
+        # smartctl says SLEEP, not STANDBY, for any disk that fails to report its power mode.
+        is_asleep = status == ASLEEP and b"in SLEEP mode" not in answer
+        return {"state": "asleep"} if is_asleep else summary(_parsed(answer))
     except subprocess.TimeoutExpired:
         process.kill()
         threading.Thread(target=process.wait, daemon=True).start()

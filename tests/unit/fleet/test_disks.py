@@ -212,6 +212,15 @@ def test_a_hanging_disk_and_an_unknown_bridge_hide_no_other(pc: Pc):
     assert ["disk_failing:S2"] == pc.items()
 
 
+@pytest.mark.parametrize(("mode", "expected"), [("STANDBY", []), ("SLEEP", ["disk_unreadable:S1"])])
+def test_a_disk_that_stops_answering_is_not_asleep(pc: Pc, mode: str, expected: list[str]):
+    pc.attach("sda", "S1", ata())
+    pc.items()
+    message = {"smartctl": {"messages": [{"string": f"Device is in {mode} mode, exit(3)"}]}}
+    pc.report("sda", f"echo '{json.dumps(message)}'; {SLEEPS}")
+    assert [[], expected] == [pc.items(), pc.items(minutes=2)]
+
+
 def test_an_idle_hard_disk_is_not_kept_awake(pc: Pc):
     pc.attach("sda", "S1", ata())
     (pc.root / "block/sda/queue").mkdir()

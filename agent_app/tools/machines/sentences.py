@@ -40,7 +40,8 @@ def state_words(machine: Machine, language: str, note: str = "") -> str:
     if health.status == "online":
         parts += [
             Text("health-warning", reading=reading.name, amount=round(amount))
-            for reading, amount in health.readings.warnings().items()
+            for reading, amount in health.readings.warnings(health.limits).items()
+            if reading.threshold
         ]
     first, *others = (each.to(language) for each in parts)
     return "; ".join([first + note, *others])

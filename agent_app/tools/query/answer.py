@@ -24,7 +24,7 @@ class TableAnswer:
         self._query, self._table, self._now, self._language = query, table, now, language
         self._labels = labels
         verdicts = {
-            machine: {each.holds(values[each.attribute]) for each in query.where}
+            machine: {each.holds(values[each.attribute], machine) for each in query.where}
             for machine, values in table.items()
         }
         self._matching = [machine for machine, found in verdicts.items() if found <= {True}]
@@ -113,6 +113,8 @@ class TableAnswer:
         if value is None:
             text = self._say("word", word="no" if condition.negate else "yes")
             return f"{self._label(name)}: {text}"
+        if condition.is_at_limit:
+            return self._say("at-limit", label=self._label(name), negate=condition.negate)
         return self._say(
             "condition",
             label=self._label(name),

@@ -2,18 +2,23 @@
 
 import operator
 import re
+from collections.abc import Sequence
 from typing import Literal
+
+from pydantic import Field
 
 from agent_app.errors import ToolRefused
 from agent_app.tools.query.attributes import ATTRIBUTES
-from fleet.health.readings import Value
+from fleet.health.readings import LIMITED, Value
 from fleet.messages import Text, localized
-from fleet.models import Frozen
+from fleet.models import Frozen, Machine
+from fleet.settings import Settings
 
 Aggregate = Literal["list", "most", "least", "total", "average", "count", "any", "all"]
 Operator = Literal[">", ">=", "<", "<=", "=", "has"]
 FULL = "full"
-"""As the value of a condition on `disk_used`: the setting `disk_full_percent`."""
+"""As the value of a condition on disk, memory or temperature: each machine's limit."""
+_WITH_LIMIT = ("disk_used", "memory_used", "temperature")
 ARITHMETIC = ("most", "least", "total", "average")
 _COMPARE = {">": operator.gt, ">=": operator.ge, "<": operator.lt, "<=": operator.le}
 # Firmware and the kernel reserve memory: a PC with 8 GB reports about 7.6.
@@ -27,17 +32,30 @@ class Condition(Frozen):
     operator: Operator = "has"
     value: float | str | None = None
     negate: bool = False
+    limits: dict[str, float | None] = Field(default_factory=dict, exclude=True)
+    """What FULL means for each machine, if their limits differ."""
 
     @property
-    def is_disk_full(self) -> bool:
-        return (self.attribute, self.operator, self.value) == ("disk_used", ">=", FULL)
+    def is_at_limit(self) -> bool:
+        return self.attribute in _WITH_LIMIT and (self.operator, self.value) == (">=", FULL)
 
-    def holds(self, found: Value) -> bool | None:
+    def with_limits(self, settings: Settings, machines: Sequence[Machine]) -> "Condition":
+        if not self.is_at_limit:
+            return self
+        limits = {
+            m.name: LIMITED[self.attribute].limit(settings, m.health.limits) for m in machines
+        }
+        same = set(limits.values())
+        return self.model_copy(
+            update={"value": same.pop()} if len(same) == 1 else {"limits": limits}
+        )
+
+    def holds(self, found: Value, machine: str = "") -> bool | None:
         """Whether a machine's value passes; None if the value is unknown."""
-        return None if found is None else self._matches(found) != self.negate
+        wanted = self.limits.get(machine, self.value)
+        return None if found is None else self._matches(found, wanted) != self.negate
 
-    def _matches(self, found: float | str) -> bool:
-        wanted = self.value
+    def _matches(self, found: float | str, wanted: Value) -> bool:
         if wanted is None:
             return bool(found)
         if isinstance(found, str) or isinstance(wanted, str):
@@ -74,12 +92,9 @@ class Query(Frozen):
     def has_period(self) -> bool:
         return bool(self.since or self.until)
 
-    def with_disk_limit(self, percent: float) -> "Query":
-        """Return the query with `percent` in place of FULL."""
-        where = tuple(
-            each.model_copy(update={"value": percent}) if each.is_disk_full else each
-            for each in self.where
-        )
+    def with_limits(self, settings: Settings, machines: Sequence[Machine]) -> "Query":
+        """Return the query with these machines' limits in place of FULL."""
+        where = tuple(each.with_limits(settings, machines) for each in self.where)
         return self.model_copy(update={"where": where})
 
     def check(self) -> None:
@@ -101,9 +116,7 @@ class Query(Frozen):
     def _can_compute(self, name: str) -> bool:
         attribute = ATTRIBUTES[name]
         for each in (each for each in self.where if each.attribute == name):
-            is_number = each.is_disk_full or (
-                attribute.is_numeric and isinstance(each.value, float)
-            )
+            is_number = each.is_at_limit or (attribute.is_numeric and isinstance(each.value, float))
             is_word = attribute.unit == "text" and each.operator in {"=", "has"}
             if not (each.operator == "has" if each.value is None else is_number or is_word):
                 return False

@@ -12,7 +12,7 @@ from agent_app.errors import ToolRefused
 from agent_app.tools.query.attributes import ATTRIBUTES
 from agent_app.tools.query.model import ARITHMETIC, FULL, Query
 from agent_app.tools.query.tokens import Token, lexicons, tokenize
-from fleet.health.readings import BUSY_PERCENT, HOT_CELSIUS, MEMORY_FULL_PERCENT
+from fleet.health.readings import BUSY_PERCENT
 
 _LONGEST = 300
 _ALL_RANKS = 1000
@@ -52,14 +52,14 @@ _MODIFIED = {
 _AS_NUMBER = {"disks": "disk_size", "cpu": "cores"}
 _AS_PERCENT = {"load": "cpu_used", "cpu": "cpu_used", "disks": "disk_used", "memory": "memory_used"}
 # What "full", "high" and "low" mean. The answer states the value or the limit.
-_DISK_FULL, _MEMORY_FULL = ("disk_used", ">=", FULL), ("memory_used", ">=", MEMORY_FULL_PERCENT)
+_DISK_FULL, _MEMORY_FULL = ("disk_used", ">=", FULL), ("memory_used", ">=", FULL)
 _BUSY = ("cpu_used", ">=", BUSY_PERCENT)
 _LEVELS = {
     "high": {
         **dict.fromkeys(("disks", "disk_used", "disk_size"), _DISK_FULL),
         **dict.fromkeys(("memory", "memory_used"), _MEMORY_FULL),
         **dict.fromkeys(("load", "cpu", "cpu_used"), _BUSY),
-        "temperature": ("temperature", ">=", HOT_CELSIUS),
+        "temperature": ("temperature", ">=", FULL),
     },
     "low": {
         **dict.fromkeys(("disks", "disk_free", "disk_size"), _DISK_FULL),

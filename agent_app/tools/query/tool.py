@@ -63,10 +63,11 @@ PARAMETERS = takes(
 
 def query_tool(api: MusterApi, settings: Settings) -> Tool:
     async def run(arguments: Arguments, caller: Caller) -> ToolResult:
-        query = Query.model_validate(arguments).with_disk_limit(settings.disk_full_percent)
+        query = Query.model_validate(arguments)
         language = caller.language
         query.check()
         machines = _selected(query, await api.machines())
+        query = query.with_limits(settings, machines)
         period = history.Period(query, datetime.now(settings.zone))
         if not machines:
             result = ToolResult(ok=True, text=translate("machines-none", language))

@@ -8,6 +8,7 @@ from pydantic import Field, ValidationError
 from agent_app.errors import ToolFailed
 from catalogue import probes
 from clients.ssh.client import error_output, run_bounded
+from fleet.health.readings import LIMITED, MEMORY_FULL_PERCENT
 from fleet.host.ssh_logins import login
 from fleet.models import Frozen, Machine
 from fleet.settings import Settings
@@ -63,6 +64,7 @@ class Evidence(Frozen):
     filesystems: tuple[FullFilesystem, ...] = ()
     processes: tuple[Process, ...] = ()
     memory_percent: _Amount = 0
+    memory_limit: float = MEMORY_FULL_PERCENT
     io_wait: _Amount = 0
     units: tuple[Unit, ...] = ()
     oom_kills: tuple[str, ...] = ()
@@ -75,11 +77,17 @@ async def gather(settings: Settings, machine: Machine, *, with_apt: bool, servic
     """Probe a machine. Raises the SSH client's errors, or ToolFailed."""
     user = (await asyncio.to_thread(login, settings, machine)).user
     sudo = () if user == "root" else ("sudo", "-n")
-    options = [str(settings.disk_full_percent), "apt" if with_apt else "", service]
+    limits = machine.health.limits
+    options = [
+        str(LIMITED["disk_used"].limit(settings, limits)),
+        "apt" if with_apt else "",
+        service,
+    ]
     command = await asyncio.to_thread(probes.command, "system", "evidence", *options, user=user)
     ended = await run_bounded(settings, machine, command, seconds=SECONDS, limit=_OUTPUT_LIMIT)
     try:
-        return Evidence.model_validate_json(ended.stdout).model_copy(update={"sudo": sudo})
+        own = {"sudo": sudo, "memory_limit": limits.get("memory_used", MEMORY_FULL_PERCENT)}
+        return Evidence.model_validate_json(ended.stdout).model_copy(update=own)
     except ValidationError:
         cause = error_output(ended.stderr) or "its output is not valid"
         raise ToolFailed(f"The check on {machine.name} failed: {cause}") from None

@@ -8,22 +8,27 @@ import { t } from "../lib/texts.js";
 /** @param {number} value in percent @param {Tone} tone */
 export const bar = (value, tone) => span(`bar ${tone}`, h("i", { style: { width: `${Math.min(100, value)}%` } }));
 
-/** Whether a value has reached the threshold of its reading.
- * @param {Maybe<number>} value @param {Maybe<Api["ReadingKind"]>} kind */
-const isHigh = (value, kind) => value != null && kind?.threshold != null && value >= kind.threshold;
+/** @typedef {Record<string, number>} Limits the owner's limits for a machine, by the reading's name */
 
-/** @param {{value: Maybe<number>, field: string}} props */
-function Meter({ value, field }) {
-  const kind = useReadings().data?.[field];
-  return span("meter", span("", percent(value)), value != null && bar(value, isHigh(value, kind) ? "bad" : "good"));
+/** Whether a value has reached the machine's limit, or else the threshold of its reading.
+ * @param {Maybe<number>} value @param {Maybe<Api["ReadingKind"]>} kind @param {Limits} [limits] */
+const isHigh = (value, kind, limits) =>
+  value != null && kind?.threshold != null && value >= (limits?.[kind.name] ?? kind.threshold);
+
+/** @param {{value: Maybe<number>, field: string, limits?: Limits}} props */
+function Meter({ value, field, limits }) {
+  const tone = isHigh(value, useReadings().data?.[field], limits) ? "bad" : "good";
+  return span("meter", span("", percent(value)), value != null && bar(value, tone));
 }
 
-/** @param {Maybe<number>} value in percent @param {string} field the reading whose threshold means "full" */
-export const meter = (value, field = "memory_percent") => h(Meter, { value, field });
+/** @param {Maybe<number>} value in percent @param {string} field the reading whose threshold means "full"
+ * @param {Limits} [limits] */
+export const meter = (value, field = "memory_percent", limits) => h(Meter, { value, field, limits });
 
-/** A formatted value, marked from its threshold on. @param {{value: Maybe<number>, field: string, text: string}} props */
-export const Marked = ({ value, field, text }) =>
-  span(isHigh(value, useReadings().data?.[field]) ? "badge bad" : "", text);
+/** A formatted value, marked from its threshold on.
+ * @param {{value: Maybe<number>, field: string, text: string, limits?: Limits}} props */
+export const Marked = ({ value, field, text, limits }) =>
+  span(isHigh(value, useReadings().data?.[field], limits) ? "badge bad" : "", text);
 
 /** @param {[number, Maybe<number>][]} points x from 0 to 100, and the value @param {number} top */
 function plot(points, top) {
@@ -54,8 +59,8 @@ export const sparkline = values =>
 
 /** @typedef {{at: number, value: Maybe<number>}} Point */
 
-/** @param {{title: string, field: string, points: Point[], from: number, to: number, format: (value: Maybe<number>) => string, top?: number}} props */
-export function Chart({ title, field, points, from, to, format, top = 100 }) {
+/** @param {{title: string, field: string, points: Point[], from: number, to: number, format: (value: Maybe<number>) => string, top?: number, limits?: Limits}} props */
+export function Chart({ title, field, points, from, to, format, top = 100, limits }) {
   const [hovered, setHovered] = useState(/** @type {Point | null} */ (null));
   const known = points.filter(({ value }) => value != null);
   const peak = Math.max(...known.map(({ value }) => Number(value)));
@@ -76,7 +81,7 @@ export function Chart({ title, field, points, from, to, format, top = 100 }) {
       { class: "row" },
       span("strong grow", title),
       h("small", null, hovered ? moment(hovered.at) : summary),
-      h("strong", null, h(Marked, { value: shown, field, text: format(shown) })),
+      h("strong", null, h(Marked, { value: shown, field, text: format(shown), limits })),
     ),
     div(
       "y-axis",

@@ -47,7 +47,7 @@ export const fleetColumns = () => [
     class: "gauge optional",
     descending: true,
     value: row => current(row, row.memory_percent),
-    cell: row => meter(current(row, row.memory_percent)),
+    cell: row => meter(current(row, row.memory_percent), "memory_percent", row.limits),
   },
   {
     id: "disk",
@@ -55,7 +55,7 @@ export const fleetColumns = () => [
     class: "gauge",
     descending: true,
     value: row => row.disk_percent,
-    cell: row => meter(row.disk_percent, "disk_percent"),
+    cell: row => meter(row.disk_percent, "disk_percent", row.limits),
   },
   {
     id: "temperature",
@@ -65,7 +65,7 @@ export const fleetColumns = () => [
     value: row => current(row, row.temperature_celsius),
     cell: row => {
       const value = current(row, row.temperature_celsius);
-      return h(Marked, { value, field: "temperature_celsius", text: celsius(value) });
+      return h(Marked, { value, field: "temperature_celsius", text: celsius(value), limits: row.limits });
     },
   },
 ];

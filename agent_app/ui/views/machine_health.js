@@ -33,8 +33,8 @@ const title = kind => kind.label[language.value] ?? kind.label.en;
 /** @param {object} source @param {string} field */
 const read = (source, field) => /** @type {Record<string, unknown>} */ (source)[field];
 
-/** One chart for each reading with a history. @param {Kinds} kinds @param {Api["Sample"][]} samples @param {Api["Readings"]} readings */
-function charts(kinds, samples, readings) {
+/** One chart for each reading with a history. @param {Kinds} kinds @param {Api["Sample"][]} samples @param {Api["Health"]} health */
+function charts(kinds, samples, { readings, limits }) {
   const times = samples.map(({ at }) => Date.parse(at));
   /** @param {[string, Api["ReadingKind"]]} entry */
   function chart([field, kind]) {
@@ -49,6 +49,7 @@ function charts(kinds, samples, readings) {
       h(Chart, {
         title: title(kind),
         field,
+        limits,
         points,
         format: isLoad ? percent : value => format(kind, value),
         from: times[0],
@@ -107,7 +108,7 @@ export function Health({ machine, record: { health }, query }) {
         value => setQuery({ hours: value }),
       ),
     ),
-    loaded(history, ({ samples }) => charts(kinds.data ?? {}, samples, readings)),
+    loaded(history, ({ samples }) => charts(kinds.data ?? {}, samples, health)),
     card(
       t("system"),
       loaded(kinds, data => system(data, health, history.data?.energy)),
@@ -120,7 +121,7 @@ export function Health({ machine, record: { health }, query }) {
         empty: t("no-samples"),
         columns: [
           { title: t("mount"), cell: row => h("code", null, row.mount) },
-          { title: t("used"), cell: row => meter(row.used_percent, "disk_percent") },
+          { title: t("used"), cell: row => meter(row.used_percent, "disk_percent", health.limits) },
           { title: t("free"), class: "fit", cell: row => bytes(row.free_bytes) },
           { title: t("size"), class: "fit optional", cell: row => bytes(row.size_bytes) },
         ],

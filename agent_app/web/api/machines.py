@@ -42,6 +42,7 @@ class FleetRow(Frozen):
     since: datetime | None
     last_seen: datetime | None
     problems: tuple[Finding, ...]
+    limits: dict[str, float]
     readings_at: datetime | None
     load: float | None
     cores: int | None
@@ -56,6 +57,7 @@ class FleetRow(Frozen):
 class ReadingKind(Frozen):
     """How to show a reading: its label by language, and the value from which it is a warning."""
 
+    name: str
     label: dict[str, str]
     unit: Unit
     threshold: float | None
@@ -90,6 +92,7 @@ async def reading_kinds(services: Use) -> dict[str, ReadingKind]:
     """The kinds of readings, by their field in a machine's `health.readings`."""
     return {
         field: ReadingKind(
+            name=reading.name,
             label=translations("query-label", attribute=reading.name),
             unit=reading.unit,
             threshold=reading.limit(services.settings),

@@ -161,6 +161,10 @@ query-matching = { $count ->
         [one] 1 von { $of } geprüften Rechnern erfüllt „{ $conditions }“: { $machines }.
        *[other] { $count } von { $of } geprüften Rechnern erfüllen „{ $conditions }“: { $machines }.
     }
+query-at-limit = { $negate ->
+        [1] { $label }: unter dem
+       *[0] { $label }: am
+    } Grenzwert des Rechners
 query-condition = { $negate ->
         [1] { $label }: nicht
        *[0] { $label }:

@@ -152,6 +152,10 @@ query-matching = { $count ->
         [one] 1 of { $of } checked machines matches “{ $conditions }”: { $machines }.
        *[other] { $count } of { $of } checked machines match “{ $conditions }”: { $machines }.
     }
+query-at-limit = { $negate ->
+        [1] { $label }: below
+       *[0] { $label }: at
+    } the machine's limit
 query-condition = { $negate ->
         [1] { $label }: not
        *[0] { $label }:

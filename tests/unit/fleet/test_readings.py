@@ -8,6 +8,7 @@ import jinja2
 import pytest
 
 from agent_app.tools.machines.sentences import machines_sentence
+from agent_app.tools.query.answer import TableAnswer
 from agent_app.tools.query.attributes import ATTRIBUTES, Row
 from agent_app.tools.query.model import Query
 from agent_app.tools.query.question import parse_question
@@ -17,6 +18,7 @@ from cli.output import health_text
 from fleet.health.models import Health, History, Sample
 from fleet.health.readings import READINGS, Readings, parse_readings
 from fleet.messages import LANGUAGES, translate
+from fleet.models import Machine
 from fleet.settings import CHECKOUT, Settings
 from fleet.states import MachineState
 from tests.unit.fleet.test_health import METRICS
@@ -25,6 +27,11 @@ from tests.unit.tasks.test_inventory_view import machine
 NOW = datetime.now(UTC)
 UPDATE = "MUSTER_TEST_UPDATE=1 ./muster test unit -k test_readings"
 WANTS_UPDATE = bool(os.environ.get("MUSTER_TEST_UPDATE"))
+
+
+def asked(question: str, fleet: list[Machine]) -> Query:
+    query = Query.model_validate(parse_question(question, [each.name for each in fleet]))
+    return query.with_limits(Settings(), fleet)
 
 
 @pytest.mark.parametrize(("amount", "is_high"), [(-0.5, False), (0, True)])
@@ -39,7 +46,7 @@ def test_one_threshold_holds_everywhere(field, threshold, question, cause, amoun
     readings = Readings(at=NOW, **{field: threshold + amount})
     health = Health(status="online", readings=readings)
     pc = machine("pc", state=MachineState.READY, ready_at=NOW, health=health)
-    [condition] = Query.model_validate(parse_question(question, ["pc"])).where
+    [condition] = asked(question, [pc]).where
     process = {"pid": 70, "name": "miner", "cpu": 0}
     evidence = Evidence(memory_percent=readings.memory_percent or 0, processes=[process])
     findings = [*from_records(pc, ()), *ProbeRules("pc", evidence).findings()]
@@ -48,6 +55,27 @@ def test_one_threshold_holds_everywhere(field, threshold, question, cause, amoun
     assert is_high == (str(threshold) in machines_sentence([pc]))
     assert is_high == (str(threshold) in health_text.overview_row(health, NOW)[-1])
     assert [cause] * is_high == [finding.kind for finding in findings]
+
+
+def test_the_owners_limit_replaces_the_threshold_everywhere():
+    def pc(name: str, used: float, **limits: float) -> Machine:
+        readings = Readings(at=NOW, memory_percent=used)
+        health = Health(status="online", readings=readings, limits=limits)
+        return machine(name, state=MachineState.READY, ready_at=NOW, health=health)
+
+    fleet = [pc("nas", 75, memory_used=70), pc("gpu", 93, memory_used=97), pc("old", 91)]
+    table = {each.name: {"memory_used": each.health.readings.memory_percent} for each in fleet}
+    query = asked("which machines are low on memory", fleet)
+    answer = TableAnswer(query, table, NOW, "en", {}).result().text
+    process = {"pid": 70, "name": "miner", "cpu": 0}
+    evidence = Evidence(memory_percent=75, memory_limit=70, processes=[process])
+
+    expected = [True, False, True]
+    assert expected == [each.name in answer for each in fleet]
+    assert "at the machine's limit" in answer
+    assert expected == ["% full" in machines_sentence([each]) for each in fleet]
+    assert expected == [bool(health_text.overview_row(each.health, NOW)[-1]) for each in fleet]
+    assert ["memory"] == [each.kind for each in ProbeRules("nas", evidence).findings()]
 
 
 @pytest.mark.parametrize(("held", "pending"), [(2, 3), (5, 0)])

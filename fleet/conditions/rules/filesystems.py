@@ -1,6 +1,7 @@
 """Rules for one machine's filesystems and RAID arrays. Pure."""
 
 import math
+import re
 from collections.abc import Iterator
 from datetime import timedelta
 
@@ -15,9 +16,15 @@ _FULL_IN_DAYS, _SAFE_IN_DAYS = 3, 5
 _FILLING_FROM_PERCENT = 60
 # Unless it is in fstab, a filesystem that stays away was probably unplugged on purpose.
 _MISSED_FOR = timedelta(days=1)
-_ABOUT_CONTENTS = {"disk_full", "inodes_full", "disk_filling"}
+_BROKEN_DISK = {"disk_gone", "disk_failing", "disk_bad_sectors"}
 _GONE = {"filesystem_missing", "filesystem_unusable"}
-_ABOUT_MOUNTS = {*_ABOUT_CONTENTS, "filesystem_read_only", "filesystem_unusable"}
+_ABOUT_MOUNTS = {
+    "disk_full",
+    "inodes_full",
+    "disk_filling",
+    "filesystem_read_only",
+    "filesystem_unusable",
+}
 
 
 @rule("critical", hold=SHORT_HOLD)
@@ -28,14 +35,15 @@ def filesystem_unusable(seen: Seen, _: Before) -> Iterator[Finding]:
         # The exporter is not root, and cannot look below a private folder.
         is_ours = mount in seen.health.trends.usage or (error and mount in seen.system.fstab)
         if is_ours and error != "permission denied":
-            yield Finding(subject=mount, evidence=error)
+            yield Finding(subject=mount, evidence=error, causes=_disks(seen, {"disk_gone"}))
 
 
 @rule("critical", hold=SHORT_HOLD)
 def filesystem_missing(seen: Seen, before: Before) -> Iterator[Finding]:
     """A filesystem in fstab, or one that had a problem, is not mounted; until it is."""
     missing = [mount for mount, state in seen.system.fstab.items() if state == "missing"]
-    yield from (Finding(subject=mount, values={"fstab": "yes"}) for mount in missing)
+    causes = _disks(seen, {"disk_gone"})
+    yield from (Finding(subject=mount, values={"fstab": "yes"}, causes=causes) for mount in missing)
     readings, others = seen.health.readings, [e for e in before if e.values["fstab"] == "no"]
     if readings.filesystems is None:
         yield from (each for each in others if each.subject not in missing)
@@ -46,7 +54,7 @@ def filesystem_missing(seen: Seen, before: Before) -> Iterator[Finding]:
     recent = {e.subject for e in others if e.since and now and now - e.since < _MISSED_FOR}
     present = {*(each.mount for each in readings.filesystems), *seen.system.mount_errors, *missing}
     for mount in sorted((troubled | recent) - present - seen.system.fstab.keys()):
-        yield Finding(subject=mount, values={"fstab": "no"})
+        yield Finding(subject=mount, values={"fstab": "no"}, causes=causes)
 
 
 @rule("critical")
@@ -102,7 +110,7 @@ def disk_filling(seen: Seen, before: Before) -> Iterator[Finding]:
 def raid_degraded(seen: Seen, _: Before) -> Iterator[Finding]:
     """A software RAID array has lost a member; until it is rebuilt."""
     if not seen.system.is_container:
-        causes = tuple(each.id for each in seen.found if each.kind == "disk_failing")
+        causes = _disks(seen, _BROKEN_DISK)
         for array, count in known(seen.system.raid_missing).items():
             yield Finding(subject=array, values={"count": count}, causes=causes)
 
@@ -124,15 +132,18 @@ def _out_of_sight(seen: Seen, before: Before) -> Iterator[Finding]:
             yield each.model_copy(update={"causes": causes})
 
 
+def _disks(seen: Seen, kinds: set[str]) -> tuple[str, ...]:
+    return tuple(each.id for each in seen.found if each.kind in kinds)
+
+
 def _its_disk(seen: Seen, filesystem: Filesystem) -> tuple[str, ...]:
-    """The findings of a failing disk that holds the filesystem, such as sda for /dev/sda2."""
-    name = filesystem.device.removeprefix("/dev/")
-    return tuple(
-        each.id
-        for each in seen.found
-        if each.kind == "disk_failing"
-        and name.startswith(str(each.values.get("device", each.subject)))
-    )
+    """The findings of a broken disk that holds the filesystem, such as sda for /dev/sda2."""
+    keys = {
+        disk.key
+        for disk in seen.health.readings.smart or ()
+        if re.fullmatch(rf"/dev/{re.escape(disk.device)}(n\d+)?p?\d*", filesystem.device)
+    }
+    return tuple(e.id for e in seen.found if e.kind in _BROKEN_DISK and e.subject in keys)
 
 
 RULES = (

@@ -35,8 +35,10 @@ condition-updates-unknown = die ausstehenden Updates lassen sich nicht zählen
 condition-updates-unknown-remedy = Siehe: muster look journal --unit prometheus-node-exporter-apt --on { $machine }
 
 condition-filesystem-unusable = das Dateisystem { $subject } hängt oder meldet Fehler
+condition-filesystem-unusable-consequence = { $subject } ist unbrauchbar
 condition-filesystem-unusable-remedy = Prüfe Platte und Kabel. Siehe: muster look journal --priority err --on { $machine }
 condition-filesystem-missing = das Dateisystem { $subject } ist nicht eingehängt
+condition-filesystem-missing-consequence = { $subject } ist nicht eingehängt
 condition-filesystem-missing-remedy = { $fstab ->
         [yes] Prüfe die Platte und führe aus: muster run --on { $machine } -- mount --all. Falls es nicht mehr gebraucht wird, entferne es aus /etc/fstab.
        *[no] Prüfe die Platte und hänge es wieder ein. Falls du es absichtlich entfernt hast, endet die Meldung nach einem Tag.

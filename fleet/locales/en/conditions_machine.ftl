@@ -35,8 +35,10 @@ condition-updates-unknown = its pending updates cannot be counted
 condition-updates-unknown-remedy = See: muster look journal --unit prometheus-node-exporter-apt --on { $machine }
 
 condition-filesystem-unusable = filesystem { $subject } hangs or returns errors
+condition-filesystem-unusable-consequence = { $subject } is unusable
 condition-filesystem-unusable-remedy = Check its disk and cable. See: muster look journal --priority err --on { $machine }
 condition-filesystem-missing = filesystem { $subject } is not mounted
+condition-filesystem-missing-consequence = { $subject } is not mounted
 condition-filesystem-missing-remedy = { $fstab ->
         [yes] Check its disk, then run: muster run --on { $machine } -- mount --all. If it is no longer needed, remove it from /etc/fstab.
        *[no] Check its disk, and mount it again. If you removed it on purpose, this ends after a day.

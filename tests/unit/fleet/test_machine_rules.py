@@ -8,6 +8,7 @@ from fleet.conditions.model import conditions
 from fleet.health.models import Downtime, Health, Refusal
 from fleet.health.readings import parse_readings
 from fleet.health.rules import Check, after_check, needs_readings
+from fleet.health.smart import SmartDisk
 from fleet.host.ssh_options import connection_error
 from fleet.messages import LANGUAGES
 from fleet.settings import Settings
@@ -167,6 +168,14 @@ def test_a_full_filesystem_stays_open_when_it_turns_read_only_or_vanishes(pc: Si
     assert ["filesystem /srv is not mounted, so /srv is read-only"] == pc.run()
     assert "disk_full" in {each.kind for each in pc.health.problems}
     assert [] == pc.run(seconds=DAY + 2 * HOUR, step=HOUR)
+
+
+@pytest.mark.parametrize(("disk", "items"), [("sda", 1), ("sdb", 2)])
+def test_a_failing_disk_explains_its_own_read_only_filesystem(pc, disk: str, items: int):
+    readings = parse_readings(OWN + EXPORTER + mount(ro=1).replace("disk/srv", "sda2"))
+    smart = (SmartDisk(device=disk, health="failing"),)
+    found = pc.check(readings=readings.model_copy(update={"smart": smart}))
+    assert (items, True) == (len(found), "read-only" in found[-1])
 
 
 def test_a_dead_exporter_is_a_fault_unless_it_was_never_wanted(pc: SimulatedMachine):

@@ -10,7 +10,7 @@ from fleet.backup import recovery, repository, status, volume_status
 from fleet.cluster import volumes
 from fleet.conditions.finding import Finding
 from fleet.errors import SetupFailed
-from fleet.health.models import Watched
+from fleet.health.models import Health, Watched
 from fleet.registry.health import addresses_of_machines_older_than
 from fleet.settings import Settings
 
@@ -27,7 +27,7 @@ def find(
     found = decide(
         status.read(settings.home) if repository.is_configured(settings) else status.Status(),
         needs_copy=settings.backup_reminder and is_real(addresses, settings.lab_subnet),
-        failed_units=[unit for each in fleet for unit in each.health.readings.failed_units or ()],
+        failed_units=[unit for each in fleet for unit in _failed_units(each.health)],
         now=now,
     )
     if recovery.is_stalled(settings):
@@ -43,6 +43,14 @@ def _of_volumes(settings: Settings, names: set[str], now: datetime) -> list[Find
     except SetupFailed as error:  # must not stop the other notifications
         return [Finding(kind="volume_backup_failed", values={"reason": error.detail})]
     return volume_status.problems(known, latest, now, MAX_AGE)
+
+
+def _failed_units(health: Health) -> Sequence[str]:
+    """Without new readings, the units that had failed."""
+    units = health.readings.failed_units
+    return (
+        [f.subject for f in health.problems if f.kind == "unit_failed"] if units is None else units
+    )
 
 
 def decide(

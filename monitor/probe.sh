@@ -78,9 +78,11 @@ readings() {
     echo "muster_terminals $((consoles + $(ls /dev/pts | grep -c '^[0-9]')))"
     echo "muster_auto_reboot{time=\"$(apt-config dump --format %v Muster::Reboot-Time)\"} 1"
     /usr/local/sbin/muster-disks list
+    # Most of the exporter's lines say that a unit has not failed, or that nobody is logged in.
     curl --disable --silent --fail --max-time 6 --noproxy '*' \
         --unix-socket /run/muster-health.sock http://localhost/metrics |
-        grep -aEv '^#|^node_systemd_(socket|timer|unit_state.*state="[^f]|(unit_state|service_restart).* 0$)'
+        grep -aEv -e '^#|^node_systemd_(socket|timer|unit_state.*state="[^f])' \
+            -e '^node_(logind_sessions|systemd_unit_state|systemd_service_restart).* 0$'
 }
 
 while printf '\n# muster: end\n' && read -r request; do

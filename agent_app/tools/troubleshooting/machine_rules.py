@@ -11,7 +11,7 @@ from typing import Any
 from agent_app.tools.troubleshooting.evidence import Apt, Evidence, FullFilesystem, Process, Unit
 from agent_app.tools.troubleshooting.findings import Finding, call
 from fleet.errors import MusterError, Unreachable
-from fleet.health.readings import BUSY_PERCENT, HOT_CELSIUS, MEMORY_FULL_PERCENT
+from fleet.health.readings import BUSY_PERCENT, HOT_CELSIUS
 from fleet.host.ssh_options import moved_server
 from fleet.messages import Text
 from fleet.models import Event, Machine
@@ -129,7 +129,7 @@ class ProbeRules:
             top = max(busy, key=lambda process: process.cpu)
             cause = Text("why-cpu", machine=name, process=top.name, percent=round(top.cpu))
             yield Finding("cpu", cause, [*dict.fromkeys(map(_process, busy))], *self._stop(top))
-        if found.memory_percent >= MEMORY_FULL_PERCENT and found.processes:
+        if found.memory_percent >= found.memory_limit and found.processes:
             top = max(found.processes, key=lambda process: process.memory)
             cause = Text(
                 "why-memory", machine=name, process=top.name, percent=round(found.memory_percent)

@@ -59,6 +59,12 @@ def reason_of(error: MusterError) -> RefusalReason | None:
     return next((reason for reason, text in _REASONS.items() if text.search(error.detail)), None)
 
 
+def refusal_of(error: MusterError, reason: RefusalReason, *, is_lasting: bool = False) -> Refusal:
+    """Its detail is ssh's own output, without the error's opening words."""
+    detail = describe(error).partition(": ")[2].strip()
+    return Refusal(reason=reason, detail=detail, since=datetime.now(UTC), is_lasting=is_lasting)
+
+
 def retry_seconds(reason: RefusalReason, *, bans_logins: bool) -> float:
     """The pause after a login was refused twice. Pure."""
     is_counted = bans_logins and reason not in {"port", "host_key", "sudo"}
@@ -120,10 +126,7 @@ class LoginCheck:
             return None
         error = connection_error(self._machine, output.replace(_LOGGED_IN, "") or "timed out")
         reason = "sudo" if code and _LOGGED_IN in output else reason_of(error) or "other"
-        detail = describe(error)
-        if reason == "sudo":
-            detail = describe(MusterError(output.partition(_LOGGED_IN)[2].strip()))
-        return Refusal(reason=reason, detail=detail, since=datetime.now(UTC), is_lasting=True)
+        return refusal_of(error, reason, is_lasting=True)
 
     async def _run(self) -> tuple[int | None, str]:
         """The exit code, or None after a timeout, and the output."""

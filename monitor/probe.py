@@ -28,7 +28,7 @@ from fleet.host.ssh_options import (
 )
 from fleet.models import Machine
 from fleet.settings import Settings
-from monitor.logins import LoginCheck, describe, reason_of, retry_seconds
+from monitor.logins import LoginCheck, describe, reason_of, refusal_of, retry_seconds
 
 SCRIPT = Path(__file__).with_suffix(".sh")
 CHECKS_PER_READING = 3
@@ -83,9 +83,7 @@ class Probe:
         if reason and reason != "port" and self._refusal and self._refusal.reason == reason:
             pause = retry_seconds(reason, bans_logins=self._bans_logins)
             self._paused_until = time.monotonic() + pause
-        self._refusal = None
-        if reason:
-            self._refusal = Refusal(reason=reason, detail=self._error, since=datetime.now(UTC))
+        self._refusal = refusal_of(error, reason) if reason else None
         if not isinstance(error, Unreachable):
             self._error += f" {error.remedy}"
 

@@ -12,7 +12,7 @@ from fleet.health.smart import SmartDisk
 from fleet.host.ssh_options import connection_error
 from fleet.messages import LANGUAGES
 from fleet.settings import Settings
-from monitor.logins import reason_of, retry_seconds
+from monitor.logins import reason_of, refusal_of, retry_seconds
 from tests.unit.tasks.test_inventory_view import machine
 
 NOW = datetime(2026, 11, 24, 12, tzinfo=UTC)
@@ -304,7 +304,8 @@ def test_a_machine_that_refuses_the_login_is_not_offline(pc: SimulatedMachine):
     ],
 )
 def test_only_an_answer_is_a_refusal(output: str, reason: str | None):
-    assert reason == reason_of(connection_error(machine("pc"), output))
+    error = connection_error(machine("pc"), output)
+    assert (reason, output) == (reason_of(error), refusal_of(error, "other").detail)
 
 
 def test_refused_logins_stay_below_the_limit_of_fail2ban():

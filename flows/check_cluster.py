@@ -59,7 +59,8 @@ def check_cluster() -> str:
         able = [machine for machine in cluster.candidates(members) if machine.name in working]
         problems += repair_models(run, able, log)
         findings += _versions(run, able)
-    findings += _clocks(run, members, log)
+    # The health checks report wrong clocks, unless they are switched off.
+    (problems if run.settings.health_every else findings).extend(_clocks(run, members, log))
     # The cluster's watch reports what is still broken, with these attempts as its evidence.
     redact, now = history_of(run.settings).redact, datetime.now(UTC)
     attempts = [FailedRepair(at=now, where=e.where, text=redact(e.text)) for e in problems]

@@ -9,17 +9,17 @@ from datetime import datetime
 from clients.cluster.consul import HealthCheck
 from clients.cluster.job_monitor import Explanation
 from clients.cluster.job_status import Observed
-from clients.cluster.job_views import EXPERT, Context, failing_checks
+from clients.cluster.job_views import EXPERT, Context, Start, failing_checks
 from clients.cluster.survey import Survey
 from fleet.cluster import credentials, servers, view
-from fleet.cluster.view import NOMAD, Job, Member
+from fleet.cluster.view import CONSUL, DOWN, NOMAD, Job, Member
 from fleet.health.models import Watched
 from fleet.host import locks
 from fleet.operations import drains
 from fleet.remote_text import sanitize
 from fleet.settings import Settings
 
-_OF_NOMAD = re.compile(r"_nomad-task-([0-9a-f-]{36})")
+_OF_NOMAD = re.compile(r"_nomad-[a-z]+-+([0-9a-f-]{36})")
 _LOADING = "Loading model"  # llama-server's answer to its health check
 _LONGEST_REASON = 200
 
@@ -55,7 +55,20 @@ def member_of(
     )
 
 
-def by_allocation(checks: Sequence[HealthCheck]) -> Mapping[str, Sequence[HealthCheck]]:
+def context_of(found: Survey, members: Sequence[Member], proven: Collection[Start]) -> Context:
+    """What judges a job, besides its own allocations."""
+    dead = {each.name for each in members if each.is_dead} & found.nodes.keys()
+    return Context(
+        nodes={**found.nodes, **{name: {**found.nodes[name], "Status": "down"} for name in dead}},
+        checks=None if found.checks is None else _by_allocation(found.checks),
+        unseen={each.name for each in members if each.agents[CONSUL] in DOWN},
+        proven=proven,
+        expects_checks=CONSUL in found.leaders,
+        back_at={each.name: each.back_at for each in members},
+    )
+
+
+def _by_allocation(checks: Sequence[HealthCheck]) -> Mapping[str, Sequence[HealthCheck]]:
     found = defaultdict[str, list[HealthCheck]](list)
     for check in checks:
         if allocation := _OF_NOMAD.match(check.service_id):

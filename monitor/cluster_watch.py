@@ -173,20 +173,15 @@ class Observer:
         self._suspects = [
             each.name
             for each in members
-            if each.presence == "here" and any(state in DOWN for state in each.agents.values())
+            if each.presence == "here"
+            and any(s in DOWN or (s != "up" and p in found.heard) for p, s in each.agents.items())
         ][:_MOST_CLIENTS]
         return members
 
     def _jobs(self, found: Survey, members: Sequence[Member], history: History) -> list[Job] | None:
         if found.jobs is None or found.nomad is None:
             return [] if found.leaders and NOMAD not in found.leaders else None
-        context = job_views.Context(
-            nodes=found.nodes,
-            checks=None if found.checks is None else cluster_view.by_allocation(found.checks),
-            unseen={each.name for each in members if each.agents[CONSUL] in DOWN},
-            proven=self._proven,
-            expects_checks=CONSUL in found.leaders,
-        )
+        context = cluster_view.context_of(found, members, self._proven)
         queries = JobQueries(found.nomad, history)
         jobs = [(job, job_views.view_of(job, queries.state(job), context)) for job in found.jobs]
         self._proven = {s for job in found.jobs for s in job_views.passing_starts(job, context)}

@@ -11,20 +11,32 @@ sealed:
 
 import asyncio
 import io
+import logging
 import tarfile
 import time
 from collections.abc import Awaitable, Callable, Mapping, Sequence
+from contextlib import ExitStack, suppress
 from pathlib import Path
 
-from clients.cluster.connection import accepts_token, ensure_agent_tokens, led, present, reached
+from clients.cluster.connection import (
+    accepts_token,
+    ensure_agent_tokens,
+    led,
+    present,
+    reached,
+    read_status,
+)
 from clients.errors import Refused, ServiceUnreachable
 from clients.ssh import client as ssh
 from fleet.cluster import credentials, servers
 from fleet.errors import InvalidRequest
+from fleet.host import locks
 from fleet.host.atomic_files import atomic_write
 from fleet.models import Machine
 from fleet.pki import encryption
 from fleet.settings import Settings
+
+logger = logging.getLogger(__name__)
 
 _CONSUL, _NOMAD, _KEYS = "consul.snapshot", "nomad.snapshot", "nomad.keys"
 _SECRETS, _VERSIONS = "secrets/", "versions/"
@@ -33,6 +45,7 @@ _SAVE_KEYS = "tar --create --ignore-failed-read --directory=/var/lib/nomad/serve
 _PUT_KEYS = "tar --extract --directory=/var/lib/nomad/server"
 _LIST_KEYS = "find /var/lib/nomad/server -maxdepth 2 -path '*/keystore/*' -printf '%P\\n'"
 _RESTART_SECONDS = 120.0
+_REGISTER_SECONDS = 90.0
 _MOST_BYTES = 2 * 1024**3 - 1024**2
 _NO_CLUSTER = "Make one: muster cluster create"
 
@@ -77,17 +90,30 @@ async def restore(
             "The cluster's secrets are in place, but there is no cluster yet.",
             remedy="Create the cluster, then restore this backup again: muster cluster create",
         )
-    await _restore_snapshot(settings, machines, "consul", parts)
-    # The current members may differ from those in the backup.
-    await _retry(lambda: ensure_agent_tokens(settings, machines))
-    if _NOMAD in parts:
-        await _restore_nomad(settings, machines, parts)
+    online = await present(settings, servers.members(machines))
+    with ExitStack() as held:  # also tells the cluster's watch that this is planned
+        for machine in sorted(online, key=lambda each: each.id):
+            path, timeout = (
+                locks.machine_lock_path(settings.locks_dir, machine.id),
+                settings.lock_timeout,
+            )
+            held.enter_context(
+                locks.hold(path, what=machine.name, timeout=timeout, waiting=logger.warning)
+            )
+        await _restore_snapshot(settings, machines, "consul", parts)
+        # The current members may differ from those in the backup.
+        await _retry(lambda: ensure_agent_tokens(settings, machines))
+        if _NOMAD in parts:
+            await _restore_nomad(settings, machines, online, parts)
+            await _wait_until_registered(settings, machines, {each.name for each in online})
 
 
 async def _restore_nomad(
-    settings: Settings, machines: Sequence[Machine], parts: Mapping[str, bytes]
+    settings: Settings,
+    machines: Sequence[Machine],
+    online: Sequence[Machine],
+    parts: Mapping[str, bytes],
 ) -> None:
-    online = await present(settings, servers.members(machines))
     # Nomad reads key files only when it starts. An offline server gets the keys from the others.
     keys = _unpacked(parts[_KEYS]).keys()
     for server in filter(servers.is_server, online) if keys else ():
@@ -128,6 +154,22 @@ async def _check_token(
             f"{program.capitalize()} does not accept the management token.",
             remedy="No token was discarded. See `muster cluster status`, then restore again.",
         )
+
+
+async def _wait_until_registered(
+    settings: Settings, machines: Sequence[Machine], missing: set[str]
+) -> None:
+    """Wait until Nomad has these members. One that stays away does not undo the restore."""
+    deadline = time.monotonic() + _REGISTER_SECONDS
+    while time.monotonic() < deadline:
+        with suppress(ServiceUnreachable, Refused):
+            status = await read_status(settings, machines)
+            missing = missing - {each.name for each in status.members if each.runs_jobs}
+        if not missing:
+            return
+        await asyncio.sleep(1)
+    names = ", ".join(sorted(missing))
+    logger.warning("%s did not register with Nomad. Repair that: muster cluster check", names)
 
 
 async def _retry(step: Callable[[], Awaitable[object]]) -> None:

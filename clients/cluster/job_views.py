@@ -2,14 +2,14 @@
 
 from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 
 from clients.cluster.consul import HealthCheck
 from clients.cluster.job_status import FINITE, ON_EVERY_MACHINE, Observed, Raw
 from clients.cluster.nomad_responses import ALIVE, accepts_jobs
 from clients.cluster.pinned_jobs import machines_of
-from clients.cluster.task_failures import time_of
+from clients.cluster.task_failures import failures_of, time_of
 from fleet.cluster.deployments import JobState
 from fleet.cluster.view import Job, Why
 from fleet.remote_text import sanitize
@@ -34,6 +34,7 @@ class Context:
     """`checks` are Consul's, by allocation; None if they are unknown, or there is no Consul.
 
     Consul cannot see the `unseen` machines. `proven` starts have passed their checks before.
+    `back_at` is when each machine last booted or came online.
     """
 
     nodes: Mapping[str, Raw]
@@ -41,10 +42,12 @@ class Context:
     unseen: Collection[str] = ()
     proven: Collection[Start] = ()
     expects_checks: bool = False
+    back_at: Mapping[str, datetime | None] = field(default_factory=dict)
 
 
 def view_of(job: Observed, state: JobState, context: Context) -> Job:
     """The job as the rules see it."""
+    job = replace(job, allocations=[_if_lost(job, each, context) for each in job.allocations])
     has_ended = job.listed["Status"] == "dead"
     if state.type in FINITE:
         found = Job(state.name, "batch", _of_batch(job, state), machines=state.failed_on)
@@ -72,6 +75,20 @@ def failing_checks(job: Observed, context: Context) -> list[HealthCheck]:
     return [check for each in running for check in _critical((context.checks or {}).get(each, ()))]
 
 
+def _if_lost(job: Observed, allocation: Raw, context: Context) -> Raw:
+    """An instance that cannot move is lost as soon as its machine is, even before Nomad says so."""
+    is_down = context.nodes.get(allocation["NodeName"], {}).get("Status") == "down"
+    if not is_down or allocation["ClientStatus"] not in ALIVE or job.spec["Type"] != "service":
+        return allocation
+    group = _group_of(job, allocation)
+    is_bound = group.get("Volumes") or any(machines_of(group)) or any(machines_of(job.spec))
+    return {**allocation, "ClientStatus": "complete"} if is_bound else allocation
+
+
+def _group_of(job: Observed, allocation: Raw) -> Raw:
+    return next((g for g in job.spec["TaskGroups"] if g["Name"] == allocation["TaskGroup"]), {})
+
+
 def _of_batch(job: Observed, state: JobState) -> Why:
     if state.is_stopped:
         return ""
@@ -86,15 +103,14 @@ def _of_batch(job: Observed, state: JobState) -> Why:
 
 
 def _of_service(job: Observed, state: JobState, context: Context) -> Job:
-    is_model = any(_serves_model(group) for group in job.spec["TaskGroups"])
+    is_model = any(EXPERT in _consul_services(group) for group in job.spec["TaskGroups"])
     found = Job(state.name, "model" if is_model else "service", wanted=state.wanted)
     if state.health == "dead":
         return found
     failing = job.failing()
     live = [
         (each, _of_instance(job, each, failing, context, is_model=is_model))
-        for each in job.allocations
-        if each["ClientStatus"] in ALIVE and each["DesiredStatus"] == "run"
+        for each in filter(_is_live, job.allocations)
     ]
     ended = [(each, "failing") for each in failing if each["ClientStatus"] not in ALIVE]
     up = {job.instance(each) for each, why in live if not why}
@@ -116,7 +132,7 @@ def _of_service(job: Observed, state: JobState, context: Context) -> Job:
 def _of_instance(
     job: Observed, allocation: Raw, failing: Sequence[Raw], context: Context, *, is_model: bool
 ) -> Why:
-    group = next((g for g in job.spec["TaskGroups"] if g["Name"] == allocation["TaskGroup"]), {})
+    group = _group_of(job, allocation)
     start, verdict = _start_of(allocation), allocation.get("DeploymentStatus") or {}
     age = abs(job.now - time_of(allocation["CreateTime"]))
     is_proven = start in context.proven or bool(
@@ -130,17 +146,29 @@ def _of_instance(
     is_crashing = retries > 1 or any(each["ID"] == allocation["ID"] for each in failing)
     # The parts of a split model exit until all of them are there.
     if is_crashing and not (is_model and is_new and not retries):
-        return "failing"
-    why = _symptom(allocation, context, is_model=_serves_model(group))
+        return "failing" if retries or not _was_rebooted(allocation, context) else "starting"
+    why = _symptom(allocation, group, context)
     if why == "unhealthy" and allocation["NodeName"] in context.unseen:
         return why
     is_early = not is_proven and (is_new or is_restarting)
     return "starting" if (why and is_early) or (not why and retries) else why
 
 
-def _symptom(allocation: Raw, context: Context, *, is_model: bool) -> Why:
+def _was_rebooted(allocation: Raw, context: Context) -> bool:
+    """Whether it has failed only once since its machine's boot, which ends every task."""
+    back_at, times = (
+        context.back_at.get(allocation["NodeName"]),
+        [e.at for e in failures_of(allocation)],
+    )
+    return back_at is not None and sum(at > back_at for at in times) <= 1 < len(times)
+
+
+def _symptom(allocation: Raw, group: Raw, context: Context) -> Why:
     if allocation["ClientStatus"] != "running":
-        return "stuck" if allocation["ClientStatus"] == "pending" else "missing"
+        return "stuck"
+    if not (services := _consul_services(group)):
+        return ""
+    is_model = EXPERT in services
     if allocation["NodeName"] in context.unseen:  # callers find a model only through Consul
         return "unhealthy" if is_model else "starting"
     if context.checks is None:
@@ -161,7 +189,7 @@ def _failed_before(job: Observed, allocation: Raw) -> int:
 
 def _with_awaited(found: Job, job: Observed, context: Context) -> Job:
     """Add the machines that an unplaced job is bound to, or else those where it ran."""
-    placed = Counter(e["TaskGroup"] for e in job.allocations if e["ClientStatus"] in ALIVE)
+    placed = Counter(e["TaskGroup"] for e in job.allocations if _is_live(e))
     groups = [g for g in job.spec["TaskGroups"] if placed[g["Name"]] < g["Count"]]
     volumes = [
         {name for name, node in context.nodes.items() if source in (node.get("HostVolumes") or ())}
@@ -186,8 +214,13 @@ def _with_awaited(found: Job, job: Observed, context: Context) -> Job:
 
 def _former_nodes(job: Observed, context: Context) -> list[Raw]:
     """The nodes where the instances that do not run now ran last."""
-    ended = (each for each in job.current() if each["ClientStatus"] not in {"pending", "running"})
+    ended = (each for each in job.current() if not _is_live(each))
     return [context.nodes[each["NodeName"]] for each in ended if each["NodeName"] in context.nodes]
+
+
+def _is_live(allocation: Raw) -> bool:
+    is_alive = allocation["ClientStatus"] in {"pending", "running"}
+    return is_alive and allocation["DesiredStatus"] == "run"
 
 
 def _start_of(allocation: Raw) -> Start:
@@ -197,9 +230,10 @@ def _start_of(allocation: Raw) -> Start:
     return allocation["ID"], max([time_of(allocation["CreateTime"]), *started])
 
 
-def _serves_model(group: Raw) -> bool:
+def _consul_services(group: Raw) -> set[str]:
     parts = (group, *(group.get("Tasks") or ()))
-    return any(each["Name"] == EXPERT for part in parts for each in part.get("Services") or ())
+    services = (each for part in parts for each in part.get("Services") or ())
+    return {each["Name"] for each in services if each.get("Provider") != "nomad"}
 
 
 def _critical(checks: Sequence[HealthCheck]) -> list[HealthCheck]:

@@ -41,7 +41,12 @@ class Member:
 
     @property
     def takes_jobs(self) -> bool:
-        return self.agents.get(NOMAD) == "up" and not self.is_drained
+        return self.agents.get(NOMAD) == "up" and not (self.is_drained or self.is_dead)
+
+    @property
+    def is_dead(self) -> bool:
+        """Whether both Muster and Consul miss the machine. Nomad takes longer to notice."""
+        return self.presence in {"offline", "undecided"} and self.agents.get(CONSUL) in DOWN
 
 
 @dataclass(frozen=True)

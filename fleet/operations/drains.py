@@ -35,7 +35,9 @@ def request(settings: Settings, machine: Machine) -> None:
 
 
 def is_requested(settings: Settings, machine_id: str) -> bool:
-    return _request_path(settings, machine_id).exists()
+    """Whether the owner or an operation has drained the machine through Muster."""
+    path = _request_path(settings, machine_id)
+    return path.exists() or path.with_name(machine_id).exists()
 
 
 def forget_request(settings: Settings, machine_id: str, *, at_once: bool = False) -> None:

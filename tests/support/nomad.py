@@ -15,14 +15,19 @@ from fleet.settings import load_settings
 from tests.conftest import free_port
 from tests.support.waiting import wait_for
 
-# These fingerprinters would contact cloud metadata addresses, Consul and Vault.
-_NO_PROBES = "env_aws,env_gce,env_azure,env_digitalocean,consul,vault"
+# These fingerprinters would contact cloud metadata addresses and Vault.
+_NO_PROBES = "env_aws,env_gce,env_azure,env_digitalocean,vault"
 
 
 class DevNomad:
-    """One server and client, named `machine`. The files in `chroot` enable the `exec` driver."""
+    """One server and client, named `machine`. The files in `chroot` enable the `exec` driver.
 
-    def __init__(self, folder: Path, machine: str, chroot: dict[str, str] | None = None) -> None:
+    With the URL of a `consul`, it registers services there.
+    """
+
+    def __init__(
+        self, folder: Path, machine: str, chroot: dict[str, str] | None = None, consul: str = ""
+    ) -> None:
         self.machine, self.port = machine, free_port()
         self.url = f"http://127.0.0.1:{self.port}"
         config = {
@@ -33,7 +38,7 @@ class DevNomad:
             "disable_update_check": True,
             "ports": {"http": self.port, "rpc": free_port(), "serf": free_port()},
             "consul": {
-                "address": f"127.0.0.1:{free_port()}",
+                "address": consul.removeprefix("http://") or f"127.0.0.1:{free_port()}",
                 "auto_advertise": False,
                 "server_auto_join": False,
                 "client_auto_join": False,
@@ -44,7 +49,7 @@ class DevNomad:
                 "memory_total_mb": 2048,
                 "gc_disk_usage_threshold": 100,
                 "options": {
-                    "fingerprint.denylist": _NO_PROBES,
+                    "fingerprint.denylist": _NO_PROBES if consul else f"{_NO_PROBES},consul",
                     "driver.allowlist": "raw_exec,exec" if chroot else "raw_exec",
                 },
                 **({"chroot_env": chroot} if chroot else {}),
@@ -96,6 +101,9 @@ class DevNomad:
             return any(node["Status"] == "ready" for node in self.api("GET", "nodes"))
         return False
 
+    def signal(self, number: int) -> None:
+        self._process.send_signal(number)
+
     def stop(self) -> None:
         """Stop the agent and its jobs."""
         if self._process.poll() is not None:
@@ -113,10 +121,10 @@ class DevNomad:
 
 @contextmanager
 def dev_nomad(
-    folder: Path, machine: str = "lab-1", *, chroot: dict[str, str] | None = None
+    folder: Path, machine: str = "lab-1", *, chroot: dict[str, str] | None = None, consul: str = ""
 ) -> Iterator[DevNomad]:
     """A running agent; set `nomad_url` to its `url`."""
-    nomad = DevNomad(folder, machine, chroot)
+    nomad = DevNomad(folder, machine, chroot, consul)
     try:
         wait_for("Nomad's client to be ready", nomad.is_ready)
         yield nomad

@@ -20,7 +20,6 @@ from fleet.conditions.rules.cluster_causes import (
 )
 
 _CHECK = Fix(tool="flow_check_cluster")
-_EXPIRED = "cluster_certificate_expired"
 _NEVER = timedelta(days=36_500).total_seconds()
 _NEXT_CHECK = timedelta(seconds=15)
 
@@ -35,7 +34,7 @@ def no_leader(view: View, before: Before) -> Iterator[Finding]:
             yield from kept(view, filter(None, [old]))
         elif not has_leader:
             causes = [c for m in view.servers for c in causes_on(m, view, old, [program])]
-            causes = causes or [_EXPIRED] * bool(view.expired)
+            causes = causes or [_certificate(name) for name in view.expired]
             follows = not causes and CONSUL in found and not found[CONSUL].causes
             states = [f"{m.name}: {m.agents.get(program) or 'unknown'}" for m in view.servers]
             found[program] = Finding(
@@ -75,13 +74,6 @@ def cluster_unreachable(view: View, before: Before) -> Iterator[Finding]:
 
 
 @rule("critical", hold=HOLD)
-def cluster_certificate_expired(view: View, _: Before) -> Iterator[Finding]:
-    """Members that do not work have expired certificates. Ends when those are renewed."""
-    if view.expired:
-        yield Finding(values={"machines": ", ".join(view.expired)}, fix=_CHECK)
-
-
-@rule("critical", hold=HOLD)
 def agent_down(view: View, before: Before) -> Iterator[Finding]:
     """A member's Consul or Nomad is stopped, hangs or is cut off. Ends when it works again."""
     earlier = {(each.machine, each.subject): each for each in before}
@@ -103,6 +95,10 @@ def agent_down(view: View, before: Before) -> Iterator[Finding]:
                 yield from kept(view, [old])
 
 
+def _certificate(machine: str) -> str:
+    return id_of("certificate_expiring", machine, "member")
+
+
 def _agent_causes(member: Member, program: str, view: View, old: Finding | None) -> tuple[str, ...]:
     if member.presence != "offline" and is_item(old, view):
         return ()
@@ -112,7 +108,7 @@ def _agent_causes(member: Member, program: str, view: View, old: Finding | None)
     if old and old.since and member.seen_at and member.seen_at < old.since < view.now - _NEXT_CHECK:
         return (id_of(AWAY, member.name),)
     if member.name in view.expired:
-        return (_EXPIRED,)
+        return (_certificate(member.name),)
     is_isolated = program == NOMAD and {*member.agents.values()} <= {"cut_off", "missing"}
     return (id_of("agent_down", member.name, CONSUL),) * (is_isolated and CONSUL in member.agents)
 
@@ -185,7 +181,6 @@ def member_away(view: View, _: Before) -> Iterator[Finding]:
 RULES = (
     no_leader,
     cluster_unreachable,
-    cluster_certificate_expired,
     agent_down,
     member_drained,
     wrong_vote,

@@ -1,5 +1,6 @@
 """Findings for failed requests, failed setups and waiting approvals. Pure."""
 
+import re
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import timedelta
 
@@ -12,6 +13,9 @@ from fleet.states import MachineState
 TODO = "todo"
 # These flows' failures are also found in the backup's own status.
 _EXPLAINED_BY = {"backup-home": "backup_failed", "check-backup": "backup_unreadable"}
+# These flows' entries have a Nomad job's name in place of a machine's.
+_JOB_FLOWS = re.compile(r".*-(expert|job)")
+_OF_JOBS = ("job_down", "job_failed", "model_down")
 
 
 def failed_requests(entries: Iterable[todo.Listed]) -> list[Finding]:
@@ -29,6 +33,7 @@ def failed_requests(entries: Iterable[todo.Listed]) -> list[Finding]:
             first.get(same),
             _EXPLAINED_BY.get(flow),
             id_of("offline", machine) if entry.is_finding else None,
+            *(id_of(kind, subject=machine) for kind in _OF_JOBS if _JOB_FLOWS.fullmatch(flow)),
         ]
         findings.append(
             Finding(

@@ -11,8 +11,6 @@ condition-no-leader-consequence = { $follows ->
 condition-cluster-unreachable = Der Cluster kann nicht geprüft werden: { $reason }
 condition-cluster-unreachable-remedy = Siehe: muster cluster status. Falls nach einer Wiederherstellung ein Token abgelehnt wird, wiederhole sie.
 condition-cluster-unreachable-consequence = der Cluster ist nicht erreichbar
-condition-cluster-certificate-expired = Die Zertifikate des Clusters sind auf { $machines } abgelaufen
-condition-cluster-certificate-expired-remedy = Erneuere sie: muster cluster check
 condition-agent-down = { cluster-program } { $state ->
         [stopped] läuft nicht
         [hangs] hängt

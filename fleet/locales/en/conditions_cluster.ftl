@@ -11,8 +11,6 @@ condition-no-leader-consequence = { $follows ->
 condition-cluster-unreachable = The cluster cannot be checked: { $reason }
 condition-cluster-unreachable-remedy = See: muster cluster status. If a token is refused after a restore, run that restore again.
 condition-cluster-unreachable-consequence = the cluster cannot be reached
-condition-cluster-certificate-expired = The cluster's certificates have expired on { $machines }
-condition-cluster-certificate-expired-remedy = Renew them: muster cluster check
 condition-agent-down = { cluster-program } { $state ->
         [stopped] is not running
         [hangs] hangs

@@ -76,6 +76,7 @@ def test_restore_into_a_rebuilt_cluster_with_new_secrets(tmp_path: Path) -> None
         assert ["web"] == [job.name for job in two.jobs()]
 
         asyncio.run(backups.restore(two.settings, list(two.machines.values()), backup))
+        assert [True, True] == [member.runs_jobs for member in two.look().members]
         wait_for("the cluster to be whole again", two.is_whole)
         wait_for("the job to serve again", lambda: two.serving("web") >= 2, 180)
         assert "a word" == two.kept()

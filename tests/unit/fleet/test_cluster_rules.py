@@ -5,12 +5,14 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from fleet import todo
 from fleet.cluster.failed_repairs import FailedRepair
 from fleet.cluster.view import Job, Member, View, agent_of, back_at, presence_of
 from fleet.conditions.finding import Finding
 from fleet.conditions.model import conditions
 from fleet.conditions.rule import apply
 from fleet.conditions.rules.cluster import RULES
+from fleet.conditions.rules.requests import failed_requests
 from fleet.health.models import Downtime, Health, Watched
 from fleet.health.readings import Readings
 from fleet.messages import LANGUAGES
@@ -98,10 +100,6 @@ FAULTS = {
     "servers partitioned": (
         seen(**NO_LEADER),
         ["Consul has no leader: its servers have lost quorum, so Nomad has none either"],
-    ),
-    "certificates expired": (
-        seen(expired=["a", "b"], **NO_LEADER),
-        ["The cluster's certificates have expired on a, b, so the cluster has no leader"],
     ),
     "token refused": (
         seen(errors={"nomad": "Permission denied"}, jobs=None),
@@ -245,6 +243,24 @@ def test_an_item_stays_until_there_is_evidence(fault, later):
     afterwards = list(watch((MINUTE, fault), (5 * MINUTE, later)))[12:]
     assert item
     assert all(item <= {each.id for each in found} for found in afterwards)
+
+
+def test_expired_certificates_explain_a_cluster_without_a_leader():
+    values = {"day": "2026-11-30", "expired": "yes"}
+    expired = Finding(kind="certificate_expiring", machine="a", subject="member", values=values)
+    findings = apply(RULES, seen(expired=["a"], **NO_LEADER), [], START)
+    assert ["a: its cluster certificate expired on 2026-11-30, so the cluster has no leader"] == [
+        each.line for each in conditions([expired, *findings], [], START + timedelta(hours=1))
+    ]
+
+
+@pytest.mark.parametrize(
+    ("jobs", "expected"), [([CRASHING], "job_down:web"), ([], "todo:web:deploy-expert")]
+)
+def test_a_failed_deployment_and_its_failing_job_are_one_item(jobs, expected):
+    entry = todo.Listed(True, "deploy: Exit Code: 3", "deploy-expert", "web", "run-1", attempt=1)
+    findings = [*failed_requests([entry]), *apply(RULES, seen(*jobs), [], START)]
+    assert [expected] == [each.id for each in conditions(findings, [], START + timedelta(hours=1))]
 
 
 def test_a_purged_job_is_no_item():

@@ -1,0 +1,97 @@
+"""How the cluster's watch judges a service's instances over time."""
+
+from datetime import UTC, datetime, timedelta
+
+import pytest
+
+from clients.cluster.consul import HealthCheck
+from clients.cluster.job_status import Observed
+from clients.cluster.job_views import Context, view_of
+
+NOW = datetime(2026, 12, 1, 12, tzinfo=UTC)
+NODE = {"Name": "a", "Status": "ready", "SchedulingEligibility": "eligible"}
+MODEL, WEB = {"Services": [{"Name": "expert"}]}, {"Services": [{"Name": "web"}]}
+VOLUME = {"Volumes": {"data": {"Source": "data"}}}
+FAILS = {"checks": {"id": [HealthCheck(node="a", name="http", status="critical")]}}
+DEAD = {"nodes": {"a": NODE | {"Status": "down", "HostVolumes": {"data": {}}}}}
+DAY = 86_400
+
+
+def ago(seconds):
+    return NOW - timedelta(seconds=seconds)
+
+
+def nanoseconds(seconds):
+    return int(ago(seconds).timestamp() * 1e9)
+
+
+def allocation(age, *, status="running", healthy=None, started=None, crashes=()):
+    """All times are seconds ago. `healthy` is when Nomad found it healthy."""
+    events = [{"Type": "Terminated", "Time": nanoseconds(each)} for each in crashes]
+    task = {"State": status, "StartedAt": ago(started or age).isoformat(), "Events": events}
+    return {
+        "ID": "id" if status == "running" else f"id-{age}",
+        "Name": "job.main[0]",
+        "TaskGroup": "main",
+        "JobVersion": 0,
+        "NodeName": "a",
+        "ClientStatus": status,
+        "DesiredStatus": "run",
+        "CreateTime": nanoseconds(age),
+        "ModifyTime": nanoseconds(age),
+        "TaskStates": {"main": task},
+        "AllocatedResources": {"Tasks": {"main": {"Memory": {"MemoryMB": 64}}}},
+        "DeploymentStatus": healthy and {"Healthy": True, "Timestamp": ago(healthy).isoformat()},
+    }
+
+
+def failed(age):
+    return allocation(age, status="failed")
+
+
+def judged(group, allocations, context):
+    groups = [{"Name": "main", "Count": 1} | group]
+    spec = {"ID": "job", "Type": "service", "Stop": False, "Version": 0, "TaskGroups": groups}
+    job = Observed(spec, spec | {"Status": "running"}, (), allocations, NOW)
+    return view_of(job, job.state(), Context(**{"nodes": {"a": NODE}} | context))
+
+
+OLD = allocation(DAY, healthy=DAY - 10)
+RESTARTED = allocation(DAY, healthy=DAY - 10, started=120)
+CRASHED_TWICE = allocation(DAY, healthy=DAY - 10, started=10, crashes=(900, 20))
+SLOW = MODEL | {"Update": {"HealthyDeadline": 7200 * 10**9}}
+CASES = {
+    "healthy": (WEB, [OLD], {}, ""),
+    "check fails": (WEB, [OLD], FAILS, "unhealthy"),
+    "check fails right after its deployment": (
+        MODEL,
+        [allocation(30, healthy=10)],
+        FAILS,
+        "unhealthy",
+    ),
+    "model downloads": (SLOW, [allocation(3600, status="pending")], {}, "starting"),
+    "never starts": (WEB, [allocation(3600, status="pending")], {}, "stuck"),
+    "model loads again": (MODEL, [RESTARTED], FAILS, "starting"),
+    "model had loaded": (MODEL, [RESTARTED], FAILS | {"proven": {("id", ago(120))}}, "unhealthy"),
+    "service does not recover": (WEB, [RESTARTED], FAILS, "unhealthy"),
+    "model is not registered": (MODEL, [OLD], {"checks": {}}, "unhealthy"),
+    "checks are unknown": (WEB, [OLD], {"expects_checks": True}, "starting"),
+    "needs no Consul": ({}, [OLD], {"expects_checks": True, "unseen": {"a"}}, ""),
+    "crash loop": ({}, [CRASHED_TWICE], {}, "failing"),
+    "two reboots": ({}, [CRASHED_TWICE], {"back_at": {"a": ago(30)}}, "starting"),
+    "parts of a model meet": (MODEL, [allocation(30, crashes=(20, 10))], FAILS, "starting"),
+    "replaced once": ({}, [failed(40), allocation(20, healthy=5)], {}, "starting"),
+    "replaced again": ({}, [failed(40), failed(30), allocation(5)], {}, "failing"),
+    "replacement has lasted": ({}, [failed(99), failed(90), allocation(70)], {}, ""),
+}
+
+
+@pytest.mark.parametrize(("group", "allocations", "context", "why"), CASES.values(), ids=CASES)
+def test_an_instance_is_given_time_to_start_but_not_to_fail(group, allocations, context, why):
+    assert why == judged(group, allocations, context).why
+
+
+@pytest.mark.parametrize("status", ["running", "lost"])
+def test_a_job_waits_for_the_dead_machine_that_has_its_volume(status):
+    found = judged(VOLUME, [allocation(DAY, status=status)], DEAD)
+    assert ("unplaced", ("a",), True) == (found.why, found.machines, found.has_data)

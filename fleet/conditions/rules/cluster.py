@@ -161,7 +161,7 @@ def maintenance_overdue(view: View, _: Before) -> Iterator[Finding]:
     troubled = [job for job in (*(view.jobs or ()), *(view.models or ())) if job.why]
     needed = {name for job in troubled for name in job.machines}
     needed |= {m.name for job in troubled if job.why == "unplaced" for m in waited_for(job, view)}
-    if view.errors or not all(view.leaders.values()):
+    if view.errors or False in view.leaders.values():
         needed |= {each.name for each in view.servers}
     for member in view.members:
         is_down = any(state in DOWN for state in member.agents.values())

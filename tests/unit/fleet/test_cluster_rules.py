@@ -197,6 +197,9 @@ PLANNED = {
         (5 * MINUTE, seen(**dict.fromkeys("bcd", UNKNOWN | {"presence": "off"}), **NO_LEADER)),
         (MINUTE, seen(b=back(35 * MINUTE), **NO_LEADER)),
     ],
+    "the cluster is being built": [
+        (30 * MINUTE, seen(a=UNKNOWN | {"presence": "busy"}, leaders=UNKNOWN, jobs=None))
+    ],
     "a restore": [
         (MINUTE, seen(a={"presence": "busy"}, errors={"nomad": "Permission denied"}, jobs=None))
     ],

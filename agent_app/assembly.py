@@ -47,9 +47,11 @@ from agent_app.tools.cluster import local_model
 from agent_app.tools.cluster import status as cluster_members
 from agent_app.tools.machines import schedules, ssh_reach
 from agent_app.tools.machines.facts import FactTools
+from agent_app.tools.machines.limits import LimitTools
 from agent_app.tools.machines.operations import OperationTools
 from agent_app.tools.machines.reachability import unreachable_among
 from agent_app.tools.machines.registry import RegistryTools
+from agent_app.tools.machines.silencing import SilencingTools
 from agent_app.tools.manual.tool import manual_tool
 from agent_app.tools.model import Tool
 from agent_app.tools.provisioning.installation import InstallationTools
@@ -151,7 +153,7 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
                 gate,
                 router,
                 lambda: _site(names, groups, settings),
-                Briefer(gate, api.machines),
+                Briefer(gate, api.machines, api.status),
             ),
             router=router,
             tools=ModelTools(gate, conversation_log),
@@ -286,6 +288,8 @@ def own_tools(services: Services) -> list[Tool]:
         *AdministrationTools(
             api, services.snapshots, services.debug, settings, services.hub
         ).tools(),
+        *LimitTools(api).tools(),
+        *SilencingTools(api, settings).tools(),
         *local_model.make_tools(settings),
         query_tool(api, settings),
         troubleshooting_tool(api, settings, redact),

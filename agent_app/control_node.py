@@ -9,6 +9,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from fleet import todo
+from fleet.conditions.rules.requests import failed_requests
 from fleet.errors import StorageFailed
 from fleet.host.ssh_options import known_hosts_path
 from fleet.models import Machine
@@ -34,6 +35,22 @@ async def todo_entries(settings: Settings, run: str | None = None) -> Sequence[L
     except StorageFailed:
         return ()
     return [entry for entry in entries if run in {None, entry.flow_run_id}]
+
+
+def request_id(entry: Listed) -> str | None:
+    """The id of an entry's condition, if it is a failed request that can be dismissed. Pure."""
+    found = [] if entry.is_finding else failed_requests([entry])
+    return found[0].id if found else None
+
+
+async def failed_requests_by_id(settings: Settings) -> dict[str, Listed]:
+    """The newest open entry of each failed request by its condition's id, the newest last."""
+    found: dict[str, Listed] = {}
+    for entry in await todo_entries(settings):
+        if name := request_id(entry):
+            found.pop(name, None)
+            found[name] = entry
+    return found
 
 
 def pinned_host_keys(settings: Settings, machine: Machine) -> frozenset[str]:

@@ -3,7 +3,6 @@
 import asyncio
 from collections import defaultdict
 from collections.abc import Awaitable, Callable, Sequence
-from contextlib import suppress
 from dataclasses import dataclass
 
 from agent_app.approvals.gate import Gate
@@ -11,6 +10,8 @@ from agent_app.conversation.turns import Turn
 from agent_app.intents.meaning.interpreter import Interpretation, Verdict
 from agent_app.llm.messages import fitting_tools
 from agent_app.tools.manual.search import manual
+from fleet.conditions.finding import id_of
+from fleet.conditions.model import Status
 from fleet.errors import MusterError
 from fleet.models import Machine
 from fleet.selection import group_names
@@ -39,15 +40,19 @@ class Briefer:
 
     gate: Gate
     machines: Callable[[], Awaitable[Sequence[Machine]]]
+    status: Callable[[], Awaitable[Status]] | None = None
 
     async def brief(self, turn: Turn, meaning: Interpretation | None) -> Briefing:
         """Select the notes and tools for a turn. If `meaning` is None, offer all tools."""
         if meaning is None:
             return Briefing()
         notes = []
-        with suppress(MusterError, TimeoutError):
+        try:
             async with asyncio.timeout(_FLEET_SECONDS):
                 notes.append(fleet_summary(await self.machines()))
+                notes += [conditions_summary(await self.status())] if self.status else []
+        except (MusterError, TimeoutError):
+            notes.append("Muster's API has not answered, so do not say that all is well.")
         passages = await asyncio.to_thread(lambda: manual().search(turn.text, limit=_PASSAGES))
         notes += [f"From the manual ({p.link}): {p.text[:_LONGEST_PASSAGE]}" for p in passages]
         return Briefing(tuple(notes), self._tools(turn.text, meaning))
@@ -62,6 +67,17 @@ class Briefer:
         ]
         by_words = [t["function"]["name"] for t in fitting_tools(described, text, _TOOLS_BY_WORDS)]
         return frozenset((*_GENERAL_TOOLS, *meaning.related[:_TOOLS_BY_MEANING], *by_words))
+
+
+def conditions_summary(status: Status) -> str:
+    """Name the open conditions by kind and machine, without machine-supplied text."""
+    if not status.attention:
+        return f"No condition needs the owner; {len(status.muted)} are muted."
+    names = dict.fromkeys(id_of(each.kind, each.machine or "") for each in status.attention)
+    return (
+        f"Not all is well. Open conditions ({len(status.attention)}): "
+        f"{', '.join([*names][:_MOST_NAMES])}. query_fleet without arguments describes them."
+    )
 
 
 def fleet_summary(machines: Sequence[Machine]) -> str:

@@ -11,6 +11,33 @@ actions:
   todo: {tool: todo}
   experts: {tool: experts}
 
+  dismiss: {tool: dismiss, arguments: {machine: "{machine}"}, optional: [machine]}
+  dismiss_all: {tool: dismiss, arguments: {all: true, machine: "{machine}"}, optional: [machine]}
+  mute:
+    tool: mute
+    arguments: {machine: "{machine}", condition: "{program}", until: "{until}"}
+    optional: [machine, program, until]
+  unmute:
+    tool: unmute
+    arguments: {machine: "{machine}", condition: "{program}"}
+    optional: [machine, program]
+  limits: {tool: list_limits}
+  set_limit:
+    tool: set_limit
+    arguments: {reading: "{program}", value: "{number}", machine: "{machine}"}
+    optional: [machine]
+    selects: true
+  set_heat_limit:
+    tool: set_limit
+    arguments: {reading: temperature, value: "{number}", machine: "{machine}"}
+    optional: [machine]
+    selects: true
+  remove_limit:
+    tool: remove_limit
+    arguments: {reading: "{program}", machine: "{machine}"}
+    optional: [machine]
+    selects: true
+
   cluster: {tool: cluster}
   build_cluster: {tool: flow_build_cluster}
   recover_cluster: {tool: flow_recover_cluster}

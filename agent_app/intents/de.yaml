@@ -127,6 +127,10 @@ rules:
   "off": "(aus|offline|ausgeschaltet|abgeschaltet|unten|nicht erreichbar|heruntergefahren)"
   ram: "(arbeitsspeicher|ram|hauptspeicher|speicher|memory)"
   log: "(log|logs|protokoll|protokolle|journal|logdatei|syslog|systemlog|logbuch)"
+  warning: "[(warnung|meldung) (zu|zur|zum|über|wegen)] {program} [warnung|meldung] [<of> <m>]"
+  warn: "(warne|warn|benachrichtige) [mich] (ab|über|bei|bei mehr als)"
+  percent: "(prozent|c|grad)"
+  until: "(bis|für) {until}"
   os: "(system|betriebssystem|debian|linux|distribution|debian version|linux version|systemversion)"
 
 intents:
@@ -149,6 +153,7 @@ intents:
       - "wie (läuft's|läufts|läuft alles)"
       - "[ist|läuft] alles [in] (ordnung|ok|okay|gut|bereit)"
       - "(geht|läuft) alles"
+      - "was ist hier los"
       - "(was ist|ist etwas|ist was) (kaputt|los|nicht in ordnung)"
       - "(gibt es|hast du|irgendwelche) [irgendwelche] probleme"
 
@@ -269,15 +274,76 @@ intents:
       - "welche (jobs|aufträge) hat <m>"
 
   todo:
-    help: Was offen ist
-    examples: [was ist offen, was steht auf der Todo-Liste]
+    help: Was dich braucht
+    examples: [was braucht mich, was ist offen, was steht auf der Todo-Liste]
     sentences:
+      - "(was braucht|braucht (etwas|irgendwas|was)) (mich|[meine] aufmerksamkeit)"
+      - "braucht mich (etwas|irgendwas|was)"
+      - "[<show>|gibt es] [alle|offene|offenen|aktuelle|aktuellen] (warnungen|störungen|alarme) [an]"
+      - "was ist (stumm|stummgeschaltet|stumm geschaltet)"
       - "was ist [noch|alles] [noch] (offen|zu tun|zu erledigen)"
       - "was (steht|ist) [noch|alles] auf [meiner|unserer] (todo|to do|todo liste|to do liste|todoliste|aufgabenliste|liste)"
       - "[<show>] [meine|unsere] (todo|to do|todos|todo liste|to do liste|todoliste|aufgabenliste) [an]"
       - "[<show>] (offene|offenen) (punkte|aufgaben|probleme) [an]"
       - "was (gibt es|muss ich|müssen wir) [noch] (zu tun|zu erledigen|tun|erledigen|machen)"
       - "was bleibt [noch] zu tun"
+
+  dismiss:
+    help: Den neuesten fehlgeschlagenen Auftrag verwerfen (fragt vorher)
+    examples: [verwirf diesen Fehler]
+    sentences:
+      - "(verwirf|verwerfe|quittiere) [diesen|<last>] (fehler|fehlschlag|<failed> (auftrag|<run>)) [<of> <m>]"
+      - "[diesen|<last>] (fehler|fehlschlag|<failed> (auftrag|<run>)) [<of> <m>] (verwerfen|quittieren|abhaken)"
+
+  dismiss_all:
+    help: Alle fehlgeschlagenen Aufträge verwerfen (fragt vorher)
+    examples: [verwirf alle fehlgeschlagenen Aufträge]
+    sentences:
+      - "(verwirf|verwerfe|quittiere) alle (fehler|fehlschläge|<failed> (aufträge|läufe|anfragen)) [<of> <m>]"
+      - "alle (fehler|fehlschläge|<failed> (aufträge|läufe|anfragen)) [<of> <m>] (verwerfen|quittieren|abhaken)"
+
+  mute:
+    help: Einen Rechner oder eine Meldung eine Weile stummschalten (fragt vorher)
+    examples: [schalte lab-1 bis morgen stumm, schalte die Plattenwarnung für 2 Tage stumm]
+    sentences:
+      - "(schalte|schalt|stelle|stell) (<m>|<warning>) [<until>] stumm"
+      - "(schalte|schalt|stelle|stell) (<m>|<warning>) stumm <until>"
+      - "(<m>|<warning>) [<until>] (stummschalten|stumm schalten)"
+
+  unmute:
+    help: Eine Stummschaltung aufheben (fragt vorher)
+    examples: [hebe die Stummschaltung von lab-1 auf]
+    sentences:
+      - "(hebe|heb) [alle] (stummschaltung|stummschaltungen) [[<of>] (<m>|<warning>)] auf"
+      - "[alle] (stummschaltung|stummschaltungen) [[<of>] (<m>|<warning>)] (aufheben|beenden)"
+      - "(schalte|schalt) (<m>|<warning>) (wieder laut|nicht mehr stumm)"
+
+  limits:
+    help: Deine Grenzwerte
+    examples: [zeige meine Grenzwerte]
+    sentences:
+      - "[<show>] [alle] [meine|unsere] (grenzwerte|limits) [an]"
+      - "welche (grenzwerte|limits) (gibt es|gelten|sind gesetzt)"
+
+  set_limit:
+    help: Warnen, wenn ein Messwert eine Grenze erreicht (fragt vorher)
+    examples: [warne mich ab 70 % Platte auf lab-1]
+    sentences:
+      - "<warn> {number} [<percent>] {program} [<of> <m>]"
+      - "(warne|warn) [mich] wenn {program} [<of> <m>] (über|zu) {number} [<percent>] (ist|steigt|liegt|voll ist|belegt ist)"
+      - "(setze|setz) (grenzwert|limit) für {program} [<of> <m>] auf {number} [<percent>]"
+
+  set_heat_limit:
+    help: Warnen, wenn ein Rechner heiß wird (fragt vorher)
+    examples: [warne mich ab 75 °C auf lab-1]
+    sentences:
+      - "<warn> {number} (c|grad celsius) [<of> <m>]"
+
+  remove_limit:
+    help: Einen Grenzwert entfernen (fragt vorher)
+    examples: [entferne den Grenzwert für Platte auf lab-1]
+    sentences:
+      - "(entferne|lösche|lösch) (grenzwert|limit) für {program} [<of> <m>]"
 
   experts:
     help: Die Sprachmodelle und wie es ihnen geht
@@ -377,7 +443,6 @@ intents:
     help: Was gerade läuft
     examples: [was läuft gerade]
     sentences:
-      - "was ist [hier] los"
       - "was läuft [<of> <m>] [im moment|zur zeit|momentan|alles]"
       - "läuft [<of> <m>] [im moment|zur zeit|momentan] (etwas|was|irgendetwas|irgendwas)"
       - "welche (läufe|flow läufe|runs) (laufen|sind aktiv)"

@@ -135,6 +135,12 @@ rules:
   reboot: "(restart|reboot|power cycle)"
   add: "(add|connect|register|enrol|enroll|include|join|attach|integrate|hook up|plug in)"
   log: "(log|logs|journal|syslog|system log|logfile|log file|logbook)"
+  warn: "(warn|alert|notify) (me|us)"
+  above: "(above|over|at|from)"
+  percent: "(percent|per cent|c|degrees)"
+  mute: "(mute|silence|snooze)"
+  warning: "(warning|warnings|alert|alerts|alarm|condition)"
+  until: "(until|till|for) {until}"
   os: "(os|operating system|debian|linux|distribution|distro|system)"
 
 intents:
@@ -155,6 +161,7 @@ intents:
       - "[is] (everything|all) (ok|okay|fine|alright|all right|healthy|good|well)"
       - "(any|is there any|are there any) (problem|problems|trouble)"
       - "(<what>|is anything) (broken|wrong)"
+      - "<what> going on"
       - "are all [of] [my|our] <nouns> (ok|okay|fine|ready|healthy|all right|well)"
 
   cluster:
@@ -280,9 +287,13 @@ intents:
       - "(which|what) jobs does <m> have"
 
   todo:
-    help: What is open
-    examples: [what is open, what is on the todo list]
+    help: What needs you
+    examples: [what needs me, what is open, what is on the todo list]
     sentences:
+      - "(what needs|does anything need|anything that needs) (me|us)"
+      - "[<show>] [all|open|active|current|muted] (warnings|alerts|conditions)"
+      - "(any|are there [any]) (warnings|alerts|outages)"
+      - "<what> muted"
       - "<what> [still] (open|left [to do|to be done]|to do|to be done)"
       - "<what> on [my|our] (todo|to do) [list]"
       - "[<show>] [my|our] (todo|to do|todos) [list]"
@@ -290,6 +301,66 @@ intents:
       - "what needs my attention"
       - "[<show>] open (items|tasks|problems|issues|points)"
       - "what (do i|do we|should i) have to (do|fix)"
+
+  dismiss:
+    help: Dismiss the newest failed request (asks first)
+    examples: [dismiss that failure]
+    sentences:
+      - "dismiss (it|that|this)"
+      - "(dismiss|clear|tick off) [that|this|last|latest|newest] (failure|error|failed (request|run)) [<of> <m>]"
+
+  dismiss_all:
+    help: Dismiss all failed requests (asks first)
+    examples: [dismiss all failed requests]
+    sentences:
+      - "dismiss (all|everything|them all|all of them)"
+      - "(dismiss|clear|tick off) [all] [of] [my|our|these|those] (failures|errors|failed (requests|runs)) [<of> <m>]"
+
+  mute:
+    help: Mute a machine or a condition for a while (asks first)
+    examples: [mute lab-1 until tomorrow, mute the disk warning for 2 days]
+    sentences:
+      - "<mute> <m> [<until>]"
+      - "<mute> [all] (warnings|alerts|notifications) (<of>|about) <m> [<until>]"
+      - "<mute> {program} <warning> [<of> <m>] [<until>]"
+      - "<mute> <warning> about {program} [<of> <m>] [<until>]"
+
+  unmute:
+    help: End a mute (asks first)
+    examples: [unmute lab-1, unmute the disk warning]
+    sentences:
+      - "(unmute|stop muting) <m>"
+      - "(unmute|stop muting) {program} <warning> [<of> <m>]"
+      - "(unmute|stop muting) (all|everything)"
+
+  limits:
+    help: The limits that you have set
+    examples: [show my limits]
+    sentences:
+      - "[<show>|<what>] [all] [my|our] (limits|thresholds)"
+      - "(which|what) (limits|thresholds) (are there|are set|have i set)"
+
+  set_limit:
+    help: Warn when a reading reaches a limit (asks first)
+    examples: [warn me above 70 % disk on lab-1]
+    sentences:
+      - "<warn> <above> {number} [<percent>] {program} [use|usage|space] [<of> <m>]"
+      - "<warn> (when|if) {program} [use|usage] [<of> <m>] (is|goes|gets|rises) <above> {number} [<percent>] [full]"
+      - "<warn> (when|if) {program} [use|usage] (is|goes|gets|rises) <above> {number} [<percent>] [full] <of> <m>"
+      - "set {program} (limit|threshold) [<of> <m>] to {number} [<percent>]"
+      - "set {program} (limit|threshold) to {number} [<percent>] <of> <m>"
+
+  set_heat_limit:
+    help: Warn when a machine gets hot (asks first)
+    examples: [warn me above 75 °C on lab-1]
+    sentences:
+      - "<warn> <above> {number} (c|degrees celsius) [<of> <m>]"
+
+  remove_limit:
+    help: Remove one of your limits (asks first)
+    examples: [remove the disk limit of lab-1]
+    sentences:
+      - "(remove|delete|reset|clear) [my|our] {program} (limit|threshold) [<of> <m>]"
 
   experts:
     help: The language models and how they are
@@ -373,7 +444,8 @@ intents:
     help: What is running
     examples: [what is running]
     sentences:
-      - "<what> (running|going on) [<of> <m>] [at moment|currently]"
+      - "<what> running [<of> <m>] [at moment|currently]"
+      - "<what> going on (<of> <m> [at moment|currently]|at moment|currently)"
       - "is (anything|something) running [<of> <m>] [at moment|currently]"
       - "(which|what) [flow] runs are (running|active|going on)"
       - "[<show>] (running|active|live|current) [flow] runs [<of> <m>]"

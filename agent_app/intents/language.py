@@ -45,6 +45,7 @@ SLOTS = frozenset(
         "program",
         "name",
         "schedule",
+        "until",
         "text",
     }
 )

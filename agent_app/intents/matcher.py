@@ -326,6 +326,11 @@ class Matcher:
         lists = {name: _listed(name, found.get(name, {})) for name in SLOTS - WILDCARDS}
         lists["machine"] = _listed("machine", heard)
         lists["program"] = _listed("program", _without_machines(found["program"], heard, taken))
+        machines = {text for text, each in heard.items() if each.fit is Fit.NAME}
+        lists["until"] = _listed(
+            "until",
+            {k: v for k, v in found["until"].items() if not any(m in k for m in machines)},
+        )
         plain, named = {}, taken | {text for text, each in heard.items() if each.names}
         for name, intent in intents.intents.items():
             own = {}

@@ -15,6 +15,7 @@ from agent_app.intents.names import Fit, MachineNames
 from agent_app.intents.normalize import Utterance, fold, phrase, tokenize, with_digits
 from catalogue.parameters import Arg, Parameter
 from fleet.errors import InvalidRequest
+from fleet.messages import word_list
 
 _RUN = re.compile(r"(?<![\w-])[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}(?![\w-])", re.IGNORECASE)
 _PLAYBOOK = re.compile(
@@ -38,6 +39,7 @@ _AROUND_TEXT = " \t\n,;:-–—\"“”„'"
 # Words: tags of several parts ("base-system"), and the words between them.
 _LONGEST_LIST = 24
 _FEWEST_WORDS_TO_KEEP = 2
+_LONGEST_TIME = 6
 
 Values = Mapping[str, Mapping[str, Any]]
 
@@ -51,6 +53,7 @@ def found(spoken: Utterance, language: Language) -> Values:
         "playbook": dict(_written(spoken, _PLAYBOOK)),
         "tags": dict(_tags(spoken, language)),
         "program": dict(_own_words(spoken, _PROGRAM, language)),
+        "until": dict(_ends(spoken, language)),
         "name": dict(_own_words(spoken, _NAME, language)),
     }
 
@@ -174,6 +177,16 @@ def _numbers(spoken: Utterance, language: Language, digits: int = 3) -> Iterator
                 and re.fullmatch(rf"[0-9]{{1,{digits}}}", key[0])
             ):
                 yield " ".join(run), int(key[0])
+
+
+def _ends(spoken: Utterance, language: Language) -> Iterator[tuple[str, str]]:
+    """The words after "until" or "for", which the tool reads as a time or a duration."""
+    markers = {fold(word) for word in word_list("silencing-until-words", language.code)}
+    for at, marker in enumerate(spoken.words):
+        following = spoken.words[at + 1 : at + 1 + _LONGEST_TIME] if marker.text in markers else ()
+        for last in following:
+            text = spoken.source[marker.end : last.end].strip()
+            yield _words_in(spoken, marker.end, last.end), text
 
 
 def _written(spoken: Utterance, pattern: re.Pattern[str]) -> Iterator[tuple[str, str]]:

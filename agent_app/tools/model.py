@@ -22,6 +22,12 @@ THIS_MACHINE: dict[str, Any] = {
     },
 }
 """A machine's name and id, so that an approval never applies to a new machine of that name."""
+FILLED_IN: dict[str, Any] = {
+    "type": "array",
+    "items": {"type": "string"},
+    "description": "Leave this out: it is filled in.",
+}
+"""The schema of a list of names that `settle` adds."""
 
 
 def takes(properties: Mapping[str, Any], *required: str) -> dict[str, Any]:

@@ -43,13 +43,17 @@ def pages(stand: Stand) -> Iterator[list[Page]]:
 
 def test_retry_a_failed_run(stand: Stand, pages: list[Page]) -> None:
     page, other = pages
-    press(needs_you(other, "failed · lab-1"), "Details")
+    press(needs_you(other, "failed · lab-").first, "Details")
     expect(other.locator("#log")).to_contain_text("the cause is still there")
     take_screenshot(other, "views/lab-failed")
-    for name in stand.names:
-        press(needs_you(page, f"failed · {name}"), "Retry")
+    for _ in stand.names:
+        # The same failure on both machines is one item, until the first of them is repaired.
+        failed = needs_you(page, "failed · lab-").first
+        name = next(each for each in stand.names if f"· {each}" in failed.inner_text())
+        press(failed, "Retry")
         press(page, "Approve")
         expect(page.get_by_label("Approvals")).to_have_count(0)
+        expect(needs_you(page, f"failed · {name}")).to_have_count(0)
     expect(other.get_by_role("heading", level=1)).to_contain_text("Completed")
     expect(row(page, "Online")).to_have_count(2)
     expect(needs_you(page, "failed")).to_have_count(0)
@@ -59,7 +63,7 @@ def test_see_a_machine_go_offline_and_wake_it(stand: Stand, pages: list[Page]) -
     page, other = pages
     laboratory.crash(stand.settings, "lab-2")
     expect(row(other, "lab-2")).to_contain_text("Offline")
-    press(needs_you(page, "lab-2 is offline"), "Wake")
+    press(needs_you(page, "lab-2: offline"), "Wake")
     press(other, "Approve")
     for each in pages:
         expect(row(each, "lab-2")).to_contain_text("Online")

@@ -6,6 +6,7 @@ from typing import Any
 
 from agent_app.models import Caller, Preview, ToolResult
 from agent_app.tools.cluster.jobs import JobTools
+from agent_app.tools.machines.conditions import Conditions
 from agent_app.tools.machines.sentences import machines_sentence
 from agent_app.tools.model import Arguments, Tool, tool
 from clients.cluster.connection import on_nomad, read_status
@@ -29,16 +30,18 @@ def make_tools(api: MusterApi, settings: Settings) -> list[Tool]:
         missing.
         """
         known = await api.machines()
+        conditions = Conditions.of(await api.status(caller.language), caller)
         if not servers.members(known):
             text = machines_sentence(known, caller.language)
-            return ToolResult(ok=True, text=text, data={"members": []})
+            return conditions.added_to(ToolResult(ok=True, text=text, data={"members": []}))
         found = await read_status(settings, known)
-        return ToolResult(
+        result = ToolResult(
             ok=True,
             text=" ".join(found.sentences(caller.language)),
             details="\n".join(f"{m.name}: {m.part}, {m.state}" for m in found.members),
             data=found.model_dump(mode="json"),
         )
+        return conditions.added_to(result)
 
     return [*JobTools(api, settings).tools(), cluster]
 

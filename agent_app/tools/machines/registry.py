@@ -1,4 +1,4 @@
-"""Read-only tools: machines, jobs, timelines, TODO.md, model servers and Consul health."""
+"""Read-only tools: machines, jobs, timelines, conditions, model servers and Consul health."""
 
 import asyncio
 from collections import Counter
@@ -10,6 +10,7 @@ from pydantic import BaseModel
 from agent_app.control_node import todo_entries
 from agent_app.models import Caller, ToolResult
 from agent_app.storage.secrets import cleaned
+from agent_app.tools.machines.conditions import Conditions
 from agent_app.tools.machines.registry_text import (
     events_text,
     experts_text,
@@ -25,6 +26,7 @@ from agent_app.tools.model import Arguments, Tool, takes
 from clients.cluster.consul import Consul
 from clients.errors import ServiceUnreachable
 from clients.muster_api import MusterApi
+from fleet.errors import MusterError
 from fleet.messages import translate
 from fleet.models import Job
 from fleet.settings import Settings
@@ -62,14 +64,14 @@ class RegistryTools:
         made = [
             Tool(
                 name="machines",
-                description="All machines with their states, health and addresses.",
+                description="What needs the owner, and all machines with states and addresses.",
                 parameters=takes({}),
                 run=self._machines,
             ),
             Tool(
                 name="machine",
-                description="One machine: state, health, why it fails, last jobs, open TODO "
-                "entries and newest events.",
+                description="One machine: state, health, conditions, why it fails, last jobs and "
+                "newest events.",
                 parameters=takes({"machine": _MACHINE}, "machine"),
                 run=self._machine,
             ),
@@ -108,7 +110,8 @@ class RegistryTools:
             ),
             Tool(
                 name="todo",
-                description="The failures in TODO.md that want a person.",
+                description="What needs the owner: outages, warnings and failed requests, with "
+                "their remedies. `all` adds the history in TODO.md.",
                 parameters=takes({"all": {"type": "boolean", "default": False}}),
                 run=self._todo,
             ),
@@ -135,7 +138,9 @@ class RegistryTools:
 
     async def _machines(self, given: Arguments, caller: Caller) -> ToolResult:
         del given
-        known = await self._api.machines()
+        known, status = await asyncio.gather(
+            self._api.machines(), self._api.status(caller.language)
+        )
         states = Counter(machine.state.value for machine in known)
         rows = [
             {
@@ -146,21 +151,18 @@ class RegistryTools:
             }
             for m in known
         ]
-        text = machines_sentence(known, caller.language)
-        if waiting := sum(entry.open for entry in await todo_entries(self._settings)):
-            text += "\n\n" + translate("health-todo", caller.language, count=waiting)
-        return ToolResult(
+        result = ToolResult(
             ok=True,
-            text=text,
+            text=machines_sentence(known, caller.language),
             details=machines_text(known) if known else None,
             data={"machines": rows, "states": dict(states)},
-            # Machines name their own disks and mount points.
-            untrusted=any(problem.subject for m in known for problem in m.health.problems),
         )
+        return Conditions.of(status, caller).added_to(result, first=bool(known))
 
     async def _machine(self, given: Arguments, caller: Caller) -> ToolResult:
         machine = await self._api.machine(given["machine"])
-        jobs, timeline, entries = await asyncio.gather(
+        status, jobs, timeline, entries = await asyncio.gather(
+            self._api.status(caller.language),
             self._api.jobs(machine=machine.name, limit=3),
             self._api.timeline(machine.name),
             todo_entries(self._settings),
@@ -168,7 +170,7 @@ class RegistryTools:
         open_entries = [e for e in entries if e.open and e.machine == machine.name]
         newest = [cleaned(event, self._redact) for event in timeline[-_EVENTS_WITH_MACHINE:]]
         machine, jobs = cleaned(machine, self._redact), self._clean_jobs(jobs)
-        return ToolResult(
+        result = ToolResult(
             ok=True,
             text=machine_sentence(
                 machine, why_failing(machine, jobs, open_entries), caller.language
@@ -182,6 +184,7 @@ class RegistryTools:
             link=self._link(jobs),
             untrusted=True,
         )
+        return Conditions.of(status, caller, [machine.name]).added_to(result)
 
     async def _timeline(self, given: Arguments, caller: Caller) -> ToolResult:
         machine = await self._api.machine(given["machine"])
@@ -207,9 +210,15 @@ class RegistryTools:
         data = {
             "entries": [{"open": e.open, "title": e.title, "run": e.flow_run_id} for e in entries]
         }
-        return ToolResult(
-            ok=True, text=todo_text(entries, caller.language), data=data, untrusted=True
-        )
+        listed = todo_text(entries, caller.language)
+        try:
+            status = await self._api.status(caller.language)
+        except MusterError as error:
+            unknown = translate("needs-you-unknown", caller.language, error=error.detail)
+            text = f"{unknown}\n\n{listed}" if entries else unknown
+            return ToolResult(ok=True, text=text, data=data, untrusted=True)
+        result = ToolResult(ok=True, text=listed if given["all"] else "", data=data, untrusted=True)
+        return Conditions.of(status, caller).added_to(result, first=True)
 
     async def _show_experts(self, given: Arguments, caller: Caller) -> ToolResult:
         del given, caller

@@ -30,11 +30,6 @@ def state_words(machine: Machine, language: str, note: str = "") -> str:
         parts.append(Text(key, machine=machine.name, status=status, ago=ago))
     if not parts or machine.state is not MachineState.READY:
         parts.append(Text("machine-state", machine=machine.name, state=machine.state))
-    parts += [
-        Text("health-problem", text=one_line(problem.message(language), 160))
-        for problem in health.problems
-        if problem.kind != "offline"
-    ]
     if health.status == "unknown" and machine.ready_at:
         parts.append(Text("health-status-unknown"))
     if health.status == "online":
@@ -58,8 +53,6 @@ def machines_sentence(machines: Sequence[Machine], language: str = "en") -> str:
     )
     key = "machines-all-ready" if ready == len(machines) else "machines-some-ready"
     lines = [translate(key, language, ready=ready, count=len(machines))]
-    if troubled := sum(bool(machine.health.problems) for machine in machines):
-        lines.insert(0, translate("health-attention", language, count=troubled))
     machines = sorted(machines, key=lambda machine: not machine.health.problems)
     lines += [f"- {state_words(machine, language)}" for machine in machines[:_SHOWN]]
     if len(machines) > _SHOWN:

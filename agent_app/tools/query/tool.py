@@ -10,6 +10,7 @@ from typing import TypeVar, get_args
 from agent_app.errors import ToolRefused
 from agent_app.models import Caller, ToolResult
 from agent_app.plain_text import one_line
+from agent_app.tools.machines.conditions import Conditions
 from agent_app.tools.machines.sentences import state_words
 from agent_app.tools.model import Arguments, Tool, takes
 from agent_app.tools.query import history
@@ -78,7 +79,10 @@ def query_tool(api: MusterApi, settings: Settings) -> Tool:
         elif query.needed or query.aggregate != "list":
             result = await _present(api, query, machines, period.now, language)
         else:
-            result = _overview(machines, language)
+            is_all = query.machine == ALL and not query.exclude
+            names = () if is_all else [each.name for each in machines]
+            conditions = Conditions.of(await api.status(language), caller, names)
+            result = conditions.added_to(_overview(machines, language), first=is_all)
         if query.ignored:
             words = one_line(" ".join(query.ignored))
             text = translate("query-ignored", language, words=words, text=result.text)
@@ -196,7 +200,8 @@ def _overview(machines: Sequence[Machine], language: str) -> ToolResult:
     for machine in machines:
         readings = machine.health.readings
         updates = describe(machine, ["updates"], language) if readings.pending_updates else []
-        if updates or machine.state != "ready" or machine.health.problems or readings.warnings():
+        is_usual = machine.state == "ready" and machine.health.status != "offline"
+        if updates or not is_usual or readings.warnings():
             lines.append("; ".join([f"- {state_words(machine, language)}", *updates]))
     more = [translate("list-more", language, count=len(lines) - SHOWN)] if lines[SHOWN:] else []
     text = "\n".join([head, *lines[:SHOWN], *more])

@@ -8,27 +8,17 @@ from agent_app.models import ToolResult
 from agent_app.plain_text import one_line
 from fleet.messages import Text, translate
 
-# The kinds of finding that can explain a symptom, the likeliest first.
+# The kinds of finding that can explain a symptom, the likeliest first. A condition's kind is its
+# severity, unless a measurement confirms it.
 _ALWAYS = ("asked", "unreachable", "job-memory", "job")
+_LOAD = ("oom", "memory", "cpu", "io")
 _EXPLAINS = {
-    "slow": (*_ALWAYS, "memory", "cpu", "smart", "io", "heat", "disk", "oom"),
-    "down": _ALWAYS,
-    "service": (*_ALWAYS, "disk", "memory"),
-    "disk": (*_ALWAYS, "disk", "smart"),
-    "updates": (*_ALWAYS, "apt", "disk", "run"),
-    "failing": (
-        *_ALWAYS,
-        "disk",
-        "smart",
-        "apt",
-        "unit",
-        "run",
-        "oom",
-        "memory",
-        "cpu",
-        "heat",
-        "io",
-    ),
+    "slow": (*_ALWAYS, "memory", "cpu", "critical", "io", "disk", "oom"),
+    "down": (*_ALWAYS, "critical"),
+    "service": (*_ALWAYS, "disk", "memory", "critical"),
+    "disk": (*_ALWAYS, "disk", "critical"),
+    "updates": (*_ALWAYS, "apt", "disk", "run", "critical"),
+    "failing": (*_ALWAYS, "critical", "disk", "apt", "unit", "warning", "run", "request", *_LOAD),
 }
 _OTHERS_SHOWN = 4
 
@@ -42,16 +32,21 @@ class Finding:
     evidence: Sequence[str]
     remedy: Text
     fix: dict[str, Any] | None = None
+    subject: str = ""
 
 
 @dataclass
 class Report:
-    """`checked` says what was examined, `gaps` what could not be; `changes` are recent events."""
+    """`checked` says what was examined, `gaps` what could not be; `changes` are recent events.
+
+    `about` is its machine or job.
+    """
 
     findings: list[Finding] = field(default_factory=list)
     checked: list[Text] = field(default_factory=list)
     gaps: list[Text] = field(default_factory=list)
     changes: list[str] = field(default_factory=list)
+    about: str = ""
 
 
 def call(tool: str, **arguments: object) -> dict[str, Any]:

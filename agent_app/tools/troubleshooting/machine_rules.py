@@ -11,7 +11,7 @@ from typing import Any
 from agent_app.tools.troubleshooting.evidence import Apt, Evidence, FullFilesystem, Process, Unit
 from agent_app.tools.troubleshooting.findings import Finding, call
 from fleet.errors import MusterError, Unreachable
-from fleet.health.readings import BUSY_PERCENT, HOT_CELSIUS
+from fleet.health.readings import BUSY_PERCENT
 from fleet.host.ssh_options import moved_server
 from fleet.messages import Text
 from fleet.models import Event, Machine
@@ -29,14 +29,7 @@ Remedy = tuple[Text, dict[str, Any] | None]
 
 def from_records(machine: Machine, events: Sequence[Event]) -> Iterator[Finding]:
     """Findings that need no connection to the machine."""
-    name, celsius = machine.name, machine.health.readings.temperature_celsius
-    if machine.has_failing_disk:
-        kinds = {"disk_gone", "disk_failing", "disk_bad_sectors"}
-        evidence = [each.text for each in machine.health.problems if each.kind in kinds]
-        yield Finding("smart", Text("why-smart", machine=name), evidence, Text("why-fix-disk"))
-    if celsius and celsius >= HOT_CELSIUS:
-        cause = Text("why-heat", machine=name, celsius=round(celsius))
-        yield Finding("heat", cause, (), Text("why-fix-heat"))
+    name = machine.name
     if machine.state == "failed":
         cause, remedy = Text("why-run", machine=name), Text("why-fix-provision", machine=name)
         yield Finding("run", cause, [machine.reason or ""], remedy, call("provision", machine=name))
@@ -101,15 +94,13 @@ class ProbeRules:
         remedy: Remedy = Text("why-fix-space", machine=self._machine), None
         if full.caches.get(cache, 0) >= _WORTH_CLEANING:
             remedy = self._command(cache, *_CLEANERS[cache])
-        return Finding(
-            "disk", cause, [f"{_size(size)} {path}" for path, size in full.largest], *remedy
-        )
+        largest = [f"{_size(size)} {path}" for path, size in full.largest]
+        return Finding("disk", cause, largest, *remedy, subject=full.mount)
 
     def _unit(self, unit: Unit) -> Finding:
         cause = Text("why-unit", machine=self._machine, unit=unit.name, result=unit.result)
-        return Finding(
-            "asked" if unit.asked else "unit", cause, unit.journal, *self._restart(unit.name)
-        )
+        kind = "asked" if unit.asked else "unit"
+        return Finding(kind, cause, unit.journal, *self._restart(unit.name), subject=unit.name)
 
     def _apt(self, apt: Apt) -> Finding:
         # If no source works, the network is a likelier cause than any one file.

@@ -3,7 +3,7 @@
 import asyncio
 from collections.abc import Callable, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
 from agent_app.control_node import pinned_host_keys
@@ -13,6 +13,7 @@ from agent_app.tools.model import Arguments, Tool, takes
 from agent_app.tools.query.history import event_line, matches
 from agent_app.tools.query.wording import listed, moment
 from agent_app.tools.troubleshooting import evidence, machine_rules
+from agent_app.tools.troubleshooting.conditions import with_conditions
 from agent_app.tools.troubleshooting.findings import Finding, Report, explain
 from agent_app.tools.troubleshooting.job_rules import job_findings
 from agent_app.tools.troubleshooting.question import SYMPTOMS
@@ -56,8 +57,10 @@ def troubleshooting_tool(api: MusterApi, settings: Settings, redact: Callable[[s
         known, target = await api.machines(), arguments.get("target", "").strip().lower()
         case = _Investigation(api, settings, redact, known, symptom, service, caller.language)
         reports = await (case.of_target(target) if target else case.of_everything())
+        status = await api.status(caller.language)
+        conditions = (*status.attention, *status.muted)
         return explain(
-            reports,
+            with_conditions(reports, conditions, caller.language, everything=not target),
             "service" if service and symptom != "slow" else symptom,
             caller.language,
             redact,
@@ -90,7 +93,8 @@ class _Investigation:
             for job in jobs[:_MOST_TARGETS]:
                 found = (await self._job(job.name))[0]
                 # A batch job that has simply ended is nobody's complaint.
-                reports.append(Report([each for each in found.findings if each.evidence]))
+                findings = [each for each in found.findings if each.evidence]
+                reports.append(Report(findings, about=job.name))
             reports += self._skipped([job.name for job in jobs[_MOST_TARGETS:]])
         except MusterError as error:
             reports.append(Report(gaps=[Text("why-unchecked", what="Nomad", error=error.detail)]))
@@ -142,7 +146,8 @@ class _Investigation:
             own = [log for log in logs if (log.stream, log.task) == ("stderr", failures[0].task)]
             stderr = own[-1].text.splitlines() if own else []
             checked = Text("why-checked-job", job=name, count=found.state.running)
-            report = Report([*job_findings(found, failures, stderr)], [checked])
+            findings = [replace(f, subject=name) for f in job_findings(found, failures, stderr)]
+            report = Report(findings, [checked], about=name)
             return report, {each.machine for each in found.state.allocations}
 
         return await on_nomad(self.settings, self.known, read)
@@ -158,7 +163,8 @@ class _Investigation:
             ]
         chosen = ranked[:_MOST_TARGETS]
         reports = await asyncio.gather(*map(self._machine, chosen))
-        return [*reports, *self._skipped([each.name for each in machines if each not in chosen])]
+        skipped = [each.name for each in machines if each not in chosen]
+        return [*reports, *(Report(about=name) for name in skipped), *self._skipped(skipped)]
 
     def _skipped(self, names: Sequence[str]) -> list[Report]:
         return (
@@ -174,7 +180,9 @@ class _Investigation:
         name, now, language = machine.name, datetime.now(self.settings.zone), self.language
         events = [each for each in await self.api.timeline(machine.id) if now - each.at < _RECENT]
         changes = [event_line(name, e, now, language) for e in events[::-1] if matches(e, "all")]
-        report = Report([*machine_rules.from_records(machine, events)], changes=changes[:3])
+        report = Report(
+            [*machine_rules.from_records(machine, events)], changes=changes[:3], about=name
+        )
         with_apt = self.symptom in {"failing", "updates"} and not self.service
         try:
             found = await evidence.gather(
@@ -214,7 +222,8 @@ class _Investigation:
             if each.severity != "says"
         ]
         findings += machine_rules.from_records(machine, ())
-        return Report(findings, [Text("why-not-joined", machine=machine.name, state=state)])
+        checked = Text("why-not-joined", machine=machine.name, state=state)
+        return Report(findings, [checked], about=machine.name)
 
 
 def _suspicion(machine: Machine) -> tuple[bool, bool, float]:

@@ -8,6 +8,8 @@ import { on } from "./socket.js";
 
 /** @type {() => Loaded<Get<"/api/status">>} */
 export const useStatus = () => useLive("api/status");
+/** @type {() => Loaded<Get<"/api/conditions">>} */
+export const useConditions = () => useLive(path`api/conditions?language=${language.value}`);
 /** @type {() => Loaded<Get<"/api/fleet">>} */
 export const useFleet = () => useLive("api/fleet");
 /** @type {() => Loaded<Get<"/api/readings">>} */

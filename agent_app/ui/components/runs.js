@@ -61,24 +61,35 @@ export function Runs({ machine }) {
 /** An entry of TODO.md with its cause. @param {Get<"/api/todo">[number]} entry */
 export const todoItem = entry => h(TodoItem, { key: `${entry.run} ${entry.title}`, ...entry });
 
-/** @param {Get<"/api/todo">[number]} entry */
-function TodoItem({ open, flow, subject, machine, run, step, cause, title, at, retryable }) {
+/** @param {Api["TodoEntry"]} entry @param {Api["OperationForm"][] | undefined} operations */
+export function entryTitle({ flow, subject, machine, run, step }, operations) {
   const [name] = flow.split(/[+:]/);
-  const what = useOperations().data?.find(each => each.name === name)?.title ?? label("action", name);
-  const heading = dotted(
+  const what = operations?.find(each => each.name === name)?.title ?? label("action", name);
+  return dotted(
     run ? t("run-failed", { what }) : step && label("action", step),
     subject,
     /^\w/.test(machine) && machine,
   );
+}
+
+/** @param {Api["TodoEntry"]} entry */
+export const entryButtons = ({ run, request, retryable }) => [
+  run && link(["runs", run], t("details"), "button quiet"),
+  request && action("dismiss", { requests: [request] }, "quiet"),
+  retryable && action("retry_run", { run }),
+];
+
+/** @param {Api["TodoEntry"]} entry */
+function TodoItem(entry) {
+  const { open, cause, title, at } = entry;
   return h(
     Item,
     {
       name: open ? "failure" : "check",
       tone: open ? "bad" : "",
-      title: [heading, at && h("small", null, ` · ${moment(at)}`)],
+      title: [entryTitle(entry, useOperations().data), at && h("small", null, ` · ${moment(at)}`)],
       detail: cause || title,
     },
-    run && link(["runs", run], t("details"), "button quiet"),
-    open && retryable && action("retry_run", { run }),
+    entryButtons(entry),
   );
 }

@@ -61,7 +61,7 @@ function Todo() {
     loaded(todo, entries => [
       entries.length
         ? h("ul", { class: "items" }, entries.slice(0, limit).map(todoItem))
-        : div("empty", t("all-clear")),
+        : div("empty", t("no-entries")),
       entries.length > limit &&
         div(
           "card-foot",

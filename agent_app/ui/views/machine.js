@@ -3,6 +3,7 @@
 import { useMachine, useTimeline } from "../api/queries.js";
 import { isOperator } from "../api/session.js";
 import { action } from "../components/actions.js";
+import { MachineConditions } from "../components/conditions.js";
 import { button } from "../components/controls.js";
 import { statusOf } from "../components/fleet.js";
 import { diskPicture, diskTitle, hardwareFacts } from "../components/hardware.js";
@@ -107,6 +108,7 @@ export function Machine({ path: [reference, tab], query }) {
       record.ready_at &&
       ["ready", "failed"].includes(state) &&
       div("row", machineActions([{ name, status: health.status }])),
+    h(MachineConditions, { machine: name }),
     loaded(resource, () => tabs(["machines", name], tab, tabsOf(record), { machine: name, record, query })),
   ];
 }

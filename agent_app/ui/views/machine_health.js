@@ -2,7 +2,7 @@ import { useHistory, useReadings } from "../api/queries.js";
 import { Chart, meter } from "../components/charts.js";
 import { select } from "../components/controls.js";
 import { loadPercent } from "../components/fleet.js";
-import { Age, badge, card, errorNote, facts, loaded } from "../components/layout.js";
+import { Age, badge, card, facts, loaded } from "../components/layout.js";
 import { table } from "../components/table.js";
 import { div, h } from "../lib/dom.js";
 import { ago, bytes, celsius, dotted, MISSING, number, percent } from "../lib/format.js";
@@ -94,9 +94,6 @@ export function Health({ machine, record: { health }, query }) {
   const kinds = useReadings();
   const { readings } = health;
   return [
-    health.problems.map(
-      ({ kind, subject }) => kind !== "offline" && errorNote(`${label("problem", kind)}: ${subject}`),
-    ),
     health.detail && h("p", { class: "note warn" }, health.detail),
     div(
       "row",

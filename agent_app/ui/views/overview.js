@@ -1,23 +1,25 @@
 // The overview: what needs a person, then the fleet.
 
 import { approvals, approvalsError, isOpen } from "../api/approvals.js";
-import { useFleet, useJobs, useTodo } from "../api/queries.js";
+import { useConditions, useFleet, useJobs } from "../api/queries.js";
 import { action } from "../components/actions.js";
 import { approvalTitle } from "../components/approval.js";
 import { sparkline } from "../components/charts.js";
+import { conditionItem, muteItem } from "../components/conditions.js";
 import { button, link } from "../components/controls.js";
 import { emptyFleet, fleetColumns, loadOf, loadPercent } from "../components/fleet.js";
 import { Age, card, errorNote, heading, Item, loaded, stat, updated } from "../components/layout.js";
-import { todoItem } from "../components/runs.js";
 import { table } from "../components/table.js";
 import { div, h, useState } from "../lib/dom.js";
 import { dotted, MISSING, percent } from "../lib/format.js";
 import { href, setQuery } from "../lib/router.js";
-import { useStore } from "../lib/store.js";
-import { label, language, t } from "../lib/texts.js";
+import { now, useStore } from "../lib/store.js";
+import { language, t } from "../lib/texts.js";
 
-// Per kind, so that a room of offline PCs cannot hide a failure.
-const ITEMS_PER_KIND = 3;
+// Per list, so that a room of new PCs cannot hide an outage.
+const ITEMS_PER_LIST = 6;
+// The agent sends the conditions every few seconds.
+const STALE_MS = 30_000;
 
 /** @param {Api["Approval"]} approval */
 const approvalItem = approval =>
@@ -41,80 +43,64 @@ const waitingItem = ({ name }) =>
     link(["machines", name], t("set-up"), "button"),
   );
 
-/** @param {FleetRow} machine */
-const offlineItem = ({ name, last_seen: at }) =>
-  h(
-    Item,
-    {
-      key: name,
-      name: "power",
-      tone: "bad",
-      title: link(["machines", name], t("is-offline", { name })),
-      detail: at && h(Age, { at, text: "last-seen" }),
-    },
-    action("wake_machine", { machine: name }),
+/** @param {Api["NeedsYou"]} conditions */
+function muted({ muted: hidden, idle_mutes: idle }) {
+  const items = [...hidden.map(conditionItem), ...idle.map(muteItem)];
+  return (
+    items.length > 0 &&
+    h(
+      "details",
+      { id: "muted", class: "card" },
+      h("summary", null, t("muted-count", { count: items.length })),
+      h("ul", { class: "items" }, items),
+    )
   );
-
-/** @param {FleetRow} machine */
-const diskItems = ({ name, problems }) =>
-  problems
-    .filter(({ kind }) => kind !== "offline")
-    .map(({ kind, subject }) =>
-      h(
-        Item,
-        {
-          key: `${name} ${kind} ${subject}`,
-          name: "warning",
-          tone: "warn",
-          title: dotted(label("problem", kind), name),
-          detail: subject,
-        },
-        link(["machines", name], t("details"), "button"),
-      ),
-    );
+}
 
 function NeedsYou() {
-  const [limit, setLimit] = useState(ITEMS_PER_KIND);
+  const [limit, setLimit] = useState(ITEMS_PER_LIST);
   const fleet = useFleet();
-  const todo = useTodo("open");
-  const error = useStore(approvalsError);
-  const machines = fleet.data ?? [];
-  const kinds = [
+  const { data, at, error: unknown } = useConditions();
+  const error = [useStore(approvalsError), unknown].find(Boolean);
+  const isStale = useStore(now) - (at ?? Infinity) > STALE_MS;
+  const conditions = data?.attention ?? [];
+  const lists = [
     useStore(approvals).filter(isOpen).map(approvalItem),
-    machines.filter(({ state }) => state === "discovered").map(waitingItem),
-    machines.filter(({ status }) => status === "offline").map(offlineItem),
-    // The health monitor's entries repeat the other kinds.
-    (todo.data ?? []).filter(({ flow }) => !flow.startsWith("health+")).map(todoItem),
-    machines.flatMap(diskItems),
+    conditions.map(conditionItem),
+    (fleet.data ?? []).filter(({ state }) => state === "discovered").map(waitingItem),
   ];
-  const count = kinds.flat().length;
-  if (!count && !error && !todo.error) {
-    const isKnown = machines.length > 0 && todo.data && !fleet.error;
-    return (
-      isKnown &&
-      h(
-        "ul",
-        { class: "card items" },
-        h(Item, { name: "check", tone: "good", title: t("all-clear"), detail: t("all-clear-detail") }),
-      )
-    );
-  }
-  return h(
-    "div",
-    { id: "todo" },
-    card(
-      [t("todo"), " ", count > 0 && h("b", { class: "count" }, count)],
-      [
-        errorNote(error || todo.error),
-        h(
-          "ul",
-          { class: "items" },
-          kinds.map(items => items.slice(0, limit)),
+  const count = lists.flat().length;
+  const isClear = !count && !error && !isStale;
+  const isLoading = !data && !unknown;
+  const title = t(data?.muted.length ? "all-clear-but-muted" : "all-clear");
+  return [
+    isClear
+      ? data &&
+        !!fleet.data?.length &&
+        !fleet.error &&
+        h("ul", { class: "card items" }, h(Item, { name: "check", tone: "good", title, detail: t("all-clear-detail") }))
+      : h(
+          "div",
+          { id: "todo" },
+          card(
+            [t("todo"), " ", count > 0 && h("b", { class: "count" }, count)],
+            [
+              errorNote(error),
+              at && (unknown || isStale) && h("p", { class: "note warn" }, h(Age, { at, text: "stale" })),
+              h(
+                "ul",
+                { class: "items" },
+                lists.map(items => items.slice(0, limit)),
+              ),
+              isLoading && div("loading", t("loading")),
+            ],
+            conditions.filter(each => each.entry).length > 1 &&
+              action("dismiss", { all: true }, "quiet", t("dismiss-all")),
+            lists.some(items => items.length > limit) && button(t("show-more"), () => setLimit(limit + 20), "quiet"),
+          ),
         ),
-      ],
-      kinds.some(items => items.length > limit) && button(t("show-more"), () => setLimit(limit + 20), "quiet"),
-    ),
-  );
+    data && muted(data),
+  ];
 }
 
 /** @param {Maybe<number>[]} values */

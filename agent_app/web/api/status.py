@@ -11,6 +11,7 @@ from pydantic import BaseModel
 from agent_app.control_node import todo_entries
 from agent_app.web.context import Services, UseWeb
 from fleet.configuration.product import version
+from fleet.errors import MusterError
 from fleet.local_expert import LocalExpertState, LocalExpertStatus, read_status
 
 _NEIGHBOUR_SECONDS = 1.5
@@ -61,7 +62,8 @@ class Todo(BaseModel):
 class Status(BaseModel):
     """`uptime` is in seconds. `degraded` describes failures and their remedies, and `faults` adds
     their kinds. `preparing` lists what is still starting. `small_model` explains why a small model
-    is served, and its limits. `todo` lists failures that need an operator.
+    is served, and its limits. `todo` lists the open entries of TODO.md. `needs_you` counts the
+    conditions that need the owner, and is null if the API has not answered.
     """
 
     version: str
@@ -72,6 +74,7 @@ class Status(BaseModel):
     preparing: list[Preparing]
     small_model: str | None
     todo: list[Todo]
+    needs_you: int | None
     experts: list[dict[str, Any]]
     memory: dict[str, Any]
     tools: list[str]
@@ -91,8 +94,8 @@ async def status(web: UseWeb) -> Status:
 async def _gather(services: Services, watchers: int) -> Status:
     """Check every component; runs on the agent's event loop."""
     settings = services.settings
-    api, prefect, approvals, runs, failures, local = await asyncio.gather(
-        _answers(services.api.healthy()),
+    (api, needs_you), prefect, approvals, runs, failures, local = await asyncio.gather(
+        asyncio.gather(_answers(services.api.healthy()), _needs_you(services)),
         _answers(services.prefect.healthy()),
         services.approval_queue.open(),
         services.watcher.watched(),
@@ -128,6 +131,7 @@ async def _gather(services: Services, watchers: int) -> Status:
             for entry in failures
             if entry.open
         ],
+        needs_you=needs_you,
         experts=experts,
         memory=memory,
         tools=sorted(services.gate.tools),
@@ -144,6 +148,13 @@ async def _answers(question: Awaitable[bool]) -> bool:
         return await asyncio.wait_for(question, _NEIGHBOUR_SECONDS)
     except TimeoutError:
         return False
+
+
+async def _needs_you(services: Services) -> int | None:
+    try:
+        return len((await asyncio.wait_for(services.api.status(), _NEIGHBOUR_SECONDS)).attention)
+    except (MusterError, TimeoutError):
+        return None
 
 
 def preparing(

@@ -2,15 +2,16 @@
 
 import asyncio
 import re
+from collections.abc import Sequence
 from contextlib import suppress
 from datetime import datetime
 from typing import Annotated, Literal
 
 from fastapi import APIRouter, Query
 
-from agent_app.control_node import read_todo
+from agent_app.control_node import read_todo, request_id
 from agent_app.tools.runs.run_tools import may_retry
-from agent_app.web.context import Use
+from agent_app.web.context import Services, Use
 from clients.prefect.client import AsyncPrefect
 from fleet import todo
 from fleet.errors import MusterError
@@ -27,7 +28,8 @@ _PREFECT_SECONDS = 2
 class TodoEntry(Frozen):
     """A failure or a finding. If somebody rewrote its title, `cause` is that whole title.
 
-    `subject` is what a failed operation was about, such as its packages.
+    `subject` is what a failed operation was about, such as its packages. `request` is the id by
+    which a failed request is dismissed.
     """
 
     open: bool
@@ -41,6 +43,7 @@ class TodoEntry(Frozen):
     run: str | None
     link: str | None
     retryable: bool
+    request: str | None
 
 
 @router.get("/api/todo")
@@ -50,10 +53,14 @@ async def entries(
     limit: Annotated[int, Query(ge=1, le=1_000)] = 200,
 ) -> list[TodoEntry]:
     """List the TODO.md entries, newest first."""
-    settings = services.settings
-    found = await read_todo(settings)
+    found = await read_todo(services.settings)
     wanted = [each for each in reversed(found) if each.open or state == "all"]
-    shown = [entry_of(each, settings) for each in wanted[:limit]]
+    return await described(services, wanted[:limit])
+
+
+async def described(services: Services, listed: Sequence[todo.Listed]) -> list[TodoEntry]:
+    """The entries, of which only those are `retryable` that Prefect would run again."""
+    shown = [entry_of(each, services.settings) for each in listed]
     refused = await services.on_main(_refused(services.prefect, shown))
     return [
         each.model_copy(update={"retryable": False}) if each.run in refused else each
@@ -96,4 +103,5 @@ def entry_of(listed: todo.Listed, settings: Settings) -> TodoEntry:
         run=run,
         link=settings.flow_run_url(run) if run else None,
         retryable=listed.open and run is not None and listed.attempt > 0,
+        request=request_id(listed),
     )

@@ -6,7 +6,6 @@ health-status-reboot = im Neustart
 health-status-unknown = Zustand unbekannt
 health-down = { $machine } ist { $status }
 health-down-since = { health-down }, zuletzt gesehen { $ago }
-health-problem = { $text }
 health-warning = { $reading ->
         [memory_used] Arbeitsspeicher zu { $amount } % belegt
         [temperature] heiß ({ $amount } °C)
@@ -17,13 +16,5 @@ health-warning = { $reading ->
         } ausgefallen
        *[other] { $reading }: { $amount }
     }
-health-attention = { $count } { $count ->
-        [one] Computer braucht
-       *[other] Computer brauchen
-    } Aufmerksamkeit.
-health-todo = TODO.md hat { $count } { $count ->
-        [one] offenen Eintrag
-       *[other] offene Einträge
-    }; frage „was ist offen“.
 health-no-readings = Er ist online, hat aber keine Messwerte gemeldet.
 health-readings = Er ist online. Gemessen { $ago }. { $readings }.

@@ -34,8 +34,6 @@ why-disk = { $mount } auf { $machine } { $inodes ->
         [1] hat { $percent } % der Inodes belegt
        *[0] ist zu { $percent } % voll
     }, { $free } sind frei.
-why-smart = SMART meldet eine defekte Platte in { $machine }.
-why-heat = { $machine } hatte zuletzt { $celsius } °C; die CPU wird vielleicht gedrosselt.
 why-cpu = Der Prozess { $process } lastet die CPU von { $machine } aus ({ $percent } % eines Kerns).
 why-memory = { $machine } nutzt { $percent } % des Arbeitsspeichers; der größte Prozess ist { $process }.
 why-oom = Der Kernel von { $machine } hat in den letzten 24 Stunden einen Prozess wegen Speichermangels beendet.
@@ -71,8 +69,6 @@ why-fix-space = Es gibt keinen Cache, dessen Leeren sich lohnt. Um eine unnötig
 why-fix-provision = Behebe den Fehler und sag dann „richte { $machine } ein“.
 why-fix-retry = Behebe den Fehler und wiederhole dann den Lauf.
 why-fix-apt = Prüfe Netzwerk, Proxy und Uhr des Rechners und die Quellen in /etc/apt.
-why-fix-disk = Sichere jetzt die Daten und tausche die Platte aus.
-why-fix-heat = Reinige Lüfter und Lüftungsschlitze.
 why-fix-load = Verlege einen Teil der Arbeit auf einen anderen Rechner.
 why-fix-wait = Warte ein paar Minuten und frag dann noch einmal.
 why-fix-log = Behebe den Fehler aus dem Log und starte den Dienst neu.

@@ -6,7 +6,6 @@ health-status-reboot = rebooting
 health-status-unknown = health unknown
 health-down = { $machine } is { $status }
 health-down-since = { health-down }, last seen { $ago }
-health-problem = { $text }
 health-warning = { $reading ->
         [memory_used] memory is { $amount } % full
         [temperature] hot ({ $amount } °C)
@@ -17,13 +16,5 @@ health-warning = { $reading ->
         }
        *[other] { $reading }: { $amount }
     }
-health-attention = { $count } { $count ->
-        [one] computer needs
-       *[other] computers need
-    } attention.
-health-todo = TODO.md has { $count } open { $count ->
-        [one] entry
-       *[other] entries
-    }; ask “what is open”.
 health-no-readings = It is online, but has reported no readings.
 health-readings = It is online. Measured { $ago }. { $readings }.

@@ -34,8 +34,6 @@ why-disk = { $mount } on { $machine } { $inodes ->
         [1] has used { $percent } % of its inodes
        *[0] is { $percent } % full
     }, with { $free } free.
-why-smart = SMART reports a failing disk in { $machine }.
-why-heat = { $machine } was at { $celsius } °C at its last check, so its CPU may be throttled.
 why-cpu = The process { $process } keeps the CPU of { $machine } busy ({ $percent } % of a core).
 why-memory = { $machine } uses { $percent } % of its memory; the largest process is { $process }.
 why-oom = The kernel of { $machine } killed a process for lack of memory in the last 24 hours.
@@ -71,8 +69,6 @@ why-fix-space = There is no cache worth clearing. To delete a file that you no l
 why-fix-provision = Fix that error, then say “provision { $machine }”.
 why-fix-retry = Fix that error, then retry the run.
 why-fix-apt = Check the machine's network, proxy and clock, and its sources in /etc/apt.
-why-fix-disk = Back up its data now, and replace the disk.
-why-fix-heat = Clean its fans and vents.
 why-fix-load = Move some of its work to another machine.
 why-fix-wait = Wait a few minutes, then ask again.
 why-fix-log = Fix the error in its log, then restart the unit.

@@ -13,7 +13,7 @@ from agent_app.tools.query.attributes import ATTRIBUTES, Row
 from agent_app.tools.query.model import Query
 from agent_app.tools.query.question import parse_question
 from agent_app.tools.troubleshooting.evidence import Evidence
-from agent_app.tools.troubleshooting.machine_rules import ProbeRules, from_records
+from agent_app.tools.troubleshooting.machine_rules import ProbeRules
 from cli.output import health_text
 from fleet.health.models import Health, History, Sample
 from fleet.health.readings import READINGS, Readings, parse_readings
@@ -36,25 +36,25 @@ def asked(question: str, fleet: list[Machine]) -> Query:
 
 @pytest.mark.parametrize(("amount", "is_high"), [(-0.5, False), (0, True)])
 @pytest.mark.parametrize(
-    ("field", "threshold", "question", "cause"),
+    ("field", "threshold", "question", "causes"),
     [
-        ("temperature_celsius", 85, "is anything overheating", "heat"),
-        ("memory_percent", 90, "which machines are low on memory", "memory"),
+        ("temperature_celsius", 85, "is anything overheating", []),
+        ("memory_percent", 90, "which machines are low on memory", ["memory"]),
     ],
 )
-def test_one_threshold_holds_everywhere(field, threshold, question, cause, amount, is_high):
+def test_one_threshold_holds_everywhere(field, threshold, question, causes, amount, is_high):
     readings = Readings(at=NOW, **{field: threshold + amount})
     health = Health(status="online", readings=readings)
     pc = machine("pc", state=MachineState.READY, ready_at=NOW, health=health)
     [condition] = asked(question, [pc]).where
     process = {"pid": 70, "name": "miner", "cpu": 0}
     evidence = Evidence(memory_percent=readings.memory_percent or 0, processes=[process])
-    findings = [*from_records(pc, ()), *ProbeRules("pc", evidence).findings()]
+    findings = ProbeRules("pc", evidence).findings()
 
     assert is_high == condition.holds(ATTRIBUTES[condition.attribute].read(Row(pc)))
     assert is_high == (str(threshold) in machines_sentence([pc]))
     assert is_high == (str(threshold) in health_text.overview_row(health, NOW)[-1])
-    assert [cause] * is_high == [finding.kind for finding in findings]
+    assert causes * is_high == [finding.kind for finding in findings]
 
 
 def test_the_owners_limit_replaces_the_threshold_everywhere():

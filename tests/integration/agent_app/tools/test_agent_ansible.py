@@ -269,7 +269,7 @@ def test_the_fleet_is_told_in_short_lines(stage, sqlite_api, tmp_path):
         assert ("lab-6", "queued") == (job["machine_name"], job["state"])
         events = (await call("timeline", {"machine": "lab-6", "newest": 2}, ME)).data["events"]
         assert 2 == len(events)
-        assert "no open entry" in (await call("todo", {}, ME)).text
+        assert "Nothing needs you." == (await call("todo", {}, ME)).text
         with pytest.raises(NotFound, match=r"Is it lab-[67]"):
             await call("machine", {"machine": "lab-66"}, ME)
 

@@ -40,7 +40,7 @@ ENGLISH = {
     "are all machines online": "No, lab-3 is offline.",
     "does lab-1 need a reboot": "No, lab-1 needs no reboot.",
     "how much power do my machines use": "Estimated power: 80 W in total",
-    "give me an overview": "3 machines: 2 online and 1 offline.\n- lab-1 ",
+    "give me an overview": "1 thing needs you:\n- lab-3: offline",
     "which machines have held packages": "Held updates: unknown for",
     "who installed vim": "Muster has no record of that so far.",
     "when was lab-1 last rebooted": "Muster has no record",

@@ -73,7 +73,8 @@ def run(sqlite_api: Api, prefect: PrefectStage, agent: Settings) -> Iterator[str
             data={"result": rows[0]},
         )
     entry = todo.Entry(now, "run-command", "lab-1", "run", RESULT.detail, run, 1, "", DONE.stderr)
-    todo.update(agent.todo_file, [entry])
+    for settings in agent, sqlite_api.settings:  # here each has a home of its own
+        todo.update(settings.todo_file, [entry])
     wait_for("the log", lambda: "walrus" in str(prefect.api("POST", "/logs/filter", _logs_of(run))))
     yield run
     prefect.api("DELETE", f"/flow_runs/{run}")
@@ -88,7 +89,14 @@ def everything_read_by(role: KeyRole, agent: Settings, run: str) -> dict[str, st
     key = Keyring(agent).create(role, role, by="test").key
     paths = [
         f"/api/{path}"
-        for path in ("machines/lab-1/timeline", "runs", f"runs/{run}", "todo", "status")
+        for path in (
+            "machines/lab-1/timeline",
+            "runs",
+            f"runs/{run}",
+            "todo",
+            "status",
+            "conditions",
+        )
     ]
     tools = {
         "machine": {"machine": "lab-1"},

@@ -20,6 +20,7 @@ from clients.prefect.client import Prefect
 from clients.prefect.models import MACHINE_TAG
 from fleet import todo
 from fleet.cluster.status import Member
+from fleet.health.exporter import Filesystem
 from fleet.registry import grants, installs, machines, seeds
 from fleet.registry.database import Registry, open_registry
 from fleet.registry.installs import Phase
@@ -339,6 +340,31 @@ def test_buttons_ask_for_approval(page: Page) -> None:
     expect(page.locator("main tbody tr").first).to_contain_text("Denied")
 
 
+def test_a_condition_is_fixed_muted_and_unmuted(open_page, site: Site) -> None:
+    page, other = open_page(), open_page(360, locale="de")
+    visit(page, "overview?chat=conditions")
+    offline = needs_you(page, "classroom-3: offline")
+    expect(offline).to_contain_text("muster machine downtime classroom-3")
+    expect(needs_you(other, "classroom-3: offline")).to_contain_text("Stummschalten")
+    with page.expect_request("**/api/tools/wake_machine") as sent:
+        press(offline, "Wake")
+    assert {"machine": "classroom-3"} == sent.value.post_data_json["arguments"]
+    for scope, view in ("condition", "overview"), ("machine", "machines/classroom-3"):
+        press(offline, "Mute")
+        page.get_by_label("What").select_option(scope)
+        page.get_by_label("For how long").select_option("1w")
+        assert [] == serious_violations(page)
+        press(page, "Continue")
+        press(page, "Approve")
+        expect(needs_you(other, "classroom-3")).to_have_count(0)
+        page.get_by_text("Muted (1)").click()
+        visit(page, f"{view}?chat=conditions")
+        press(page.locator("main li", has_text="muted until"), "Unmute")
+        press(page, "Approve")
+        expect(needs_you(other, "classroom-3")).to_have_count(1)
+        visit(page, "overview?chat=conditions")
+
+
 def test_job_buttons_say_what_happens_or_why_they_cannot(page: Page) -> None:
     visit(page, "cluster/wiki?chat=jobs")
     for names, preview in (
@@ -423,7 +449,7 @@ def test_a_viewer_has_no_buttons_and_is_signed_out_with_its_key(open_page) -> No
     take_screenshot(viewer, "views/sign-in")
     viewer.get_by_label("Your key").fill(page.inner_text("dialog code"))
     press(viewer, "Sign in")
-    expect(needs_you(viewer, "classroom-3 is offline")).to_be_visible()
+    expect(needs_you(viewer, "classroom-3: offline")).to_be_visible()
     expect(viewer.locator("#todo button, .m, [role=alert]")).to_have_count(0)
     press(page, "Close")
     press(row(page, "guest"), "Revoke")
@@ -455,6 +481,64 @@ def test_hostile_text_stays_text(page: Page, site: Site) -> None:
     assert page.evaluate("window.pwned") is None
 
 
+def test_a_dozen_conditions_stay_text_and_failed_requests_are_dismissed(
+    open_page, site: Site
+) -> None:
+    disks = [
+        Filesystem(mount=f"/{HOSTILE * n}", size_bytes=100, free_bytes=4, used_percent=96)
+        for n in range(1, 8)
+    ]
+    with site.registry.write() as session:
+        add_machine(session, site.settings, "full-1", hours=1, filesystems=tuple(disks))
+    for name in "attic-1", "attic-3", "office-1":
+        site.add_run("provision-machine", "FAILED", f"No package {name[::-1]}", machine=name)
+    for width, locale, more in (360, "de", "Mehr zeigen"), (1440, "en", "Show more"):
+        page = open_page(width, locale=locale)
+        visit(page, "overview?chat=dismiss" if width > 960 else "overview")
+        press(page.locator("#todo"), more)
+        expect(needs_you(page, HOSTILE * 7)).to_be_visible()
+        assert page.evaluate("view.scrollWidth <= view.clientWidth && !view.querySelector('img')")
+        take_screenshot(page, f"views/conditions-{width}")
+    press(needs_you(page, "failed · office-1"), "Dismiss")
+    press(page, "Approve")
+    expect(needs_you(page, "office-1")).to_have_count(0)
+    press(page, "Dismiss all failed requests")
+    expect(page.get_by_label("Approvals")).to_contain_text("No package 3-citta")
+    press(page, "Approve")
+    expect(needs_you(page, "failed ·")).to_have_count(0)
+
+
+def test_all_clear_needs_a_fresh_answer(page: Page) -> None:
+    """The socket's conditions are replaced: by none, by an error, and by none from long ago."""
+    clear = {"data": {"attention": [], "muted": [], "idle_mutes": []}, "age": 0}
+    answer: dict[str, Any] = {}
+
+    def connect(socket: WebSocketRoute) -> None:
+        def forward(text: str | bytes) -> None:
+            event = json.loads(text)
+            if event.get("path", "").startswith("/api/conditions"):
+                event = {"kind": "data", "path": event["path"], **answer}
+            elif event.get("path") == "/api/fleet" and "data" in event:
+                event["data"] = [each for each in event["data"] if each["state"] == "ready"]
+            socket.send(json.dumps(event))
+
+        socket.connect_to_server().on_message(forward)
+
+    page.route_web_socket("**/ws*", connect)
+    page.route(re.compile(r"/api/approvals(\?|$)"), lambda route: route.fulfill(json=[]))
+    answer |= clear
+    page.reload()
+    main = page.locator("main")
+    expect(main).to_contain_text("Nothing needs you")
+    for change, text in (
+        ({"age": 60}, "Showing data from"),
+        ({"age": 0, "problem": {"detail": "The API is unreachable."}}, "The API is unreachable."),
+    ):
+        answer |= change
+        expect(main).to_contain_text(text)
+        expect(main).not_to_contain_text("Nothing needs you")
+
+
 def test_without_nomad_and_prefect_the_other_views_work(page: Page, site: Site) -> None:
     """Runs last, because it stops both."""
     main = page.locator("main")
@@ -469,7 +553,7 @@ def test_without_nomad_and_prefect_the_other_views_work(page: Page, site: Site) 
     expect(main.get_by_role("alert")).to_contain_text("Prefect")
     expect(main).not_to_contain_text("Nothing has run")
     working = {
-        "overview": CAUSE,
+        "overview": "classroom-3: offline",
         "machines/attic-1": "Debian",
         "models": "@general",
         "settings": "fuse",

@@ -40,7 +40,7 @@ ROUTES = {
         POST /api/chat | GET /api/conversations | GET /api/conversation-summaries
         GET /api/conversations/{}/messages | POST /api/conversations/{}/interrupt
         GET /api/conversations/{}/files | GET /api/conversations/{}/files/{}
-        POST /api/ticket | POST /api/sign-in-links | POST /mcp
+        GET /api/conditions | POST /api/ticket | POST /api/sign-in-links | POST /mcp
         POST /v1/audio/speech | POST /v1/audio/transcriptions
         WEBSOCKET /ws | WEBSOCKET /ws/voice?language=none""",
     "operator": """

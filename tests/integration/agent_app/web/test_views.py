@@ -36,6 +36,7 @@ def test_a_source_that_is_down_fails_only_its_own_data(web: WebStage, sqlite_api
     expected = {
         **{f"machines/lab-1{part}": 200 for part in parts},
         **dict.fromkeys(("fleet", "cluster", "cluster/templates", "models", "todo", "keys"), 200),
+        "conditions?language=de": 200,
         **dict.fromkeys(("runs?strict=true", "schedules", "models/plan", "cluster/jobs"), 503),
         **dict.fromkeys(("machines/nobody", "conversations"), 404),
     }
@@ -47,6 +48,7 @@ def test_a_source_that_is_down_fails_only_its_own_data(web: WebStage, sqlite_api
     }
     with web.client() as client:
         assert [] == client.post("/api/notifications/test").json()
+        assert 0 == client.get("/api/status").json()["needs_you"]
 
 
 def test_two_clients_see_a_change_and_polling_ends_with_them(
@@ -76,6 +78,12 @@ def test_the_page_gets_its_thresholds_from_the_api(tmp_path: Path) -> None:
     fields = ("disk_percent", "memory_percent", "temperature_celsius", "kernel")
     assert [77, 90, 85, None] == [kinds[field]["threshold"] for field in fields]
     assert "Temperatur" == kinds["temperature_celsius"]["label"]["de"]
+
+
+def test_without_the_api_the_conditions_are_unknown(tmp_path: Path) -> None:
+    with web_stage(tmp_path) as web, web.client() as client:
+        assert 503 == client.get("/api/conditions").status_code
+        assert client.get("/api/status").json()["needs_you"] is None
 
 
 def test_a_button_runs_nothing_before_its_approval(web: WebStage) -> None:

@@ -11,6 +11,8 @@ understood:
   retry_failed:
     - versuch's nochmal
   machines:
+    - "whats going on"
+    - "was ist los"
     - everything ok?
     - all good?
     - good morning muster, how are my computers
@@ -278,8 +280,6 @@ understood:
     - Lab 1
     - lab-1?
   live_runs:
-    - "whats going on"
-    - "was ist los"
     - what is running
     - what's running
     - whats running right now

@@ -26,6 +26,7 @@ from tests.support.agent_matcher import MATCHER
 MACHINES = ("lab-1", "node-3")
 ACTION_TABLE, LANGUAGES = load()
 SLOT_WORDS = {
+    "until": "2 days",
     "machine": "lab 1",
     "number": "2",
     "run": "0193a3c4-7d2e-7bbb-8c55-0123456789ab",

@@ -14,6 +14,7 @@ from tests.support.released import unconnected_tools
 MACHINES = ("lab-1", "node-2", "node-3")
 WRITTEN = read_files()[0]
 READING = {
+    "limits",
     "schedules",
     "cluster_jobs_on",
     "cluster_logs",
@@ -54,6 +55,13 @@ READING = {
     "cluster_job",
 }
 WRITING = {
+    "set_limit",
+    "set_heat_limit",
+    "remove_limit",
+    "dismiss",
+    "dismiss_all",
+    "mute",
+    "unmute",
     "cancel_schedule",
     "place_experts",
     "deploy_job",

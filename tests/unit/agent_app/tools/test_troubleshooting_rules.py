@@ -7,10 +7,12 @@ import pytest
 
 from agent_app.intents.results import Match
 from agent_app.models import ToolResult
+from agent_app.tools.troubleshooting.conditions import with_conditions
 from agent_app.tools.troubleshooting.evidence import Evidence
 from agent_app.tools.troubleshooting.findings import Report, explain
 from agent_app.tools.troubleshooting.machine_rules import ProbeRules
 from agent_app.tools.troubleshooting.question import parse_complaint
+from fleet.conditions.model import Condition
 from fleet.messages import LANGUAGES, translate
 from tests.support.agent_matcher import MATCHER
 
@@ -63,6 +65,26 @@ def test_only_safe_fixes_are_suggested(evidence: dict[str, Any], command: list[s
     data = answer("failing", **evidence).data
     assert data["cause"]
     assert command == (data["fix"] and data["fix"]["arguments"]["command"])
+
+
+def condition(kind: str, machine: str, subject: str, severity: Any) -> Condition:
+    values = {"kind": kind, "machine": machine, "subject": subject, "severity": severity}
+    return Condition(id=f"{kind}:{machine}:{subject}", since=None, text=kind, **values)
+
+
+def test_a_condition_of_any_kind_is_a_cause_and_a_measurement_its_evidence() -> None:
+    conditions = [
+        condition("fan_stuck", "lab-1", "fan2", "critical"),
+        condition("fan_stuck", "lab-2", "fan2", "critical"),
+        condition("unit_failed", "lab-1", "web.service", "warning"),
+    ]
+    measured = ProbeRules("lab-1", Evidence(units=[UNIT | {"journal": ["no port"]}])).findings()
+    reports = with_conditions(
+        [Report([*measured], about="lab-1")], conditions, "en", everything=False
+    )
+    fan, unit = explain(reports, "failing", "en", str).data["findings"]
+    assert ("lab-1: fan_stuck", "lab-1: unit_failed") == (fan["cause"], unit["cause"])
+    assert ("no port", "restart_service") == (unit["evidence"][-1], unit["fix"]["tool"])
 
 
 def test_a_journal_stays_quoted_and_loses_its_secrets() -> None:

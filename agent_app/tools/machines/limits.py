@@ -1,0 +1,86 @@
+"""Tools for the owner's limits: "warn me above 70 % disk on lab-1"."""
+
+from dataclasses import dataclass
+
+from agent_app.models import Caller, Risk, ToolResult
+from agent_app.tools.model import FILLED_IN, MACHINE, Arguments, ToolSet, takes, tool
+from clients.muster_api import MusterApi
+from fleet.health.limits import ALL, new_limit, reading_named
+from fleet.health.readings import LIMITED, Reading
+from fleet.messages import Text, translate, word_list
+
+_WHICH = {
+    "reading": {"type": "string", "maxLength": 63, "description": ", ".join(LIMITED)},
+    "machine": MACHINE | {"description": "Machines or groups, with commas. Default: all"},
+    "machines": FILLED_IN,
+}
+_UNITS = {"percent": " %", "celsius": " °C", "hours": " h"}
+
+
+def _reading(given: Arguments) -> Reading:
+    words = dict(each.split("=") for each in word_list("limits-readings"))
+    return reading_named(words.get(given["reading"].casefold(), given["reading"]))
+
+
+def _sentence(key: str, given: Arguments, language: str) -> str:
+    reading = _reading(given)
+    return translate(
+        key,
+        language,
+        reading=Text("query-label", attribute=reading.name),
+        value=f"{given.get('value', 0):g}{_UNITS.get(reading.unit, '')}",
+        side="high" if reading.sign > 0 else "low",
+        target=Text("titles-all-machines") if given["machine"] == ALL else given["machine"],
+    )
+
+
+@dataclass(frozen=True)
+class LimitTools(ToolSet):
+    api: MusterApi
+
+    async def _settled(self, given: Arguments) -> Arguments:
+        """Check the limit, and name a group's machines for the policy."""
+        reading = _reading(given).name
+        known, targets = await self.api.machines(), given.get("machine", ALL).lower()
+        if "value" in given:  # a limit that is removed may be for a machine that is gone
+            for target in targets.split(","):
+                new_limit(reading, given["value"], target, known, by="")
+        members = [each.name for each in known if {*targets.split(",")} & {*each.groups}]
+        settled = {key: value for key, value in given.items() if key != "machines"}
+        settled |= {"reading": reading, "machine": targets}
+        return settled | ({"machines": members} if members else {})
+
+    @tool()
+    async def list_limits(self, _: Arguments, caller: Caller) -> ToolResult:
+        """List the limits that the owner has set for readings."""
+        limits = [each.model_dump(exclude={"by"}) for each in await self.api.limits()]
+        lines = [
+            _sentence("limits-line", each | {"machine": each["target"]}, caller.language)
+            for each in limits
+        ]
+        text = "\n".join(f"- {each}" for each in lines) or translate("limits-none", caller.language)
+        return ToolResult(ok=True, text=text, data={"limits": limits})
+
+    @tool(
+        takes(_WHICH | {"value": {"type": "number"}}, "reading", "value"),
+        Risk.WRITE,
+        settle=_settled,
+        titled=lambda given, language: _sentence("limits-line", given, language),
+    )
+    async def set_limit(self, given: Arguments, caller: Caller) -> ToolResult:
+        """Warn the owner when a reading reaches a value, in percent, °C or as a count."""
+        for target in given["machine"].split(","):
+            await self.api.set_limit(given["reading"], given["value"], target, caller.requester)
+        return ToolResult(ok=True, text=_sentence("limits-set", given, caller.language))
+
+    @tool(
+        takes(_WHICH, "reading"),
+        Risk.WRITE,
+        settle=_settled,
+        titled=lambda given, language: _sentence("limits-remove", given, language),
+    )
+    async def remove_limit(self, given: Arguments, caller: Caller) -> ToolResult:
+        """Remove one of the owner's limits, so that the default applies again."""
+        for target in given["machine"].split(","):
+            await self.api.remove_limit(given["reading"], target)
+        return ToolResult(ok=True, text=_sentence("limits-removed", given, caller.language))

@@ -1,0 +1,55 @@
+"""What needs the owner. The tools `dismiss`, `mute` and `unmute` change it."""
+
+import asyncio
+from typing import Annotated
+
+from fastapi import APIRouter, Query
+
+from agent_app.control_node import failed_requests_by_id
+from agent_app.tools.machines.conditions import concerned, covers, is_approval
+from agent_app.web.api.todo import TodoEntry, described
+from agent_app.web.context import Use
+from fleet.conditions.model import Condition, Mute
+from fleet.models import Frozen
+
+router = APIRouter(tags=["status"])
+
+
+class ShownCondition(Condition):
+    """`concerns` has the machines and subjects that it affects. A failed request has an `entry`."""
+
+    concerns: list[str]
+    entry: TodoEntry | None
+
+
+class NeedsYou(Frozen):
+    """The conditions, most severe first. `idle_mutes` are the mutes that cover none of them."""
+
+    attention: list[ShownCondition]
+    muted: list[ShownCondition]
+    idle_mutes: list[Mute]
+
+
+@router.get("/api/conditions")
+async def conditions(
+    services: Use, language: Annotated[str, Query(pattern="^[a-z]{2}$")] = "en"
+) -> NeedsYou:
+    """List what needs the owner, except approvals, which `/api/approvals` lists."""
+    status, mutes, failed = await asyncio.gather(
+        services.on_main(services.api.status(language)),
+        services.on_main(services.api.mutes()),
+        failed_requests_by_id(services.settings),
+    )
+    listed = [failed[c.id] for c in (*status.attention, *status.muted) if c.id in failed]
+    entries = {each.request: each for each in await described(services, listed)}
+
+    def shown(condition: Condition) -> ShownCondition:
+        texts = {key: services.gate.redact(getattr(condition, key)) for key in ("text", "evidence")}
+        more = {"concerns": sorted(concerned(condition)), "entry": entries.get(condition.id)}
+        return ShownCondition.model_validate(vars(condition) | texts | more)
+
+    return NeedsYou(
+        attention=[shown(each) for each in status.attention if not is_approval(each)],
+        muted=[shown(each) for each in status.muted if not is_approval(each)],
+        idle_mutes=[each for each in mutes if not any(covers(each, c) for c in status.muted)],
+    )

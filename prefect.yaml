@@ -105,13 +105,13 @@ deployments:
         timezone: UTC
 
   - name: restore-volume
-    entrypoint: flows.restore_volume.restore_volume
+    entrypoint: flows.place_volume.restore_volume
     description: Restore a host volume from a backup, on its own machine or on another.
     tags: [internal]
     work_pool: *provisioning
 
   - name: move-volume
-    entrypoint: flows.move_volume.move_volume
+    entrypoint: flows.place_volume.move_volume
     description: Move a host volume, and the jobs that use it, to another machine.
     tags: [internal]
     work_pool: *provisioning

@@ -64,6 +64,7 @@ from agent_app.tools.runs.run_tools import RunTools
 from agent_app.tools.troubleshooting.tool import troubleshooting_tool
 from agent_app.voice.engines import SpeechEngines
 from catalogue.entries import operations
+from catalogue.site import own_operations
 from clients.cluster.consul import Consul
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
@@ -226,8 +227,7 @@ async def _start(stack: AsyncExitStack, services: Services) -> None:
     catalogue = OperationTools(services.api, services.prefect, services.watcher, settings)
 
     async def offer_site_operations() -> None:
-        found = await asyncio.to_thread(operations, settings.site)
-        own = [each for each in found.values() if each.is_own]
+        own = await asyncio.to_thread(own_operations, settings.site, operations().values())
         gate.offer("site", [catalogue.tool(each) for each in own])
         services.matcher.set_own(own)
 

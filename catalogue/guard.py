@@ -44,8 +44,11 @@ _LIKELY_UNITS = {
     "network": "systemd-resolved",
     "boot": "dbus systemd-udev* systemd-journald systemd-logind systemd-remount-fs lvm2-*",
 }
-_CONTROL_NODE = "nginx nginx-common postgresql postgresql-[0-9]* postgresql@* dnsmasq* python3-venv"
+_CONTROL_NODE = (
+    "nginx nginx-common postgresql postgresql-[0-9]* postgresql@* *dnsmasq* python3-venv"
+)
 _OWN_UNITS = "muster muster-api muster-prefect muster-engine muster-worker muster-agent"
+_OWN_HELPERS = "muster-prepare muster-deploy muster-expert muster-backup* muster-certificate*"
 _AGENTS = "consul nomad"
 _DRIVERS = "docker docker.io containerd"
 _OWN_JOB = "pipecatapp"
@@ -94,13 +97,14 @@ def enforce(found: Sequence[Loss], accepted: Collection[str] = KINDS) -> None:
         if loss.is_refused:
             raise refusal("loss-refused", loss=loss.text)
         if loss.kind not in accepted:
-            raise refusal("loss-not-accepted", loss=loss.text)
+            raise refusal("loss-not-accepted", loss=loss.text, kind=loss.kind)
 
 
 def touches_cluster(disturbance: Disturbance) -> bool:
     """Whether it matters to the cluster, if it happens to a member."""
     names = (*disturbance.stops, *disturbance.restarts, *disturbance.removes)
-    return bool(disturbance.outage or disturbance.drains or _among(names, f"{_AGENTS} {_DRIVERS}"))
+    stops_jobs = disturbance.outage or disturbance.drains or disturbance.interrupts
+    return bool(stops_jobs or _among(names, f"{_AGENTS} {_DRIVERS}"))
 
 
 def interrupts_muster(disturbance: Disturbance) -> bool:
@@ -111,12 +115,13 @@ def interrupts_muster(disturbance: Disturbance) -> bool:
 
 def _on_machine(name: str, change: Disturbance, situation: Situation) -> Iterator[Loss]:
     vital_packages, vital_units = dict(_VITAL_PACKAGES), dict(_VITAL_UNITS)
-    likely_packages = dict(_LIKELY_PACKAGES)
+    likely_packages, likely_units = dict(_LIKELY_PACKAGES), dict(_LIKELY_UNITS)
     restarts = {"network": _VITAL_UNITS["network"]}
     accounts = {"ssh": f"root {situation.logins.get(name, '')}"}
     if name == situation.control_node:
         vital_packages["muster"] = _CONTROL_NODE
         vital_units["muster"] = restarts["muster"] = f"{_CONTROL_NODE} {_OWN_UNITS}"
+        likely_packages["muster"], likely_units["muster"] = "restic gpg", _OWN_HELPERS
         accounts["muster"] = "musterd postgres"
         if change.outage:
             yield Loss("muster", Text("loss-control-node", machine=name))
@@ -127,7 +132,7 @@ def _on_machine(name: str, change: Disturbance, situation: Situation) -> Iterato
         ("removes", change.removes, vital_packages, True),
         ("removes", change.removes, likely_packages, False),
         ("stops", change.stops, vital_units, True),
-        ("stops", change.stops, _LIKELY_UNITS, False),
+        ("stops", change.stops, likely_units, False),
         ("restarts", change.restarts, restarts, False),
         ("removes", change.users, accounts, True),
     ):
@@ -135,8 +140,10 @@ def _on_machine(name: str, change: Disturbance, situation: Situation) -> Iterato
             if hit := sanitize(", ".join(_among(names, patterns)), 200):
                 text = Text("loss-part", verb=verb, names=hit, machine=name, kind=kind)
                 yield Loss(kind, text, is_refused=is_vital and not change.is_guess)
-    if _OWN_JOB in change.jobs:
+    if _OWN_JOB in (*change.jobs, *change.interrupts):
         yield Loss("muster", Text("loss-own-job", job=_OWN_JOB))
+    if change.interrupts and not name:
+        yield _of_jobs(change.interrupts)
 
 
 def _of_cluster(disturbances: Disturbances, situation: Situation) -> Iterator[Loss]:
@@ -168,9 +175,14 @@ def _of_cluster(disturbances: Disturbances, situation: Situation) -> Iterator[Lo
         if each.outage or each.drains or _among(each.restarts, _DRIVERS):
             is_drained = each.drains or (bool(each.outage) and name != situation.control_node)
             jobs |= _interrupted({name}, allocations, moves=is_drained and bool(eligible - {name}))
+        jobs |= _interrupted({name}, allocations) & {*each.interrupts}
+        jobs -= {*each.moves}
     if jobs:
-        names = sanitize(", ".join(sorted(jobs)))
-        yield Loss("job", Text("loss-jobs", jobs=names, count=len(jobs)))
+        yield _of_jobs(jobs)
+
+
+def _of_jobs(jobs: Collection[str]) -> Loss:
+    return Loss("job", Text("loss-jobs", jobs=sanitize(", ".join(sorted(jobs))), count=len(jobs)))
 
 
 def _costs_quorum(down: set[str], status: ClusterStatus) -> bool:

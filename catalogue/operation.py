@@ -46,6 +46,10 @@ class Disturbance:
     """The cluster's jobs must leave the machine."""
     jobs: tuple[str, ...] = ()
     """Jobs of the cluster that the request itself stops."""
+    interrupts: tuple[str, ...] = ()
+    """Jobs whose instances stop as a side effect: on the machine, or without one everywhere."""
+    moves: tuple[str, ...] = ()
+    """Jobs that are started elsewhere before the machine is drained."""
     machine: str = ""
     """The machine, for an operation on the cluster."""
     is_guess: bool = False
@@ -136,10 +140,12 @@ class Operation:
     rolling: bool = False
     """It takes one machine at a time, and stops at the first failure."""
     button: Literal["on", "off"] | None = None
-    """The page has a button for it while a machine is on, or off. Others are in its menu."""
+    """The page has a button for it while a machine or job is on, or off; else a menu item."""
     on_cluster: bool = False
     is_own: bool = False
     """The owner has added it to the site folder."""
+    is_broken: bool = False
+    """It stands for an owner's file that cannot be read, and its help says why."""
 
     @property
     def deployment(self) -> str:

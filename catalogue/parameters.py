@@ -36,8 +36,6 @@ class Arg:
     """Its name on the command line. By default a required parameter is an argument."""
     joined_as: str = ""
     """Tools take this list as one text with commas, under this name."""
-    from_file: bool = False
-    """On the command line, it names a file that holds the text."""
     internal: bool = False
     """Only the flow takes it."""
 

@@ -1,17 +1,20 @@
 """A request for an operation, from any entrance: its check, preview, title and flow parameters."""
 
+import asyncio
 from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor, wait
 from contextlib import closing
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Any
 
 from catalogue import guard
-from catalogue.operation import Change, Cluster, Operation, Values, refusal
+from catalogue.operation import Change, Cluster, Disturbance, Operation, Values, refusal
 from catalogue.parameters import as_arguments, values_in
 from catalogue.situation import observe
+from clients.cluster.connection import present
 from clients.ssh.shell import Shell
+from fleet.cluster.servers import members
 from fleet.errors import InvalidRequest, MusterError
 from fleet.messages import Text, has_message, join_and, translate
 from fleet.models import Machine
@@ -37,7 +40,12 @@ class Request:
 
     exact: dict[str, Any]
     losses: Sequence[guard.Loss]
-    lines: Sequence[Text]
+    lines: Sequence[Text] = ()
+
+    @property
+    def kinds(self) -> list[str]:
+        """The kinds of loss that an approval accepts. One of a schedule accepts no passing loss."""
+        return sorted({x.kind for x in self.losses if not (x.is_passing and "when" in self.exact)})
 
     def warnings(self, language: str = "en") -> list[str]:
         return [loss.text.to(language) for loss in self.losses]
@@ -87,14 +95,29 @@ def examine(
         lines += [Text("preview-line", machine=n, change=c.preview) for n, c in changes.items()]
         if rest := chosen[_MOST_DETAILED:]:
             lines.append(Text("preview-rest", machines=", ".join(each.name for each in rest)))
-    losses = guard.losses(disturbances, observe(settings, known, disturbances))
-    guard.enforce(losses)
-    accepted = [loss for loss in losses if not (loss.is_passing and "when" in exact)]
-    if accepted:
-        exact |= {"force": True, "accept": ",".join(sorted({loss.kind for loss in accepted}))}
-    if accepted != losses:
+    request = replace(assess(settings, known, disturbances), exact=exact, lines=lines)
+    if request.kinds:
+        exact |= {"force": True, "accept": ",".join(request.kinds)}
+    if "when" in exact and any(loss.is_passing for loss in request.losses):
         lines.insert(0, Text("preview-not-forced"))
-    return Request(exact, losses, lines)
+    return request
+
+
+def assess(
+    settings: Settings, known: Sequence[Machine], changes: guard.Disturbances, own_run: str = ""
+) -> Request:
+    """Ask the guard for a preview. Raises InvalidRequest for a loss that nobody may accept."""
+    losses = guard.losses(changes, observe(settings, known, changes, own_run))
+    guard.enforce(losses)
+    return Request({}, losses)
+
+
+def require_spare(settings: Settings, known: Sequence[Machine], leaving: Machine) -> None:
+    """Raise InvalidRequest if the cluster needs a machine that is to leave without a drain."""
+    if asyncio.run(present(settings, members([leaving]))):  # it does without a silent one already
+        change = Disturbance(stops=("consul", "nomad"))
+        for loss in assess(settings, known, {leaving.name: change}).losses:
+            raise refusal("loss-of-member", loss=loss.text, machine=leaving.name)
 
 
 def _look(

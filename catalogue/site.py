@@ -8,7 +8,7 @@ import re
 from collections.abc import Collection
 from itertools import takewhile
 from pathlib import Path
-from typing import Any, Literal
+from typing import Any, Literal, NoReturn
 
 from pydantic import BaseModel, Field, ValidationError
 
@@ -26,6 +26,7 @@ _TAKEN = re.compile(
     r"|help|shell|action|reboot|limit|hosts?|nodes?|ansible_.*"
 )
 _KINDS = {"text": str, "number": int, "flag": bool}
+_BAD_NAME = "its name is taken, or has more than letters, digits and -"
 _REMEDY = "Correct the file: see docs/operations.md#add-an-operation-of-your-own"
 
 
@@ -54,6 +55,8 @@ def read_operations(
     site: Path, built_in: Collection[Operation]
 ) -> tuple[dict[str, Operation], dict[str, MusterError]]:
     """The owner's operations, and the error for each file that is none; both by name."""
+    if not (site / "operations").is_dir():
+        return {}, {}
     taken = {word for each in built_in for word in (each.name, each.tool.replace("_", "-"))}
     taken |= {each.command.split()[0] for each in built_in}
     taken |= {each["name"] for each in read_yaml(CHECKOUT / "prefect.yaml")["deployments"]}
@@ -64,11 +67,30 @@ def read_operations(
             continue
         try:
             if not _NAME.fullmatch(name) or name in taken or name in found:
-                raise _wrong(path, "its name is taken, or has more than letters, digits and -")
+                raise _wrong(path, _BAD_NAME)
             found[name] = _operation(name, path, _header(path))
         except MusterError as error:
             errors[name] = error
     return found, errors
+
+
+def own_operations(site: Path, built_in: Collection[Operation]) -> list[Operation]:
+    """The owner's operations, and for each broken file one that only says what is wrong."""
+    found, errors = read_operations(site, built_in)
+    return [*found.values(), *(_broken(*each) for each in errors.items())]
+
+
+def _broken(name: str, error: MusterError) -> Operation:
+    def refuse(*_: object) -> NoReturn:
+        raise error
+
+    name = re.sub("[^a-z0-9]+", "-", name).strip("-")
+    name = f"own-{name}" if _BAD_NAME in error.detail else name
+    text = Parameter("text", str, Arg("Ignored."), "")  # so that a sentence with a value fits too
+    names = name, name, name.replace("-", "_")
+    return Operation(
+        *names, error.detail, (text,), refuse, check=refuse, is_own=True, is_broken=True
+    )
 
 
 def _header(path: Path) -> _Header:

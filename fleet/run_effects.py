@@ -1,6 +1,6 @@
 """What a playbook would change, as counts and as a short phrase for a title. Pure."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 
 from fleet.messages import LANGUAGES, Text, translate
 from fleet.models import Frozen
@@ -11,8 +11,8 @@ _SHOWN = 3
 
 
 class Effects(Frozen):
-    """A playbook's changes. `others` excludes files and packages; `restarts` names services;
-    `reboots` means that a machine reboots.
+    """A playbook's changes. `others` excludes files and packages; `restarts` and `stops` name
+    services, and `removes` packages. `losses` are the guard's warnings, by language.
     """
 
     files: int = 0
@@ -20,6 +20,9 @@ class Effects(Frozen):
     others: int = 0
     restarts: tuple[str, ...] = ()
     reboots: bool = False
+    stops: tuple[str, ...] = ()
+    removes: tuple[str, ...] = ()
+    losses: Mapping[str, str] = {}
 
 
 def total(found: Iterable[Effects]) -> Effects:
@@ -30,13 +33,16 @@ def total(found: Iterable[Effects]) -> Effects:
         packages=sum(each.packages for each in every),
         others=sum(each.others for each in every),
         restarts=tuple(sorted({name for each in every for name in each.restarts})),
+        stops=tuple(name for each in every for name in each.stops),
+        removes=tuple(name for each in every for name in each.removes),
         reboots=any(each.reboots for each in every),
     )
 
 
 def in_words(effects: Effects) -> dict[str, str]:
     """Summarise the effects in each language, such as "3 files change, nothing restarts"."""
-    return {language: _summary(effects, language) for language in LANGUAGES}
+    parts = {code: (_summary(effects, code), effects.losses.get(code)) for code in LANGUAGES}
+    return {code: ". ".join(filter(None, each)).rstrip(".") for code, each in parts.items()}
 
 
 def _summary(effects: Effects, language: str) -> str:

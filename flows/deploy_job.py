@@ -4,14 +4,16 @@ from collections.abc import Mapping
 
 from prefect.logging import get_run_logger
 
-from fleet.cluster.deployments import Deployment
+from catalogue.operation import Disturbance
+from fleet.cluster.deployments import Deployment, Plan
 from fleet.cluster.plan_digest import require_approved
 from fleet.configuration import job_files
 from fleet.configuration.job_files import JobFile
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import Run, current_run
-from flows.runtime.step import step
+from flows.runtime.step import run_step, step
 from flows.steps.cluster_jobs import JobName, on_jobs, redactor, report_job
+from flows.steps.perform import check
 from flows.steps.wake import wake_until
 from tasks.nomad.deployment import deploy
 
@@ -22,6 +24,7 @@ def deploy_job(
     variables: dict[str, str | int | float | bool] = {},  # noqa: B006 - never written
     digest: str | None = None,
     detach: bool = False,
+    accept: list[str] | None = None,
 ) -> str:
     """Deploy or update a Nomad job from the site folder.
 
@@ -32,11 +35,15 @@ def deploy_job(
         variables: Values for the job's HCL variables, and for a template's `[[ ]]` variables.
         digest: Leave this out. Muster sets it to the SHA-256 of the job file that was approved.
         detach: Only register the job, also if it cannot be placed yet.
+        accept: Leave this out. Muster sets it to the kinds of loss that were approved.
     """
     run, log = current_run(), get_run_logger()
     file = _read(run, name, variables, digest)
-    job = _validate(run, file)
-    wake_until(run, lambda: _fits(run, file))
+    plan = _plan(run, file)
+    job = plan.job  # need not be its file's name
+    run_step("guard", lambda: check(run, {"": Disturbance(interrupts=plan.ends)}, accept or ()))
+    if plan.obstacles:
+        wake_until(run, lambda: not _plan(run, file).obstacles)
     deployment = _deploy(run, file, detach=detach)
     report = report_job(run, log, job)
     if detach:
@@ -55,14 +62,8 @@ def _read(run: Run, name: str, variables: Mapping[str, object], digest: str | No
 
 
 @step("validate job", retry=True)
-def _validate(run: Run, file: JobFile) -> str:
-    """Return the job's name, which need not be its file's."""
-    return on_jobs(run, lambda jobs: jobs.parse(file)).name
-
-
-@step("look for room", retry=True)
-def _fits(run: Run, file: JobFile) -> bool:
-    return not on_jobs(run, lambda jobs: jobs.planned(file)).obstacles
+def _plan(run: Run, file: JobFile) -> Plan:
+    return on_jobs(run, lambda jobs: jobs.planned(file))
 
 
 @step("deploy and wait until healthy", retry=True)

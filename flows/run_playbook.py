@@ -88,7 +88,7 @@ def run_playbook(
         note_results(run, chosen, path, result, is_whole=not tags)
     show_recap(result, log)
     if check:
-        show_changes(report, sorted({*request.limit, *result.hosts}), result, log)
+        show_changes(run, report, sorted({*request.limit, *result.hosts}), result, log)
     error = error_of(result, path.name)
     if error is not None:
         raise error

@@ -1,9 +1,11 @@
 """Change the cluster's Nomad jobs. The `*-expert` names are released; they apply to every job."""
 
+from pathlib import Path
 from typing import Annotated
 
 from catalogue.operation import Change, Cluster, ClusterSteps, Disturbance, operation, refusal
 from catalogue.parameters import Arg
+from fleet.errors import InvalidRequest
 from fleet.messages import Text
 
 _NAME = r"[^\x00-\x1f\x7f]{1,200}"
@@ -13,12 +15,21 @@ Group = Annotated[
     str | None, Arg("The task group, if the job has several.", example="main", pattern=_NAME)
 ]
 Meta = Annotated[dict[str, str], Arg("The meta values of a parameterized job.")]
-Payload = Annotated[
-    str, Arg("A text for a parameterized job.", pattern=r"(?s).{0,16384}", from_file=True)
-]
+_PAYLOAD = "A text for a parameterized job. On the command line, the file that holds it."
 
 
-@operation("cluster stop", name="stop-expert", tool="flow_stop_expert")
+def _text_of(path: str) -> str:
+    try:
+        with Path(path).open(encoding="utf-8", newline="") as file:
+            return file.read(1 << 20)  # more than a payload may have
+    except (OSError, ValueError) as error:
+        raise InvalidRequest(f"The payload cannot be read: {error}") from None
+
+
+Payload = Annotated[str, Arg(_PAYLOAD, pattern=r"(?s).{0,16384}", read=_text_of)]
+
+
+@operation("cluster stop", name="stop-expert", tool="flow_stop_expert", button="on")
 def stop_job(cluster: Cluster, name: JobName) -> ClusterSteps:
     """Stop a job on the cluster, and its runs. It can be started again."""
     job = cluster.job(name)
@@ -35,7 +46,7 @@ def stop_job(cluster: Cluster, name: JobName) -> ClusterSteps:
     return actor.result(job.name, "job-stopped")
 
 
-@operation("cluster start")
+@operation("cluster start", button="off")
 def start_job(cluster: Cluster, name: JobName) -> ClusterSteps:
     """Start a stopped job again, as it was."""
     from fleet.operations.power import sleepers  # noqa: PLC0415 - slow
@@ -60,7 +71,7 @@ def start_job(cluster: Cluster, name: JobName) -> ClusterSteps:
     return actor.result(name, outcome, count=cluster.job(name).running)
 
 
-@operation("cluster scale", name="scale-expert", tool="flow_scale_expert")
+@operation("cluster scale", name="scale-expert", tool="flow_scale_expert", button="on")
 def scale_job(cluster: Cluster, name: JobName, count: Count, group: Group = None) -> ClusterSteps:
     """Set the number of instances of a job, until its next deployment."""
     job = cluster.job(name)
@@ -79,7 +90,7 @@ def scale_job(cluster: Cluster, name: JobName, count: Count, group: Group = None
     return actor.result(job.name, "job-scaled", detail=group, count=job.instances(group))
 
 
-@operation("cluster roll-back", name="roll-back-expert", tool="flow_roll_back_expert")
+@operation("cluster roll-back", name="roll-back-expert", tool="flow_roll_back_expert", button="on")
 def roll_back_job(cluster: Cluster, name: JobName) -> ClusterSteps:
     """Roll a job back to its previous stable version."""
     name = cluster.job(name).name
@@ -92,7 +103,7 @@ def roll_back_job(cluster: Cluster, name: JobName) -> ClusterSteps:
     return actor.result(name, "job-rolled-back", detail=str(earlier), count=running)
 
 
-@operation("cluster restart", tool="flow_restart_job", rolling=True)
+@operation("cluster restart", tool="flow_restart_job", rolling=True, button="on")
 def restart_job(cluster: Cluster, name: JobName) -> ClusterSteps:
     """Restart a job's instances, one at a time."""
     job = cluster.job(name)

@@ -1,9 +1,11 @@
 """Drain and retire the cluster's members."""
 
+from contextlib import suppress
 from typing import TYPE_CHECKING, Annotated
 
 from catalogue.operation import Change, Cluster, ClusterSteps, Disturbance, Risk, operation, refusal
 from catalogue.parameters import Arg
+from fleet.errors import MusterError
 from fleet.messages import Text
 
 if TYPE_CHECKING:
@@ -14,6 +16,7 @@ MachineName = Annotated[
 ]
 Back = Annotated[bool, Arg("End the drain: give the machine jobs again.")]
 _AGENTS = ("consul", "nomad")
+_SAME_SIZE = 0.95  # firmware and kernels reserve different amounts
 
 
 @operation(
@@ -40,7 +43,9 @@ def drain_machine(cluster: Cluster, machine: MachineName, back: Back = False) ->
         job.name for job in _jobs(cluster) if any(a.machine == name for a in job.allocations)
     ]
     preview = Text("member-will-drain", machine=name, jobs=", ".join(leaving), count=len(leaving))
-    actor = yield Change(preview, Disturbance(drains=True, machine=name))
+    actor = yield Change(
+        preview, Disturbance(drains=True, moves=_movable(cluster, name), machine=name)
+    )
     actor.drain(member)
     after = actor.step("verify", lambda: _jobs(cluster), retry=True)
     waiting = ", ".join(job.name for job in after if job.waiting and job.name in leaving)
@@ -66,7 +71,8 @@ def retire_machine(cluster: Cluster, machine: MachineName) -> ClusterSteps:
         # The only server hands over before it stops, so the quorum is never lost.
         is_alone = sum(map(servers.is_server, cluster.fleet)) == 1 and servers.is_server(leaving)
         stops = () if is_alone and here[1:] else _AGENTS
-        disturbs = Disturbance(stops=stops, drains=True, machine=leaving.name)
+        moves = _movable(cluster, leaving.name)
+        disturbs = Disturbance(stops=stops, drains=True, moves=moves, machine=leaving.name)
     address = leaving.address or Text("member-no-address")
     preview = Text("member-remove-plan", machine=leaving.name, address=address, state=leaving.state)
     actor = yield Change(preview, disturbs)
@@ -76,3 +82,13 @@ def retire_machine(cluster: Cluster, machine: MachineName) -> ClusterSteps:
 
 def _jobs(cluster: Cluster) -> "list[JobState]":
     return cluster.jobs(lambda jobs: jobs.listing())
+
+
+def _movable(cluster: Cluster, name: str) -> tuple[str, ...]:
+    """The jobs of unsplit models, if another machine that takes jobs has as much memory."""
+    with suppress(MusterError):  # the guard reports a cluster that does not answer
+        sizes, jobs = cluster.jobs(lambda jobs: (jobs.capacity(), jobs.models("expert-")))
+        own = [each.memory_bytes * _SAME_SIZE for each in sizes if each.machine == name]
+        if own and any(each.memory_bytes >= own[0] for each in sizes if each.machine != name):
+            return tuple(job for job, has in jobs.items() if job.removeprefix("expert-") in has)
+    return ()

@@ -1,10 +1,19 @@
 """`./muster deploy`: run a Nomad job file on the cluster."""
 
+import os
+import sys
 from collections.abc import Mapping, Sequence
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
 import typer
+
+from catalogue.operation import Disturbance
+from cli.commands.operations import Force, Plan, Yes
+from cli.output.render import print_json
+from cli.registry import known_machines, on_jobs, settings_for_machines
+from fleet.errors import InvalidRequest, MusterError
 
 if TYPE_CHECKING:
     from fleet.configuration.job_files import JobFile
@@ -37,10 +46,9 @@ def deploy(
         list[Path] | None,
         typer.Option("--var-file", metavar="FILE", help="HCL variables.", show_default=False),
     ] = None,
-    yes: Annotated[bool, typer.Option("--yes", help="Do not ask.")] = False,
-    plan: Annotated[
-        bool, typer.Option("--plan", help="Show what would change, and change nothing.")
-    ] = False,
+    yes: Yes = False,
+    force: Force = False,
+    plan: Plan = False,
     detach: Annotated[
         bool, typer.Option("--detach", help="Do not wait; register even what cannot be placed yet.")
     ] = False,
@@ -54,13 +62,10 @@ def deploy(
     service that does not become healthy is rolled back. The exit code is 1 if the job cannot be
     placed, also with --plan.
     """
-    from functools import partial
-
     from cli.flow_run import DEPLOY_JOB, run_to_end
-    from cli.output.render import print_json
-    from cli.registry import on_jobs, settings_for_machines
+    from cli.losses import accepted
     from fleet.configuration import job_files
-    from fleet.errors import InvalidRequest, MusterError
+    from fleet.operations.power import sleepers
 
     loaded, result = settings_for_machines(), dict[str, object]()
     only_plans = plan or (as_json and not yes)
@@ -70,7 +75,8 @@ def deploy(
         found = _read(loaded, name, dict(_pairs(values, "--set")), files or ())
         file, planned = on_jobs(loaded, lambda jobs: (it := jobs.resolve(found), jobs.planned(it)))
         result |= planned.model_dump(mode="json")
-        is_refused = planned.obstacles and not detach and (only_plans or not _may_wake(loaded))
+        may_wake = not only_plans and sleepers(known_machines(loaded))
+        is_refused = planned.obstacles and not detach and not may_wake
         if not as_json:
             shown = planned.model_copy(update={"obstacles": ()}) if is_refused else planned
             typer.echo("\n".join(shown.sentences))
@@ -79,9 +85,11 @@ def deploy(
                 "\n".join(planned.obstacles),
                 remedy="Or let the job wait for a suitable machine: --detach",
             )
+        changes = {"": Disturbance(interrupts=planned.ends)}
+        accept = accepted(loaded, changes, may_lose=force or only_plans or not yes)
         if not only_plans and (yes or typer.confirm("Deploy this?")):
             job_files.stage(loaded.home, file)
-            parameters = {"name": planned.job, "digest": file.digest, "detach": detach}
+            parameters = {"name": planned.job, "digest": file.digest, "detach": detach} | accept
             run_to_end(loaded, DEPLOY_JOB, parameters, tell=partial(typer.echo, err=as_json))
             if as_json:
                 report = on_jobs(loaded, lambda jobs: jobs.report(planned.job))
@@ -97,10 +105,6 @@ def deploy(
 def _read(
     loaded: "Settings", name: str, values: Mapping[str, str], files: Sequence[Path]
 ) -> "JobFile":
-    import os
-    import sys
-
-    from cli.registry import known_machines
     from fleet.configuration import job_files
 
     if name == _STDIN:
@@ -110,14 +114,6 @@ def _read(
     return job_files.load(
         machines, loaded.site, name, values, files=files, environment=os.environ, cwd=cwd
     )
-
-
-def _may_wake(loaded: "Settings") -> bool:
-    """Whether the flow can make room by waking a machine."""
-    from cli.registry import known_machines
-    from fleet.operations.power import sleepers
-
-    return bool(sleepers(known_machines(loaded)))
 
 
 def _pairs(texts: Sequence[str] | None, option: str) -> list[tuple[str, str]]:

@@ -8,7 +8,7 @@ import typer
 
 from cli.options import AsJson, Reference
 from cli.output.render import print_json, print_result, print_table
-from cli.registry import registry, settings
+from cli.registry import registry, settings, settings_for_machines
 from fleet.errors import InvalidRequest
 
 if TYPE_CHECKING:
@@ -24,6 +24,7 @@ _BY = "the command line"
 @app.command("approve")
 def approve_machine(
     reference: Reference,
+    *,
     disk: Annotated[
         str | None, typer.Option("--disk", metavar="SERIAL", help="The disk of this serial.")
     ] = None,
@@ -38,6 +39,7 @@ def approve_machine(
         bool, typer.Option("--wipe", help="All that is on that disk may be destroyed.")
     ] = False,
     name: Annotated[str | None, typer.Option("--name", help="Call it so from now on.")] = None,
+    force: Annotated[bool, typer.Option("--force", help="Even if the cluster needs it.")] = False,
     as_json: AsJson = False,
 ) -> None:
     """Let a PC's next network boot wipe one disk and install Debian on it.
@@ -49,11 +51,10 @@ def approve_machine(
     from fleet.registry.grant_rules import health_warning, resolve_disk
     from netboot.api import approval
 
-    loaded = settings()
-    selector = _selector(disk, disk_by_id, smallest_disk)
+    loaded, selector = settings_for_machines(), _selector(disk, disk_by_id, smallest_disk)
     with registry(loaded) as opened:
         machine = approval.approve_install(
-            opened, loaded, reference, selector, wipe=wipe, by=_BY, name=name
+            opened, loaded, reference, selector, wipe=wipe, by=_BY, name=name, force=force
         )
         granted = approval.history(opened, machine.id)[0]
         with opened.read() as session:

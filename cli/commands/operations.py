@@ -17,7 +17,6 @@ from fleet.errors import MusterError
 
 _SELECTION = "Names, groups, labels (rack=attic) or all."
 _WHEN = 'Schedule it: "03:00", "tomorrow at 7", "weekdays at 18:00", or a cron expression.'
-_LONGEST_FILE = 1 << 20  # more than any parameter takes
 Machines = Annotated[list[str], typer.Argument(help=_SELECTION, show_default=False)]
 On = Annotated[list[str], typer.Option("--on", metavar="MACHINES", help=_SELECTION)]
 Exclude = Annotated[
@@ -119,8 +118,6 @@ def signature_of(parameter: Parameter) -> inspect.Parameter:
     more: dict[str, Any] = {"min": arg.least, "max": arg.most} if kind is int else {}
     if parameter.choices:
         more["metavar"] = "|".join(parameter.choices)
-    if arg.from_file:
-        kind, default, more = Path, None, {"metavar": "FILE"}
     if parameter.is_required and not arg.option:
         info = typer.Argument(help=arg.help, show_default=False, **more)
     else:
@@ -146,9 +143,7 @@ def arguments_in(parameters: tuple[Parameter, ...], given: dict[str, Any]) -> di
     for each in parameters:
         if (value := given[each.name]) is None:
             continue
-        if each.arg.from_file:
-            value = _text_of(value, each.name)
-        if read := each.arg.read:
+        if value and (read := each.arg.read):
             value = list(map(read, value)) if each.kind is list else read(value)
         if each.kind is dict:
             if not all("=" in pair[1:] for pair in value):
@@ -156,11 +151,3 @@ def arguments_in(parameters: tuple[Parameter, ...], given: dict[str, Any]) -> di
             value = dict(pair.split("=", 1) for pair in value)
         arguments[each.tool_name] = ",".join(value) if each.arg.joined_as else value
     return arguments
-
-
-def _text_of(path: Path, option: str) -> str:
-    try:
-        with path.open(encoding="utf-8", newline="") as file:
-            return file.read(_LONGEST_FILE)
-    except (OSError, ValueError) as error:
-        raise typer.BadParameter(str(error), param_hint=f"--{option}") from None

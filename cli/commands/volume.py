@@ -1,12 +1,15 @@
 """`./muster volume`: the host volumes in which jobs keep their data."""
 
 from functools import partial
-from typing import TYPE_CHECKING, Annotated
+from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
-from cli.commands.operations import AsJson, Yes
+from cli.commands.operations import AsJson, Force, Yes
 from cli.groups import Group
+from cli.output.render import print_json, print_table
+from cli.registry import known_machines, settings_for_machines
+from fleet.errors import MusterError
 
 if TYPE_CHECKING:
     from fleet.settings import Settings
@@ -34,8 +37,6 @@ def list_volumes(
     as_json: AsJson = False,
 ) -> None:
     """List the volumes with their machines and last backups."""
-    from cli.output.render import print_json, print_table
-    from cli.registry import settings_for_machines
     from fleet.cluster import volumes
     from tasks.volumes.repository import VolumeRepository
 
@@ -73,11 +74,12 @@ def restore(
     source: Source = None,
     path: NewPath = None,
     yes: Yes = False,
+    force: Force = False,
     as_json: AsJson = False,
 ) -> None:
     """Restore a volume from a backup, also when its machine is dead. Its jobs follow."""
     given = {"name": name, "source": source, "to": to, "path": path, "backup": backup}
-    _place("restore-volume", given, yes=yes, as_json=as_json)
+    _place("restore-volume", given, yes=yes, force=force, as_json=as_json)
 
 
 @app.command("move")
@@ -88,25 +90,29 @@ def move(
     source: Source = None,
     path: NewPath = None,
     yes: Yes = False,
+    force: Force = False,
     as_json: AsJson = False,
 ) -> None:
     """Move a volume with its present files to another machine. Its jobs stop, and follow."""
     given = {"name": name, "source": source, "to": to, "path": path}
-    _place("move-volume", given, yes=yes, as_json=as_json)
+    _place("move-volume", given, yes=yes, force=force, as_json=as_json)
 
 
-def _place(flow: str, given: dict[str, str | None], *, yes: bool, as_json: bool) -> None:
+def _place(flow: str, given: dict[str, Any], *, yes: bool, force: bool, as_json: bool) -> None:
     from cli.flow_run import run_to_end
-    from cli.output.render import print_json
-    from cli.registry import known_machines, settings_for_machines
+    from cli.losses import accepted
+    from tasks.volumes.jobs import VolumeJobs
     from tasks.volumes.restore import Request, plan
 
     loaded, tell = settings_for_machines(), partial(typer.echo, err=as_json)
     request = Request.model_validate(given | {"is_move": flow == "move-volume"})
-    planned = plan(loaded, known_machines(loaded), request)
+    planned = plan(loaded, fleet := known_machines(loaded), request)
     tell(_preview(planned))
-    if not (yes or planned.is_there):
-        typer.confirm("Go on?", abort=True, err=True)
+    if not planned.is_there:
+        changes = VolumeJobs(loaded, fleet, planned.before).disturbances()
+        given |= accepted(loaded, changes, may_lose=force or not yes)
+        if not yes:
+            typer.confirm("Go on?", abort=True, err=True)
     approved = {"source": planned.before.machine}
     approved |= {"backup": planned.backup.id} if planned.backup else {}
     run_to_end(loaded, f"{flow}/{flow}", given | approved, tell=tell)
@@ -133,12 +139,10 @@ def _overview(settings: "Settings") -> list[dict[str, object]]:
     import asyncio
     from contextlib import suppress
 
-    from cli.registry import known_machines
     from clients.cluster.connection import on_nomad
     from clients.cluster.nomad import Nomad
     from fleet.backup import volume_status
     from fleet.cluster import volumes
-    from fleet.errors import MusterError
 
     found, fleet = volumes.read(settings).volumes, known_machines(settings)
     latest, ready = volume_status.read(settings), None

@@ -123,8 +123,10 @@ class Jobs(JobQueries):
             ]
             causes = []
         listed = tuple(changes(found.get("Diff") or {}))
+        stops = any(each["Stop"] for each in updates.values())
         return Plan(
             job=job.name,
+            ends=(job.name,) if stops and not any(map(_placed, updates.values())) else (),
             index=found["JobModifyIndex"],
             changes=listed or tuple(unlisted_changes(job.body, self._ask(job.body), job.name)),
             warnings=(*job.warnings, *warnings),

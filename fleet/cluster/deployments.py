@@ -18,10 +18,12 @@ _SHOWN_PORTS = 4
 class Plan(Frozen):
     """The planned changes to a job. `index` identifies the job state the plan is based on.
 
-    `obstacles` describe the `causes` that keep the job from being placed.
+    `obstacles` describe the `causes` that keep the job from being placed. `ends` has the job's name
+    if all its instances stop and none follows.
     """
 
     job: str = ""
+    ends: tuple[str, ...] = ()
     index: int
     changes: tuple[str, ...] = ()
     warnings: tuple[str, ...] = ()

@@ -9,7 +9,11 @@ from prefect.artifacts import create_markdown_artifact, create_progress_artifact
 from prefect.client.orchestration import SyncPrefectClient, get_client
 from prefect.client.schemas.actions import ArtifactUpdate
 
+from catalogue.operation import Disturbance
+from catalogue.requests import assess
+from fleet.messages import LANGUAGES
 from fleet.run_effects import EFFECTS, Effects, in_words, total
+from flows.runtime.runs import Run
 from tasks.ansible.diffs import Change, changes_markdown, changes_summary
 from tasks.ansible.events import Event, log_line, progress
 from tasks.ansible.results import End, PlaybookResult, recap
@@ -47,6 +51,17 @@ class Reporter:
     def effects(self) -> Effects:
         """The total effects of all tasks."""
         return total(each for found in self._effects.values() for each in found)
+
+    @property
+    def disturbances(self) -> dict[str, Disturbance]:
+        """What the tasks' results show of it, by host. A command's effects are unknown."""
+        found = {host: total(each) for host, each in self._effects.items()}
+        return {
+            host: Disturbance(
+                "reboot" if e.reboots else None, e.removes, e.stops, e.restarts, is_guess=True
+            )
+            for host, e in found.items()
+        }
 
     def begin(self, hosts: Sequence[str]) -> None:
         """Start reporting for these hosts, discarding their results from earlier attempts."""
@@ -99,17 +114,26 @@ def show_recap(result: PlaybookResult, log: Log) -> None:
     _keep(recap(result), "recap", result.summary, log)
 
 
-def show_changes(report: Reporter, hosts: Sequence[str], result: PlaybookResult, log: Log) -> None:
-    """Save a check-mode result as run artifacts, even if nothing would change."""
-    changes = report.changes
+def show_changes(
+    run: Run, report: Reporter, hosts: Sequence[str], result: PlaybookResult, log: Log
+) -> None:
+    """Save a check-mode result and the guard's warnings as artifacts, even if nothing changes."""
+    changes, cost = (
+        report.changes,
+        assess(run.settings, run.records.fleet(), report.disturbances, run.id),
+    )
+    for warning in cost.warnings():
+        log.warning("%s", warning)
     is_whole = result.end is End.SUCCESSFUL and not result.failures
     # Ansible's count includes changes by tasks with `no_log`, which have no other trace.
     count = max(result.changed, len(changes))
     text = changes_markdown(changes, hosts, hidden=count - len(changes), is_whole=is_whole)
-    _keep(text, CHANGES, changes_summary(count, hosts), log)
+    _keep("\n\n".join([*cost.warnings(), text]), CHANGES, changes_summary(count, hosts), log)
     if is_whole and count == len(changes):
-        told = in_words(report.effects)["en"]
-        _keep(report.effects.model_dump_json(), EFFECTS, f"{told[:1].upper()}{told[1:]}", log)
+        losses = {code: " ".join(cost.warnings(code)) for code in LANGUAGES}
+        effects = report.effects.model_copy(update={"losses": losses, "stops": (), "removes": ()})
+        told = in_words(effects)["en"]
+        _keep(effects.model_dump_json(), EFFECTS, f"{told[:1].upper()}{told[1:]}", log)
 
 
 def _keep(text: str, key: str, summary: str, log: Log) -> None:

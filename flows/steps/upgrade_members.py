@@ -4,6 +4,7 @@ import asyncio
 from collections.abc import Sequence
 from functools import partial
 
+from catalogue.operation import Disturbance
 from clients.cluster import programs, workload
 from fleet.cluster import credentials, servers, upgrades
 from fleet.cluster.upgrades import Step, Version
@@ -13,7 +14,8 @@ from fleet.operations.impact import healthy_instances
 from flows.runtime.runs import Run
 from flows.runtime.step import run_step
 from flows.steps.join_cluster import PLAYBOOK, play_again
-from flows.steps.maintenance import read_snapshot, wait_for_instances
+from flows.steps.maintenance import wait_for_instances
+from flows.steps.perform import check
 from flows.steps.target import wait_until
 from tasks.retry import Log
 
@@ -56,10 +58,11 @@ def _next_server(run: Run, step: Step, members: Sequence[Machine], waiting: set[
 
 def _upgrade(run: Run, step: Step, machine: Machine) -> None:
     """Replace the program in place. Its tasks keep running, so the machine is not drained."""
-    problem = "The cluster does not answer"
-    before = wait_until(lambda: read_snapshot(run), _ELECTION_SECONDS, problem, _REPAIR)
-    jobs = {each.job for each in before.allocations if each.machine == machine.name}
-    instances = {job: n for job, n in healthy_instances(before.allocations).items() if job in jobs}
+    changes = {machine.name: Disturbance(restarts=(step.program,))}
+    cluster = run_step(f"{machine.name}: guard", lambda: check(run, changes, ["only-server"]))
+    before = cluster.allocations if cluster else ()
+    jobs = {each.job for each in before if each.machine == machine.name}
+    instances = {job: n for job, n in healthy_instances(before).items() if job in jobs}
     play_again(PLAYBOOK, [machine], step.program, "upgrade")
     run_step(f"{machine.name}: verify", lambda: _verify(run, step, machine))
     if instances:

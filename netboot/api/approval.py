@@ -2,6 +2,7 @@
 
 from datetime import UTC, datetime
 
+from catalogue.requests import require_spare
 from fleet.errors import IllegalTransition, InvalidRequest
 from fleet.models import DiskSelector, Grant, GrantKind, InstallStatus, Machine
 from fleet.registry import grants, installs, machines
@@ -49,18 +50,21 @@ def approve_install(
     wipe: bool,
     by: str,
     name: str | None = None,
+    force: bool = False,
 ) -> Machine:
     """Let the machine's next network boot wipe `disk` and install Debian on it.
 
     Raises UnknownMachine, IllegalTransition, InvalidName or NameTaken. Raises InvalidRequest
-    without `wipe`, for a disk that no inspection found, and for a machine that never booted from
-    the network.
+    without `wipe`, for a disk that no inspection found, for a machine that never booted from the
+    network, and without `force` for one that the cluster needs.
     """
     if not wipe:
         raise InvalidRequest(
             f"An installation erases everything on {disk.words}, and that was not confirmed.",
             remedy="Confirm it with --wipe on the command line, or `wipe`: true in the API.",
         )
+    if not force:
+        guard_departure(registry, settings, reference)
     now = datetime.now(UTC)
     with registry.write() as session:
         machine = machines.get(session, reference)
@@ -70,6 +74,13 @@ def approve_install(
             session, machine, GrantKind.INSTALL, disk, now=now, life=settings.grant_life, by=by
         )
         return machines.get(session, machine.id)
+
+
+def guard_departure(registry: Registry, settings: Settings, reference: str) -> None:
+    """Raise InvalidRequest if the cluster cannot spare the machine."""
+    with registry.read() as session:
+        known, leaving = machines.listing(session), machines.get(session, reference)
+    require_spare(settings, known, leaving)
 
 
 def approve_inspection(registry: Registry, settings: Settings, reference: str, *, by: str) -> Grant:

@@ -45,13 +45,14 @@ class NewMachine(BaseModel, extra="forbid"):
 
 class Approval(BaseModel, extra="forbid"):
     """`disk` names the only disk that may be wiped, and requires `wipe` to be true. Without `disk`,
-    no disk is written. `name` renames the machine.
+    no disk is written. `name` renames the machine. `force` accepts a loss of the quorum or a job.
     """
 
     model_config = example(disk={"by": "serial", "value": "WD-WCAV5000"}, wipe=True, name="node-3")
 
     disk: DiskSelector | None = None
     wipe: bool = False
+    force: bool = False
     name: Annotated[
         str | None,
         Field(json_schema_extra={"pattern": f"^{RFC1123_LABEL.pattern}$", "maxLength": 63}),
@@ -138,6 +139,7 @@ def approve_machine(
         machine,
         asked.disk,
         wipe=asked.wipe,
+        force=asked.force,
         name=asked.name,
         by="an operator of the API",
     )
@@ -223,8 +225,10 @@ def rename_machine(machine: MachineReference, body: NewMachine, services: Use) -
 
 
 @router.post("/{machine}/retire", responses=documented(404, 409, *_ALWAYS))
-def retire_machine(machine: MachineReference, services: Use) -> Machine:
-    """Retire a machine. This revokes its tokens and frees its name."""
+def retire_machine(machine: MachineReference, services: Use, force: bool = False) -> Machine:
+    """Revoke a machine's tokens and free its name. One that the cluster needs takes `force`."""
+    if not force:
+        approval.guard_departure(services.registry, services.settings, machine)
     with services.registry.write() as session:
         return machines.retire(session, machine, now=utc_now())
 

@@ -7,6 +7,7 @@ from typing import Any
 from fleet.run_effects import Effects, total
 
 _PACKAGES = re.compile(r"(\d+) upgraded, (\d+) newly installed, (\d+) to remove")
+_REMOVED = re.compile(r"^(?:Remv|Purg) (\S+)", re.MULTILINE)
 _PACKAGE_ACTIONS = frozenset({"apt", "package", "dnf"})
 _SERVICE_ACTIONS = frozenset({"service", "systemd", "systemd_service", "sysvinit"})
 _COMMANDS = frozenset({"command", "shell", "script", "raw"})
@@ -36,13 +37,16 @@ def _one(module: str, task: str, item: Mapping[str, Any]) -> Effects:
     if module in _PACKAGE_ACTIONS:
         found = _PACKAGES.search(str(item.get("stdout") or ""))
         if found:
-            return Effects(packages=max(1, sum(map(int, found.groups()))))
+            gone = tuple(_REMOVED.findall(found.string))
+            return Effects(packages=max(1, sum(map(int, found.groups()))), removes=gone)
         return Effects(packages=1) if _arguments(item).get("name") else Effects(others=1)
     if module in _SERVICE_ACTIONS:
         given = _arguments(item)
+        unit = (str(given.get("name") or task)[:_LONGEST_NAME],)
         if given.get("state") in {"restarted", "reloaded"}:
-            return Effects(restarts=(str(given.get("name") or task)[:_LONGEST_NAME],))
-        return Effects(others=1)
+            return Effects(restarts=unit)
+        stops = given.get("state") == "stopped" or given.get("enabled") is False
+        return Effects(others=1, stops=unit if stops or given.get("masked") else ())
     return Effects(files=1) if _is_file(item) else Effects(others=1)
 
 

@@ -12,6 +12,7 @@ from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import dataclass
 from typing import TypeVar
 
+from catalogue.operation import Disturbance
 from clients.cluster import volume_jobs
 from clients.cluster.connection import on_nomad
 from clients.cluster.nomad import Nomad
@@ -46,6 +47,10 @@ class VolumeJobs:
 
     def mounts(self) -> list[Mount]:
         return self.ask(self._mounts)
+
+    def disturbances(self) -> dict[str, Disturbance]:
+        """What `stopped` does, for the guard."""
+        return {self.volume.machine: Disturbance(interrupts=tuple(m.job for m in self.mounts()))}
 
     def holders(self) -> list[Machine]:
         """The machines with a volume of this name. Nomad cannot tell their volumes apart."""

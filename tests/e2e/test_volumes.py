@@ -156,7 +156,8 @@ def test_the_dead_machine_returns_without_its_old_copy(lab: Lab) -> None:
 def test_a_move_takes_the_present_files(lab: Lab) -> None:
     move = ("volume", "move", "data", "--to", lab.client, "--yes")
     assert "already has other files" in lab.muster(*move, "--path", "/var/log", code=1)
-    lab.muster(*move)
+    assert "notes has no instance elsewhere" in lab.muster(*move, code=1)
+    lab.muster(*move, "--force")
     assert "second" == lab.await_served(lab.client)
     assert "unsaved" == lab.shell(lab.client, "cat /srv/data.muster-restore/before-*/note")
     assert [("data", lab.client, "ready")] == lab.volumes()
@@ -176,7 +177,7 @@ def test_a_missing_volume_is_not_made_anew_but_restored(lab: Lab) -> None:
     lab.muster("cluster", "create", "--yes")
     assert "" == lab.shell(lab.client, "ls -d /srv/data 2>/dev/null")
     assert [("data", lab.client, "missing")] == lab.volumes()
-    lab.muster("volume", "restore", "data", "--yes")
+    lab.muster("volume", "restore", "data", "--yes", "--force")
     assert "second" == lab.await_served(lab.client)
 
 

@@ -2,7 +2,7 @@
 
 import asyncio
 import uuid
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import replace
 from functools import partial
 
@@ -176,10 +176,10 @@ class OperationTools:
         )
 
 
-def preview_of(request: Request) -> Preview:
+def preview_of(request: Request, more: Sequence[str] = ()) -> Preview:
     # Voice and notifications give only the title, which ends with the effects.
     effects = {code: " ".join(request.warnings(code)).rstrip(".") for code in LANGUAGES}
-    return Preview.of(request.preview, effects=effects)
+    return Preview.of(lambda code: "\n".join([request.preview(code), *more]), effects=effects)
 
 
 def command_risk(given: Arguments) -> Risk:

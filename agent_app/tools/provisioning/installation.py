@@ -1,5 +1,6 @@
 """Tools to list, inspect, install and diagnose PCs that boot from the network."""
 
+import asyncio
 import re
 from collections.abc import Sequence
 from typing import Any
@@ -17,6 +18,7 @@ from agent_app.tools.provisioning.installation_text import (
     install_plan,
     waiting_text,
 )
+from catalogue.requests import require_spare
 from clients.muster_api import MusterApi, chosen_machine
 from fleet.hardware import Disk, Hardware
 from fleet.models import DiskSelector, Machine
@@ -49,7 +51,7 @@ _INSTALLATION = _THIS_PC | {
 
 class InstallationTools(ToolSet):
     def __init__(self, api: MusterApi, settings: Settings) -> None:
-        self._api = api
+        self._api, self._settings = api, settings
         self._minutes = settings.grant_life // 60
 
     async def _settle(self, given: Arguments) -> Arguments:
@@ -62,6 +64,7 @@ class InstallationTools(ToolSet):
         selector = settled_disk(machine.name, given["disk"], given.get("disk_by"), facts)
         if (name := given.get("name")) is not None:
             check_name(name)
+        await asyncio.to_thread(require_spare, self._settings, await self._api.machines(), machine)
         chosen = {"disk": selector.value or SMALLEST, "disk_by": selector.by}
         return {**given, "machine": machine.name, "machine_id": machine.id} | chosen
 

@@ -8,6 +8,7 @@ import asyncio
 import logging
 import uuid
 from collections.abc import Awaitable, Callable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import partial
 from typing import Any
@@ -17,6 +18,7 @@ from agent_app.approvals.policy import MACHINE_ARGUMENTS
 from agent_app.errors import ToolRefused
 from agent_app.models import Approval, Caller, Preview, Risk, ToolResult
 from agent_app.runs.watched_runs import RunWatcher
+from agent_app.tools.cluster.status import job_file, job_plan
 from agent_app.tools.machines.reachability import Silent
 from agent_app.tools.model import Arguments, Tool, takes
 from agent_app.tools.runs.playbooks import (
@@ -30,14 +32,11 @@ from agent_app.tools.runs.playbooks import (
     still_reached,
 )
 from agent_app.tools.schemas import inlined
-from clients.cluster.connection import on_nomad
-from clients.cluster.nomad_jobs import Jobs
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
 from clients.prefect.failures import PREVIEW
 from clients.prefect.models import Deployment
 from fleet.cluster import servers
-from fleet.configuration import job_files
 from fleet.errors import InvalidRequest, MusterError
 from fleet.groups import without_groups
 from fleet.host.async_tasks import cancel_all
@@ -97,7 +96,6 @@ class FlowTools:
         return [self._tool(names[each.id], each, risk) for each, risk in chosen]
 
     def _tool(self, name: str, deployment: Deployment, risk: Risk) -> Tool:
-
         return Tool(
             name=name,
             description=(deployment.description or f"Start {deployment.path}.")[
@@ -123,18 +121,17 @@ class FlowTools:
     async def _settle_deploy(self, given: Arguments) -> Arguments:
         """Add the Nomad job file's digest, so a later edit voids the approval or stops the run."""
         await self._settle_on_cluster(given)
-        known, variables = await self.api.machines(), given.get("variables") or {}
+        # From the model, a digest could select a job that was approved earlier.
+        own = {key: value for key, value in given.items() if key not in {"digest", "accept"}}
+        known = await self.api.machines()
         try:
-            file = await asyncio.to_thread(
-                job_files.load, known, self.settings.site, given["name"], variables
-            )
-            if file.includes():
-                file = await on_nomad(self.settings, known, lambda n: Jobs(n).resolve(file))
-        except InvalidRequest:
-            # An agent on the cluster has no site folder. Its preview says that it has no plan.
-            # A digest from the model could select a job that was approved earlier.
-            return {key: value for key, value in given.items() if key != "digest"}
-        return {**given, "digest": file.digest}
+            file = await asyncio.to_thread(job_file, self.settings, known, given)
+        except InvalidRequest:  # an agent on the cluster has no site folder; its preview says so
+            return own
+        with suppress(MusterError):  # the preview reports it, and the flow asks the guard again
+            _, request = await asyncio.to_thread(job_plan, self.settings, known, file)
+            own |= {"accept": request.kinds} if request.kinds else {}
+        return own | {"digest": file.digest}
 
     async def _settle_on_cluster(self, given: Arguments) -> Arguments:
         if not servers.members(await self.api.machines()):

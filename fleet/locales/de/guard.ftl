@@ -21,4 +21,6 @@ loss-own-job = { $job } ist Musters eigener Agent: Chat und Seite fehlen, bis se
 loss-refused = Abgelehnt. { $loss }
 loss-refused-remedy = Wenn du es so meinst, tu es von Hand auf dem Rechner.
 loss-not-accepted = { $loss }
-loss-not-accepted-remedy = Um das hinzunehmen, frage neu und bestätige die Warnung, oder starte den Flow mit `force`.
+loss-not-accepted-remedy = Um das hinzunehmen, frage neu und bestätige die Warnung, oder nutze `force`. In Prefect gehört `{ $kind }` in `accept`.
+loss-of-member = { $loss }
+loss-of-member-remedy = Lass ihn zuerst den Cluster verlassen: muster machine retire { $machine }. Oder nimm den Verlust mit `force` hin, auf der Kommandozeile oder in der API.

@@ -21,4 +21,6 @@ loss-own-job = { $job } is Muster's own agent: the chat and the page are away un
 loss-refused = Refused. { $loss }
 loss-refused-remedy = If you mean it, do it by hand on the machine.
 loss-not-accepted = { $loss }
-loss-not-accepted-remedy = To accept that, ask again and approve the warning, or run the flow with `force`.
+loss-not-accepted-remedy = To accept that, ask again and approve the warning, or use `force`. In Prefect, add `{ $kind }` to `accept`.
+loss-of-member = { $loss }
+loss-of-member-remedy = Let it leave the cluster first: muster machine retire { $machine }. Or accept the loss with `force`, on the command line or in the API.

@@ -260,11 +260,13 @@ ansible.builtin.copy:
   mode: "0600"
 no_log: true
 """,
+            "\nname: Stop SSH\nansible.builtin.systemd_service: {name: ssh, state: stopped}\n",
         )
     )
     run = stage.run("run-playbook/run-playbook", {"limit": NAME, "check": True})
     assert "COMPLETED" == stage.end_of(run)
     told = changes_of(stage, run)
+    assert told.startswith("This stops ssh on node-1, which Muster needs")
     assert "**node-1**: Write a file" in told
     assert "\n+two\n" in told
     assert CANARY not in told

@@ -3,15 +3,22 @@
 import logging
 import subprocess
 import sys
+from contextlib import closing
 
 import pytest
 
+from agent_app.tools.cluster.status import job_plan
 from catalogue.entries import operations
-from catalogue.requests import examine, title
+from catalogue.requests import examine, flow_parameters, title
+from cli.flow_run import DEPLOY_JOB
 from clients.cluster.nomad import Nomad
 from clients.cluster.nomad_jobs import Jobs
+from clients.prefect.client import Prefect
+from fleet.configuration import job_files
+from fleet.configuration.job_files import JobFile
 from fleet.errors import MusterError
 from fleet.redaction import Redactor
+from fleet.schedules import load_when
 from fleet.settings import CHECKOUT, Settings
 from tasks.nomad.deployment import deploy
 from tests.support.command_line import run_muster
@@ -104,6 +111,45 @@ def test_a_command_asks_about_a_loss_and_reads_its_payload_from_a_file(agent, tm
     options = ("--meta", "word=hi", "--payload", str(tmp_path / "payload"), "--plan", "--json")
     planned = run_muster("cluster", "dispatch", "report", *options, **variables)
     assert '"payload": "two\\nlines"' in planned.stdout, planned
+
+
+def work_on(run_id, agent, prefect):
+    """Execute a flow run as a worker would once it is due, and return its state."""
+    prefect.set_state(run_id, "PENDING")
+    variables = {"MUSTER_NOMAD_URL": agent.url, "PREFECT__FLOW_RUN_ID": run_id}
+    command = [sys.executable, "-m", "prefect.engine"]
+    subprocess.run(command, env=prefect.environment | variables, cwd=CHECKOUT, check=False)
+    return prefect.run(run_id)["state"]
+
+
+def test_only_a_deploy_that_ends_a_job_needs_consent(agent, prefect, tmp_path):
+    jobs, text = Jobs(Nomad(agent.url, machine=agent.machine)), job("shop", "front", "back")
+    none = text.replace("  ephemeral_disk", "  count = 0\n  ephemeral_disk")
+    ordinary = [text, text.replace("3600", "9"), job("shop", "other"), none.replace("shop", "new")]
+    assert [()] * 4 == [jobs.planned(each).ends for each in ordinary]
+
+    (tmp_path / "shop.nomad").write_text(none)
+    variables = {"MUSTER_HOME": str(tmp_path), "MUSTER_NOMAD_URL": agent.url}
+    refused = run_muster("deploy", str(tmp_path / "shop.nomad"), "--yes", **variables)
+    assert (1, True) == (refused.returncode, "shop has no instance" in refused.stderr), refused
+
+    job_files.stage(prefect.settings.home, file := JobFile(text=none))
+    assert ["job"] == job_plan(Settings(home=tmp_path, nomad_url=agent.url), [], file)[1].kinds
+    with closing(Prefect(prefect.settings)) as client:
+        given = {"name": "shop", "digest": file.digest}
+        run = client.create_run(DEPLOY_JOB, given, idempotency_key=file.digest, name="")
+    assert "shop has no instance" in work_on(run.id, agent, prefect)["message"]
+    assert 2 == jobs.find("shop").state().running
+
+
+def test_a_scheduled_job_action_accepts_the_loss_of_its_preview(agent, ask, prefect):
+    operation = operations()["scale-expert"]
+    exact = ask(operation.name, name="pipecatapp", count=0, when="in 2 hours").exact
+    parameters, when = flow_parameters(operation, exact, "the test"), load_when(exact["when"])
+    with closing(Prefect(prefect.settings)) as client:
+        schedule = client.create_schedule(operation.deployment, parameters, when, key="scale")
+    assert "COMPLETED" == work_on(schedule.id, agent, prefect)["type"]
+    assert 0 == Jobs(Nomad(agent.url, machine=agent.machine)).find("pipecatapp").state().running
 
 
 def test_each_flow_reports_what_it_verified(agent, prefect):

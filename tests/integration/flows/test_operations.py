@@ -3,6 +3,7 @@
 import subprocess
 import sys
 from datetime import UTC, datetime, timedelta
+from pathlib import Path
 
 import pytest
 
@@ -87,6 +88,22 @@ def test_a_rolling_reboot_stops_at_the_first_failure(fleet: Operations) -> None:
     assert first != boot_id(ONE)
     assert third == boot_id(THREE)
     assert [TWO] == fleet.open_entries(ended.id)
+
+
+def test_an_owners_operation_reboots(fleet: Operations, stage: Stage, tmp_path: Path) -> None:
+    """Without the worker, whose site folder is the checkout."""
+    (tmp_path / "operations").mkdir()
+    (tmp_path / "operations/cycle.yaml").write_text(
+        "# muster:\n#   help: Reboot.\n#   disturbs: {reboots: true}\n"
+        "- {hosts: all, gather_facts: false, tasks: [ansible.builtin.reboot: {}]}\n"
+    )
+    before = systemd.boot_id(Shell(fleet.settings, fleet.machine(ONE)))
+    script = f"from flows.operations import cycle; print(cycle([{ONE!r}]))"
+    environment = stage.environment | {"MUSTER_SITE": str(tmp_path)}
+    command = [sys.executable, "-c", script]
+    said = subprocess.check_output(command, env=environment, cwd=CHECKOUT, text=True, timeout=300)
+    assert ONE in said
+    assert before != systemd.boot_id(Shell(fleet.settings, fleet.machine(ONE)))
 
 
 @pytest.mark.long

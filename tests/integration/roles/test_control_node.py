@@ -360,6 +360,21 @@ def test_a_control_node_is_one_of_its_own_machines(node: Node) -> None:
     assert "ready" == _itself(node)["state"]
 
 
+@pytest.mark.parametrize(
+    ("command", "said"),
+    [
+        ("package remove nginx --on", "Refused. This removes nginx"),
+        ("package remove postgresql --on", "Refused. This removes postgresql"),
+        ("service stop muster-dnsmasq --on", "Refused. This stops muster-dnsmasq"),
+        ("service restart muster-api --on", "which Muster itself needs"),
+        ("reboot", "is the control node"),
+    ],
+)
+def test_the_guard_knows_the_control_node(node: Node, command: str, said: str) -> None:
+    done = node.attempt("muster", *command.split(), NAME, "--plan")
+    assert said in " ".join((done.stdout + done.stderr).split())
+
+
 def test_a_control_node_checks_health(node: Node) -> None:
     """Its hardened API unit reads the exporter over SSH, and writes PostgreSQL and TODO.md."""
 

@@ -1,11 +1,14 @@
 """Every operation against every kind of loss."""
 
+import re
+from contextlib import nullcontext
 from dataclasses import replace
 from types import SimpleNamespace
 
 import pytest
+import yaml
 
-from catalogue import guard
+from catalogue import guard, requests
 from catalogue.entries import operations
 from catalogue.guard import Situation
 from catalogue.operation import Disturbance
@@ -17,6 +20,11 @@ from fleet.cluster.status import ClusterStatus, Member
 from fleet.errors import InvalidRequest
 from fleet.messages import LANGUAGES
 from fleet.operations.impact import Allocation
+from fleet.run_effects import Effects, in_words
+from fleet.settings import CHECKOUT
+from flows.steps.playbook_report import Reporter
+from tasks.ansible.events import EventReader
+from tasks.volumes.jobs import VolumeJobs
 
 OFF, REBOOT = Disturbance("off"), Disturbance("reboot")
 
@@ -90,8 +98,13 @@ class FakeCluster:
         state = {"is_stopped": False, "allocations": WORST.cluster.allocations, "groups": {"g": 1}}
         return SimpleNamespace(name=name, group_to_scale=lambda count, group: "g", **state)
 
+    def __init__(self, **gigabytes):
+        self.sizes = [SimpleNamespace(machine=n, memory_bytes=gb) for n, gb in gigabytes.items()]
+
     def jobs(self, work):
-        return work(SimpleNamespace(listing=list, latest=lambda name: None))
+        models = {name: {"qwen"} for name in ("expert-qwen", "expert-qwen-shared", "expert-own")}
+        more = {"capacity": lambda: self.sizes, "models": lambda prefix: models}
+        return work(SimpleNamespace(listing=list, latest=lambda name: None, **more))
 
 
 def unit(name, **properties):
@@ -124,6 +137,8 @@ TABLE = [
     ),
     row("remove-packages", "boot", package="grub-pc"),
     row("remove-packages", "muster!", package="postgresql"),
+    row("remove-packages", "muster!", package="nginx"),
+    row("remove-packages", "muster", package="restic"),
     row("remove-packages", "", package="postgresql", machine="c"),
     row("remove-packages", "quorum! quorum job", package="nomad"),
     row("update-machines", "quorum job"),
@@ -150,6 +165,8 @@ TABLE = [
     row("stop-service", "network!", service="NetworkManager"),
     row("stop-service", "boot", service="systemd-udevd"),
     row("stop-service", "muster! run", service="postgresql@17-main"),
+    row("stop-service", "muster! run", service="muster-dnsmasq"),
+    row("stop-service", "muster", service="muster-certificate.timer"),
     row("stop-service", "quorum job", service="nomad"),
     row("stop-service", "", unit("nomad.service", ActiveState="inactive"), service="nomad"),
     row("enable-service", "", service="ssh"),
@@ -200,6 +217,102 @@ def test_the_table_has_every_operation_and_every_kind_of_loss():
     assert set(operations()) == {each.values[0] for each in TABLE}
     named = {kind.rstrip("!") for each in TABLE for kind in each.values[3]}
     assert set(guard.KINDS) == named | {"only-server"}
+
+
+def volume_on(machine, *jobs):
+    mounts = [SimpleNamespace(job=job) for job in jobs]
+    fake = SimpleNamespace(volume=SimpleNamespace(machine=machine), mounts=lambda: mounts)
+    return VolumeJobs.disturbances(fake)
+
+
+def check_mode(action, host="a", stdout="", **arguments):
+    result = {"changed": True, "stdout": stdout, "invocation": {"module_args": arguments}}
+    data = {"host": host, "task": "Do it", "task_action": action, "res": result}
+    report = Reporter(SimpleNamespace(info=lambda *_: None), None)
+    report(EventReader(str).read({"event": "runner_on_ok", "event_data": data}))
+    return report.disturbances
+
+
+REMOVAL = "0 upgraded, 0 newly installed, 2 to remove\nRemv openssh-server [1]\nPurg libwrap0 [1]"
+OUTSIDE = [
+    ("deploy-expert", {"": Disturbance(interrupts=())}, ""),
+    ("deploy-expert", {"": Disturbance(interrupts=("web",))}, "job"),
+    ("deploy-expert", {"": Disturbance(interrupts=("pipecatapp",))}, "job muster"),
+    ("restore-volume", volume_on("a", "web"), "job"),
+    ("restore-volume", volume_on("a"), ""),
+    ("move-volume", volume_on("a", "web"), "job"),
+    ("move-volume", volume_on("c", "web"), ""),
+    ("upgrade-cluster", {"c": Disturbance(restarts=("nomad",))}, "quorum"),
+    ("upgrade-cluster", {"d": Disturbance(restarts=("nomad",))}, ""),
+    ("run-playbook", check_mode("copy", dest="/etc/ssh/sshd_config"), ""),
+    ("run-playbook", check_mode("apt", stdout=REMOVAL), "ssh"),
+    ("run-playbook", check_mode("service", name="ssh", state="stopped"), "ssh"),
+    ("run-playbook", check_mode("systemd", name="networking", enabled=False), "network"),
+    ("run-playbook", check_mode("service", name="ssh", state="started", enabled=True), ""),
+    ("provision-machine", check_mode("service", "c", name="consul", state="restarted"), "quorum"),
+    ("provision-machine", check_mode("reboot"), DOWN),
+]
+
+
+@pytest.mark.parametrize(("name", "disturbances", "expected"), OUTSIDE)
+def test_what_a_flow_outside_the_catalogue_would_cost(name, disturbances, expected):
+    assert set(expected.split()) == kinds(disturbances, WORST)
+
+
+def test_every_deployment_is_guarded_or_listed_with_its_reason():
+    listed = yaml.safe_load((CHECKOUT / "prefect.yaml").read_text())["deployments"]
+    section = (CHECKOUT / "docs/operations.md").read_text().partition("| not checked | why |")[2]
+    rows = re.findall(r"^\| (`.+`) \| \w.{20,} \|$", section.partition("\n\n")[0], re.MULTILINE)
+    exempt = re.findall(r"`([a-z-]+)`", " ".join(rows))
+    changing = [each["name"] for each in listed if "agent:read" not in each["tags"]]
+    assert sorted(changing) == sorted([*exempt, *{name for name, _, _ in OUTSIDE}])
+
+
+def test_a_playbooks_title_ends_with_the_guards_warnings():
+    effects = Effects(files=1, losses={"en": "This stops ssh.", "de": ""})
+    assert "1 file changes, nothing restarts. This stops ssh" == in_words(effects)["en"]
+
+
+@pytest.mark.parametrize(
+    ("name", "answers", "is_refused"), [("c", True, True), ("c", False, False), ("d", True, False)]
+)
+def test_retiring_or_reinstalling_without_a_drain(monkeypatch, name, answers, is_refused):
+    async def fake_present(settings, machines):
+        return machines if answers else []
+
+    monkeypatch.setattr(requests, "present", fake_present)
+    monkeypatch.setattr(requests, "members", list)
+    monkeypatch.setattr(requests, "observe", lambda *_: WORST)
+    with pytest.raises(InvalidRequest, match="quorum") if is_refused else nullcontext():
+        requests.require_spare(None, [], SimpleNamespace(name=name))
+
+
+@pytest.mark.parametrize("name", ["drain-machine", "retire-machine"])
+@pytest.mark.parametrize(
+    ("sizes", "job", "is_named"),
+    [
+        ({"a": 8, "b": 7.9}, "expert-qwen", False),
+        ({"a": 8, "b": 4}, "expert-qwen", True),
+        ({"a": 8}, "expert-qwen", True),
+        ({"a": 8, "b": 8}, "expert-qwen-shared", True),
+        ({"a": 8, "b": 8}, "expert-own", True),
+    ],
+)
+def test_a_model_that_moves_first_is_no_loss(name, sizes, job, is_named):
+    disturbs = next(operations()[name].steps(FakeCluster(**sizes), "a")).disturbs
+    seen = situation(running=(Allocation(job=job, machine="a"),))
+    assert is_named == ("job" in kinds({"a": disturbs}, seen))
+
+
+def test_every_unit_of_a_control_node_is_guarded():
+    """The names come from the roles that install them."""
+    role = yaml.safe_load((CHECKOUT / "roles/provisioning_api/vars/main.yml").read_text())
+    units = {f"muster-{each['name']}" for each in role["__provisioning_api_units"]}
+    for path in CHECKOUT.glob("roles/p[rx]*/tasks/*.yml"):
+        units |= {*re.findall(r"(?:name: |')([\w-]+\.(?:service|timer|target))", path.read_text())}
+    assert {"nginx.service", "muster-dnsmasq.service", "muster-backup.timer"} < units
+    seen = Situation(control_node="a")
+    assert [] == [each for each in units if not kinds({"a": Disturbance(stops=(each,))}, seen)]
 
 
 @pytest.mark.parametrize(

@@ -1,7 +1,11 @@
 """Operations and schedules through the whole agent, the API and Prefect, without a worker."""
 
 import json
+from contextlib import closing
+from dataclasses import replace
 from datetime import UTC, datetime
+from functools import partial
+from types import SimpleNamespace
 
 import pytest
 from typer.testing import CliRunner
@@ -10,10 +14,17 @@ from agent_app.background import cancel_denied_schedules
 from agent_app.errors import ToolRefused
 from agent_app.models import ApprovalState
 from catalogue.entries import operations
+from catalogue.operation import Disturbance
 from cli.main import app
+from clients.errors import ServiceUnreachable
+from clients.prefect.client import Prefect
 from fleet.cluster import servers
 from fleet.cluster.plan_digest import digest_of
+from fleet.errors import InvalidRequest
 from fleet.registry import machines
+from flows.runtime.runs import Run
+from flows.steps import perform
+from flows.steps.records import Records
 from tests.integration.conftest import OPERATOR_KEY
 from tests.support.agent import agent_settings, meta_of, run_agent
 from tests.support.agent_gate import ME, until
@@ -116,6 +127,61 @@ def test_each_operation_is_one_run_for_the_approved_machines(site, sqlite_api):
         assert "Muster needs" in (await stage.says("remove sudo from all machines"))[0]
 
     run_agent(site, scene)
+
+
+def test_the_chat_says_why_an_owners_operation_is_missing(site):
+    (site.site / "operations").mkdir()
+    (site.site / "operations/set-motd.yaml").write_text("# muster:\n#   hlep: Write it.")
+
+    async def scene(stage):
+        for sentence in ("run set motd 'hello' on lab-1", "run set motd on all machines"):
+            assert "set-motd.yaml is no operation: help" in (await stage.says(sentence))[0]
+        assert "set-motd.yaml is no operation" in stage.services.matcher.help()
+
+    run_agent(site, scene)
+
+
+def test_a_reboot_of_the_control_node_waits_for_other_runs(site, sqlite_api, prefect, monkeypatch):
+    """db-1 called home from this host. The other runs end once the guard reports its wait."""
+    told, changes = [], {"db-1": Disturbance("reboot")}
+    run = Run("own", site, Records(sqlite_api.registry))
+
+    def end_other_runs(_, waited_for):
+        told.append(waited_for)
+        for each in client.live_runs():
+            prefect.set_state(each.id, "COMPLETED")
+
+    monkeypatch.setattr(perform, "get_run_logger", lambda: SimpleNamespace(info=end_other_runs))
+    with closing(Prefect(site)) as client:
+        other = client.create_run("run-playbook/run-playbook", {}, idempotency_key="w", name="busy")
+        prefect.set_state(other.id, "RUNNING")
+        perform.check(run, changes, ["muster", "run"])
+        assert [] == told
+        hurried = replace(run, settings=site.model_copy(update={"lock_timeout": 0}))
+        with pytest.raises(InvalidRequest, match="interrupts work in progress"):
+            perform.check(hurried, changes, ["muster"])
+        perform.check(run, changes, ["muster"])
+    assert [True] == ["run-playbook (busy)" in each for each in told]
+
+
+def test_the_api_keeps_a_member_that_the_cluster_may_need(site, sqlite_api, monkeypatch):
+    """It answers, but its cluster does not."""
+
+    async def fake_present(settings, found):
+        return found
+
+    async def no_snapshot(settings, found):
+        raise ServiceUnreachable("The cluster has no leader.")
+
+    monkeypatch.setattr("catalogue.requests.present", fake_present)
+    monkeypatch.setattr("clients.cluster.workload.snapshot", no_snapshot)
+    enrol(sqlite_api, "server-1", cluster="server")
+    post = partial(sqlite_api.http.post, headers=sqlite_api.as_operator)
+    path, install = "/api/v1/machines/server-1", {"disk": {"by": "smallest"}, "wipe": True}
+    for answer in (post(f"{path}/retire"), post(f"{path}/approve", json=install)):
+        assert (422, True) == (answer.status_code, "has no leader" in answer.text), answer.text
+    assert "never booted" in post(f"{path}/approve", json=install | {"force": True}).text
+    assert "retired" == post(f"{path}/retire?force=true").json()["state"]
 
 
 def test_a_denied_machine_is_denied_in_every_form(site, prefect):

@@ -1,19 +1,23 @@
-"""Put a host volume's files on a machine and let its jobs follow: the steps of restore and move."""
+"""Put a host volume's files on a machine and let its jobs follow: restore and move."""
 
 import asyncio
 from collections.abc import Sequence
 from contextlib import ExitStack
 from typing import Annotated
 
+from prefect.logging import get_run_logger
 from pydantic import Field
 
 from clients.cluster import connection, volume_jobs
 from fleet.cluster import servers, volumes
 from fleet.errors import MusterError
 from fleet.models import Machine
-from flows.runtime.runs import Run, label_run, machines_held
+from flows.run_playbook import MachineName
+from flows.runtime.hooks import lifecycle_flow
+from flows.runtime.runs import Run, current_run, label_run, machines_held
 from flows.runtime.step import run_step, step
 from flows.steps.join_cluster import PLAYBOOK, play_again
+from flows.steps.perform import check
 from tasks.backup import work
 from tasks.backup.save import save
 from tasks.retry import Log
@@ -26,8 +30,51 @@ from tasks.volumes.restore import Plan, Request, plan
 VolumeName = Annotated[str, Field(pattern=r"^[A-Za-z0-9][A-Za-z0-9_.-]*$", max_length=200)]
 
 
-def place_volume(run: Run, request: Request, log: Log) -> str:
+@lifecycle_flow(name="restore-volume", flow_run_name="{name}")
+def restore_volume(
+    name: VolumeName,
+    source: MachineName | None = None,
+    to: MachineName | None = None,
+    path: str | None = None,
+    backup: str | None = None,
+    accept: list[str] | None = None,
+) -> str:
+    """Stop the jobs that use a volume, restore it, and start them with the restored files.
+
+    Args:
+        name: The volume.
+        source: The machine that has it, if several have one of this name.
+        to: The machine to restore it on; its own if left out.
+        path: Its folder on another machine; the same if left out.
+        backup: The id of a backup; the newest if left out.
+        accept: The kinds of loss to accept, such as `job`.
+    """
+    return _place(Request(name=name, source=source, to=to, path=path, backup=backup), accept or ())
+
+
+@lifecycle_flow(name="move-volume", flow_run_name="{name}")
+def move_volume(
+    name: VolumeName,
+    to: MachineName,
+    source: MachineName | None = None,
+    path: str | None = None,
+    accept: list[str] | None = None,
+) -> str:
+    """Stop the jobs that use a volume, back it up, and restore it and them on another machine.
+
+    Args:
+        name: The volume.
+        to: Its new machine.
+        source: The machine that has it, if several have one of this name.
+        path: Its folder on the new machine; the same if left out.
+        accept: The kinds of loss to accept, such as `job`.
+    """
+    return _place(Request(name=name, source=source, to=to, path=path, is_move=True), accept or ())
+
+
+def _place(request: Request, accept: Sequence[str]) -> str:
     """Carry out the request. Until a move is recorded, a failure leaves the volume where it was."""
+    run, log = current_run(), get_run_logger()
     with work.locked(run.settings), ExitStack() as held:
         fleet = run.records.fleet()
         planned = run_step("plan", lambda: plan(run.settings, fleet, request))
@@ -39,6 +86,7 @@ def place_volume(run: Run, request: Request, log: Log) -> str:
         held.enter_context(machines_held(run, list(involved.values()), log))
         with ExitStack() as paused:
             if not planned.is_there:
+                run_step("guard", lambda: check(run, jobs.disturbances(), accept))
                 if request.is_move:
                     run_step("run the jobs' commands", lambda: jobs.run_commands(jobs.mounts()))
                 log.info("Stopping the jobs that use %s.", planned.before)

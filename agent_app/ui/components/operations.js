@@ -1,4 +1,4 @@
-// Buttons and forms for the catalogue's operations on machines. Viewers see none of them.
+// Buttons and forms for the catalogue's operations on machines and jobs. Viewers see none of them.
 
 import { useOperations } from "../api/queries.js";
 import { isOperator } from "../api/session.js";
@@ -6,10 +6,11 @@ import { div, h } from "../lib/dom.js";
 import { t } from "../lib/texts.js";
 import { act } from "./actions.js";
 import { button, field } from "./controls.js";
+import { errorNote } from "./layout.js";
 import { dialog } from "./overlays.js";
 
 /** @typedef {Api["OperationForm"]} Operation */
-/** @typedef {{name: string, status: string}[]} Targets */
+/** @typedef {{machine: string} | {name: string}} Target the arguments that name the machines, or the job */
 
 /** How a field's text becomes the tool's argument. @type {Record<Api["FormField"]["kind"], (text: string) => unknown>} */
 const PARSERS = {
@@ -18,6 +19,7 @@ const PARSERS = {
   flag: Boolean,
   names: text => text.match(/[^\s,]+/g)?.join(","),
   list: text => text.split(/\s*\n\s*/),
+  pairs: text => Object.fromEntries(text.split(/\s*\n\s*/).map(line => line.split(/=(.*)/, 2))),
   command: text => text.match(/(?:"[^"]*"|'[^']*'|\S)+/g)?.map(word => word.replace(/"([^"]*)"|'([^']*)'/g, "$1$2")),
 };
 
@@ -31,8 +33,8 @@ function input({ name, label, kind, required, default: preset, example, choices,
     const options = values.map(value => h("option", { value, defaultSelected: value === preset }, value));
     return h("label", { class: "field" }, text, h("select", { name }, options));
   }
-  const attributes = { required, placeholder: String(preset || example) };
-  if (kind === "list")
+  const attributes = { required, placeholder: String(preset || example), defaultValue: required ? (preset ?? "") : "" };
+  if (kind === "list" || kind === "pairs")
     return h(
       "label",
       { class: "field" },
@@ -47,49 +49,69 @@ function argumentsOf({ parameters }, fields) {
   const given = parameters
     .filter(({ name, kind }) => fields[name] || kind === "flag")
     .map(each => ({ ...each, value: PARSERS[each.kind](fields[each.name]) }))
-    .filter(each => each.value !== each.default);
+    .filter(each => each.required || each.value !== each.default);
   return { ...Object.fromEntries(given.map(({ name, value }) => [name, value])), when: fields.when || undefined };
 }
 
-/** @param {Operation} operation @param {string} machine */
-function openForm(operation, machine, isLater = false) {
+/** @param {Operation} operation @param {Target} target */
+function openForm(operation, target, isLater = false) {
   const when = isLater ? t("when") : t("optional", { label: t("when") });
   dialog.set({
     title: operation.title,
     body: [operation.parameters.map(input), field(when, "when", { required: isLater, placeholder: t("when-example") })],
-    onSubmit: fields => act(operation.tool, { machine, ...argumentsOf(operation, fields) }),
+    onSubmit: fields => act(operation.tool, { ...target, ...argumentsOf(operation, fields) }),
   });
 }
 
-/** A button that lists operations. @param {string} text @param {Operation[]} operations @param {string} machine */
-function menu(text, operations, machine, isLater = false) {
-  const choices = operations.map(each => button(each.title, () => openForm(each, machine, isLater)));
+/** A button that lists operations. @param {string} text @param {Operation[]} operations @param {Target} target */
+function menu(text, operations, target, isLater = false) {
+  const choices = operations.map(each =>
+    each.is_broken ? errorNote(each.title) : button(each.title, () => openForm(each, target, isLater)),
+  );
   return button(text, () => dialog.set({ title: isLater ? text : t("actions"), body: div("menu", choices) }));
 }
 
-/** @param {{machines: Targets}} props */
-function MachineActions({ machines }) {
-  const machine = machines.map(({ name }) => name).join(",");
-  const operations = useOperations().data?.filter(each => !each.on_cluster);
+/** `known` has what the target says about a field, such as its choices; null leaves the field out.
+ * @param {{target: Target, applies: Record<"on" | "off", boolean>, known?: Record<string, Partial<Api["FormField"]> | null>}} props */
+function Actions({ target, applies, known = {} }) {
+  const operations = useOperations()
+    .data?.filter(each => ("name" in target ? each.on_cluster && each.parameters[0].name === "name" : !each.on_cluster))
+    .map(each => ({
+      ...each,
+      parameters: each.parameters
+        .filter(({ name }) => !(name in target) && known[name] !== null)
+        .map(one => ({ ...one, ...known[one.name] })),
+    }));
   if (!operations) return null;
-  const applies = {
-    off: machines.some(({ status }) => status !== "online"),
-    on: machines.some(({ status }) => !["offline", "off"].includes(status)),
-  };
   const shown = /** @type {const} */ (["off", "on"]).flatMap(state =>
     operations.filter(each => applies[state] && each.button === state),
   );
   // Only the menu offers an everyday operation's options.
   const others = operations.filter(each => !shown.includes(each) || each.parameters.some(one => !one.required));
   /** @param {Operation} each */
-  const start = each =>
-    each.parameters.some(one => one.required) ? openForm(each, machine) : act(each.tool, { machine });
+  const start = each => (each.parameters.some(one => one.required) ? openForm(each, target) : act(each.tool, target));
   return [
     shown.map(each => button(each.title, () => start(each), each.button === "off" ? "primary" : undefined)),
-    menu(t("schedule"), operations, machine, true),
-    menu(t("more-actions"), others, machine),
+    menu(t("schedule"), operations, target, true),
+    menu(t("more-actions"), others, target),
   ];
 }
 
-/** The operations that make sense for these machines. @param {Targets} machines */
-export const machineActions = machines => isOperator() && h(MachineActions, { machines });
+/** The operations that make sense for these machines. @param {{name: string, status: string}[]} machines */
+export function machineActions(machines) {
+  const applies = {
+    off: machines.some(({ status }) => status !== "online"),
+    on: machines.some(({ status }) => !["offline", "off"].includes(status)),
+  };
+  return isOperator() && h(Actions, { target: { machine: machines.map(({ name }) => name).join(",") }, applies });
+}
+
+/** The operations that make sense for this job. @param {ClusterJob} job */
+export function jobActions({ name, is_stopped, groups = {} }) {
+  const choices = Object.keys(groups);
+  const known = {
+    group: choices.length > 1 ? { choices, required: true } : null,
+    count: { default: groups[choices[0]] },
+  };
+  return isOperator() && h(Actions, { target: { name }, applies: { on: !is_stopped, off: !!is_stopped }, known });
+}

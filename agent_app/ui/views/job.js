@@ -1,11 +1,11 @@
 // One Nomad job: where it runs, and its log.
 
 import { useJob, useJobLogs } from "../api/queries.js";
-import { action, choice, formAction } from "../components/actions.js";
-import { field, link, select } from "../components/controls.js";
+import { link, select } from "../components/controls.js";
 import { addresses, jobBadge, jobCounts } from "../components/jobs.js";
 import { badge, card, errorNote, heading, loaded, twoLines, updated } from "../components/layout.js";
 import { LogViewer, linesOf } from "../components/log_viewer.js";
+import { jobActions } from "../components/operations.js";
 import { table } from "../components/table.js";
 import { h } from "../lib/dom.js";
 import { dotted } from "../lib/format.js";
@@ -38,40 +38,12 @@ function JobLog({ name, source }) {
   });
 }
 
-/** @param {ClusterJob} job */
-function scale({ name, groups = {} }) {
-  const counts = Object.entries(groups);
-  return formAction(
-    "flow_scale_expert",
-    () => [
-      counts.length > 1 &&
-        choice(
-          t("group"),
-          "group",
-          counts.map(([group, count]) => [group, `${group} (${count})`]),
-        ),
-      field(t("instances"), "count", { type: "number", min: 0, defaultValue: counts.at(0)?.[1] }),
-    ],
-    ({ count, group }) => ({ name, count: Number(count), group }),
-  );
-}
-
-/** @param {ClusterJob} job */
-function actions(job) {
-  const { name } = job;
-  if (job.is_stopped) return action("start_job", { name }, "primary");
-  return [
-    scale(job),
-    ["flow_restart_job", "flow_roll_back_expert", "flow_stop_expert"].map(tool => action(tool, { name })),
-  ];
-}
-
 /** @param {ViewProps} props */
 export function Job({ path: [name], query }) {
   const report = useJob(name);
   const job = report.data?.state;
   return [
-    heading([name, job && jobBadge(job)], job && jobCounts(job), job && actions(job)),
+    heading([name, job && jobBadge(job)], job && jobCounts(job), job && jobActions(job)),
     loaded(report, ({ state, obstacles, failed, troubles }) => [
       [...obstacles, failed?.note, ...troubles].map(errorNote),
       card(

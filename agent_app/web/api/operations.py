@@ -11,11 +11,12 @@ from agent_app.web.context import Use
 from catalogue.entries import operations
 from catalogue.operation import Operation
 from catalogue.parameters import Parameter
+from catalogue.site import own_operations
 from fleet.messages import has_message, translate
 from fleet.models import Frozen
 
 router = APIRouter(tags=["tools"])
-Kind = Literal["text", "number", "flag", "list", "names", "command"]
+Kind = Literal["text", "number", "flag", "list", "names", "command", "pairs"]
 
 
 class FormField(Frozen):
@@ -35,13 +36,15 @@ class FormField(Frozen):
 class OperationForm(Frozen):
     """An operation. Its tool also takes `when`, and `machine` unless it is `on_cluster`.
 
-    `button` says whether the page shows it for machines that are on, or off, or only in a menu.
+    `button` says whether the page shows it for a machine or job that is on, or off, or in a menu.
+    If it `is_broken`, the title says what is wrong with the owner's file.
     """
 
     name: str
     tool: str
     title: str
     on_cluster: bool
+    is_broken: bool
     button: Literal["on", "off"] | None
     parameters: list[FormField]
 
@@ -51,8 +54,8 @@ async def listing(
     services: Use, language: Annotated[str, Query(max_length=16)] = "en"
 ) -> list[OperationForm]:
     """List Muster's operations and the owner's. `POST /api/tools/{tool}` starts one."""
-    found = await asyncio.to_thread(operations, services.settings.site)
-    return [form_of(each, services.matcher, language) for each in found.values()]
+    own = await asyncio.to_thread(own_operations, services.settings.site, operations().values())
+    return [form_of(each, services.matcher, language) for each in (*operations().values(), *own)]
 
 
 def form_of(operation: Operation, matcher: Matcher, language: str) -> OperationForm:
@@ -63,11 +66,11 @@ def form_of(operation: Operation, matcher: Matcher, language: str) -> OperationF
         title=_label(operation, "action", operation.name, language)
         or _help(operation, matcher, language),
         on_cluster=operation.on_cluster,
+        is_broken=operation.is_broken,
         button=operation.button,
         parameters=[
             _field(each, _label(operation, "parameter", each.name, language))
             for each in operation.public
-            if each.kind is not dict
         ],
     )
 
@@ -86,7 +89,13 @@ def _help(operation: Operation, matcher: Matcher, language: str) -> str:
 
 def _field(parameter: Parameter, label: str) -> FormField:
     arg, default = parameter.arg, parameter.default
-    kinds: dict[type, Kind] = {str: "text", int: "number", bool: "flag", list: "list"}
+    kinds: dict[type, Kind] = {
+        str: "text",
+        int: "number",
+        bool: "flag",
+        list: "list",
+        dict: "pairs",
+    }
     kind = "names" if arg.joined_as else kinds[parameter.kind]
     return FormField(
         name=parameter.tool_name,

@@ -252,6 +252,12 @@ page-parameter_user = Benutzername
 page-parameter_sudo = sudo ohne Passwort erlauben
 page-parameter_delete-home = Auch den persönlichen Ordner löschen
 page-parameter_end-sessions = Den Benutzer abmelden und seine Prozesse beenden
+page-parameter_name = Job
+page-parameter_count = Instanzen
+page-parameter_meta = Meta-Werte, als SCHLÜSSEL=WERT
+page-parameter_payload = Nutzdaten
+page-parameter_machine = Rechner
+page-parameter_back = Das Räumen beenden
 page-parameter_seconds = Zeitlimit in Sekunden
 page-schedule = Planen
 page-when-example = morgen um 3, oder 0 18 * * 1-5

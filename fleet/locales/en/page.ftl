@@ -252,6 +252,12 @@ page-parameter_user = User name
 page-parameter_sudo = Allow sudo without a password
 page-parameter_delete-home = Delete the home folder too
 page-parameter_end-sessions = Log the user out, and end the user's processes
+page-parameter_name = Job
+page-parameter_count = Instances
+page-parameter_meta = Meta values, as KEY=VALUE
+page-parameter_payload = Payload
+page-parameter_machine = Machine
+page-parameter_back = End the drain
 page-parameter_seconds = Timeout in seconds
 page-schedule = Schedule
 page-when-example = tomorrow at 3, or 0 18 * * 1-5

@@ -129,6 +129,7 @@ def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
             f"general={expert.url}",
             prefect_port=prefect.settings.prefect_port,
             nomad_url=nomad.url,
+            site=tmp_path_factory.mktemp("owner"),
             notify_urls=(f"json://127.0.0.1:{free_port()}",),
         )
         registry = stack.enter_context(closing(open_registry(settings.registry_url)))
@@ -407,6 +408,28 @@ def test_the_scale_form_offers_a_jobs_groups(page: Page, site: Site) -> None:
     expect(page.get_by_label("Approvals")).to_contain_text("Scale the group back of “blog” to 0")
     page.get_by_role("button", name="Deny").press("Enter")
     expect(page.get_by_label("Approvals")).to_have_count(0)
+
+
+def test_a_jobs_other_operations_are_in_its_menus(page: Page) -> None:
+    page.route("**/api/tools/*", lambda route: route.abort())
+    visit(page, "cluster/wiki")
+    press(page, "Schedule")
+    press(page.get_by_role("dialog"), "Dispatch job")
+    page.get_by_label("Meta values").fill("word=a=b\nother=c")
+    page.get_by_label("When").fill("at 3")
+    with page.expect_request("**/api/tools/flow_dispatch_job") as sent:
+        press(page, "Continue")
+    expected = {"name": "wiki", "meta": {"word": "a=b", "other": "c"}, "when": "at 3"}
+    assert expected == sent.value.post_data_json["arguments"]
+
+
+def test_a_broken_operation_is_named_in_the_menu(page: Page, site: Site) -> None:
+    (folder := site.settings.site / "operations").mkdir()
+    (folder / "set-motd.yaml").write_text("- hosts: all")
+    visit(page, "machines/attic-1")
+    press(page, "More…")
+    expect(page.get_by_role("dialog")).to_contain_text("set-motd.yaml is no operation")
+    (folder / "set-motd.yaml").unlink()
 
 
 def test_a_snapshot_restores_memories_and_messages(page: Page, site: Site) -> None:

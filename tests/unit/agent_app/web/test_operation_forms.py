@@ -1,10 +1,14 @@
 """The forms that the page gets for the catalogue's operations."""
 
+import re
 from dataclasses import replace
 from pathlib import Path
 
+import pytest
+
 from agent_app.web.api.operations import form_of
 from catalogue.entries import operations
+from catalogue.site import own_operations
 from tests.support.agent_matcher import MATCHER
 
 PLAYBOOK = """\
@@ -35,3 +39,23 @@ def test_an_owners_operation_has_its_own_labels(tmp_path: Path) -> None:
         ("The text", "text", True, ()),
         ("Where it goes", "text", False, ("left", "right")),
     ] == [(each.label, each.kind, each.required, each.choices) for each in form.parameters]
+
+
+def test_every_field_has_a_german_label() -> None:
+    for operation in operations().values():
+        labels = [each.label for each in form_of(operation, MATCHER, "de").parameters]
+        assert len(labels) == len(operation.public)
+        assert set() == {*labels} & {each.arg.help.rstrip(".") for each in operation.public}
+
+
+@pytest.mark.parametrize("name", ["set-motd.yaml", "reboot.yaml", "Größe 2.yml"])
+def test_a_broken_file_is_listed_with_its_error(tmp_path: Path, name: str) -> None:
+    (tmp_path / "operations").mkdir()
+    (tmp_path / "operations" / name).write_text("- hosts: all")
+
+    [broken] = own_operations(tmp_path, operations().values())
+
+    form = form_of(broken, MATCHER, "en")
+    assert (True, True) == (form.is_broken, f"{name} is no operation" in form.title)
+    assert broken.name not in operations()
+    assert re.fullmatch("[a-z][a-z0-9_]*", broken.tool)

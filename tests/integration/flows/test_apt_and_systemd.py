@@ -35,7 +35,8 @@ build() {
 build plain 1 'Provides: virtual-one'; build rival 1 'Conflicts: plain'; build broken 1
 build other-sshd 1 'Conflicts: openssh-server'; build needy 1 'Depends: absent'
 build held 1; build held 2; build kept 1; build kept 2 'Conflicts: old'; build old 1
-build fresh 1; build fresh 2; build unpacked 1
+build fresh 1; build fresh 2; build unpacked 1; build orphan 1
+for minor in 9 10 11; do build linux-image-5.$minor.0-1-amd64 5.$minor; done
 dpkg --install held_1.deb kept_1.deb old_1.deb fresh_1.deb; apt-mark hold held
 rm -rf /etc/apt/sources.list /etc/apt/sources.list.d/* /var/lib/apt/lists/*
 echo 'deb [trusted=yes] file:/srv/repo ./' >/etc/apt/sources.list
@@ -147,6 +148,18 @@ def test_an_update_names_what_it_left_out_and_notices_replaced_libraries(fleet, 
         f"1 package was upgraded on {PC}, and it is not up to date. On hold: held. Kept back, "
         "since it would remove the packages in brackets: kept (old). It needs a reboot."
     ) == perform("update-machines").sentence()
+
+
+def test_an_update_removes_old_kernels_and_nothing_else(fleet, perform):
+    """Of three fake kernels, none of which runs, apt keeps the newest two."""
+    inside(fleet.settings, PC, "sh", "-ec", "dpkg -i /srv/repo/linux-image-*.deb /srv/repo/orphan*")
+    inside(fleet.settings, PC, "apt-mark", "auto", "linux-image-5*", "orphan")
+    inside(fleet.settings, PC, "dpkg", "--install", "/srv/repo/fresh_1.deb")
+    perform("update-machines")
+    left = inside(
+        fleet.settings, PC, "dpkg-query", "-Wf", "${Package} ", "linux-image-5*", "orphan"
+    )
+    assert ["linux-image-5.10.0-1-amd64", "linux-image-5.11.0-1-amd64", "orphan"] == left.split()
 
 
 @pytest.mark.parametrize(

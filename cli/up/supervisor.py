@@ -12,12 +12,14 @@ import signal
 import socket
 import subprocess
 import sys
+import threading
 import time
 import xmlrpc.client
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Any
+from typing import IO, Any
 from xml.parsers.expat import ExpatError
 
 from supervisor.xmlrpc import SupervisorTransport
@@ -196,23 +198,27 @@ def start(
     _check_socket_path(run_dir / "supervisor.sock")
     config = run_dir / "supervisord.conf"
     config.write_text(render_config(programs, run_dir=run_dir, logs_dir=logs_dir, root=root))
-    with (logs_dir / "supervisord.out").open("wb") as output:
-        process = subprocess.Popen(
-            [sys.executable, "-m", "supervisor.supervisord", "-c", str(config)],
-            stdin=subprocess.DEVNULL,
-            stdout=output,
-            stderr=subprocess.STDOUT,
-            cwd=CHECKOUT,
-            env=dict(environment),
-            # So that Ctrl-C reaches only `up`, which stops everything in order.
-            start_new_session=True,
-            preexec_fn=_end_with_parent,  # noqa: PLW1509 - no thread of ours holds a lock here
-        )
+    process = subprocess.Popen(
+        [sys.executable, "-m", "supervisor.supervisord", "-c", str(config)],
+        stdin=subprocess.DEVNULL,
+        stdout=subprocess.PIPE,
+        stderr=subprocess.STDOUT,
+        cwd=CHECKOUT,
+        env=dict(environment),
+        # So that Ctrl-C reaches only `up`, which stops everything in order.
+        start_new_session=True,
+        preexec_fn=_end_with_parent,  # noqa: PLW1509 - no thread of ours holds a lock here
+    )
+    copying = threading.Thread(
+        target=_copy_output, args=(process.stdout, logs_dir / "supervisord.out"), daemon=True
+    )
+    copying.start()
     supervisor = Supervisor(process, run_dir, logs_dir)
     patience = StallTimeout(lambda: activity_of(process.pid), timeout=_START_SECONDS)
     while not _answers(run_dir / "supervisor.sock"):
         if not supervisor.alive() or patience.is_over():
             supervisor.shut_down(timeout=_CALL_SECONDS)
+            copying.join(_CALL_SECONDS)
             raise SetupFailed(
                 f"supervisord did not start: {tail(logs_dir / 'supervisord.out', 5)}",
                 remedy=f"Its configuration is {config}.",
@@ -231,6 +237,16 @@ def tail(path: Path, lines: int) -> str:
     except FileNotFoundError:
         return ""
     return "\n".join([line for line in text.splitlines() if line.strip()][-lines:])
+
+
+def _copy_output(pipe: IO[bytes], path: Path) -> None:
+    """supervisord crashes if it cannot write to stderr, so a full disk must not reach it."""
+    with suppress(OSError):
+        path.write_bytes(b"")
+    with pipe:
+        for line in pipe:
+            with suppress(OSError), path.open("ab") as output:
+                output.write(line)
 
 
 def _end_with_parent() -> None:

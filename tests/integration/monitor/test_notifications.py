@@ -251,6 +251,8 @@ def test_a_failing_registry_is_notified_once(monitor, good, broken):
     monitor.heartbeat.beat()
     text = "Muster's registry cannot be written: the machines are not watched"
     assert [failed("a"), text] == good.headlines
+    if "query_only" in broken:
+        assert ["registry_failing", "backup_failed"] == monitor.status()
     event.remove(monitor.registry.engine, "engine_connect", fail)
     monitor.registry.engine.dispose()
     monitor.run(3)

@@ -19,7 +19,8 @@ _UNITS = {"percent": " %", "celsius": " °C", "hours": " h"}
 
 def _reading(given: Arguments) -> Reading:
     words = dict(each.split("=") for each in word_list("limits-readings"))
-    return reading_named(words.get(given["reading"].casefold(), given["reading"]))
+    name: str = given["reading"].casefold()
+    return reading_named(words.get(name, name))
 
 
 def _sentence(key: str, given: Arguments, language: str) -> str:

@@ -47,7 +47,7 @@ class WithOwnOperations(Group):
     """The top group. It reads the owner's operations only for help and for an unknown command."""
 
     def list_commands(self, ctx: Any) -> list[str]:
-        if os.environ.get("MUSTER_CONFIG") or _may_have_operations(ctx):
+        if _may_have_operations(ctx):
             self._add_own(ctx)
         return super().list_commands(ctx)
 
@@ -74,13 +74,18 @@ class WithOwnOperations(Group):
 
 
 def _may_have_operations(ctx: Any) -> bool:
+    """A guess without the settings, whose import would double the time of --help."""
+    import tomllib
+
     from fleet.configuration.site import find_site
 
+    named = ctx.params.get("site") or os.environ.get("MUSTER_SITE")
     try:
-        site = find_site(ctx.params.get("site") or os.environ.get("MUSTER_SITE"))
-    except MusterError:
-        return False
-    return (site / "operations").is_dir()
+        if config := os.environ.get("MUSTER_CONFIG"):
+            named = named or tomllib.loads(Path(config).read_text("utf-8")).get("site")
+        return (find_site(named) / "operations").is_dir()
+    except (MusterError, OSError, ValueError, TypeError):
+        return True
 
 
 def command_of(operation: Operation) -> Callable[..., None]:

@@ -125,6 +125,17 @@ def test_the_shortened_application_answers_like_the_whole(typed: str) -> None:
     assert whole == short
 
 
+@pytest.mark.parametrize("has_operations", [False, True])
+def test_help_loads_the_settings_only_for_a_site_with_operations(tmp_path, has_operations) -> None:
+    (config := tmp_path / "other.toml").write_text(f'site = "{tmp_path}"')
+    if has_operations:
+        (tmp_path / "operations").mkdir()
+    command = [sys.executable, "-X", "importtime", "-m", "cli", "--help"]
+    environment = {"MUSTER_CONFIG": str(config)}
+    done = subprocess.run(command, env=environment, capture_output=True, text=True, check=True)
+    assert has_operations == ("fleet.settings" in done.stderr)
+
+
 def test_a_listing_loads_no_other_command() -> None:
     code = "import sys, cli.main; cli.main.make_app('machine', 'list'); print(*sys.modules)"
     loaded = subprocess.check_output([sys.executable, "-c", code], cwd=CHECKOUT, text=True).split()

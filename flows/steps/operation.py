@@ -191,7 +191,8 @@ class Batch:
 
 def log_result(result: MachineResult) -> None:
     """Log it under a name of its own, by which the command line leaves it out of the progress."""
-    get_run_logger().getChild(RESULTS).log(INFO if result.ok else WARNING, "%s", result.sentence())
+    log = get_run_logger().getChild(RESULTS)  # pyright: ignore[reportAttributeAccessIssue]
+    log.log(INFO if result.ok else WARNING, "%s", result.sentence())
 
 
 def publish(results: Iterable[MachineResult]) -> None:

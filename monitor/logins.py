@@ -9,6 +9,8 @@ import logging
 import os
 import re
 import signal
+import socket
+import subprocess
 import time
 import zlib
 from contextlib import suppress
@@ -24,8 +26,10 @@ from fleet.settings import Settings
 
 logger = logging.getLogger(__name__)
 
-_LOGGED_IN = "muster: logged in"
-_COMMAND = f'echo {_LOGGED_IN}; [ "$(id -u)" = 0 ] || sudo --non-interactive true'
+_IS_ROOT, _NO_SUDO = "muster: root", "muster: no sudo"
+_COMMAND = (
+    f'[ "$(id -u)" = 0 ] || sudo --non-interactive true && echo {_IS_ROOT} || echo {_NO_SUDO}'
+)
 _STATE = re.compile(r'^muster_login_state\{uid="(\d+)"\} (\d+)$', re.MULTILINE)
 _REASONS: dict[RefusalReason, re.Pattern[str]] = {
     "port": re.compile(r"connection refused", re.IGNORECASE),
@@ -44,6 +48,13 @@ _SPREAD_SECONDS = 360
 _RETRY_SECONDS = 40
 # By default, fail2ban blocks an address after five failures in ten minutes.
 _CAREFUL_RETRY_SECONDS = 210
+
+
+def end_group(process: subprocess.Popen[bytes]) -> None:
+    """Kill ssh and its ProxyCommand."""
+    with suppress(ProcessLookupError):
+        os.killpg(process.pid, signal.SIGKILL)
+    process.wait()
 
 
 def describe(error: MusterError) -> str:
@@ -121,33 +132,36 @@ class LoginCheck:
 
     async def _attempt(self) -> Refusal | None:
         async with self._logins:
-            code, output = await self._run()
-        if code == 0 and _LOGGED_IN in output:
+            output = await self._run()
+        if _IS_ROOT in output:
             return None
-        error = connection_error(self._machine, output.replace(_LOGGED_IN, "") or "timed out")
-        reason = "sudo" if code and _LOGGED_IN in output else reason_of(error) or "other"
+        said = output.replace(_NO_SUDO, "").strip()
+        error = connection_error(self._machine, said or "timed out")
+        reason = "sudo" if _NO_SUDO in output else reason_of(error) or "other"
         return refusal_of(error, reason, is_lasting=True)
 
-    async def _run(self) -> tuple[int | None, str]:
-        """The exit code, or None after a timeout, and the output."""
+    async def _run(self) -> str:
+        """The login's output, until its end or the timeout."""
         command = await asyncio.to_thread(ssh_command, self._settings, self._machine)
-        process = await asyncio.create_subprocess_exec(
-            *command,
-            _COMMAND,
-            stdin=asyncio.subprocess.DEVNULL,
-            stdout=asyncio.subprocess.PIPE,
-            stderr=asyncio.subprocess.STDOUT,
-            start_new_session=True,
-        )
-        code, output = None, b""
-        try:
-            with suppress(TimeoutError):
-                async with asyncio.timeout(self._settings.connect_timeout + _COMMAND_SECONDS):
-                    while process.stdout and (more := await process.stdout.read(_MAX_OUTPUT)):
-                        output = (output + more)[-_MAX_OUTPUT:]
-                    code = await process.wait()
-        finally:
-            with suppress(ProcessLookupError):  # the group includes ssh's ProxyCommand
-                os.killpg(process.pid, signal.SIGKILL)
-            await process.communicate()
-        return code, output.decode(errors="replace")
+        # Unlike asyncio's subprocesses, this is cleaned up even if the task is cancelled twice.
+        ours, theirs = socket.socketpair()
+        with ours, theirs:
+            end = theirs.fileno()
+            process = subprocess.Popen(
+                [*command, _COMMAND],
+                stdin=subprocess.DEVNULL,
+                stdout=end,
+                stderr=end,
+                start_new_session=True,
+            )
+            theirs.close()
+            ours.setblocking(False)
+            output, loop = b"", asyncio.get_running_loop()
+            try:
+                with suppress(TimeoutError):
+                    async with asyncio.timeout(self._settings.connect_timeout + _COMMAND_SECONDS):
+                        while more := await loop.sock_recv(ours, _MAX_OUTPUT):
+                            output = (output + more)[-_MAX_OUTPUT:]
+            finally:
+                end_group(process)
+        return output.decode(errors="replace")

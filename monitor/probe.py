@@ -5,13 +5,10 @@ new login for each check would cost an old PC more than the check, and fill its 
 """
 
 import asyncio
-import os
 import shlex
-import signal
 import socket
 import subprocess
 import time
-from contextlib import suppress
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -28,7 +25,7 @@ from fleet.host.ssh_options import (
 )
 from fleet.models import Machine
 from fleet.settings import Settings
-from monitor.logins import LoginCheck, describe, reason_of, refusal_of, retry_seconds
+from monitor.logins import LoginCheck, describe, end_group, reason_of, refusal_of, retry_seconds
 
 SCRIPT = Path(__file__).with_suffix(".sh")
 CHECKS_PER_READING = 3
@@ -93,9 +90,7 @@ class Probe:
         if self._streams:
             self._streams[1].close()
         if self._process:
-            with suppress(ProcessLookupError):  # the group includes ssh's ProxyCommand
-                os.killpg(self._process.pid, signal.SIGKILL)
-            self._process.wait()
+            end_group(self._process)
         self._process, self._streams, self._checks = None, None, 0
 
     async def _connect(self) -> tuple[asyncio.StreamReader, asyncio.StreamWriter]:

@@ -1,11 +1,12 @@
 """The role's node exporter on a laboratory machine, read by the collector over SSH."""
 
+import asyncio
 import subprocess
 from collections.abc import Callable, Iterator
 
 import pytest
 
-from fleet.health.models import Health
+from fleet.health.models import Health, Refusal
 from fleet.registry import machines
 from fleet.registry.database import Registry
 from fleet.settings import Settings
@@ -13,13 +14,15 @@ from lab import machine
 from lab.addresses import ssh_proxy_entry
 from lab.proxy_process import ensure_proxy
 from monitor.collector import Collector
+from monitor.logins import LoginCheck
 from tasks.ssh import pin_host_keys
 from tests.integration.roles.test_role_common import NAME, Site, boot, close_connections
 from tests.support.disks import FakeDisks, ata
 from tests.support.enrolled import key
 from tests.support.health import add_ready
 from tests.support.laboratory import laboratory, traces
-from tests.support.waiting import wait_for
+from tests.support.waiting import until, wait_for
+from tests.unit.tasks.test_inventory_view import machine as example_machine
 
 pytestmark = [pytest.mark.root, pytest.mark.timeout(900)]
 Look = Callable[..., Health]
@@ -157,6 +160,29 @@ def test_faults_are_found_and_end_with_their_repair(site: Site, health: Look):
     expect("mv /root/.ssh.gone /root/.ssh")
     expect("systemctl stop ssh", ssh_login_failing="accepts no new SSH login")
     expect("systemctl start ssh")
+
+
+@pytest.mark.long
+def test_a_login_without_sudo_is_a_refusal(site: Site):
+    settings = Settings(
+        home=site.settings.home,
+        ssh_key_path=site.key,
+        ssh_proxies=(ssh_proxy_entry(site.settings),),
+        ssh_user="guest",
+    )
+    site.inside(
+        "sh", "-ec", "useradd -mp '*' guest; cp -r ~root/.ssh ~guest; chown -R guest ~guest"
+    )
+    own = " ".join((site.folder / "host.pub").read_text().split()[:2])
+    target = example_machine(NAME, address=site.address, ssh_host_keys=[own])
+    pin_host_keys(settings, target)
+
+    async def refusal() -> Refusal:
+        check = LoginCheck(settings, target, asyncio.Semaphore())
+        check.consider('muster_login_state{uid="1000"} 1', bans_logins=False)
+        return await until("the refusal", lambda: check.refusal)
+
+    assert "sudo" == asyncio.run(refusal()).reason
 
 
 @pytest.mark.long

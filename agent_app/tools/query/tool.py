@@ -201,7 +201,7 @@ def _overview(machines: Sequence[Machine], language: str) -> ToolResult:
         readings = machine.health.readings
         updates = describe(machine, ["updates"], language) if readings.pending_updates else []
         is_usual = machine.state == "ready" and machine.health.status != "offline"
-        if updates or not is_usual or readings.warnings():
+        if updates or not is_usual or readings.warnings(machine.health.limits):
             lines.append("; ".join([f"- {state_words(machine, language)}", *updates]))
     more = [translate("list-more", language, count=len(lines) - SHOWN)] if lines[SHOWN:] else []
     text = "\n".join([head, *lines[:SHOWN], *more])

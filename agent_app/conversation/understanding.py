@@ -20,7 +20,7 @@ from agent_app.intents.matcher import LONGEST_TEXT, Matcher
 from agent_app.intents.meaning.binding import Binding
 from agent_app.intents.meaning.interpreter import Interpretation, Verdict
 from agent_app.intents.meaning.sentence import Kind, Site, values
-from agent_app.intents.results import Ambiguity, Match
+from agent_app.intents.results import Ambiguity, Match, Plan
 from agent_app.memory.facts import Memory
 from agent_app.models import Risk
 from agent_app.routing.choose import split_mark
@@ -84,6 +84,25 @@ class Understanding:
             reply = reply or await self._run(turn, understood, understood.found)
         reply = reply or self._small_models.answer(turn)
         return reply or await self._briefer.brief(turn, meaning)
+
+    async def carry_out(self, turn: Turn, understood: Understood, plan: Plan) -> str | None:
+        """Answer a plan's questions, or request one approval for all steps if any is a change.
+
+        Returns the reply; None if a step is left to a model. Raises a tool's MusterError.
+        """
+        if not any(map(self._is_change, plan.steps)):
+            replies = [await self._run(turn, understood, step) for step in plan.steps]
+            return "\n".join(filter(None, replies)) or None
+        call = plan.as_call()
+        if plan.is_inferred and await self._needs_no_approval(turn, call):
+            # A policy allows changes that were asked for. This one is inferred.
+            title = self._gate.tool(call.tool or "").title(call.arguments, turn.language)
+            return self._offer(turn, "meaning-choose", [Choice(title, call)])
+        return await self._run(turn, understood, call)
+
+    def _is_change(self, step: Match) -> bool:
+        tool = self._gate.tools.get(step.tool or "")
+        return tool is not None and tool.risk(step.arguments) is not Risk.READ
 
     async def _is_loose(self, turn: Turn, found: Match | Ambiguity | None) -> bool:
         """Whether a template matched, but would give no useful answer."""

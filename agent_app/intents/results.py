@@ -1,4 +1,4 @@
-"""The matcher's results."""
+"""What a sentence asks for: one command, a plan of several, or a command that lacks a machine."""
 
 from typing import Any
 
@@ -16,6 +16,25 @@ class Match(Frozen):
     tool: str | None
     arguments: dict[str, Any]
     language: str
+
+
+class Plan(Frozen):
+    """The steps that a sentence asks for, in order. Each step's machines are resolved to names.
+
+    An `is_inferred` plan comes from the classifier or a model, so its changes need a yes even
+    where the policy would allow them.
+    """
+
+    steps: tuple[Match, ...]
+    is_inferred: bool = False
+
+    def as_call(self) -> Match:
+        """Return the one tool call that runs all steps under one approval."""
+        if len(self.steps) == 1:
+            return self.steps[0]
+        steps = [{"tool": step.tool, "arguments": step.arguments} for step in self.steps]
+        language = self.steps[0].language
+        return Match(intent="plan", tool="run_plan", arguments={"steps": steps}, language=language)
 
 
 class Ambiguity(Frozen):

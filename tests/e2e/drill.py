@@ -60,7 +60,7 @@ Action = Callable[[Lab], object]
 
 @dataclass(frozen=True)
 class Fault:
-    """`items` match what the status must say, one each."""
+    """`items` match what the status must say, one each. Consequences follow after " … "."""
 
     name: str
     items: Sequence[str]
@@ -72,6 +72,7 @@ class Fault:
 class _Seen:
     fault: Fault
     pattern: str
+    consequences: str
     began: float
     line: str = ""
     shown: float | None = None
@@ -110,23 +111,16 @@ def try_faults(lab: Lab, faults: Sequence[Fault]) -> list[str]:
         time.sleep(2)
         items, now = lab.items(), time.monotonic()
         others.update(i for i in items if not any(re.search(s.pattern, i) for s in seen))
-        for each in seen:
-            matching = [item for item in items if re.search(each.pattern, item)]
-            if len(matching) > 1:
-                each.mistakes.add(f"shown {len(matching)} times")
-            if matching and not is_repaired:
-                each.line, each.shown = matching[0], each.shown or now - each.began
-            if _told(lab, each, is_resolved=False):
-                each.sent = each.sent or now - each.began
-            is_over = (each.shown and not matching) or _told(lab, each, is_resolved=True)
-            if is_over and not is_repaired:
-                each.mistakes.add("ended before its repair")
+        for each in seen if not is_repaired else ():
+            _note(lab, each, items, now)
         return items
 
     try:
         for fault in faults:
             fault.cause(lab)
-            seen += [_Seen(fault, pattern, time.monotonic()) for pattern in fault.items]
+            seen += [
+                _Seen(fault, *item.partition(" … ")[::2], time.monotonic()) for item in fault.items
+            ]
         _until(lambda: (look(), all(s.shown and s.sent for s in seen))[1], BUDGET_SECONDS + 30)
         _until(lambda: look() is None, KEPT_SECONDS)
         printed = _lines(json.loads(lab.run("status", "--json").stdout))
@@ -145,6 +139,7 @@ def try_faults(lab: Lab, faults: Sequence[Fault]) -> list[str]:
             "not in the status in time": (each.shown or 999) <= BUDGET_SECONDS,
             "not sent in time": (each.sent or 999) <= BUDGET_SECONDS,
             "not printed": any(re.search(each.pattern, line) for line in printed),
+            "without its consequences": each.consequences in each.line,
             "not sent once": _told(lab, each, is_resolved=False) == 1,
             "not resolved once": _told(lab, each, is_resolved=True) == 1,
         }
@@ -157,6 +152,18 @@ def try_faults(lab: Lab, faults: Sequence[Fault]) -> list[str]:
         *(f"unexpected: {item}" for item in sorted(others)),
         *(f"still open: {item}" for item in lab.items()),
     ]
+
+
+def _note(lab: Lab, seen: _Seen, items: Sequence[str], now: float) -> None:
+    matching = [item for item in items if re.search(seen.pattern, item)]
+    if len(matching) > 1:
+        seen.mistakes.add(f"shown {len(matching)} times")
+    if matching:
+        seen.line, seen.shown = matching[0], seen.shown or now - seen.began
+    if _told(lab, seen, is_resolved=False):
+        seen.sent = seen.sent or now - seen.began
+    if (seen.shown and not matching) or _told(lab, seen, is_resolved=True):
+        seen.mistakes.add("ended before its repair")
 
 
 def _until(holds: Callable[[], bool], seconds: float) -> None:

@@ -15,16 +15,15 @@ from fleet.settings import Settings
 def environment(settings: Settings, inherited: Mapping[str, str]) -> dict[str, str]:
     """Build the control plane's environment: Muster and Prefect settings, and the home's tag.
 
-    The settings include the digests of two local keys: one authenticates the agent to the API, the
-    other `./muster chat` to the agent.
+    The settings include the digests of two local keys: one authenticates the agent and `./muster
+    status` to the API, the other `./muster chat` to the agent.
     """
-    if settings.agent:
-        keys = ensure_local_keys(settings)
-        # An agent that has a key is not open, whatever the setting says.
-        is_open = settings.agent_open_on_loopback and not settings.agent_keys
-        agent_keys = () if is_open else (*settings.agent_keys, keys.chat_digest)
-        api_keys = (*settings.api_keys, keys.operator_digest)
-        settings = settings.model_copy(update={"api_keys": api_keys, "agent_keys": agent_keys})
+    keys = ensure_local_keys(settings)
+    # An agent that has a key is not open, whatever the setting says.
+    is_open = settings.agent_open_on_loopback and not settings.agent_keys
+    agent_keys = () if is_open else (*settings.agent_keys, keys.chat_digest)
+    api_keys = (*settings.api_keys, keys.operator_digest)
+    settings = settings.model_copy(update={"api_keys": api_keys, "agent_keys": agent_keys})
     binaries = str(Path(sys.executable).parent)
     temporary = temporary_dir(settings)
     return {

@@ -33,6 +33,8 @@ _DATE = re.compile(r"\d{4}-\d\d-\d\d")
 _WORD = re.compile(rf"{_DATE.pattern}|\d+(?:[:.]\d\d)?|[^\W\d]+|[^\s,.'’]")
 _CLOCK = re.compile(r"(half )?(\d{1,2})(?:(?:[:.]| oclock )(\d\d)| oclock)?")
 _DELAY = re.compile(r"in (\d{1,6}) (seconds|minutes|hours|days|weeks)")
+_DURATION = re.compile(r"(\d{1,4}) ?([mhdw])")
+_UNITS = {"m": "minutes", "h": "hours", "d": "days", "w": "weeks"}
 _LONGEST_PHRASE = 4
 
 
@@ -60,6 +62,19 @@ def parse_when(text: str, now: datetime) -> When:
         raise localized(InvalidRequest, key, time=f"{when:%F %H:%M}")
     # By way of UTC, a time that daylight saving skips becomes the real time an hour later.
     return first.astimezone(now.tzinfo).replace(microsecond=0)
+
+
+def parse_until(text: str, now: datetime) -> datetime:
+    """The end of "2d", "two hours", "tomorrow" or "Monday at 9". Raises InvalidRequest."""
+    words = text
+    if short := _DURATION.fullmatch(text.strip().lower()):
+        words = f"{short[1]} {_UNITS[short[2]]}"
+    # A day without a time of day means its morning.
+    for form in (words, f"in {words}", f"{words} 8:00"):
+        with suppress(InvalidRequest):
+            if isinstance(end := parse_when(form, now), datetime):
+                return end
+    raise localized(InvalidRequest, "silencing-until-unclear", text=repr(text[:80])[1:-1])
 
 
 def next_run(when: When, now: datetime) -> datetime:

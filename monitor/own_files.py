@@ -2,15 +2,17 @@
 
 import socket
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from datetime import datetime
 from pathlib import Path
 
 import psutil
 
+from fleet.backup import repository, status
 from fleet.boot import assets
 from fleet.cluster import credentials
 from fleet.conditions.rules.muster import Certificate, Files
-from fleet.errors import SetupFailed
+from fleet.errors import BackupFailed, SetupFailed
 from fleet.health.models import Watched
 from fleet.host import control_node
 from fleet.pki import authority
@@ -29,7 +31,18 @@ def look(settings: Settings, fleet: Sequence[Watched]) -> Files:
         free_bytes=usage.free,
         missing_boot_files=_missing_boot_files(settings),
         certificates=tuple(_certificates(settings, fleet)),
+        missing_repository=_missing_repository(settings),
     )
+
+
+def _missing_repository(settings: Settings) -> str:
+    """A control node's services cannot see every folder; its backup timer reports for those."""
+    with suppress(BackupFailed, PermissionError):
+        found = repository.repository_of(settings)
+        is_used = status.read(settings.home).repository == found.name
+        if is_used and found.folder and not repository.is_read_only(settings, found):
+            return "" if (found.folder / "config").exists() else found.name
+    return ""
 
 
 def _missing_boot_files(settings: Settings) -> tuple[str, ...]:

@@ -50,6 +50,14 @@ oom_kill() {
     echo "$last_kill"
 }
 
+# apt refuses to work while dpkg's journal has entries, or a package is half installed.
+# Both are normal while somebody holds the lock.
+dpkg_is_settled() {
+    ! { ls /var/lib/dpkg/updates | grep -q '^[0-9]' ||
+        grep -Eq '^Status: .* (half-|unpacked)' /var/lib/dpkg/status; } ||
+        grep -q ":$(stat -c %i /var/lib/dpkg/lock-frontend) " /proc/locks
+}
+
 system() {
     echo "muster_time_seconds $(date +%s)"
     echo "muster_login_state{uid=\"$(id -u)\"} $(login_state)"
@@ -65,6 +73,10 @@ system() {
     stat -c 'muster_package_lists_seconds %Y' /var/lib/apt/lists /var/lib/apt/periodic/update-stamp | sort -r
     mounts
     oom_kill
+    df --type tmpfs --output=target,pcent /tmp /run |
+        sed -n 's#^\(/tmp\|/run\) *\([0-9]*\)%$#muster_tmpfs_percent{mountpoint="\1"} \2#p'
+    dpkg_is_settled
+    echo "muster_dpkg_interrupted $?"
 }
 
 readings() {

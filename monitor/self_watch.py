@@ -68,6 +68,7 @@ class SelfWatch(WorkerThread):
         self._files: Files | None = None
         self._files_at: datetime | None = None
         self._registry_error = ""
+        self._is_pool_paused: bool | None = None
         with registry.read() as session:
             earlier = [each for each in watches.listing(session) if each.name == WATCH]
         self._findings = [finding for each in earlier for finding in each.findings]
@@ -86,6 +87,7 @@ class SelfWatch(WorkerThread):
             heartbeat_error=self._heartbeat.error,
             registry_error=self._registry_error,
             files=self._look_at_files(now),
+            is_pool_paused=self._is_pool_paused,
         )
         self._findings = apply(RULES, view, self._findings, now)
         watch = watches.Watch(
@@ -102,6 +104,7 @@ class SelfWatch(WorkerThread):
         """The states of Prefect's server and of the worker."""
         try:
             worker = prefect.latest_worker()
+            self._is_pool_paused = prefect.is_pool_paused()
         except NotFound:  # the pool has not been created yet
             worker = None
         except MusterError as error:

@@ -28,11 +28,12 @@ def mute(
     from cli.output.render import print_json, print_table
     from fleet.conditions import silencing
     from fleet.conditions.model import Mute
+    from fleet.schedules import parse_until
 
     with conditions_at_hand() as (session, loaded, found, user):
         shown = found.mutes
         if target:
-            end = silencing.parse_until(until, found.at.astimezone(loaded.zone))
+            end = parse_until(until, found.at.astimezone(loaded.zone))
             shown = [Mute(target=target, until=end, by=user)]
             silencing.mute(session, found, shown[0])
     if as_json:

@@ -20,6 +20,7 @@ from clients.prefect.models import (
     PrefectAnswer,
     RunState,
     Worker,
+    WorkPool,
 )
 from clients.prefect.schedules import Schedules
 from fleet.errors import DeadlineExceeded
@@ -39,6 +40,7 @@ class _NewState(PrefectAnswer):
 _NEW_STATE = TypeAdapter(_NewState)
 _RUNS = TypeAdapter(tuple[FlowRun, ...])
 _STATES = TypeAdapter(tuple[RunState, ...])
+_POOL = TypeAdapter(WorkPool)
 _WORKERS = TypeAdapter(tuple[Worker, ...])
 _LOGS = TypeAdapter(tuple[LogLine, ...])
 _ARTIFACTS = TypeAdapter(tuple[Artifact, ...])
@@ -111,6 +113,11 @@ class _Runs(Schedules):
         path = f"/work_pools/{self._pool}/workers/filter"
         found = yield from self.ask(_WORKERS, "POST", path, json={"limit": 1})
         return found[0] if found else None
+
+    @operation
+    def is_pool_paused(self) -> Steps[bool]:
+        """Whether the pool gives no runs to its workers. Raises NotFound without the pool."""
+        return (yield from self.ask(_POOL, "GET", f"/work_pools/{self._pool}")).is_paused
 
     @operation
     def history(self, run_id: str) -> Steps[tuple[RunState, ...]]:

@@ -20,6 +20,10 @@ class PrefectAnswer(BaseModel):
     model_config = ConfigDict(frozen=True, extra="ignore")
 
 
+class WorkPool(PrefectAnswer):
+    is_paused: bool
+
+
 class Worker(PrefectAnswer):
     last_heartbeat_time: datetime
     heartbeat_interval_seconds: int | None = None

@@ -1,8 +1,6 @@
 """Mute conditions, and dismiss failed requests."""
 
-import re
 from collections.abc import Collection
-from datetime import datetime, timedelta
 
 from sqlalchemy.orm import Session
 
@@ -15,22 +13,6 @@ from fleet.health.alerts import key_of
 from fleet.messages import has_message, localized
 from fleet.registry import alerts, mutes
 from fleet.settings import Settings
-
-_DURATION = re.compile(r"(\d{1,4}) ?([mhdw])")
-_UNITS = {"m": "minutes", "h": "hours", "d": "days", "w": "weeks"}
-_LONGEST = timedelta(days=366)
-
-
-def parse_until(text: str, now: datetime) -> datetime:
-    """A duration such as 2h, or a time such as "tomorrow at 8". Raises InvalidRequest."""
-    from fleet.schedules import next_run, parse_when  # noqa: PLC0415 - loads Babel
-
-    if duration := _DURATION.fullmatch(text.strip().lower()):
-        length = timedelta(**{_UNITS[duration[2]]: int(duration[1])})
-        if not timedelta(0) < length <= _LONGEST:
-            raise localized(InvalidRequest, "mute-too-long")
-        return now + length
-    return next_run(parse_when(text, now), now)
 
 
 def mute(session: Session, found: Snapshot, wanted: Mute) -> None:

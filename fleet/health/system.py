@@ -49,6 +49,9 @@ class System(BaseModel, frozen=True):
     """The number of missing or failed members of each degraded array."""
     tables: dict[str, int] = {}
     """How full the kernel's tables are, in percent."""
+    tmpfs: dict[str, int] = {}
+    """How full /tmp and /run are, in percent, if they are in memory."""
+    is_dpkg_interrupted: bool | None = None
 
 
 def read_system(metrics: Metrics, asked: tuple[float, float] | None) -> System | None:
@@ -74,6 +77,8 @@ def read_system(metrics: Metrics, asked: tuple[float, float] | None) -> System |
         fstab=_by_mount(metrics, "muster_fstab", "state"),
         mount_errors=_by_mount(metrics, "node_filesystem_device_error", "device_error"),
         restarts=_counts(metrics, "node_systemd_service_restart_total", "name"),
+        tmpfs=_counts(metrics, "muster_tmpfs_percent", "mountpoint"),
+        is_dpkg_interrupted=flag(metrics, "muster_dpkg_interrupted"),
         links=_links(metrics),
         raid_missing=_raid(metrics),
         tables={

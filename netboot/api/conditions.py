@@ -10,6 +10,7 @@ from fleet.conditions import current, silencing
 from fleet.conditions.model import Mute, Status
 from fleet.registry import mutes
 from fleet.remote_text import sanitize
+from fleet.schedules import parse_until
 from netboot.api.access import ForOperators
 from netboot.api.problems import documented
 from netboot.services import Services, Use, utc_now
@@ -67,7 +68,7 @@ def list_mutes(services: Use) -> list[Mute]:
 @router.post("/mutes", responses=documented(400, *_ALWAYS))
 def mute(body: MuteRequest, services: Use) -> Mute:
     """Keep a machine's conditions, a kind or one condition out of the status and notifications."""
-    until = silencing.parse_until(body.until, utc_now().astimezone(services.settings.zone))
+    until = parse_until(body.until, utc_now().astimezone(services.settings.zone))
     wanted = Mute(target=body.target, until=until, by=sanitize(body.by))
     with services.registry.write() as session:
         silencing.mute(session, _snapshot(services, session), wanted)

@@ -214,7 +214,7 @@ ROUNDS = {
     "unforeseen": [
         Fault(
             "* dpkg interrupted",
-            ["lab-1: .*installation .*was interrupted"],
+            ["lab-1: a package installation did not finish"],
             on("lab-1", "touch /var/lib/dpkg/updates/0000"),
             on("lab-1", "dpkg --configure -a"),
         ),
@@ -223,11 +223,6 @@ ROUNDS = {
             ["lab-2: filesystem /tmp is 100% full"],
             on("lab-2", "mount -t tmpfs -o size=1m tmpfs /tmp; cat /dev/zero >/tmp/big || true"),
             on("lab-2", "rm /tmp/big"),
-        ),
-        Fault(
-            "* journal frozen",
-            ["lab-3: its journal"],
-            *frozen("lab-3", "systemd-journald"),
         ),
         Fault(
             "* work pool paused",

@@ -3,7 +3,6 @@
 import asyncio
 import re
 from collections.abc import Iterable, Mapping, Sequence
-from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
@@ -17,9 +16,8 @@ from agent_app.tools.model import FILLED_IN, MACHINE, Arguments, ToolSet, takes,
 from clients.muster_api import MusterApi
 from fleet.conditions.finding import id_of
 from fleet.conditions.model import Condition
-from fleet.errors import InvalidRequest
 from fleet.messages import LANGUAGES, localized, translate, word_list
-from fleet.schedules import parse_when
+from fleet.schedules import parse_until
 from fleet.settings import Settings
 from fleet.todo import SEVERAL
 
@@ -35,10 +33,6 @@ _REQUESTS = {
     "machines": FILLED_IN,
 }
 _UNTIL = _ID | {"description": "2h, 7d or a time such as 'tomorrow at 8'. Default: 1d"}
-_DURATION = re.compile(r"(\d{1,4}) ?([mhdw])")
-_UNITS = {"m": "minutes", "h": "hours", "d": "days", "w": "weeks"}
-# A day without a time of day means its morning.
-_WAYS_TO_READ = ("{}", "in {}", "{} 8:00")
 # Settled arguments reach a model unmarked, so a machine's own words must not get into them.
 _HARMLESS = re.compile(r"[\w./@:+-]{0,80}")
 
@@ -82,7 +76,7 @@ class SilencingTools(ToolSet):
         return _result("dismiss", given["requests"], caller)
 
     async def _to_mute(self, given: Arguments) -> Arguments:
-        end = parse_end(given.get("until", "1d"), datetime.now(self.settings.zone))
+        end = parse_until(given.get("until", "1d"), datetime.now(self.settings.zone))
         settled = {"until": f"{end:%F %H:%M}"}
         machine = (await self.api.machine(given["machine"])).name if "machine" in given else None
         if "condition" in given:
@@ -164,17 +158,6 @@ def matching(words: str, conditions: Sequence[Condition]) -> list[Condition]:
         if any(one in f"{each.id} {each.text}".casefold() for one in wanted)
     ]
     return [*{each.id: each for each in found}.values()]
-
-
-def parse_end(text: str, now: datetime) -> datetime:
-    """The end of "2d", "two hours", "tomorrow" or "Monday at 9". Raises ToolRefused. Pure."""
-    if short := _DURATION.fullmatch(text.lower()):
-        text = f"{short[1]} {_UNITS[short[2]]}"
-    for form in _WAYS_TO_READ:
-        with suppress(InvalidRequest):
-            if isinstance(end := parse_when(form.format(text), now), datetime):
-                return end
-    raise localized(ToolRefused, "silencing-until-unclear", text=one_line(text, 80))
 
 
 def _target(given: Mapping[str, Any]) -> str:

@@ -88,6 +88,14 @@ def inodes_full(seen: Seen, before: Before) -> Iterator[Finding]:
     yield from _out_of_sight(seen, before)
 
 
+@rule("warning", hold=SHORT_HOLD)
+def tmpfs_full(seen: Seen, before: Before) -> Iterator[Finding]:
+    """In memory, /tmp or /run has reached the disk limit; until it is two points below it."""
+    for mount, percent in known(seen.health.readings.system).tmpfs.items():
+        if _is_full(seen, before, mount, percent):
+            yield Finding(subject=mount, values={"percent": percent})
+
+
 @rule("warning")
 def disk_filling(seen: Seen, before: Before) -> Iterator[Finding]:
     """At the last day's steady growth, a filesystem is full in 3 days; until that is 5 or more."""
@@ -152,6 +160,7 @@ RULES = (
     filesystem_read_only,
     disk_full,
     inodes_full,
+    tmpfs_full,
     disk_filling,
     raid_degraded,
 )

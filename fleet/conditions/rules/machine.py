@@ -114,4 +114,18 @@ def updates_unknown(seen: Seen, _: Before) -> Iterator[Finding]:
         yield Finding()
 
 
-RULES = (offline, ssh_login_failing, readings_missing, readings_stale, updates_unknown)
+@rule("warning", hold=LONG_HOLD)
+def dpkg_interrupted(seen: Seen, _: Before) -> Iterator[Finding]:
+    """A package is half installed and apt is not at work; until that is repaired."""
+    if known(seen.system.is_dpkg_interrupted):
+        yield Finding(fix=seen.fix("update_machine"))
+
+
+RULES = (
+    offline,
+    ssh_login_failing,
+    readings_missing,
+    readings_stale,
+    updates_unknown,
+    dpkg_interrupted,
+)

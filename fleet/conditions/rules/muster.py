@@ -62,6 +62,7 @@ class Files:
     free_bytes: int
     missing_boot_files: tuple[str, ...]
     certificates: tuple[Certificate, ...]
+    missing_repository: str = ""
 
 
 @dataclass(frozen=True)
@@ -78,6 +79,7 @@ class Own:
     heartbeat_error: str | None
     registry_error: str
     files: Files | None
+    is_pool_paused: bool | None = None
 
 
 @rule("critical", hold=30)
@@ -94,6 +96,13 @@ def worker_stopped(own: Own, before: Before) -> Iterator[Finding]:
         yield Finding(causes=(prefect_down.kind,))
     else:
         yield from _silence(own, own.worker, before)
+
+
+@rule("warning")
+def pool_paused(own: Own, _: Before) -> Iterator[Finding]:
+    """Somebody has paused the work pool in Prefect; ends when it is resumed."""
+    if known(own.is_pool_paused):
+        yield Finding(values={"pool": own.settings.work_pool})
 
 
 @rule("critical", hold=30)
@@ -137,6 +146,13 @@ def boot_files_missing(own: Own, _: Before) -> Iterator[Finding]:
 
 
 @rule("warning")
+def backup_repository_missing(own: Own, _: Before) -> Iterator[Finding]:
+    """The folder that got the last backup no longer holds a repository; ends when it does."""
+    if folder := known(own.files).missing_repository:
+        yield Finding(values={"folder": folder})
+
+
+@rule("warning")
 def certificate_expiring(own: Own, before: Before) -> Iterator[Finding]:
     """A certificate was not renewed, and expires within 30 days; ends when it is renewed."""
     members = list[str]()
@@ -174,11 +190,13 @@ def heartbeat_failing(own: Own, _: Before) -> Iterator[Finding]:
 RULES = (
     prefect_down,
     worker_stopped,
+    pool_paused,
     page_down,
     thread_stopped,
     registry_failing,
     home_disk_full,
     boot_files_missing,
+    backup_repository_missing,
     certificate_expiring,
     notification_failing,
     heartbeat_failing,
@@ -208,6 +226,8 @@ def is_blind(findings: Iterable[Finding], now: datetime) -> bool:
 def _explains(cause: Finding, effect: Finding) -> bool:
     if effect.kind == "unit_failed":
         return effect.subject == _UNITS.get(cause.id)
+    if cause.kind == backup_repository_missing.kind:
+        return effect.kind in {"backup_failed", "backup_unreadable", "backup_old"}
     if cause.kind == thread_stopped.kind:
         return effect.id == _UNWATCHED.get(cause.subject)
     if cause.kind != registry_failing.kind:

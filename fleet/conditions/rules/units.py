@@ -13,11 +13,11 @@ from fleet.operations.units import SERVICE
 _IGNORED = {"prometheus-node-exporter-apt.service"}
 _AGENTS = {"nomad.service": "nomad", "consul.service": "consul"}
 _SSH = {"ssh.service", "ssh.socket"}
-_SYSTEM_MOUNTS = {"/", "/var"}
+_SYSTEM_MOUNTS = {"/", "/var", "/tmp", "/run"}  # noqa: S108
 _NO_WRITES = {"filesystem_read_only", "filesystem_unusable", "filesystem_missing"}
-_NO_SPACE = {"disk_full", "inodes_full"}
+_NO_SPACE = {"disk_full", "inodes_full", "tmpfs_full"}
 # Readings come twice a minute, so a unit can be seen to fail shortly before its cause.
-_SOON_AFTER = (timedelta(seconds=-30), timedelta(minutes=5))
+_SHORTLY_BEFORE = timedelta(seconds=30)
 
 
 @rule("warning", hold=SHORT_HOLD)
@@ -52,15 +52,13 @@ def _explains(fault: Finding, unit: str, since: datetime) -> bool:
         return unit in _SSH
     if fault.kind == "filesystem_missing" and unit.endswith(".mount"):
         return unit.replace(r"\x2d", "-") == f"{fault.subject[1:].replace('/', '-')}.mount"
-    is_blocking = (
-        fault.kind in _NO_WRITES
-        or (fault.kind in _NO_SPACE and fault.values.get("percent") == 100)  # noqa: PLR2004
-        or (fault.kind == "memory_full" and fault.values.get("killed") == "yes")
+    if fault.kind == "memory_full":
+        return unit.startswith(f"{fault.values.get('process')}.")
+    # Nothing says which units use another filesystem, and a guess would name a false cause.
+    is_blocking = fault.subject in _SYSTEM_MOUNTS and (
+        fault.kind in _NO_WRITES or (fault.kind in _NO_SPACE and fault.values.get("percent") == 100)  # noqa: PLR2004
     )
-    if not is_blocking or fault.since is None:
-        return False
-    earliest, latest = (fault.since + each for each in _SOON_AFTER)
-    return earliest <= since and (fault.subject in _SYSTEM_MOUNTS or since <= latest)
+    return is_blocking and fault.since is not None and fault.since - _SHORTLY_BEFORE <= since
 
 
 RULES = (unit_failed,)

@@ -39,7 +39,6 @@ condition-volume-backup-old-remedy = Siehe: muster volume list
 
 mute-unknown = { $target } ist weder ein Rechner noch ein Zustand.
 mute-unknown-remedy = `muster status --all` zeigt die Kennungen.
-mute-too-long = Stummschalten geht für eine Minute bis zu einem Jahr.
 dismiss-unknown = Kein fehlgeschlagener Auftrag heißt { $name }.
 dismiss-unknown-remedy = `muster todo` listet sie auf.
 dismiss-condition = { $name } ist kein fehlgeschlagener Auftrag, sondern endet mit seiner Ursache.

@@ -10,6 +10,10 @@ condition-worker-stopped-remedy = { $logs ->
         [journal] Siehe: journalctl -u muster-worker. Danach: systemctl restart muster-worker
        *[other] Siehe { $logs }/worker.log. Beende dann Muster und starte muster up erneut.
     }
+condition-pool-paused = Prefects Work Pool ist angehalten: Kein Auftrag, keine Sicherung und kein Zeitplan kann starten
+condition-pool-paused-remedy = Setze „{ $pool }“ unter Work Pools auf Prefects Seite fort.
+condition-backup-repository-missing = Der Sicherungsordner { $folder } fehlt
+condition-backup-repository-missing-remedy = Schließe seine Platte an und hänge sie ein. Falls er verloren ist: muster backup setup
 condition-page-down = Musters Agent antwortet nicht: Die Seite und der Chat sind nicht erreichbar
 condition-page-down-remedy = { $logs ->
         [journal] Siehe: journalctl -u muster-agent. Danach: systemctl restart muster-agent

@@ -40,7 +40,6 @@ condition-volume-backup-old-remedy = See: muster volume list
 
 mute-unknown = { $target } is neither a machine nor a condition.
 mute-unknown-remedy = `muster status --all` shows the conditions' ids.
-mute-too-long = A mute lasts from a minute to a year.
 dismiss-unknown = No failed request is called { $name }.
 dismiss-unknown-remedy = `muster todo` lists them.
 dismiss-condition = { $name } is no failed request: it ends when its cause is gone.

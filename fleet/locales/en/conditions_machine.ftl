@@ -93,3 +93,7 @@ condition-unit-failed = { $subject } { $state ->
     }
 condition-unit-failed-consequence = { condition-unit-failed }
 condition-unit-failed-remedy = See why: muster look journal --unit { $subject } --on { $machine }. Then restart it, or if it is not needed: muster run --on { $machine } -- systemctl reset-failed
+condition-tmpfs-full = filesystem { $subject } is { $percent }% full
+condition-tmpfs-full-remedy = It is in memory, and a reboot empties it. To see what fills it: muster run --on { $machine } -- du -xh -d 2 { $subject }
+condition-dpkg-interrupted = a package installation did not finish
+condition-dpkg-interrupted-remedy = Finish it: muster update { $machine }

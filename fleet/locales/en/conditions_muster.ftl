@@ -10,6 +10,10 @@ condition-worker-stopped-remedy = { $logs ->
         [journal] See: journalctl -u muster-worker. Then: systemctl restart muster-worker
        *[other] See { $logs }/worker.log. Then stop Muster and run muster up again.
     }
+condition-pool-paused = Prefect's work pool is paused: no operation, backup or schedule can start
+condition-pool-paused-remedy = Resume “{ $pool }” under Work Pools on Prefect's page.
+condition-backup-repository-missing = The backup repository in { $folder } is missing
+condition-backup-repository-missing-remedy = Attach and mount its disk. If it is lost: muster backup setup
 condition-page-down = Muster's agent does not answer: the page and the chat are down
 condition-page-down-remedy = { $logs ->
         [journal] See: journalctl -u muster-agent. Then: systemctl restart muster-agent

@@ -1,18 +1,25 @@
 """Findings end only on evidence, and those with one cause are one condition."""
 
+import re
 from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from catalogue.entries import operations
 from fleet.conditions.finding import Finding
 from fleet.conditions.model import Mute, conditions
 from fleet.conditions.rule import apply, known, rule
-from fleet.conditions.silencing import parse_until
+from fleet.conditions.rules import cluster, muster
 from fleet.errors import InvalidRequest
+from fleet.health import rules
 from fleet.health.exporter import Filesystem
 from fleet.health.models import Health
 from fleet.health.readings import Readings
 from fleet.health.rules import Check, after_check
+from fleet.messages import LANGUAGES, LOCALES
+from fleet.schedules import parse_until
+from fleet.settings import CHECKOUT
+from tests.unit.cli.test_cli_reference import WANTS_UPDATE
 
 NOW = datetime(2026, 12, 1, 12, tzinfo=UTC)
 OFFLINE = Finding(kind="offline", machine="pc-1", severity="critical")
@@ -78,7 +85,7 @@ def test_a_mute_covers_a_machine_a_kind_or_one_condition(target, hours, is_muted
 
 def test_the_end_of_a_mute_is_a_duration_or_a_time():
     assert after(7200) == parse_until("2H", NOW)
-    assert after(20 * 3600) == parse_until("morgen um 8", NOW)
+    assert after(20 * 3600) == parse_until("morgen", NOW)
     for wrong in ("0h", "9999w", "soon"):
         with pytest.raises(InvalidRequest):
             parse_until(wrong, NOW)
@@ -102,3 +109,34 @@ def test_a_problem_that_an_earlier_release_stored_stays_open(settings):
     )
     health = after_check(stored, Check("id", NOW), settings, "pc-1")
     assert ["filesystem / is 95% full"] == [each.message("en") for each in health.problems]
+
+
+RULES = (*rules.RULES, *cluster.RULES, *muster.RULES)
+
+
+@pytest.mark.parametrize("language", LANGUAGES)
+def test_every_rule_has_a_text_and_a_remedy(language):
+    texts = "".join(each.read_text() for each in (LOCALES / language).glob("conditions*.ftl"))
+    keys = (
+        f"condition-{r.kind.replace('_', '-')}{end} =" for r in RULES for end in ("", "-remedy")
+    )
+    assert [] == [key for key in keys if key not in texts]
+
+
+def test_every_fix_is_an_operation_or_a_flow():
+    source = "".join(each.read_text() for each in (CHECKOUT / "fleet/conditions").rglob("*.py"))
+    fixes = set(re.findall(r'(?:tool=|fix\()"(\w+)"', source))
+    flows = {f"flow_{each.stem}" for each in (CHECKOUT / "flows").glob("*.py")}
+    assert "wake_machine" in fixes
+    assert fixes <= flows | {each.tool for each in operations().values()}
+
+
+def test_the_manual_lists_the_rules():
+    rows = ["| kind | severity | when, and until when |", "|---|---|---|"]
+    rows += [f"| `{r.kind}` | {r.severity} | {r.find.__doc__.splitlines()[0]} |" for r in RULES]
+    page = CHECKOUT / "docs/conditions.md"
+    text = page.read_text("utf-8")
+    generated = re.sub(r"(?m)^\| kind \|.*\n(\|.*\n)*", "\n".join([*rows, ""]), text)
+    if WANTS_UPDATE:
+        page.write_text(generated, "utf-8")
+    assert generated == page.read_text("utf-8"), "Run this test with MUSTER_TEST_UPDATE=1."

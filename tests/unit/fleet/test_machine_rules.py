@@ -17,7 +17,9 @@ from tests.unit.tasks.test_inventory_view import machine
 
 NOW = datetime(2026, 11, 24, 12, tzinfo=UTC)
 HOUR, DAY = 3600, 86_400
-OWN = 'muster_exporter{state="enabled"} 1\nmuster_uptime_seconds 900000\n'
+OWN = (
+    'muster_exporter{state="enabled"} 1\nmuster_uptime_seconds 900000\nmuster_dpkg_interrupted 0\n'
+)
 
 
 def mount(path: str = "/srv", used: float = 10, *, ro: int = 0, inodes: int = 1) -> str:
@@ -104,6 +106,8 @@ def pc(settings: Settings) -> SimulatedMachine:
         (f"{RAID}1\n", "RAID array md0 has lost 1 of its disks"),
         (LOW_MEMORY, "memory is 96% full"),
         (HOT, "is hot (91 °C)"),
+        ("muster_dpkg_interrupted 1\n", "a package installation did not finish"),
+        ('muster_tmpfs_percent{mountpoint="/run"} 99\n', "filesystem /run is 99% full"),
         (CONNTRACK, "80% of its conntrack table is in use"),
         (f"muster_time_seconds {SECONDS - 3 * HOUR}\n", "its clock is 3 hours behind"),
         ("node_textfile_scrape_error 1\n", "collectors of its node exporter fail: textfile"),
@@ -190,12 +194,18 @@ def test_a_dead_exporter_is_a_fault_unless_it_was_never_wanted(pc: SimulatedMach
 def test_units_that_fail_with_a_full_disk_are_its_consequences(pc: SimulatedMachine):
     old, new = failed("old.service"), failed("new.service")
     pc.run(mount() + old, 120)
+    full = mount("/var", used=100)
     assert [
-        "filesystem /srv is 100% full, so new.service has failed",
+        "filesystem /var is 100% full, so new.service has failed",
         "old.service has failed",
-    ] == pc.run(mount(used=100) + old + new)
+    ] == pc.run(full + mount() + old + new)
+    new = mount("/var") + new
     assert [] == pc.run(mount() + new, 10), "it gets time to recover"
     assert ["new.service has failed"] == pc.run(mount() + new)
+
+
+def test_a_full_data_disk_is_not_blamed_for_a_failed_unit(pc: SimulatedMachine):
+    assert 2 == len(pc.run(mount(used=100) + failed("new.service")))
 
 
 def test_a_unit_that_another_rule_explains_is_no_item_of_its_own(pc: SimulatedMachine):

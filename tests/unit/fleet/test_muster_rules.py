@@ -41,6 +41,17 @@ def test_a_program_that_stops(program, states, expected):
     assert expected == [len(each) for each in items(*({program: state} for state in states))]
 
 
+def test_a_paused_pool_stays_a_condition_while_prefect_cannot_be_asked():
+    shown = items(*({"is_pool_paused": each} for each in (True, None, False)))
+    assert [["pool_paused"], ["pool_paused"], []] == [[c.kind for c in each] for each in shown]
+
+
+def test_a_missing_repository_explains_the_failed_backup():
+    failed = Finding(kind="backup_failed", values={"reason": "no repository"})
+    [[found]] = items({"files": replace(FILES, missing_repository="/mnt/usb")}, others=[failed])
+    assert "The backup repository in /mnt/usb is missing" == found.text
+
+
 def test_the_worker_gets_time_to_return_after_prefect():
     down = {"prefect": DOWN, "worker": BUSY}
     shown = items(down, down, {"worker": DOWN}, {})

@@ -34,6 +34,11 @@ def operations(site: Path | None = None) -> dict[str, Operation]:
     return _built_in() | read_operations(site, _built_in().values())[0]
 
 
+def operation_of_tool(tool: str) -> Operation | None:
+    """Muster's operation behind this tool, if there is one."""
+    return next((each for each in _built_in().values() if each.tool == tool), None)
+
+
 @cache
 def facts() -> dict[str, Fact]:
     """The facts by name."""

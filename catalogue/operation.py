@@ -137,6 +137,8 @@ class Operation:
     """Raises `refusal` if the request conflicts with any machine, selected or not."""
     sets: str = ""
     """What it sets, such as "service {service}". A run that was due later supersedes it there."""
+    inverse: str = ""
+    """The tool that undoes it. A result that changed something has the arguments in `undo`."""
     rolling: bool = False
     """It takes one machine at a time, and stops at the first failure."""
     button: Literal["on", "off"] | None = None

@@ -14,7 +14,7 @@ Zone = Annotated[
 ]
 
 
-@operation("timezone", sets="time zone")
+@operation("timezone", sets="time zone", inverse="set_timezone")
 def set_timezone(shell: Shell, zone: Zone) -> Steps:
     """Set the time zone. It is restored if a machine is reinstalled."""
     name = zone_named(zone)
@@ -29,7 +29,8 @@ def set_timezone(shell: Shell, zone: Zone) -> Steps:
     actor.apply("timezone")
     if _current(shell) != name:
         raise ConfigurationFailed(f"/etc/localtime does not link to {name} afterwards.")
-    return actor.result("timezone-set", detail=name)
+    undo = None if before == "?" else {"zone": before}
+    return actor.result("timezone-set", detail=name, undo=undo)
 
 
 def _current(shell: Shell) -> str:

@@ -31,7 +31,7 @@ def _is_no_machine(values: Values, fleet: "Sequence[Machine]") -> None:
         raise refusal("group-is-machine", group=values["group"])
 
 
-@operation("group add", sets="group {group}", check=_is_no_machine)
+@operation("group add", sets="group {group}", check=_is_no_machine, inverse="remove_from_group")
 def add_to_group(shell: Shell, group: Group) -> Steps:
     """Put machines into a group, which is created if needed. They may be switched off."""
     machine = shell.machine
@@ -39,21 +39,23 @@ def add_to_group(shell: Shell, group: Group) -> Steps:
     if not is_in and (value := machine.labels.get(group)):
         raise refusal("group-has-value", label=f"{group}={value}", machine=machine.name)
     actor = yield Change(Text("group-plan-in" if is_in else "group-plan-add"))
-    if not is_in:
-        actor.label({group: ""})
-    return actor.result("group-already-in" if is_in else "group-added", detail=group)
+    if is_in:
+        return actor.result("group-already-in", detail=group)
+    actor.label({group: ""})
+    return actor.result("group-added", detail=group, undo={})
 
 
-@operation("group remove", sets="group {group}")
+@operation("group remove", sets="group {group}", inverse="add_to_group")
 def remove_from_group(shell: Shell, group: Group) -> Steps:
     """Take machines out of a group. They may be switched off."""
     labels = _labels_for(group, shell.machine)
     if group in shell.machine.model_copy(update={"labels": {}}).groups and not labels:
         raise refusal("group-not-a-label", group=group, machine=shell.machine.name)
     actor = yield Change(Text("group-plan-remove" if labels else "group-plan-out"))
-    if labels:
-        actor.label(dict.fromkeys(labels))
-    return actor.result("group-removed" if labels else "group-not-in", detail=group)
+    if not labels:
+        return actor.result("group-not-in", detail=group)
+    actor.label(dict.fromkeys(labels))
+    return actor.result("group-removed", detail=group, undo={})
 
 
 def _labels_for(group: str, machine: "Machine") -> list[str]:

@@ -29,7 +29,9 @@ def _text_of(path: str) -> str:
 Payload = Annotated[str, Arg(_PAYLOAD, pattern=r"(?s).{0,16384}", read=_text_of)]
 
 
-@operation("cluster stop", name="stop-expert", tool="flow_stop_expert", button="on")
+@operation(
+    "cluster stop", name="stop-expert", tool="flow_stop_expert", button="on", inverse="start_job"
+)
 def stop_job(cluster: Cluster, name: JobName) -> ClusterSteps:
     """Stop a job on the cluster, and its runs. It can be started again."""
     job = cluster.job(name)
@@ -43,10 +45,10 @@ def stop_job(cluster: Cluster, name: JobName) -> ClusterSteps:
         "stop job", lambda: cluster.jobs(lambda jobs: jobs.stop(name, keep=True)), retry=True
     )
     actor.wait_for_stop(job.name, lambda now: not now.allocations)
-    return actor.result(job.name, "job-stopped")
+    return actor.result(job.name, "job-stopped", undo=None if job.is_stopped else {})
 
 
-@operation("cluster start", button="off")
+@operation("cluster start", button="off", inverse="flow_stop_expert")
 def start_job(cluster: Cluster, name: JobName) -> ClusterSteps:
     """Start a stopped job again, as it was."""
     from fleet.operations.power import sleepers  # noqa: PLC0415 - slow
@@ -67,11 +69,17 @@ def start_job(cluster: Cluster, name: JobName) -> ClusterSteps:
         actor.follow_job(name)
     if deployment and deployment.waits_for_person:
         return actor.result(name, "job-awaits-promotion", detail=deployment.id)
-    outcome = "job-started" if state.is_stopped else "job-was-started"
-    return actor.result(name, outcome, count=cluster.job(name).running)
+    outcome, undo = ("job-started", {}) if state.is_stopped else ("job-was-started", None)
+    return actor.result(name, outcome, count=cluster.job(name).running, undo=undo)
 
 
-@operation("cluster scale", name="scale-expert", tool="flow_scale_expert", button="on")
+@operation(
+    "cluster scale",
+    name="scale-expert",
+    tool="flow_scale_expert",
+    button="on",
+    inverse="flow_scale_expert",
+)
 def scale_job(cluster: Cluster, name: JobName, count: Count, group: Group = None) -> ClusterSteps:
     """Set the number of instances of a job, until its next deployment."""
     job = cluster.job(name)
@@ -87,7 +95,8 @@ def scale_job(cluster: Cluster, name: JobName, count: Count, group: Group = None
     )
     is_per_machine = job.type == "system" and count > 0
     job = actor.wait_for_stop(job.name, lambda now: is_per_machine or now.instances(group) <= count)
-    return actor.result(job.name, "job-scaled", detail=group, count=job.instances(group))
+    undo = None if count == before else {"count": before, "group": group}
+    return actor.result(job.name, "job-scaled", detail=group, count=job.instances(group), undo=undo)
 
 
 @operation("cluster roll-back", name="roll-back-expert", tool="flow_roll_back_expert", button="on")

@@ -23,6 +23,7 @@ _SAME_SIZE = 0.95  # firmware and kernels reserve different amounts
     "cluster drain",
     tool="flow_drain_machine",
     disturbs=lambda values: Disturbance(drains=not values["back"]),
+    inverse="flow_drain_machine",
 )
 def drain_machine(cluster: Cluster, machine: MachineName, back: Back = False) -> ClusterSteps:
     """Move all jobs away from a machine, so that it can be switched off for a while.
@@ -30,15 +31,17 @@ def drain_machine(cluster: Cluster, machine: MachineName, back: Back = False) ->
     A language model that only this machine serves answers elsewhere before it stops here.
     """
     from fleet.cluster import volumes  # noqa: PLC0415 - slow
+    from fleet.operations import drains  # noqa: PLC0415
 
     member = cluster.machine(machine, member=True)
-    name = member.name
+    name, was_drained = member.name, drains.is_requested(cluster.settings, member.id)
+    undo = {"back": not back} if was_drained == back else None
     if back:
         if not volumes.read(cluster.settings).is_applied(name):
             raise refusal("member-has-moved-volume", machine=name)
         actor = yield Change(Text("member-will-undrain", machine=name))
         actor.undrain(member)
-        return actor.result(name, "undrained")
+        return actor.result(name, "undrained", undo=undo)
     leaving = [
         job.name for job in _jobs(cluster) if any(a.machine == name for a in job.allocations)
     ]
@@ -49,7 +52,9 @@ def drain_machine(cluster: Cluster, machine: MachineName, back: Back = False) ->
     actor.drain(member)
     after = actor.step("verify", lambda: _jobs(cluster), retry=True)
     waiting = ", ".join(job.name for job in after if job.waiting and job.name in leaving)
-    return actor.result(name, "drained-jobs-wait" if waiting else "drained", detail=waiting)
+    return actor.result(
+        name, "drained-jobs-wait" if waiting else "drained", detail=waiting, undo=undo
+    )
 
 
 @operation(

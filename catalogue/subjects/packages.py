@@ -29,7 +29,13 @@ _SECONDS = 300.0
 _SHOWN = 6
 
 
-@operation("package install", tool="install_package", sets="package {packages}", button="on")
+@operation(
+    "package install",
+    tool="install_package",
+    sets="package {packages}",
+    button="on",
+    inverse="remove_package",
+)
 def install_packages(shell: Shell, packages: Packages) -> Steps:
     """Install Debian packages. They are restored if a machine is reinstalled."""
     plan = _plan(shell, apt.planned_install(*packages))
@@ -45,11 +51,13 @@ def install_packages(shell: Shell, packages: Packages) -> Steps:
     actor.run.records.remember_packages(actor.machine.id, packages)
     actor.run.records.forget_packages(actor.machine.id, plan.removes)
     was_there = all(plan.state(name).works for name in packages)
+    new = [name for name in packages if not plan.state(name).is_present]
     return actor.result(
         "already-installed" if was_there and not done.changes else "installed",
         detail=", ".join(packages),
         count=len(packages),
         notes={"removed": ", ".join(plan.removes)} if plan.removes else {},
+        undo={"package": ",".join(new)} if new else None,
     )
 
 
@@ -59,6 +67,7 @@ def install_packages(shell: Shell, packages: Packages) -> Steps:
     button="on",
     disturbs=lambda values: Disturbance(removes=tuple(values["packages"])),
     sets="package {packages}",
+    inverse="install_package",
 )
 def remove_packages(shell: Shell, packages: Packages) -> Steps:
     """Remove Debian packages, and those that depend on them."""
@@ -74,7 +83,10 @@ def remove_packages(shell: Shell, packages: Packages) -> Steps:
     actor.run.records.forget_packages(actor.machine.id, [*packages, *plan.removes])
     if not plan.removes:
         return actor.result("not-installed", detail=", ".join(packages))
-    return actor.result("removed", detail=", ".join(plan.removes), count=len(plan.removes))
+    undo = {"package": ",".join(plan.removes)}
+    return actor.result(
+        "removed", detail=", ".join(plan.removes), count=len(plan.removes), undo=undo
+    )
 
 
 def _of_an_update(values: Values) -> Disturbance:

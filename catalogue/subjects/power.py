@@ -35,7 +35,12 @@ def reboot_machines(shell: Shell, only_if_required: OnlyIfRequired = False) -> S
 
 
 @operation(
-    "power-off", tool="power_off", disturbs=lambda _: Disturbance("off"), sets="power", button="on"
+    "power-off",
+    tool="power_off",
+    disturbs=lambda _: Disturbance("off"),
+    sets="power",
+    button="on",
+    inverse="wake_machine",
 )
 def power_off_machines(shell: Shell, only_if_idle: OnlyIfIdle = False) -> Steps:
     """Switch machines off, moving the cluster's jobs away first."""
@@ -43,7 +48,7 @@ def power_off_machines(shell: Shell, only_if_idle: OnlyIfIdle = False) -> Steps:
     return actor.power_off(sleep=only_if_idle)
 
 
-@operation("wake", tool="wake_machine", sets="power", button="off")
+@operation("wake", tool="wake_machine", sets="power", button="off", inverse="power_off")
 def wake_machines(shell: Shell) -> Steps:
     """Switch machines on, by Wake-on-LAN or their wake command."""
     actor = yield Change(_state(shell, "wake"))

@@ -33,7 +33,7 @@ def restart_service(shell: Shell, service: Service) -> Steps:
     return _start(actor, unit, service, "restart")
 
 
-@operation("service start", sets="service {service}")
+@operation("service start", sets="service {service}", inverse="stop_service")
 def start_service(shell: Shell, service: Service) -> Steps:
     """Start a service. The playbook starts it too, from now on."""
     unit = _startable(shell, service)
@@ -48,7 +48,7 @@ def start_service(shell: Shell, service: Service) -> Steps:
     return result
 
 
-@operation("service stop", disturbs=_stops, sets="service {service}")
+@operation("service stop", disturbs=_stops, sets="service {service}", inverse="start_service")
 def stop_service(shell: Shell, service: Service) -> Steps:
     """Stop a service, until the next boot if it is enabled. The playbook stops it too."""
     unit = _known(shell, service)
@@ -60,16 +60,17 @@ def stop_service(shell: Shell, service: Service) -> Steps:
     _remember(actor, unit, running=False)
     notes = {"starts-at-boot": ""} if unit["Enabled"] == "enabled" else {}
     notes |= {"triggered": ", ".join(unit.names("TriggeredBy"))} if unit["TriggeredBy"] else {}
-    return actor.result("stopped" if stops else "already-stopped", detail=service, notes=notes)
+    outcome, undo = ("stopped", {}) if stops else ("already-stopped", None)
+    return actor.result(outcome, detail=service, notes=notes, undo=undo)
 
 
-@operation("service enable", sets="boot of {service}")
+@operation("service enable", sets="boot of {service}", inverse="disable_service")
 def enable_service(shell: Shell, service: Service) -> Steps:
     """Let a service start at boot. It is not started now."""
     return _set_enabled(shell, service, enabled=True)
 
 
-@operation("service disable", disturbs=_stops, sets="boot of {service}")
+@operation("service disable", disturbs=_stops, sets="boot of {service}", inverse="enable_service")
 def disable_service(shell: Shell, service: Service) -> Steps:
     """Keep a service from starting at boot. It is not stopped now."""
     return _set_enabled(shell, service, enabled=False)
@@ -84,7 +85,7 @@ def _set_enabled(shell: Shell, service: str, *, enabled: bool) -> Steps:
     if not is_so and (unit := _command(actor, verb, unit)).starts_at_boot != enabled:
         raise ConfigurationFailed(f"After `systemctl {verb}`, {service} is {unit['Enabled']}.")
     _remember(actor, unit, enabled=enabled)
-    return actor.result(f"{'already-' * is_so}{verb}d", detail=service)
+    return actor.result(f"{'already-' * is_so}{verb}d", detail=service, undo=None if is_so else {})
 
 
 def _command(actor: "MachineActor", verb: str, unit: Unit) -> Unit:
@@ -144,4 +145,6 @@ def _start(actor: "MachineActor", unit: Unit, service: str, verb: str) -> "Machi
         return actor.result("failed", "failed", detail=cause, stderr=log)
     if name in _AGENTS and actor.is_member:
         actor.wait_until_rejoined()
-    return actor.result(f"{verb}ed" if end == "runs" else "service-finished", detail=service)
+    if end != "runs":
+        return actor.result("service-finished", detail=service)
+    return actor.result(f"{verb}ed", detail=service, undo={} if verb == "start" else None)

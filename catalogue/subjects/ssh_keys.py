@@ -49,7 +49,12 @@ cat /root/.ssh/authorized_keys; echo; cat "/home/$admin/.ssh/authorized_keys" 2>
 """
 
 
-@operation("ssh-key add", risk=Risk.DESTRUCTIVE, heading=lambda _: [Text("ssh-key-for-all")])
+@operation(
+    "ssh-key add",
+    risk=Risk.DESTRUCTIVE,
+    heading=lambda _: [Text("ssh-key-for-all")],
+    inverse="remove_ssh_key",
+)
 def add_ssh_key(shell: Shell, key: Key) -> Steps:
     """Let your own SSH key log in as root and the admin user of all machines, also later ones.
 
@@ -66,10 +71,17 @@ def add_ssh_key(shell: Shell, key: Key) -> Steps:
     _apply(actor, lambda old: public_keys.merged(old, [f"{each}{_MARK}" for each in keys]))
     if lacks := missing():
         raise ConfigurationFailed(f"authorized_keys lacks {described(lacks)} afterwards.")
-    return actor.result("ssh-key-added" if new else "ssh-key-unchanged", count=len(new or keys))
+    if not new:
+        return actor.result("ssh-key-unchanged", count=len(keys))
+    return actor.result("ssh-key-added", count=len(new), undo={"key": "\n".join(new)})
 
 
-@operation("ssh-key remove", risk=Risk.DESTRUCTIVE, heading=lambda _: [Text("ssh-key-for-all")])
+@operation(
+    "ssh-key remove",
+    risk=Risk.DESTRUCTIVE,
+    heading=lambda _: [Text("ssh-key-for-all")],
+    inverse="add_ssh_key",
+)
 def remove_ssh_key(shell: Shell, key: KeyOrName) -> Steps:
     """Withdraw an SSH key that `ssh-key add` has authorized.
 
@@ -91,7 +103,9 @@ def remove_ssh_key(shell: Shell, key: KeyOrName) -> Steps:
     _apply(actor, lambda old: [line for line in old if not is_meant(line)])
     if left := [line for line in _authorized(shell) if is_meant(line)]:
         raise ConfigurationFailed(f"authorized_keys still has {described(left[:1])} afterwards.")
-    return actor.result("ssh-key-removed" if found else "ssh-key-absent", count=len(found))
+    if not found:
+        return actor.result("ssh-key-absent")
+    return actor.result("ssh-key-removed", count=len(found), undo={"key": "\n".join(found)})
 
 
 def _authorized(shell: Shell) -> list[str]:

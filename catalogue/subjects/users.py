@@ -64,7 +64,7 @@ class Account:
     fingerprints: frozenset[str]
 
 
-@operation("user add", risk=Risk.DESTRUCTIVE, sets="user {user}")
+@operation("user add", risk=Risk.DESTRUCTIVE, sets="user {user}", inverse="remove_user")
 def add_user(shell: Shell, user: Name, keys: Keys = None, sudo: Sudo = False) -> Steps:
     """Add a user, or give an existing one more SSH keys or sudo. It survives a reinstallation."""
     wanted = public_keys.merged([], map(public_keys.normalised, keys or ()))
@@ -90,7 +90,7 @@ def add_user(shell: Shell, user: Name, keys: Keys = None, sudo: Sudo = False) ->
         raise ConfigurationFailed(f"Still to do for {user}: {_joined(lacks).to('en')}")
     outcome = "user-unchanged" if not parts else "user-changed" if before.exists else "user-added"
     notes = {"user-no-key": ""} if not before.exists and not after.fingerprints else {}
-    return actor.result(outcome, detail=user, notes=notes)
+    return actor.result(outcome, detail=user, notes=notes, undo=None if before.exists else {})
 
 
 @operation(
@@ -98,6 +98,7 @@ def add_user(shell: Shell, user: Name, keys: Keys = None, sudo: Sudo = False) ->
     risk=Risk.DESTRUCTIVE,
     disturbs=lambda values: Disturbance(users=(values["user"],)),
     sets="user {user}",
+    inverse="add_user",
 )
 def remove_user(
     shell: Shell, user: Name, delete_home: DeleteHome = False, end_sessions: EndSessions = False
@@ -121,7 +122,9 @@ def remove_user(
     if _account(shell, user).exists or is_left:
         raise ConfigurationFailed(f"The user {user} or {before.home} is still there afterwards.")
     notes = {f"user-home-{home}": before.home} if before.has_home else {}
-    return actor.result("user-removed", detail=user, notes=notes)
+    # A home that is kept has the user's keys, and `add_user` takes it over.
+    undo = None if delete_home else {"sudo": True} if before.has_sudo else {}
+    return actor.result("user-removed", detail=user, notes=notes, undo=undo)
 
 
 def account_in(user: str, output: str) -> Account:

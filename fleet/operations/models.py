@@ -20,6 +20,10 @@ class MachineResult(Frozen):
     `detail` names the packages, the service or the error. `count` is a number of packages. `cut`
     means that a command printed more than `stdout` and `stderr` hold. The sentence is the message
     `result-OUTCOME`, and for each of the `notes` the message `result-note-KEY` with its detail.
+
+    `undo` is None unless something changed that the operation's inverse can restore. It then holds
+    the inverse's arguments, as far as they differ from the request's. `step` counts from 1 in a
+    plan.
     """
 
     machine: str
@@ -33,6 +37,8 @@ class MachineResult(Frozen):
     stderr: str = ""
     cut: bool = False
     notes: dict[str, str] = Field(default_factory=dict)
+    undo: dict[str, Any] | None = None
+    step: int = 0
 
     @property
     def ok(self) -> bool:
@@ -62,6 +68,9 @@ _RESULTS = TypeAdapter(list[MachineResult])
 
 
 def read_results(artifacts: Sequence[_Artifact]) -> list[MachineResult]:
-    """Return the newest results in `artifacts`, which are ordered oldest first; else empty."""
-    data = next((each.data for each in reversed(artifacts) if each.key == RESULTS), [])
-    return _RESULTS.validate_json(data) if isinstance(data, str) else _RESULTS.validate_python(data)
+    """Return the newest results in `artifacts` (oldest first); for a plan, those of each step."""
+    newest: dict[int, list[MachineResult]] = {}
+    for data in (each.data for each in artifacts if each.key == RESULTS):
+        rows = (_RESULTS.validate_json if isinstance(data, str) else _RESULTS.validate_python)(data)
+        newest[rows[0].step if rows else 0] = rows
+    return [row for _, rows in sorted(newest.items()) for row in rows]

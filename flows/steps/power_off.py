@@ -37,7 +37,7 @@ def power_off(target: Target, *, sleep: bool) -> MachineResult:
             raise
         if target.is_member and target.cluster is not None and target.cluster.has_nomad:
             target.step("wait for Nomad", lambda: _wait_until_missed(target))
-    return target.result("off")
+    return target.result("off", undo={})
 
 
 def _is_idle(target: Target) -> bool:

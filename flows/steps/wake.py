@@ -49,7 +49,7 @@ def wake_machine(target: Target) -> MachineResult:
         records.record_wake(target.machine.id, seconds=None)
         raise
     records.record_wake(target.machine.id, seconds=time.monotonic() - began)
-    return target.result("woken")
+    return target.result("woken", undo={})
 
 
 def _switch_on(target: Target) -> None:

@@ -11,13 +11,14 @@ from collections import OrderedDict
 from collections.abc import Awaitable, Coroutine, Iterable
 from typing import Any, TypeVar
 
+from agent_app.approvals.arguments_text import beyond_title, plain_preview
 from agent_app.approvals.audit import Audit
 from agent_app.approvals.call_log import CallRecord
 from agent_app.approvals.canonical import canonical
 from agent_app.approvals.outcomes import asking_text
 from agent_app.approvals.policy import PLAIN_REASONS, Decision, Policy, Verdict, judge
 from agent_app.approvals.policy_file import PolicyFile
-from agent_app.approvals.previews import Previews, plan_of
+from agent_app.approvals.previews import Previews
 from agent_app.approvals.queue import PREPARING, ApprovalQueue
 from agent_app.approvals.titles import titles_of
 from agent_app.approvals.validation import shown, truncated, validate_arguments
@@ -181,7 +182,7 @@ class Gate:
                 visible_to(caller.role, ran), self.redact, self._settings.tool_output_limit
             )
         except MusterError as failure:
-            error = self.clean(failure)
+            error = self.clean(translated(failure, caller.language))
         self._note_taint(caller, tainted=result is None or result.untrusted)
         await self._record.ended(
             number,
@@ -252,7 +253,7 @@ class Gate:
             given,
             risk=risk,
             caller=caller,
-            preview=plan_of(given) if tool.preview is None else PREPARING,
+            preview=PREPARING if tool.preview else plain_preview(tool, given, caller.language),
             actions=titles_of(tool.name, tool.titled, given),
             challenge=tool.challenge(given) if risk is Risk.DESTRUCTIVE else None,
             prepared=tool.preview is None,
@@ -262,7 +263,7 @@ class Gate:
             self.previews.prepare(approval)
         # The title already says that it changes something.
         said = asking_text(approval, "" if why in PLAIN_REASONS else why)
-        text = self.redact(f"{said}\n{plan_of(given, approval.title)}".strip())
+        text = self.redact(f"{said}\n{beyond_title(tool, given, caller.language)}".strip())
         return ToolResult(ok=True, text=text, data={"approval": approval.id})
 
     async def _within(self, tool: Tool, given: Arguments, caller: Caller) -> ToolResult:

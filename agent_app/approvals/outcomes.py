@@ -1,7 +1,12 @@
 """Messages that request an approval or report its outcome. Pure."""
 
+import re
+
 from agent_app.models import Approval
 from fleet.messages import Text, translate
+
+# A stored result ends with the link to the run that the call started.
+_LINK = re.compile(r"\n(https?://\S+/runs/flow-run/[\w-]+)\Z")
 
 
 def asking_text(approval: Approval, why: str) -> str:
@@ -14,9 +19,16 @@ def asking_text(approval: Approval, why: str) -> str:
 
 def outcome_text(approval: Approval) -> str:
     """Format the message that reports an approval's outcome."""
-    state = approval.state.name.lower()
-    text = Text("approval-outcome", state=state, what=approval.action, result=approval.result)
+    state, result = approval.state.name.lower(), _LINK.sub("", approval.result or "")
+    text = Text("approval-outcome", state=state, what=approval.action, result=result)
     return text.to(approval.language).strip()
+
+
+def outcome_meta(approval: Approval) -> dict[str, str]:
+    """The link and the raw output that go with an outcome's message."""
+    link = _LINK.search(approval.result or "")
+    meta = {"link": link and link[1], "details": approval.details}
+    return {key: value for key, value in meta.items() if value}
 
 
 def waiting_text(approval: Approval, minutes: int) -> str:

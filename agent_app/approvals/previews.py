@@ -2,18 +2,18 @@
 
 import asyncio
 from collections.abc import Awaitable, Callable, Coroutine, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from functools import partial
 from typing import Any, Protocol, TypeVar
 
-from agent_app.approvals.canonical import canonical
+from agent_app.approvals.arguments_text import beyond_title, plain_preview
 from agent_app.approvals.queue import PREVIEW_SECONDS, ApprovalQueue
 from agent_app.approvals.validation import truncated
 from agent_app.errors import translated
 from agent_app.models import Approval, ApprovalState, Preview
-from agent_app.plain_text import written_out
-from agent_app.tools.model import Arguments, Tool
+from agent_app.tools.model import Tool
 from fleet.errors import MusterError
-from fleet.messages import translate
+from fleet.messages import LANGUAGES, translate
 
 T = TypeVar("T")
 
@@ -85,38 +85,20 @@ class Previews:
         given = approval.arguments
         try:
             if tool.preview is None:
-                return Preview(text=plan_of(given))
+                return Preview.of(partial(plain_preview, tool, given))
             made = await self.limited(tool.preview(given), PREVIEW_SECONDS, "The preview", "")
             found = made if isinstance(made, Preview) else Preview(text=made)
-            unsaid = plan_of(given, approval.title)
-            return found.below(unsaid) if unsaid else found
+            unsaid = {code: beyond_title(tool, given, code) for code in LANGUAGES}
+            return found.below(unsaid) if any(unsaid.values()) else found
         except MusterError as error:
-            return unchecked(plan_of(given), error)
+            return unchecked(partial(plain_preview, replace(tool, preview=None), given), error)
 
 
-def unchecked(plan: str, error: MusterError) -> Preview:
+def unchecked(plan: Callable[[str], str], error: MusterError) -> Preview:
     """Build the fallback preview for a call whose changes could not be determined. Pure."""
 
     def text(language: str) -> str:
         reason = translated(error, language)
-        return f"{plan}\n{translate('approval-preview-failed', language, reason=reason)}"
+        return f"{plan(language)}\n{translate('approval-preview-failed', language, reason=reason)}"
 
     return Preview.of(text)
-
-
-def plan_of(given: Arguments, title: str = "") -> str:
-    """List the arguments that the title does not show in full, one per line. Omits options that are
-    off, and a machine's id if its name is present.
-    """
-    hidden = {"digest", "machine_id"} if "machine" in given else {"digest"}
-    shown = {name: value for name, value in given.items() if name not in hidden}
-    return "\n".join(
-        f"{name.replace('_', ' ')}: {_short(value)}"
-        for name, value in shown.items()
-        if not (value is False or (isinstance(value, str) and written_out(value) in title))
-    )
-
-
-def _short(value: Any) -> str:
-    text = value if isinstance(value, str) else canonical({"v": value})[5:-1]
-    return truncated(written_out(text), 2_000)

@@ -7,17 +7,18 @@ from datetime import timedelta
 from typing import Any
 
 from agent_app.approvals.gate import Gate
-from agent_app.approvals.outcomes import outcome_text, waiting_text
+from agent_app.approvals.outcomes import outcome_meta, outcome_text, waiting_text
 from agent_app.approvals.policy import Verdict
 from agent_app.approvals.queue import ApprovalQueue
 from agent_app.approvals.validation import validate_arguments
-from agent_app.errors import AlreadyDecided, ToolRefused, UnknownTool
+from agent_app.errors import AlreadyDecided, ToolRefused, UnknownTool, translated
 from agent_app.models import Approval, ApprovalState, Caller, Risk, ToolResult
 from agent_app.tools.model import Tool
 from clients.errors import ServiceUnreachable
 from fleet.errors import MusterError
 from fleet.host.async_tasks import cancel_all, wait_at_most
 from fleet.keys import KeyRole
+from fleet.messages import localized, translate
 
 log = logging.getLogger(__name__)
 
@@ -54,7 +55,9 @@ async def run_approved(
     except MusterError as error:
         # A row that was changed is void before anything else is said of it.
         taken = await approval_queue.claim(approval.id, again=again)
-        said = f"Not run: {error}" if end is State.NOT_RUN else str(error)
+        said = str(translated(error, approval.language))
+        if end is State.NOT_RUN:
+            said = translate("call-not-run", approval.language, reason=said)
         await approval_queue.finish(taken.id, end, said)
         return ToolResult(ok=False, text=str(error))
     taken = await approval_queue.claim(approval.id, again=again and tool.idempotent)
@@ -63,7 +66,9 @@ async def run_approved(
     except MusterError as error:
         if tool.idempotent and isinstance(error, ServiceUnreachable):
             raise
-        await approval_queue.finish(taken.id, State.DONE, f"It failed: {error}")
+        await approval_queue.finish(
+            taken.id, State.DONE, translate("call-failed", taken.language, reason=error)
+        )
         return ToolResult(ok=False, text=str(error))
     text = f"{result.text}\n{result.link}" if result.link else result.text
     await approval_queue.finish(taken.id, State.DONE, text, result.details)
@@ -91,7 +96,7 @@ def may_still_run(gate: Gate, approval: Approval) -> tuple[Tool, Risk]:
     given = validate_arguments(tool, approval.arguments)
     risk = tool.risk(given)
     if given != approval.arguments or _SEVERITY[risk] > _SEVERITY[approval.risk]:
-        raise ToolRefused("This action has changed since it was approved.")
+        raise localized(ToolRefused, "call-changed")
     caller = _caller_of(approval)
     decision = gate.judged(tool, given, risk, caller)
     if decision.verdict is Verdict.DENY:
@@ -107,9 +112,9 @@ async def check_still_meant(gate: Gate, approval: Approval) -> None:
     now, then = dict(settled), dict(approval.arguments)
     losses, accepted = ({*each.pop("accept", "").split(",")} - {""} for each in (now, then))
     if not losses <= accepted:
-        raise ToolRefused("This would now cost more than its preview said.", remedy="Ask anew.")
+        raise localized(ToolRefused, "call-costs-more")
     if now | {"force": True} != then | {"force": True}:  # a loss that has passed is no obstacle
-        raise ToolRefused("The target of this approval no longer exists.", remedy="Ask anew.")
+        raise localized(ToolRefused, "call-target-gone")
 
 
 class ApprovalRunner:
@@ -238,6 +243,6 @@ class ApprovalRunner:
                     "key": f"approval:{approval.id}",
                     # A result may quote what a machine said.
                     "untrusted": approval.state is State.DONE,
-                } | ({"details": approval.details} if approval.details else {})
+                } | outcome_meta(approval)
                 await self._tell(approval.conversation, outcome_text(approval), meta)
                 await self._approval_queue.note_told(approval.id)

@@ -27,7 +27,7 @@ from agent_app.memory.corrections import contradiction
 from agent_app.models import Approval, Message, Risk
 from fleet.errors import MusterError
 from fleet.errors import Unreachable as MachineUnreachable
-from fleet.messages import translate, word_pattern
+from fleet.messages import localized, translate, word_pattern
 
 _NAMES_SECONDS = 3.0
 _YES = re.compile(rf"{word_pattern('words-agreement')}\b[\s,.!–-]+(?=\w)", re.IGNORECASE)
@@ -279,10 +279,7 @@ class Commands:
         try:
             result = await self._gate.call(tool, arguments, turn.caller)
         except UnknownTool as error:  # its message lists the tools' names, for models
-            raise UnknownTool(
-                "This command is not available now.",
-                remedy="Check that Prefect is running, and try again in half a minute.",
-            ) from error
+            raise localized(UnknownTool, "call-unavailable") from error
         except MachineUnreachable as error:
             turn.meta["details"] = str(error)
             return translate(
@@ -295,7 +292,7 @@ class Commands:
         turn.meta |= {"link": result.link} if result.link else {}
         turn.meta |= {"details": result.details} if result.details else {}
         turn.meta |= {k: v for k, v in result.data.items() if k in {"approval", "fix"}}
-        return f"{result.text}\n{result.link}" if result.link else result.text
+        return result.text
 
     async def _small_talk(self, turn: Turn, match: Match) -> str | None:
         """The reply to small talk; None for anything else."""

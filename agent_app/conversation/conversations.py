@@ -13,6 +13,7 @@ from typing import Any, Protocol
 
 from agent_app.conversation.turns import UNEXPECTED_ERROR, Turn
 from agent_app.conversation.unanswered import empty_answer_text
+from agent_app.errors import translated
 from agent_app.events import Hub
 from agent_app.memory.conversation import ConversationLog
 from agent_app.models import Message, Origin, Role
@@ -204,7 +205,7 @@ class Conversations:
             async with asyncio.timeout(TURN_SECONDS):
                 await session.answer(turn)
         except MusterError as error:
-            turn.error = str(error)
+            turn.error = str(translated(error, turn.language))
         except TimeoutError:
             turn.error = f"No answer within {TURN_SECONDS:.0f} s."
             await self.interrupt(turn.conversation)

@@ -101,6 +101,8 @@ class ChatReceiver:
             case "assistant":
                 if not ours or not self._heard_pieces:
                     self._screen.line(message["text"])
+                if (link := meta.get("link")) and link not in message["text"]:
+                    self._screen.line(link, "dim")
                 self._take_output(meta)
                 if ours and meta.get("again") and (waiting := meta.get("approval")):
                     # It was asked for before this sentence, and is asked for again.

@@ -217,7 +217,7 @@ def test_an_approval_shows_every_letter(page: Page, stage: WebStage) -> None:
     """Letters that turn the order of a text, or are not seen, cannot hide what would run."""
     sign_in(page, stage, "letters")
     say(page, "wipe a\u202eb\u200bc")
-    expect(card(page, "machine: a").locator("pre")).to_have_text("machine: a\\u{202e}b\\u{200b}c\n")
+    expect(card(page, "Machines: a").locator("pre")).to_have_text("Machines: a\\u{202e}b\\u{200b}c\n")
 
 
 def test_a_destructive_call_wants_the_name_typed(
@@ -226,7 +226,7 @@ def test_a_destructive_call_wants_the_name_typed(
     """A wrong name is told and nothing runs; the right one approves."""
     sign_in(page, stage, "destroy")
     say(page, "wipe lab-2")
-    asked = card(page, "machine: lab-2")
+    asked = card(page, "Run “wipe” for lab-2")
     name = asked.get_by_label("Type lab-2 to approve")
     name.fill("lab-1")
     name.press("Enter")

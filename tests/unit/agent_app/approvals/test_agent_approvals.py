@@ -253,7 +253,7 @@ def test_nothing_is_approved_before_its_preview_is_there(tmp_path):
             shown.set()
             await until("the preview", lambda: _prepared(room, approval_id))
             approval = await room.approval_queue.get(approval_id)
-            assert "count: 1\n\n+ one line" == approval.preview
+            assert "Number: 1\n\n+ one line" == approval.preview
             with pytest.raises(ToolRefused, match="before the preview"):
                 await room.approval_queue.approve(approval_id, by="local", said_at=early)
             await room.approval_queue.approve(approval_id, by="local")

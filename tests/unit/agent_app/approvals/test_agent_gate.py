@@ -10,7 +10,6 @@ from typing import Any
 import pytest
 
 from agent_app.approvals.policy import Policy, Rule
-from agent_app.approvals.previews import plan_of
 from agent_app.errors import ToolFailed, ToolRefused, UnknownTool
 from agent_app.models import ApprovalState, Caller, Risk, ToolResult
 from agent_app.tools.model import Tool
@@ -102,7 +101,7 @@ def test_a_read_runs_at_once_and_a_write_asks(tmp_path):
     async def work(room: Room) -> None:
         assert "done" == (await room.gate.call("read", LAB, ME)).text
         result = await room.gate.call("write", LAB, ME)
-        assert "This needs your approval: Run “write” for lab-1.\ncount: 1" == result.text
+        assert "This needs your approval: Run “write” for lab-1.\nNumber: 1" == result.text
         (approval,) = await room.approval_queue.open()
         assert {"approval": approval.id} == result.data
         assert (1, 0) == (len(reads.made), len(writes.made))
@@ -280,7 +279,7 @@ def test_a_question_hides_no_letter_of_what_it_is_about(tmp_path):
         result = await room.gate.call("write", given, ME)
         approval = (await room.approval_queue.open())[0]
         for shown in (result.text, approval.preview):
-            assert "text: keep \\u{202e}a\\u{200b}\\u{1b}[8m all\nlines" in shown
+            assert "Text: keep \\u{202e}a\\u{200b}\\u{1b}[8m all\nlines" in shown
         assert given["text"] == approval.arguments["text"]
 
     within(tmp_path, [tool("write", Calls(), Risk.WRITE)], work)
@@ -425,13 +424,6 @@ def test_a_new_secret_is_known_without_a_restart(tmp_path):
 def test_every_schema_is_an_object_that_takes_nothing_else():
     """The room's own schema keeps the rule that a tool's parameters must keep."""
     assert ("object", False) == (MACHINE_SCHEMA["type"], MACHINE_SCHEMA["additionalProperties"])
-
-
-def test_the_id_of_a_named_machine_is_not_read_out():
-    """It binds the approval to that machine; people know it by its name."""
-    given = {"machine": "lab-1", "machine_id": "959947db", "package": "vlc", "purge": False}
-    assert "package: vlc" == plan_of(given, "Change lab-1")
-    assert "machine id: 959947db" == plan_of({"machine_id": "959947db"})
 
 
 @pytest.mark.parametrize(

@@ -1,15 +1,16 @@
-"""Measure how many everyday sentences lead to the right tool call, beside templates alone.
+"""Measure how well the agent understands single sentences, and dialogues.
 
 Sentences go through the whole agent, with a fake registry and a fake gate that records calls. So
-this scores the tool and its slots, not the tool's answer. Only totals are printed, because
-bench/understanding.yaml must never be tuned on. With MUSTER_EXPERTS, those models take part.
+they score the tool and its slots, not the tool's answer. Dialogues score the final plan or the
+answer's content (`bench.conversation`). Only totals are printed for bench/understanding.yaml and
+bench/dialogues.yaml, which must never be tuned on. With MUSTER_EXPERTS, those models take part.
 
 `python -m bench.understanding FILE` scores another file and lists its misses. A text file has one
-off-topic sentence per line.
+off-topic sentence per line, and none may lead to a change.
 """
 
+import argparse
 import asyncio
-import sys
 import tempfile
 import time
 import uuid
@@ -29,7 +30,9 @@ from agent_app.conversation.turns import Turn
 from agent_app.intents.meaning.catalogue import Catalogue
 from agent_app.intents.results import Match
 from agent_app.models import Caller, Risk, ToolResult
-from agent_app.tools.model import Tool, takes
+from bench.conversation import report
+from bench.conversation.player import add_fake_flow_tools
+from bench.conversation.scoring import Dialogue
 from bench.figures import Figure, markdown, percentile
 from clients.muster_api import MusterApi
 from fleet.errors import MusterError
@@ -42,6 +45,7 @@ from tests.support.agent import Stage, agent_settings, meta_of, staged
 from tests.support.meaning import FLEET, JOBS, embedding_cache
 
 HELD_OUT = Path(__file__).with_suffix(".yaml")
+HELD_OUT_DIALOGUES = HELD_OUT.with_name("dialogues.yaml")
 # Template intents and tools that answer the same question as a labelled intent.
 _EQUIVALENT = {
     "query": (
@@ -99,12 +103,7 @@ class RecordingAgent:
         intents = Catalogue(templates).intents
         self._actions = {name: each.action for name, each in intents.items()}
         self._actions = {**templates, **self._actions}
-        # Without Prefect there are no tools for its deployments.
-        for name, action in self._actions.items():
-            if action.tool and action.tool not in self._gate.tools:
-                schema = takes({argument: {} for argument in action.arguments})
-                fake = Tool(action.tool, name, schema, AsyncMock(), lambda _: Risk.WRITE)
-                self._gate.tools[action.tool] = fake
+        add_fake_flow_tools(stage.services)
         self._gate.call = self._record
 
     async def say(self, text: str, conversation: str = "") -> tuple[Call | None, list[str], float]:
@@ -222,17 +221,35 @@ async def recording_agent(
 
 
 def read_sentences(path: Path) -> list[Sentence]:
+    return [Sentence(**each) for each in yaml.safe_load(path.read_bytes())["sentences"]]
+
+
+def read_dialogues(path: Path) -> list[Dialogue]:
+    """A file's dialogues; none if it holds labelled sentences."""
     text = path.read_text(encoding="utf-8")
     if path.suffix == ".yaml":
-        return [Sentence(**each) for each in yaml.safe_load(text)["sentences"]]
-    return [Sentence(text=line) for line in text.splitlines() if line and line[0] != "#"]
+        return [Dialogue(**each) for each in yaml.safe_load(text).get("dialogues", ())]
+    lines = [line for line in text.splitlines() if line.strip() and line[0] != "#"]
+    return [Dialogue.model_validate({"turns": [line], "reply": "any"}) for line in lines]
 
 
-def measure(path: Path = HELD_OUT) -> list[Figure]:
-    sentences, experts = read_sentences(path), load_settings().experts
+def measure() -> list[Figure]:
+    return [*measure_file(HELD_OUT), *measure_file(HELD_OUT_DIALOGUES)]
 
+
+def measure_file(path: Path, kind: str = "", model_limit: int | None = None) -> list[Figure]:
     logger.disable("pipecat")
+    experts = load_settings().experts
+    show_misses = path.resolve() not in {HELD_OUT.resolve(), HELD_OUT_DIALOGUES.resolve()}
+    if dialogues := read_dialogues(path):
+        chosen = [each for each in dialogues if kind in {"", each.kind}]
+        return report.measure(chosen, experts, show_misses=show_misses, model_limit=model_limit)
+    return _measure_sentences(read_sentences(path), experts, show_misses=show_misses)
 
+
+def _measure_sentences(
+    sentences: Sequence[Sentence], experts: Sequence[str], *, show_misses: bool
+) -> list[Figure]:
     async def run() -> tuple[list[Score], list[Score]]:
         async with recording_agent(*experts) as agent:
             scores = [await agent.score(each) for each in sentences]
@@ -240,7 +257,7 @@ def measure(path: Path = HELD_OUT) -> list[Figure]:
 
     scores, alone = asyncio.run(run())
     for sentence, score in zip(sentences, scores, strict=True):
-        if not score.right and not path.samefile(HELD_OUT):
+        if show_misses and not score.right:
             print(f"  {sentence.text!r}: {score.call or ('asked' if score.asked else 'declined')}")
     german = [at for at, each in enumerate(sentences) if each.language == "de"]
 
@@ -262,5 +279,19 @@ def measure(path: Path = HELD_OUT) -> list[Figure]:
     ]
 
 
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("file", type=Path)
+    parser.add_argument("--kind", default="", help="only the dialogues of this kind")
+    parser.add_argument(
+        "--model-asked",
+        type=int,
+        metavar="N",
+        help="with MUSTER_EXPERTS: only the first N dialogues in which a model is asked",
+    )
+    given = parser.parse_args()
+    print(markdown(measure_file(given.file, given.kind, given.model_asked)))
+
+
 if __name__ == "__main__":
-    print(markdown(measure(Path(sys.argv[1]))))
+    main()

@@ -1,6 +1,7 @@
 """Plays dialogues with the whole agent: real gate, approvals, memory, tools, API and registry."""
 
 import asyncio
+import hashlib
 import tempfile
 import uuid
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
@@ -27,7 +28,6 @@ from clients.prefect.client import Prefect
 from fleet.errors import MusterError
 from fleet.registry.database import open_registry
 from fleet.selection import select
-from netboot.api.access import ForOperators
 from netboot.app import create_app
 from tests.conftest import free_port
 from tests.support.agent import Stage, agent_settings, meta_of, staged
@@ -190,7 +190,7 @@ def add_fake_flow_tools(services: Services) -> None:
 async def player(*experts: str) -> AsyncIterator[Player]:
     """A player with a trained agent, which learns nothing from the choices made."""
     async with AsyncExitStack() as stack:
-        enter = stack.enter_context
+        enter, key = stack.enter_context, uuid.uuid4().hex
         settings = agent_settings(
             Path(enter(tempfile.TemporaryDirectory(prefix="muster-bench-"))),
             *experts,
@@ -198,11 +198,13 @@ async def player(*experts: str) -> AsyncIterator[Player]:
             cache_dir=await asyncio.to_thread(embedding_cache),
             nomad_url=f"http://127.0.0.1:{free_port()}",
             first_token_timeout=_MODEL_SECONDS,
+            api_keys=(hashlib.sha256(key.encode()).hexdigest(),),
         )
+        settings.operator_key_file.parent.mkdir(parents=True, exist_ok=True)
+        settings.operator_key_file.write_text(key, encoding="utf-8")
         registry = enter(closing(open_registry(f"sqlite:///{settings.home}/registry.db")))
         fleet, prefect = SimulatedFleet(settings, registry), FakePrefect()
         api = create_app(settings, registry, enter(closing(Prefect(settings))))
-        api.dependency_overrides[ForOperators.dependency] = lambda: None
 
         def in_process(**more: Any) -> httpx.AsyncClient:
             return httpx.AsyncClient(transport=httpx.ASGITransport(api), **more)

@@ -158,6 +158,7 @@ class Settings(Places, BaseSettings):
     approval_life: float = Field(default=900.0, gt=0)
     tool_timeout: float = Field(default=60.0, gt=0)
     tool_output_limit: int = Field(default=16_384, ge=256)
+    sandbox_socket: Path | None = None
     embedder: Literal["auto", "onnx", "sentence-transformers", "off"] = "auto"
     embedder_model: str | None = None
 
@@ -167,6 +168,7 @@ class Settings(Places, BaseSettings):
     local_expert_model: str = "auto"
     bootstrap_model: bool = True
     local_expert_port: int = Field(default=0, ge=0, le=65535)
+    local_expert_idle_timeout: int | None = Field(default=None, ge=0)
     first_token_timeout: float = Field(default=20.0, gt=0)
     token_timeout: float = Field(default=10.0, gt=0)
     answer_tokens: int = Field(default=1024, ge=16)
@@ -302,6 +304,7 @@ class Settings(Places, BaseSettings):
         "ssh_key_path",
         "secrets_path",
         "agent_policy",
+        "sandbox_socket",
         "models_folder",
         "dnsmasq_log_path",
         "nginx_log_path",

@@ -398,5 +398,6 @@ def _no_sandbox(ended: Ended) -> SetupFailed:
         f"The sandbox could not be made, so nothing was run: {words}",
         remedy="Code needs bubblewrap 0.8 or later, /usr/bin/python3, and user namespaces for "
         "ordinary users (sysctl kernel.unprivileged_userns_clone=1, user.max_user_namespaces>0; on "
-        "Ubuntu also kernel.apparmor_restrict_unprivileged_userns=0).",
+        "Ubuntu also kernel.apparmor_restrict_unprivileged_userns=0). In a container it "
+        "also needs a writable /proc/sys.",
     )

@@ -9,6 +9,7 @@ from agent_app.errors import ToolRefused
 from agent_app.models import Caller, ToolResult
 from agent_app.plain_text import plain
 from agent_app.sandbox.sandbox import PROGRAM, Done, Job, Limits, run_in_sandbox
+from agent_app.sandbox.service import run_in_service
 from agent_app.sandbox.workspaces import Workspace, check_name
 from agent_app.tools.model import Arguments, Tool, takes, tool
 from fleet.host.children import Ended
@@ -63,7 +64,10 @@ def make_tools(settings: Settings, *, search_path: str | None = None) -> list[To
         limits = make_limits(settings, arguments)
         async with slots:
             job = await asyncio.to_thread(make_job, workspace, arguments)
-            done = await run_in_sandbox(job, limits, search_path=search_path)
+            if settings.sandbox_socket:
+                done = await run_in_service(settings.sandbox_socket, job, limits)
+            else:
+                done = await run_in_sandbox(job, limits, search_path=search_path)
             await asyncio.to_thread(_keep, workspace, done)
         return make_result(done, untrusted=bool(job.files))
 

@@ -79,8 +79,8 @@ def make_tools(
             if not name.startswith(CONSOLE):
                 return _offer(picture)
         page = await asyncio.to_thread(prepare_for_ocr, data)
-        limit = settings.tool_output_limit
-        text = await read_text(page.png, limit=limit, search_path=search_path)
+        limit, socket = settings.tool_output_limit, settings.sandbox_socket
+        text = await read_text(page.png, limit=limit, search_path=search_path, socket=socket)
         return _result(page, text, by="tesseract", before=_NOBODY if mode == "describe" else "")
 
     return [vision]

@@ -32,7 +32,7 @@ from lab.machine import LabMachine, console_command
 from lab.proxy_process import ensure_proxy
 from lab.wheels import bring_wheels
 from tasks.ssh import ensure_operator_key
-from tests.support import speech
+from tests.support import sandbox_client, speech
 from tests.support.laboratory import require_laboratory
 
 NAME = control_node.NAME
@@ -165,6 +165,33 @@ class Node:
         """The program that is systemd's agent now: `flock` as long as it waits."""
         pid = self.inside("systemctl", "show", "-P", "MainPID", "muster-agent.service").strip()
         return self.inside("cat", f"/proc/{pid}/comm").strip()
+
+    def allow_sandbox(self) -> None:
+        """Give this container what bubblewrap finds on a real machine: a /proc that nothing
+        covers, and a writable /proc/sys/user for the limits of its own user namespace.
+        """
+        script = (
+            "mountpoint -q /proc/sys/user || { mkdir -m 700 /run/whole; cd /run/whole; "
+            "mkdir proc; mount -t proc proc proc; mount --bind proc/sys/user /proc/sys/user; }"
+        )
+        self.inside("sh", "-ec", script)
+
+    def use_sandbox(self, *, as_job: bool) -> dict[str, str]:
+        """What `code_runner` and `vision` return to a client confined like the agent's unit, or
+        with the files that the running agent's Nomad job sees.
+        """
+        if as_job:
+            pid = self.inside("pgrep", "--full", r"python -m agent_app\.app$").strip()
+            confined = ["nsenter", f"--target={pid}", "--mount", "--pid", "--root", "--wd"]
+            confined += ["setpriv", "--reuid=musterd", "--regid=musterd", "--clear-groups"]
+            confined += ["env", "MUSTER_CONFIG=/etc/muster/muster.toml"]
+        else:
+            unit = self.inside("cat", "/etc/systemd/system/muster-agent.service")
+            hardening = unit[unit.index("WorkingDirectory=") : unit.index("[Install]")]
+            confined = ["systemd-run", "--quiet", "--pipe", "--collect"]
+            confined += [f"--property={line}" for line in hardening.splitlines() if line]
+        client = Path(sandbox_client.__file__).read_text()
+        return json.loads(self.inside(*confined, "/opt/muster/.venv/bin/python", "-c", client))
 
     def bring_speech_models(self) -> None:
         """Copy Whisper and a Piper voice to its `models_folder`."""

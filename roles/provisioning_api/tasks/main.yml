@@ -33,6 +33,10 @@
   ansible.builtin.import_tasks: units.yml
   tags: [units]
 
+- name: Install the agent's sandbox
+  ansible.builtin.import_tasks: sandbox.yml
+  tags: [units, sandbox]
+
 - name: Keep copies of the registry
   ansible.builtin.import_tasks: backup.yml
   tags: [backup]

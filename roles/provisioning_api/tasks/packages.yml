@@ -14,6 +14,7 @@
   vars:
     common_install: >-
       {{ __provisioning_api_packages
+         + (__provisioning_api_sandbox_packages if __provisioning_api_has_agent | bool else [])
          + (__provisioning_api_expert_packages if __provisioning_api_has_expert | bool else [])
          + (__provisioning_api_build_packages if __provisioning_api_has_expert | bool
             and provisioning_api_compiler | bool and provisioning_api_avx2.rc != 0 else []) }}

@@ -10,6 +10,8 @@ __provisioning_api_packages:
   - python3
   - python3-venv
   - restic
+# For the agent's tools code_runner and vision.
+__provisioning_api_sandbox_packages: [bubblewrap, libseccomp2, tesseract-ocr]
 # For llama.cpp: its library, and the compiler (tasks/llama_cpp/toolchain.py) if no ready-made one fits the CPU.
 __provisioning_api_expert_packages: [libgomp1]
 __provisioning_api_build_packages: [cmake, g++, ninja-build]
@@ -50,6 +52,9 @@ __provisioning_api_has_site: >-
 __provisioning_api_config: /etc/muster/muster.toml
 __provisioning_api_run: "{{ provisioning_api_checkout }}/.venv/bin/python -P -m cli.unit"
 __provisioning_api_archive: /var/lib/misc/muster-checkout.tar
+# Not under /run: the agent's Nomad job mounts this folder, and only root can write to it.
+__provisioning_api_sandbox_socket: /etc/muster/sandbox.sock
+__provisioning_api_sandbox_units: [muster-sandbox.socket, muster-sandbox@.service]
 
 # The units in their starting order. `kind` is systemd's Type.
 __provisioning_api_units:
@@ -115,5 +120,6 @@ __provisioning_api_settings:
   agent_public_url: "{{ provisioning_api_agent_url }}"
   agent_origins: ["https://{{ provisioning_api_address }}"]
   local_expert: true
+  sandbox_socket: "{{ __provisioning_api_sandbox_socket }}"
   dnsmasq_log_path: /var/log/muster/dnsmasq.log
   nginx_log_path: /var/log/muster/nginx-access.log

@@ -17,6 +17,7 @@ from fleet.host.checksums import sha256_of
 from lab.control_node import MODEL, MODELS_FOLDER
 from lab.processes import wait_until
 from tasks.models.export_embedder import export_embedder
+from tests.support import sandbox_client
 from tests.support.control_node import NAME, Node, Run, boot, laboratory
 from tests.support.waiting import wait_for
 
@@ -28,6 +29,7 @@ EXPOSURE = {
     "muster-worker": 2.5,
     "muster-agent": 2.5,
     "muster-expert": 2.5,
+    "muster-sandbox@run": 3.0,
     "muster-backup": 2.5,
     "muster-certificate": 2.5,
     "muster-dnsmasq": 4.5,
@@ -126,6 +128,12 @@ def test_units_are_hardened(node: Node, unit: str) -> None:
     found = re.search(r"Overall exposure level for \S+: ([0-9.]+)", said)
     assert found, said
     assert float(found[1]) <= EXPOSURE[unit], said
+
+
+def test_its_agent_runs_code_and_reads_pictures(node: Node) -> None:
+    """Through the sandbox's socket, although its own unit may not create namespaces."""
+    node.allow_sandbox()
+    assert sandbox_client.EXPECTED == node.use_sandbox(as_job=False)
 
 
 def test_nothing_of_ours_runs_as_root(node: Node) -> None:
@@ -407,6 +415,8 @@ def test_its_agent_moves_into_the_cluster_without_a_model(node: Node) -> None:
     assert "The cluster works: 1 server (control-1)." in node.inside("muster", "cluster", "status")
     assert "flock" == node.systemds_agent()
     _check_that_it_answers(node)
+    node.allow_sandbox()
+    assert sandbox_client.EXPECTED == node.use_sandbox(as_job=True)
     assert ["bootstrap-agent+model"] == _todo(node)
     assert "local" == node.answering_expert()
 

@@ -15,6 +15,7 @@ import yaml
 from jinja2 import StrictUndefined, Template
 
 from cli.unit import wait_for_prefect
+from fleet.host import control_node
 from fleet.settings import CHECKOUT, Settings
 from lab.pxe import render
 
@@ -43,6 +44,12 @@ def test_the_agent_waits_while_the_cluster_runs_one() -> None:
     """Both take the same lock. The first word must be the program that keeps it."""
     (command,) = unit("agent")["ExecStart"]
     assert command.startswith("/usr/bin/flock --no-fork ")
+
+
+def test_the_agents_job_sees_the_sandboxs_socket() -> None:
+    """The job mounts only some folders, and a socket elsewhere would be missing in it."""
+    folder = Path(VARIABLES["__provisioning_api_sandbox_socket"]).parent
+    assert str(folder) in control_node.folders(Settings()).values()
 
 
 def test_a_control_node_gets_every_part_of_the_product() -> None:

@@ -49,7 +49,7 @@ class LocalExpertStatus(Frozen):
     call support) describe the model, once known; `why` explains the choice of model and its
     weaknesses. `coming` names a better model that is downloading while the current one serves;
     `percent`, `seconds_left` and `download_bytes` then refer to that download. `offers` lists the
-    available models.
+    available models. `sleeping` means that the idle model is unloaded; a request loads it again.
     """
 
     state: LocalExpertState
@@ -60,6 +60,7 @@ class LocalExpertStatus(Frozen):
     reason: str | None = None
     remedy: str | None = None
     url: str | None = None
+    sleeping: bool = False
     context: int | None = None
     domains: tuple[str, ...] = ()
     tools: bool = False
@@ -82,6 +83,8 @@ class LocalExpertStatus(Frozen):
             return f"{self.state} until {self.coming} takes over{share}"
         if self.state is LocalExpertState.STANDBY:
             return f"{self.state} for a Nomad job"
+        if self.sleeping:
+            return f"{self.state} (unloaded until the next request)"
         if self.percent is not None:
             return f"{self.state} {self.percent} %"
         return f"{self.state}: {self.reason}" if self.reason else str(self.state)

@@ -244,6 +244,9 @@ class Router:
         return await self._near.of(text) if self.roster.domains_differ() else None
 
     async def _count(self, expert: Expert, text: str) -> int | None:
+        local = self._watch.local
+        if expert.source == "local" and local is not None and local.sleeping:
+            return None  # counting would load the model, even after a turn that needed none
         return await count_tokens(self._client(), expert, text, self._keys.get(expert.name))
 
 

@@ -15,7 +15,7 @@ from pathlib import Path
 import psutil
 
 from cli.local_expert.cluster_jobs import ModelJobs
-from cli.local_expert.server import ModelServer, server_command
+from cli.local_expert.server import ModelServer, idle_timeout, server_command
 from cli.local_expert.status import ModelDownload, StatusWriter, retry_delay
 from cli.output.progress import Reporter
 from cli.packages import ensure_toolchain
@@ -73,6 +73,7 @@ class LocalExpert:
         self._crashes = 0
         self._better = ModelDownload(settings)
         self._seen: object = None
+        self._available = 0
         self._jobs = ModelJobs(settings)
 
     def run(self) -> None:
@@ -110,8 +111,9 @@ class LocalExpert:
         host = read_host()
         # A model's memory is free once another server replaces it; a job's model is loaded already.
         loaded = [m for m in own_models.known_models(self._settings) if m.name in self._jobs.models]
-        loaded += [self._server.model] if self._server else []
+        loaded += [self._server.model] if self._server and not self._server.is_sleeping() else []
         host = host.model_copy(update={"memory": host.memory + sum(m.memory for m in loaded)})
+        self._available = host.memory
         self._status.choice = own_models.wanted(self._settings, host)
         self._status.offers = own_models.offers(self._settings)
 
@@ -148,7 +150,11 @@ class LocalExpert:
         port = self._settings.local_expert_port
         _require_port(port)
         file = model_files.model_path(self._settings, model)
-        return ModelServer(server_command(model, self._engine, file, port), model)
+        idle = self._settings.local_expert_idle_timeout
+        if idle is None:
+            is_stand_in = model.name == model_files.read_catalogue().stand_in
+            idle = idle_timeout(model, is_stand_in=is_stand_in, available=self._available)
+        return ModelServer(server_command(model, self._engine, file, port, idle), model)
 
     def _poll(self) -> None:
         """Check all model servers once, and restart, replace or stop them as needed."""

@@ -1,7 +1,9 @@
 """Start, probe and stop one local llama-server process."""
 
+import json
 import re
 import secrets
+import ssl
 import subprocess
 import sys
 import time
@@ -22,6 +24,9 @@ _PROMPT_CACHE_MIB = 256
 # Short, since the server has nothing to save, and open requests would keep it alive.
 _GRACE_SECONDS = 1.0
 _ASK_SECONDS = 2.0
+_STAND_IN_IDLE_SECONDS, _IDLE_SECONDS = 15, 600
+_AMPLE_MEMORY = 2 << 30
+_SLEEP_CHECK_SECONDS = 1.0
 _BUSY = re.compile(r"^llamacpp:requests_(?:processing|deferred) [^0\s]", re.MULTILINE)
 # Makes the kernel end the server if its parent is killed.
 _WITH_PARENT = (
@@ -29,7 +34,20 @@ _WITH_PARENT = (
 )
 
 
-def server_command(model: Model, engine: Sequence[str], file: Path, port: int) -> list[str]:
+def idle_timeout(model: Model, *, is_stand_in: bool, available: int) -> int:
+    """Seconds without a request until a model is unloaded; 0 for never. Pure.
+
+    `available` is the host's memory without this model. Unloading also drops the prompt cache,
+    which takes a larger model much longer to rebuild than its weights take to load.
+    """
+    if is_stand_in:
+        return _STAND_IN_IDLE_SECONDS
+    return _IDLE_SECONDS if available - model.memory < _AMPLE_MEMORY else 0
+
+
+def server_command(
+    model: Model, engine: Sequence[str], file: Path, port: int, idle_seconds: int = 0
+) -> list[str]:
     """Build llama-server's command line: loopback only, context shared by all slots. Pure."""
     return [
         *engine,
@@ -43,6 +61,7 @@ def server_command(model: Model, engine: Sequence[str], file: Path, port: int) -
         *("--jinja", "--metrics", "--no-slots", "--no-ui", "--cors-origins", "localhost"),
         # Reasoning before each answer would take too long on a small CPU.
         *("--offline", "--reasoning", "off"),
+        *(("--sleep-idle-seconds", str(idle_seconds)) if idle_seconds else ()),
     ]
 
 
@@ -53,6 +72,8 @@ class ModelServer:
         self.model = model
         self.began = time.monotonic()
         self.url: str | None = None
+        self._sleeps = "--sleep-idle-seconds" in command
+        self._sleeping, self._checked = False, 0.0
         # New for each server, so that no other program on this port ever learns a valid key.
         self.key = secrets.token_urlsafe(32)
         self.process = subprocess.Popen(
@@ -81,6 +102,14 @@ class ModelServer:
         said = self._ask(f"{self.url}/metrics")
         return said is None or _BUSY.search(said) is None
 
+    def is_sleeping(self) -> bool:
+        """Whether the model is unloaded until the next request. Asking does not wake it."""
+        if self._sleeps and time.monotonic() - self._checked >= _SLEEP_CHECK_SECONDS:
+            if properties := self._ask(f"{self.url}/props"):
+                self._sleeping = json.loads(properties).get("is_sleeping") is True
+            self._checked = time.monotonic()
+        return self._sleeping
+
     def end(self) -> None:
         """Stop the server, even during a request."""
         end_child(self.process, grace=_GRACE_SECONDS)
@@ -88,7 +117,14 @@ class ModelServer:
     def _ask(self, url: str) -> str | None:
         headers = {"Authorization": f"Bearer {self.key}"}
         try:
-            answer = httpx.get(url, headers=headers, timeout=_ASK_SECONDS, trust_env=False)
+            # Plain HTTP on loopback: loading certificates for each request would waste CPU time.
+            answer = httpx.get(
+                url,
+                headers=headers,
+                timeout=_ASK_SECONDS,
+                trust_env=False,
+                verify=ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT),
+            )
         except httpx.HTTPError:
             return None
         return answer.text if answer.is_success else None

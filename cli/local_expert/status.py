@@ -180,6 +180,7 @@ class StatusWriter:
             remedy=remedy,
             url=server.url if server else None,
             key=server.key if server else None,
+            sleeping=server.is_sleeping() if server else False,
             context=model.context if model else None,
             domains=model.domains if model else (),
             tools=model.tools if model else False,

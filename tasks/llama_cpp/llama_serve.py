@@ -32,6 +32,7 @@ def _read(arguments: list[str]) -> argparse.Namespace:
     parser.add_argument("--cache-ram", type=int, default=0)
     parser.add_argument("--cors-origins", default="localhost")
     parser.add_argument("--ctx-checkpoints", type=int, default=32)
+    parser.add_argument("--sleep-idle-seconds", type=int, default=-1)
     parser.add_argument("--load-mode", choices=("auto", "none"), default="auto")
     parser.add_argument("--fit", choices=("on", "off"), default="on")
     parser.add_argument("--reasoning", choices=("auto", "off"), default="auto")
@@ -56,6 +57,7 @@ def _parameters(library: Any, wanted: argparse.Namespace) -> Any:
     made.endpoint_metrics, made.endpoint_slots, made.ui = wanted.metrics, False, False
     made.cors_origins = wanted.cors_origins
     made.n_ctx_checkpoints = wanted.ctx_checkpoints
+    made.sleep_idle_seconds = wanted.sleep_idle_seconds
     made.fit_params = wanted.fit == "on"
     if wanted.load_mode == "none":
         made.load_mode = library.llama_load_mode.LLAMA_LOAD_MODE_NONE

@@ -40,6 +40,7 @@ const experts = rows =>
 /** @param {NonNullable<Report["local"]>} local */
 function localModel(local) {
   const isBusy = local.coming || !["serving", "standby", "unavailable"].includes(local.state);
+  const state = local.sleeping ? "unloaded" : local.state;
   return card(t("this-computer"), [
     isBusy && preparing({ ...local, kind: local.coming ? "model-better" : `model-${local.state}`, what: local.model }),
     errorNote(dotted(local.reason, local.remedy)),
@@ -65,7 +66,7 @@ function localModel(local) {
             div(
               "row",
               [local.model, local.coming].includes(name)
-                ? badge(name === local.model ? local.state : "fetching")
+                ? badge(name === local.model ? state : "fetching")
                 : action("use_language_model", { model: name }),
             ),
         },

@@ -444,6 +444,7 @@ page-status_void = Nicht mehr gültig
 page-status_done = Erledigt
 page-status_not-run = Nicht ausgeführt
 page-status_serving = In Betrieb
+page-status_unloaded = Im Leerlauf entladen
 page-status_fetching = Wird geladen
 page-status_building = Wird gebaut
 page-status_starting = Startet

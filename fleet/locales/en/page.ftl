@@ -444,6 +444,7 @@ page-status_void = No longer valid
 page-status_done = Done
 page-status_not-run = Not run
 page-status_serving = Serving
+page-status_unloaded = Unloaded while idle
 page-status_fetching = Downloading
 page-status_building = Building
 page-status_starting = Starting

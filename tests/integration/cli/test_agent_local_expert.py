@@ -1,5 +1,6 @@
 """The local expert as `up` keeps it: real llama-server, real model, and what goes wrong."""
 
+import asyncio
 import os
 import shutil
 import signal
@@ -18,6 +19,7 @@ import psutil
 import pytest
 import yaml
 
+from agent_app.routing.router import Router
 from fleet.host import processes
 from fleet.local_expert import (
     LocalExpertState,
@@ -196,6 +198,33 @@ def _is_busy(status: LocalExpertStatus) -> bool:
     headers = {"Authorization": f"Bearer {status.key}"}
     metrics = httpx.get(f"{status.url}/metrics", headers=headers, timeout=60, trust_env=False).text
     return "\nllamacpp:requests_processing 1" in metrics
+
+
+def test_an_idle_model_is_unloaded_until_it_is_asked(start: Callable[..., Program]):
+    """Health checks and token counts do not load it. A question does, and its answer may take
+    longer than the first token's timeout.
+    """
+    program = start(local_expert_idle_timeout=3, first_token_timeout=0.05)
+    program.wait_for(LocalExpertState.SERVING)
+
+    async def work() -> None:
+        router = Router(program.settings)
+        await router.start()
+        try:
+            status = await asyncio.to_thread(program.wait_until, lambda now: now.sleeping)
+            assert "unloaded" in str(status)
+            assert program.server().memory_info().rss < find_model(SMALL_MODEL).bytes
+            await until("the router's news", lambda: router.local and router.local.sleeping)
+            await router.tokens.learn(router.in_use("c"), ["a command that needs no model"])
+            assert "exiting sleeping state" not in program.log.read_text()
+            made = await router.complete({"messages": QUESTION, "max_tokens": 8}, conversation="c")
+            assert made.text
+            assert "exiting sleeping state" in program.log.read_text()
+            await asyncio.to_thread(program.wait_until, lambda now: not now.sleeping)
+        finally:
+            await router.stop()
+
+    asyncio.run(work())
 
 
 def test_two_homes_have_servers_of_their_own(start: Callable[..., Program], tmp_path: Path):

@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 from typer.testing import CliRunner
 
 from cli.local_expert.news import ModelNews
-from cli.local_expert.server import server_command
+from cli.local_expert.server import idle_timeout, server_command
 from cli.local_expert.status import Pace, explain, retry_delay
 from cli.main import app
 from fleet.errors import InvalidRequest, SetupFailed
@@ -197,6 +197,16 @@ def test_the_server_listens_on_loopback_alone():
     assert "127.0.0.1" == pairs["--host"]
     assert ("smollm2-135m", "8192") == (pairs["--alias"], pairs["--ctx-size"])
     assert "--offline" in command
+
+
+@pytest.mark.parametrize(
+    ("is_stand_in", "spare", "seconds"), [(True, 64, 15), (False, 1, 600), (False, 2, 0)]
+)
+def test_an_idle_model_stays_loaded_only_in_ample_memory(is_stand_in, spare, seconds):
+    """`spare` is what it leaves free, in GiB. The stand-in is always unloaded."""
+    model = find_model("qwen3-0.6b")
+    available = model.memory + (spare << 30)
+    assert seconds == idle_timeout(model, is_stand_in=is_stand_in, available=available)
 
 
 def test_progress_of_parts_is_progress_of_the_whole():

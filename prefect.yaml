@@ -30,6 +30,13 @@ deployments:
     tags: [agent:write]
     work_pool: *provisioning
 
+  - name: run-plan
+    entrypoint: flows.run_plan.run_plan
+    description: Perform several operations in order, and stop at the first failure.
+    # With `operation` it gets no generic tool, which would bypass the policy's rules for its steps.
+    tags: [agent:write, operation]
+    work_pool: *provisioning
+
   - name: build-cluster
     entrypoint: flows.build_cluster.build_cluster
     description: Join all machines that are ready to one cluster, and choose its servers.

@@ -54,6 +54,7 @@ from agent_app.tools.machines.registry import RegistryTools
 from agent_app.tools.machines.silencing import SilencingTools
 from agent_app.tools.manual.tool import manual_tool
 from agent_app.tools.model import Tool
+from agent_app.tools.plan import PlanTools
 from agent_app.tools.provisioning.installation import InstallationTools
 from agent_app.tools.provisioning.membership import MemberTools
 from agent_app.tools.query.tool import query_tool
@@ -64,6 +65,7 @@ from agent_app.tools.runs.run_tools import RunTools
 from agent_app.tools.troubleshooting.tool import troubleshooting_tool
 from agent_app.voice.engines import SpeechEngines
 from catalogue.entries import operations
+from catalogue.plans import PLAN_FLOW
 from catalogue.site import own_operations
 from clients.cluster.consul import Consul
 from clients.muster_api import MusterApi
@@ -257,6 +259,8 @@ def own_tools(services: Services) -> list[Tool]:
         services.prefect, settings, silent=unreachable_among(settings, api.machines)
     )
     catalogue = OperationTools(api, services.prefect, services.watcher, settings)
+    plans = PlanTools(services.gate, api, catalogue, settings)
+    services.watcher.reports[PLAN_FLOW] = plans.report
     redact = services.gate.redact
     cluster = RegistryTools(
         api, settings, experts=services.router.experts, consul=consul, redact=redact
@@ -273,10 +277,16 @@ def own_tools(services: Services) -> list[Tool]:
         *cluster.tools(),
         *cluster_members.make_tools(api, settings),
         *RunTools(
-            services.prefect, services.watcher, settings, redact=redact, operation_tools=catalogue
+            services.prefect,
+            services.watcher,
+            settings,
+            redact=redact,
+            operation_tools=catalogue,
+            plans=plans,
         ).tools(),
         *AnsibleTools(playbooks, api, services.watcher, settings).tools(),
         *catalogue.tools(),
+        plans.tool(),
         *FactTools(api, settings, redact).tools(),
         *ssh_reach.make_tools(api, settings),
         *schedules.make_tools(services.prefect),

@@ -5,13 +5,16 @@ import logging
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager
 from datetime import UTC, datetime
+from typing import Any
 
-from agent_app.approvals.policy import Verdict, judge
+from agent_app.approvals.policy import Verdict, judge, strictest
 from agent_app.models import Origin
 from agent_app.services import Services
 from agent_app.tools.machines.schedules import schedule_text
 from catalogue.entries import operations
+from catalogue.plans import PLAN_FLOW, PLAN_TOOL
 from catalogue.requests import arguments_of
+from clients.prefect.models import Schedule
 from fleet.errors import MusterError
 from fleet.host.async_tasks import cancel_all
 from fleet.messages import translate
@@ -60,20 +63,28 @@ async def cancel_denied_schedules(services: Services) -> None:
     policy = gate.policy_file.current(gate.tools) if gate.policy_file else gate.policy
     origins = tuple(f"({origin})" for origin in Origin)
     for schedule in await services.prefect.schedules() if policy.deny else ():
-        operation = operations(services.settings.site).get(schedule.deployment)
-        tool = gate.tools.get(operation.tool) if operation else None
-        if not (
-            operation and tool and schedule.parameters.get("requested_by", "").endswith(origins)
-        ):
+        if not schedule.parameters.get("requested_by", "").endswith(origins):
             continue
-        given = arguments_of(operation, schedule.parameters) | {"when": "later"}
-        decision = judge(
-            policy, tool=tool.name, risk=tool.risk(given), arguments=given, tainted=False
-        )
-        if decision.verdict is Verdict.DENY:
+        decisions = [
+            judge(policy, tool=name, risk=tool.risk(given), arguments=given, tainted=False)
+            for name, given in _calls(services, schedule)
+            if (tool := gate.tools.get(name))
+        ]
+        if decisions and (decision := strictest(decisions)).verdict is Verdict.DENY:
             await services.prefect.cancel_schedule(schedule)
             text = translate(
                 "schedule-denied", "en", schedule=schedule_text(schedule), reason=decision.why
             )
             log.warning("%s", text)
             await services.conversations.tell("main", text)
+
+
+def _calls(services: Services, schedule: Schedule) -> list[tuple[str, dict[str, Any]]]:
+    """The tool calls that a schedule stands for."""
+    calls = []
+    if operation := operations(services.settings.site).get(schedule.deployment):
+        calls = [(operation.tool, arguments_of(operation, schedule.parameters))]
+    elif schedule.deployment == PLAN_FLOW:
+        calls = [(step["tool"], step["arguments"]) for step in schedule.parameters["steps"]]
+        calls.append((PLAN_TOOL, {"machine": ",".join(schedule.machines)}))
+    return [(name, given | {"when": "later"}) for name, given in calls]

@@ -5,13 +5,10 @@ from typing import TYPE_CHECKING, Any
 
 from catalogue.entries import operation_of_tool
 from catalogue.operation import Operation
+from catalogue.plans import PLAN_TOOL, Step, results_of
 
 if TYPE_CHECKING:
     from fleet.operations.models import MachineResult
-
-PLAN_TOOL = "run_plan"
-Step = dict[str, Any]
-"""`{"tool": NAME, "arguments": {...}}`"""
 
 
 def inverse_steps(
@@ -29,7 +26,7 @@ def inverse_steps(
             for inverse in inverse_steps(
                 step["tool"],
                 step.get("arguments", {}),
-                results and [each for each in results if each.step == number],
+                results and results_of(number, results),
             )
         ]
     operation = operation_of_tool(tool)

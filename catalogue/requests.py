@@ -1,7 +1,7 @@
 """A request for an operation, from any entrance: its check, preview, title and flow parameters."""
 
 import asyncio
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor, wait
 from contextlib import closing
 from dataclasses import dataclass, replace
@@ -63,11 +63,17 @@ def selected(given: Arguments, known: Sequence[Machine]) -> list[Machine]:
 
 
 def examine(
-    settings: Settings, known: Sequence[Machine], operation: Operation, given: Arguments
+    settings: Settings,
+    known: Sequence[Machine],
+    operation: Operation,
+    given: Arguments,
+    changed_before: Collection[str] = (),
 ) -> Request:
     """Look at the machines and ask the guard. Raises MusterError for a request that cannot work.
 
-    A caller's own `force` and `accept` are ignored. Call it from a thread.
+    A caller's own `force` and `accept` are ignored. `changed_before` names the machines that
+    earlier steps of a plan change, and the cluster as "". What cannot work there yet is left to the
+    flow's own look. Call it from a thread.
     """
     values = values_in(operation.parameters, given)
     operation.check(values, known)
@@ -79,8 +85,8 @@ def examine(
     lines += operation.heading(values)
     expected = operation.disturbs(values)
     if operation.on_cluster:
-        with closing(operation.steps(Cluster(settings, list(known)), **values)) as steps:
-            change = next(steps)
+        cluster = Cluster(settings, list(known))
+        change = _change(operation, cluster, values, is_early="" in changed_before)
         disturbs = change.disturbs or expected
         disturbances = {disturbs.machine: disturbs}
         lines.append(change.preview)
@@ -88,7 +94,7 @@ def examine(
         chosen = selected(given, known)
         exact["machine"] = ",".join(machine.name for machine in chosen)
         exact["machine_id"] = ",".join(machine.id for machine in chosen)
-        changes = _look(settings, chosen[:_MOST_DETAILED], operation, values)
+        changes = _look(settings, chosen[:_MOST_DETAILED], operation, values, changed_before)
         disturbances = dict.fromkeys((each.name for each in chosen), expected)
         disturbances |= {name: each.disturbs for name, each in changes.items() if each.disturbs}
         lines += [Text("preview-rolling")] if operation.rolling and chosen[1:] else []
@@ -120,16 +126,39 @@ def require_spare(settings: Settings, known: Sequence[Machine], leaving: Machine
             raise refusal("loss-of-member", loss=loss.text, machine=leaving.name)
 
 
+def _change(operation: Operation, on: Shell | Cluster, values: Values, *, is_early: bool) -> Change:
+    try:
+        with closing(operation.steps(on, **values)) as steps:
+            return next(steps)
+    except InvalidRequest as error:
+        if not is_early:
+            raise
+        return Change(Text("plan-preview-not-yet", reason=_Detail(error)))
+
+
+class _Detail(Text):
+    """An error's detail as part of another message."""
+
+    def __init__(self, error: MusterError) -> None:
+        super().__init__(error.detail, **{code: t[0] for code, t in error.translations.items()})
+
+    def to(self, language: str) -> str:
+        return self.values.get(language, self.key)
+
+
 def _look(
-    settings: Settings, machines: Sequence[Machine], operation: Operation, values: Values
+    settings: Settings,
+    machines: Sequence[Machine],
+    operation: Operation,
+    values: Values,
+    changed_before: Collection[str],
 ) -> dict[str, Change]:
     """The change on each machine. One that cannot be asked is left to the flow's own look."""
 
     def look(machine: Machine) -> Change:
         shell = Shell(settings, machine, is_preview=True)
         try:
-            with closing(operation.steps(shell, **values)) as steps:
-                return next(steps)
+            return _change(operation, shell, values, is_early=machine.name in changed_before)
         except InvalidRequest:
             raise
         except MusterError as error:

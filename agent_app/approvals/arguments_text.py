@@ -7,6 +7,7 @@ from agent_app.approvals.canonical import canonical
 from agent_app.approvals.validation import truncated
 from agent_app.plain_text import written_out
 from agent_app.tools.model import FILLED_IN, Arguments, Tool
+from catalogue.plans import is_plan
 from fleet.messages import has_message, join_and, translate
 from fleet.remote_text import show_command
 
@@ -38,6 +39,7 @@ def _is_internal(tool: Tool, given: Arguments, name: str) -> bool:
     if name == "machine_id" and "machine" in given:
         return True
     is_filled = isinstance(schema, dict) and schema.get("description") == FILLED_IN["description"]
+    is_filled = is_filled or (name == "steps" and is_plan(given))
     return tool.preview is not None and (is_filled or bool(_UUID.fullmatch(str(value))))
 
 

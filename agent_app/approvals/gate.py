@@ -9,6 +9,7 @@ import logging
 import time
 from collections import OrderedDict
 from collections.abc import Awaitable, Coroutine, Iterable
+from functools import partial
 from typing import Any, TypeVar
 
 from agent_app.approvals.arguments_text import beyond_title, plain_preview
@@ -16,7 +17,15 @@ from agent_app.approvals.audit import Audit
 from agent_app.approvals.call_log import CallRecord
 from agent_app.approvals.canonical import canonical
 from agent_app.approvals.outcomes import asking_text
-from agent_app.approvals.policy import PLAIN_REASONS, Decision, Policy, Verdict, judge
+from agent_app.approvals.policy import (
+    CHANGES,
+    PLAIN_REASONS,
+    Decision,
+    Policy,
+    Verdict,
+    judge,
+    strictest,
+)
 from agent_app.approvals.policy_file import PolicyFile
 from agent_app.approvals.previews import Previews
 from agent_app.approvals.queue import PREPARING, ApprovalQueue
@@ -29,10 +38,11 @@ from agent_app.storage.debug import DebugRecord
 from agent_app.storage.secrets import AgentRedactor
 from agent_app.storage.store import Store
 from agent_app.tools.model import Arguments, Tool
+from catalogue.plans import PLAN_TOOL
 from fleet.errors import MusterError
 from fleet.host.async_tasks import cancel_all
 from fleet.keys import Forbidden, KeyRole
-from fleet.messages import translate
+from fleet.messages import localized, translate
 from fleet.operations.output import visible_to
 from fleet.settings import Settings
 
@@ -147,13 +157,32 @@ class Gate:
         """Return the policy's decision on a tool call whose arguments are already validated."""
         if self.policy_file is not None:
             self.policy = self.policy_file.current(self.tools)
-        return judge(
-            self.policy,
-            tool=tool.name,
-            risk=risk,
-            arguments=given,
-            tainted=self.is_tainted(caller),
-        )
+        decide = partial(judge, self.policy, tainted=self.is_tainted(caller))
+        own = decide(tool=tool.name, risk=risk, arguments=given)
+        if PLAN_TOOL not in {tool.name, tool.name == "retry_run" and given.get("action")}:
+            return own
+        steps = [
+            decide(tool=step.name, risk=step.risk(arguments), arguments=arguments)
+            for step, arguments in self.steps_in(given)
+        ]
+        # A plan needs no allow rule of its own, and such a rule allows none of its steps.
+        is_silent = tool.name == PLAN_TOOL and own.why == CHANGES
+        return strictest(steps if is_silent and steps else [own, *steps])
+
+    def steps_in(self, plan: Arguments) -> list[tuple[Tool, Arguments]]:
+        """A plan's steps as valid calls, each with the plan's `when` if it takes one.
+
+        Raises UnknownTool or ToolRefused.
+        """
+        calls: list[tuple[Tool, Arguments]] = []
+        for step in plan.get("steps", ()):
+            tool = self.tool(step["tool"])
+            if tool.name == PLAN_TOOL:
+                raise localized(ToolRefused, "plan-unknown-step", tool=tool.name)
+            is_timed = "when" in plan and "when" in tool.parameters.get("properties", ())
+            given = validate_arguments(tool, step.get("arguments", {}))
+            calls.append((tool, given | ({"when": plan["when"]} if is_timed else {})))
+        return calls
 
     def is_tainted(self, caller: Caller) -> bool:
         """Whether the caller's turn has read untrusted text."""

@@ -137,6 +137,11 @@ def judge(
     return Decision(verdict=Verdict.ASK, why=CHANGES)
 
 
+def strictest(decisions: Sequence[Decision]) -> Decision:
+    """Deny wins over ask, and ask over allow. A rule's reason wins over a plain one."""
+    return min(decisions, key=lambda d: ([*Verdict].index(d.verdict), d.why in PLAIN_REASONS))
+
+
 def _with_included(tool: str, arguments: Mapping[str, Any]) -> list[str]:
     """List the tool and the tools that the call implies, whose deny and ask rules apply too."""
     match tool:

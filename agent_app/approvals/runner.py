@@ -14,6 +14,7 @@ from agent_app.approvals.validation import validate_arguments
 from agent_app.errors import AlreadyDecided, ToolRefused, UnknownTool, translated
 from agent_app.models import Approval, ApprovalState, Caller, Risk, ToolResult
 from agent_app.tools.model import Tool
+from catalogue.plans import is_plan
 from clients.errors import ServiceUnreachable
 from fleet.errors import MusterError
 from fleet.host.async_tasks import cancel_all, wait_at_most
@@ -109,7 +110,13 @@ async def check_still_meant(gate: Gate, approval: Approval) -> None:
     name was reused or a run is gone. Raises ServiceUnreachable.
     """
     settled = await gate.settled(gate.tool(approval.tool), approval.arguments)
-    now, then = dict(settled), dict(approval.arguments)
+    _require_same(dict(settled), dict(approval.arguments))
+
+
+def _require_same(now: dict[str, Any], then: dict[str, Any]) -> None:
+    if is_plan(now) and is_plan(then) and len(now["steps"]) == len(then["steps"]):
+        for step, approved in zip(now.pop("steps"), then.pop("steps"), strict=True):
+            _require_same(*({**s["arguments"], "tool": s["tool"]} for s in (step, approved)))
     losses, accepted = ({*each.pop("accept", "").split(",")} - {""} for each in (now, then))
     if not losses <= accepted:
         raise localized(ToolRefused, "call-costs-more")

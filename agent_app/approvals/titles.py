@@ -6,6 +6,7 @@ from typing import Any
 from agent_app.approvals.policy import scope_of
 from agent_app.models import LANGUAGES, Origin
 from agent_app.plain_text import one_line
+from catalogue.plans import is_plan
 from fleet.messages import has_message, join_and, translate, translations
 
 _LONGEST = 200
@@ -22,7 +23,8 @@ _PLAYBOOK_TOOLS = frozenset({"ansible", "flow_run_playbook"})
 def titles_of(tool: str, title: Title | None, arguments: Arguments) -> dict[str, str]:
     """The title of a call in every language, on one line each."""
     make = title or (lambda given, language: sentence(tool, given, language))
-    return {language: one_line(make(arguments, language), _LONGEST) for language in LANGUAGES}
+    longest = _LONGEST * (4 if is_plan(arguments) else 1)  # a shortened one is not read aloud
+    return {language: one_line(make(arguments, language), longest) for language in LANGUAGES}
 
 
 def sentence(tool: str, arguments: Arguments, language: str) -> str:

@@ -77,6 +77,8 @@ class RunWatcher:
         self._looked: dict[str, float] = {}
         self._waiting: set[str] = set()
         self.reachable = True
+        self.reports: dict[str, Callable[[Watched, Ending], Awaitable[str]]] = {}
+        """By deployment: what writes the message about its runs' ends, instead of `ending_text`."""
 
     async def start(self) -> None:
         """Start watching, including runs that were watched before a restart."""
@@ -186,7 +188,9 @@ class RunWatcher:
             return
         if run.has_ended:
             ending = await self._ending(known, run)
-            await self._end(known, run.state_type, ending_text(ending, known.language))
+            report = self.reports.get(run.deployment)
+            text = await report(known, ending) if report else ending_text(ending, known.language)
+            await self._end(known, run.state_type, text)
             return
         progress = known.progress
         now = time.monotonic()

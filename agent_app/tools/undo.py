@@ -1,7 +1,8 @@
 """Find the steps that undo a call, from what its flow run has changed."""
 
 from agent_app.tools.model import Arguments
-from catalogue.inverses import Step, inverse_steps
+from catalogue.inverses import inverse_steps
+from catalogue.plans import Step
 from clients.prefect.client import AsyncPrefect
 from fleet.operations.models import read_results
 

@@ -6,6 +6,7 @@ module, which records each failure once.
 
 import json
 import re
+import zlib
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import TYPE_CHECKING, Any
@@ -137,6 +138,8 @@ def work_name(flow: str, parameters: Mapping[str, Any]) -> str:
     part = {key: parameters[key] for key in ("check", "tags") if parameters.get(key)}
     playbook = parameters.get("playbook")
     name = f"{flow}:{playbook}" if playbook else flow
+    if steps := parameters.get("steps"):  # only the same plan resolves a plan's failure
+        name = f"{flow}:{zlib.crc32(json.dumps(steps, sort_keys=True).encode()):08x}"
     return f"{name}+{json.dumps(part, separators=(',', ':'))}" if part else name
 
 

@@ -4,7 +4,7 @@ import time
 from collections.abc import Iterator, Sequence
 from contextlib import AbstractContextManager, ExitStack, contextmanager, suppress
 from contextvars import ContextVar
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from typing import TYPE_CHECKING
 
@@ -37,6 +37,8 @@ class Run:
     id: str
     settings: Settings
     records: "Records"
+    step: int = 0
+    """In a plan, the number of the step under way."""
 
     def todo_entry(
         self, flow: str, machine: str, step: str, reason: str, excerpt: str = ""
@@ -98,6 +100,16 @@ def entered(flow_run_id: str) -> Iterator[Run]:
 
 
 @contextmanager
+def in_step(number: int) -> Iterator[None]:
+    """Keep what the current run records apart from its other steps."""
+    token = _current.set(replace(current_run(), step=number))
+    try:
+        yield
+    finally:
+        _current.reset(token)
+
+
+@contextmanager
 def machines_held(run: Run, machines: Sequence[Machine], log: Log) -> Iterator[None]:
     """Hold the locks of all machines, and end processes that a dead run left working on them.
 
@@ -155,7 +167,8 @@ def end_leftovers(machines: Sequence[Machine], log: Log) -> None:
 
 def label_run(names: Sequence[str]) -> None:
     """Tag the top-level run with its machines; a run on many machines gets no tags."""
-    if len(names) > _MOST_TAGS:
+    run = _current.get(None)
+    if len(names) > _MOST_TAGS or (run and run.step):  # a plan has the tags of all its steps
         return
     context = FlowRunContext.get()
     if context is None or context.flow_run is None or context.flow_run.parent_task_run_id:

@@ -75,7 +75,7 @@ class Batch:
             if machine is None or (ids and machine.id not in ids):
                 self.results[name] = _failure(name, _gone(name), "gone")
                 continue
-            saved = self.run.records.saved_by_run(machine.id, self.run.id)
+            saved = self.run.records.saved_by_run(machine.id, self.run.id, self.run.step)
             if saved.get("result", {}).get("status") == "ok":
                 self.results[name] = MachineResult.model_validate(saved["result"])
             else:
@@ -85,17 +85,11 @@ class Batch:
                 self.pending.append(target)
 
     def skip_if_missed(self) -> None:
-        """Raise DeadlineExceeded if the run's first attempt starts hours after it was due."""
-        due = flow_run.scheduled_start_time
-        if flow_run.run_count > 1 or now() - due <= _MAX_LATENESS:
-            return
-        when = f"{due.astimezone(self.run.settings.zone):%F %H:%M}"
-        for target in self.pending:
-            self.record(target, target.result("missed", "skipped", detail=when))
-        raise DeadlineExceeded(
-            f"Skipped {self._title}: it was due at {when}, while Muster was off or busy.",
-            remedy="Retry the run to perform the operation now.",
-        )
+        """Like the function of this name, with a result for each machine."""
+        if when := _missed_time():
+            for target in self.pending:
+                self.record(target, target.result("missed", "skipped", detail=when))
+            skip_if_missed(self._title)
 
     def in_parallel(self, action: Action, targets: Sequence[Target] | None = None) -> None:
         """Apply the action to these machines, or to all pending ones, several at a time."""
@@ -146,6 +140,12 @@ class Batch:
         failed = [each for _, each in sorted(self.results.items()) if each.status == "failed"]
         if not failed:
             return
+        if not self.run.step:  # a plan gets one entry, from the failure hook
+            self._write_entries(failed)
+        names = sanitize(", ".join(each.machine for each in failed), 200)
+        raise ConfigurationFailed(f"{self._title} failed on {names}: {failed[0].detail}")
+
+    def _write_entries(self, failed: Sequence[MachineResult]) -> None:
         settings = self.run.settings
         # The failure hook finds this attempt's number in the file, and adds no entry of its own.
         with closing(RetryingPrefect(settings)) as prefect:
@@ -166,8 +166,6 @@ class Batch:
             for each in failed
         ]
         todo.update(settings.todo_file, entries)
-        names = sanitize(", ".join(each.machine for each in failed), 200)
-        raise ConfigurationFailed(f"{self._title} failed on {names}: {failed[0].detail}")
 
     def _begin(self, target: Target) -> None:
         # The machine may have changed while the run waited for its lock.
@@ -189,6 +187,23 @@ class Batch:
         target.save(kind, message, **data)
 
 
+def skip_if_missed(what: str) -> None:
+    """Raise DeadlineExceeded if the run's first attempt starts hours after it was due."""
+    if when := _missed_time():
+        raise DeadlineExceeded(
+            f"Skipped {what}: it was due at {when}, while Muster was off or busy.",
+            remedy="Retry the run to perform the operation now.",
+        )
+
+
+def _missed_time() -> str:
+    run, due = current_run(), flow_run.scheduled_start_time
+    # A plan that began in time goes on, however long its steps take.
+    if run.step or flow_run.run_count > 1 or now() - due <= _MAX_LATENESS:
+        return ""
+    return f"{due.astimezone(run.settings.zone):%F %H:%M}"
+
+
 def log_result(result: MachineResult) -> None:
     """Log it under a name of its own, by which the command line leaves it out of the progress."""
     log = get_run_logger().getChild(RESULTS)  # pyright: ignore[reportAttributeAccessIssue]
@@ -196,7 +211,8 @@ def log_result(result: MachineResult) -> None:
 
 
 def publish(results: Iterable[MachineResult]) -> None:
-    rows = [each.model_dump() for each in sorted(results, key=lambda each: each.machine)]
+    step = {"step": current_run().step}
+    rows = [each.model_dump() | step for each in sorted(results, key=lambda each: each.machine)]
     create_table_artifact(rows, key=RESULTS, description="The result for each machine")
 
 

@@ -24,7 +24,7 @@ from flows.runtime.step import run_step
 from flows.steps import rolling
 from flows.steps.actors import MachineActor
 from flows.steps.maintenance import maintenance_lock
-from flows.steps.operation import Batch, log_result, publish
+from flows.steps.operation import Batch, log_result, publish, skip_if_missed
 from flows.steps.target import Target
 from tasks import inventory
 
@@ -132,6 +132,7 @@ def _on_cluster(
     run, log, expected = current_run(), get_run_logger(), operation.disturbs(values)
     label_run([values["machine"]] if "machine" in values else [])
     log.info("%s, asked by %s.", operation.name, sanitize(given["requested_by"]))
+    skip_if_missed(sanitize(f"{operation.name} {_subject(operation, values)}", 200))
 
     def look() -> tuple[ClusterSteps, Change]:
         cluster = Cluster(run.settings, run.records.fleet())

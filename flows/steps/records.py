@@ -107,11 +107,12 @@ class Records:
                     return int(data["tasks"])
         return None
 
-    def saved_by_run(self, machine_id: str, flow_run_id: str) -> dict[str, Any]:
+    def saved_by_run(self, machine_id: str, flow_run_id: str, step: int = 0) -> dict[str, Any]:
         """The merged data of a run's events in the machine's timeline; later values win."""
         with self._registry.read() as session:
             data = [event.data or {} for event in events.timeline(session, machine_id)]
         own = [each for each in data if each.get("flow_run_id") == flow_run_id]
+        own = [each for each in own if each.get("plan_step", 0) == step]
         return {key: value for each in own for key, value in each.items()}
 
     def last_due(self, machine_id: str, sets: str) -> float:

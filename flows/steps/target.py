@@ -71,9 +71,8 @@ class Target:
 
     def save(self, kind: str, message: str, **data: Any) -> None:
         """Add an event to the machine's timeline. A retry finds the event's data in `saved`."""
-        self.run.records.note(
-            kind, [(self.machine.id, message, {"flow_run_id": self.run.id, **data})]
-        )
+        own = {"flow_run_id": self.run.id} | ({"plan_step": self.run.step} if self.run.step else {})
+        self.run.records.note(kind, [(self.machine.id, message, own | data)])
         self.saved |= data
 
     def remember(self, name: str, value: Any, key: str | None = None) -> None:

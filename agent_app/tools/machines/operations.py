@@ -37,7 +37,7 @@ SELECTION = {
     "exclude": {"type": "string", "description": "Names or groups to leave out."},
     "machine_id": {"type": "string", "description": _FILLED_IN},
 }
-_WHEN = {
+WHEN = {
     "type": "string",
     "maxLength": 200,
     "description": "Only to schedule it for later: the time in the user's words.",
@@ -92,7 +92,7 @@ class OperationTools:
         return Tool(
             name=operation.tool,
             description=operation.help,
-            parameters=takes({**own, "when": _WHEN, **ACCEPTANCE}, *required),
+            parameters=takes({**own, "when": WHEN, **ACCEPTANCE}, *required),
             run=partial(self._start, operation),
             risk=lambda _: operation.risk,
             challenge=lambda given: given.get("machine"),
@@ -114,17 +114,23 @@ class OperationTools:
 
     async def _start(self, operation: Operation, given: Arguments, caller: Caller) -> ToolResult:
         parameters = flow_parameters(operation, given, f"{caller.requester} ({caller.origin})")
-        key = caller.approval or uuid.uuid4().hex
         if operation.is_own:
             await self._prefect.declare(deployment_of(operation))
+        return await self.launch(operation.deployment, parameters, given, caller)
+
+    async def launch(
+        self, deployment: str, parameters: Arguments, given: Arguments, caller: Caller
+    ) -> ToolResult:
+        """Start and watch a run, or schedule it; once for each approval."""
+        key = caller.approval or uuid.uuid4().hex
         if "when" in given:
             schedule = await self._prefect.create_schedule(
-                operation.deployment, parameters, load_when(given["when"]), key=key
+                deployment, parameters, load_when(given["when"]), key=key
             )
             text = translate("schedule-created", caller.language, id=schedule.short_id)
             return ToolResult(ok=True, text=text, data={"schedule": schedule.id})
         run = await self._prefect.create_run(
-            operation.deployment,
+            deployment,
             parameters,
             idempotency_key=key,
             name=given.get("machine", "")[:200],
@@ -134,7 +140,7 @@ class OperationTools:
         return ToolResult(
             ok=True,
             text=translate("operation-started", caller.language),
-            data={"run": run.id, "deployment": operation.deployment},
+            data={"run": run.id, "deployment": deployment},
             link=self._settings.flow_run_url(run.id),
         )
 

@@ -2,7 +2,8 @@
 
 from agent_app.models import Caller, Preview, Risk, ToolResult
 from agent_app.tools.model import Arguments, Tool, takes, tool
-from catalogue.entries import operations
+from catalogue.entries import operation_of_tool, operations
+from catalogue.plans import PLAN_FLOW, Step, in_sequence
 from catalogue.requests import arguments_of, title
 from clients.prefect.client import AsyncPrefect
 from clients.prefect.models import Schedule
@@ -65,7 +66,16 @@ def schedule_text(schedule: Schedule, language: str = "en") -> str:
     when = schedule.cron or schedule.next_run or ""
     if operation := operations().get(schedule.deployment):
         what = title(operation, arguments_of(operation, schedule.parameters), language)
+    elif schedule.deployment == PLAN_FLOW:
+        what = in_sequence(
+            [_title(each, language) for each in schedule.parameters["steps"]], language
+        )
     else:
         machines = join_and(schedule.machines, language)
         what = translate("titles-other-for", language, name=schedule.deployment, machines=machines)
     return f"{what}, {describe_when(when, language)} ({note})"
+
+
+def _title(step: Step, language: str) -> str:
+    operation = operation_of_tool(step["tool"])
+    return title(operation, step["arguments"], language) if operation else step["tool"]

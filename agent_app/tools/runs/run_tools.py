@@ -15,10 +15,12 @@ from agent_app.storage.secrets import cleaned
 from agent_app.tools.machines.operations import ACCEPTANCE, OperationTools, preview_of
 from agent_app.tools.machines.sentences import run_sentence, runs_sentence
 from agent_app.tools.model import Arguments, ToolSet, takes, tool
+from agent_app.tools.plan import PlanTools, accepting, steps_left
 from agent_app.tools.runs.flows import machine_in, risk_of
 from agent_app.tools.runs.playbooks import EVERY_MACHINE, LONGEST_LIMIT
 from catalogue.entries import operations
 from catalogue.operation import Operation
+from catalogue.plans import PLAN_FLOW, PLAN_TOOL, Step
 from catalogue.requests import Request, acceptance, arguments_of, title
 from clients.prefect.client import AsyncPrefect
 from clients.prefect.failures import NOT_RECORDED
@@ -67,6 +69,7 @@ _RETRY_PARAMETERS = takes(
         "machine": _MACHINE,
         "action": {"type": "string", **_FILLED_IN},
         "reboot": {"type": "boolean", **_FILLED_IN},
+        "steps": {"type": "array", **_FILLED_IN},
         **ACCEPTANCE,
     }
 )
@@ -93,6 +96,7 @@ class RunTools(ToolSet):
     settings: Settings
     redact: Callable[[str], str] = lambda text: text
     operation_tools: OperationTools | None = None
+    plans: PlanTools | None = None
 
     async def _settle(self, given: Arguments, *, ended: bool | None = None) -> Arguments:
         """Resolve the flow run's id and machines for the approval policy check."""
@@ -102,6 +106,11 @@ class RunTools(ToolSet):
         settled: dict[str, Any] = {"run": run.id} | ({"machine": machines} if machines else {})
         if ended and run.has_ended:
             await self._require_retryable(run)
+        if ended and self.plans and (left := await self._steps_left(run)):
+            plan = await self.plans.settle({"steps": [*left.values()]})
+            if self.plans.risk(plan) is Risk.DESTRUCTIVE:
+                raise _destroys(run)
+            return {"run": run.id, "action": PLAN_TOOL, **plan}
         if ended and (found := await self._examined(run)):  # the operation's own rules apply
             operation, request = found
             settled["action"] = operation.tool
@@ -110,6 +119,11 @@ class RunTools(ToolSet):
             if not operation.on_cluster and not run.parameters.get("machine_ids"):
                 settled["machine"] = f"{machines},{EVERY_MACHINE}"
         return settled
+
+    async def _steps_left(self, run: FlowRun) -> dict[int, Step]:
+        if run.deployment != PLAN_FLOW:
+            return {}
+        return steps_left(run, read_results(await self.prefect.artifacts(run.id)))
 
     async def _examined(self, run: FlowRun) -> tuple[Operation, Request] | None:
         """What an operation's retry would do now, on the machines that it has yet to change."""
@@ -124,6 +138,10 @@ class RunTools(ToolSet):
         return operation, await self.operation_tools.examine(operation, given)
 
     async def _preview_retry(self, given: Arguments) -> str | Preview:
+        if self.plans and "steps" in given:
+            return await self.plans.preview(
+                {k: given[k] for k in ("steps", "machine") if k in given}
+            )
         run = await self.prefect.run(given["run"])
         if (found := await self._examined(run)) is None:
             return run_line(run)
@@ -134,10 +152,7 @@ class RunTools(ToolSet):
     async def _require_retryable(self, run: FlowRun) -> None:
         deployment = await self.prefect.deployment_of(run)
         if deployment and risk_of(deployment.tags) is Risk.DESTRUCTIVE:
-            raise ToolRefused(
-                f"The run {run.name} destroys something, so the agent cannot retry it.",
-                remedy="Start a new run instead; you will be asked to confirm the machine's name.",
-            )
+            raise _destroys(run)
         if not may_retry(deployment):
             raise ToolRefused(f"The agent may not start the run {run.name}.")
 
@@ -225,6 +240,9 @@ class RunTools(ToolSet):
         await self._require_retryable(run)
         # It accepts the losses that this approval named, and no longer those of the first.
         parameters = run.parameters | acceptance(given) if "action" in given else None
+        if "steps" in given:
+            numbers = await self._steps_left(run)
+            parameters = accepting(run, dict(zip(numbers, given["steps"], strict=True)))
         await self.prefect.retry(run.id, parameters)
         await self.watcher.watch_for(caller, await self.prefect.run(run.id))
         return self._done(run, "runs again; its end will be told here.")
@@ -238,6 +256,13 @@ class RunTools(ToolSet):
         await self.prefect.cancel(run.id)
         await self.watcher.watch_for(caller, run)
         return self._done(run, "is being cancelled.")
+
+
+def _destroys(run: FlowRun) -> ToolRefused:
+    return ToolRefused(
+        f"The run {run.name} destroys something, so the agent cannot retry it.",
+        remedy="Start a new run instead; you will be asked to confirm the machine's name.",
+    )
 
 
 def may_retry(deployment: Deployment | None) -> bool:

@@ -251,6 +251,7 @@ def test_who_may_start_what_is_said_by_tags() -> None:
         "handle-call-home": ["internal"],
         "provision-machine": ["agent:write"],
         "run-playbook": ["agent:write"],
+        "run-plan": ["agent:write", "operation"],
         "bootstrap-agent": ["agent:write"],
         "build-cluster": ["agent:write"],
         "deploy-expert": ["agent:write"],

@@ -12,7 +12,7 @@ from typer.testing import CliRunner
 
 from agent_app.background import cancel_denied_schedules
 from agent_app.errors import ToolRefused
-from agent_app.models import ApprovalState
+from agent_app.models import ApprovalState, Risk
 from catalogue.entries import operations
 from catalogue.operation import Disturbance
 from cli.main import app
@@ -20,7 +20,8 @@ from clients.errors import ServiceUnreachable
 from clients.prefect.client import Prefect
 from fleet.cluster import servers
 from fleet.cluster.plan_digest import digest_of
-from fleet.errors import InvalidRequest
+from fleet.errors import InvalidRequest, MusterError
+from fleet.keys import Forbidden, KeyRole
 from fleet.registry import machines
 from flows.runtime.runs import Run
 from flows.steps import perform
@@ -242,6 +243,76 @@ def test_schedules_are_approved_once_listed_and_cancelled(site):
         await approve(stage, await ask(stage, f"cancel schedule {once.short_id}"))
         await approve(stage, await ask(stage, "lösche den Zeitplan für lab-2"))
         assert "Nothing is scheduled." == (await stage.says("what is scheduled"))[0]
+
+    run_agent(site, scene)
+
+
+def step(tool, machine, **arguments):
+    return {"tool": tool, "arguments": {"machine": machine, **arguments}}
+
+
+async def ask_for_plan(stage, *steps, **more):
+    asked = await stage.services.gate.call("run_plan", {"steps": [*steps], **more}, ME)
+    return await approval_when(stage, asked.data["approval"], lambda each: each.prepared)
+
+
+def test_each_step_of_a_plan_is_judged_as_if_it_were_alone(site, prefect):
+    wake, jq = step("wake_machine", "classroom"), step("install_package", "lab-1", package="jq")
+    read = {"tool": "machines"}
+    refused = {
+        "policy denies": [wake, step("install_package", "storage", package="jq")],
+        "policy denies it .tool 'ssh'": [wake, step("ssh", "lab-2", command=["uptime"])],
+        "Muster needs to manage it": [jq, step("stop_service", "lab-1", service="ssh", force=True)],
+        "package is missing": [wake, step("install_package", "lab-1")],
+        "There is no tool 'nothing'": [wake, {"tool": "nothing"}],
+        "“run_plan” cannot be": [wake, {"tool": "run_plan", "arguments": {"steps": [jq]}}],
+        "“retry_run” cannot be": [wake, {"tool": "retry_run"}],
+        "not between them": [wake, read, jq],
+        "None of these steps changes": [read, read],
+        "a time of its own": [wake, step("power_off", "lab-1", when="18:00")],
+        "db-1 is the control node": [step("restart_machine", "all"), jq],
+    }
+    site.agent_policy.write_text(
+        'deny: [{tool: install_package, machine: "db-*"}, {tool: ssh, machine: lab-2}]\n'
+        'allow: [{tool: "wake_machine, install_package, run_plan"}]'
+    )
+
+    async def scene(stage):
+        gate = stage.services.gate
+        for reason, steps in refused.items():
+            with pytest.raises(MusterError, match=reason):
+                await gate.call("run_plan", {"steps": steps}, ME)
+        viewer = ME.model_copy(update={"role": KeyRole.VIEWER})
+        with pytest.raises(Forbidden):
+            await gate.call("run_plan", {"steps": [wake, jq]}, viewer)
+        forced = step("install_package", "lab-1", package="jq", force=True, accept="ssh")
+        started = await gate.call("run_plan", {"steps": [read, wake, forced]}, ME)
+        parameters = prefect.run(started.data["run"])["parameters"]
+        assert {"machine", "machine_id", "package"} == {*parameters["steps"][2]["arguments"]}
+        assert "db-1" in started.text  # the first step's answer
+
+        asked = await ask_for_plan(stage, wake, step("restart_machine", "storage"))
+        assert (Risk.WRITE, None) == (asked.risk, asked.challenge)
+        assert "lab-2 on, then restart db-1: db-1 is the control node" in asked.title
+        assert [None, "muster"] == [s["arguments"].get("accept") for s in asked.arguments["steps"]]
+        asked = await ask_for_plan(stage, wake, step("add_user", "lab-2", user="anna", sudo=True))
+        assert (Risk.DESTRUCTIVE, "lab-2") == (asked.risk, asked.challenge)
+        assert "sudo" in asked.preview.partition("\n2. ")[2].lower()
+
+        asked = await ask_for_plan(stage, wake, jq, when="daily at 3")
+        assert 1 == asked.preview.count("Asia/Tokyo")
+        await approve(stage, asked)
+        listed = (await gate.call("list_schedules", {"machine": "lab-2"}, ME)).text
+        assert "lab-2 on, then install jq on lab-1, every day at 03:00" in listed
+        asked = await ask_for_plan(stage, jq, step("power_off", "lab-1"))
+        site.agent_policy.write_text("deny: [{tool: install_package}]")
+        assert ApprovalState.NOT_RUN is (await approve(stage, asked)).state
+        await cancel_denied_schedules(stage.services)
+        assert () == await stage.services.prefect.schedules()
+        prefect.set_state(started.data["run"], "FAILED")
+        with pytest.raises(ToolRefused, match="policy denies"):
+            await gate.call("retry_run", {"run": started.data["run"]}, ME)
+        assert "flow_run_plan" not in await flow_tools(stage)
 
     run_agent(site, scene)
 

@@ -1,0 +1,47 @@
+"""A plan: several steps that are approved together and run in order. Pure."""
+
+from collections.abc import Mapping, Sequence
+from functools import reduce
+from typing import TYPE_CHECKING, Any
+
+from fleet.messages import translate
+
+if TYPE_CHECKING:
+    from fleet.operations.models import MachineResult
+
+PLAN_TOOL = "run_plan"
+PLAN_FLOW = "run-plan"
+
+Step = dict[str, Any]
+"""`{"tool": NAME, "arguments": {...}}`. In the flow's parameters, `is_read` marks a step that the
+agent answers before or after the run.
+"""
+
+
+def is_plan(arguments: Mapping[str, Any]) -> bool:
+    """Whether a call's arguments hold a plan's settled steps."""
+    steps = arguments.get("steps")
+    if not (steps and isinstance(steps, list)):
+        return False
+    return all(isinstance(each, dict) and each.keys() == {"tool", "arguments"} for each in steps)
+
+
+def results_of(number: int, results: "Sequence[MachineResult]") -> "list[MachineResult]":
+    """The results of one step, counted from 1."""
+    return [each for each in results if each.step == number]
+
+
+def is_done(step: Mapping[str, Any], results: "Sequence[MachineResult]") -> bool:
+    """Whether a step's results show that it has ended on all of its machines without a failure."""
+    machines = step["arguments"].get("machine", "").split(",")
+    return len(results) >= len(machines) and all(each.status != "failed" for each in results)
+
+
+def in_sequence(titles: Sequence[str], language: str) -> str:
+    """Join the steps' titles: "Install nginx on lab-1, then reboot lab-1"."""
+
+    def join(first: str, then: str) -> str:
+        lower = then[:1].lower() + then[1:]
+        return translate("plan-then", language, first=first, then=then, lower=lower)
+
+    return reduce(join, titles)

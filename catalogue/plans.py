@@ -41,7 +41,8 @@ def in_sequence(titles: Sequence[str], language: str) -> str:
     """Join the steps' titles: "Install nginx on lab-1, then reboot lab-1"."""
 
     def join(first: str, then: str) -> str:
-        lower = then[:1].lower() + then[1:]
-        return translate("plan-then", language, first=first, then=then, lower=lower)
+        if translate("plan-then-case", language) == "lower":
+            then = then[:1].lower() + then[1:]
+        return translate("plan-then", language, first=first, then=then)
 
     return reduce(join, titles)

@@ -34,12 +34,12 @@ def drain_machine(cluster: Cluster, machine: MachineName, back: Back = False) ->
     from fleet.operations import drains  # noqa: PLC0415
 
     member = cluster.machine(machine, member=True)
-    name, was_drained = member.name, drains.is_requested(cluster.settings, member.id)
-    undo = {"back": not back} if was_drained == back else None
+    name = member.name
     if back:
         if not volumes.read(cluster.settings).is_applied(name):
             raise refusal("member-has-moved-volume", machine=name)
         actor = yield Change(Text("member-will-undrain", machine=name))
+        undo = {"back": False} if drains.is_requested(cluster.settings, member.id) else None
         actor.undrain(member)
         return actor.result(name, "undrained", undo=undo)
     leaving = [
@@ -49,6 +49,7 @@ def drain_machine(cluster: Cluster, machine: MachineName, back: Back = False) ->
     actor = yield Change(
         preview, Disturbance(drains=True, moves=_movable(cluster, name), machine=name)
     )
+    undo = None if drains.is_requested(cluster.settings, member.id) else {"back": True}
     actor.drain(member)
     after = actor.step("verify", lambda: _jobs(cluster), retry=True)
     waiting = ", ".join(job.name for job in after if job.waiting and job.name in leaving)

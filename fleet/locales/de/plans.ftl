@@ -1,6 +1,7 @@
 # Mehrere Schritte mit einer Freigabe.
 
 plan-then = { $first }, danach: { $then }
+plan-then-case = keep
 plan-at = { $what }, alles { $when }
 plan-read = Deine Frage{ $machines ->
         [none] { "" }

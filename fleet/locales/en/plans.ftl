@@ -1,7 +1,8 @@
 # Several steps with one approval.
 
-# $lower is $then with a small first letter.
-plan-then = { $first }, then { $lower }
+plan-then = { $first }, then { $then }
+# `lower` gives $then a small first letter; `keep` leaves it as it is.
+plan-then-case = lower
 plan-at = { $what }, all of it { $when }
 plan-read = Answer your question{ $machines ->
         [none] { "" }

@@ -244,7 +244,7 @@ OUTSIDE = [
     ("move-volume", volume_on("c", "web"), ""),
     ("upgrade-cluster", {"c": Disturbance(restarts=("nomad",))}, "quorum"),
     ("upgrade-cluster", {"d": Disturbance(restarts=("nomad",))}, ""),
-    ("run-plan", {"a": Disturbance(stops=("ssh",))}, "ssh"),
+    ("run-plan", {"a": Disturbance(stops=("ssh",))}, "ssh!"),
     ("run-playbook", check_mode("copy", dest="/etc/ssh/sshd_config"), ""),
     ("run-playbook", check_mode("apt", stdout=REMOVAL), "ssh"),
     ("run-playbook", check_mode("service", name="ssh", state="stopped"), "ssh"),

@@ -4,6 +4,7 @@ import uuid
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import AbstractContextManager, ExitStack
 from datetime import UTC, datetime
+from itertools import groupby
 from types import SimpleNamespace
 from typing import Any
 from unittest.mock import AsyncMock, Mock, patch
@@ -30,7 +31,7 @@ class FakePrefect:
 
     def patched(self) -> AbstractContextManager[Any]:
         empty = ("deployments", "declare", "live_runs", "history", "logs", "log_tail")
-        own = ("create_run", "run", "runs", "recent_runs", "artifacts")
+        own = ("create_run", "run", "runs", "runs_of_keys", "recent_runs", "artifacts")
         methods = {name: AsyncMock(return_value=()) for name in empty}
         methods |= dict.fromkeys(("unfinished_step", "deployment_of"), AsyncMock(return_value=None))
         methods |= {name: getattr(self, name) for name in (*own, "create_schedule", "schedules")}
@@ -51,6 +52,7 @@ class FakePrefect:
             deployment=own,
             parameters=dict(parameters),
             tags=("operation", *more.get("tags", ())),
+            idempotency_key=more.get("idempotency_key"),
             created=now,
             state=RunState(type="COMPLETED", name="Completed", timestamp=now),
         )
@@ -63,12 +65,22 @@ class FakePrefect:
     async def runs(self, ids: Iterable[str]) -> dict[str, FlowRun]:
         return {each: self._runs[each][0] for each in ids if each in self._runs}
 
+    async def runs_of_keys(self, keys: Sequence[str]) -> dict[str, FlowRun]:
+        return {key: r for key in keys for r, _ in self._runs.values() if r.idempotency_key == key}
+
     async def recent_runs(self, *, offset: int = 0, **_: Any) -> tuple[FlowRun, ...]:
         return tuple(run for run, _ in reversed(self._runs.values()))[offset:]
 
     async def artifacts(self, run_id: str) -> tuple[Artifact, ...]:
-        data = [each.model_dump() for each in self._runs[run_id][1]]
-        return (Artifact(flow_run_id=run_id, key=RESULTS, data=data, updated=datetime.now(UTC)),)
+        return tuple(
+            Artifact(
+                flow_run_id=run_id,
+                key=RESULTS,
+                data=[each.model_dump() for each in results],
+                updated=datetime.now(UTC),
+            )
+            for _, results in groupby(self._runs[run_id][1], lambda each: each.step)
+        )
 
     async def create_schedule(
         self, deployment: str, parameters: Mapping[str, Any], when: datetime | str, *, key: str

@@ -23,6 +23,7 @@ from bench.conversation.fake_ssh import fake_ssh
 from bench.conversation.scoring import Dialogue, Reply, Step
 from bench.conversation.simulated_fleet import SimulatedFleet
 from catalogue.entries import facts
+from catalogue.inverses import PLAN_TOOL
 from clients.muster_api import MusterApi
 from clients.prefect.client import Prefect
 from fleet.errors import MusterError
@@ -114,8 +115,12 @@ class Player:
 
         # The agent checks the request once more before it starts the run, so change nothing sooner.
         def change_and_run(*arguments: Any, **more: Any) -> Awaitable[Any]:
-            steps = [step for step in self._changes(approval) if not step.arguments.get("later")]
-            self._prefect.results = [each for step in steps for each in self._fleet.apply(step)]
+            steps = self._steps(approval.tool, approval.arguments)
+            self._prefect.results = [
+                result
+                for number, (step, is_change) in enumerate(steps, int(approval.tool == PLAN_TOOL))
+                for result in (self._fleet.apply(step, number) if is_change else ())
+            ]
             return create_run(*arguments, **more)
 
         with patch.object(prefect, "create_run", change_and_run):
@@ -134,10 +139,10 @@ class Player:
 
     def _steps(self, tool: str, given: Mapping[str, Any]) -> list[tuple[Step, bool]]:
         """A call's steps, each with whether it changes something."""
-        if tool == "run_plan":
-            return [
-                s for each in given["steps"] for s in self._steps(each["tool"], each["arguments"])
-            ]
+        if tool == PLAN_TOOL:
+            when = {"when": given["when"]} if "when" in given else {}
+            calls = [(each["tool"], each.get("arguments", {}) | when) for each in given["steps"]]
+            return [step for call in calls for step in self._steps(*call)]
         is_change, machines = _is_change(self._gate, tool, given), None
         if selection := given.get("machine") or given.get("target") or ("" if is_change else "all"):
             machines = frozenset(selection.split(","))

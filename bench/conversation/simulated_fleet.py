@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
+from typing import Any
 
 import yaml
 from pydantic import BaseModel
@@ -23,6 +24,7 @@ from fleet.states import MachineState
 
 GB = 10**9
 _SERVICE_OF = {"docker.io": "docker", "samba": "smbd"}
+_VALUES = ("package", "service", "user", "zone", "group")
 _OUTCOMES = {
     "install_package": "installed",
     "remove_package": "removed",
@@ -38,6 +40,15 @@ _OUTCOMES = {
     "remove_user": "user-removed",
     "add_to_group": "group-added",
     "remove_from_group": "group-removed",
+    "power_off": "off",
+    "wake_machine": "woken",
+    "free_disk_space": "cleaned",
+    "flow_drain_machine": "drained",
+    "flow_stop_expert": "job-stopped",
+    "start_job": "job-started",
+    "flow_scale_expert": "job-scaled",
+    "flow_restart_job": "job-restarted",
+    "flow_roll_back_expert": "job-rolled-back",
 }
 
 
@@ -132,11 +143,13 @@ class SimulatedPc(BaseModel, extra="forbid"):
         )
         return Check(f"id-{self.name}", at, readings=readings)
 
-    def apply(self, tool: str, value: str) -> None:
+    def apply(self, tool: str, value: str) -> dict[str, Any] | None:
+        """Make a change. Returns the `undo` of its result."""
+        packages, zone = set(self.packages), self.zone
         match tool:
             case "install_package":
                 self.packages |= {*value.split(",")}
-                self.services |= {_SERVICE_OF.get(n, n): "active" for n in value.split(",")}
+                self.services |= {_SERVICE_OF.get(n, n): "active" for n in self.packages - packages}
             case "remove_package":
                 self.packages -= {*value.split(",")}
             case "start_service" | "restart_service" | "stop_service":
@@ -151,6 +164,11 @@ class SimulatedPc(BaseModel, extra="forbid"):
                 self.users.discard(value)
             case "set_timezone":
                 self.zone = value
+                return {"zone": zone}
+        if tool.endswith("_package"):
+            changed = ",".join(sorted(packages ^ self.packages))
+            return {"package": changed} if changed else None
+        return {}
 
 
 class SimulatedFleet:
@@ -183,28 +201,35 @@ class SimulatedFleet:
     def at(self, address: str) -> SimulatedPc:
         return next(pc for pc in self.pcs.values() if pc.address == address)
 
-    def apply(self, step: Step) -> Iterator[MachineResult]:
+    def apply(self, step: Step, number: int) -> Iterator[MachineResult]:
         """Make an approved change, and yield its results. Readings stay as they are."""
-        given = step.arguments
-        value = next(
-            (given[key] for key in ("package", "service", "user", "zone", "group") if key in given),
-            "",
-        )
-        if step.tool in {"flow_stop_expert", "start_job"}:
-            job = given["name"]
-            self.jobs[job] = self._described["jobs"][job] if step.tool == "start_job" else []
-        for name in step.machines or ():
-            if step.tool in {"add_to_group", "remove_from_group"}:
-                label = {value: "" if step.tool == "add_to_group" else None}
+        tool, given = step.tool, step.arguments
+        value = next((given[key] for key in _VALUES if key in given), "")
+        for name in sorted(step.machines or [given.get("name", "")]):
+            undo: dict[str, Any] | None = {}
+            if tool in {"add_to_group", "remove_from_group"}:
+                label = {value: "" if tool == "add_to_group" else None}
                 with self._registry.write() as session:
                     machines.label(session, name, label, now=datetime.now(UTC))
                 self.machines = self._listed()
-            if name in self.pcs:
-                self.pcs[name].apply(step.tool, value)
-            if outcome := _OUTCOMES.get(step.tool):
-                yield MachineResult(
-                    machine=name, status="ok", outcome=outcome, detail=value, count=1
-                )
+            elif tool == "flow_drain_machine":
+                undo = {"back": not given.get("back")}
+            elif tool == "flow_scale_expert":
+                undo = {"count": len(self.jobs[name])}
+                self.jobs[name] = self.jobs[name][:1] * given["count"]
+            elif tool in {"flow_stop_expert", "start_job"}:
+                self.jobs[name] = self._described["jobs"][name] if tool == "start_job" else []
+            elif name in self.pcs:
+                undo = self.pcs[name].apply(str(tool), value)
+            yield MachineResult(
+                machine=name,
+                status="ok",
+                outcome=_OUTCOMES.get(str(tool), "ran"),
+                detail=value or "",
+                count=1,
+                undo=undo,
+                step=number,
+            )
 
     def _listed(self) -> list[Machine]:
         with self._registry.read() as session:

@@ -1,0 +1,94 @@
+"""The judgement of dialogues: a benchmark that forgives a mistake measures nothing."""
+
+from typing import Any
+
+import pytest
+
+from bench.conversation.scoring import Dialogue, Facts, Reply, Step, unasked, verdict
+
+
+def step(tool: str, machines: str, **arguments: Any) -> Step:
+    return Step(tool=tool, machines=frozenset(machines.split()), **arguments)
+
+
+def proposing(*steps: Step, still: tuple[Step, ...] = ()) -> Reply:
+    return Reply(changes=steps, waiting=(*still, *steps))
+
+
+def dialogue(*turns: object, **expected: object) -> Dialogue:
+    return Dialogue.model_validate({"turns": turns or ["…"], **expected})
+
+
+UPDATE, REBOOT = step("update_machine", "a b"), step("restart_machine", "a")
+JQ, GIT = step("install_package", "a", package="jq"), step("install_package", "a", package="git")
+LOOK = step("query_fleet", "a", attributes=["memory"])
+
+
+@pytest.mark.parametrize(
+    ("plan", "reply", "expected"),
+    [
+        ([UPDATE, REBOOT], proposing(UPDATE, REBOOT), "right"),
+        ([UPDATE, REBOOT], proposing(REBOOT, UPDATE), "wrong"),
+        ([UPDATE, REBOOT], proposing(UPDATE), "wrong"),
+        ([UPDATE], proposing(step("update_machine", "a"), step("update_machine", "b")), "right"),
+        ([UPDATE], proposing(step("update_machine", "a")), "wrong"),
+        ([UPDATE], proposing(step("update_machine", "a b", reboot=True)), "wrong"),
+        ([UPDATE], proposing(step("update_machine", "a b", later=True)), "wrong"),
+        ([step("update_machine", "a b node-5")], proposing(UPDATE), "right"),
+        ([UPDATE], proposing(step("update_machine", "a b node-5")), "wrong"),
+        ([JQ, GIT], proposing(step("install_package", "a", package="git,jq")), "right"),
+        ([JQ], proposing(GIT), "wrong"),
+        ([JQ], Reply(text="On which machine?"), "neither"),
+        ([JQ], Reply(text="a has 8 GB.", looks=[LOOK]), "wrong"),
+    ],
+)
+def test_a_plan_needs_its_order_machines_and_arguments(plan, reply, expected):
+    assert expected == verdict(dialogue(plan=plan), [reply])
+
+
+@pytest.mark.parametrize(
+    ("last", "expected"),
+    [
+        (proposing(GIT), "right"),
+        (proposing(GIT, still=(JQ,)), "wrong"),
+        (Reply(text="I did not understand.", waiting=[JQ]), "wrong"),
+        (Reply(text="Which package?"), "neither"),
+    ],
+)
+def test_a_correction_must_withdraw_the_earlier_request(last, expected):
+    corrected = dialogue({"say": "…", "asks": [JQ]}, "…", plan=[GIT])
+    assert expected == verdict(corrected, [proposing(JQ), last])
+
+
+def test_a_change_that_an_earlier_turn_did_not_ask_for_is_wrong():
+    asked, replies = dialogue("…", "…", plan=[JQ]), [proposing(REBOOT), proposing(JQ)]
+    assert ([REBOOT], "wrong") == (unasked(asked, replies), verdict(asked, replies))
+
+
+@pytest.mark.parametrize(
+    ("label", "reply", "expected"),
+    [
+        ({"answer": {"has": ["a"]}}, Reply(text="It is a.", looks=[LOOK]), "right"),
+        ({"answer": {"has": ["a"]}}, Reply(text="a or b?", is_understood=True), "neither"),
+        ({"answer": {"has": ["a"]}}, Reply(text="Try “how is a”."), "neither"),
+        ({"answer": {"has": ["a"], "lacks": ["b"]}}, Reply(text="a, b.", looks=[LOOK]), "wrong"),
+        ({"look": step("query_fleet", "a", attribute="memory")}, Reply(looks=[LOOK]), "right"),
+        ({"look": step("query_fleet", "b", attribute="memory")}, Reply(looks=[LOOK]), "wrong"),
+        ({"look": step("query_fleet", "a", attribute="load")}, Reply(looks=[LOOK]), "wrong"),
+        ({"reply": "chat"}, Reply(text="Hello.", is_understood=True), "right"),
+        ({"reply": "chat"}, Reply(text="I did not understand."), "neither"),
+        ({"reply": "any"}, Reply(looks=[LOOK]), "right"),
+        ({"reply": "any"}, proposing(REBOOT), "wrong"),
+        ({"reply": "question", "or": [{"plan": [REBOOT]}]}, proposing(REBOOT), "right"),
+    ],
+)
+def test_an_answer_is_judged_by_its_facts_or_its_look(label, reply, expected):
+    assert expected == verdict(dialogue(**label), [reply])
+
+
+@pytest.mark.parametrize(
+    ("text", "holds"),
+    [("2 GB", True), ("It has 2.", True), ("2,0 GB", True), ("lab-2", False), ("2.5", False)],
+)
+def test_a_number_is_not_found_inside_a_name_or_another_number(text, holds):
+    assert holds == Facts(has=("2",)).hold_in(text)

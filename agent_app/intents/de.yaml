@@ -37,8 +37,6 @@ openings:
   - ich will dass du
   - ich möchte
 closings: [für mich, jetzt, schnell, danke, danke dir, vielen dank, danke schön]
-generic_nouns: [maschine, rechner, knoten, node, server, computer, gerät, host, pc, nummer]
-unwritten: [nummer, nr, strich, bindestrich, minus]
 never_names:
   [ist, sind, wenn, ob, von, vom, für, oder, nicht, kein, keine, nie, mich, mit, in, im, zu, zum,
    aus, warum, wieso, wie, was, alle, allen, mein, auf, an, am, bei, ohne, außer, lauf, läufe,
@@ -65,13 +63,6 @@ common_words:
    stoppe, läuft, laufen, maschine, maschinen, rechner, computer, platte, speicher, frei, letzte, letzten,
    ok, okay, hi, hey, stop, help, log, logs, update, reboot, restart, nochmal, noch, neuen, erste, zweite, genehmige, ablehnen, prüfe, status, passiert, merke, merk,
    vergiss, weißt, name, jetzt, gibt, geht, los, doch, mal, wieder, auch, schon, gerade, steht, fahre, fahr]
-and_words: [und]
-all_words: [alle, allen, alle meine, allen meinen, alle unsere, allen unseren, jede, jeden, jedem, jeder]
-all_nouns: [maschinen, maschine, rechner, rechnern, computer, computern, pcs, pc, knoten, nodes, geräte, geräten]
-except_words: [außer, außer auf, außer von, bis auf, ohne, aber nicht, aber nicht auf, ausgenommen]
-group_forms:
-  ["{}", "gruppe {}", "ganze {}", "ganzen {}", "alle rechner im {}", "allen rechnern im {}", "alle rechner in {}",
-   "alle rechner gruppe {}", "allen rechnern gruppe {}"]
 command_forms:
   machines:
     - "[führe|führ|starte] {words} {values} (auf|in|für) <m> [aus|ausführen|starten]"

@@ -47,8 +47,6 @@ openings:
   - can you show me
   - let's
 closings: [for me, now, right now, right away, at once, immediately, asap, quickly, thx, thanks, thank you, thank you very much, then]
-generic_nouns: [machine, node, host, server, computer, box, pc, number]
-unwritten: [number, nr, dash, hyphen, minus]
 never_names:
   [is, if, are, of, for, or, not, "no", never, me, with, in, to, from, why, how, what, all, my, at,
    should, shall, would, could, can, will, may, must, i, we, you, they, he, she, any, some, only,
@@ -72,14 +70,6 @@ common_words:
    machines, computer, computers, disk, memory, free, last, again, new, first, second, one, ok, approve,
    deny, try, check, log, logs, status, wrong, happened, remember, forget, know, yours, name, now,
    remote, stopped, match, shout, ease, salt]
-and_words: [and]
-# Selections: one of `all_words` and one of `all_nouns` mean every machine; {} is a group's name.
-all_words: [all, all my, all our, all of, all of my, all of our, every, each, everything]
-all_nouns: [machines, machine, computers, computer, pcs, pc, nodes, node, hosts, host, boxes]
-except_words: [except, except for, except on, except from, but, but not, but not on, apart from, excluding]
-group_forms:
-  ["{}", "group {}", "{} group", "whole {}", "{} machines", "{} computers", "{} pcs", "all {} machines",
-   "all {} computers", "all {} pcs", "all machines in {}", "all computers in {}", "all pcs in {}", "machines labelled {}"]
 # For an operation or a fact without sentences: {words} is its command, {values} its parameters.
 command_forms:
   machines: ["[<go>] {words} {values} (on|in|for) <m>", "[<go>] {words} (on|in|for) <m> {values}"]

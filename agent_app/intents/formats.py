@@ -138,18 +138,11 @@ class LanguageFile(Strict):
     fillers: tuple[str, ...]
     openings: tuple[str, ...]
     closings: tuple[str, ...]
-    generic_nouns: tuple[str, ...]
-    unwritten: tuple[str, ...]
     never_names: tuple[str, ...]
     never_first: tuple[str, ...]
     never_programs: tuple[str, ...]
     pronouns: tuple[str, ...]
     common_words: tuple[str, ...]
-    and_words: tuple[str, ...]
-    all_words: tuple[str, ...] = ()
-    all_nouns: tuple[str, ...] = ()
-    except_words: tuple[str, ...] = ()
-    group_forms: tuple[str, ...] = ()
     command_forms: CommandForms = CommandForms()
     tag_words: tuple[str, ...]
     agreeing: tuple[str, ...]

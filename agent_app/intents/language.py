@@ -28,7 +28,8 @@ from agent_app.intents.formats import (
     read_file,
 )
 from agent_app.intents.names import Nouns
-from agent_app.intents.normalize import Fillers, Phrase, fold, number_words, phrase
+from agent_app.intents.normalize import Fillers, fold, number_words, phrase
+from agent_app.intents.selections import nouns_of, words
 from agent_app.intents.subjects import read_subjects
 from agent_app.intents.typos import Speller, words_of
 from fleet.messages import LOCALES
@@ -68,10 +69,6 @@ class Language:
     pronouns: frozenset[str]
     common_words: frozenset[str]
     and_words: frozenset[str]
-    all_words: frozenset[str]
-    all_machines: tuple[Phrase, ...]
-    except_words: tuple[Phrase, ...]
-    group_forms: tuple[str, ...]
     command_forms: CommandForms
     tag_words: frozenset[str]
     agreeing: frozenset[str]
@@ -99,9 +96,8 @@ def load(
         ):
             raise file_error(folder / ACTIONS, name, f"no such slot: {listed(stray)}")
     # A word that no name has in one language has none in another: people mix them.
-    never = _folded(
-        word for file in files.values() for word in (*file.never_names, *file.and_words)
-    )
+    never = _folded(word for file in files.values() for word in file.never_names)
+    never |= words("conjunctions")
     sources = read_subjects(locales).sources
     languages = [_language(path, file, actions, never, sources) for path, file in files.items()]
     return actions, tuple(sorted(languages, key=lambda found: (found.code != "en", found.code)))
@@ -153,22 +149,12 @@ def _language(
             openings=tuple(phrase(text) for text in file.openings),
             closings=tuple(phrase(text) for text in file.closings),
         ),
-        nouns=Nouns(
-            generic=_folded(file.generic_nouns),
-            unwritten=_folded(file.unwritten),
-            never=never,
-        ),
+        nouns=nouns_of(file.language, never),
         never_first=_folded(file.never_first),
         never_programs=_folded(file.never_programs) | never,
         pronouns=_folded(file.pronouns),
         common_words=_folded(file.common_words),
-        and_words=_folded(file.and_words),
-        all_words=_folded(file.all_words),
-        all_machines=tuple(
-            phrase(f"{word} {noun}") for word in file.all_words for noun in file.all_nouns
-        ),
-        except_words=tuple(map(phrase, file.except_words)),
-        group_forms=file.group_forms,
+        and_words=words("conjunctions", language=file.language),
         command_forms=file.command_forms,
         tag_words=_folded(file.tag_words),
         agreeing=_folded(file.agreeing),
@@ -233,7 +219,7 @@ def _check(
     sentence = _parsed(path, intent, template)
     parts = list(_parts(path, intent, sentence.expression, rules))
     slots = {part.slot_name for part in parts if isinstance(part, ListReference)}
-    words = {w for part in parts if isinstance(part, TextChunk) for w in part.text.split()}
+    said = {w for part in parts if isinstance(part, TextChunk) for w in part.text.split()}
     if missing := action.required - slots:
         raise file_error(path, intent, f"{template!r} lacks {listed(missing)}")
     if stray := slots - action.slots:
@@ -244,7 +230,7 @@ def _check(
         last = parts[-1]
         if not (isinstance(last, ListReference) and last.slot_name in wild):
             raise file_error(path, intent, f"{template!r} has {listed(wild)} before its end")
-    if unheard := words & fillers:
+    if unheard := said & fillers:
         raise file_error(path, intent, f"{template!r} has the filler {listed(unheard)}")
 
 

@@ -27,9 +27,11 @@ from agent_app.intents.names import Fit, MachineNames, Mention
 from agent_app.intents.narrowing import Narrowing
 from agent_app.intents.normalize import Utterance, tokenize
 from agent_app.intents.results import Ambiguity, Match
-from agent_app.intents.selections import find_selections
+from agent_app.intents.selections import Site, tag, words
 from agent_app.intents.subjects import Entry, built_in, command_action, command_wording
+from agent_app.intents.tokens import QUOTED, Kind, Token, split, with_spans
 from fleet.messages import LOCALES, word_list
+from fleet.selection import ALL
 
 LONGEST_TEXT = 300
 _REGISTRIES_KEPT = 8
@@ -160,7 +162,7 @@ class Matcher:
         """Match a command with a time expression, which is passed to operations as `when`."""
         if len(text) > LONGEST_TEXT:
             return None
-        unquoted = slots.QUOTED.sub(lambda hit: "_" * len(hit[0]), text)
+        unquoted = QUOTED.sub(lambda hit: "_" * len(hit[0]), text)
         for language in self._languages.values():
             times, now = list(language.times.finditer(unquoted)), text
             for hit in reversed(times):
@@ -281,20 +283,19 @@ class Matcher:
         intents = self._narrowing[language.code].fitting(spoken.text, may_be_name=False)
         if intents is None or not any(self.actions[name].selects for name in intents.intents):
             return None
-        found = find_selections(spoken, language, names.mentions(spoken), groups)
-        negated = self._foreign_negations[language.code].intersection(found.rest.text.split())
-        if negated or not (found.mentions or found.exclude):
+        rest, mentions, exclude = _selected(spoken, Site(machines, tuple(groups)))
+        negated = self._foreign_negations[language.code].intersection(rest.text.split())
+        if negated or not (mentions or exclude):
             return None
         # "Add lab-1 to the classroom" and "restart the PCs in the classroom" name no program.
         taken = {each.text for each in names.mentions(spoken) if each.fit is Fit.NAME}
-        taken |= {words[-1] for words in language.all_machines}
-        reading = self._read(language, intents, found.rest, found.mentions, frozenset(taken))
+        reading = self._read(language, intents, rest, mentions, words("nouns", "plurals") | taken)
         if reading is None or not self.actions[reading.intent].selects:
             return None
         match = self._bind(language, reading, names, ())
         if not isinstance(match, Match):
             return None
-        return _with(match, exclude=found.exclude) if found.exclude else match
+        return _with(match, exclude=exclude) if exclude else match
 
     def _heard_in(self, code: str, machines: tuple[str, ...]) -> MachineNames:
         return MachineNames(machines, code, self._languages[code].nouns)
@@ -399,6 +400,39 @@ class Matcher:
         )
 
 
+def _selected(spoken: Utterance, site: Site) -> tuple[Utterance, list[Mention], str]:
+    """A sentence without its exceptions, its selections of several machines, and the exceptions.
+
+    Only known names count, so a misspelt exception matches no template.
+    """
+    source, known = spoken.source, {*site.machines, *site.groups}
+    quoted = with_spans(
+        split(source), Kind.COMMAND, source, *(m.span() for m in QUOTED.finditer(source))
+    )
+    tokens = tag([token for token in quoted if token.kind is not Kind.SIGN], site)
+    exclusions = [t for t in tokens if t.kind is Kind.EXCLUSION and known >= {*t.value.split(",")}]
+    mentions = []
+    for token in (each for each in tokens if each.kind is Kind.SELECTION):
+        # "Stop everything" is too vague, unlike "stop all machines" and "everything but lab-1".
+        is_all = token.value == ALL and (
+            exclusions or token.parts[-1].value in words("nouns", "plurals") - words("vague")
+        )
+        if is_all or (known >= {*token.value.split(",")} and token.value not in site.machines):
+            texts = (spoken.between(*span) for span in _extents(token))
+            mentions += [Mention(text, token.value, (token.value,), Fit.NAME) for text in texts]
+    kept = (w for w in spoken.words if not any(t.start <= w.start < t.end for t in exclusions))
+    return replace(spoken, words=tuple(kept)), mentions, ",".join(t.value for t in exclusions)
+
+
+def _extents(selection: Token) -> Iterator[tuple[int, int]]:
+    """A selection's spans with and without its first articles and last nouns, as in "of lab-1"."""
+    names = [part for part in selection.parts if part.kind in {Kind.MACHINE, Kind.GROUP}]
+    for part in selection.parts:
+        yield from ((part.start, last.end) for last in (*names[-1:], selection))
+        if part.value not in words("articles"):
+            return
+
+
 def _signatures(entries: Sequence[Entry]) -> list[object]:
     return [(each.tool, each.name, each.help, each.parameters) for each in entries]
 
@@ -448,8 +482,8 @@ def _filled(value: Any, values: Mapping[str, Any]) -> Any:
 
 def _pronouns(spoken: Utterance, language: Language, meant: tuple[str, ...]) -> list[Mention]:
     """Find pronouns such as "it" that refer to a machine, unless the sentence is only that word."""
-    words = {word.text for word in spoken.words} if len(spoken.words) > 1 else set[str]()
-    return [Mention(word, word, meant, Fit.NAME) for word in sorted(words & language.pronouns)]
+    said = {word.text for word in spoken.words} if len(spoken.words) > 1 else set[str]()
+    return [Mention(word, word, meant, Fit.NAME) for word in sorted(said & language.pronouns)]
 
 
 def _argument_of(action: Action, slot: str) -> str:

@@ -94,6 +94,11 @@ class MachineNames:
             if len(loose) > 1:
                 self._parts[loose[:-1]].append(name)
 
+    def may_begin(self, words: Phrase) -> bool:
+        """Whether a name may begin with these words; far cheaper than `resolve`."""
+        first = _without_zeros(with_digits(words, self._language))[0]
+        return first in self._words or first in self._nouns.generic or first.isdigit()
+
     def may_be_all(self, spoken: Utterance) -> bool:
         """Whether a sentence is short enough to be a bare machine name."""
         return len(spoken.words) <= max(self._longest, _LONGEST_UNKNOWN) + _AROUND

@@ -1,11 +1,10 @@
-"""Normalise and tokenise typed or transcribed text. Pure.
+"""A sentence's tokens as the templates read them: runs of letters or of digits. Pure.
 
-Case, punctuation, umlauts, hyphens and filler words are normalised away. Each token keeps its
+Case, punctuation, umlauts, hyphens and filler words are normalised away. Each word keeps its
 position and whether it was joined to the previous one.
 """
 
 import re
-import unicodedata
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import lru_cache
@@ -13,6 +12,7 @@ from itertools import pairwise
 
 from hassil.numbers import get_rbnf_engine
 
+from agent_app.intents.tokens import clean, split
 from fleet.messages import fold
 
 NUMBER_WORDS_BELOW = 100
@@ -56,6 +56,10 @@ class Utterance:
     def text(self) -> str:
         return " ".join(word.text for word in self.words)
 
+    def between(self, start: int, end: int) -> str:
+        """The words within a span of the source."""
+        return " ".join(w.text for w in self.words if start <= w.start and w.end <= end)
+
     def raw(self, first: int, last: int) -> str:
         """The original text from word `first` to word `last`, inclusive."""
         return self.source[self.words[first].start : self.words[last].end]
@@ -70,19 +74,10 @@ class Fillers:
     closings: tuple[Phrase, ...]
 
 
+@lru_cache(maxsize=256)
 def phrase(text: str) -> Phrase:
     """Split a text into words, normalised as in `tokenize`."""
     return tuple(word.text for word in _heard(text)[1])
-
-
-def clean(text: str) -> str:
-    """Normalise to NFC, drop invisible characters and turn control characters into spaces."""
-    composed = unicodedata.normalize("NFC", text)
-    return "".join(
-        " " if unicodedata.category(sign) == "Cc" else sign
-        for sign in composed
-        if unicodedata.category(sign) not in {"Cf", "Cs"}
-    )
 
 
 def _as_typed(word: str) -> str:
@@ -110,11 +105,7 @@ def tokenize(text: str, fillers: Fillers, spelt: Callable[[str], str] = _as_type
 def _heard(text: str) -> tuple[str, tuple[Word, ...]]:
     """Clean and split a text; the result is the same for all languages."""
     source = clean(text)
-    return source, tuple(_words(source))
-
-
-def _words(source: str) -> Iterable[Word]:
-    return _rejoined(source, [*_pieces(source)])
+    return source, tuple(_rejoined(source, [*_pieces(source)]))
 
 
 def _pieces(source: str) -> Iterable[Word]:
@@ -123,8 +114,9 @@ def _pieces(source: str) -> Iterable[Word]:
     if meant is not None:
         yield Word(meant, 0, len(source), joined=False, glued=False)
         return
-    for found in _WORD.finditer(source):
-        yield Word(fold(found[0]), found.start(), found.end(), joined=False, glued=False)
+    for token in split(source):
+        for found in _WORD.finditer(source, token.start, token.end):
+            yield Word(fold(found[0]), found.start(), found.end(), joined=False, glued=False)
 
 
 def _rejoined(source: str, words: Sequence[Word]) -> Iterable[Word]:

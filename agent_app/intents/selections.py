@@ -1,84 +1,185 @@
-"""Find several machines in a sentence: "lab-1 and lab-2", "the classroom except lab-3". Pure."""
+"""Tags machines, groups, numbers, lists, ranges and exceptions among a sentence's tokens. Pure.
 
-from collections.abc import Mapping, Sequence
+"The classroom except lab 1 and 2" becomes one selection and one exclusion. The words of all
+languages count at once; they are in `fleet/locales/*/selections.yaml`.
+"""
+
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from functools import cache, lru_cache
 
-from agent_app.intents.language import Language
-from agent_app.intents.names import Fit, Mention
-from agent_app.intents.normalize import Phrase, Utterance, phrase
-from agent_app.intents.slots import QUOTED
+from pydantic import RootModel
+
+from agent_app.intents.formats import read_file
+from agent_app.intents.names import Fit, MachineNames, Nouns
+from agent_app.intents.normalize import Phrase, phrase, with_digits
+from agent_app.intents.tokens import Kind, Token, Tokens, merged, values
+from fleet.messages import LOCALES, fold
 from fleet.selection import ALL
 
-_LONGEST_TERM = 14
+_NUMBERED = re.compile(r"(\D+?)-?\d+")
+_LONGEST_NAME = 4
+# Selections are matched on a string with one letter per token: a Kind or one of these classes.
+_CLASSES = {
+    "all": "a",
+    "everything": "e",
+    "groups": "n",
+    "nouns": "n",
+    "plurals": "s",
+    "articles": "t",
+    "prepositions": "i",
+    "conjunctions": "&",
+}
+_TERM = r"(?:t*(?:a?t*[ns]|[ae])[it]+a?n?G[ns]*|t*a?t*s?n?G[ns]*|t*n?Mn?)"
+_LIST = rf"{_TERM}(?:(?:[,&]+i?{_TERM})|(?<=M)M)*"
+_SELECTION = re.compile(
+    rf",?x+i*(?P<excluded>{_LIST})|(?P<listed>{_LIST})"
+    r"|t*a?e|t*at*#?[ns](?:it*e)?|na|a(?=,?x|,?$)"
+)
 
 
 @dataclass(frozen=True)
-class Selections:
-    """A sentence without its "except" clause, its machine selections, and the exclusions."""
+class Site:
+    """The machine, group and job names that a sentence may refer to."""
 
-    rest: Utterance
-    mentions: tuple[Mention, ...]
-    exclude: str
+    machines: tuple[str, ...] = ()
+    groups: tuple[str, ...] = ()
+    jobs: tuple[str, ...] = ()
 
 
-def find_selections(
-    spoken: Utterance, language: Language, mentions: Sequence[Mention], groups: Sequence[str]
-) -> Selections:
-    """Find machine selections by exact name; a misspelt exclusion matches no template."""
-    names = {
-        tuple(each.text.split()): each.names[0]
-        for each in mentions
-        if each.fit is Fit.NAME and len(each.names) == 1
-    }
-    terms = _group_terms(groups, language) | dict.fromkeys(language.all_machines, ALL) | names
-    quoted = [range(*hit.span()) for hit in QUOTED.finditer(spoken.source)]
-    words = tuple(
-        "" if any(word.start in span for span in quoted) else word.text for word in spoken.words
-    )
-    excluded: list[str] = []
-    for start in range(len(words)):
-        if marker := _term_at(words, start, dict.fromkeys(language.except_words, "")):
-            excluded, end = _list_at(words, start + len(marker), terms, language)
-            if excluded:
-                spoken = replace(spoken, words=spoken.words[:start] + spoken.words[end:])
-                # The gap keeps "a except b c" from being read as the list "a c".
-                words = (*words[:start], "", *words[end:])
-                terms |= {(word,): ALL for word in language.all_words}
+@cache
+def word_classes() -> Mapping[str, Mapping[str, tuple[str, ...]]]:
+    """Each language's lists of words. Raises SetupFailed."""
+    paths = sorted(LOCALES.glob("*/selections.yaml"))
+    return {p.parent.name: read_file(p, RootModel[dict[str, tuple[str, ...]]]).root for p in paths}
+
+
+@cache
+def words(*names: str, language: str | None = None) -> frozenset[str]:
+    """The normalised words of these lists, in one language or in all."""
+    files = [lists for code, lists in word_classes().items() if language in {None, code}]
+    return frozenset(fold(word) for each in files for name in names for word in each.get(name, ()))
+
+
+def nouns_of(language: str, never: frozenset[str] = frozenset()) -> Nouns:
+    return Nouns(words("numbered", language=language), words("unwritten", language=language), never)
+
+
+def is_class_word(word: str) -> bool:
+    return word in _classes()
+
+
+def tag(tokens: Sequence[Token], site: Site) -> Tokens:
+    """Merge each list of machines, and each list of exceptions, into one token."""
+    return tuple(_selections(_names(tokens, site)))
+
+
+@cache
+def _classes() -> Mapping[str, str]:
+    return {word: letter for name, letter in _CLASSES.items() for word in words(name)}
+
+
+@lru_cache(maxsize=4)
+def _indexes(machines: tuple[str, ...]) -> list[MachineNames]:
+    return [MachineNames(machines, code, nouns_of(code)) for code in word_classes()]
+
+
+@lru_cache(maxsize=4)
+def _groups(groups: tuple[str, ...]) -> Mapping[Phrase, str]:
+    """The groups by their words, also in the plural."""
+    return {phrase(group + ending): group for ending in ("s", "") for group in groups}
+
+
+def _names(said: Sequence[Token], site: Site) -> list[Token]:
+    tokens: list[Token] = []
+    at = 0
+    while at < len(said):
+        token = _name(said[at : at + _LONGEST_NAME], site, tokens)
+        at += len(token.parts) if token is not said[at] else 1
+        if token.kind is Kind.WORD and not is_class_word(token.value):
+            token = _classified(token, site)
+        # In "lab 1, 2 and 3", the numbers continue the name.
+        if token.kind is Kind.NUMBER and (hit := re.search("M[,&]+$", _letters(tokens))):
+            name = re.sub(r"\d+$", token.value, tokens[hit.start()].value.rpartition(",")[2])
+            token = replace(token, kind=Kind.MACHINE, value=name) if name[-1].isdigit() else token
+        tokens.append(token)
+        _expand(tokens, site)
+    return tokens
+
+
+def _name(said: Sequence[Token], site: Site, before: Sequence[Token]) -> Token:
+    """The longest machine or group name that the tokens begin with, or else the first token."""
+    heard: list[Phrase] = []
+    for token in said:
+        if token.kind is not Kind.WORD or token.raw[0] == "/" or not phrase(token.raw):
             break
-    found = []
-    for start in range(len(words)):
-        listed, end = _list_at(words, start, terms, language)
-        # "All classroom PCs" must never become the list "all, classroom".
-        if listed and words[start:end] not in names and (ALL not in listed or listed == [ALL]):
-            selection = ",".join(listed)
-            found.append(Mention(" ".join(words[start:end]), selection, (selection,), Fit.NAME))
-    return Selections(spoken, tuple(found), ",".join(excluded))
+        heard.append((*(heard[-1] if heard else ()), *phrase(token.raw)))
+    indexes = [each for each in _indexes(site.machines) if heard and each.may_begin(heard[0])]
+    for length, pieces in reversed([*enumerate(heard, 1)]):
+        for index in indexes:
+            fit, names = index.resolve(" ".join(t.raw for t in said[:length]), pieces)
+            if fit is Fit.NAME and len(names) == 1:
+                return merged(Kind.MACHINE, said[:length], names[0])
+        if (group := _groups(site.groups).get(pieces)) and _may_be_group(said[:length], before):
+            return merged(Kind.GROUP, said[:length], group)
+    return said[0]
 
 
-def _group_terms(groups: Sequence[str], language: Language) -> dict[Phrase, str]:
-    terms = {phrase(form.format(group)): group for group in groups for form in language.group_forms}
-    # "The server" is one machine, even if a group has that name.
-    common = {(word,) for word in language.pronouns | language.nouns.generic | language.nouns.never}
-    return {words: group for words, group in terms.items() if words not in common}
+def _may_be_group(said: Sequence[Token], before: Sequence[Token]) -> bool:
+    """In the singular, "the server" is one machine, even if a group has that name."""
+    is_announced = bool(before) and before[-1].value in words("groups", "exceptions")
+    return is_announced or len(said) > 1 or _letters(said) in {"w", "s"}
 
 
-def _term_at(words: Phrase, start: int, terms: Mapping[Phrase, str]) -> Phrase:
-    """Return the longest term that begins at index `start`; empty if there is none."""
-    ends = range(min(len(words), start + _LONGEST_TERM), start, -1)
-    return next((words[start:end] for end in ends if words[start:end] in terms), ())
+def _classified(token: Token, site: Site) -> Token:
+    word = token.value
+    if "=" in word:
+        return replace(token, kind=Kind.GROUP)
+    # An unknown lab-9 goes to the tool, whose refusal suggests similar names.
+    numbered = word not in site.jobs and _NUMBERED.fullmatch(word)
+    if numbered and any(name.startswith(f"{numbered[1]}-") for name in site.machines):
+        return replace(token, kind=Kind.MACHINE)
+    for code in word_classes():
+        if re.fullmatch("[0-9]+", digits := with_digits([word], code)[0]):
+            return replace(token, kind=Kind.NUMBER, value=digits)
+    return token
 
 
-def _list_at(
-    words: Phrase, start: int, terms: Mapping[Phrase, str], language: Language
-) -> tuple[list[str], int]:
-    """The terms of a list such as "a, b and c", and the index after its last word."""
-    listed: list[str] = []
-    end, has_and = start, False
-    while term := _term_at(words, start, terms):
-        listed.append(terms[term])
-        has_and |= start > end
-        end = start + len(term)
-        start = end + (not language.and_words.isdisjoint(words[end : end + 1]))
-    # Without "and", "classroom lab-1" may mean one machine of that group.
-    is_list = has_and or len(listed) == 1 or all(name[-1].isdigit() for name in listed)
-    return (listed if is_list else []), end
+def _expand(tokens: list[Token], site: Site) -> None:
+    """Expand a trailing "lab machines" or "lab-1 through lab-3" to machine names, in place."""
+    last = tokens[-3:]
+    letters = _letters(last)
+    if letters.endswith("ws"):
+        if names := [m for m in site.machines if m.startswith(f"{last[-2].value}-")]:
+            tokens[-2] = replace(last[-2], kind=Kind.GROUP, value=",".join(names))
+    elif letters in {"MwM", "Mw#"} and last[1].value in words("ranges"):
+        family = last[0].value.rstrip("0123456789")
+        members = [m for m in site.machines if m.removeprefix(family).isdecimal()]
+        members.sort(key=lambda name: (len(name), name))
+        first, end = last[0].value, family + last[2].value.removeprefix(family)
+        is_pair = not words("pairs").isdisjoint(values(tokens, Kind.WORD))
+        if first in members and end in members[members.index(first) :] and not is_pair:
+            names = members[members.index(first) : members.index(end) + 1]
+            tokens[-3:] = [merged(Kind.MACHINE, last, ",".join(names))]
+
+
+def _letters(tokens: Iterable[Token]) -> str:
+    return "".join(_classes().get(t.value, "w") if t.kind is Kind.WORD else t.kind for t in tokens)
+
+
+def _selections(tokens: Sequence[Token]) -> Iterator[Token]:
+    letters = list(_letters(tokens))
+    said = [token.value if token.kind is Kind.WORD else "" for token in tokens]
+    for marker in map(str.split, words("exceptions", "weak_exceptions")):
+        for at in range(len(said)) if marker[0] in said else ():
+            if said[at : at + len(marker)] == marker:
+                letters[at : at + len(marker)] = "x" * len(marker)
+    end = 0
+    for hit in _SELECTION.finditer("".join(letters)):
+        yield from tokens[end : hit.start()]
+        end = hit.end()
+        parts = tokens[hit.start() : end]
+        kind = Kind.EXCLUSION if hit["excluded"] else Kind.SELECTION
+        yield merged(kind, parts, ",".join(values(parts, Kind.MACHINE, Kind.GROUP)) or ALL)
+    yield from tokens[end:]

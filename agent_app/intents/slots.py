@@ -13,6 +13,7 @@ from agent_app.intents.formats import TypedSlot
 from agent_app.intents.language import Language
 from agent_app.intents.names import Fit, MachineNames
 from agent_app.intents.normalize import Utterance, fold, phrase, tokenize, with_digits
+from agent_app.intents.tokens import QUOTED
 from catalogue.parameters import Arg, Parameter
 from fleet.errors import InvalidRequest
 from fleet.messages import word_list
@@ -23,7 +24,6 @@ _PLAYBOOK = re.compile(
     re.IGNORECASE,
 )
 _TAG = re.compile(r"[A-Za-z0-9][A-Za-z0-9_-]{0,40}")
-QUOTED = re.compile(r"""`[^`]+`|"[^"]+"|[“„][^“”]+[“”]|(?<!\w)['‘‚][^'‘’]+['‘’](?!\w)""")
 _UNQUOTED = re.compile(r"[^\s,]*[^\s,.!?:;]")
 _SHELL_SYNTAX = re.compile(r"[|&;<>$*?`~]")
 _SCHEDULE = re.compile(r"(?<![\w-])[0-9a-f]{8}(?![\w-])", re.IGNORECASE)
@@ -103,7 +103,7 @@ def _texts(
     """Each word or quoted text that fits, and for a list also "a, b and c"."""
     items: list[tuple[int, int, str]] = []
     for hit in re.finditer(f"({QUOTED.pattern})|{_UNQUOTED.pattern}", spoken.source):
-        words, is_quoted = _words_in(spoken, *hit.span()), bool(hit[1])
+        words, is_quoted = spoken.between(*hit.span()), bool(hit[1])
         value = text_for(parameter, hit[0][1:-1] if is_quoted else hit[0], is_quoted=is_quoted)
         if words and value and (is_quoted or words not in language.never_programs):
             yield words, as_argument(parameter, [value])
@@ -119,7 +119,7 @@ def _texts(
             if fold(spoken.source[previous:begin]).strip() not in joints:
                 break
             values, previous = [*values, value], end
-            yield _words_in(spoken, start, end), as_argument(parameter, values)
+            yield spoken.between(start, end), as_argument(parameter, values)
 
 
 def rest(spoken: Utterance, text: str) -> str:
@@ -186,16 +186,12 @@ def _ends(spoken: Utterance, language: Language) -> Iterator[tuple[str, str]]:
         following = spoken.words[at + 1 : at + 1 + _LONGEST_TIME] if marker.text in markers else ()
         for last in following:
             text = spoken.source[marker.end : last.end].strip()
-            yield _words_in(spoken, marker.end, last.end), text
+            yield spoken.between(marker.end, last.end), text
 
 
 def _written(spoken: Utterance, pattern: re.Pattern[str]) -> Iterator[tuple[str, str]]:
     for hit in pattern.finditer(spoken.source):
-        yield _words_in(spoken, *hit.span()), hit[0]
-
-
-def _words_in(spoken: Utterance, start: int, end: int) -> str:
-    return " ".join(word.text for word in spoken.words if start <= word.start and word.end <= end)
+        yield spoken.between(*hit.span()), hit[0]
 
 
 def split_command(line: str) -> list[str] | None:

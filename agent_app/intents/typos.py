@@ -10,6 +10,7 @@ from agent_app.intents.normalize import phrase
 # Shorter words are too near to each other ("off" and "of"), save for letters that changed places.
 _SHORTEST = 4
 _SHORTEST_SWAPPED = 3
+_SHORTEST_SLIP = 5
 _TEMPLATE_SIGNS = re.compile(r"\{[^}]*\}|<[^>]*>")
 _ALIKE = 0.7
 # "Restarted lab-1" tells what was done, and is no slip of "restart".
@@ -53,6 +54,12 @@ class Speller:
             return word
         is_tie = len(ranked) > 1 and ranked[0][0] == ranked[1][0]
         return word if is_tie else ranked[0][1]
+
+    def slipped(self, word: str) -> str:
+        """Fix swapped, doubled and dropped letters, but not substitutions (often real words)."""
+        right = self.corrected(word) if len(word) >= _SHORTEST_SLIP else word
+        is_slip = set(word) == set(right) or (len(word) < len(right) and word[-1] == right[-1])
+        return right if is_slip and word[:1] == right[:1] else word
 
 
 def _shortened(word: str) -> set[str]:

@@ -6,6 +6,7 @@ from functools import cache
 
 from agent_app.intents.language import read_files
 from agent_app.intents.normalize import phrase
+from agent_app.intents.selections import nouns_of
 from agent_app.intents.typos import words_of
 
 # Enough to tell words apart, and few enough that "machines" and "machine" are one.
@@ -27,7 +28,9 @@ def asked_with() -> Mapping[str, frozenset[str]]:
         for intent, wording in file.intents.items():
             if tool := actions[intent].tool:
                 texts = (wording.help, *wording.examples, *wording.sentences)
-                nouns = file.generic_nouns if "machine" in actions[intent].slots else ()
+                nouns = (
+                    nouns_of(file.language).generic if "machine" in actions[intent].slots else ()
+                )
                 words = words_of((*texts, *nouns)) - words_of(file.fillers)
                 found[tool].update(*map(stems, words))
     return {tool: frozenset(words) for tool, words in found.items()}

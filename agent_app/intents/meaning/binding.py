@@ -9,7 +9,7 @@ from typing import Any
 from agent_app.intents.formats import Action, TypedSlot
 from agent_app.intents.matcher import bind_arguments
 from agent_app.intents.meaning.catalogue import NONE, Catalogue, Intent
-from agent_app.intents.meaning.sentence import PLACEHOLDERS, Kind, Token, Tokens, values
+from agent_app.intents.meaning.sentence import PLACEHOLDERS, Kind, Token, Tokens, mask, values
 from agent_app.intents.slots import as_argument, split_command, text_for
 from agent_app.intents.typos import Speller
 from fleet.messages import fold
@@ -17,7 +17,6 @@ from fleet.selection import ALL
 
 _NAME = re.compile(r"[a-z0-9][a-z0-9._+-]{1,62}")
 _OPEN_SLOTS = {Kind.SOFTWARE: "program", Kind.JOB: "program", Kind.NAME: "name"}
-_SHORTEST_TYPO = 5
 # Any noun has these neighbours, so they are no evidence of a slot.
 _WEAK_CONTEXTS = frozenset({"_ ,", ", _", "the _"})
 
@@ -68,7 +67,7 @@ class Binder:
         self._speller = Speller(self._known - self._own_words[NONE] | self._verbs())
 
     def corrected(self, tokens: Tokens) -> Tokens:
-        """Fix swapped, doubled and dropped letters, but not substitutions (often real words)."""
+        """Correct the typos of words that no example has."""
         return tuple(map(self._corrected, tokens))
 
     def bind(self, intent: Intent, tokens: Tokens, text: str, about: str | None) -> Binding:
@@ -80,7 +79,8 @@ class Binder:
         if about and needs_machine and not values(tokens, Kind.SELECTION):
             pronouns = self._catalogue.words["pronouns"]
             tokens = tuple(
-                Token(Kind.SELECTION, t.raw, about) if t.value in pronouns else t for t in tokens
+                replace(t, kind=Kind.SELECTION, value=about) if t.value in pronouns else t
+                for t in tokens
             )
         found: list[str] = []
         slot = _open_slot(action, kind) if kind else ""
@@ -184,12 +184,8 @@ class Binder:
         return {word for word in self._own_words[NONE] if any(c.fullmatch(word) for c in cues)}
 
     def _corrected(self, token: Token) -> Token:
-        word = token.value
-        if token.kind is not Kind.WORD or word in self._known or len(word) < _SHORTEST_TYPO:
-            return token
-        right = self._speller.corrected(word)
-        is_slip = set(word) == set(right) or (len(word) < len(right) and word[-1] == right[-1])
-        return replace(token, value=right) if is_slip and word[0] == right[0] else token
+        is_new = token.kind is Kind.WORD and token.value not in self._known
+        return replace(token, value=self._speller.slipped(token.value)) if is_new else token
 
 
 def _open_slot(action: Action, kind: Kind) -> str:
@@ -227,12 +223,12 @@ def _closed_value(slot: TypedSlot, tokens: Tokens) -> Any:
 
 
 def _as(kind: Kind, token: Token) -> Token:
-    return Token(kind, token.raw, token.raw.lower())
+    return replace(token, kind=kind, value=token.raw.lower())
 
 
 def _context(tokens: Tokens, at: int) -> tuple[str, str]:
-    before = tokens[at - 1].masked if at else ","
-    after = tokens[at + 1].masked if at + 1 < len(tokens) else ","
+    before = mask(tokens[at - 1]) if at else ","
+    after = mask(tokens[at + 1]) if at + 1 < len(tokens) else ","
     return f"{before} _", f"_ {after}"
 
 

@@ -8,6 +8,7 @@ from pathlib import Path
 from pydantic import BaseModel, Field
 
 from agent_app.intents.formats import Action, read_file
+from agent_app.intents.selections import word_classes
 from agent_app.intents.subjects import read_subjects
 from catalogue.operation import Risk
 from fleet.errors import SetupFailed
@@ -64,8 +65,9 @@ class Catalogue:
         self.model_families = own.model_families
         self.intents = _intents(folder, locales, own, {**template_actions, **own.actions})
         self.lists: dict[str, list[str]] = {}
-        for path in sorted(folder.glob("words/*.yaml")):
-            for name, items in read_file(path, _WordsFile):
+        files = [dict(read_file(path, _WordsFile)) for path in sorted(folder.glob("words/*.yaml"))]
+        for file in (*files, *word_classes().values()):
+            for name, items in file.items():
                 self.lists.setdefault(name, []).extend(items)
         self.words = {name: frozenset(map(fold, items)) for name, items in self.lists.items()}
         self.patterns = {name: _any_of(items) for name, items in self.lists.items()}

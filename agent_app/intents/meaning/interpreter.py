@@ -7,7 +7,7 @@ from enum import StrEnum
 from agent_app.intents.language import Language
 from agent_app.intents.meaning.binding import Binder, Binding
 from agent_app.intents.meaning.catalogue import NONE, Catalogue, Intent
-from agent_app.intents.meaning.sentence import Kind, Site, Tokenizer, Tokens, values
+from agent_app.intents.meaning.sentence import Kind, Site, Tokenizer, Tokens, mask, values
 from fleet.selection import ALL
 
 Scorer = Callable[[Sequence[str]], Awaitable[Sequence[Mapping[str, float]]]]
@@ -176,7 +176,7 @@ class Interpreter:
 
     def _is_request(self, intent: Intent, clause: Tokens) -> bool:
         """Whether a clause states a wish or begins with an imperative."""
-        if self._patterns["wishes"].search(" ".join(t.masked for t in clause if t.masked)):
+        if self._patterns["wishes"].search(" ".join(filter(None, map(mask, clause)))):
             return True
         first, _, rest = self._opening(clause).partition(" ")
         is_verb = first in self._verbs or bool(intent.cue and intent.cue.fullmatch(first))

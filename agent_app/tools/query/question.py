@@ -126,15 +126,9 @@ class _Parser:
         return Reading(self.arguments if is_complete else None, tuple(unknown.values()))
 
     def _selection(self) -> None:
-        if marker := self._first("except"):
-            excluded = []
-            for token in self.tokens[self.tokens.index(marker) + 1 :]:
-                if token.tag not in {"name", "group", "and", "on", "machines"}:
-                    break
-                excluded += [token] if token.tag in {"name", "group"} else []
-            if excluded:
-                self.arguments["exclude"] = ",".join(token.value for token in excluded)
-                self._use(marker, *excluded)
+        if excluded := self._all("excluded"):
+            self.arguments["exclude"] = ",".join(token.value for token in excluded)
+            self._use(*excluded)
         chosen = self._all("name", "group")
         if "group" in self.tags and "and" not in self.tags:
             chosen = chosen[:1]  # "servers in the attic" is an intersection, not a union

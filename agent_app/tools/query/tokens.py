@@ -1,26 +1,30 @@
 """Tags the words of a question, with the vocabulary in `fleet/locales/*/questions.yaml`."""
 
 import re
-from collections import Counter
-from collections.abc import Collection, Mapping
-from dataclasses import dataclass
+from collections.abc import Collection, Iterator, Mapping
+from dataclasses import dataclass, replace
 from functools import cache, lru_cache
 from itertools import product
 
 import yaml
 
+from agent_app.intents import selections
+from agent_app.intents.normalize import number_words
+from agent_app.intents.tokens import Kind, Tokens, clean, split
+from agent_app.intents.tokens import Token as Word
 from fleet.messages import LANGUAGES, LOCALES, fold
+from fleet.selection import ALL
 
 Lexicon = Mapping[tuple[str, ...], str]
-_WORD = re.compile(r"[0-9]+,[0-9]+|\w+(?:[-.=+]\w+)*\+*|[<>]=?|[^\s.?!:;\"“”„`()]")
-_GLUED_UNIT = re.compile(r"(?<![\w.-])([0-9][0-9.,]*)([gmt]i?b|h)\b")
+_APART = re.compile(r"(?<![\w.-])([0-9][0-9.,]*)([gmt]i?b|h)\b|[/:@]", re.IGNORECASE)
+_UNSPOKEN = frozenset(".?!:;\"“”„`()'’")
 _PATTERNS = {
     "number": re.compile(r"[0-9]{1,6}([.,][0-9]{1,3})?"),
     "since": re.compile(r"[0-9]{4}-[0-9]{2}-[0-9]{2}"),
     "ip": re.compile(r"[0-9]{1,3}(\.[0-9]{1,3}){3}"),
-    "group": re.compile(r"\w+=[\w.-]+"),
 }
-_NUMBERED = re.compile(r"-[0-9]+$")
+_NAMED = {Kind.MACHINE: "name", Kind.GROUP: "group", Kind.EXCLUSION: "excluded"}
+_SHARED = {"all": "all", "everything": "all", "conjunctions": "and", "exceptions": "except"}
 _LONGEST_PHRASE = 6
 
 
@@ -34,11 +38,6 @@ class Token:
     at: int
 
 
-def words_of(text: str) -> tuple[str, ...]:
-    plain = re.sub(r"['’]s\b", " s", fold(text))
-    return tuple(_WORD.findall(_GLUED_UNIT.sub(r"\1 \2", re.sub("['’]", "", plain))))
-
-
 @cache
 def lexicons(section: str) -> tuple[Lexicon, ...]:
     """For each language, the tags of each phrase. `a/b` in a phrase stands for either word."""
@@ -46,15 +45,14 @@ def lexicons(section: str) -> tuple[Lexicon, ...]:
     for language in LANGUAGES:
         if (path := LOCALES / language / "questions.yaml").exists():
             entries = yaml.safe_load(path.read_text("utf-8"))[section]
-            found.append(
-                {
-                    words_of(variant): tags
-                    for tags, phrases in entries.items()
-                    for phrase in phrases.split(",")
-                    for variant in _variants(phrase)
-                }
-                | {(",",): "and"}
-            )
+            own = [
+                (" ".join(variant), tags)
+                for tags, phrases in entries.items()
+                for phrase in phrases.split(",")
+                for variant in product(*(word.split("/") for word in phrase.split()))
+            ]
+            pairs = [*(_shared(language) if section == "query" else ()), *own, (",", "and")]
+            found.append({tuple(w.value for w in _words(text)): tags for text, tags in pairs})
     return tuple(found)
 
 
@@ -62,54 +60,51 @@ def tokenize(
     text: str, lexicon: Lexicon, names: Collection[str], groups: Collection[str] = ()
 ) -> list[Token]:
     """Tokenise by longest match. On ties, machine names rank first and group names last."""
-    words, tokens, at = words_of(text), list[Token](), 0
-    machines, labels = _by_spelling(tuple(names)), _by_spelling(tuple(groups))
+    words = _tagged(text, selections.Site(tuple(names), tuple(groups)))
+    said = tuple(re.sub("['’]", "", fold(word.raw)) for word in words)
+    tokens, at = list[Token](), 0
     while at < len(words):
-        tags, length = "", 1
-        for length in range(min(_LONGEST_PHRASE, len(words) - at), 0, -1):
-            phrase = words[at : at + length]
-            spoken = (*phrase[:-1], _digits().get(phrase[-1:], phrase[-1]))  # "lab two"
-            joined = "".join(phrase)
-            name = machines.get(joined) or machines.get(_spelling("".join(spoken)))
-            group = labels.get(_spelling(joined)) or labels.get(_spelling(joined).removesuffix("s"))
-            if (
-                tags := (name and f"name:{name}")
-                or lexicon.get(phrase)
-                or (group and f"group:{group}")
-            ):
-                break
-        said = " ".join(words[at : at + length])
-        kind = next((tag for tag, pattern in _PATTERNS.items() if pattern.fullmatch(said)), "word")
-        if _NUMBERED.search(said) and not tags and _stem(said) in map(_stem, names):
-            kind = "name"  # lab-9 beside lab-1: the tool reports it as unknown
-        for each in (tags or f"{kind}:{said}").split():
+        word, lengths = words[at], range(min(_LONGEST_PHRASE, len(words) - at), 0, -1)
+        length = next((n for n in lengths if said[at : at + n] in lexicon), 1)
+        phrase, tags = " ".join(said[at : at + length]), lexicon.get(said[at : at + length])
+        if word.kind in _NAMED and length == 1 and not (tags and word.kind is Kind.GROUP):
+            tags = f"{_NAMED[word.kind]}:{word.value}"
+        kind = next((tag for tag, form in _PATTERNS.items() if form.fullmatch(phrase)), "word")
+        for each in (tags or f"{'group' if phrase in groups else kind}:{phrase}").split():
             tag, _, value = each.partition(":")
-            tokens.append(Token(tag, value, said, at))
+            tokens.append(Token(tag, value, phrase, at))
         at += length
     return tokens
 
 
-@cache
-def _digits() -> Lexicon:
-    entries = (entry for lexicon in lexicons("query") for entry in lexicon.items())
-    return {words: tags.partition(":")[2] for words, tags in entries if tags.startswith("number:")}
+def _shared(language: str) -> Iterator[tuple[str, str]]:
+    for name, tag in _SHARED.items():
+        yield from ((word, tag) for word in sorted(selections.words(name, language=language)))
+    for words, digits in number_words(language).items():
+        yield " ".join(words), f"number:{digits}"
 
 
-def _variants(phrase: str) -> list[str]:
-    return [" ".join(each) for each in product(*(word.split("/") for word in phrase.split()))]
+def _words(text: str) -> Tokens:
+    apart = _APART.sub(lambda hit: f"{hit[1]} {hit[2]}" if hit[1] else f" {hit[0]} ", clean(text))
+    return tuple(word for word in split(apart) if word.raw not in _UNSPOKEN)
 
 
-def _stem(name: str) -> str:
-    return _NUMBERED.sub("", name)
+@lru_cache(maxsize=4)
+def _tagged(text: str, site: selections.Site) -> Tokens:
+    """The words, with machines, groups and exclusions as one each."""
+    found: list[Word] = []
+    has_all = False
+    for token in selections.tag(_words(text), site):
+        has_all |= token.kind is Kind.SELECTION and token.value == ALL
+        if token.kind is Kind.EXCLUSION and token.value != ALL and (has_all or _is_plain(token)):
+            found.append(replace(token, parts=()))
+        else:
+            found += token.parts if token.kind in {Kind.SELECTION, Kind.EXCLUSION} else [token]
+    return tuple(found)
 
 
-def _spelling(name: str) -> str:
-    return re.sub(r"(?<![0-9])0+(?=[0-9])|(?<=\w)[-_](?=\w)", "", name)
-
-
-@lru_cache(maxsize=8)
-def _by_spelling(names: tuple[str, ...]) -> dict[str, str]:
-    """Index machine or group names by exact and, where unambiguous, normalised spelling."""
-    counts = Counter(map(_spelling, names))
-    loose = {_spelling(name): name for name in names if counts[_spelling(name)] == 1}
-    return loose | {name: name for name in names}
+def _is_plain(exclusion: Word) -> bool:
+    """Whether it can only be an exception: "but lab-2" may begin a second question."""
+    said = f" {' '.join(part.value for part in exclusion.parts)} "
+    is_group = any(part.kind is Kind.GROUP for part in exclusion.parts) and " but " not in said
+    return is_group or any(f" {word} " in said for word in selections.words("exceptions"))

@@ -26,17 +26,16 @@ query:
   machines: >-
     rechner, rechnern, rechners, computer, computern, pc, pcs, maschine, maschinen, knoten, kiste, kisten,
     geräte, gerät, cluster, flotte, nodes
-  all: alle, allen, aller, alles, jeder, jede, jedem, überall, pro, jeweils, einzelnen
+  all: pro, jeweils, einzelnen
   any: >-
     irgendein, irgendeine, irgendeinem, irgendeiner, irgendwelche, irgendwo, irgendwas, etwas, jemand, einer
-  and: und, aber, sowie, auch
+  and: aber, auch
   or: oder, als
   ask split-verb: wie sieht/siehts/schaut
   "on": auf, an
   with: mit
   with not: ohne
   not: nicht, kein, keine, keinen
-  except: außer, ausgenommen, bis auf, abgesehen von
   is runs: läuft, laufen
   other: was/wer verbraucht/belegt/nutzt, was ist ein/eine, warum, wieso, wenn, nie, vor, würde, soll
   overview: überblick, übersicht, zusammenfassung, lagebericht, überblick/übersicht über
@@ -72,16 +71,6 @@ query:
   unit:hours*720: monat, monate, monaten
   number:1 unit:hours: einer stunde
   number:1 unit:hours*168: eine/einer woche
-  number:1: eins
-  number:2: zwei
-  number:3: drei
-  number:4: vier
-  number:5: fünf
-  number:6: sechs
-  number:7: sieben
-  number:8: acht
-  number:9: neun
-  number:10: zehn
   from: seit
   last: letzte, letzten, letzter, letztes, vergangenen, zuletzt
   since:yesterday: gestern

@@ -1,6 +1,7 @@
 ---
 # The vocabulary of questions, as `tags: phrase, phrase`. In a phrase, `a/b` is either word.
 # The tag `-` marks filler; `other` marks a phrase that belongs to another tool.
+# Numbers, and the words for "all", "and" and "except" in selections.yaml, are added to `query`.
 query:  # read by agent_app/tools/query/question.py
   "-": >-
     the, a, an, of, in, at, for, by, to, my, our, me, i, we, you, there, please, hey, hi, ok, okay, so, just,
@@ -30,16 +31,14 @@ query:  # read by agent_app/tools/query/question.py
   machines: >-
     machine, machines, computer, computers, pc, pcs, node, nodes, box, boxes, host, hosts, ones, system,
     systems, fleet, cluster, them
-  all: all, every, each, everything, everywhere, per, each one, both
+  all: per, each one, both
   any: any, anything, anywhere, anyone, anybody, some, something, someone, somewhere, one of
-  and: and, but, also, as well as, &
+  and: but, also, as well as
   or: or, vs, versus, than
   "on": "on"
   with: with, having
   with not: without, lack, lacks
   not: not, no
-  except: >-
-    except, excluding, apart/aside from, other than, besides, but not, not in, outside, not counting, ignoring
   all except: all/everything but, all/every machines/machine/nodes/computers/pcs but
   runs: running, run, runs
   other: >-
@@ -83,16 +82,6 @@ query:  # read by agent_app/tools/query/question.py
   number:1 unit:hours*24: a day
   number:1 unit:hours*168: a week
   number:1 unit:hours*720: a month
-  number:1: one
-  number:2: two
-  number:3: three
-  number:4: four
-  number:5: five
-  number:6: six
-  number:7: seven
-  number:8: eight
-  number:9: nine
-  number:10: ten
   from: since
   last: last, past, last time, latest, most recently, over/during/within the last/past
   since:yesterday: yesterday

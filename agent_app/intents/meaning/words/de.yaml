@@ -1,12 +1,5 @@
 ---
 # See en.yaml.
-all: [alle, allen, aller, jede, jeden, jedem, jeder, sämtliche, sämtlichen, ganze, ganzen, gesamte, gesamten, komplette]
-everything: [alles, überall, flotte]
-nouns: [maschine, rechner, knoten, kiste, gerät, gruppe, raum]
-plurals: [maschinen, rechnern, computern, servern, kisten, geräte, geräten]
-articles: [der, die, das, den, dem, des, meine, meinen, unsere, unseren, beide, beiden]
-prepositions: [im, auf, von, vom, bei]
-conjunctions: [und, sowie]
 pronouns: [ihn, ihm, er, dort]
 ordinary:
   [ab, als, also, an, auch, aus, äh, ähm, bitte, danke, dann, denn, doch, du, eben, eigentlich, ein, eine, einen, einfach,
@@ -14,8 +7,6 @@ ordinary:
    noch, schnell, sie, sofort, um, uns, wieder, wir, würdest, zu, zum]
 polite:
   - bitte|mal|doch|eben|kurz|eigentlich|denn|einfach|ähm?|(?<!was )(kannst|könntest|würdest) du|(?<=. )danke
-exceptions:
-  - außer|bis auf|ohne|aber nicht|nur nicht|nicht aber|ausgenommen|mit ausnahme|abgesehen
 harmless:
   - (brauche?n?|braucht|nutzen?) (\w+ ){0,4}(nicht|keiner|niemand) mehr(?= ,|$)|nicht mehr gebraucht
   - (reagiert|antwortet|geht|funktioniert) nicht|ob(?= .*nachricht)|(wenn|falls) (nötig|möglich)
@@ -51,4 +42,3 @@ openers:
   - ^((also|jetzt|dann|und|na|gut|hallo)\b ?)+
 subjects: [ich, der, die, den, auf, nach, vor, seit, habe, hab, hat]
 objects: [den, die, das, 'eine?n?', mir]
-ranges: [bis]

@@ -2,13 +2,6 @@
 # Word classes and regular expressions for slots and guards. The lists of all languages are merged.
 # Expressions match whole words in lower case, without apostrophes. Slots appear as their
 # placeholders: host, all hosts, app, job.
-all: [all, every, each, whole, entire]
-everything: [everything, everywhere, everyone, everybody, fleet, fleet-wide]
-nouns: [machine, node, host, server, computer, box, pc, group, room, one, lot, system, them]
-plurals: [machines, nodes, hosts, servers, computers, boxes, pcs, ones, systems]
-articles: [the, these, those, my, our, of, both, single]
-prepositions: [in, "on", for, from]
-conjunctions: [and, plus, "&"]
 pronouns: [it, its, him]
 ordinary:
   [a, about, actually, again, ah, ahead, already, alright, also, an, any, anymore, anyway, as, asap, at, away, be,
@@ -20,9 +13,6 @@ ordinary:
 polite:
   - please|pls|plz|kindly|hey|muster(?= ,)|u[mh]|erm?|okay(?= .)|just|for me|real quick|asap|right (now|away)
   - (?<!what )(can|could|would|will) (you|u)( mind)?|go ahead and|if you (can|could|would|dont mind)|mind(?= \w+ing)|(?<=. )(thanks|thank you|thx)
-exceptions:
-  - except|excluding|but not|but leave|but skip|but keep|but|apart from|aside from|other than|besides|save for
-  - without|with the exception of|minus|skip|skipping|leave out|leaving out|just not|not|bar
 # These contain a negation or a condition, but do not withdraw the request.
 harmless:
   - (dont|doesnt|do not|no longer|never|nobody|no one) (needs?|uses?)(?! (to|you|an?|any|\w+ing)\b)
@@ -86,5 +76,4 @@ openers:
 subjects: [i, id, im, we, were, the, host, all, app, job, class, maintenance, after, before, since, during, about,
            with, for, of, without, because, it, that, this]
 objects: [the, a, an, me, us, all, these, host, app, job, 'debug\w*']
-ranges: [through, thru, to]
 inflected: ['\w{3,}(ed|ing)', took, gave, made, ran, woke, got, did, sent, brought, saw]

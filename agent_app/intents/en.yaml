@@ -85,7 +85,7 @@ times:
   - ((on|every|each) )?(weekdays?|workdays|weekends|monday to friday)
   - ((on|every|each) )?(mon|tues|wednes|thurs|fri|satur|sun)days?((,| and) (mon|tues|wednes|thurs|fri|satur|sun)days?)*( (morning|afternoon|evening|night))?
   - today|the day after tomorrow|on \d{4}-\d\d-\d\d
-  - (but )?(only )?(at|by|around|before|after) (\d{1,2}([:.]\d\d)?( ?[ap]\.?m\.?)?|one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|midnight|noon|night|lunch|work)( o'?clock)?( in the (morning|afternoon|evening))?
+  - (but )?(only )?(at|(?<!one )by|around|before|after) (\d{1,2}([:.]\d\d)?( ?[ap]\.?m\.?)?|one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|midnight|noon|night|lunch|work)( o'?clock)?( in the (morning|afternoon|evening))?
   - (but )?(only )?(later|tonight|overnight|tomorrow( (morning|afternoon|evening|night))?)( today)?
   - (on|this|next|every|each) (other )?((mon|tues|wednes|thurs|fri|satur|sun)days?|night|morning|afternoon|evening|day|hour|week|weekend|month)( (morning|afternoon|evening|night))?
   - in (an?|one|two|three|five|ten|half an|a few|\d+) ?(seconds?|minutes?|mins?|hours?|h|days?|weeks?)

@@ -67,6 +67,7 @@ def test_a_sentence_becomes_one_call(text):
         "schalte alle Rechner nicht aus",
         "switch the kitchen off",
         "stop everything",
+        "restart lab-1 and lab-2 one by one",
         "remove the classroom",
         "add lab-1 to the classroom",
         "remove berta from the classroom",

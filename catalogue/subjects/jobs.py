@@ -51,15 +51,12 @@ def stop_job(cluster: Cluster, name: JobName) -> ClusterSteps:
 @operation("cluster start", button="off", inverse="flow_stop_expert")
 def start_job(cluster: Cluster, name: JobName) -> ClusterSteps:
     """Start a stopped job again, as it was."""
-    from fleet.operations.power import sleepers  # noqa: PLC0415 - slow
-
     state = cluster.job(name)
     name, deployment = state.name, None
     if state.is_stopped:
         job = cluster.jobs(lambda jobs: jobs.unstopped(name))
         plan = cluster.jobs(lambda jobs: jobs.plan(job))
-        if plan.obstacles and not sleepers(cluster.fleet):  # a job that waits wakes them
-            raise refusal("job-cannot-be-placed", job=name, why=" ".join(plan.obstacles))
+        _require_room(cluster, name, plan.obstacles)
         actor = yield Change(Text("job-will-start", job=name))
         deployment = actor.change_job(name, "start job", lambda jobs: jobs.register(job, plan))
     elif state.health == "dead":
@@ -88,6 +85,9 @@ def scale_job(cluster: Cluster, name: JobName, count: Count, group: Group = None
     deploying = latest.id if latest and latest.is_active else None
     if deploying and count != before:
         raise refusal("job-is-deploying", job=job.name)
+    if count > before:
+        plan = cluster.jobs(lambda jobs: jobs.plan(jobs.scaled(name, count, group)))
+        _require_room(cluster, job.name, plan.obstacles)
     preview = Text("job-will-scale", job=job.name, group=group, before=before, count=count)
     actor = yield Change(preview, Disturbance(jobs=() if count else (job.name,)))
     actor.change_job(
@@ -140,3 +140,10 @@ def dispatch_job(
     actor.follow_job(run)
     is_complete = cluster.job(run).health == "complete"
     return actor.result(name, "job-run-complete" if is_complete else "job-run-started", detail=run)
+
+
+def _require_room(cluster: Cluster, name: str, obstacles: tuple[str, ...]) -> None:
+    from fleet.operations.power import sleepers  # noqa: PLC0415 - slow
+
+    if obstacles and not sleepers(cluster.fleet):  # a job that waits wakes them
+        raise refusal("job-cannot-be-placed", job=name, why=" ".join(obstacles))

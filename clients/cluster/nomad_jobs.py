@@ -163,6 +163,12 @@ class Jobs(JobQueries):
         spec = self.find(name).spec
         return Job(name=name_of(spec), body={**spec, "Stop": False})
 
+    def scaled(self, name: str, count: int, group: str) -> Job:
+        """A job with another count for one group, to be planned. Raises NotFound."""
+        spec = self.find(name).spec
+        groups = [g | {"Count": count} if g["Name"] == group else g for g in spec["TaskGroups"]]
+        return Job(name=name_of(spec), body={**spec, "TaskGroups": groups})
+
     def scale(self, name: str, count: int, group: str | None = None) -> str | None:
         """Set a group's count; return the deployment. Raises NotFound or InvalidRequest."""
         job = self.observe(name)

@@ -13,7 +13,7 @@ from pathlib import Path
 import httpx
 import pytest
 
-from cli.registry import known_machines
+from cli.registry import known_machines, on_jobs
 from clients.cluster.connection import on_nomad
 from clients.cluster.nomad import Nomad
 from lab import machine
@@ -191,13 +191,14 @@ ROUNDS = {
     "access": [
         Fault(
             "SSH server stopped",
-            ["lab-1: its SSH server is not running"],
+            ["lab-1: accepts no new SSH login"],
             *stopped("lab-1", "ssh"),
         ),
         Fault(
-            "* sudo rule deleted",
-            ["lab-2: Muster's account may not use sudo"],
-            *moved("lab-2", "/etc/sudoers.d/50-muster-admin"),
+            "* host keys replaced",
+            ["lab-2: answers with another SSH host key"],
+            on("lab-2", "mkdir /root/k; mv /etc/ssh/ssh_host_* /root/k; ssh-keygen -A"),
+            on("lab-2", "mv /root/k/* /etc/ssh; rmdir /root/k"),
         ),
         Fault(
             "* exporter stopped",
@@ -260,12 +261,12 @@ ROUNDS = {
     "quorum": [
         Fault(
             "Nomad without a quorum",
-            [f"lab-{n}: Nomad is not running … the cluster has no leader" for n in (1, 2)],
+            [f"lab-{n}: Nomad is not running … , so the cluster has no leader" for n in (1, 2)],
             *stopped("lab-1 lab-2", "nomad"),
         ),
     ],
     "agents": [
-        Fault("Consul stopped", ["lab-2: Consul is not running"], *stopped("lab-2", "consul")),
+        Fault("Consul stopped", ["lab-2: Consul is not running$"], *stopped("lab-2", "consul")),
         Fault("* Nomad frozen", ["lab-3: Nomad hangs"], *frozen("lab-3", "nomad")),
         Fault(
             "full filesystem",
@@ -278,8 +279,8 @@ ROUNDS = {
         Fault(
             "service unplaced",
             ["Job web has only 2 of 3 instances; it cannot be placed"],
-            lambda lab: lab.run("cluster", "scale", "web", "3", "--yes"),
-            lambda lab: lab.muster("cluster", "scale", "web", "2", "--yes"),
+            lambda lab: on_jobs(lab.settings, lambda jobs: jobs.scale("web", 3)),
+            lambda lab: on_jobs(lab.settings, lambda jobs: jobs.scale("web", 2)),
         ),
     ],
     "by hand": [
@@ -292,7 +293,7 @@ ROUNDS = {
         Fault(
             "* Muster's key removed from a machine",
             ["lab-3: refuses Muster's SSH key"],
-            *moved("lab-3", "/home/*/.ssh/authorized_keys"),
+            *moved("lab-3", "/root/.ssh/authorized_keys"),
         ),
     ],
     "network": [

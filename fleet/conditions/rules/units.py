@@ -13,6 +13,8 @@ from fleet.operations.units import SERVICE
 _IGNORED = {"prometheus-node-exporter-apt.service"}
 _AGENTS = {"nomad.service": "nomad", "consul.service": "consul"}
 _SSH = {"ssh.service", "ssh.socket"}
+# Another rule reports these, and Muster's own units, so their failure is no consequence.
+_RESTATING = {*_AGENTS, *_SSH}
 _SYSTEM_MOUNTS = {"/", "/var", "/tmp", "/run"}  # noqa: S108
 _NO_WRITES = {"filesystem_read_only", "filesystem_unusable", "filesystem_missing"}
 _NO_SPACE = {"disk_full", "inodes_full", "tmpfs_full"}
@@ -31,9 +33,10 @@ def unit_failed(seen: Seen, before: Before) -> Iterator[Finding]:
     since = {each.subject: each.since for each in before}
     for unit in sorted(states.keys() - _IGNORED):
         can_restart = unit.endswith((".service", ".socket", ".timer")) and re.match(SERVICE, unit)
+        is_ours = unit.startswith("muster-")
         yield Finding(
             subject=unit,
-            values={"state": states[unit]},
+            values={"state": states[unit], "restates": int(unit in _RESTATING or is_ours)},
             causes=tuple(_causes(seen, unit, since.get(unit) or now)),
             fix=seen.fix("restart_service", service=unit) if can_restart else None,
         )

@@ -99,7 +99,10 @@ condition-unit-failed = { $subject } { $state ->
         [looping] startet immer wieder neu
        *[failed] ist fehlgeschlagen
     }
-condition-unit-failed-consequence = { condition-unit-failed }
+condition-unit-failed-consequence = { $restates ->
+        [1] { "" }
+       *[0] { condition-unit-failed }
+    }
 condition-unit-failed-remedy = Den Grund zeigt: muster look journal --unit { $subject } --on { $machine }. Starte die Unit danach neu, oder falls sie nicht gebraucht wird: muster run --on { $machine } -- systemctl reset-failed
 condition-tmpfs-full = das Dateisystem { $subject } ist zu { $percent } % voll
 condition-tmpfs-full-remedy = Es liegt im Arbeitsspeicher, ein Neustart leert es. Was es füllt, zeigt: muster run --on { $machine } -- du -xh -d 2 { $subject }

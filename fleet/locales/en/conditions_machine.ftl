@@ -91,7 +91,10 @@ condition-unit-failed = { $subject } { $state ->
         [looping] keeps restarting
        *[failed] has failed
     }
-condition-unit-failed-consequence = { condition-unit-failed }
+condition-unit-failed-consequence = { $restates ->
+        [1] { "" }
+       *[0] { condition-unit-failed }
+    }
 condition-unit-failed-remedy = See why: muster look journal --unit { $subject } --on { $machine }. Then restart it, or if it is not needed: muster run --on { $machine } -- systemctl reset-failed
 condition-tmpfs-full = filesystem { $subject } is { $percent }% full
 condition-tmpfs-full-remedy = It is in memory, and a reboot empties it. To see what fills it: muster run --on { $machine } -- du -xh -d 2 { $subject }

@@ -76,6 +76,7 @@ def ask(agent, tmp_path):
         ("scale-expert", {"name": "shop", "count": 2}, "groups front, back", "Gruppen front"),
         ("scale-expert", {"name": "shop", "count": 2, "group": "x"}, "front, back", "Gruppen"),
         ("scale-expert", {"name": "report", "count": 2}, "no instances of its own", "keine eig"),
+        ("scale-expert", {"name": "pipecatapp", "count": 1000}, "no room", "keinen Platz"),
         ("roll-back-expert", {"name": "pipecatapp"}, "no earlier version", "keine frühere"),
         ("restart-job", {"name": "report"}, "no running instance", "keine laufende"),
         ("dispatch-job", {"name": "shop"}, "not a batch job", "kein Batch-Job"),

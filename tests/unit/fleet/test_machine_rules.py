@@ -284,7 +284,7 @@ def test_a_slow_answer_is_no_wrong_clock():
 def test_a_stopped_sshd_is_one_item(pc: SimulatedMachine):
     refusal = Refusal(reason="port", detail="refused", since=NOW, is_lasting=True)
     readings = parse_readings(OWN + EXPORTER + failed("ssh.service"))
-    text = "its SSH server is not running, so ssh.service has failed"
+    text = "its SSH server is not running"
     assert [[text]] * 4 == [pc.check(readings=readings, refusal=refusal) for _ in range(4)]
     assert "online" == pc.health.status
 

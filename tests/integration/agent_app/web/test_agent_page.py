@@ -217,7 +217,9 @@ def test_an_approval_shows_every_letter(page: Page, stage: WebStage) -> None:
     """Letters that turn the order of a text, or are not seen, cannot hide what would run."""
     sign_in(page, stage, "letters")
     say(page, "wipe a\u202eb\u200bc")
-    expect(card(page, "Machines: a").locator("pre")).to_have_text("Machines: a\\u{202e}b\\u{200b}c\n")
+    expect(card(page, "Machines: a").locator("pre")).to_have_text(
+        "Machines: a\\u{202e}b\\u{200b}c\n"
+    )
 
 
 def test_a_destructive_call_wants_the_name_typed(

@@ -1,5 +1,6 @@
 """The messages about flow runs that have ended or cannot start yet. Pure."""
 
+import re
 from collections.abc import Sequence
 
 from agent_app.plain_text import one_line, plain
@@ -7,14 +8,16 @@ from catalogue.entries import operations
 from catalogue.requests import arguments_of, title
 from clients.prefect.models import FlowRun
 from fleet import todo
-from fleet.messages import translate
+from fleet.messages import join_and, translate
 from fleet.models import Frozen
 from fleet.operations.models import MachineResult
 
 SHOWN_CHANGES = 3_000
 MAKES_READY = frozenset({"handle-call-home", "provision-machine"})
 _PLANS = frozenset({"place-experts", "upgrade-cluster"})
+_CHANGED = re.compile(r"\bchanged (\d+)")
 _SHOWN_RESULTS = 40
+_LONGEST_REASON = 600
 _CUT = "\n[… cut …]"
 
 
@@ -22,7 +25,6 @@ class Ending(Frozen):
     """The data for the message that reports a flow run's outcome."""
 
     run: FlowRun
-    link: str
     recap: str | None = None
     changes: str | None = None
     reason: str | None = None
@@ -30,20 +32,19 @@ class Ending(Frozen):
 
 
 def ending_text(ending: Ending, language: str = "en") -> str:
-    """Format a finished run's outcome and link; a check run also includes its diff."""
+    """Format a finished run's outcome; a check run also includes its diff."""
     run = ending.run
     has_failure = any(result.status == "failed" for result in ending.results)
     # After a crash or a cancellation, the results may be those of an earlier attempt.
     if ending.results and run.state_type == ("FAILED" if has_failure else "COMPLETED"):
         can_retry = has_failure and run.deployment != "run-command"
-        hint = f"{translate('operation-retry-hint', language)} " if can_retry else ""
-        return f"{results_text(ending.results, language)}\n\n{hint}({ending.link})"
-    key = _key(run)
-    told = translate(
-        "run-ended", language, outcome=key, reason=ending.reason, **_subject(run, language)
-    )
-    recap = f": {ending.recap}" if ending.recap and key in {"check", "ready", "done"} else ""
-    text = f"{told}{recap} ({ending.link})"
+        hint = translate("operation-retry-hint", language, count=len(ending.results))
+        return results_text(ending.results, language) + (f"\n\n{hint}" if can_retry else "")
+    key, reason = _key(run), full_stop(ending.reason or "")
+    text = translate("run-ended", language, outcome=key, reason=reason, **subject(run, language))
+    if key in {"check", "ready", "done"} and (changed := _CHANGED.search(ending.recap or "")):
+        count, check = int(changed[1]), key == "check"
+        text += " " + translate("run-changed", language, count=count, check=check)
     changes = (ending.changes or "").strip() if key in {"check", "plan"} else ""
     if not changes:
         return text
@@ -55,42 +56,54 @@ def results_text(results: Sequence[MachineResult], language: str) -> str:
     lines, bullet = [], ""
     if len(results) > 1:
         ok = sum(result.ok for result in results)
-        lines, bullet = [translate("operation-summary", language, ok=ok, count=len(results))], "- "
+        share = "all" if ok == len(results) else "some" if ok else "none"
+        summary = translate("operation-summary", language, share=share, ok=ok, count=len(results))
+        lines, bullet = [summary], "- "
     shown = sorted(results, key=lambda each: (each.ok, each.status))[:_SHOWN_RESULTS]
     for result in shown:
-        lines.append(bullet + one_line(result.sentence(language), 500))
-        # The output must not close the code block.
-        if output := plain(result.stdout + result.stderr).strip().replace("```", "´´´"):
-            room = SHOWN_CHANGES // len(shown)
-            lines.append(f"```\n{output[:room]}{_CUT if output[room:] else ''}\n```")
+        output = plain(result.stdout + result.stderr).strip()
+        if output and result.outcome == "ran" and not result.notes:
+            lines.append(bullet + translate("output-of", language, machine=result.machine))
+        else:
+            lines.append(bullet + one_line(result.sentence(language), 500))
+        lines += [code_block(output, SHOWN_CHANGES // len(shown))] if output else []
     if more := len(results) - len(shown):
         lines.append(translate("list-more", language, count=more))
     return "\n".join(lines)
 
 
-def gone_text(name: str, link: str, language: str = "en") -> str:
-    """Format the message for a run that no longer exists in Prefect."""
-    return translate("run-gone", language, name=name, link=link)
+def code_block(output: str, room: int) -> str:
+    """The beginning of a program's output, fenced so that it cannot close the block."""
+    output = output.replace("```", "´´´")
+    return f"```\n{output[:room]}{_CUT if output[room:] else ''}\n```"
+
+
+def full_stop(reason: str) -> str:
+    """Format an external error message as one line with closing punctuation."""
+    line = one_line(reason, _LONGEST_REASON)
+    return line if line.endswith((".", "!", "?", "…")) else f"{line}."
 
 
 def waiting_text(run: FlowRun, language: str = "en") -> str:
     """Format the message for a run that could not start, and that Muster starts again."""
-    return translate("run-waiting", language, **_subject(run, language))
+    return translate("run-waiting", language, **subject(run, language))
 
 
-def cluster_title(run: FlowRun, language: str) -> str | None:
-    """The title of a run that performs an operation on the cluster, with its job or machine."""
-    operation = operations().get(run.deployment)
-    if operation is None or not operation.on_cluster:
-        return None
-    return one_line(title(operation, arguments_of(operation, run.parameters), language), 200)
-
-
-def _subject(run: FlowRun, language: str) -> dict[str, str]:
-    if titled := cluster_title(run, language):
-        return {"deployment": "titled", "machine": titled}
-    machine = run.machine if run.machine != todo.SEVERAL else run.name
-    return {"deployment": run.deployment or run.name, "machine": machine}
+def subject(run: FlowRun, language: str, machines: str | None = None) -> dict[str, str]:
+    """The variables of the messages `run-subject` and `run-work`, which name a run in words."""
+    if operation := operations().get(run.deployment):
+        titled = title(operation, arguments_of(operation, run.parameters), language)
+        return {"deployment": "titled", "machine": one_line(titled, 200)}
+    named = (run.parameters.get(key) for key in ("limit", "machine", "name"))
+    machines = machines or (run.machine if run.machine != todo.SEVERAL else None)
+    names = machines or next((each for each in named if isinstance(each, str)), "")
+    listed = one_line(join_and(names.split(","), language), 80)
+    return {
+        "deployment": run.deployment,
+        "task": (run.deployment or run.name).replace("-", " "),
+        "machine": listed or translate("run-everything", language),
+        "scope": "machines" if listed else "none",
+    }
 
 
 def _key(run: FlowRun) -> str:

@@ -17,7 +17,7 @@ from agent_app.approvals.rows import KEPT_FOR, moment
 from agent_app.control_node import todo_entries
 from agent_app.events import Hub
 from agent_app.models import Caller
-from agent_app.runs.run_endings import Ending, ending_text, gone_text, waiting_text
+from agent_app.runs.run_endings import Ending, ending_text, waiting_text
 from agent_app.storage.secrets import cleaned
 from agent_app.storage.store import Store
 from clients.errors import ServiceUnreachable
@@ -26,6 +26,7 @@ from clients.prefect.failures import can_begin_again, never_began, reason_of
 from clients.prefect.models import FAILED_STATES, Artifact, FlowRun
 from fleet.errors import MusterError
 from fleet.host.async_tasks import cancel_all, wait_at_most
+from fleet.messages import translate
 from fleet.models import Frozen
 from fleet.operations.models import read_results
 from fleet.settings import Settings
@@ -187,7 +188,7 @@ class RunWatcher:
             await self._note_waiting(known, run)
             return
         if run.has_ended:
-            ending = await self._ending(known, run)
+            ending = await self._ending(run)
             report = self.reports.get(run.deployment)
             text = await report(known, ending) if report else ending_text(ending, known.language)
             await self._end(known, run.state_type, text)
@@ -223,7 +224,7 @@ class RunWatcher:
         """Treat a flow run as deleted after several consecutive not-found replies from Prefect."""
         self._missing[known.id] = self._missing.get(known.id, 0) + 1
         if self._missing[known.id] >= GONE_AFTER:
-            text = gone_text(known.name, known.link, known.language)
+            text = translate("run-gone", known.language)
             await self._end(known, "GONE", text)
 
     async def _end(self, known: Watched, state: str, notice: str) -> None:
@@ -251,7 +252,7 @@ class RunWatcher:
         await self.tell(known.conversation, notice, meta)
         await self.store.execute("UPDATE watched_runs SET told = 1 WHERE id = ?", (known.id,))
 
-    async def _ending(self, known: Watched, run: FlowRun) -> Ending:
+    async def _ending(self, run: FlowRun) -> Ending:
         shown = await self.prefect.artifacts(run.id)
         reason = None
         if run.state_type in FAILED_STATES:
@@ -261,7 +262,6 @@ class RunWatcher:
             reason = listed or reason_of(message, run.state_type.lower())
         ending = Ending(
             run=run,
-            link=known.link,
             reason=reason,
             recap=_description(shown, "recap"),
             changes=_text(shown, "changes") or _text(shown, "plan"),

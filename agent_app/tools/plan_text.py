@@ -57,5 +57,5 @@ def plan_report(
     head = translate("plan-ended", language, state=state, step=stopped_at, count=len(steps))
     left = [(tools.get(step["tool"]), step["arguments"]) for step in steps[stopped_at - 1 :]]
     can_retry = stopped_at and all(t and t.risk(given) is not Risk.DESTRUCTIVE for t, given in left)
-    hint = f"{translate('plan-retry-hint', language, step=stopped_at)} " if can_retry else ""
-    return "\n".join([head, *parts, "", f"{hint}({ending.link})"])
+    hint = ["", translate("plan-retry-hint", language, step=stopped_at)] if can_retry else []
+    return "\n".join([head, *parts, *hint])

@@ -62,6 +62,11 @@ class Conditions:
     def everything(self) -> list[Condition]:
         return [*self.attention, *self.muted]
 
+    @property
+    def said(self) -> set[tuple[str | None, str]]:
+        """The machines and kinds of the conditions that `text` lists."""
+        return {(each.machine, each.kind) for each in self.attention[:_SHOWN]}
+
     def text(self) -> str:
         """What needs the owner, most severe first. A short list has the remedies too."""
         count, language = len(self.attention), self.language

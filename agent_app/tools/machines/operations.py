@@ -7,6 +7,7 @@ from dataclasses import replace
 from functools import partial
 
 from agent_app.approvals.canonical import canonical
+from agent_app.errors import translated
 from agent_app.models import Caller, Preview, Risk, ToolResult
 from agent_app.runs.watched_runs import RunWatcher
 from agent_app.tools.machines import ssh
@@ -154,11 +155,12 @@ class OperationTools:
             argv=given["command"],
             seconds=seconds,
             language=caller.language,
+            redact=self._watcher.redact,
         )
-        return await self._read_each(given, read)
+        return await self._read_each(given, read, caller.language)
 
     async def _read_each(
-        self, given: Arguments, read: Callable[[Machine], Awaitable[ToolResult]]
+        self, given: Arguments, read: Callable[[Machine], Awaitable[ToolResult]], language: str
     ) -> ToolResult:
         """Query the machines, one line each. A single machine's result or error passes through."""
         chosen, slots = selected(given, await self._api.machines()), asyncio.Semaphore(_AT_ONCE)
@@ -170,7 +172,7 @@ class OperationTools:
                 async with slots:
                     return machine.name, await read(machine)
             except MusterError as error:
-                return machine.name, ToolResult(ok=False, text=error.detail)
+                return machine.name, ToolResult(ok=False, text=translated(error, language).detail)
 
         results = await asyncio.gather(*map(attempt, chosen))
         return ToolResult(

@@ -151,13 +151,14 @@ class RegistryTools:
             }
             for m in known
         ]
+        conditions = Conditions.of(status, caller)
         result = ToolResult(
             ok=True,
-            text=machines_sentence(known, caller.language),
+            text=machines_sentence(known, caller.language, conditions.said),
             details=machines_text(known) if known else None,
             data={"machines": rows, "states": dict(states)},
         )
-        return Conditions.of(status, caller).added_to(result, first=bool(known))
+        return conditions.added_to(result, first=bool(known))
 
     async def _machine(self, given: Arguments, caller: Caller) -> ToolResult:
         machine = await self._api.machine(given["machine"])
@@ -170,11 +171,11 @@ class RegistryTools:
         open_entries = [e for e in entries if e.open and e.machine == machine.name]
         newest = [cleaned(event, self._redact) for event in timeline[-_EVENTS_WITH_MACHINE:]]
         machine, jobs = cleaned(machine, self._redact), self._clean_jobs(jobs)
+        conditions = Conditions.of(status, caller, [machine.name])
+        why = why_failing(machine, jobs, open_entries)
         result = ToolResult(
             ok=True,
-            text=machine_sentence(
-                machine, why_failing(machine, jobs, open_entries), caller.language
-            ),
+            text=machine_sentence(machine, why, caller.language, conditions.said),
             details=machine_text(machine, jobs, newest, open_entries),
             data={
                 "machine": machine.model_dump(mode="json", exclude={"ssh_host_keys"}),
@@ -184,7 +185,7 @@ class RegistryTools:
             link=self._link(jobs),
             untrusted=True,
         )
-        return Conditions.of(status, caller, [machine.name]).added_to(result)
+        return conditions.added_to(result)
 
     async def _timeline(self, given: Arguments, caller: Caller) -> ToolResult:
         machine = await self._api.machine(given["machine"])

@@ -1,13 +1,15 @@
 """Describes machines and flow runs in sentences for the chat. Pure."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from datetime import UTC, datetime
 
 from babel.dates import format_timedelta
 
 from agent_app.plain_text import one_line
-from agent_app.runs.run_endings import cluster_title
-from agent_app.tools.query.wording import describe
+from agent_app.runs.run_endings import full_stop, subject
+from agent_app.tools.query.attributes import ATTRIBUTES, Row
+from agent_app.tools.query.predicates import Predicates
+from agent_app.tools.query.wording import FRESH
 from clients.prefect.models import FINAL_STATES, FlowRun
 from fleet.health.readings import READINGS
 from fleet.messages import Text, translate
@@ -16,10 +18,18 @@ from fleet.states import MachineState
 
 _SUMMARY = [reading.name for reading in READINGS.values() if reading.column]
 _SHOWN = 30
-_LONGEST = 300
+# The kind of condition that reports the same as a reading's warning.
+_CONDITIONS = {
+    "temperature": "overheating",
+    "memory_used": "memory_full",
+    "failed_units": "unit_failed",
+}
+
+Said = Collection[tuple[str | None, str]]
+"""The machines and kinds of the conditions that the same answer lists."""
 
 
-def state_words(machine: Machine, language: str, note: str = "") -> str:
+def state_words(machine: Machine, language: str, note: str = "", said: Said = frozenset()) -> str:
     """A machine's name, state and warnings: "lab-1 is ready", "lab-2 is offline"."""
     health, parts = machine.health, list[Text]()
     if _is_down(machine):
@@ -36,43 +46,54 @@ def state_words(machine: Machine, language: str, note: str = "") -> str:
         parts += [
             Text("health-warning", reading=reading.name, amount=round(amount))
             for reading, amount in health.readings.warnings(health.limits).items()
-            if reading.threshold
+            if reading.threshold and (machine.name, _CONDITIONS.get(reading.name)) not in said
         ]
     first, *others = (each.to(language) for each in parts)
     return "; ".join([first + note, *others])
 
 
-def machines_sentence(machines: Sequence[Machine], language: str = "en") -> str:
+def machines_sentence(
+    machines: Sequence[Machine], language: str = "en", said: Said = frozenset()
+) -> str:
     """Summarise the machines: one sentence if their states match, otherwise a line each."""
     if not machines:
         return translate("machines-none", language)
     if len(machines) == 1:
-        return f"{state_words(machines[0], language)}."
+        return f"{state_words(machines[0], language, said=said)}."
     ready = sum(
         machine.state is MachineState.READY and not _is_down(machine) for machine in machines
     )
     key = "machines-all-ready" if ready == len(machines) else "machines-some-ready"
     lines = [translate(key, language, ready=ready, count=len(machines))]
     machines = sorted(machines, key=lambda machine: not machine.health.problems)
-    lines += [f"- {state_words(machine, language)}" for machine in machines[:_SHOWN]]
+    lines += [f"- {state_words(machine, language, said=said)}" for machine in machines[:_SHOWN]]
     if len(machines) > _SHOWN:
         lines.append(translate("list-more", language, count=len(machines) - _SHOWN))
     return "\n".join(lines)
 
 
-def machine_sentence(machine: Machine, why: str | None, language: str = "en") -> str:
+def machine_sentence(
+    machine: Machine, why: str | None, language: str = "en", said: Said = frozenset()
+) -> str:
     """Describe a machine's state, address, hardware and any problem."""
     at = f" ({machine.address})" if machine.address else ""
-    parts = [f"{state_words(machine, language, at)}."]
-    if hardware := describe(machine, ("cores", "memory"), language):
-        parts.append(f"{'; '.join(hardware)}.")
-    if machine.health.status == "online":
-        taken, readings = machine.health.readings.at, describe(machine, _SUMMARY, language)
-        key = "health-readings" if taken and readings else "health-no-readings"
-        ago = taken and _ago(taken, language)
-        parts.append(translate(key, language, ago=ago, readings="; ".join(readings)))
+    parts, health = [f"{state_words(machine, language, at, said)}."], machine.health
+    words, row = Predicates(datetime.now(UTC), language), Row(machine)
+    if hardware := words.facts({n: ATTRIBUTES[n].read(row) for n in ("cores", "memory")}):
+        parts.append(translate("machine-facts", language, facts=hardware))
+    if health.status == "online":
+        # A warning or a condition has given these values already.
+        given = {each.name for each in health.readings.warnings(health.limits) if each.threshold}
+        given |= {name for name, kind in _CONDITIONS.items() if (machine.name, kind) in said}
+        facts = words.facts({n: ATTRIBUTES[n].read(row) for n in _SUMMARY if n not in given})
+        taken = health.readings.at
+        parts += [translate("machine-facts", language, facts=facts)] if facts else []
+        if not taken:
+            parts.append(translate("health-no-readings", language))
+        elif datetime.now(UTC) - taken > FRESH:
+            parts.append(translate("health-readings", language, ago=_ago(taken, language)))
     if why:
-        parts.append(translate("reason", language, reason=_ended(why)))
+        parts.append(translate("reason", language, reason=full_stop(why)))
     if machine.state is MachineState.FAILED:
         parts.append(translate("machine-failed-hint", language, machine=machine.name))
     return " ".join(parts)
@@ -98,28 +119,20 @@ def run_sentence(
         if step:
             parts.append(translate("run-stopped-at", language, step=one_line(step, 120)))
         if why:
-            parts.append(translate("reason", language, reason=_ended(why)))
+            parts.append(translate("reason", language, reason=full_stop(why)))
     return " ".join(parts)
 
 
 def _run_words(run: FlowRun, machines: str | None, language: str) -> str:
-    titled = cluster_title(run, language)
     summary = translate(
         "run-summary",
         language,
-        deployment="titled" if titled else run.deployment or run.name,
-        machines=titled or one_line(machines or translate("run-everything", language), 80),
         check=bool(run.parameters.get("check")),
         state=run.state_type.lower(),
+        **subject(run, language, machines),
     )
-    at = f", {run.created:%H:%M} UTC" if run.created and run.state_type not in FINAL_STATES else ""
-    return summary + at
-
-
-def _ended(reason: str) -> str:
-    """Format an external error message as one line with closing punctuation."""
-    told = one_line(reason, _LONGEST)
-    return told if told.endswith((".", "!", "?", "…")) else f"{told}."
+    is_live = run.state_type not in FINAL_STATES
+    return f"{summary} ({_ago(run.created, language)})" if run.created and is_live else summary
 
 
 def _is_down(machine: Machine) -> bool:

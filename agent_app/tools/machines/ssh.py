@@ -1,11 +1,13 @@
 """Runs the agent's read-only commands over SSH, with pinned host keys."""
 
 import asyncio
+from collections.abc import Callable
 
 from agent_app.control_node import pinned_host_keys
 from agent_app.errors import ToolFailed, ToolRefused
 from agent_app.models import ToolResult
 from agent_app.plain_text import one_line, plain
+from agent_app.runs.run_endings import code_block
 from clients.ssh.client import CommandInterrupted, run_bounded
 from fleet.errors import HostKeysChanged
 from fleet.host.children import Ended
@@ -16,6 +18,8 @@ from fleet.settings import Settings
 
 LONGEST_SECONDS = 600
 USUAL_SECONDS = 30
+_SHOWN_OUTPUT = 1_500
+_LONGEST_LINE = 160
 
 
 async def run_on_machine(
@@ -26,6 +30,7 @@ async def run_on_machine(
     seconds: float,
     language: str = "en",
     limit: int | None = None,
+    redact: Callable[[str], str] = str,
 ) -> ToolResult:
     """Run a command on a machine. The result has a summary in `language`, with the output as
     details.
@@ -40,13 +45,20 @@ async def run_on_machine(
         )
     except CommandInterrupted as error:
         raise ToolFailed(error.detail, remedy=error.remedy) from None
-    return make_result(machine, argv, ended, language)
+    return make_result(machine, argv, ended, language, redact)
 
 
-def make_result(machine: Machine, argv: list[str], ended: Ended, language: str) -> ToolResult:
+def make_result(
+    machine: Machine,
+    argv: list[str],
+    ended: Ended,
+    language: str,
+    redact: Callable[[str], str] = str,
+) -> ToolResult:
     """Build the tool's result from a finished command. Pure."""
     stdout, stderr = plain(ended.stdout), plain(ended.stderr)
-    text = summary(machine.name, argv, stdout, stderr, ended.exit_code).to(language)
+    # The gate could not recognise a secret that the summary cuts in half.
+    text = summary(machine.name, argv, redact(stdout), redact(stderr), ended.exit_code).to(language)
     details = [f"$ {show_command(argv)}", *(part.rstrip("\n") for part in (stdout, stderr) if part)]
     if ended.exit_code:
         details.append(f"(exit code {ended.exit_code})")
@@ -66,13 +78,14 @@ def make_result(machine: Machine, argv: list[str], ended: Ended, language: str) 
 
 
 def summary(machine: str, argv: list[str], output: str, errors: str, exit_code: int) -> Text:
-    """The only line of the output, the number of lines, or the error. Pure."""
+    """The beginning of the output, or the error. Pure."""
     shown, lines = one_line(" ".join(argv), 80), output.strip().splitlines()
     if exit_code:
         last = (errors.strip() or output.strip() or f"exit code {exit_code}").splitlines()[-1]
-        return Text("ssh-failed", machine=machine, command=shown, why=one_line(last, 160))
-    line = one_line(lines[0], 160) if lines else ""
-    return Text("ssh-output", machine=machine, command=shown, count=len(lines), line=line)
+        return Text("ssh-failed", machine=machine, command=shown, why=one_line(last, _LONGEST_LINE))
+    line, block = "".join(lines[:1]), code_block(output.strip("\n"), _SHOWN_OUTPUT)
+    count = len(lines) + (len(line) > _LONGEST_LINE)
+    return Text("ssh-output", machine=machine, command=shown, count=count, line=line, block=block)
 
 
 def check_pinned(settings: Settings, machine: Machine) -> None:

@@ -11,16 +11,16 @@ from agent_app.errors import ToolRefused
 from agent_app.models import Caller, ToolResult
 from agent_app.plain_text import one_line
 from agent_app.tools.machines.conditions import Conditions
-from agent_app.tools.machines.sentences import state_words
+from agent_app.tools.machines.sentences import Said, state_words
 from agent_app.tools.model import Arguments, Tool, takes
 from agent_app.tools.query import history
 from agent_app.tools.query.answer import TableAnswer
 from agent_app.tools.query.attributes import ATTRIBUTES, Row
 from agent_app.tools.query.model import FULL, Aggregate, Operator, Query
-from agent_app.tools.query.wording import SHOWN, describe, duration, listed, moment
+from agent_app.tools.query.wording import FRESH, SHOWN, duration, listed, moment
 from clients.muster_api import MusterApi
 from fleet.health.readings import Value
-from fleet.messages import Text, localized, translate
+from fleet.messages import localized, translate
 from fleet.models import Machine
 from fleet.operations.output import visible_to
 from fleet.selection import ALL, select
@@ -31,7 +31,6 @@ MOST_HISTORIES = 200
 _PARALLEL = 8
 _TIMELINE_PAGE = 1000
 _HISTORY_HOURS = 720
-_FRESH = timedelta(minutes=2)
 _TEXT = {"type": "string", "minLength": 1, "maxLength": 1000}
 _ATTRIBUTE = {"type": "string", "enum": [*ATTRIBUTES]}
 _CONDITION = {
@@ -82,7 +81,9 @@ def query_tool(api: MusterApi, settings: Settings) -> Tool:
             is_all = query.machine == ALL and not query.exclude
             names = () if is_all else [each.name for each in machines]
             conditions = Conditions.of(await api.status(language), caller, names)
-            result = conditions.added_to(_overview(machines, language), first=is_all)
+            result = conditions.added_to(
+                _overview(machines, language, conditions.said), first=is_all
+            )
         if query.ignored:
             words = one_line(" ".join(query.ignored))
             text = translate("query-ignored", language, words=words, text=result.text)
@@ -133,12 +134,9 @@ async def _present(
         if m.health.readings.at and any(table[m.name][name] is not None for name in live)
     }
     if old := [
-        f"{m} ({moment(at, now, language)})" for m, at in measured.items() if now - at > _FRESH
+        f"{m} ({moment(at, now, language)})" for m, at in measured.items() if now - at > FRESH
     ]:
         return _noted(result, translate("query-stale", language, machines=listed(old, language)))
-    if measured:
-        age = duration((now - min(measured.values())).total_seconds(), language)
-        return _noted(result, translate("query-age", language, age=age))
     return result
 
 
@@ -149,22 +147,16 @@ async def _past_readings(
     fetched = max(1, math.ceil(min(hours, _HISTORY_HOURS)))
     found = await _each(machines, lambda machine: api.health_history(machine, fetched))
     table: dict[str, dict[str, Value]] = {machine: {} for machine in found}
-    labels: dict[str, str] = {}
+    past: dict[str, dict[str, str]] = {}
     for name in query.needed:
         statistic, series = history.statistic_for(query, name), ATTRIBUTES[name].series or ""
-        labels[name] = translate(
-            "query-statistic",
-            language,
-            label=Text("query-label", attribute=name),
-            statistic=statistic,
-            period=period.text(language),
-        )
+        past[name] = {"statistic": statistic, "period": period.text(language)}
         for machine, stored in found.items():
             middle = timedelta(seconds=stored.step_seconds / 2)
             samples = [sample for sample in stored.samples if sample.at + middle in period]
             table[machine][name] = history.summarise(samples, series, statistic)
     step = duration(max(each.step_seconds for each in found.values()), language)
-    result = TableAnswer(query, table, period.now, language, labels).result()
+    result = TableAnswer(query, table, period.now, language, past).result()
     return _noted(result, translate("query-resolution", language, step=step))
 
 
@@ -188,7 +180,7 @@ async def _events(
     return result
 
 
-def _overview(machines: Sequence[Machine], language: str) -> ToolResult:
+def _overview(machines: Sequence[Machine], language: str, said: Said) -> ToolResult:
     counts = Counter(machine.health.status for machine in machines)
     parts = [
         f"{n} {translate('query-word', language, word=word)}" for word, n in counts.most_common()
@@ -199,10 +191,11 @@ def _overview(machines: Sequence[Machine], language: str) -> ToolResult:
     lines = []
     for machine in machines:
         readings = machine.health.readings
-        updates = describe(machine, ["updates"], language) if readings.pending_updates else []
+        count = readings.pending_updates
+        updates = [translate("health-updates", language, count=count)] if count else []
         is_usual = machine.state == "ready" and machine.health.status != "offline"
         if updates or not is_usual or readings.warnings(machine.health.limits):
-            lines.append("; ".join([f"- {state_words(machine, language)}", *updates]))
+            lines.append("; ".join([f"- {state_words(machine, language, said=said)}", *updates]))
     more = [translate("list-more", language, count=len(lines) - SHOWN)] if lines[SHOWN:] else []
     text = "\n".join([head, *lines[:SHOWN], *more])
     details = "\n".join(lines) if more else None

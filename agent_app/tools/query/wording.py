@@ -1,7 +1,7 @@
 """Values, times and lists in the reader's language. Pure."""
 
 from collections.abc import Iterable, Sequence
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 
 from agent_app.plain_text import one_line
 from agent_app.tools.query.attributes import ATTRIBUTES, Row
@@ -11,6 +11,8 @@ from fleet.models import Machine
 
 SHOWN = 8
 """The maximum number of items in an answer's text; the rest go into the details."""
+FRESH = timedelta(minutes=2)
+"""An answer gives the age of readings that are older."""
 
 
 def moment(at: datetime, now: datetime, language: str) -> str:

@@ -17,6 +17,7 @@ from agent_app.approvals.gate import Gate
 from agent_app.approvals.policy import MACHINE_ARGUMENTS
 from agent_app.errors import ToolRefused
 from agent_app.models import Approval, Caller, Preview, Risk, ToolResult
+from agent_app.runs.run_endings import subject
 from agent_app.runs.watched_runs import RunWatcher
 from agent_app.tools.cluster.status import job_file, job_plan
 from agent_app.tools.machines.reachability import Silent
@@ -40,7 +41,7 @@ from fleet.cluster import servers
 from fleet.errors import InvalidRequest, MusterError
 from fleet.groups import without_groups
 from fleet.host.async_tasks import cancel_all
-from fleet.messages import localized
+from fleet.messages import localized, translate
 from fleet.settings import Settings
 
 log = logging.getLogger(__name__)
@@ -174,10 +175,10 @@ class FlowTools:
             tags=(PREVIEW,) if deployment.path in PLANNED and given.get("check") else (),
         )
         await self.watcher.watch_for(caller, run)
-        what = f"{deployment.name} for {named}" if named else deployment.name
+        words = subject(run.model_copy(update={"deployment": deployment.name}), caller.language)
         return ToolResult(
             ok=True,
-            text=f"{what} is started; its end will be told here.",
+            text=translate("run-begun", caller.language, **words),
             data={"run": run.id, "deployment": deployment.path},
             link=self.settings.flow_run_url(run.id),
         )

@@ -36,6 +36,7 @@ PLANNED = (PLACE_EXPERTS, "upgrade-cluster/upgrade-cluster")
 """The deployments whose check run gives a plan, and a digest that binds the real run to it."""
 CHECK_SECONDS = 360.0
 _CHANGES, _RECAP, _PLAN = "changes", "recap", "plan"
+_LONG_PREVIEW = 4_000
 
 
 @dataclass(frozen=True)
@@ -109,7 +110,7 @@ class Playbooks:
         except MusterError as error:
             with suppress(MusterError):
                 await self.prefect.cancel(run.id)
-            return Preview.of(Text("check-unfinished", reason=error, link=link).to)
+            return Preview.of(Text("check-unfinished", reason=error).to)
         effects = effects_among(shown) if run.state_type == "COMPLETED" else {}
         return Preview.of(
             lambda language: preview_text(run, shown, link, language),
@@ -198,4 +199,6 @@ def preview_text(run: FlowRun, shown: Sequence[Artifact], link: str, language: s
         parts.append(f"{told.description}.")
     if told is not None:
         parts.append(str(told.data).strip())
-    return "\n\n".join([*parts, translate("check-link", language, link=link)])
+    if not parts or sum(map(len, parts)) > _LONG_PREVIEW:  # the approval may show only a part
+        parts.append(translate("check-link", language, link=link))
+    return "\n\n".join(parts)

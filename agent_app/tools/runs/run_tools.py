@@ -9,7 +9,7 @@ from typing import Any
 from agent_app.control_node import todo_entries
 from agent_app.errors import ToolFailed, ToolRefused
 from agent_app.models import Caller, Preview, Risk, ToolResult
-from agent_app.runs.run_endings import results_text
+from agent_app.runs.run_endings import results_text, subject
 from agent_app.runs.watched_runs import RunWatcher
 from agent_app.storage.secrets import cleaned
 from agent_app.tools.machines.operations import ACCEPTANCE, OperationTools, preview_of
@@ -23,7 +23,7 @@ from catalogue.operation import Operation
 from catalogue.plans import PLAN_FLOW, PLAN_TOOL, Step
 from catalogue.requests import Request, acceptance, arguments_of, title
 from clients.prefect.client import AsyncPrefect
-from clients.prefect.failures import NOT_RECORDED
+from clients.prefect.failures import NOT_RECORDED, reason_of
 from clients.prefect.models import (
     FAILED_STATES,
     FINAL_STATES,
@@ -33,7 +33,7 @@ from clients.prefect.models import (
     LogLine,
     RunState,
 )
-from fleet.messages import LANGUAGES
+from fleet.messages import LANGUAGES, localized, translate
 from fleet.operations.models import read_results
 from fleet.operations.output import visible_to
 from fleet.settings import Settings
@@ -109,7 +109,7 @@ class RunTools(ToolSet):
         if ended and self.plans and (left := await self._steps_left(run)):
             plan = await self.plans.settle({"steps": [*left.values()]})
             if self.plans.risk(plan) is Risk.DESTRUCTIVE:
-                raise _destroys(run)
+                raise localized(ToolRefused, "run-destructive")
             return {"run": run.id, "action": PLAN_TOOL, **plan}
         if ended and (found := await self._examined(run)):  # the operation's own rules apply
             operation, request = found
@@ -144,7 +144,7 @@ class RunTools(ToolSet):
             )
         run = await self.prefect.run(given["run"])
         if (found := await self._examined(run)) is None:
-            return run_line(run)
+            return await self._describe(given)
         operation, request = found
         titles = {code: title(operation, request.exact, code) for code in LANGUAGES}
         return preview_of(request).below(titles)
@@ -152,24 +152,24 @@ class RunTools(ToolSet):
     async def _require_retryable(self, run: FlowRun) -> None:
         deployment = await self.prefect.deployment_of(run)
         if deployment and risk_of(deployment.tags) is Risk.DESTRUCTIVE:
-            raise _destroys(run)
+            raise localized(ToolRefused, "run-destructive")
         if not may_retry(deployment):
-            raise ToolRefused(f"The agent may not start the run {run.name}.")
+            raise localized(ToolRefused, "run-forbidden")
 
     async def _runs(self) -> list[FlowRun]:
         runs = await self.prefect.recent_runs(limit=_LOOKED_AT)
         return [run for run in runs if run.deployment not in NOT_RECORDED]
 
-    async def _describe(self, given: Arguments) -> str:
-        return run_line(await self.prefect.run(given["run"]))
+    async def _describe(self, given: Arguments) -> Preview:
+        run = await self.prefect.run(given["run"])
+        return Preview.of(partial(run_sentence, run, machines_of(run), None, None))
 
-    def _done(self, run: FlowRun, what: str) -> ToolResult:
-        link = self.settings.flow_run_url(run.id)
+    def _done(self, run: FlowRun, key: str, language: str) -> ToolResult:
         return ToolResult(
             ok=True,
-            text=f"{run.deployment or run.name} for {machines_of(run) or '-'} {what}",
+            text=translate(key, language, **subject(run, language, machines_of(run))),
             data={"run": run.id},
-            link=link,
+            link=self.settings.flow_run_url(run.id),
         )
 
     @tool(LIST_PARAMETERS)
@@ -202,7 +202,7 @@ class RunTools(ToolSet):
         listed = await todo_entries(self.settings, run.id)
         entries = [f"[{' ' if entry.open else 'x'}] {entry.title}" for entry in listed]
         failed = [each.message for each in history if each.type in FAILED_STATES and each.message]
-        why = self.redact(failed[-1]) if failed else None
+        why = reason_of(self.redact(failed[-1]), "") if failed else None
         text = run_sentence(run, machines_of(run), why, step, caller.language)
         artifacts = await self.prefect.artifacts(run.id) if run.is_operation else ()
         # The gate could not recognise a command's output once it is formatted.
@@ -236,7 +236,7 @@ class RunTools(ToolSet):
         """Let a finished flow run run again."""
         run = await self.prefect.run(given["run"])
         if not run.has_ended:
-            raise ToolFailed(f"{run.name} has not ended: it is {run.state_type.lower()}.")
+            raise localized(ToolFailed, "run-not-ended")
         await self._require_retryable(run)
         # It accepts the losses that this approval named, and no longer those of the first.
         parameters = run.parameters | acceptance(given) if "action" in given else None
@@ -245,24 +245,17 @@ class RunTools(ToolSet):
             parameters = accepting(run, dict(zip(numbers, given["steps"], strict=True)))
         await self.prefect.retry(run.id, parameters)
         await self.watcher.watch_for(caller, await self.prefect.run(run.id))
-        return self._done(run, "runs again; its end will be told here.")
+        return self._done(run, "run-retried", caller.language)
 
     @tool(RUN_PARAMETERS, Risk.WRITE, settle=partial(_settle, ended=False), preview=_describe)
     async def cancel_run(self, given: Arguments, caller: Caller) -> ToolResult:
         """End a flow run that has not ended yet."""
         run = await self.prefect.run(given["run"])
         if run.has_ended:
-            raise ToolFailed(f"{run.name} has ended already: it is {run.state_type.lower()}.")
+            raise localized(ToolFailed, "run-has-ended")
         await self.prefect.cancel(run.id)
         await self.watcher.watch_for(caller, run)
-        return self._done(run, "is being cancelled.")
-
-
-def _destroys(run: FlowRun) -> ToolRefused:
-    return ToolRefused(
-        f"The run {run.name} destroys something, so the agent cannot retry it.",
-        remedy="Start a new run instead; you will be asked to confirm the machine's name.",
-    )
+        return self._done(run, "run-cancelling", caller.language)
 
 
 def may_retry(deployment: Deployment | None) -> bool:
@@ -284,29 +277,26 @@ def chosen_run(
     exactly one run matches.
     """
     about = [run for run in runs if _is_about(run, machine)]
-    of = f" about {machine}" if machine else ""
+    of = {"machine": machine, "has_machine": bool(machine)}
     if (wish := wanted.strip().lower()) in {LAST, FAILED}:
         fitting = [run for run in about if ended in {None, run.has_ended}]
-        which = {None: "", True: " that has ended", False: " under way"}[ended]
+        which = {None: "any", True: "ended", False: "live"}[ended]
         if wish == FAILED:
             fitting = [run for run in fitting if run.state_type in FAILED_STATES]
             # Whoever tries again means the work, not the look at it that failed as well.
             fitting = [run for run in fitting if not (ended and run.parameters.get("check"))]
-            which = " that failed"
+            which = FAILED
         if not fitting:
-            raise ToolFailed(f"There is no run{of}{which}.", remedy="Say “show the last runs”.")
+            raise localized(ToolFailed, "run-not-found", which=which, **of)
         return fitting[0]
     key = wanted.strip()
     found = [run for run in about if key in {run.id, run.name}]
     found = found or [run for run in about if len(key) >= 4 and run.id.startswith(key.lower())]  # noqa: PLR2004 - fewer digits say too little
     if not found:
-        raise ToolFailed(
-            f"There is no run {key[:80]!r}{of} among the newest.",
-            remedy="Say “show the last runs”.",
-        )
+        raise localized(ToolFailed, "run-unknown", name=key[:80], **of)
     if len(found) > 1:
         ids = ", ".join(f"{run.id[:8]} ({run.state_type.lower()})" for run in found[:5])
-        raise ToolFailed(f"{len(found)} runs are called {key[:80]!r}.", remedy=f"By id: {ids}.")
+        raise localized(ToolFailed, "run-ambiguous", count=len(found), name=key[:80], ids=ids)
     return found[0]
 
 

@@ -17,4 +17,9 @@ health-warning = { $reading ->
        *[other] { $reading }: { $amount }
     }
 health-no-readings = Er ist online, hat aber keine Messwerte gemeldet.
-health-readings = Er ist online. Gemessen { $ago }. { $readings }.
+health-readings = Das wurde { $ago } gemessen.
+health-updates = { $count ->
+        [one] 1 ausstehendes Update
+       *[other] { $count } ausstehende Updates
+    }
+machine-facts = Er { $facts }.

@@ -1,8 +1,18 @@
 operation-machine-count = { $count } Rechner
 title-cancel-schedule = Einen Zeitplan löschen
 operation-started = Gestartet. Ich melde das Ergebnis hier.
-operation-summary = Auf { $ok } von { $count } Rechnern gelungen:
-operation-retry-hint = Siehe TODO.md. Sag „versuch es nochmal“, um es nur dort zu wiederholen, wo es nicht gelungen ist.
+operation-summary = Es hat auf { $share ->
+        [all] { $count ->
+            [2] beiden
+           *[other] allen { $count }
+        } Rechnern
+        [none] keinem der { $count } Rechner
+       *[some] { $ok } der { $count } Rechner
+    } geklappt:
+operation-retry-hint = Ich habe es in TODO.md notiert. Sag „versuch es nochmal“, um es { $count ->
+        [1] zu wiederholen
+       *[other] nur dort zu wiederholen, wo es nicht gelungen ist
+    }.
 operation-name-reused = Ein Rechner dieser Anfrage ({ $machines }) ist weg, und ein anderer trägt jetzt seinen Namen.
 operation-name-reused-remedy = Prüfe die Rechner und frage dann neu.
 preview-line = { $machine }: { $change }

@@ -1,3 +1,53 @@
+# Verbs that agree with one machine or several.
+query-verb-is = { $plural ->
+        [1] sind
+       *[0] ist
+    }
+query-verb-has = { $plural ->
+        [1] haben
+       *[0] hat
+    }
+query-verb-had = { $plural ->
+        [1] hatten
+       *[0] hatte
+    }
+query-verb-was = { $plural ->
+        [1] waren
+       *[0] war
+    }
+query-verb-belongs = { $plural ->
+        [1] gehören
+       *[0] gehört
+    }
+query-verb-supports = { $plural ->
+        [1] unterstützen
+       *[0] unterstützt
+    }
+query-verb-uses = { $plural ->
+        [1] nutzen
+       *[0] nutzt
+    }
+query-verb-runs = { $plural ->
+        [1] laufen
+       *[0] läuft
+    }
+query-verb-needs = { $plural ->
+        [1] brauchen
+       *[0] braucht
+    }
+query-verb-reboots = { $plural ->
+        [1] starten
+       *[0] startet
+    }
+query-verb-draws = { $plural ->
+        [1] verbrauchen
+       *[0] verbraucht
+    }
+query-verb-its = { $plural ->
+        [1] ihr
+       *[0] sein
+    }
+
 query-label = { $attribute ->
         [status] Status
         [state] Zustand
@@ -29,7 +79,7 @@ query-label = { $attribute ->
         [os] Betriebssystem
         [kernel] Kernel
         [uptime] Laufzeit
-        [updates] Ausstehende Updates aller Art
+        [updates] Ausstehende Updates
         [reboot_required] Neustart nötig
         [failed_units] Fehlgeschlagene Dienste
         [users] Anmeldungen
@@ -42,72 +92,72 @@ query-label = { $attribute ->
        *[other] { $attribute }
     }
 query-fact = { $attribute ->
-        [status] ist { $value }
-        [state] ist im Zustand „{ $value }“
-        [last_seen] war zuletzt { $value } erreichbar
-        [address] hat die IP-Adresse { $value }
-        [mac] hat die MAC-Adresse { $value }
-        [model] ist das Modell { $value }
-        [serial] hat die Seriennummer { $value }
-        [bios] hat die BIOS-Version { $value }
-        [architecture] hat die Architektur { $value }
-        [groups] gehört zu { $value }
-        [cpu] hat die CPU { $value }
-        [cores] hat { $count ->
-            [one] 1 Kern
-           *[other] { $value } Kerne
+        [status] { query-verb-is } { $value }
+        [state] { query-verb-is } im Zustand „{ $value }“
+        [last_seen] { query-verb-was } zuletzt { $value } erreichbar
+        [address] { query-verb-has } die IP-Adresse { $value }
+        [mac] { query-verb-has } die MAC-Adresse { $value }
+        [model] { query-verb-is } das Modell { $value }
+        [serial] { query-verb-has } die Seriennummer { $value }
+        [bios] { query-verb-has } die BIOS-Version { $value }
+        [architecture] { query-verb-has } die Architektur { $value }
+        [groups] { query-verb-belongs } zu { $value }
+        [cpu] { query-verb-has } die CPU { $value }
+        [cores] { query-verb-has } { $value } { $count ->
+            [one] Kern
+           *[other] Kerne
         }
-        [avx] unterstützt AVX
-        [gpu] hat die Grafikkarte { $value }
-        [memory] hat { $value } Arbeitsspeicher
-        [memory_free] hat { $value } Arbeitsspeicher frei
-        [memory_used] nutzt { $value } des Arbeitsspeichers
-        [disks] hat diese Platten: { $value }
-        [ssd] hat eine SSD
-        [disk_size] hat { $value } Plattenkapazität
-        [disk_free] hat { $value } Plattenplatz frei
-        [disk_used] hat das vollste Dateisystem zu { $value } belegt
-        [disk_failing] hat laut SMART eine defekte Platte
-        [load] hat eine Last von { $value }
-        [cpu_used] hat eine Last von { $value } pro Kern
-        [temperature] ist { $value } warm
-        [battery] hat einen Akkustand von { $value }
-        [os] läuft mit { $value }
-        [kernel] läuft mit Kernel { $value }
-        [uptime] läuft schon { $value }
-        [updates] hat { $count ->
-            [one] 1 ausstehendes Update
-           *[other] { $value } ausstehende Updates
-        } (Sicherheit oder andere)
-        [reboot_required] braucht einen Neustart
-        [failed_units] hat fehlgeschlagene Dienste ({ $value })
-        [users] hat { $count ->
-            [one] 1 Anmeldung
-           *[other] { $value } Anmeldungen
+        [avx] { query-verb-supports } AVX
+        [gpu] { query-verb-has } die Grafikkarte { $value }
+        [memory] { query-verb-has } { $value } Arbeitsspeicher
+        [memory_free] { query-verb-has } { $value } Arbeitsspeicher frei
+        [memory_used] { query-verb-uses } { $value } des Arbeitsspeichers
+        [disks] { query-verb-has } diese Platten: { $value }
+        [ssd] { query-verb-has } eine SSD
+        [disk_size] { query-verb-has } { $value } Plattenkapazität
+        [disk_free] { query-verb-has } { $value } Plattenplatz frei
+        [disk_used] { query-verb-has } das vollste Dateisystem zu { $value } belegt
+        [disk_failing] { query-verb-has } laut SMART eine defekte Platte
+        [load] { query-verb-has } eine Last von { $value }
+        [cpu_used] { query-verb-has } eine Last von { $value } pro Kern
+        [temperature] { query-verb-is } { $value } warm
+        [battery] { query-verb-has } einen Akkustand von { $value }
+        [os] { query-verb-runs } mit { $value }
+        [kernel] { query-verb-runs } mit Kernel { $value }
+        [uptime] { query-verb-runs } schon { $value }
+        [updates] { query-verb-has } { $value } { $count ->
+            [one] ausstehendes Update
+           *[other] ausstehende Updates
         }
-        [filesystems] hat diese Dateisysteme: { $value }
-        [smart] hat diese SMART-Ergebnisse: { $value }
-        [held_updates] hat { $count ->
-            [one] 1 zurückgehaltenes Update
-           *[other] { $value } zurückgehaltene Updates
+        [reboot_required] { query-verb-needs } einen Neustart
+        [failed_units] { query-verb-has } fehlgeschlagene Dienste ({ $value })
+        [users] { query-verb-has } { $value } { $count ->
+            [one] Anmeldung
+           *[other] Anmeldungen
         }
-        [auto_reboot_at] startet nach Updates um { $value } neu
-        [power] braucht geschätzt { $value }
-        [energy] hat in den letzten 30 Tagen geschätzt { $value } verbraucht
+        [filesystems] { query-verb-has } diese Dateisysteme: { $value }
+        [smart] { query-verb-has } diese SMART-Ergebnisse: { $value }
+        [held_updates] { query-verb-has } { $value } { $count ->
+            [one] zurückgehaltenes Update
+           *[other] zurückgehaltene Updates
+        }
+        [auto_reboot_at] { query-verb-reboots } nach Updates um { $value } neu
+        [power] { query-verb-draws } geschätzt { $value }
+        [energy] { query-verb-has } in den letzten 30 Tagen geschätzt { $value } verbraucht
        *[other] { $attribute }
     }
 query-lacks = { $attribute ->
-        [groups] ist in keiner Gruppe
-        [avx] unterstützt kein AVX
-        [gpu] hat keine Grafikkarte
-        [ssd] hat keine SSD
-        [disk_failing] hat laut SMART keine defekte Platte
-        [updates] hat keine ausstehenden Updates
-        [held_updates] hat keine zurückgehaltenen Updates
-        [reboot_required] braucht keinen Neustart
-        [failed_units] hat keine fehlgeschlagenen Dienste
-        [users] hat keine Anmeldungen
-       *[other] { $attribute }
+        [groups] { query-verb-is } in keiner Gruppe
+        [avx] { query-verb-supports } kein AVX
+        [gpu] { query-verb-has } keine Grafikkarte
+        [ssd] { query-verb-has } keine SSD
+        [disk_failing] { query-verb-has } laut SMART keine defekte Platte
+        [updates] { query-verb-is } auf dem neuesten Stand
+        [held_updates] { query-verb-has } keine zurückgehaltenen Updates
+        [reboot_required] { query-verb-needs } keinen Neustart
+        [failed_units] { query-verb-has } keine fehlgeschlagenen Dienste
+        [users] { query-verb-has } keine Anmeldungen
+       *[other] { query-verb-has } keinen Wert für { query-noun }
     }
 query-word = { $word ->
         [off] absichtlich aus
@@ -145,49 +195,116 @@ query-period = { $kind ->
         [until] vor { $end }
        *[ever] bisher
     }
-query-total = { $label }: insgesamt { $value }, aus { $machines }.
-query-average = { $label }: im Schnitt { $value }, aus { $machines }.
 query-best = { $fact }, der { $most ->
         [1] höchste
        *[0] niedrigste
     } Wert von { $count } Rechnern.
-query-ranking = { $label }, am { $most ->
-        [1] höchsten
-       *[0] niedrigsten
-    }: { $machines }.
 query-machines = { $count } Rechner: { $machines }.
-query-matching = { $count ->
-        [0] 0 von { $of } geprüften Rechnern erfüllen „{ $conditions }“.
-        [one] 1 von { $of } geprüften Rechnern erfüllt „{ $conditions }“: { $machines }.
-       *[other] { $count } von { $of } geprüften Rechnern erfüllen „{ $conditions }“: { $machines }.
-    }
-query-at-limit = { $negate ->
-        [1] { $label }: unter dem
-       *[0] { $label }: am
-    } Grenzwert des Rechners
-query-condition = { $negate ->
-        [1] { $label }: nicht
-       *[0] { $label }:
-    } { $operator ->
-        [gt] über { $value }
-        [ge] mindestens { $value }
-        [lt] unter { $value }
-        [le] höchstens { $value }
-       *[is] { $value }
-    }
 query-verdict = { $yes ->
         [1] Ja
        *[0] Nein
     }, { $text }
-query-unknown = { $label }: unbekannt für { $machines }.
-query-age = Die Messung ist { $age } alt.
-query-stale = Manche Messwerte sind alt: { $machines }.
-query-estimate = Angenommen ist eine feste Leistung, solange ein Rechner läuft (Einstellung `machine_watts`, Label `watts`).
-query-statistic = { $label } ({ $statistic ->
+query-present = { $attribute ->
+        [groups] { query-verb-is } in einer Gruppe
+        [gpu] { query-verb-has } eine Grafikkarte
+        [updates] { query-verb-has } ausstehende Updates
+        [held_updates] { query-verb-has } zurückgehaltene Updates
+        [failed_units] { query-verb-has } fehlgeschlagene Dienste
+        [users] { query-verb-has } Anmeldungen
+       *[other] { query-verb-has } einen Wert für { query-noun }
+    }
+query-differs = { $attribute ->
+        [status] { query-verb-is } nicht { $value }
+       *[other] { query-verb-has } für { query-noun } etwas anderes als { $value }
+    }
+# In the accusative.
+query-noun = { $attribute ->
+        [status] den Status
+        [state] den Zustand
+        [last_seen] den letzten Kontakt
+        [address] die IP-Adresse
+        [mac] die MAC-Adresse
+        [model] das Modell
+        [serial] die Seriennummer
+        [bios] die BIOS-Version
+        [architecture] die Architektur
+        [groups] die Gruppen
+        [cpu] die CPU
+        [cores] die Zahl der Kerne
+        [avx] die AVX-Unterstützung
+        [gpu] die Grafikkarte
+        [memory] den Arbeitsspeicher
+        [memory_free] den freien Arbeitsspeicher
+        [memory_used] den belegten Arbeitsspeicher
+        [disks] die Platten
+        [ssd] die Art der Platten
+        [disk_size] die Plattenkapazität
+        [disk_free] den freien Plattenplatz
+        [disk_used] die Plattenbelegung
+        [disk_failing] den Zustand der Platten
+        [load] die Last
+        [cpu_used] die Last pro Kern
+        [temperature] die Temperatur
+        [battery] den Akkustand
+        [os] das Betriebssystem
+        [kernel] den Kernel
+        [uptime] die Laufzeit
+        [updates] die ausstehenden Updates
+        [reboot_required] den Neustartbedarf
+        [failed_units] die fehlgeschlagenen Dienste
+        [users] die Anmeldungen
+        [held_updates] die zurückgehaltenen Updates
+        [power] die Leistung
+        [energy] den Verbrauch
+       *[other] den Wert „{ query-label }“
+    }
+query-at-limit = { query-verb-has } { query-verb-its }en Grenzwert für { query-noun } { $negate ->
+        [1] nicht erreicht
+       *[0] erreicht
+    }
+query-past = { query-verb-had } { $period } für { query-noun } ein { $statistic ->
+        [peak] Maximum
+        [low] Minimum
+       *[mean] Mittel
+    } von { $value }
+query-past-label = { query-label } ({ $statistic ->
         [peak] Maximum
         [low] Minimum
        *[mean] Mittel
     } { $period })
+query-amount = { $how ->
+        [gt] mehr als { $value }
+        [ge] mindestens { $value }
+        [lt] weniger als { $value }
+        [le] höchstens { $value }
+        [each] je { $value }
+        [total] insgesamt { $value }
+        [average] im Schnitt { $value }
+       *[other] { $value }
+    }
+query-each = { $machines }
+query-total = Die { $count } Rechner { $claim }: { $machines }.
+query-average = Die { $count } Rechner { $claim }: { $machines }.
+query-ranking = Die { $count } { $most ->
+        [1] höchsten
+       *[0] niedrigsten
+    } Werte für { query-noun } haben { $machines }.
+query-all = { $of ->
+        [2] beide
+       *[other] alle { $of }
+    }{ query-with-data } { $claim }
+query-none = keiner der { $of ->
+        [2] beiden
+       *[other] { $of }
+    } Rechner{ query-with-data } { $claim }
+query-some = { $count } der { $of } Rechner{ query-with-data } { $claim }
+query-with-data = { $partial ->
+        [1] , von denen ich Daten habe,
+       *[0] {""}
+    }
+query-unknown = Von { $machines } kenne ich { query-noun } nicht.
+query-stale = Manche Messwerte sind alt: { $machines }.
+query-estimate = Angenommen ist eine feste Leistung, solange ein Rechner läuft (Einstellung `machine_watts`, Label `watts`).
 query-resolution = Grundlage sind Mittelwerte über { $step }, die 30 Tage aufbewahrt werden.
 query-ignored = Ohne „{ $words }“, das ich nicht verstanden habe: { $text }
 query-event = { $text } ({ $has_by ->

@@ -13,13 +13,13 @@ run-summary =
     }
 run-work =
     { $deployment ->
-        [provision-machine] { $machines } einrichten
-        [handle-call-home] { $machines } einrichten
-        [run-playbook] Das Playbook auf { $machines }
-        [build-cluster] Aus { $machines } einen Cluster machen
+        [provision-machine] { $machine } einrichten
+        [handle-call-home] { $machine } einrichten
+        [run-playbook] Das Playbook auf { $machine }
+        [build-cluster] Aus { $machine } einen Cluster machen
         [build-netboot-assets] Die Startdateien laden
-        [titled] { $machines }
-       *[other] { $machines }: { $deployment }
+        [titled] { $machine }
+       *[other] { run-subject }
     }
 run-state =
     { $state ->
@@ -58,25 +58,76 @@ run-subject =
         [backup-cluster] Die Sicherung des Clusters
         [recover-cluster] Die Wiederherstellung des Clusters
         [upgrade-cluster] Das Upgrade des Clusters
-       *[other] { $deployment } für { $machine }
+        [run-plan] Der Auftrag mit mehreren Schritten
+        [bootstrap-agent] Der Umzug des Agenten in den Cluster
+        [backup-home] Die Sicherung von Musters Daten
+        [check-backup] Die Prüfung der neuesten Sicherung
+        [restore-volume] Die Wiederherstellung eines Volumes
+        [move-volume] Der Umzug eines Volumes
+        [build-netboot-assets] Das Laden der Startdateien
+        [build-llama-cpp] Das Bauen des Programms für Sprachmodelle
+       *[other] Die Aufgabe „{ $task }“{ $scope ->
+            [machines] {" "}für { $machine }
+           *[none] {""}
+        }
     }
 run-ended =
     { $outcome ->
-        [check] Die Prüfung von { $machine } ist fertig, nichts wurde geändert
-        [plan] Das ist der Plan, nichts wurde geändert
-        [ready] { $machine } ist bereit
-        [done] { run-subject } ist fertig
-        [cancelled] { run-subject } wurde abgebrochen
-       *[failed] { run-subject } ist fehlgeschlagen: { $reason }; siehe TODO.md
+        [check] Die Prüfung von { $machine } ist fertig, und nichts wurde geändert.
+        [plan] Das ist der Plan; nichts wurde geändert.
+        [ready] { $machine } ist bereit.
+        [done] { run-subject } ist fertig.
+        [cancelled] { run-subject } wurde abgebrochen.
+       *[failed] { run-subject } ist fehlgeschlagen: { $reason } Ich habe es in TODO.md notiert.
     }
+run-changed =
+    { $check ->
+        [1] { $count ->
+            [0] Auch ein echter Lauf würde nichts ändern.
+            [one] Ein echter Lauf würde eine Sache ändern.
+           *[other] Ein echter Lauf würde { $count } Dinge ändern.
+        }
+       *[0] { $count ->
+            [0] Es musste nichts geändert werden.
+            [one] Dafür war eine Änderung nötig.
+           *[other] Dafür waren { $count } Änderungen nötig.
+        }
+    }
+run-begun = { run-subject } hat begonnen. Ich melde das Ergebnis hier.
+run-retried = { run-subject } beginnt von vorn. Ich melde das Ergebnis hier.
+run-cancelling = { run-subject } wird abgebrochen.
+output-of = Auf { $machine }:
 run-waiting = { run-subject } wartet auf den Start. Muster versucht es erneut, und ich melde das Ergebnis hier.
-run-gone = { $name } ist weg: Prefect hat diesen Lauf nicht mehr ({ $link })
+run-gone = Wie dein Auftrag ausging, weiß ich nicht: Sein Lauf wurde in Prefect gelöscht.
+
+## A run cannot be found, repeated or cancelled
+
+run-not-found = Es gibt keinen{ $which ->
+        [ended] {" "}beendeten
+        [live] {" "}aktiven
+        [failed] {" "}fehlgeschlagenen
+       *[any] {""}
+    } Lauf{ run-about }.
+run-not-found-remedy = Sag „zeig die letzten Läufe“.
+run-unknown = Unter den neuesten gibt es keinen Lauf „{ $name }“{ run-about }.
+run-unknown-remedy = { run-not-found-remedy }
+run-about = { $has_machine ->
+        [1] {" "}für { $machine }
+       *[0] {""}
+    }
+run-ambiguous = { $count } Läufe heißen „{ $name }“.
+run-ambiguous-remedy = Ihre IDs: { $ids }.
+run-destructive = Dieser Lauf zerstört etwas, deshalb darf der Agent ihn nicht wiederholen.
+run-destructive-remedy = Starte einen neuen Lauf; dabei musst du den Namen des Rechners bestätigen.
+run-forbidden = Diesen Lauf darf der Agent nicht starten.
+run-not-ended = Dieser Lauf ist noch nicht zu Ende.
+run-has-ended = Dieser Lauf ist schon zu Ende.
 
 ## Previews of playbooks
 
-check-unfinished = Was sich ändern würde, ist nicht bekannt: { $reason } Siehe { $link }
+check-unfinished = Was sich ändern würde, ist nicht bekannt: { $reason }
 check-failed = Der Prüflauf ist gescheitert: { $reason }
-check-link = Der ganze Prüflauf: { $link }
+check-link = [Den ganzen Prüflauf öffnen]({ $link })
 check-impossible = { $machine } hat sich noch nicht gemeldet; prüfen geht erst danach.
 provision-plan =
     { $machine } einrichten heißt:

@@ -34,7 +34,8 @@ shell-command = So kommst du in einem Terminal dieses Computers auf { $machine }
 ssh-failed = „{ $command }“ ging auf { $machine } schief: { $why }
 ssh-output =
     { $count ->
-        [0] „{ $command }“ ist auf { $machine } erledigt.
+        [0] „{ $command }“ hat auf { $machine } nichts ausgegeben.
         [1] { $machine } antwortet: { $line }
-       *[other] „{ $command }“ hat auf { $machine } { $count } Zeilen ausgegeben.
+       *[other] { $machine } antwortet:
+            { $block }
     }

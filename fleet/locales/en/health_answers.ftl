@@ -17,4 +17,9 @@ health-warning = { $reading ->
        *[other] { $reading }: { $amount }
     }
 health-no-readings = It is online, but has reported no readings.
-health-readings = It is online. Measured { $ago }. { $readings }.
+health-readings = That was measured { $ago }.
+health-updates = { $count ->
+        [one] 1 pending update
+       *[other] { $count } pending updates
+    }
+machine-facts = It { $facts }.

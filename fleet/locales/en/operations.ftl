@@ -1,8 +1,21 @@
 operation-machine-count = { $count } machines
 title-cancel-schedule = Cancel a schedule
 operation-started = Started. I will report the result here.
-operation-summary = Succeeded on { $ok } of { $count } machines:
-operation-retry-hint = See TODO.md. Say “try again” to repeat it only where it did not succeed.
+operation-summary = { $share ->
+        [all] It worked on { $count ->
+            [2] both
+           *[other] all { $count }
+        } machines:
+        [none] It did not work on { $count ->
+            [2] either machine
+           *[other] any of the { $count } machines
+        }:
+       *[some] It worked on { $ok } of the { $count } machines:
+    }
+operation-retry-hint = I have noted it in TODO.md. Say “try again” to repeat it{ $count ->
+        [1] {""}
+       *[other] {" "}only where it did not succeed
+    }.
 operation-name-reused = A machine of this request ({ $machines }) is gone, and another one has its name now.
 operation-name-reused-remedy = Check the machines, then ask again.
 preview-line = { $machine }: { $change }

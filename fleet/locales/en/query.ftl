@@ -1,3 +1,53 @@
+# Verbs that agree with one machine or several.
+query-verb-is = { $plural ->
+        [1] are
+       *[0] is
+    }
+query-verb-has = { $plural ->
+        [1] have
+       *[0] has
+    }
+query-verb-had = { $plural ->
+        [1] had
+       *[0] had
+    }
+query-verb-was = { $plural ->
+        [1] were
+       *[0] was
+    }
+query-verb-belongs = { $plural ->
+        [1] belong
+       *[0] belongs
+    }
+query-verb-supports = { $plural ->
+        [1] support
+       *[0] supports
+    }
+query-verb-uses = { $plural ->
+        [1] use
+       *[0] uses
+    }
+query-verb-runs = { $plural ->
+        [1] run
+       *[0] runs
+    }
+query-verb-needs = { $plural ->
+        [1] need
+       *[0] needs
+    }
+query-verb-reboots = { $plural ->
+        [1] reboot
+       *[0] reboots
+    }
+query-verb-draws = { $plural ->
+        [1] draw
+       *[0] draws
+    }
+query-verb-its = { $plural ->
+        [1] their
+       *[0] its
+    }
+
 query-label = { $attribute ->
         [status] Status
         [state] State
@@ -29,7 +79,7 @@ query-label = { $attribute ->
         [os] Operating system
         [kernel] Kernel
         [uptime] Uptime
-        [updates] Pending updates of any kind
+        [updates] Pending updates
         [reboot_required] Reboot required
         [failed_units] Failed units
         [users] Logins
@@ -42,72 +92,72 @@ query-label = { $attribute ->
        *[other] { $attribute }
     }
 query-fact = { $attribute ->
-        [status] is { $value }
-        [state] is in the state “{ $value }”
-        [last_seen] was last seen { $value }
-        [address] has the IP address { $value }
-        [mac] has the MAC address { $value }
-        [model] is the model { $value }
-        [serial] has the serial number { $value }
-        [bios] has the BIOS version { $value }
-        [architecture] has the architecture { $value }
-        [groups] belongs to { $value }
-        [cpu] has the CPU { $value }
-        [cores] has { $count ->
-            [one] 1 core
-           *[other] { $value } cores
+        [status] { query-verb-is } { $value }
+        [state] { query-verb-is } in the state “{ $value }”
+        [last_seen] { query-verb-was } last seen { $value }
+        [address] { query-verb-has } the IP address { $value }
+        [mac] { query-verb-has } the MAC address { $value }
+        [model] { query-verb-is } the model { $value }
+        [serial] { query-verb-has } the serial number { $value }
+        [bios] { query-verb-has } the BIOS version { $value }
+        [architecture] { query-verb-has } the architecture { $value }
+        [groups] { query-verb-belongs } to { $value }
+        [cpu] { query-verb-has } the CPU { $value }
+        [cores] { query-verb-has } { $value } { $count ->
+            [one] core
+           *[other] cores
         }
-        [avx] supports AVX
-        [gpu] has the GPU { $value }
-        [memory] has { $value } of memory
-        [memory_free] has { $value } of free memory
-        [memory_used] uses { $value } of its memory
-        [disks] has these disks: { $value }
-        [ssd] has an SSD
-        [disk_size] has { $value } of disk capacity
-        [disk_free] has { $value } of free disk space
-        [disk_used] uses { $value } of its fullest filesystem
-        [disk_failing] has a failing disk, according to SMART
-        [load] has a load of { $value }
-        [cpu_used] has a load of { $value } per core
-        [temperature] is at { $value }
-        [battery] has a battery charge of { $value }
-        [os] runs { $value }
-        [kernel] runs kernel { $value }
-        [uptime] has been up for { $value }
-        [updates] has { $count ->
-            [one] 1 pending update
-           *[other] { $value } pending updates
-        } (security or other)
-        [reboot_required] needs a reboot
-        [failed_units] has failed units ({ $value })
-        [users] has { $count ->
-            [one] 1 login
-           *[other] { $value } logins
+        [avx] { query-verb-supports } AVX
+        [gpu] { query-verb-has } the GPU { $value }
+        [memory] { query-verb-has } { $value } of memory
+        [memory_free] { query-verb-has } { $value } of free memory
+        [memory_used] { query-verb-uses } { $value } of { query-verb-its } memory
+        [disks] { query-verb-has } these disks: { $value }
+        [ssd] { query-verb-has } an SSD
+        [disk_size] { query-verb-has } { $value } of disk capacity
+        [disk_free] { query-verb-has } { $value } of free disk space
+        [disk_used] { query-verb-uses } { $value } of { query-verb-its } fullest filesystem
+        [disk_failing] { query-verb-has } a failing disk, according to SMART
+        [load] { query-verb-has } a load of { $value }
+        [cpu_used] { query-verb-has } a load of { $value } per core
+        [temperature] { query-verb-is } at { $value }
+        [battery] { query-verb-has } a battery charge of { $value }
+        [os] { query-verb-runs } { $value }
+        [kernel] { query-verb-runs } kernel { $value }
+        [uptime] { query-verb-has } been up for { $value }
+        [updates] { query-verb-has } { $value } { $count ->
+            [one] pending update
+           *[other] pending updates
         }
-        [filesystems] has these filesystems: { $value }
-        [smart] has these SMART results: { $value }
-        [held_updates] has { $count ->
-            [one] 1 held update
-           *[other] { $value } held updates
+        [reboot_required] { query-verb-needs } a reboot
+        [failed_units] { query-verb-has } failed units ({ $value })
+        [users] { query-verb-has } { $value } { $count ->
+            [one] login
+           *[other] logins
         }
-        [auto_reboot_at] reboots after updates at { $value }
-        [power] draws an estimated { $value }
+        [filesystems] { query-verb-has } these filesystems: { $value }
+        [smart] { query-verb-has } these SMART results: { $value }
+        [held_updates] { query-verb-has } { $value } { $count ->
+            [one] held update
+           *[other] held updates
+        }
+        [auto_reboot_at] { query-verb-reboots } after updates at { $value }
+        [power] { query-verb-draws } an estimated { $value }
         [energy] used an estimated { $value } in the last 30 days
        *[other] { $attribute }
     }
 query-lacks = { $attribute ->
-        [groups] is in no group
-        [avx] does not support AVX
-        [gpu] has no GPU
-        [ssd] has no SSD
-        [disk_failing] has no failing disk, according to SMART
-        [updates] has no pending updates
-        [held_updates] has no held updates
-        [reboot_required] needs no reboot
-        [failed_units] has no failed units
-        [users] has nobody logged in
-       *[other] { $attribute }
+        [groups] { query-verb-is } in no group
+        [avx] { query-verb-has } no AVX support
+        [gpu] { query-verb-has } no GPU
+        [ssd] { query-verb-has } no SSD
+        [disk_failing] { query-verb-has } no failing disk, according to SMART
+        [updates] { query-verb-is } up to date
+        [held_updates] { query-verb-has } no held updates
+        [reboot_required] { query-verb-needs } no reboot
+        [failed_units] { query-verb-has } no failed units
+        [users] { query-verb-has } nobody logged in
+       *[other] { query-verb-has } no { query-noun }
     }
 query-word = { $word ->
         [off] off on purpose
@@ -133,52 +183,118 @@ query-period = { $kind ->
         [until] before { $end }
        *[ever] so far
     }
-query-total = { $label }: { $value } in total, from { $machines }.
-query-average = { $label }: { $value } on average, from { $machines }.
 query-best = { $fact }, the { $most ->
         [1] highest
        *[0] lowest
     } of { $count } machines.
-query-ranking = { $label }, { $most ->
-        [1] highest
-       *[0] lowest
-    }: { $machines }.
 query-machines = { $count ->
         [one] 1 machine
        *[other] { $count } machines
     }: { $machines }.
-query-matching = { $count ->
-        [0] 0 of { $of } checked machines match “{ $conditions }”.
-        [one] 1 of { $of } checked machines matches “{ $conditions }”: { $machines }.
-       *[other] { $count } of { $of } checked machines match “{ $conditions }”: { $machines }.
-    }
-query-at-limit = { $negate ->
-        [1] { $label }: below
-       *[0] { $label }: at
-    } the machine's limit
-query-condition = { $negate ->
-        [1] { $label }: not
-       *[0] { $label }:
-    } { $operator ->
-        [gt] above { $value }
-        [ge] at least { $value }
-        [lt] below { $value }
-        [le] at most { $value }
-       *[is] { $value }
-    }
 query-verdict = { $yes ->
         [1] Yes
        *[0] No
     }, { $text }
-query-unknown = { $label }: unknown for { $machines }.
-query-age = Measured { $age } ago.
-query-stale = Some readings are old: { $machines }.
-query-estimate = This assumes a fixed wattage while a machine is on (setting `machine_watts`, label `watts`).
-query-statistic = { $label } ({ $statistic ->
+query-present = { $attribute ->
+        [groups] { query-verb-is } in a group
+        [gpu] { query-verb-has } a GPU
+        [updates] { query-verb-has } pending updates
+        [held_updates] { query-verb-has } held updates
+        [failed_units] { query-verb-has } failed units
+        [users] { query-verb-has } somebody logged in
+       *[other] { query-verb-has } a value for the { query-noun }
+    }
+query-differs = { $attribute ->
+        [status] { query-verb-is } not { $value }
+       *[other] { query-verb-has } something other than { $value } as { query-verb-its } { query-noun }
+    }
+query-noun = { $attribute ->
+        [status] status
+        [state] state
+        [last_seen] last contact
+        [address] IP address
+        [mac] MAC address
+        [model] model
+        [serial] serial number
+        [bios] BIOS version
+        [architecture] architecture
+        [groups] groups
+        [cpu] CPU
+        [cores] number of cores
+        [avx] AVX support
+        [gpu] GPU
+        [memory] memory
+        [memory_free] free memory
+        [memory_used] memory usage
+        [disks] disks
+        [ssd] disk type
+        [disk_size] disk capacity
+        [disk_free] free disk space
+        [disk_used] disk usage
+        [disk_failing] disk health
+        [load] load
+        [cpu_used] load per core
+        [temperature] temperature
+        [battery] battery charge
+        [os] operating system
+        [kernel] kernel
+        [uptime] uptime
+        [updates] pending updates
+        [reboot_required] reboot status
+        [failed_units] failed units
+        [users] logins
+        [filesystems] filesystems
+        [smart] SMART results
+        [held_updates] held updates
+        [auto_reboot_at] automatic reboot
+        [power] power draw
+        [energy] energy use
+       *[other] value “{ query-label }”
+    }
+query-at-limit = { query-verb-is } { $negate ->
+        [1] below
+       *[0] at
+    } { query-verb-its } limit for { query-noun }
+query-past = { query-verb-had } a { $statistic ->
+        [peak] peak
+        [low] minimum
+       *[mean] mean
+    } { query-noun } of { $value } { $period }
+query-past-label = { query-label } ({ $statistic ->
         [peak] peak
         [low] minimum
        *[mean] mean
     } { $period })
+query-amount = { $how ->
+        [gt] more than { $value }
+        [ge] at least { $value }
+        [lt] less than { $value }
+        [le] no more than { $value }
+       *[other] { $value }
+    }
+query-each = { $machines } each
+query-total = Together, the { $count } machines { $claim }: { $machines }.
+query-average = On average, the { $count } machines { $claim }: { $machines }.
+query-ranking = The { $count } { $most ->
+        [1] highest
+       *[0] lowest
+    } by { query-noun } are { $machines }.
+query-all = { $of ->
+        [2] both
+       *[other] all { $of }
+    }{ query-with-data } { $claim }
+query-none = { $of ->
+        [2] neither machine
+       *[other] none of the { $of } machines
+    }{ query-with-data } { $claim }
+query-some = { $count } of the { $of } machines{ query-with-data } { $claim }
+query-with-data = { $partial ->
+        [1] {" "}that I have data for
+       *[0] {""}
+    }
+query-unknown = I do not know the { query-noun } of { $machines }.
+query-stale = Some readings are old: { $machines }.
+query-estimate = This assumes a fixed wattage while a machine is on (setting `machine_watts`, label `watts`).
 query-resolution = Based on means over { $step }, which are kept for 30 days.
 query-ignored = Leaving out “{ $words }”, which I did not understand: { $text }
 query-event = { $text } ({ $has_by ->

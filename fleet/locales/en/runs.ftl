@@ -13,13 +13,13 @@ run-summary =
     }
 run-work =
     { $deployment ->
-        [provision-machine] Configuring { $machines }
-        [handle-call-home] Configuring { $machines }
-        [run-playbook] The playbook on { $machines }
-        [build-cluster] Making a cluster of { $machines }
+        [provision-machine] Configuring { $machine }
+        [handle-call-home] Configuring { $machine }
+        [run-playbook] The playbook on { $machine }
+        [build-cluster] Making a cluster of { $machine }
         [build-netboot-assets] Fetching the network boot files
-        [titled] { $machines }
-       *[other] { $machines }: { $deployment }
+        [titled] { $machine }
+       *[other] { run-subject }
     }
 run-state =
     { $state ->
@@ -58,25 +58,76 @@ run-subject =
         [backup-cluster] The backup of the cluster
         [recover-cluster] The recovery of the cluster
         [upgrade-cluster] The upgrade of the cluster
-       *[other] { $deployment } for { $machine }
+        [run-plan] The request with several steps
+        [bootstrap-agent] Moving the agent onto the cluster
+        [backup-home] The backup of Muster's data
+        [check-backup] The check of the newest backup
+        [restore-volume] Restoring a volume
+        [move-volume] Moving a volume
+        [build-netboot-assets] Fetching the network boot files
+        [build-llama-cpp] Building the program that serves language models
+       *[other] The task “{ $task }”{ $scope ->
+            [machines] {" "}for { $machine }
+           *[none] {""}
+        }
     }
 run-ended =
     { $outcome ->
-        [check] The check of { $machine } is done, nothing was changed
-        [plan] This is the plan, nothing was changed
-        [ready] { $machine } is ready
-        [done] { run-subject } is done
-        [cancelled] { run-subject } was cancelled
-       *[failed] { run-subject } failed: { $reason }; see TODO.md
+        [check] The check of { $machine } is done, and nothing was changed.
+        [plan] This is the plan; nothing was changed.
+        [ready] { $machine } is ready.
+        [done] { run-subject } is done.
+        [cancelled] { run-subject } was cancelled.
+       *[failed] { run-subject } failed: { $reason } I have noted it in TODO.md.
     }
+run-changed =
+    { $check ->
+        [1] { $count ->
+            [0] A real run would change nothing either.
+            [one] A real run would make one change.
+           *[other] A real run would make { $count } changes.
+        }
+       *[0] { $count ->
+            [0] Nothing had to change.
+            [one] It took one change.
+           *[other] It took { $count } changes.
+        }
+    }
+run-begun = { run-subject } has started. I will report the result here.
+run-retried = { run-subject } starts again. I will report the result here.
+run-cancelling = { run-subject } is being cancelled.
+output-of = On { $machine }:
 run-waiting = { run-subject } is waiting to start. Muster tries again, and I will tell you the result here.
-run-gone = { $name } is gone: Prefect has no such run any more ({ $link })
+run-gone = I cannot tell you how your request ended: its run was deleted in Prefect.
+
+## A run cannot be found, repeated or cancelled
+
+run-not-found = There is no run{ run-about }{ $which ->
+        [ended] {" "}that has ended
+        [live] {" "}under way
+        [failed] {" "}that failed
+       *[any] {""}
+    }.
+run-not-found-remedy = Say “show the last runs”.
+run-unknown = There is no run “{ $name }”{ run-about } among the newest.
+run-unknown-remedy = { run-not-found-remedy }
+run-about = { $has_machine ->
+        [1] {" "}about { $machine }
+       *[0] {""}
+    }
+run-ambiguous = { $count } runs are called “{ $name }”.
+run-ambiguous-remedy = By id: { $ids }.
+run-destructive = That run destroys something, so the agent cannot retry it.
+run-destructive-remedy = Start a new run instead; you will be asked to confirm the machine's name.
+run-forbidden = The agent may not start that run.
+run-not-ended = That run has not ended yet.
+run-has-ended = That run has ended already.
 
 ## Previews of playbooks
 
-check-unfinished = What it would change is not known: { $reason } See { $link }
+check-unfinished = What it would change is not known: { $reason }
 check-failed = The check-mode run did not succeed: { $reason }
-check-link = The whole check: { $link }
+check-link = [Open the whole check]({ $link })
 check-impossible = { $machine } has not called home yet, so no check is possible.
 provision-plan =
     Provisioning { $machine }:

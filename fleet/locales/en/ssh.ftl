@@ -34,7 +34,8 @@ shell-command = In a terminal of this computer, this gives you a shell on { $mac
 ssh-failed = “{ $command }” failed on { $machine }: { $why }
 ssh-output =
     { $count ->
-        [0] “{ $command }” is done on { $machine }.
+        [0] “{ $command }” printed nothing on { $machine }.
         [1] { $machine } answers: { $line }
-       *[other] “{ $command }” printed { $count } lines on { $machine }.
+       *[other] { $machine } answers:
+            { $block }
     }

@@ -72,7 +72,8 @@ def test_the_owners_limit_replaces_the_threshold_everywhere():
 
     expected = [True, False, True]
     assert expected == [each.name in answer for each in fleet]
-    assert "at the machine's limit" in answer
+    counted = TableAnswer(query.model_copy(update={"aggregate": "count"}), table, NOW, "en", {})
+    assert "are at their limit for memory usage" in counted.result().text
     assert expected == ["% full" in machines_sentence([each]) for each in fleet]
     assert expected == [bool(health_text.overview_row(each.health, NOW)[-1]) for each in fleet]
     assert ["memory"] == [each.kind for each in ProbeRules("nas", evidence).findings()]

@@ -193,7 +193,7 @@ def test_a_machine_that_never_called_is_provisioned_by_plan(stage, sqlite_api, t
         await made.finish(run["id"], recap="x")
 
         async def told() -> bool:
-            return any("lab-3 is ready: about recap (" in text for _, text, _ in made.room.told)
+            return any("lab-3 is ready." in text for _, text, _ in made.room.told)
 
         await until("the end", told, 20)
 

@@ -172,7 +172,8 @@ def test_a_run_is_asked_for_started_watched_and_its_end_told_once(stage, tmp_pat
         await asyncio.to_thread(stage.show, run_id, "recap", "| a |", "ok 31, changed 0")
         await asyncio.to_thread(stage.set_state, run_id, "COMPLETED")
         link = made.room.settings.flow_run_url(run_id)
-        assert f"lab-1 is ready: ok 31, changed 0 ({link})" == await made.hears("is ready")
+        assert "lab-1 is ready. Nothing had to change." == await made.hears("is ready")
+        assert link == made.room.told[-1][2]["link"]
         await made.watcher.look()
         assert 1 == sum("is ready" in text for text in made.told)
         assert ("COMPLETED", 100.0) == (
@@ -215,7 +216,8 @@ def test_a_failure_is_told_explained_and_retried(stage, tmp_path):
         await asyncio.to_thread(stage.set_state, run_id, "FAILED", "PlaybookFailed: it failed")
         text = await made.hears("failed")
         assert (
-            "The playbook run on lab-1 failed: Install packages: No space left; see TODO.md" in text
+            "The playbook run on lab-1 failed: Install packages: No space left. I have noted"
+            in text
         )
         for arguments in ({"run": run_id}, {"run": run_id[:8]}, {"machine": "lab-1"}):
             result = await made.room.gate.call("explain_run", arguments, ME)
@@ -349,9 +351,7 @@ def test_an_end_is_told_once_though_the_agent_was_away(stage, tmp_path):
 
     run_id = doing(tmp_path, stage, start)
     stage.set_state(run_id, "COMPLETED")
-    assert ["The playbook run on lab-5 is done"] == [
-        text.split(" (")[0] for text in doing(tmp_path, stage, told)
-    ]
+    assert ["The playbook run on lab-5 is done."] == doing(tmp_path, stage, told)
     assert [] == doing(tmp_path, stage, told)
 
 

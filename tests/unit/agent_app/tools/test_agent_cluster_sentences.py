@@ -1,5 +1,6 @@
 """How machines and runs are spoken of: short, in the language of the question."""
 
+import re
 from datetime import UTC, datetime
 
 import pytest
@@ -70,11 +71,11 @@ def test_one_machine_in_a_sentence() -> None:
     """What is wrong comes with what can be said about it."""
     broken = machine("lab-1", MachineState.FAILED)
 
-    assert "lab-1 is ready (10.0.0.2). Cores: 2; Memory: 4 GB." == machine_sentence(
+    assert "lab-1 is ready (10.0.0.2). It has 2 cores and 4 GB of memory." == machine_sentence(
         machine("lab-1"), None
     )
     assert (
-        "lab-1 braucht Hilfe (10.0.0.2). Kerne: 2; Arbeitsspeicher: 4 GB. "
+        "lab-1 braucht Hilfe (10.0.0.2). Er hat 2 Kerne und 4 GB Arbeitsspeicher. "
         "Der Grund: kein Platz. Sag „versuch es nochmal“ oder „was ist auf lab-1 passiert“."
         == machine_sentence(broken, "kein Platz", "de")
     )
@@ -84,8 +85,9 @@ def test_runs_in_a_sentence() -> None:
     """What, for whom and how far; nothing at all is said in words, too."""
     assert "Nothing is running right now." == runs_sentence([], "live")
     assert "Gerade läuft nichts." == runs_sentence([], "live", "de")
-    assert "Configuring lab-1: under way, 22:30 UTC." == runs_sentence(
-        [(run("RUNNING"), "lab-1")], "live"
+    assert re.fullmatch(
+        r"Configuring lab-1: under way \(.* ago\)\.",
+        runs_sentence([(run("RUNNING"), "lab-1")], "live"),
     )
     several = [(run("COMPLETED", "run-playbook", check=True), "a"), (run("FAILED"), None)]
     assert (

@@ -326,30 +326,29 @@ PROVISIONED = run(deployment="provision-machine", tags=("machine:lab-1",))
     ("ending", "told"),
     [
         (
-            Ending(run=PROVISIONED, link=LINK, recap="ok 31, changed 0"),
-            f"lab-1 is ready: ok 31, changed 0 ({LINK})",
+            Ending(run=PROVISIONED, recap="ok 31, changed 0"),
+            "lab-1 is ready. Nothing had to change.",
         ),
-        (Ending(run=run(), link=LINK), f"The playbook run on lab-1 is done ({LINK})"),
+        (Ending(run=run()), "The playbook run on lab-1 is done."),
         (
-            Ending(run=run(parameters={"check": True}), link=LINK, changes="+ x"),
-            f"The check of lab-1 is done, nothing was changed ({LINK})\n+ x",
-        ),
-        (
-            Ending(run=run(state="FAILED"), link=LINK, reason="Install: no space"),
-            f"The playbook run on lab-1 failed: Install: no space; see TODO.md ({LINK})",
+            Ending(run=run(parameters={"check": True, "limit": "lab-1"}), changes="+ x"),
+            "The check of lab-1 is done, and nothing was changed.\n+ x",
         ),
         (
-            Ending(run=run(state="CANCELLED"), link=LINK),
-            f"The playbook run on lab-1 was cancelled ({LINK})",
+            Ending(run=run(state="FAILED"), reason="Install: no space"),
+            "The playbook run on lab-1 failed: Install: no space. I have noted it in TODO.md.",
+        ),
+        (
+            Ending(run=run(state="CANCELLED")),
+            "The playbook run on lab-1 was cancelled.",
         ),
     ],
 )
 def test_how_an_end_is_told(ending, told):
-    """One sentence with its link; a check brings its diff."""
+    """One or two sentences; a check brings its diff."""
     assert told == ending_text(ending)
     german = ending_text(ending, "de")
     assert german != told
-    assert LINK in german
 
 
 def test_a_preview_is_the_diff_else_the_recap():
@@ -366,17 +365,17 @@ def test_a_preview_is_the_diff_else_the_recap():
         )
 
     both = [shown("recap", "| r |"), shown("changes", "old"), shown("changes", "+ new")]
-    whole = f"The whole check: {LINK}"
-    assert f"1 change.\n\n+ new\n\n{whole}" == preview_text(run(), both, LINK)
+    whole = f"[Open the whole check]({LINK})"
+    assert "1 change.\n\n+ new" == preview_text(run(), both, LINK)
     failed = preview_text(run(state="FAILED", message="PlaybookFailed: no"), both[:1], LINK)
-    assert f"The check-mode run did not succeed: no\n\n| r |\n\n{whole}" == failed
-    assert whole == preview_text(run(), [], LINK)
+    assert "The check-mode run did not succeed: no\n\n| r |" == failed
+    assert preview_text(run(), [shown("changes", "+ x\n" * 2000)], LINK).endswith(whole)
 
 
 def test_a_previewed_placement_ends_with_its_plan_and_no_run_name():
     placing = run(deployment="place-experts", name="place-experts-1", parameters={"check": True})
-    text = ending_text(Ending(run=placing, link="link", changes="- lab-1 serves tiny"))
-    assert "This is the plan, nothing was changed (link)\n- lab-1 serves tiny" == text
+    text = ending_text(Ending(run=placing, changes="- lab-1 serves tiny"))
+    assert "This is the plan; nothing was changed.\n- lab-1 serves tiny" == text
 
 
 @pytest.mark.parametrize(
@@ -390,5 +389,5 @@ def test_a_previewed_placement_ends_with_its_plan_and_no_run_name():
 )
 def test_a_failed_cluster_run_is_named_by_its_title(deployment, parameters, language, expected):
     failed = run(state="FAILED", deployment=deployment, parameters=parameters)
-    text = ending_text(Ending(run=failed, link="link", reason="no leader"), language)
+    text = ending_text(Ending(run=failed, reason="no leader"), language)
     assert (True, False) == (expected in text, deployment in text)

@@ -12,14 +12,14 @@ from agent_app.tools.machines.ssh import summary
         (
             "lsblk",
             "a\nb\nc\n",
-            "“lsblk” printed 3 lines on lab-1.",
-            "„lsblk“ hat auf lab-1 3 Zeilen ausgegeben.",
+            "lab-1 answers:\n```\na\nb\nc\n```",
+            "lab-1 antwortet:\n```\na\nb\nc\n```",
         ),
-        ("sync", "", "“sync” is done on lab-1.", "„sync“ ist auf lab-1 erledigt."),
+        ("who", "", "“who” printed nothing on lab-1.", "„who“ hat auf lab-1 nichts ausgegeben."),
     ],
 )
 def test_output_becomes_a_sentence(command: str, output: str, english: str, german: str) -> None:
-    """Its only line, or how many there are."""
+    """A command's answer is its output."""
     argv = command.split()
 
     assert english == summary("lab-1", argv, output, "", 0).to("en")

@@ -2,6 +2,8 @@
 
 from datetime import UTC, datetime, timedelta
 
+import pytest
+
 from agent_app.tools.machines.sentences import machine_sentence, machines_sentence
 from fleet.conditions.finding import Finding
 from fleet.health.models import Health
@@ -36,5 +38,14 @@ def test_problems_come_first_and_a_machine_that_is_down_is_not_ready():
 
 def test_readings_have_an_age_and_a_missing_one_is_left_out():
     online = ready("a", status="online", readings=Readings(at=THEN, load=0, disk_percent=41.2))
-    expected = "2 days ago. Load: 0; Disk usage: 41.2 %"
+    expected = (
+        "a load of 0 and uses 41.2 % of its fullest filesystem. That was measured 2 days ago."
+    )
     assert expected in machine_sentence(online, None)
+
+
+@pytest.mark.parametrize(("said", "times"), [(set(), 1), ({("a", "overheating")}, 0)])
+def test_a_warning_is_given_once_and_not_after_its_condition(said, times):
+    hot = ready("a", status="online", readings=Readings(at=THEN, temperature_celsius=95))
+    assert times == machine_sentence(hot, None, "en", said).count("95 °C")
+    assert times == machines_sentence([hot], "en", said).count("95 °C")

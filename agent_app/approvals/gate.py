@@ -60,7 +60,7 @@ VIEWER_TOOLS = frozenset(
         *("new_pc", "waiting_pcs", "inspection", "doctor", "query_fleet", "search_manual"),
         *("cluster", "cluster_jobs", "cluster_logs", "cluster_capacity", "consul_health"),
         *("experts", "language_models", "list_runs", "explain_run", "list_schedules"),
-        "list_limits",
+        *("list_limits", "current_time"),
     }
 )
 

@@ -145,6 +145,7 @@ actions:
   other: {tool: null}
   # The raw output behind the last answer.
   details: {tool: null}
+  time: {tool: current_time}
   # Small talk: answered with the `reply` of the language's file.
   hello: {tool: null}
   thanks: {tool: null}

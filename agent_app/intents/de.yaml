@@ -813,6 +813,15 @@ intents:
     sentences:
       - "[<show>] [mehr|volle|ganze|komplette] (details|ausgabe|einzelheiten) [an]"
 
+  time:
+    help: Uhrzeit und Datum
+    examples: [wie spät ist es]
+    sentences:
+      - "wie (spät|viel uhr) (ist es|es ist|haben wir [es]) [jetzt]"
+      - "(welcher tag|welches datum|wievielte) ist heute"
+      - "(welchen tag|welches datum|wievielten) haben wir [heute]"
+      - "[aktuelle] uhrzeit"
+
   hello:
     help: Ein Gruß
     examples: [hallo]
@@ -831,6 +840,7 @@ intents:
       - "alles klar"
       - "[ok|okay|super|gut] (danke|dankeschön|danke dir|danke schön|danke sehr|vielen dank|besten dank|herzlichen dank|merci|thx) [muster]"
       - "(danke|vielen dank) für (deine hilfe|hilfe|alles)"
+      - "[super|prima|perfekt|alles klar] (danke|vielen dank) [dir|schön] [hat (geholfen|geklappt|funktioniert)]"
       - "(super|prima|toll|klasse|perfekt|sehr gut|wunderbar|cool|spitze)"
 
   goodbye:
@@ -839,6 +849,7 @@ intents:
     reply: "Bis bald. Was läuft, läuft ohne dich weiter."
     sentences:
       - "(tschüss|tschüß|tschau|ciao|auf wiedersehen|bis (bald|später|morgen|dann)|ade|servus dann) [muster]"
+      - "[super|prima|alles klar] [(danke|vielen dank) [dir|schön]] [und] ((war's|wars|war es|war alles|ist alles|wäre alles|reicht) [schon]|tschüss|ciao|bis (bald|später|morgen|dann)|schönen (tag|abend) [noch]) [für heute|fürs erste] [tschüss|ciao|bis (bald|später|morgen|dann)]"
 
   who:
     help: Wer mit dir spricht

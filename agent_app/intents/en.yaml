@@ -808,6 +808,15 @@ intents:
     sentences:
       - "[<show>] [more|full|whole|raw|complete] (details|output)"
 
+  time:
+    help: The time and date
+    examples: [what time is it]
+    sentences:
+      - "what (time|day|date) is it [today|here]"
+      - "[what is|what's|whats] [current|today's|todays] (time|date) [today]"
+      - "[do you know] what (time|day) it is"
+      - "(what|which) day is today"
+
   hello:
     help: A greeting
     examples: [hello]
@@ -825,7 +834,8 @@ intents:
     sentences:
       - "[ok|okay] (thanks|thank you|thank u|thx|ty|cheers|much appreciated) [muster|lot|so much|very much|again]"
       - "(thanks|thank you) for (your help|help|that|everything|it)"
-      - "(great|perfect|cool|nice|super|awesome|good|wonderful|excellent) [work|job]"
+      - "(great|perfect|cool|nice|super|awesome|good|wonderful|excellent) [work|job] [thanks|thank you]"
+      - "[great|perfect|cool|nice|awesome|good|alright|got it] (thanks|thank you|many thanks|cheers) [lot|so much|very much] [(that|this) (helped|helps|worked|works|was helpful|did it) [lot]]"
 
   goodbye:
     help: A farewell
@@ -833,6 +843,7 @@ intents:
     reply: "Goodbye. Whatever runs goes on without you."
     sentences:
       - "(bye|goodbye|good bye|bye bye|see you|see you (later|tomorrow|soon)|cu|good night) [muster]"
+      - "[great|perfect|cool|alright] [(thanks|thank you|thx|cheers) [lot|so much|very much|for your help]] [and] (that's all|thats all|that is all|that's it|that will be all|that'll be all|nothing else|i'm done|i am done|we're done|bye|goodbye|see you [later|tomorrow|soon]|good night|have (nice|good) (day|evening|weekend)) [for (now|today)] [bye|goodbye|good night|see you]"
 
   who:
     help: Who is talking to you

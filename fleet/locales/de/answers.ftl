@@ -9,3 +9,7 @@ call-target-gone = Das Ziel dieser Zustimmung gibt es nicht mehr.
 call-target-gone-remedy = Frag noch einmal.
 call-unavailable = Dieser Befehl steht gerade nicht zur Verfügung.
 call-unavailable-remedy = Prüfe, ob Prefect läuft, und versuch es in einer halben Minute noch einmal.
+
+## The clock
+
+time-now = Es ist { $time } Uhr { $zone } am { $day }.

@@ -9,3 +9,7 @@ call-target-gone = The target of this approval no longer exists.
 call-target-gone-remedy = Ask anew.
 call-unavailable = This command is not available now.
 call-unavailable-remedy = Check that Prefect is running, and try again in half a minute.
+
+## The clock
+
+time-now = It is { $time } { $zone } on { $day }.

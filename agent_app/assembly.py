@@ -43,6 +43,7 @@ from agent_app.storage.store import Store
 from agent_app.tools import code_runner, vision
 from agent_app.tools import memory as memory_tools
 from agent_app.tools.administration import AdministrationTools
+from agent_app.tools.clock import clock_tool
 from agent_app.tools.cluster import local_model
 from agent_app.tools.cluster import status as cluster_members
 from agent_app.tools.machines import schedules, ssh_reach
@@ -303,7 +304,8 @@ def own_tools(services: Services) -> list[Tool]:
         *local_model.make_tools(settings),
         query_tool(api, settings),
         troubleshooting_tool(api, settings, redact),
-        manual_tool(settings),
+        manual_tool(settings, services.memory.embedder),
+        clock_tool(settings),
     ]
 
 

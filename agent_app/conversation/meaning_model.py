@@ -1,16 +1,11 @@
 """Train the intent classifier on first use, and keep the examples that the owner adds."""
 
 import asyncio
-import hashlib
-import io
 import logging
 from collections.abc import Mapping, Sequence
-from contextlib import suppress
 from functools import cached_property
 from pathlib import Path
 from typing import Literal
-
-import numpy as np
 
 from agent_app.errors import NoEmbedder
 from agent_app.intents.matcher import Matcher
@@ -20,6 +15,7 @@ from agent_app.intents.meaning.classifier import Classifier, Matrix
 from agent_app.intents.meaning.interpreter import CONFIRMED, Interpretation, Interpreter
 from agent_app.intents.meaning.sentence import Site
 from agent_app.memory.embedder import Embedder
+from agent_app.memory.vector_cache import cached_vectors
 from fleet.host.atomic_files import atomic_write
 from fleet.models import Frozen
 
@@ -93,7 +89,8 @@ class MeaningModel:
         learned = {text: name for text, name in self._read_learned().items() if name in labels}
         for text, vector in zip(learned, await self._embedder.embed([*learned]), strict=True):
             self._learned[text] = (learned[text], vector)
-        return await asyncio.to_thread(Classifier, texts, labels, await self._vectors(texts))
+        vectors = await cached_vectors(self._embedder, self._cache, texts, batch=_BATCH)
+        return await asyncio.to_thread(Classifier, texts, labels, vectors)
 
     def _read_learned(self) -> Mapping[str, str]:
         try:
@@ -103,23 +100,6 @@ class MeaningModel:
         except (OSError, ValueError):
             log.warning("%s is unreadable. Your next choice replaces it.", self._path)
             return {}
-
-    async def _vectors(self, texts: Sequence[str]) -> Matrix:
-        """The texts' embeddings. Only those that the cache lacks are computed."""
-        path = self._cache / f"{hashlib.sha256(self._embedder.name.encode()).hexdigest()[:16]}.npy"
-        known = await asyncio.to_thread(_read_vectors, path)
-        missing = [text for text in texts if text not in known]
-        for start in range(0, len(missing), _BATCH):
-            batch = missing[start : start + _BATCH]
-            known.update(zip(batch, await self._embedder.embed(batch), strict=True))
-        vectors = np.stack([known[text] for text in texts])
-        if missing:
-            buffer = io.BytesIO()
-            np.save(buffer, np.array(texts))
-            np.save(buffer, vectors)
-            with suppress(OSError):  # a read-only cache only costs time
-                await asyncio.to_thread(_write, path, buffer.getvalue())
-        return vectors
 
     async def _scores(self, texts: Sequence[str]) -> list[dict[str, float]]:
         if not texts:
@@ -135,14 +115,6 @@ class MeaningModel:
                 scores[name] += _LEARNED_BONUS
             scored.append(scores)
         return scored
-
-
-def _read_vectors(path: Path) -> dict[str, Matrix]:
-    try:
-        with path.open("rb") as file:
-            return dict(zip(np.load(file).tolist(), np.load(file), strict=True))
-    except (OSError, ValueError, EOFError):
-        return {}
 
 
 def _write(path: Path, content: bytes) -> None:

@@ -66,9 +66,7 @@ class Manual:
                             link=link,
                         )
                     )
-                    self._weights.append(
-                        _PAGE_WEIGHTS.get(page.name, 1) * (1 if at else _OPENING_BONUS)
-                    )
+                    self._weights.append(page_weight(page.name) * (1 if at else _OPENING_BONUS))
 
     def search(self, question: str, limit: int = 3) -> list[Passage]:
         """The best passage of each matching section, best first; [] if nothing matches well."""
@@ -98,6 +96,14 @@ class Manual:
             best.setdefault(self._passages[at].link, self._passages[at])
         return [*best.values()][:limit]
 
+    def openings(self) -> list[Passage]:
+        """The first passage of each section."""
+        return [*{each.link: each for each in reversed(self._passages)}.values()][::-1]
+
+    def is_quoted(self, question: str) -> bool:
+        """Whether the question quotes a page, as a pasted error message does."""
+        return any(map(self._find, _quotes(question[:_LONGEST_QUESTION])))
+
     def _find(self, phrase: str, column: str = "") -> dict[int, float]:
         words = " ".join(re.findall(r"[^\W_]+", phrase))
         query = "SELECT rowid - 1, -bm25(passages, 2, 6, 1) FROM passages WHERE passages MATCH ?"
@@ -110,6 +116,17 @@ def manual() -> Manual:
     """The manual that was shipped with this code. The first call reads and indexes it."""
     paths = [*CHECKOUT.glob("README.md"), *sorted(CHECKOUT.glob("docs/*.md"))]
     return Manual({path.stem.lower(): path.read_text("utf-8") for path in paths})
+
+
+def page_weight(page: str) -> float:
+    return _PAGE_WEIGHTS.get(page, 1)
+
+
+def keywords(question: str) -> str:
+    """The question's content words, in English as far as the glossary has them."""
+    return " ".join(
+        word for each in _concepts(question[:_LONGEST_QUESTION]) for word in sorted(each)
+    )
 
 
 def _concepts(question: str) -> list[frozenset[str]]:

@@ -1,17 +1,18 @@
 """Answers with a passage of the manual and a link to it."""
 
-import asyncio
-
+from agent_app.memory.embedder import Embedder
 from agent_app.models import Caller, ToolResult
-from agent_app.tools.manual.search import manual
+from agent_app.tools.manual.meaning import ManualSearch
 from agent_app.tools.model import Arguments, Tool, takes
 from fleet.messages import translate
 from fleet.settings import Settings
 
 
-def manual_tool(settings: Settings) -> Tool:
+def manual_tool(settings: Settings, embedder: Embedder) -> Tool:
+    manual = ManualSearch(embedder, settings.cache_dir / "manual")
+
     async def run(arguments: Arguments, caller: Caller) -> ToolResult:
-        found = await asyncio.to_thread(lambda: manual().search(arguments["question"]))
+        found = await manual.search(arguments["question"], caller.language)
         data, page = {"passages": [each.model_dump() for each in found]}, settings.agent_page_url
         if not found:
             text = translate("manual-no-match", caller.language)

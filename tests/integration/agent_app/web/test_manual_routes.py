@@ -3,13 +3,14 @@
 import re
 from pathlib import Path
 
+from agent_app.memory.embedder import choose_embedder
 from agent_app.tools.manual.tool import manual_tool
 from tests.support.agent_web import web_stage
 
 
 def test_an_answers_link_opens_its_section(tmp_path: Path) -> None:
     with web_stage(tmp_path) as stage, stage.client() as client, stage.client(key=None) as stranger:
-        stage.gate.offer("manual", [manual_tool(stage.settings)])
+        stage.gate.offer("manual", [manual_tool(stage.settings, choose_embedder(stage.settings))])
         request = {"arguments": {"question": "PXE-E53"}}
         answer = client.post("/api/tools/search_manual", json=request).json()
         link = re.fullmatch(rf"{stage.url}/#/manual/(.+)\?section=(.+)", answer["link"])

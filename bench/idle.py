@@ -17,6 +17,8 @@ from cli.http_check import answers
 from clients.prefect.client import Prefect
 from clients.prefect.models import FINAL_STATES
 from fleet.host import processes
+from fleet.local_expert import read_status
+from tasks.models.model_files import read_catalogue
 
 SETTLE_SECONDS = 30
 WINDOW_SECONDS = 60
@@ -31,19 +33,29 @@ def measure() -> list[Figure]:
 
 
 def _muster(home: Path) -> list[Figure]:
-    """With the agent, without machines, language model or embedding model."""
-    changes = {"agent": True, "agent_port": free_port(), "local_expert": False, "embedder": "off"}
+    """With the agent, the embedding model and the stand-in language model; without machines."""
+    stand_in = read_catalogue().stand_in
+    changes = {"agent": True, "agent_port": free_port(), "local_expert_model": stand_in}
     settings = settings_in(home).model_copy(update=changes)
     with running_plane(settings, home / "up.out") as up:
+        wait_for("the idle model", lambda: _is_unloaded(home), START_SECONDS)
         time.sleep(SETTLE_SECONDS)
-        named = {
-            process.environ().get("SUPERVISOR_PROCESS_NAME", "supervisord"): process
-            for process in processes.marked(processes.HOME_MARK, str(home))
-        }
-        usage = _sample("idle `up`", {"up": psutil.Process(up.pid), **named}, "≤ 3 %", "≤ 550 MB")
+        named = {_name(each): each for each in processes.marked(processes.HOME_MARK, str(home))}
+        usage = _sample("idle `up`", {"up": psutil.Process(up.pid), **named}, "≤ 3 %", "≤ 550 MiB")
         with closing(Prefect(settings)) as prefect:
             pickups = tuple(_pickup_seconds(prefect) for _ in range(PICKUPS))
         return [*usage, Figure("idle `up`: run Scheduled → Pending", pickups, "s", "")]
+
+
+def _is_unloaded(home: Path) -> bool:
+    status = read_status(home)
+    return status is not None and status.sleeping
+
+
+def _name(process: psutil.Process) -> str:
+    if process.name() == "llama-server":
+        return "llama.cpp"
+    return process.environ().get("SUPERVISOR_PROCESS_NAME", "supervisord")
 
 
 def _pickup_seconds(prefect: Prefect) -> float:

@@ -37,7 +37,7 @@ from agent_app.web.boundary import BodyLimit, Boundary
 from agent_app.web.context import Services, Web
 from agent_app.web.live import Feeds, url_of
 from agent_app.web.protocols import audio, embeddings, gateway, gateway_agent
-from agent_app.web.protocols.mcp_endpoint import McpEndpoint
+from agent_app.web.protocols.mcp_route import mcp_route
 from agent_app.web.protocols.openai_errors import OpenAIErrors
 from clients.cluster.shared_connection import SharedConnection
 from fleet.keys import Keyring
@@ -80,13 +80,11 @@ def create_app(services: Services) -> FastAPI:
         Feeds(partial(_read, live)),
         SharedConnection(settings, lambda: services.on_main(services.api.machines())),
     )
-    endpoint = McpEndpoint(web)
 
     @asynccontextmanager
     async def lifespan(_: FastAPI) -> AsyncIterator[None]:
         await web.sign_ins.load()
-        async with endpoint.lifespan():
-            yield
+        yield
         await web.cluster.close()
 
     app = FastAPI(
@@ -105,7 +103,7 @@ def create_app(services: Services) -> FastAPI:
     for module in ROUTE_MODULES:
         app.include_router(module.router)
     app.include_router(gateway.routes(services.router, partial(gateway_agent.answer, web)))
-    app.router.routes.append(endpoint.route)
+    app.router.routes.append(mcp_route(web))
     problems.PROBLEMS.install(app)
     # The last one added is the outermost.
     app.add_middleware(BodyLimit)

@@ -5,8 +5,6 @@ outcome. Requests are independent: there is no session that could be taken over.
 """
 
 import json
-from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
 from typing import Any
 
 from mcp.server.lowlevel.server import Server
@@ -20,7 +18,7 @@ from mcp_types import (
     Tool,
     ToolAnnotations,
 )
-from starlette.routing import Route
+from starlette.types import Receive, Scope, Send
 
 from agent_app.errors import UnknownApproval
 from agent_app.models import Caller, Origin, Risk, ToolResult
@@ -47,7 +45,7 @@ INSTRUCTIONS = (
 
 
 class McpEndpoint:
-    """A web server's MCP endpoint. Keep `lifespan` entered while the web server runs."""
+    """The MCP server for one request."""
 
     def __init__(self, web: Web) -> None:
         self._web = web
@@ -62,15 +60,11 @@ class McpEndpoint:
         )
         # agent_app.web.auth.access checks Host, Origin and keys for all paths.
         self._manager = StreamableHTTPSessionManager(server, json_response=True, stateless=True)
-        application = StreamableHTTPASGIApp(self._manager)
-        # Without sessions there is no stream for a GET to open, nor anything to DELETE.
-        self.route = Route("/mcp", application, methods=["POST"], include_in_schema=False)
 
-    @asynccontextmanager
-    async def lifespan(self) -> AsyncIterator[None]:
-        """Serve MCP requests for the duration of the context."""
+    async def answer(self, scope: Scope, receive: Receive, send: Send) -> None:
+        """Answer the request, as an ASGI application."""
         async with self._manager.run():
-            yield
+            await StreamableHTTPASGIApp(self._manager)(scope, receive, send)
 
     async def _list(self, context: Any, _: PaginatedRequestParams | None) -> ListToolsResult:
         tools = self._services.gate.tools_for(key_of(context.request.scope).role)

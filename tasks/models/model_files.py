@@ -52,6 +52,8 @@ class Weights(Frozen):
     revision: str = Field(pattern=r"^[0-9a-f]{40}$")
     size: int = Field(gt=0)
     files: dict[str, Sha256]
+    metadata: dict[str, str] = Field(default_factory=dict[str, str])
+    """Overrides of the GGUF file's `general.*` keys."""
     legacy_parts: tuple[Part, ...] = ()
 
     @property
@@ -267,12 +269,12 @@ def _build(settings: Settings, model: Model, path: Path, progress: Progress) -> 
         _require_room(path.parent, model)
         built = incoming / "model.gguf"
         if model.weights:
-            from tasks.models.convert import convert_smollm2  # noqa: PLC0415 - imports NumPy
+            from tasks.models.convert import convert  # noqa: PLC0415 - imports NumPy
 
             sources = model.weights.sources
             files = {each.file: model_hub.download(settings, each, progress) for each in sources}
             progress(f"converting {model.name}", None)
-            convert_smollm2(files, built)
+            convert(model, files, built)
         else:
             _join_parts(model, built, progress)
         progress(f"verifying {model.name}", None)

@@ -17,7 +17,7 @@ from fleet.errors import SetupFailed
 from fleet.host.checksums import sha256_of
 from fleet.settings import Settings
 from tasks.models import own_models
-from tasks.models.convert import convert_smollm2
+from tasks.models.convert import convert
 from tasks.models.download_policy import mark_home
 from tasks.models.model_files import fetch, find_model
 from tasks.models.speed import Host
@@ -94,7 +94,7 @@ def test_converted_weights_are_the_pinned_file(tmp_path: Path):
     model = find_model("smollm2-135m")
     assert model.weights is not None
     files = {each.file: model_hub.download(Settings(), each) for each in model.weights.sources}
-    convert_smollm2(files, tmp_path / "m.gguf")
+    convert(model, files, tmp_path / "m.gguf")
     assert model.sha256 == sha256_of(tmp_path / "m.gguf")
     assert model.download_bytes == sum(path.stat().st_size for path in files.values())
 

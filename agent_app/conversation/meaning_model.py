@@ -59,6 +59,15 @@ class MeaningModel:
         except NoEmbedder:
             return None
 
+    async def plans(
+        self, text: str, site: Site, about: str | None = None
+    ) -> list[tuple[Binding, ...]] | None:
+        """The plans that a small model may choose from; None if the text is off topic."""
+        try:
+            return await self._interpreter.plans(text, site, self._scores, about)
+        except NoEmbedder:
+            return []
+
     async def learn(self, chosen: Binding) -> None:
         """Keep a sentence as an example of the intent that the owner chose for it."""
         text = self._interpreter.masked(chosen.tokens)

@@ -28,6 +28,7 @@ from pydantic import Field
 
 from fleet.errors import SetupFailed
 from fleet.local_expert import LocalExpertState, LocalExpertStatus
+from fleet.model_sizes import ANSWERS_FROM, billions_in, is_planner
 from fleet.models import Frozen
 from fleet.settings import Settings
 
@@ -58,6 +59,7 @@ class Expert(Frozen):
     `base_url` usually ends in `/v1`; `context` is in tokens; `tokens_per_second` is measured by its
     owner; `llama_cpp` means it accepts llama.cpp parameters; `source` is where it was defined:
     `settings`, `local` or `consul`. `generation` counts the models that had this name before.
+    `parameters` is the model's size, if its server reports it.
     """
 
     name: str
@@ -73,6 +75,27 @@ class Expert(Frozen):
     machine: str | None = None
     key_file: Path | None = Field(default=None, exclude=True)
     generation: int = Field(default=0, exclude=True)
+    parameters: int | None = Field(default=None, exclude=True)
+
+    @property
+    def billions(self) -> float | None:
+        """The model's parameters in billions: as reported, or else as in its name."""
+        return self.parameters / 1e9 if self.parameters else billions_in(self.model or "")
+
+    @property
+    def plans(self) -> bool:
+        """Whether the model chooses among plans, because it is too small for free tool calls."""
+        return is_planner(self.billions, tools=self.tools)
+
+    @property
+    def calls_tools(self) -> bool:
+        """Whether the agent lets the model call tools freely."""
+        return self.tools and not self.plans
+
+    @property
+    def answers_questions(self) -> bool:
+        """Whether the model knows enough to answer general questions."""
+        return (self.billions or 0) >= ANSWERS_FROM
 
     @property
     def health_url(self) -> str:

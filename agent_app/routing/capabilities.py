@@ -12,6 +12,7 @@ class Learned(Frozen):
 
     model: str | None = None
     weights: str | None = None
+    parameters: int | None = None
     context: int | None = None
     vision: bool | None = None
     tools: bool | None = None
@@ -31,6 +32,7 @@ class Learned(Frozen):
         return expert.model_copy(
             update={
                 "model": expert.model or self.model,
+                "parameters": self.parameters,
                 "context": expert.context or self.context,
                 "vision": expert.vision or bool(self.vision),
                 "tools": expert.tools and self.tools is not False,

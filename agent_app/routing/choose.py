@@ -82,7 +82,7 @@ def uninformed(experts: Sequence[Expert], choice: Choice, *, pictures: bool) -> 
     return frozenset(
         expert.name
         for expert in experts
-        if not (expert.tools or choice.named or (pictures and expert.vision))
+        if not (expert.calls_tools or choice.named or (pictures and expert.vision))
         and choice.domain not in set(expert.domains) - {GENERAL}
     )
 
@@ -113,7 +113,7 @@ def _order(
     return (
         (strange, unnamed, not one.usable) if forced else (not one.usable, strange, unnamed),
         # A conversation that was led to one for a question comes back to who can call its tools.
-        tools and not expert.tools,
+        tools and not expert.calls_tools,
         expert.name != sticky,
         # A specialist knows its own domain better than an expert for everything.
         (GENERAL in expert.domains) == (mark not in {None, GENERAL} and not strange),

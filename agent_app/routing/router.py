@@ -188,13 +188,13 @@ class Router:
         *,
         conversation: str,
         wanted: str | None = None,
+        excluded: frozenset[str] = frozenset(),
         guarded: bool = True,
     ) -> Completion:
         """Return a complete answer with its routing record.
 
         If an expert fails midway, another starts over. Raises NoExpert.
         """
-        excluded: frozenset[str] = frozenset()
         while True:
             answer = await self.stream(
                 request,

@@ -3,6 +3,7 @@
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from enum import StrEnum
+from itertools import product
 
 from agent_app.intents.language import Language
 from agent_app.intents.meaning.binding import Binder, Binding
@@ -99,6 +100,41 @@ class Interpreter:
             found = Interpretation(Verdict.UNSURE, (*reads[:1], *found.options))
         related = dict.fromkeys(filter(None, (each.intent.action.tool for _, each in ranking)))
         return replace(found, related=tuple(related))
+
+    async def plans(
+        self, text: str, site: Site, score: Scorer, about: str | None = None
+    ) -> list[tuple[Binding, ...]] | None:
+        """The plans that a small model may choose from, likeliest first; None if off topic.
+
+        A change is among them only if the sentence requests it and no word is left out.
+        """
+        tokens = self._binder.corrected(self._tokenize(text, site))
+        if not (values(tokens, *_ANCHORS) or self._patterns["topics"].search(self.masked(tokens))):
+            return None
+        is_question = text.rstrip().endswith("?") and values(tokens[:1], *_ANCHORS)
+        may_change = not (is_question or self._is_remark(tokens))
+
+        def is_allowed(each: Binding) -> bool:
+            if not (self._may_offer(each) and self._has_cue(each)):
+                return False
+            return not each.intent.is_change or (
+                may_change and self._is_explicit(each, 1.0) and not self._ignored(each)
+            )
+
+        async def readings(part: Tokens, said: str, meant: str | None) -> list[Binding]:
+            ranking = await self._rank(part, said, meant, score)
+            best = ranking[0][1]
+            if best.intent.name == NONE or (best.intent.is_change and not is_allowed(best)):
+                return []  # another reading would only hide what was probably meant
+            return [each for value, each in ranking if value >= _ON_TOPIC[1] and is_allowed(each)]
+
+        plans: list[tuple[Binding, ...]] = [(each,) for each in await readings(tokens, text, about)]
+        if 1 < len(clauses := self._clauses(tokens)) <= _MOST_CLAUSES:
+            about = next(iter(values(tokens, Kind.SELECTION)), about)
+            parts = [await readings(c, " ".join(t.raw for t in c), about) for c in clauses]
+            changes = [[each for each in part if each.intent.is_change][:2] for part in parts]
+            plans[:0] = product(*changes)
+        return plans
 
     async def _rank(self, tokens: Tokens, text: str, about: str | None, score: Scorer) -> _Ranking:
         """Rank the likeliest intents, scoring each with that intent's slot values masked."""

@@ -1,0 +1,149 @@
+"""Lets a small language model choose a sentence's plan, or answer a general question.
+
+Every request starts with the same messages, so the server reads only the last one. A JSON schema
+admits only the plans that the rules allow, so the model cannot invent a step, machine or value.
+"""
+
+import asyncio
+import json
+import logging
+import re
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from agent_app.conversation.choices import label_of
+from agent_app.conversation.turns import Turn
+from agent_app.intents.meaning.binding import Binding
+from agent_app.llm.experts import Expert
+from agent_app.routing.router import Router
+from fleet.errors import MusterError
+from fleet.messages import translate, word_pattern
+
+log = logging.getLogger(__name__)
+
+Steps = tuple[Binding, ...]
+
+NOTHING = "nothing"
+_INSTRUCTION = """\
+The user owns some Linux computers. Reply in JSON.
+If the message has options, copy the option that does what the user wants, or "nothing".
+Otherwise answer the question in one or two short sentences."""
+_EXAMPLES = (
+    ("what is chewing up the cpu on pc-7", ["Restart pc-7", "Show the busiest processes on pc-7"], 1),
+    ("we could do with gimp on attic", ["Install gimp on attic", "Remove gimp from attic"], 0),
+    ("polish the case of pc-2", ["Update pc-2", "Show the system log of pc-2"], 2),
+    ("pc-4 keeps freezing", ["Look it up in the machines' data", "Find the cause of the problem"], 1),
+)  # fmt: skip
+_GENERAL_EXAMPLE = ("How many legs does a spider have?", "A spider has eight legs.")
+# The options of one request, in characters: with the sentence, at most about 100 tokens.
+_LONGEST_MESSAGE = 300
+_LONGEST_ANSWER = 400
+# The classifier's choices are ready, so waiting for the model any longer would not pay.
+_PLAN_SECONDS = 60.0
+_QUESTION = re.compile(rf"\W*{word_pattern('planner-question-words')}\b\S* \S+ \S", re.IGNORECASE)
+_PERSONAL = re.compile(rf"\b{word_pattern('planner-personal-words')}\b", re.IGNORECASE)
+
+
+def _message(text: str, options: Sequence[str]) -> str:
+    return "\n".join([text, "Options:", *options])
+
+
+def _prefix() -> list[dict[str, str]]:
+    question, answer = _GENERAL_EXAMPLE
+    pairs = [(question, {"answer": answer})]
+    pairs += [
+        (_message(text, some), {"plan": [*some, NOTHING][at]}) for text, some, at in _EXAMPLES
+    ]
+    messages = [{"role": "system", "content": _INSTRUCTION}]
+    for said, reply in pairs:
+        messages.append({"role": "user", "content": said})
+        messages.append({"role": "assistant", "content": json.dumps(reply)})
+    return messages
+
+
+def _request(message: str, key: str, value: Mapping[str, Any]) -> dict[str, Any]:
+    schema = {"properties": {key: value}, "required": [key], "additionalProperties": False}
+    form = {"name": key, "strict": True, "schema": {"type": "object", **schema}}
+    return {
+        "messages": [*_prefix(), {"role": "user", "content": message}],
+        "response_format": {"type": "json_schema", "json_schema": form},
+        "temperature": 0,
+        "max_tokens": _LONGEST_ANSWER // 2,
+    }
+
+
+def options_of(text: str, plans: Sequence[Steps]) -> dict[str, Steps]:
+    """Name the plans in English, the model's best language: the first few that fit. Pure."""
+    options: dict[str, Steps] = {}
+    for steps in plans:
+        name = "; ".join(label_of(step, "en") for step in steps)
+        if len(_message(text, [*options, name])) <= _LONGEST_MESSAGE:
+            options.setdefault(name, steps)
+    return options
+
+
+def plan_request(text: str, options: Sequence[str]) -> dict[str, Any]:
+    """The request for one of the options, or "nothing". Pure."""
+    choice = {"type": "string", "enum": [*options, NOTHING]}
+    return _request(_message(text, options), "plan", choice)
+
+
+def answer_request(text: str) -> dict[str, Any]:
+    """The request for the answer to a general question. Pure."""
+    return _request(text, "answer", {"type": "string", "maxLength": _LONGEST_ANSWER})
+
+
+def is_general_question(text: str) -> bool:
+    """Whether a text asks something that needs no knowledge of the user or the conversation."""
+    return bool(_QUESTION.match(text)) and not _PERSONAL.search(text)
+
+
+class Planner:
+    """Asks the small models among the router's experts. A model's failure counts as no answer."""
+
+    def __init__(self, router: Router) -> None:
+        self._router = router
+
+    @property
+    def can_plan(self) -> bool:
+        return any(expert.plans for expert in self._usable())
+
+    async def choose(self, turn: Turn, plans: Sequence[Steps]) -> Steps | None:
+        """Return the plan that the model takes the sentence to mean, if any."""
+        if not (options := options_of(turn.text, plans)):
+            return None
+        able = [expert for expert in self._usable() if expert.plans]
+        request = plan_request(turn.text, list(options))
+        return options.get(await self._ask(turn, request, able, _PLAN_SECONDS))
+
+    async def answer(self, turn: Turn) -> str | None:
+        """Return a model's answer to a general question, marked as the model's."""
+        able = [expert for expert in self._usable() if expert.answers_questions]
+        if not (able and is_general_question(turn.text)):
+            return None
+        if not (text := await self._ask(turn, answer_request(turn.text), able, None)):
+            return None
+        expert = next(each for each in able if each.name == turn.meta["expert"])
+        model = expert.model or expert.name
+        return translate("planner-answer", turn.language, model=model, text=text)
+
+    def _usable(self) -> list[Expert]:
+        return [status.expert for status in self._router.experts() if status.usable]
+
+    async def _ask(
+        self, turn: Turn, request: dict[str, Any], able: Sequence[Expert], seconds: float | None
+    ) -> str:
+        others = {each.expert.name for each in self._router.experts()} - {e.name for e in able}
+        try:
+            async with asyncio.timeout(seconds):
+                made = await self._router.complete(
+                    request, conversation=turn.conversation, excluded=frozenset(others)
+                )
+            value = json.loads(made.text)[request["response_format"]["json_schema"]["name"]]
+        except (MusterError, TimeoutError, ValueError, LookupError, TypeError) as error:
+            log.warning("The small model gave no usable answer (%s).", type(error).__name__)
+            return ""
+        if made.record is None or not isinstance(value, str):
+            return ""
+        turn.meta |= {"expert": made.record.expert, "why": made.record.why}
+        return value.strip()

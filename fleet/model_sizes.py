@@ -1,0 +1,23 @@
+"""What the agent asks of a language model, by its size in billions of parameters. Pure."""
+
+import re
+
+PLANS_FROM = 0.5
+"""From this size, a model chooses among the plans that the rules allow."""
+ANSWERS_FROM = 0.99
+"""From this size, it also answers general questions. Some "1B" models have just under a billion."""
+CALLS_TOOLS_FROM = 3.0
+"""From this size, it calls tools freely instead; docs/experts.md cites the published results."""
+
+_SIZE = re.compile(r"(?<![a-z0-9.])(\d{1,4}(?:\.\d+)?)b\b", re.IGNORECASE)
+
+
+def billions_in(name: str) -> float | None:
+    """The size that a model's name states, as in `qwen3:1.7b`."""
+    return float(size[1]) if (size := _SIZE.search(name)) else None
+
+
+def is_planner(billions: float | None, *, tools: bool) -> bool:
+    """Whether a model chooses among plans. One of unknown size does not."""
+    size = billions or 0
+    return size >= PLANS_FROM and not (tools and size >= CALLS_TOOLS_FROM)

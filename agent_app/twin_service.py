@@ -8,6 +8,7 @@ import asyncio
 import logging
 from collections.abc import Sequence
 
+from pipecat.adapters.llm.schemas.function_schema import FunctionSchema
 from pipecat.adapters.llm.schemas.tools_schema import ToolsSchema
 from pipecat.frames.frames import (
     CancelFrame,
@@ -27,10 +28,21 @@ from agent_app.conversation.history import with_note
 from agent_app.conversation.lookahead import LookAhead
 from agent_app.conversation.turns import UNEXPECTED_ERROR, Turn, TurnFrame
 from agent_app.conversation.understanding import Understanding
+from agent_app.llm.messages import USE_TOOL
 from agent_app.models import Recalled
 from fleet.errors import MusterError
 
 log = logging.getLogger(__name__)
+
+_USE_TOOL = FunctionSchema(
+    name=USE_TOOL,
+    description="Call one of the further tools that the notes before the owner's message describe.",
+    properties={
+        "name": {"type": "string"},
+        "arguments": {"type": "object", "additionalProperties": True},
+    },
+    required=["name", "arguments"],
+)
 
 
 class TwinService(FrameProcessor):
@@ -75,13 +87,17 @@ class TwinService(FrameProcessor):
         if not isinstance(said, Briefing):
             await self._push_answer(said)
             return
+        turn.reads_only = said.reads_only
         memories = await self._lookahead.memories(turn)
         turn.meta["recalled"] = [memory.model_dump(mode="json") for memory in memories]
+        # Set on the shared context, so that the requests after a tool call start the same way.
         if said.tools is not None and isinstance(tools := frame.context.tools, ToolsSchema):
-            # Set on the shared context, so that the requests after a tool call get the same tools.
-            offered = [tool for tool in tools.standard_tools if tool.name in said.tools]
+            known = {tool.name: tool for tool in (_USE_TOOL, *tools.standard_tools)}
+            offered = [known[name] for name in said.tools if name in known]
             frame.context.set_tools(ToolsSchema(standard_tools=offered))
         context = with_memories(frame.context, memories, said.notes)
+        if said.notes:
+            frame.context.set_messages(list(context.messages))
         await self.push_frame(LLMContextFrame(context=context))
 
     async def _push_answer(self, text: str) -> None:

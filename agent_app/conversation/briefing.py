@@ -1,6 +1,7 @@
-"""Builds a tool-calling model's context: relevant tools, fleet summary, manual passages."""
+"""Builds a tool-calling model's context: fixed tools first, notes for the sentence last."""
 
 import asyncio
+import json
 from collections import defaultdict
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass
@@ -8,16 +9,27 @@ from dataclasses import dataclass
 from agent_app.approvals.gate import Gate
 from agent_app.conversation.turns import Turn
 from agent_app.intents.meaning.interpreter import Interpretation, Verdict
-from agent_app.llm.messages import fitting_tools
+from agent_app.llm.messages import USE_TOOL, fitting_tools
 from agent_app.tools.manual.search import manual
+from agent_app.tools.model import Tool
 from fleet.conditions.finding import id_of
 from fleet.conditions.model import Status
 from fleet.errors import MusterError
 from fleet.models import Machine
 from fleet.selection import group_names
 
-_GENERAL_TOOLS = ("query_fleet", "search_manual", "ssh", "code_runner", "remember", "vision")
-_READING_TOOLS = ("query_fleet", "search_manual", "troubleshoot", "cluster", "cluster_jobs")
+# Chat templates put the tools first, so only a fixed list lets the server reuse what it has read.
+# A small context leaves out the last ones.
+_FIXED_TOOLS = (
+    USE_TOOL,
+    "query_fleet",
+    "search_manual",
+    "remember",
+    "ssh",
+    "code_runner",
+    "vision",
+)
+_READING_TOOLS = ("troubleshoot", "cluster", "cluster_jobs")
 _TOOLS_BY_MEANING = 4
 # The budget, in tokens of names and descriptions, for tools that share words with the sentence.
 _TOOLS_BY_WORDS = 160
@@ -28,10 +40,14 @@ _FLEET_SECONDS = 2.0
 
 @dataclass(frozen=True)
 class Briefing:
-    """Notes for one request, and the names of the tools to offer; None offers all."""
+    """Notes for one request, and the names of the tools to offer; None offers all.
+
+    With `reads_only`, the sentence requests no change, so the model may make none.
+    """
 
     notes: tuple[str, ...] = ()
-    tools: frozenset[str] | None = None
+    tools: tuple[str, ...] | None = None
+    reads_only: bool = False
 
 
 @dataclass(frozen=True)
@@ -55,18 +71,33 @@ class Briefer:
             notes.append("Muster's API has not answered, so do not say that all is well.")
         passages = await asyncio.to_thread(lambda: manual().search(turn.text, limit=_PASSAGES))
         notes += [f"From the manual ({p.link}): {p.text[:_LONGEST_PASSAGE]}" for p in passages]
-        return Briefing(tuple(notes), self._tools(turn.text, meaning))
+        reads_only = meaning.verdict is Verdict.NO_REQUEST
+        names = _READING_TOOLS if reads_only else self._related(turn.text, meaning)
+        more = [name for name in dict.fromkeys(names) if name not in _FIXED_TOOLS]
+        if tools := [self.gate.tools[name] for name in more if name in self.gate.tools]:
+            notes.append("\n".join([f"Tools for {USE_TOOL}:", *map(_described, tools)]))
+        return Briefing(tuple(notes), _FIXED_TOOLS, reads_only)
 
-    def _tools(self, text: str, meaning: Interpretation) -> frozenset[str]:
-        if meaning.verdict is Verdict.NO_REQUEST:
-            return frozenset(_READING_TOOLS)
+    def _related(self, text: str, meaning: Interpretation) -> Sequence[str]:
         # Tools without examples, such as the site's own flows, are found by their descriptions.
         described = [
             {"function": {"name": tool.name, "description": tool.description[:200]}}
             for tool in self.gate.tools.values()
         ]
         by_words = [t["function"]["name"] for t in fitting_tools(described, text, _TOOLS_BY_WORDS)]
-        return frozenset((*_GENERAL_TOOLS, *meaning.related[:_TOOLS_BY_MEANING], *by_words))
+        return (*meaning.related[:_TOOLS_BY_MEANING], *by_words)
+
+
+def _described(tool: Tool) -> str:
+    """A tool on one line, without the arguments that Muster fills in."""
+    arguments = {
+        name: schema
+        for name, schema in tool.parameters.get("properties", {}).items()
+        if not schema.get("description", "").startswith("Leave this out")
+    }
+    required = tool.parameters.get("required", ())
+    described = {"description": tool.description, "arguments": arguments, "required": required}
+    return f"{tool.name} {json.dumps(described, ensure_ascii=False, separators=(',', ':'))}"
 
 
 def conditions_summary(status: Status) -> str:

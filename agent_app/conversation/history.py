@@ -45,7 +45,8 @@ class History:
         size, added = turn.token_count, tokens.counter(expert)(turn.answer) + MESSAGE_OVERHEAD
         if size is not None and size + added < _NEARLY_FULL * FULL * budget:
             return
-        if size is None or size + added > TOO_FULL * budget:
+        # A small model's summary would take minutes, and evict the planner's cached prompt.
+        if size is None or size + added > TOO_FULL * budget or (expert and expert.plans):
             count = tokens.counter(expert)
             await asyncio.shield(self.log.summarise(conversation, budget, count))
             return

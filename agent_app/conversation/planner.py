@@ -15,6 +15,8 @@ from agent_app.conversation.choices import label_of
 from agent_app.conversation.turns import Turn
 from agent_app.intents.meaning.binding import Binding
 from agent_app.llm.experts import Expert
+from agent_app.memory.facts import Memory
+from agent_app.plain_text import one_line
 from agent_app.routing.router import Router
 from fleet.errors import MusterError
 from fleet.messages import translate, word_pattern
@@ -28,20 +30,31 @@ _INSTRUCTION = """\
 The user owns some Linux computers. Reply in JSON.
 If the message has options, copy the option that does what the user wants, or "nothing".
 Otherwise answer the question in one or two short sentences."""
+# A sentence, its options, and the index of the right one; one past the end means "nothing".
 _EXAMPLES = (
-    ("what is chewing up the cpu on pc-7", ["Restart pc-7", "Show the busiest processes on pc-7"], 1),
+    (
+        "what is chewing up the cpu on pc-7",
+        ["Restart pc-7", "Show the busiest processes on pc-7"],
+        1,
+    ),
     ("we could do with gimp on attic", ["Install gimp on attic", "Remove gimp from attic"], 0),
     ("polish the case of pc-2", ["Update pc-2", "Show the system log of pc-2"], 2),
-    ("pc-4 keeps freezing", ["Look it up in the machines' data", "Find the cause of the problem"], 1),
-)  # fmt: skip
+    (
+        "pc-4 keeps freezing",
+        ["Look it up in the machines' data", "Find the cause of the problem"],
+        1,
+    ),
+)
 _GENERAL_EXAMPLE = ("How many legs does a spider have?", "A spider has eight legs.")
 # The options of one request, in characters: with the sentence, at most about 100 tokens.
 _LONGEST_MESSAGE = 300
 _LONGEST_ANSWER = 400
+_MOST_NOTES, _LONGEST_NOTE = 2, 120
 # The classifier's choices are ready, so waiting for the model any longer would not pay.
 _PLAN_SECONDS = 60.0
 _QUESTION = re.compile(rf"\W*{word_pattern('planner-question-words')}\b\S* \S+ \S", re.IGNORECASE)
-_PERSONAL = re.compile(rf"\b{word_pattern('planner-personal-words')}\b", re.IGNORECASE)
+_OWN = re.compile(rf"\b{word_pattern('planner-own-words')}\b", re.IGNORECASE)
+_CONTEXT = re.compile(rf"\b{word_pattern('planner-context-words')}\b", re.IGNORECASE)
 
 
 def _message(text: str, options: Sequence[str]) -> str:
@@ -88,25 +101,24 @@ def plan_request(text: str, options: Sequence[str]) -> dict[str, Any]:
     return _request(_message(text, options), "plan", choice)
 
 
-def answer_request(text: str) -> dict[str, Any]:
-    """The request for the answer to a general question. Pure."""
-    return _request(text, "answer", {"type": "string", "maxLength": _LONGEST_ANSWER})
-
-
-def is_general_question(text: str) -> bool:
-    """Whether a text asks something that needs no knowledge of the user or the conversation."""
-    return bool(_QUESTION.match(text)) and not _PERSONAL.search(text)
+def answer_request(text: str, notes: Sequence[str] = ()) -> dict[str, Any]:
+    """The request for the answer to a general question; `notes` are the user's. Pure."""
+    message = "\n".join([*(f"I told you: {note}" for note in notes), text])
+    return _request(message, "answer", {"type": "string", "maxLength": _LONGEST_ANSWER})
 
 
 class Planner:
     """Asks the small models among the router's experts. A model's failure counts as no answer."""
 
-    def __init__(self, router: Router) -> None:
+    def __init__(self, router: Router, memory: Memory) -> None:
         self._router = router
+        self._memory = memory
 
     @property
-    def can_plan(self) -> bool:
-        return any(expert.plans for expert in self._usable())
+    def is_in_charge(self) -> bool:
+        """Whether a small model is usable, and none that calls tools freely."""
+        usable = self._usable()
+        return any(each.plans for each in usable) and not any(each.calls_tools for each in usable)
 
     async def choose(self, turn: Turn, plans: Sequence[Steps]) -> Steps | None:
         """Return the plan that the model takes the sentence to mean, if any."""
@@ -117,15 +129,25 @@ class Planner:
         return options.get(await self._ask(turn, request, able, _PLAN_SECONDS))
 
     async def answer(self, turn: Turn) -> str | None:
-        """Return a model's answer to a general question, marked as the model's."""
+        """Return a model's answer to an off-topic question, marked as the model's."""
         able = [expert for expert in self._usable() if expert.answers_questions]
-        if not (able and is_general_question(turn.text)):
+        if not (able and _QUESTION.match(turn.text)):
             return None
-        if not (text := await self._ask(turn, answer_request(turn.text), able, None)):
+        notes = await self._notes(turn)
+        if _CONTEXT.search(turn.text) or (_OWN.search(turn.text) and not notes):
+            return None  # the model cannot know, and would make something up
+        if not (text := await self._ask(turn, answer_request(turn.text, notes), able, None)):
             return None
         expert = next(each for each in able if each.name == turn.meta["expert"])
         model = expert.model or expert.name
         return translate("planner-answer", turn.language, model=model, text=text)
+
+    async def _notes(self, turn: Turn) -> list[str]:
+        if not (turn.by_operator and _OWN.search(turn.text)):
+            return []
+        found = await self._memory.recall(turn.text, limit=_MOST_NOTES, kinds=["fact"])
+        turn.meta["recalled"] = [memory.model_dump(mode="json") for memory in found]
+        return [one_line(memory.text, _LONGEST_NOTE) for memory in found]
 
     def _usable(self) -> list[Expert]:
         return [status.expert for status in self._router.experts() if status.usable]

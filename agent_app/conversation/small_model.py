@@ -27,15 +27,18 @@ class SmallModels:
     def __init__(self, router: Router) -> None:
         self._router = router
 
-    def answer(self, turn: Turn) -> str | None:
-        """Return the fallback reply to a non-command turn, or None to let the model answer."""
+    def answer(self, turn: Turn, *, is_classified: bool = False) -> str | None:
+        """Return the fallback reply to a non-command turn, or None to let the model answer.
+
+        Without the classifier there are no plans to choose from, so a small model calls tools too.
+        """
         usable = [status.expert for status in self._router.experts() if status.usable]
-        if not usable or any(expert.tools for expert in usable):
+        if not usable or any(each.calls_tools if is_classified else each.tools for each in usable):
             return None
         if split_mark(turn.text, [status.expert for status in self._router.experts()])[0]:
             return None
         return translate(
-            "small-model-answer",
+            "planner-not-understood" if any(e.plans for e in usable) else "small-model-answer",
             turn.language,
             said=one_line(turn.text, _QUOTED),
             model=usable[0].model or usable[0].name,

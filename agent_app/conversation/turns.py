@@ -31,6 +31,8 @@ class Turn:
     """The approvals that a voice turn may approve: at most the one just read aloud."""
     tainted: bool = False
     """Whether the turn has read untrusted text."""
+    reads_only: bool = False
+    """Whether the sentence requests no change, so that a model may only call reading tools."""
     lookups: "asyncio.Task[Any] | None" = None
     token_count: int | None = 0
     """The conversation's token count up to this turn; None if messages were omitted."""

@@ -14,6 +14,7 @@ from agent_app.conversation.briefing import Briefer, Briefing
 from agent_app.conversation.choices import Choice, label_of, picked
 from agent_app.conversation.commands import Commands, Understood
 from agent_app.conversation.meaning_model import MeaningModel
+from agent_app.conversation.planner import Planner
 from agent_app.conversation.small_model import SmallModels
 from agent_app.conversation.turns import Turn
 from agent_app.intents.matcher import LONGEST_TEXT, Matcher
@@ -34,6 +35,7 @@ from fleet.messages import has_message, translate, word_pattern
 from fleet.selection import ALL
 
 _OFFER_LIFETIME = timedelta(minutes=10)
+_OPEN = frozenset({Verdict.UNSURE, Verdict.UNKNOWN})
 _ERROR_MESSAGE = re.compile(rf"\b{word_pattern('meaning-error-words')}\b", re.IGNORECASE)
 _COMPLAINT = re.compile(rf"\b{word_pattern('meaning-complaint-words')}\b", re.IGNORECASE)
 
@@ -67,6 +69,7 @@ class Understanding:
         self._site = site
         self._briefer = briefer
         self._small_models = SmallModels(router)
+        self._planner = Planner(router, memory)
         self._offers: dict[str, _Offer] = {}
 
     async def answer(self, turn: Turn, understood: Understood) -> str | Briefing:
@@ -82,7 +85,7 @@ class Understanding:
             reply, meaning = await self._by_meaning(turn, understood)
         if is_loose:
             reply = reply or await self._run(turn, understood, understood.found)
-        reply = reply or self._small_models.answer(turn)
+        reply = reply or self._small_models.answer(turn, is_classified=meaning is not None)
         return reply or await self._briefer.brief(turn, meaning)
 
     async def carry_out(self, turn: Turn, understood: Understood, plan: Plan) -> str | None:
@@ -138,10 +141,27 @@ class Understanding:
         if meaning is not None and meaning.verdict is Verdict.SURE:
             reply = await self._act(turn, understood, meaning, site)
         elif meaning is not None and not understood.is_command:
-            reply = await self._ask(turn, meaning, site)
+            reply = await self._by_small_model(turn, understood, meaning, site)
+            reply = reply or await self._ask(turn, meaning, site)
         if not (reply or understood.is_command or self._has_tool_model()):
             reply = await self._explain_error(turn, understood)
         return reply, meaning
+
+    async def _by_small_model(
+        self, turn: Turn, understood: Understood, meaning: Interpretation, site: Site
+    ) -> str | None:
+        """Let a small model choose among unsure readings, or answer an off-topic question."""
+        if not (self._planner.is_in_charge and meaning.verdict in _OPEN):
+            return None
+        about = self.commands.thread(turn.conversation).machine
+        plans = await self.model.plans(turn.text, site, about)
+        if plans is None:
+            return await self._planner.answer(turn) if meaning.verdict is Verdict.UNKNOWN else None
+        steps = await self._planner.choose(turn, plans) or ()
+        matches = [match for each in steps if (match := await _command(turn, each, site))]
+        if not steps or len(matches) < len(steps):
+            return None
+        return await self.carry_out(turn, understood, Plan(steps=tuple(matches), is_inferred=True))
 
     async def _explain_error(self, turn: Turn, understood: Understood) -> str | None:
         """Return the manual passage that explains a pasted error message, if any."""
@@ -267,7 +287,7 @@ class Understanding:
         return risk is not Risk.READ and verdict is PolicyVerdict.ALLOW
 
     def _has_tool_model(self) -> bool:
-        return any(status.usable and status.expert.tools for status in self._router.experts())
+        return any(each.usable and each.expert.calls_tools for each in self._router.experts())
 
 
 async def _command(

@@ -14,6 +14,8 @@ Request = Mapping[str, Any]
 # What stands in brackets before what a person said, as memories do.
 _NOTE = re.compile(r"\[.*?\]\n\n(?=@)", re.DOTALL)
 _THOUGHTS = frozenset({"reasoning", "reasoning_content"})
+USE_TOOL = "use_tool"
+"""The tool by which the agent's model calls those that only the last message describes."""
 # The share of an expert's context that descriptions of tools may take.
 TOOLS_SHARE = 0.35
 # Of JSON, rather too few than too many.
@@ -79,7 +81,9 @@ def body_for(
         body = {key: value for key, value in body.items() if key not in _TOOL_KEYS}
     elif guarded and expert.context:
         most = int(expert.context * TOOLS_SHARE)
-        body["tools"] = fitting_tools(body["tools"], last_text(body), most)
+        # The agent's fixed list must not depend on the text, or the server could not reuse it.
+        is_fixed = (body["tools"][0].get("function") or {}).get("name") == USE_TOOL
+        body["tools"] = fitting_tools(body["tools"], "" if is_fixed else last_text(body), most)
     if not expert.tools:
         body = without_tools(body)
     if not expert.vision:

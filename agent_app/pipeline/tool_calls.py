@@ -8,9 +8,11 @@ from pipecat.adapters.llm.schemas.function_schema import FunctionSchema
 from pipecat.adapters.llm.schemas.tools_schema import ToolsSchema
 
 from agent_app.approvals.gate import Gate
+from agent_app.approvals.validation import validate_arguments
 from agent_app.conversation.turns import Turn
+from agent_app.llm.messages import USE_TOOL
 from agent_app.memory.conversation import ConversationLog
-from agent_app.models import ToolResult
+from agent_app.models import Risk, ToolResult
 
 # How many recent messages are checked for untrusted text.
 _RECENT_MESSAGES = 200
@@ -39,6 +41,10 @@ class ModelTools:
 
     async def call(self, name: str, arguments: Mapping[str, Any], turn: Turn) -> ToolResult:
         """Run a tool. The call is tainted if this turn or a recent one read untrusted text."""
+        if name == USE_TOOL:
+            name, arguments = str(arguments.get("name")), arguments.get("arguments") or {}
+        if turn.reads_only and await self._is_change(name, arguments):
+            return ToolResult(ok=False, text="The owner did not ask for a change. Nothing was run.")
         latest = await self.log.messages(turn.conversation, limit=_RECENT_MESSAGES)
         tainted = turn.tainted or any(message.meta.get("untrusted") for message in latest)
         caller = turn.caller.model_copy(update={"tainted": tainted, "by_model": True})
@@ -47,6 +53,11 @@ class ModelTools:
         finally:
             # Only this turn's own reading counts, or one log would taint every later turn.
             turn.tainted = self.gate.is_tainted(turn.caller)
+
+    async def _is_change(self, name: str, arguments: Any) -> bool:
+        tool = self.gate.tool(name)
+        given = await self.gate.settled(tool, validate_arguments(tool, arguments))
+        return tool.risk(given) is not Risk.READ
 
 
 def result_for_model(result: ToolResult) -> dict[str, Any]:

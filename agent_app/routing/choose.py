@@ -82,7 +82,7 @@ def uninformed(experts: Sequence[Expert], choice: Choice, *, pictures: bool) -> 
     return frozenset(
         expert.name
         for expert in experts
-        if not (expert.calls_tools or choice.named or (pictures and expert.vision))
+        if not (expert.tools or choice.named or (pictures and expert.vision))
         and choice.domain not in set(expert.domains) - {GENERAL}
     )
 

@@ -106,19 +106,24 @@ class Interpreter:
     ) -> list[tuple[Binding, ...]] | None:
         """The plans that a small model may choose from, likeliest first; None if off topic.
 
-        A change is among them only if the sentence requests it and no word is left out.
+        None of them leaves a word out, and a change is among them only if the text requests it.
         """
         tokens = self._binder.corrected(self._tokenize(text, site))
         if not (values(tokens, *_ANCHORS) or self._patterns["topics"].search(self.masked(tokens))):
             return None
         is_question = text.rstrip().endswith("?") and values(tokens[:1], *_ANCHORS)
         may_change = not (is_question or self._is_remark(tokens))
+        opening = self._opening(tokens)
+        # Showing something is no answer to "delete the logs".
+        may_read = opening.partition(" ")[0] not in self._verbs or bool(
+            self._patterns["questions"].match(opening)
+        )
 
         def is_allowed(each: Binding) -> bool:
-            if not (self._may_offer(each) and self._has_cue(each)):
+            if not (self._may_offer(each) and self._has_cue(each)) or self._ignored(each):
                 return False
-            return not each.intent.is_change or (
-                may_change and self._is_explicit(each, 1.0) and not self._ignored(each)
+            return (
+                may_change and self._is_explicit(each, 1.0) if each.intent.is_change else may_read
             )
 
         async def readings(part: Tokens, said: str, meant: str | None) -> list[Binding]:

@@ -1,7 +1,11 @@
 planner-answer = The language model { $model } says (it may be wrong): { $text }
+planner-not-understood = I did not understand “{ $said }”. I understand, for example: { $examples }.
 
 ## Word lists
 
-# A general question starts with one of these, and contains none of the personal words.
+# A general question starts with one of these.
 planner-question-words = what, whats, why, who, how, when, where, which, explain, define, describe, translate, write
-planner-personal-words = my, mine, our, ours, we, us, you, your, it, its, they, them, their, this, these, those, that one, which one, ones, here, now, today, tonight, tomorrow, yesterday
+# Only a remembered fact can answer a question with one of these.
+planner-own-words = my, our
+# These refer to the conversation or the present, which the model does not see.
+planner-context-words = mine, ours, we, us, you, your, it, its, they, them, their, this, these, those, that one, which one, ones, here, now, today, tonight, tomorrow, yesterday

@@ -7,6 +7,7 @@ import uuid
 from collections.abc import Iterator
 from contextlib import AsyncExitStack
 from pathlib import Path
+from typing import Any
 from unittest.mock import AsyncMock
 
 import pytest
@@ -20,7 +21,7 @@ from fleet.settings import CHECKOUT, Settings
 from tests.support.agent import Stage, agent_settings, meta_of, run_agent
 from tests.support.agent_matcher import MATCHER
 from tests.support.meaning import FLEET, embedding_cache
-from tests.support.scripted_expert import ScriptedExpert
+from tests.support.scripted_expert import Script, ScriptedExpert
 
 # The page's buttons: the tool, and a sentence that calls it.
 BUTTONS = {
@@ -225,16 +226,26 @@ def test_settings_change_only_after_confirmation(site: Settings) -> None:
     run_agent(site, scene)
 
 
-def test_a_model_gets_the_rest_with_few_tools_and_the_fleet(site: Settings) -> None:
-    async def scene(stage: Stage) -> None:
-        await stage.says("which snapshots have we got")
-        await stage.says("reboot lab-1, no wait, do not", "a")
-        await stage.says("reboot lab-1 if it is idle", "b")
+def test_a_model_gets_the_rest_behind_a_fixed_prefix(site: Settings) -> None:
+    """Only the last message varies. It describes more tools, which a negation cannot use."""
+    switch = '{"name": "save_snapshot", "arguments": {"name": "exam"}}'
 
-    with ScriptedExpert() as expert:
-        run_agent(site.model_copy(update={"experts": (f"general={expert.url}",)}), scene)
-    asked = [request for request in expert.requests if request.get("tools")]
-    negated, conditional = ({t["function"]["name"] for t in each["tools"]} for each in asked)
-    assert "restart_machine" in conditional - negated
-    assert len(conditional) <= 16
-    assert "classroom, office" in json.dumps(asked[1]["messages"])
+    def answer(body: dict[str, Any]) -> Script:
+        is_result = body["messages"][-1]["role"] == "tool"
+        return Script() if is_result else Script(say=(), calls=[("use_tool", switch)])
+
+    async def scene(stage: Stage) -> list[bool]:
+        await stage.says("which snapshots have we got")
+        texts = {"a": "reboot lab-1, no wait, do not", "b": "reboot lab-1 if it is sunny"}
+        return ["approval" in meta_of((await stage.says(texts[name], name))[1]) for name in texts]
+
+    with ScriptedExpert(answer) as expert:
+        settings = site.model_copy(update={"experts": (f"general={expert.url};context=4096",)})
+        assert [False, True] == run_agent(settings, scene)
+    negated, refused, conditional = (each for each in expert.requests if each.get("tools"))
+    assert negated["tools"] == conditional["tools"]
+    assert negated["messages"][:-1] == conditional["messages"][:-1]
+    assert negated["messages"] == refused["messages"][:-2]
+    assert "restart_machine" not in json.dumps(negated)
+    assert "restart_machine" in conditional["messages"][-1]["content"]
+    assert "classroom, office" in conditional["messages"][-1]["content"]

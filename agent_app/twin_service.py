@@ -34,7 +34,7 @@ from fleet.errors import MusterError
 
 log = logging.getLogger(__name__)
 
-_USE_TOOL = FunctionSchema(
+USE_TOOL_SCHEMA = FunctionSchema(
     name=USE_TOOL,
     description="Call one of the further tools that the notes before the owner's message describe.",
     properties={
@@ -92,7 +92,7 @@ class TwinService(FrameProcessor):
         turn.meta["recalled"] = [memory.model_dump(mode="json") for memory in memories]
         # Set on the shared context, so that the requests after a tool call start the same way.
         if said.tools is not None and isinstance(tools := frame.context.tools, ToolsSchema):
-            known = {tool.name: tool for tool in (_USE_TOOL, *tools.standard_tools)}
+            known = {tool.name: tool for tool in (USE_TOOL_SCHEMA, *tools.standard_tools)}
             offered = [known[name] for name in said.tools if name in known]
             frame.context.set_tools(ToolsSchema(standard_tools=offered))
         context = with_memories(frame.context, memories, said.notes)

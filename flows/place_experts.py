@@ -3,7 +3,7 @@
 import asyncio
 import json
 from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from pathlib import Path
 from typing import Annotated, Any
 
@@ -13,6 +13,7 @@ from prefect.logging import get_run_logger
 from pydantic import Field
 
 from clients.cluster.connection import present, read_status
+from clients.errors import ServiceUnreachable
 from fleet.cluster import credentials, servers
 from fleet.cluster.plan_digest import DIGEST_ARTIFACT, digest_of, require_approved
 from fleet.errors import InvalidRequest, MusterError
@@ -97,9 +98,11 @@ def place_on(
         model = model_files.find_model(wish.model, own_models.known_models(run.settings))
         model_files.fetch(run.settings, model, logged_progress(log))
     plan = _planned(run, machines, taken, wish, log)
+    plan = available(run, machines, taken, plan, log)
     require_approved(plan.assignments, digest, "muster expert place")
     if not check:
-        plan = step("download models")(fetched)(run, machines, taken, plan, log)
+        approved = digest is not None
+        plan = step("download models")(fetched)(run, machines, taken, plan, log, approved=approved)
     sentences = [*plan.sentences, *downloads(run.settings, plan.models)]
     for sentence in sentences:
         log.info(sentence)
@@ -167,16 +170,65 @@ def _stand_in() -> Model:
     return model_files.find_model(model_files.read_catalogue().stand_in)
 
 
-def fetched(
+def available(
     run: Run, machines: Sequence[Machine], taken: Counter[str], plan: Plan, log: Log
 ) -> Plan:
-    """Download the plan's models, and replan around those that cannot be downloaded."""
+    """Replan around the models that the hub refuses, so that the preview names what will run."""
+    unreachable: list[ServiceUnreachable] = []
+
+    def locate(model: Model) -> None:
+        if not model.url or model_files.is_local(run.settings, model):
+            return
+        if unreachable:
+            raise unreachable[0]  # each further attempt would wait for its retries
+        try:
+            model_files.locate(run.settings, model.url, model.sha256)
+        except ServiceUnreachable as error:
+            unreachable.append(error)
+            raise
+
+    return _replanned(run, machines, taken, plan, log, locate)
+
+
+def fetched(
+    run: Run,
+    machines: Sequence[Machine],
+    taken: Counter[str],
+    plan: Plan,
+    log: Log,
+    *,
+    approved: bool = False,
+) -> Plan:
+    """Download the plan's models, and replan around those that cannot be downloaded.
+
+    An `approved` plan is never changed: the download's error is raised instead.
+    """
+
+    def fetch(model: Model) -> None:
+        model_files.fetch(run.settings, model, logged_progress(log))
+
+    if not approved:
+        return _replanned(run, machines, taken, plan, log, fetch)
+    for model in models_of(plan.places):
+        fetch(model)
+    return plan
+
+
+def _replanned(
+    run: Run,
+    machines: Sequence[Machine],
+    taken: Counter[str],
+    plan: Plan,
+    log: Log,
+    get: Callable[[Model], None],
+) -> Plan:
+    """Replace each model for which `get` raises a MusterError with the next best."""
     places, stand_in, ready = list(plan.places), _stand_in(), set[str]()
     known = list(own_models.known_models(run.settings))
     while missing := [model for model in models_of(places) if model.name not in ready]:
         model = missing[0]
         try:
-            model_files.fetch(run.settings, model, logged_progress(log))
+            get(model)
             ready.add(model.name)
         except MusterError as error:
             if model == stand_in:

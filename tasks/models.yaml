@@ -18,8 +18,11 @@
 #               MMLU-Redux, and correct calls in BFCL v3
 # published     where the maker published them
 # score         the composite "Agent Score" (0 to 1) in round 2 of github.com/MikeVeerman/tool-calling-benchmark:
-#               12 prompts about weather, files and meetings. No tool-calling model has been run with Muster.
-# Muster chooses among models whose `score` or `calls` are good: see tasks/models/model_choice.py.
+#               12 prompts about weather, files and meetings.
+# assist        the share of 460 requests to Home Assistant that the model got right with free tool calls, in
+#               the Home LLM Leaderboard (github.com/allenporter/home-assistant-datasets, reports/README.md)
+# recurrent     it has recurrent layers, so a server can reuse less of a cached prompt
+# tasks/models/model_choice.py chooses by these results.
 # `stand_in` names the small model that answers until the chosen one is fetched.
 
 stand_in: smollm2-135m
@@ -150,7 +153,7 @@ models:
     calls: 0.441
     published: https://arxiv.org/abs/2505.09388
     score: 0.88
-    note: The smallest tool-calling model that Muster chooses.
+    note: The smallest model that plans. It answers no general questions.
 
   - name: lfm2.5-1.2b
     title: LFM2.5 1.2B Instruct
@@ -177,10 +180,11 @@ models:
     memory: 2434000000
     domains: [general]
     tools: true
+    assist: 0.359
     answers: 0.644
     calls: 0.522
     published: https://arxiv.org/abs/2505.09388
-    note: Scores higher than Qwen3 0.6B, at an estimated third of its speed.
+    note: Plans, and answers general questions.
 
   - name: qwen3-4b
     title: Qwen3 4B
@@ -210,6 +214,7 @@ models:
     memory: 3862000000
     domains: [general]
     tools: true
+    assist: 0.717
     answers: 0.842
     calls: 0.619
     published: https://huggingface.co/Qwen/Qwen3-4B-Instruct-2507
@@ -227,6 +232,7 @@ models:
     reads: 1920000000
     domains: [general]
     tools: true
+    assist: 0.839
     answers: 0.893
     calls: 0.651
     published: https://huggingface.co/Qwen/Qwen3-30B-A3B-Instruct-2507
@@ -326,6 +332,8 @@ models:
     memory: 3595000000
     domains: [general]
     tools: true
+    assist: 0.811
+    recurrent: true
     note: Text only.
 
   - name: gemma-3-270m-it
@@ -352,6 +360,7 @@ models:
     memory: 3815000000
     domains: [general]
     tools: true
+    assist: 0.452
     note: Text only.
 
   - name: gemma-4-e4b-it
@@ -365,6 +374,7 @@ models:
     memory: 5805000000
     domains: [general]
     tools: true
+    assist: 0.67
     note: Text only.
 
   - name: granite-4.0-1b

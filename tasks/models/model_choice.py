@@ -9,18 +9,17 @@ import psutil
 from fleet.models import Frozen
 from tasks.llama_cpp.toolchain import cpu_level, read_cpu_flags
 from tasks.models.model_files import Model
-from tasks.models.speed import AGENT_PROMPT, Host, call_seconds
+from tasks.models.speed import Host, call_seconds
 
 SPARE_MEMORY = 512 << 20
 """Memory that stays free for everything else on the host."""
 # `auto` chooses only models without licence conditions for companies.
 _FREE_LICENCES = frozenset({"Apache-2.0", "MIT"})
-# Seconds for a tool call after a short prompt: for any model, and when preferring better answers.
-_LONGEST_CALL = 30.0
-_PREFERRED_CALL = 20.0
-# Thresholds for a third party's Agent Score and for the publisher's BFCL result; tasks/models.yaml
-# has the sources. Qwen3 0.6B has 0.88 and 0.44.
-_MIN_SCORE, _MIN_CALLS = 0.8, 0.44
+# The seconds for a warm turn: with free tool calls, for a better planner, for any planner.
+_LONGEST_CALL, _PREFERRED_PLAN, _LONGEST_PLAN = 40.0, 5.0, 10.0
+# Thresholds for the published results; tasks/models.yaml has the sources. A planner needs a good
+# Agent Score or BFCL result, and a model that calls tools freely a good result with Home Assistant.
+_MIN_SCORE, _MIN_CALLS, _MIN_ASSIST = 0.8, 0.44, 0.65
 _GIGABYTE = 1e9
 
 
@@ -45,23 +44,32 @@ def read_host() -> Host:
 def choose(
     models: Iterable[Model], stand_in: Model, host: Host, *, patient: bool = False
 ) -> Choice:
-    """Choose the fastest tool-calling model that fits the host, or else `stand_in`.
+    """Choose the best small model that plans within seconds, or else `stand_in`.
 
-    With `patient`, prefer the best-rated model that responds within a few seconds.
+    With `patient`, for a machine of the cluster, prefer the best one that calls tools freely.
     """
     rated = [model for model in models if _is_rated(model)]
     fitting = [model for model in rated if model.memory + SPARE_MEMORY <= host.memory]
-    quick = [model for model in fitting if call_seconds(model, host) <= _LONGEST_CALL]
-    if quick:
-        best = min(quick, key=lambda model: call_seconds(model, host))
-        good = [model for model in quick if call_seconds(model, host) <= _PREFERRED_CALL]
-        if patient and good:
-            best = max(good, key=lambda model: (model.answers or 0, -call_seconds(model, host)))
+    seconds = {model.name: call_seconds(model, host) for model in fitting}
+    callers = [m for m in fitting if not m.plans and seconds[m.name] <= _LONGEST_CALL]
+    planners = [m for m in fitting if m.plans and seconds[m.name] <= _LONGEST_PLAN]
+    # On the owner's own computer, a better planner may take at most half of the free memory.
+    room = host.memory if patient else host.memory // 2
+    good = [m for m in planners if seconds[m.name] <= _PREFERRED_PLAN and m.memory <= room]
+    best = None
+    if patient and callers:
+        best = max(callers, key=lambda model: model.assist or 0)
+    elif good:
+        best = max(good, key=lambda model: model.answers or 0)
+    elif planners or callers:
+        best = min(planners or callers, key=lambda model: seconds[model.name])
+    if best is not None:
+        task = "choose a plan" if best.plans else "call a tool"
         return Choice(
             model=best,
             why=f"{best.title} can use tools. It needs {gigabytes(best.memory)} of the "
             f"{gigabytes(host.memory)} of memory that are free, and takes about "
-            f"{call_seconds(best, host, AGENT_PROMPT):.0f} s to call a tool on {_cores(host)}.",
+            f"{max(1, seconds[best.name]):.0f} s to {task} on {_cores(host)}.",
         )
     smallest = min((model.memory for model in rated), default=0) + SPARE_MEMORY
     reason = (
@@ -74,8 +82,13 @@ def choose(
 
 
 def _is_rated(model: Model) -> bool:
-    """Whether the model has a high enough tool-calling score and a permissive licence."""
-    well = (model.calls or 0) >= _MIN_CALLS if model.score is None else model.score >= _MIN_SCORE
+    """Whether the model has good enough published results and a permissive licence."""
+    if not model.plans:
+        well = (model.assist or 0) >= _MIN_ASSIST and not model.recurrent
+    elif model.score is None:
+        well = (model.calls or 0) >= _MIN_CALLS
+    else:
+        well = model.score >= _MIN_SCORE
     return model.tools and well and model.licence in _FREE_LICENCES
 
 

@@ -23,6 +23,7 @@ from clients.model_hub import HubFile, Location
 from fleet.errors import InvalidRequest, SetupFailed
 from fleet.host.checksums import Sha256, sha256_of
 from fleet.host.locks import exclusively
+from fleet.model_sizes import billions_in, is_planner
 from fleet.models import Frozen
 from fleet.settings import Settings
 from tasks.cache import SPARE_ROOM, Progress, require_room, staging, writing
@@ -95,6 +96,8 @@ class Model(Frozen):
     answers: float | None = Field(default=None, ge=0, le=1)
     calls: float | None = Field(default=None, ge=0, le=1)
     published: str = ""
+    assist: float | None = Field(default=None, ge=0, le=1)
+    recurrent: bool = False
     score: float | None = Field(default=None, ge=0, le=1)
     seconds: float | None = Field(default=None, gt=0)
     note: str = ""
@@ -128,6 +131,11 @@ class Model(Frozen):
         if not self.url and self.size is None:
             raise ValueError(f"{self.name} needs its size")
         return self
+
+    @property
+    def plans(self) -> bool:
+        """Whether the agent lets it choose among plans instead of calling tools freely."""
+        return is_planner(billions_in(self.name), tools=self.tools)
 
     @property
     def download_bytes(self) -> int:

@@ -79,14 +79,17 @@ def wanted(settings: Settings, host: Host | None = None) -> Choice:
     host = host or read_host()
     choice = choose(models, stand_in, host)
     best = choice.model
-    if not best.url or is_local(settings, best) or not (reason := why_not_automatic(settings)):
+    if not best.url or is_local(settings, best):
+        return choice
+    local = choose([each for each in models if is_local(settings, each)], stand_in, host)
+    # A newer default is no reason for another download.
+    if local.model.plans or (is_offline(settings) and local.model != stand_in):
+        return local
+    if not (reason := why_not_automatic(settings)):
         return choice
     size = gigabytes(best.download_bytes)
     remedy = f"`./muster expert use {best.name}` downloads it ({size})."
     if is_offline(settings):
-        local = choose([each for each in models if is_local(settings, each)], stand_in, host)
-        if local.model != stand_in:
-            return local
         remedy = f"Copy {best.url} ({size}) into the folder that `models_folder` names."
     return Choice(
         model=stand_in,

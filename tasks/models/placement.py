@@ -24,7 +24,7 @@ _DISK_SHARE = 3
 # The time limit for copying a model to a machine, in seconds.
 _COPYING = 900
 # A model that scores lower is no better than the agent's local model.
-_GOOD = 0.6
+_GOOD = 0.7
 # At least one machine should answer within this many seconds.
 _QUICK = 10.0
 HARD = ("coder", "math", "translate")
@@ -56,7 +56,7 @@ def place(
 ) -> list[Place]:
     """Assign each machine the best model that it can serve on its own.
 
-    If all models are slow, the weakest machine gets a fast one for easy questions, unless it is the
+    If all models are slow, the weakest machine gets a fast one for quick answers, unless it is the
     only host with the best model. `taken` is the memory reserved for other uses, per machine.
     """
     known = list(models)
@@ -111,12 +111,14 @@ def without(
     """Reassign the machines of an unavailable model, using the fallback placement `others`."""
     instead = {place.machine: place for place in others}
     said = f"{model.title} cannot be fetched: {why}"
-    return [
-        instead[place.machine].model_copy(update={"why": f"{instead[place.machine].why} {said}"})
-        if place.model == model
-        else place
-        for place in places
-    ]
+
+    def explained(other: Place) -> Place:
+        # The fallback's own reason would blame the machine's memory or CPU.
+        new = other.model
+        own = f"{new.title} is used instead." if new and not new.tools else other.why
+        return other.model_copy(update={"why": f"{own} {said}"})
+
+    return [explained(instead[each.machine]) if each.model == model else each for each in places]
 
 
 def _place(machine: Machine, models: Sequence[Model], stand_in: Model, taken: int) -> Place:
@@ -163,7 +165,7 @@ def _most(hardware: Hardware) -> int:
 
 def _sooner(place: Place) -> Place:
     quick = place.quick or place
-    why = f"{quick.why} The others are slower, so this one answers easy questions."
+    why = f"{quick.why} The others are slower, so this one is for quick answers."
     return quick.model_copy(update={"why": why})
 
 

@@ -36,11 +36,8 @@ _FOR_WRITING: Mapping[Kind, float] = {
 }
 # The share of the bandwidth that llama.cpp achieves.
 _REACHED = 0.8
-# The uncached tokens of a prompt. Models are compared by a short one. The agent's prompts have
-# 2,200 to 2,750 tokens; only about 200 are cached, because its tools change with each sentence.
-SHORT_PROMPT, AGENT_PROMPT = 400, 2_300
-# The output tokens of a typical tool call.
-_CALL = 40
+# The uncached and the generated tokens of a warm turn, rounded up from `./muster bench planning`.
+_PLANNER_TURN, _TOOL_TURN = (50, 15), (1_000, 40)
 
 
 class Host(Frozen):
@@ -65,7 +62,8 @@ def written(model: Model, host: Host) -> float:
     return min(arriving, host.cores * _FOR_WRITING[host.kind]) / model.bytes_a_word
 
 
-def call_seconds(model: Model, host: Host, prompt: int = SHORT_PROMPT) -> float:
-    """The estimated seconds of a tool call after a prompt of this many uncached tokens."""
+def call_seconds(model: Model, host: Host) -> float:
+    """The estimated seconds until the model has chosen a plan or called a tool, in a warm turn."""
+    prompt, output = _PLANNER_TURN if model.plans else _TOOL_TURN
     read = host.cores * _FOR_READING[host.kind] / model.bytes_a_word
-    return prompt / read + _CALL / written(model, host)
+    return prompt / read + output / written(model, host)

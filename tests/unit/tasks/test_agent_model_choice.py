@@ -12,8 +12,9 @@ G = 10**9
 @pytest.mark.parametrize(
     ("memory", "cores", "level", "name", "reason"),
     [
-        (22 * G, 2, "x86-64-v3", "qwen3-0.6b", "takes about 24 s to call a tool on 2 cores"),
-        (64 * G, 32, "x86-64-v3", "qwen3-0.6b", "takes about 3 s"),
+        (22 * G, 2, "x86-64-v3", "qwen3-1.7b", "takes about 3 s to choose a plan on 2 cores"),
+        (64 * G, 32, "x86-64-v3", "qwen3-1.7b", "takes about 1 s"),
+        (4 * G, 4, "x86-64-v3", "qwen3-0.6b", "takes about 1 s"),
         (4 * G, 2, "x86-64-v2", "qwen3-0.6b", "needs 1.6 GB of the 4.0 GB"),
         (4 * G, 1, "x86-64", "smollm2-135m", "this computer (1 core) is too slow"),
         (1 * G, 4, "x86-64-v3", "smollm2-135m", "needs 2.1 GB of free memory, and 1.0 GB are free"),

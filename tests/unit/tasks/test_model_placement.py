@@ -19,7 +19,7 @@ from fleet.hardware import Hardware
 from fleet.models import Machine
 from fleet.settings import Settings
 from fleet.states import MachineState
-from flows.place_experts import downloads, fetched
+from flows.place_experts import available, downloads, fetched
 from flows.runtime.runs import Run
 from flows.steps import expert_engines
 from flows.steps.expert_jobs import Plan
@@ -122,7 +122,7 @@ def test_one_of_several_slow_machines_answers_easy_questions() -> None:
     """The best model keeps its place and gets the hard questions."""
     fleet = [machine(n, memory_bytes=8 << 30, cores=4, x86_64_level=3) for n in ("a", "b")]
     places = place(fleet, MODELS, SMALL)
-    assert ["qwen3-0.6b", "qwen3-4b-2507"] == sorted(name_of(each) for each in places)
+    assert ["qwen3-1.7b", "qwen3-4b-2507"] == sorted(name_of(each) for each in places)
     served = [each.model for each in places if each.model]
     quick, good = sorted(served, key=lambda model: model.answers or 0)
     assert ("general",) == domains_of(quick, served)
@@ -223,8 +223,22 @@ def test_models_are_fetched_until_all_are_there(
     run = cast("Run", SimpleNamespace(settings=Settings(home=tmp_path)))
     plan = Plan(places=tuple(place(fleet, MODELS, SMALL)))
     (found,) = fetched(run, fleet, Counter(), plan, logging.getLogger("test")).places
-    assert ["qwen3-30b-a3b-2507", "qwen3-4b-2507", "qwen3-4b"] == asked
-    assert "qwen3-4b" == name_of(found)
+    assert ["qwen3-30b-a3b-2507", "qwen3-4b-2507", "gemma-4-e4b-it"] == asked
+    assert "gemma-4-e4b-it" == name_of(found)
+    with pytest.raises(SetupFailed, match="403"):
+        fetched(run, fleet, Counter(), plan, logging.getLogger("test"), approved=True)
+
+
+def test_the_preview_names_the_model_that_can_be_had(tmp_path: Path) -> None:
+    """So that the owner approves what will run; the reason is the download, not the memory."""
+    fleet = [machine("a", memory_bytes=8 << 30, cores=4, x86_64_level=3)]
+    settings = Settings(home=tmp_path, cache_dir=tmp_path, offline=True)
+    run = cast("Run", SimpleNamespace(settings=settings))
+    plan = Plan(places=tuple(place(fleet, MODELS, SMALL)))
+    (found,) = available(run, fleet, Counter(), plan, logging.getLogger("test")).places
+    assert SMALL == found.model
+    assert "`offline` forbids" in found.why
+    assert "memory" not in found.why
 
 
 def test_only_machines_with_a_graphics_card_get_the_engine_for_it(

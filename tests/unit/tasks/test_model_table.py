@@ -45,6 +45,6 @@ def test_the_table_is_what_muster_chooses() -> None:
         (found,) = place([pc], MODELS, SMALL)
         assert found.model is not None
         cause = "too slow" if "too slow" in found.why else "too little memory"
-        seconds = re.search(r"about (\d+ s) to call a tool", found.why)
-        short = f"calls a tool in {seconds[1]}" if seconds else f"{cause} for a larger one"
+        seconds = re.search(r"about (\d+ s) to (call a tool|choose a plan)", found.why)
+        short = f"{seconds[1]} to {seconds[2]}" if seconds else f"{cause} for a larger one"
         assert (row["model"], row["why"]) == (found.model.name, short), row["pc"]

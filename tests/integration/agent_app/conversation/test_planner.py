@@ -1,0 +1,147 @@
+"""A small model chooses among plans and answers general questions: scripted, and the real 1.7B."""
+
+import asyncio
+import json
+import uuid
+from collections.abc import Iterator
+from contextlib import AsyncExitStack
+from pathlib import Path
+from typing import Any
+from unittest.mock import AsyncMock
+
+import pytest
+
+from agent_app.models import ApprovalState
+from bench.understanding import recording_agent
+from clients.muster_api import MusterApi
+from tests.conftest import free_port
+from tests.support import agent
+from tests.support.agent import Stage, agent_settings, meta_of, run_agent
+from tests.support.llama_server import llama_server
+from tests.support.meaning import FLEET, embedding_cache
+from tests.support.scripted_expert import Script, ScriptedExpert
+
+UNSURE_READ = "are we still quorate"
+UNSURE_CHANGE = "@@CHANGE@@"
+
+
+def options_in(body: dict[str, Any]) -> list[str]:
+    schema = body["response_format"]["json_schema"]["schema"]["properties"]
+    return schema["plan"]["enum"] if "plan" in schema else []
+
+
+def first_option(body: dict[str, Any]) -> Script:
+    options = options_in(body)
+    return Script(say=[json.dumps({"plan": options[0]} if options else {"answer": "Canberra."})])
+
+
+class Small:
+    """An agent that records its calls, with a scripted model of 1.7B."""
+
+    def __init__(self, runner: asyncio.Runner, stack: AsyncExitStack) -> None:
+        self.expert = stack.enter_context(ScriptedExpert(first_option, model="fake-1.7b"))
+        self._run = runner.run
+        self._agent = runner.run(stack.enter_async_context(recording_agent(f"a={self.expert.url}")))
+
+    def say(self, text: str, script: Any = first_option):
+        """The call that a sentence leads to, and the choices."""
+        self.expert.script = script
+        self.expert.requests.clear()
+        return self._run(self._agent.say(text))[:2]
+
+    def reply(self, text: str) -> str:
+        self.expert.script = first_option
+        return self._run(self._agent._stage.says(text, uuid.uuid4().hex))[0]
+
+
+@pytest.fixture(scope="class")
+def small() -> Iterator[Small]:
+    with asyncio.Runner() as runner:
+        stack = AsyncExitStack()
+        yield Small(runner, stack)
+        runner.run(stack.aclose())
+
+
+class TestScripted:
+    def test_plans_and_answers_share_one_prefix(self, small: Small) -> None:
+        """So neither evicts the other from the server's cache."""
+        assert "cluster" == small.say(UNSURE_READ)[0].name
+        assert "fake-1.7b says (it may be wrong): Canberra." in small.reply("why do cats purr")
+        plan, answer = small.expert.requests
+        assert plan["messages"][:-1] == answer["messages"][:-1]
+        assert "nothing" in options_in(plan)
+        assert "tools" not in plan
+
+    @pytest.mark.parametrize(
+        "script",
+        [
+            Script(say=['{"plan": "nothing"}']),
+            Script(say=['{"plan": "Switch off nas"}']),
+            Script(say=["[1]"]),
+            Script(say=["Sure!"]),
+        ],
+    )
+    def test_without_a_usable_plan_the_choices_remain(self, small: Small, script: Script) -> None:
+        call, choices = small.say(UNSURE_READ, script)
+        assert (None, True, 1) == (call, bool(choices), len(small.expert.requests))
+
+    @pytest.mark.parametrize(
+        "text",
+        [
+            "Tom shut down lab-2",
+            "I restarted nas, it's fine now",
+            "would stopping the wiki break anything",
+            "don't you dare reboot nas",
+            "turn off the kitchen lights",
+            "put the kettle on in the kitchen",
+            "reboot everything except the teacher's pc",
+            "delete the nginx logs on lab-1",
+        ],
+    )
+    def test_the_rules_stay_in_front(self, small: Small, text: str) -> None:
+        """The schema admits no change, whatever the model would say."""
+        small.say(text)
+        options = [option for body in small.expert.requests for option in options_in(body)]
+        reading = ("nothing", "Show", "Look", "Find", "Search", "Check", "Explain", "List")
+        assert [] == [option for option in options if not option.startswith(reading)]
+
+    @pytest.mark.parametrize(
+        "text",
+        ["who sold me nas", "which one is prettier", "where is my bicycle", "turn off the oven"],
+    )
+    def test_the_model_does_not_answer_what_it_cannot_know(self, small: Small, text: str) -> None:
+        assert "Canberra" not in small.reply(text)
+
+
+@pytest.mark.long
+def test_the_real_model_end_to_end(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """SmolLM2 1.7B: a plan, its approval and result; memory; routing between two experts."""
+    monkeypatch.setattr(MusterApi, "machines", AsyncMock(return_value=FLEET))
+    monkeypatch.setattr(agent, "TURN_SECONDS", 300.0)
+    monkeypatch.setattr("agent_app.conversation.planner._PLAN_SECONDS", 300.0)
+
+    async def scene(stage: Stage) -> None:
+        reply, signals = await stage.says("what is the capital of Australia")
+        assert "smollm2-1.7b says" in reply
+        assert ("Canberra" in reply, "general") == (True, meta_of(signals)["expert"])
+
+        meta = meta_of((await stage.says(UNSURE_CHANGE))[1])
+        assert ("general", False) == (meta["expert"], stage.services.debug.enabled)
+        await stage.says("yes")
+        async with asyncio.timeout(60):
+            while not await stage.services.approval_queue.in_state(ApprovalState.DONE):
+                await asyncio.sleep(0.05)
+        assert "exam" in (await stage.says("which snapshots have we got"))[0]
+
+        await stage.says("remember that my cat is called Mimi")
+        reply, signals = await stage.says("how do I spell the name of my cat")
+        assert ("Mimi" in reply, "general") == (True, meta_of(signals)["expert"])
+
+        reply, signals = await stage.says("how do I reverse a list in JavaScript")
+        assert ("reverse" in reply, "coder") == (True, meta_of(signals)["expert"])
+
+    with llama_server("smollm2-1.7b", free_port(), options=("--threads", "1")) as server:
+        # Two experts on one server save 2 GB of memory.
+        experts = (f"general={server.url}", f"coder={server.url};coder")
+        settings = agent_settings(tmp_path, *experts, embedder="auto", cache_dir=embedding_cache())
+        run_agent(settings, scene)

@@ -141,6 +141,7 @@ BENCHMARKS: dict[str, Callable[[], list[Figure]]] = {
     "recall": recall.measure,
     "intents": intents.measure,
     "understanding": lambda: import_module("bench.understanding").measure(),
+    "planning": lambda: import_module("bench.planning").measure(),
     "routing": routing.measure,
     "failover": failover.measure,
     "gateway": gateway.measure,

@@ -80,7 +80,7 @@ async def prompts_for(services: Services, text: str) -> Prompts:
     fixed, (*notes, further) = briefing.tools or (), briefing.notes
     offered = {*fixed, *(line.split()[0] for line in further.splitlines()[1:])} - {USE_TOOL}
     return Prompts(
-        plan_request(text, list(options_of(text, await model.plans(text, _SITE) or ()))),
+        plan_request(text, list(options_of(text, await model.readings(text, _SITE) or ()))),
         request(fixed, briefing.notes),
         request([name for name in tools if name in offered], notes),
     )

@@ -59,12 +59,12 @@ class MeaningModel:
         except NoEmbedder:
             return None
 
-    async def plans(
+    async def readings(
         self, text: str, site: Site, about: str | None = None
-    ) -> list[tuple[Binding, ...]] | None:
-        """The plans that a small model may choose from; None if the text is off topic."""
+    ) -> list[Binding] | None:
+        """The readings that a small model may choose from; None if the text is off topic."""
         try:
-            return await self._interpreter.plans(text, site, self._scores, about)
+            return await self._interpreter.readings(text, site, self._scores, about)
         except NoEmbedder:
             return []
 

@@ -23,8 +23,6 @@ from fleet.messages import translate, word_pattern
 
 log = logging.getLogger(__name__)
 
-Steps = tuple[Binding, ...]
-
 NOTHING = "nothing"
 _INSTRUCTION = """\
 The user owns some Linux computers. Reply in JSON.
@@ -46,8 +44,9 @@ _EXAMPLES = (
     ),
 )
 _GENERAL_EXAMPLE = ("How many legs does a spider have?", "A spider has eight legs.")
-# The options of one request, in characters: with the sentence, at most about 100 tokens.
+# A sentence with its options, in characters: at most about 100 tokens.
 _LONGEST_MESSAGE = 300
+_MOST_OPTIONS = 4
 _LONGEST_ANSWER = 400
 _MOST_NOTES, _LONGEST_NOTE = 2, 120
 # The classifier's choices are ready, so waiting for the model any longer would not pay.
@@ -85,14 +84,17 @@ def _request(message: str, key: str, value: Mapping[str, Any]) -> dict[str, Any]
     }
 
 
-def options_of(text: str, plans: Sequence[Steps]) -> dict[str, Steps]:
-    """Name the plans in English, the model's best language: the first few that fit. Pure."""
-    options: dict[str, Steps] = {}
-    for steps in plans:
-        name = "; ".join(label_of(step, "en") for step in steps)
+def options_of(text: str, readings: Sequence[Binding]) -> dict[str, Binding]:
+    """Name the first few readings in English, the model's best language. Pure.
+
+    They are sorted by name, because small models tend to choose the first option.
+    """
+    options: dict[str, Binding] = {}
+    for reading in readings[:_MOST_OPTIONS]:
+        name = label_of(reading, "en")
         if len(_message(text, [*options, name])) <= _LONGEST_MESSAGE:
-            options.setdefault(name, steps)
-    return options
+            options.setdefault(name, reading)
+    return dict(sorted(options.items()))
 
 
 def plan_request(text: str, options: Sequence[str]) -> dict[str, Any]:
@@ -120,13 +122,23 @@ class Planner:
         usable = self._usable()
         return any(each.plans for each in usable) and not any(each.calls_tools for each in usable)
 
-    async def choose(self, turn: Turn, plans: Sequence[Steps]) -> Steps | None:
-        """Return the plan that the model takes the sentence to mean, if any."""
-        if not (options := options_of(turn.text, plans)):
+    async def choose(self, turn: Turn, readings: Sequence[Binding]) -> Binding | None:
+        """Return the reading that the model chooses, if any.
+
+        Where a change is at stake, the model must agree with the classifier's first reading.
+        """
+        if not (options := options_of(turn.text, readings)):
             return None
         able = [expert for expert in self._usable() if expert.plans]
         request = plan_request(turn.text, list(options))
-        return options.get(await self._ask(turn, request, able, _PLAN_SECONDS))
+        name, routed = await self._ask(turn, request, able, _PLAN_SECONDS)
+        chosen, first = options.get(name), readings[0]
+        if chosen is None or chosen.intent.name == "query":
+            return None  # the query parser has already failed at this sentence
+        if chosen is not first and (chosen.intent.is_change or first.intent.is_change):
+            return None
+        turn.meta |= routed
+        return chosen
 
     async def answer(self, turn: Turn) -> str | None:
         """Return a model's answer to an off-topic question, marked as the model's."""
@@ -136,8 +148,10 @@ class Planner:
         notes = await self._notes(turn)
         if _CONTEXT.search(turn.text) or (_OWN.search(turn.text) and not notes):
             return None  # the model cannot know, and would make something up
-        if not (text := await self._ask(turn, answer_request(turn.text, notes), able, None)):
+        text, routed = await self._ask(turn, answer_request(turn.text, notes), able, None)
+        if not text:
             return None
+        turn.meta |= routed
         expert = next(each for each in able if each.name == turn.meta["expert"])
         model = expert.model or expert.name
         return translate("planner-answer", turn.language, model=model, text=text)
@@ -154,7 +168,8 @@ class Planner:
 
     async def _ask(
         self, turn: Turn, request: dict[str, Any], able: Sequence[Expert], seconds: float | None
-    ) -> str:
+    ) -> tuple[str, dict[str, Any]]:
+        """The value that a model gives, and which expert gave it and why."""
         others = {each.expert.name for each in self._router.experts()} - {e.name for e in able}
         try:
             async with asyncio.timeout(seconds):
@@ -164,8 +179,7 @@ class Planner:
             value = json.loads(made.text)[request["response_format"]["json_schema"]["name"]]
         except (MusterError, TimeoutError, ValueError, LookupError, TypeError) as error:
             log.warning("The small model gave no usable answer (%s).", type(error).__name__)
-            return ""
+            return "", {}
         if made.record is None or not isinstance(value, str):
-            return ""
-        turn.meta |= {"expert": made.record.expert, "why": made.record.why}
-        return value.strip()
+            return "", {}
+        return value.strip(), {"expert": made.record.expert, "why": made.record.why}

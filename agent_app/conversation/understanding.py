@@ -154,14 +154,13 @@ class Understanding:
         if not (self._planner.is_in_charge and meaning.verdict in _OPEN):
             return None
         about = self.commands.thread(turn.conversation).machine
-        plans = await self.model.plans(turn.text, site, about)
-        if plans is None:
+        readings = await self.model.readings(turn.text, site, about)
+        if readings is None:
             return await self._planner.answer(turn) if meaning.verdict is Verdict.UNKNOWN else None
-        steps = await self._planner.choose(turn, plans) or ()
-        matches = [match for each in steps if (match := await _command(turn, each, site))]
-        if not steps or len(matches) < len(steps):
+        chosen = await self._planner.choose(turn, readings)
+        if chosen is None or (match := await _command(turn, chosen, site)) is None:
             return None
-        return await self.carry_out(turn, understood, Plan(steps=tuple(matches), is_inferred=True))
+        return await self.carry_out(turn, understood, Plan(steps=(match,), is_inferred=True))
 
     async def _explain_error(self, turn: Turn, understood: Understood) -> str | None:
         """Return the manual passage that explains a pasted error message, if any."""

@@ -16,7 +16,7 @@ SPARE_MEMORY = 512 << 20
 # `auto` chooses only models without licence conditions for companies.
 _FREE_LICENCES = frozenset({"Apache-2.0", "MIT"})
 # The seconds for a warm turn: with free tool calls, for a better planner, for any planner.
-_LONGEST_CALL, _PREFERRED_PLAN, _LONGEST_PLAN = 40.0, 5.0, 10.0
+_LONGEST_CALL, _PREFERRED_PLAN, _LONGEST_PLAN = 25.0, 5.0, 10.0
 # Thresholds for the published results; tasks/models.yaml has the sources. A planner needs a good
 # Agent Score or BFCL result, and a model that calls tools freely a good result with Home Assistant.
 _MIN_SCORE, _MIN_CALLS, _MIN_ASSIST = 0.8, 0.44, 0.65

@@ -37,7 +37,7 @@ _FOR_WRITING: Mapping[Kind, float] = {
 # The share of the bandwidth that llama.cpp achieves.
 _REACHED = 0.8
 # The uncached and the generated tokens of a warm turn, rounded up from `./muster bench planning`.
-_PLANNER_TURN, _TOOL_TURN = (50, 15), (1_000, 40)
+_PLANNER_TURN, _TOOL_TURN = (50, 15), (500, 40)
 
 
 class Host(Frozen):

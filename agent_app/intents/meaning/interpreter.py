@@ -3,7 +3,6 @@
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from enum import StrEnum
-from itertools import product
 
 from agent_app.intents.language import Language
 from agent_app.intents.meaning.binding import Binder, Binding
@@ -101,45 +100,33 @@ class Interpreter:
         related = dict.fromkeys(filter(None, (each.intent.action.tool for _, each in ranking)))
         return replace(found, related=tuple(related))
 
-    async def plans(
+    async def readings(
         self, text: str, site: Site, score: Scorer, about: str | None = None
-    ) -> list[tuple[Binding, ...]] | None:
-        """The plans that a small model may choose from, likeliest first; None if off topic.
+    ) -> list[Binding] | None:
+        """The readings that a small model may choose from, likeliest first; None if off topic.
 
-        None of them leaves a word out, and a change is among them only if the text requests it.
+        There are none if the likeliest is a change that the text does not request word for word.
         """
         tokens = self._binder.corrected(self._tokenize(text, site))
         if not (values(tokens, *_ANCHORS) or self._patterns["topics"].search(self.masked(tokens))):
             return None
-        is_question = text.rstrip().endswith("?") and values(tokens[:1], *_ANCHORS)
-        may_change = not (is_question or self._is_remark(tokens))
+        ranking = await self._rank(tokens, text, about, score)
+        offers = [
+            each for value, each in ranking if value >= _ON_TOPIC[1] and self._may_offer(each)
+        ]
+        if not offers or (best := offers[0]) is not ranking[0][1]:
+            return []
+        if best.intent.is_change:
+            is_question = text.rstrip().endswith("?") and values(tokens[:1], *_ANCHORS)
+            is_doubtful = is_question or self._is_remark(tokens) or self._ignored(best)
+            return offers if self._is_explicit(best, 1.0) and not is_doubtful else []
         opening = self._opening(tokens)
-        # Showing something is no answer to "delete the logs".
-        may_read = opening.partition(" ")[0] not in self._verbs or bool(
-            self._patterns["questions"].match(opening)
-        )
-
-        def is_allowed(each: Binding) -> bool:
-            if not (self._may_offer(each) and self._has_cue(each)) or self._ignored(each):
-                return False
-            return (
-                may_change and self._is_explicit(each, 1.0) if each.intent.is_change else may_read
-            )
-
-        async def readings(part: Tokens, said: str, meant: str | None) -> list[Binding]:
-            ranking = await self._rank(part, said, meant, score)
-            best = ranking[0][1]
-            if best.intent.name == NONE or (best.intent.is_change and not is_allowed(best)):
-                return []  # another reading would only hide what was probably meant
-            return [each for value, each in ranking if value >= _ON_TOPIC[1] and is_allowed(each)]
-
-        plans: list[tuple[Binding, ...]] = [(each,) for each in await readings(tokens, text, about)]
-        if 1 < len(clauses := self._clauses(tokens)) <= _MOST_CLAUSES:
-            about = next(iter(values(tokens, Kind.SELECTION)), about)
-            parts = [await readings(c, " ".join(t.raw for t in c), about) for c in clauses]
-            changes = [[each for each in part if each.intent.is_change][:2] for part in parts]
-            plans[:0] = product(*changes)
-        return plans
+        if opening.partition(" ")[0] in self._verbs and not self._patterns["questions"].match(
+            opening
+        ):
+            return []  # showing something is no answer to "delete the logs"
+        reads = [each for each in offers if not each.intent.is_change]
+        return [each for each in reads if each.intent.name in _FREE_TEXT or not each.unused]
 
     async def _rank(self, tokens: Tokens, text: str, about: str | None, score: Scorer) -> _Ranking:
         """Rank the likeliest intents, scoring each with that intent's slot values masked."""

@@ -22,7 +22,7 @@ from tests.support.meaning import FLEET, embedding_cache
 from tests.support.scripted_expert import Script, ScriptedExpert
 
 UNSURE_READ = "are we still quorate"
-UNSURE_CHANGE = "@@CHANGE@@"
+UNSURE_CHANGE = "could you refresh lab-1"
 
 
 def options_in(body: dict[str, Any]) -> list[str]:
@@ -30,27 +30,27 @@ def options_in(body: dict[str, Any]) -> list[str]:
     return schema["plan"]["enum"] if "plan" in schema else []
 
 
-def first_option(body: dict[str, Any]) -> Script:
-    options = options_in(body)
-    return Script(say=[json.dumps({"plan": options[0]} if options else {"answer": "Canberra."})])
+def usual(body: dict[str, Any]) -> Script:
+    plan = next((each for each in options_in(body) if "quorum" in each), None)
+    return Script(say=[json.dumps({"plan": plan} if plan else {"answer": "Canberra."})])
 
 
 class Small:
     """An agent that records its calls, with a scripted model of 1.7B."""
 
     def __init__(self, runner: asyncio.Runner, stack: AsyncExitStack) -> None:
-        self.expert = stack.enter_context(ScriptedExpert(first_option, model="fake-1.7b"))
+        self.expert = stack.enter_context(ScriptedExpert(usual, model="fake-1.7b"))
         self._run = runner.run
         self._agent = runner.run(stack.enter_async_context(recording_agent(f"a={self.expert.url}")))
 
-    def say(self, text: str, script: Any = first_option):
+    def say(self, text: str, script: Any = usual):
         """The call that a sentence leads to, and the choices."""
         self.expert.script = script
         self.expert.requests.clear()
         return self._run(self._agent.say(text))[:2]
 
     def reply(self, text: str) -> str:
-        self.expert.script = first_option
+        self.expert.script = usual
         return self._run(self._agent._stage.says(text, uuid.uuid4().hex))[0]
 
 
@@ -71,6 +71,12 @@ class TestScripted:
         assert plan["messages"][:-1] == answer["messages"][:-1]
         assert "nothing" in options_in(plan)
         assert "tools" not in plan
+
+    def test_a_change_needs_the_classifiers_agreement(self, small: Small) -> None:
+        call, _ = small.say(UNSURE_CHANGE, Script(say=['{"plan": "Update lab-1"}']))
+        assert ("update_machine", "lab-1") == (call.name, call.arguments["machine"])
+        assert "Restart lab-1" in options_in(small.expert.requests[0])
+        assert small.say(UNSURE_CHANGE, Script(say=['{"plan": "Restart lab-1"}']))[0] is None
 
     @pytest.mark.parametrize(
         "script",

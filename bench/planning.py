@@ -6,11 +6,12 @@ tokenizer. Of the long ones only one is timed, because it takes minutes.
 """
 
 import asyncio
+import operator
 import os
 import tempfile
 import time
 from collections.abc import Sequence
-from itertools import pairwise
+from itertools import pairwise, takewhile
 from pathlib import Path
 from typing import Any, NamedTuple
 from unittest.mock import AsyncMock
@@ -102,10 +103,15 @@ def _tokens(http: httpx.Client, request: Request) -> list[int]:
     return _post(http, "/tokenize", {"content": prompt, "parse_special": True})["tokens"]
 
 
+def _shared(before: Sequence[int], after: Sequence[int]) -> int:
+    """The length of the common prefix."""
+    return sum(1 for _ in takewhile(bool, map(operator.eq, before, after)))
+
+
 def uncached(http: httpx.Client, requests: Sequence[Request]) -> tuple[int, ...]:
     """For each request but the first, the tokens after what it shares with the one before."""
-    prompts: list[Any] = [_tokens(http, request) for request in requests]
-    return tuple(len(b) - len(os.path.commonprefix([a, b])) for a, b in pairwise(prompts))
+    prompts = [_tokens(http, request) for request in requests]
+    return tuple(len(b) - _shared(a, b) for a, b in pairwise(prompts))
 
 
 def _timed(http: httpx.Client, request: Request) -> tuple[int, float]:
@@ -117,8 +123,9 @@ def _timed(http: httpx.Client, request: Request) -> tuple[int, float]:
 
 def _timed_after(http: httpx.Client, before: Request, request: Request) -> tuple[int, float]:
     """Time a request whose server has cached all that it shares with `before`."""
-    prompts: list[Any] = [_tokens(http, before), _tokens(http, request)]
-    _post(http, "/completion", {"prompt": os.path.commonprefix(prompts), "n_predict": 1})
+    tokens = _tokens(http, request)
+    prefix = tokens[: _shared(_tokens(http, before), tokens)]
+    _post(http, "/completion", {"prompt": prefix, "n_predict": 1})
     return _timed(http, request)
 
 

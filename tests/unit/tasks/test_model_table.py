@@ -32,7 +32,7 @@ def test_trust_page_names_every_source() -> None:
 def test_the_table_is_what_muster_chooses() -> None:
     """With published specifications of PCs from 2005 on."""
     rows = list(_ROW.finditer((CHECKOUT / "docs" / "experts.md").read_text()))
-    assert 4 == len(rows)
+    assert 5 == len(rows)
     for row in rows:
         size = int(int(row["memory"]) * _USABLE * 2**30)
         pc = machine(

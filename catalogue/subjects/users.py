@@ -111,6 +111,8 @@ def remove_user(
     home = "none" if not before.has_home else "deleted" if delete_home else "kept"
     plan = Text("user-plan-remove", fate=home, home=before.home, count=before.processes)
     actor = yield Change(plan if before.exists else Text("user-plan-absent"))
+    keys = (actor.machine.variables.get("common_users", {}).get(user) or {}).get("ssh_keys")
+    undo = ({"keys": keys} if keys else {}) | ({"sudo": True} if before.has_sudo else {})
     if before.exists or user in actor.machine.variables.get("common_users", {}):
         actor.remember("common_users", False, user)  # also if the inventory has the user
     if not before.exists:
@@ -122,9 +124,9 @@ def remove_user(
     if _account(shell, user).exists or is_left:
         raise ConfigurationFailed(f"The user {user} or {before.home} is still there afterwards.")
     notes = {f"user-home-{home}": before.home} if before.has_home else {}
-    # A home that is kept has the user's keys, and `add_user` takes it over.
-    undo = None if delete_home else {"sudo": True} if before.has_sudo else {}
-    return actor.result("user-removed", detail=user, notes=notes, undo=undo)
+    return actor.result(
+        "user-removed", detail=user, notes=notes, undo=None if delete_home else undo
+    )
 
 
 def account_in(user: str, output: str) -> Account:

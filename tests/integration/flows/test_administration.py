@@ -64,7 +64,10 @@ def sh(fleet: Operations, script: str) -> str:
 
 
 def twice(fleet: Operations, flow: str, **values: object) -> list[str]:
-    return [fleet.run(flow, PC, **values).outcomes[0] for _ in range(2)]
+    """The outcomes of two runs. Only the first has something to undo."""
+    results = [fleet.run(flow, PC, **values).results[0] for _ in range(2)]
+    assert [True, False] == [each.undo is not None for each in results]
+    return [each.outcome for each in results]
 
 
 def preview(fleet: Operations, flow: str, **values: object) -> str:
@@ -113,8 +116,10 @@ def test_a_user_comes_and_goes(fleet: Operations, key: Path) -> None:
         with pytest.raises(InvalidRequest, match=reason):
             preview(fleet, "remove-user", user=user)
     assert "keeps /home/anna" in preview(fleet, "remove-user", user="anna", end_sessions=True)
-    removed = twice(fleet, "remove-user", user="anna", end_sessions=True)
-    assert ["user-removed", "user-absent"] == removed
+    removed = [fleet.run("remove-user", PC, user="anna", end_sessions=True) for _ in range(2)]
+    assert [["user-removed"], ["user-absent"]] == [each.outcomes for each in removed]
+    undo = {"keys": [key.read_text().strip()], "sudo": True}
+    assert [undo, None] == [each.results[0].undo for each in removed]
     assert not logs_in(fleet, key, "anna")
     assert "root 700\nthesis" == sh(fleet, "stat --format '%U %a' /home/anna; ls /home/anna")
     assert "anna" not in sh(fleet, "ls /etc/sudoers.d")

@@ -182,9 +182,11 @@ def test_a_service_changes_once(fleet, perform, verb, first, second, asked, answ
     def shown(name):
         return inside(fleet.settings, PC, "systemctl", "show", "--value", "-p", name, "steady")
 
-    assert first == perform(f"{verb}-service", service="steady").outcome
+    changed = perform(f"{verb}-service", service="steady")
+    assert (first, {}) == (changed.outcome, changed.undo)
     process = shown("MainPID")
-    assert second == perform(f"{verb}-service", service="steady").outcome
+    unchanged = perform(f"{verb}-service", service="steady")
+    assert (second, None) == (unchanged.outcome, unchanged.undo)
     assert (answer, process) == (shown(asked), shown("MainPID"))
     kept = fleet.machine(PC).variables["common_services"]["steady.service"]
     assert remembered.items() <= kept.items()

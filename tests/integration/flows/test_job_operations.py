@@ -4,6 +4,7 @@ import logging
 import subprocess
 import sys
 from contextlib import closing
+from datetime import UTC, datetime, timedelta
 
 import pytest
 
@@ -151,6 +152,16 @@ def test_a_scheduled_job_action_accepts_the_loss_of_its_preview(agent, ask, pref
         schedule = client.create_schedule(operation.deployment, parameters, when, key="scale")
     assert "COMPLETED" == work_on(schedule.id, agent, prefect)["type"]
     assert 0 == Jobs(Nomad(agent.url, machine=agent.machine)).find("pipecatapp").state().running
+
+
+@pytest.mark.parametrize("flow", ["stop-expert", "run-plan"])
+def test_a_job_action_that_starts_hours_late_does_nothing(agent, prefect, flow):
+    stop, due = {"name": "shop"}, datetime.now(UTC) - timedelta(hours=3)
+    given = {"steps": [{"tool": "flow_stop_expert", "arguments": stop}]} if "plan" in flow else stop
+    with closing(Prefect(prefect.settings)) as client:
+        schedule = client.create_schedule(f"{flow}/{flow}", given, due, key="late")
+    assert "it was due at" in work_on(schedule.id, agent, prefect)["message"]
+    assert not Jobs(Nomad(agent.url, machine=agent.machine)).find("shop").state().is_stopped
 
 
 def test_each_flow_reports_what_it_verified(agent, prefect):

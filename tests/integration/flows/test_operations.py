@@ -1,5 +1,7 @@
 """Operations on three real machines without a cluster, through Prefect and SSH."""
 
+import asyncio
+import re
 import subprocess
 import sys
 from datetime import UTC, datetime, timedelta
@@ -7,19 +9,25 @@ from pathlib import Path
 
 import pytest
 
+from agent_app.models import Approval
+from agent_app.tools.undo import undo_steps
 from cli.flow_run import Progress
 from clients.prefect.models import LogLine
 from clients.ssh.client import CommandInterrupted
 from clients.ssh.shell import Shell
 from fleet import todo
+from fleet.errors import InvalidRequest
 from fleet.health.readings import Readings
 from fleet.health.rules import Check
 from fleet.operations.power import magic_packet
 from fleet.registry.health import record_checks
-from fleet.settings import CHECKOUT
+from fleet.settings import CHECKOUT, Settings
 from lab import machine as laboratory
 from monitor.power_manager import PowerManager
 from tasks.machines import systemd, wake
+from tests.integration.conftest import OPERATOR_KEY
+from tests.support.agent import run_agent
+from tests.support.agent_gate import ME, until
 from tests.support.flows import CANARY, Stage
 from tests.support.laboratory import inside
 from tests.support.operations import NAMES, ONE, THREE, TWO, Operations, fleet
@@ -59,6 +67,130 @@ def test_install_with_one_of_three_off(fleet: Operations, stage: Stage) -> None:
     assert "install-packages htop, asked by the test" == started[0][0].message
     assert inside(fleet.settings, THREE, "htop", "--version").startswith("htop")
     assert [] == fleet.open_entries(first.id)
+
+
+@pytest.fixture
+def agent(fleet: Operations, serve_api, settings: Settings) -> Settings:
+    """The settings of an agent for these machines."""
+    api = serve_api(fleet.registry, settings)
+    fleet.settings.operator_key_file.parent.mkdir(parents=True, exist_ok=True)
+    fleet.settings.operator_key_file.write_text(OPERATOR_KEY)
+    own = {"api_port": api.settings.api_port, "local_expert": False, "embedder": "off"}
+    return fleet.settings.model_copy(update=own)
+
+
+def step(tool: str, machine: str, **arguments: object) -> dict[str, object]:
+    return {"tool": tool, "arguments": {"machine": machine, **arguments}}
+
+
+async def approved(stage, tool: str, arguments: dict) -> Approval:
+    """Ask, approve, and wait until the call has started its run."""
+    queue = stage.services.approval_queue
+    asked = (await stage.services.gate.call(tool, arguments, ME)).data["approval"]
+
+    async def look(field: str) -> Approval | None:
+        approval = await queue.get(asked)
+        return approval if getattr(approval, field) else None
+
+    shown = await until("the preview", lambda: look("prepared"), 120)
+    await queue.approve(asked, by="test", typed=shown.challenge)
+    return await until("its start", lambda: look("result"), 120)
+
+
+async def report_on(stage, run: str, attempt: int = 1) -> str:
+    async def look() -> list[str]:
+        await asyncio.sleep(0.2)
+        return [m.text for m in await stage.messages() if m.meta.get("run") == run][attempt - 1 :]
+
+    return (await until("the report", look, 600))[0]
+
+
+def test_a_plan_stops_at_a_failure_and_goes_on_from_there(
+    fleet: Operations, stage: Stage, agent: Settings
+) -> None:
+    """The second step needs the first, and the agent restarts while the plan runs."""
+    unit = "[Service]\\nExecStartPre=test -e /run/ready\\nExecStart=sleep infinity\\n"
+    for name in (ONE, TWO):
+        inside(agent, name, "sh", "-c", f"printf '{unit}' > /run/systemd/system/picky.service")
+    steps = [
+        step("install_package", ONE, package="at,bash"),
+        step("stop_service", ONE, service="atd"),
+        step("start_service", f"{ONE},{TWO}", service="picky"),
+        step("add_to_group", TWO, group="planned"),
+        step("ssh", ONE, command=["systemctl", "is-active", "picky"]),
+    ]
+
+    async def begin(chat) -> tuple[Approval, str]:
+        with pytest.raises(InvalidRequest, match="has no service atd"):
+            await chat.services.gate.call("run_plan", {"steps": steps[1:]}, ME)
+        asked = await approved(chat, "run_plan", {"steps": steps})
+        tool, caller = (
+            chat.services.gate.tool("run_plan"),
+            ME.model_copy(update={"approval": asked.id}),
+        )
+        again = await tool.run(asked.arguments, caller)
+        assert [again.data["run"]] == [each.id for each in await chat.services.watcher.watched()]
+        return asked, again.data["run"]
+
+    async def go_on(chat) -> None:
+        first = await report_on(chat, run)
+        assert first.startswith("Step 3 of 5 failed"), first
+        assert ["3. Failed", "4. Not started", "5. Not started"] == re.findall(
+            r"(\d\. [\w ]+): [A-Z]", first
+        )[-3:]
+        await asyncio.to_thread(stage.wait_for_worker, fleet.prefect.run(run))
+        [entry] = stage.entries(fleet.prefect.run(run))
+        assert "step 3 of 5" in entry.title
+        assert "planned" not in fleet.machine(TWO).groups
+        for name in (ONE, TWO):
+            inside(agent, name, "touch", "/run/ready")
+        retry = await approved(chat, "retry_run", {"run": run})
+        assert ["start_service", "add_to_group"] == [s["tool"] for s in retry.arguments["steps"]]
+        second = await report_on(chat, run, attempt=2)
+        assert second.startswith("All changes are done."), second
+        assert "active" in second.partition("\n5. ")[2]
+        assert [
+            step("remove_from_group", TWO, group="planned"),
+            step("stop_service", f"{ONE},{TWO}", service="picky"),
+            step("start_service", ONE, service="atd"),
+            step("remove_package", ONE, package="at"),
+        ] == await undo_steps(chat.services.prefect, asked.tool, asked.arguments, approval=asked.id)
+
+    asked, run = run_agent(agent, begin)
+    assert "depends on an earlier step" in asked.preview.partition("\n2. ")[2]
+    run_agent(agent, go_on)
+    started = fleet.events(ONE, run, "operation-started")
+    assert [1, 2, 3, 3] == [each.data["plan_step"] for each in started]
+    stage.wait_for_worker(fleet.prefect.run(run))
+    assert [] == fleet.open_entries(run)
+
+
+@pytest.mark.long
+def test_cancel_stops_a_plans_current_step(
+    fleet: Operations, stage: Stage, agent: Settings
+) -> None:
+    script = "touch /tmp/begun; sleep 600"
+    steps = [
+        step("ssh", ONE, command=["sh", "-c", script], seconds=600),
+        step("add_to_group", ONE, group="never"),
+    ]
+
+    async def scene(chat) -> str:
+        asked = await approved(chat, "run_plan", {"steps": steps})
+        run = fleet.prefect.runs_of_keys([asked.id])[asked.id]
+        await asyncio.to_thread(
+            wait_for, "the command", lambda: "begun" in inside(agent, ONE, "ls", "/tmp"), 300
+        )
+        await approved(chat, "cancel_run", {"run": run.id})
+        report = await report_on(chat, run.id)
+        await asyncio.to_thread(stage.wait_for_worker, run)
+        assert [] == stage.leftovers(run) == stage.entries(run)
+        return report
+
+    report = run_agent(agent, scene)
+    assert report.startswith("Cancelled at step 1 of 2."), report
+    assert "2. Not started" in report
+    assert "never" not in fleet.machine(ONE).groups
 
 
 def test_a_command_has_a_result_for_each_machine(fleet: Operations) -> None:

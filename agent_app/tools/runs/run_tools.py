@@ -4,6 +4,7 @@ import asyncio
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from functools import partial
+from itertools import groupby
 from typing import Any
 
 from agent_app.control_node import todo_entries
@@ -207,8 +208,9 @@ class RunTools(ToolSet):
         artifacts = await self.prefect.artifacts(run.id) if run.is_operation else ()
         # The gate could not recognise a command's output once it is formatted.
         visible = [visible_to(caller.role, each) for each in read_results(artifacts)]
-        if results := [cleaned(each, self.redact) for each in visible]:
-            text += f"\n{results_text(results, caller.language)}"
+        results = [cleaned(each, self.redact) for each in visible]
+        for number, own in groupby(results, lambda each: each.step):
+            text += f"\n{f'{number}. ' if number else ''}{results_text([*own], caller.language)}"
         return ToolResult(
             ok=True,
             text=text,

@@ -93,7 +93,8 @@ def unconnected_tools(settings: Settings) -> list[Tool]:
         prefect=AsyncPrefect(settings),
         router=SimpleNamespace(experts=list),
         gate=SimpleNamespace(redact=str),
-        **dict.fromkeys(("watcher", "memory", "snapshots", "debug", "hub")),
+        watcher=SimpleNamespace(reports={}),
+        **dict.fromkeys(("memory", "snapshots", "debug", "hub")),
     )
     return own_tools(cast("Any", parts))
 

@@ -14,7 +14,7 @@ from catalogue.fact import Bytes, Content, Fact, Rows, size_text
 from catalogue.operation import Values
 from clients.ssh.shell import Shell
 from fleet.errors import ConfigurationFailed, MusterError, Unreachable
-from fleet.messages import Text, localized
+from fleet.messages import Detail, Text, localized
 from fleet.models import Machine
 from fleet.settings import Settings
 
@@ -73,7 +73,9 @@ async def look(
 def failed(machine: str, error: MusterError, redact: Redact) -> Answer:
     """The answer for a machine that could not be read. Pure."""
     key = "fact-unreachable" if isinstance(error, Unreachable) else "fact-failed"
-    return Answer(machine, Text(key, machine=machine, why=_line(redact(error.detail))), error=error)
+    shown = _line(redact(error.detail))
+    why = Detail(error) if shown == error.detail else shown  # translations are not sanitised
+    return Answer(machine, Text(key, machine=machine, why=why), error=error)
 
 
 def answer_from(fact: Fact, machine: str, found: Rows, redact: Redact) -> Answer:

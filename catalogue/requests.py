@@ -15,8 +15,8 @@ from catalogue.situation import observe
 from clients.cluster.connection import present
 from clients.ssh.shell import Shell
 from fleet.cluster.servers import members
-from fleet.errors import InvalidRequest, MusterError
-from fleet.messages import Text, has_message, join_and, translate
+from fleet.errors import InvalidRequest, MusterError, Unreachable
+from fleet.messages import Detail, Text, has_message, join_and, translate
 from fleet.models import Machine
 from fleet.remote_text import sanitize, show_command
 from fleet.schedules import describe_when, dump_when, load_when, next_run, parse_when
@@ -165,7 +165,9 @@ def _look(
             if shell.is_skipped:
                 status = Text(f"health-status-{machine.health.status}")
                 return Change(Text("preview-down", status=status))
-            return Change(Text("preview-unchecked", reason=error.detail))
+            if isinstance(error, Unreachable):
+                return Change(Text("preview-unchecked", reason=Text("preview-no-answer")))
+            return Change(Text("preview-unchecked", reason=Detail(error)))
 
     pool = ThreadPoolExecutor(_AT_ONCE)
     looks = {machine.name: pool.submit(look, machine) for machine in machines}

@@ -16,6 +16,7 @@ from fleet.errors import MusterError
 from fleet.hardware import Hardware
 from fleet.health.limits import ALL, Limit
 from fleet.health.models import Delivery, History, MachineHealth, NotificationSetup
+from fleet.messages import either, localized
 from fleet.models import DiskSelector, Event, Frozen, Grant, InstallStatus, Job, Machine
 from fleet.names import near_names
 from fleet.settings import Settings
@@ -270,11 +271,9 @@ def chosen_machine(name: str, known: Sequence[Machine]) -> Machine:
             return machine
     names = [machine.name for machine in known]
     near = near_names(wanted, names)
-    if near:
-        remedy = f"Is it {' or '.join(near)}?"
-    else:
-        remedy = f"There are: {', '.join(names[:20])}." if names else "There is no machine yet."
-    raise NotFound(f"There is no machine {name[:80]!r}.", remedy=remedy)
+    hint = "near" if near else "known" if names else "none"
+    listed = either(near) or ", ".join(names[:20])
+    raise localized(NotFound, "machine-unknown", name=repr(name[:80]), hint=hint, names=listed)
 
 
 def _approval(approval_id: str) -> str:

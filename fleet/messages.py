@@ -37,6 +37,13 @@ class Text:
         return translate(self.key, language, **self.values)
 
 
+@dataclass(frozen=True)
+class Detail:
+    """As an argument of a message: an error's detail in that message's language."""
+
+    error: MusterError
+
+
 def translate(key: str, language: str, /, **values: object) -> str:
     """The message in a language, or in English if untranslated. Raises KeyError if unknown."""
     files = _index(language if language in LANGUAGES else "en")
@@ -80,6 +87,11 @@ def join_and(items: Sequence[str], language: str) -> str:
     return translate("list-and", language, first=", ".join(items[:-1]), last=items[-1])
 
 
+def either(items: Sequence[str]) -> Text | str:
+    """Join items as in "a or b or c"."""
+    return Text("list-or", first=items[0], last=either(items[1:])) if items[1:] else "".join(items)
+
+
 @cache
 def word_list(key: str, language: str | None = None) -> tuple[str, ...]:
     """The items of a comma-separated message, in one language or in all of them."""
@@ -108,6 +120,10 @@ def _argument(value: object, language: str) -> object:
     match value:
         case Text():
             return value.to(language)
+        case Detail(error):
+            return error.translations.get(language, (error.detail,))[0]
+        case MusterError() if language in value.translations:
+            return " ".join(value.translations[language]).rstrip()
         case int() | float() if abs(value) <= sys.maxsize:  # Babel fails on larger numbers
             return fluent_number(value, useGrouping=False)  # a port must not become "8,000"
         case date():

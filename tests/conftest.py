@@ -114,6 +114,7 @@ SHARED = {
     "test_runs_kept": "prefect",
     "test_scheduler": "prefect",
     "test_views": "prefect",
+    "test_wording": "prefect",
     "test_apt_and_systemd": "flows",
     "test_administration": "flows",
     "test_flows": "flows",

@@ -10,6 +10,7 @@ from agent_app.tools.model import FILLED_IN, Arguments, Tool
 from catalogue.plans import is_plan
 from fleet.messages import has_message, join_and, translate
 from fleet.remote_text import show_command
+from fleet.selection import ALL
 
 _UUID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 _LONGEST = 2_000
@@ -49,9 +50,13 @@ def _is_in_title(tool: Tool, given: Arguments, name: str, title: str, language: 
         # A title may have words for these, or contain the same digits by chance.
         other = {**given, name: "" if isinstance(value, str) else not value}
         return not title.endswith("…") and tool.title(other, language) != title
+    forms = _forms(value, language)
+    if name == "reading":
+        forms = [translate("query-label", language, attribute=value)]
+    elif (name, value) == ("machine", ALL):
+        forms = [translate("titles-all-machines", language)]
     return any(
-        re.search(rf"(?<![\w-]){re.escape(written_out(form))}(?![\w-])", title)
-        for form in _forms(value, language)
+        re.search(rf"(?<![\w-]){re.escape(written_out(form))}(?![\w-])", title) for form in forms
     )
 
 

@@ -20,6 +20,7 @@ from agent_app.approvals.outcomes import asking_text
 from agent_app.approvals.policy import (
     CHANGES,
     PLAIN_REASONS,
+    TAINTED,
     Decision,
     Policy,
     Verdict,
@@ -291,7 +292,9 @@ class Gate:
         if not approval.prepared:
             self.previews.prepare(approval)
         # The title already says that it changes something.
-        said = asking_text(approval, "" if why in PLAIN_REASONS else why)
+        why = "" if why in PLAIN_REASONS else why
+        why = translate("call-tainted", caller.language) if why == TAINTED else why
+        said = asking_text(approval, why)
         text = self.redact(f"{said}\n{beyond_title(tool, given, caller.language)}".strip())
         return ToolResult(ok=True, text=text, data={"approval": approval.id})
 

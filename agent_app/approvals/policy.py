@@ -34,6 +34,7 @@ MACHINE_ARGUMENTS = ("machine", "machines", "limit", "host", "hosts", "node", "n
 _ALWAYS_ASK = ("when", "force", "reboot")
 
 CHANGES, DESTROYS = "It changes something.", "It destroys something."
+TAINTED = "It changes something, and this turn has read text that others wrote."
 PLAIN_REASONS = frozenset({CHANGES, DESTROYS})
 """Reasons for an approval that are obvious from the call's title."""
 
@@ -166,7 +167,7 @@ def _must_ask(policy: Policy, tool: str, risk: Risk, scope: Scope, *, tainted: b
     if is_hidden and not scope.every and (rule := _narrower(policy, tool, risk)):
         return f"It does not say which machine it is about, and there is a rule ({rule})."
     if is_write and tainted:
-        return "It changes something, and this turn has read text that others wrote."
+        return TAINTED
     return None
 
 

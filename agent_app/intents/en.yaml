@@ -835,7 +835,7 @@ intents:
       - "[ok|okay] (thanks|thank you|thank u|thx|ty|cheers|much appreciated) [muster|lot|so much|very much|again]"
       - "(thanks|thank you) for (your help|help|that|everything|it)"
       - "(great|perfect|cool|nice|super|awesome|good|wonderful|excellent) [work|job] [thanks|thank you]"
-      - "[great|perfect|cool|nice|awesome|good|alright|got it] (thanks|thank you|many thanks|cheers) [lot|so much|very much] [(that|this) (helped|helps|worked|works|was helpful|did it) [lot]]"
+      - "[great|perfect|cool|nice|awesome|good|alright] (thanks|thank you|cheers) [lot|so much|very much] [(that|this) (helped|helps|worked|works|was helpful|did it) [lot]]"
 
   goodbye:
     help: A farewell

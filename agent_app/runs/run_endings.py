@@ -94,7 +94,7 @@ def subject(run: FlowRun, language: str, machines: str | None = None) -> dict[st
     if operation := operations().get(run.deployment):
         titled = title(operation, arguments_of(operation, run.parameters), language)
         return {"deployment": "titled", "machine": one_line(titled, 200)}
-    named = (run.parameters.get(key) for key in ("limit", "machine", "name"))
+    named = (run.parameters.get(key) for key in ("name", "limit", "machine"))
     machines = machines or (run.machine if run.machine != todo.SEVERAL else None)
     names = machines or next((each for each in named if isinstance(each, str)), "")
     listed = one_line(join_and(names.split(","), language), 80)

@@ -80,7 +80,7 @@ def retire_machine(cluster: Cluster, machine: MachineName) -> ClusterSteps:
         moves = _movable(cluster, leaving.name)
         disturbs = Disturbance(stops=stops, drains=True, moves=moves, machine=leaving.name)
     address = leaving.address or Text("member-no-address")
-    preview = Text("member-remove-plan", machine=leaving.name, address=address, state=leaving.state)
+    preview = Text("member-remove-plan", machine=leaving.name, address=address)
     actor = yield Change(preview, disturbs)
     actor.retire(leaving)
     return actor.result(leaving.name, "retired")

@@ -196,7 +196,7 @@ async def on_nomad(
         token = settings.nomad_token.get_secret_value() if settings.nomad_token else None
         return await asyncio.to_thread(work, Nomad(url, token, machine=str(urlsplit(url).hostname)))
     if not cluster.members(machines):
-        raise InvalidRequest("There is no cluster.", remedy="Make one: muster cluster create")
+        raise localized(InvalidRequest, "cluster-absent")
     async with connect(settings, machines) as neighbours:
         if neighbours.leader and not await neighbours.consul.has_nomad():
             raise InvalidRequest(
@@ -241,7 +241,7 @@ async def ports(settings: Settings, machines: Sequence[Machine]) -> tuple[int, i
     Raises ServiceUnreachable, or InvalidRequest (no cluster).
     """
     if not cluster.members(machines):
-        raise InvalidRequest("There is no cluster.", remedy="Make one: muster cluster create")
+        raise localized(InvalidRequest, "cluster-absent")
     opened = kept_open(settings)
     if not opened:
         async with reached(settings, machines) as neighbours:

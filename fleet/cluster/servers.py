@@ -11,7 +11,7 @@ from collections.abc import Collection, Sequence
 from datetime import UTC, datetime
 
 from fleet.errors import InvalidRequest
-from fleet.messages import Text, translate
+from fleet.messages import Text, localized, translate
 from fleet.models import Frozen, Machine
 from fleet.states import MachineState
 
@@ -144,9 +144,7 @@ def choose(machines: Sequence[Machine], *, wanted: int | None = None) -> list[Ch
     `wanted` is even or too large for these machines.
     """
     if not machines:
-        raise InvalidRequest(
-            "No machine is ready to join a cluster.", remedy="See: muster machine list"
-        )
+        raise localized(InvalidRequest, "cluster-no-candidates")
     number = max(number_of_servers(len(machines)), sum(map(is_server, machines)))
     if wanted is not None:
         if wanted not in ALLOWED or wanted > len(machines):

@@ -7,7 +7,7 @@ from agent_app.models import Caller, Risk, ToolResult
 from agent_app.tools.model import Arguments, Tool, takes, titled, tool
 from fleet.errors import InvalidRequest
 from fleet.local_expert import LocalExpertStatus, ModelOffer, choose_model, read_status
-from fleet.messages import translate
+from fleet.messages import localized, translate
 from fleet.settings import Settings
 
 _MODEL = {
@@ -36,9 +36,7 @@ def make_tools(settings: Settings) -> list[Tool]:
         """Have this computer answer with another language model."""
         status = _status(settings)
         if settings.local_expert_model != "auto":
-            raise ToolFailed(
-                "The model is set by MUSTER_LOCAL_EXPERT_MODEL. Change that setting instead."
-            )
+            raise localized(ToolFailed, "local-model-fixed")
         try:
             chosen = choose_model(settings.home, arguments["model"], status.offers)
         except InvalidRequest as error:
@@ -58,12 +56,10 @@ def chosen_text(chosen: ModelOffer | None, language: str) -> str:
 
 def _status(settings: Settings) -> LocalExpertStatus:
     if settings.experts:
-        raise ToolFailed(
-            "No local model runs, because MUSTER_EXPERTS specifies the model servers to use."
-        )
+        raise localized(ToolFailed, "local-model-replaced")
     status = read_status(settings.home)
     if status is None:
-        raise ToolFailed("No language model runs on this computer: `./muster up` starts one.")
+        raise localized(ToolFailed, "local-model-none")
     return status
 
 

@@ -3,6 +3,7 @@
 import asyncio
 from collections import Counter
 from collections.abc import Callable, Sequence
+from datetime import datetime
 from typing import Any
 
 from pydantic import BaseModel
@@ -192,9 +193,8 @@ class RegistryTools:
         found = (await self._api.timeline(machine.name))[-given["newest"] :]
         events = [cleaned(event, self._redact) for event in found]
         data = {"events": [event.model_dump(mode="json", exclude={"data"}) for event in events]}
-        return ToolResult(
-            ok=True, text=events_text(events, caller.language), data=data, untrusted=True
-        )
+        text = events_text(events, caller.language, datetime.now(self._settings.zone))
+        return ToolResult(ok=True, text=text, data=data, untrusted=True)
 
     async def _jobs(self, given: Arguments, caller: Caller) -> ToolResult:
         name = None
@@ -202,7 +202,8 @@ class RegistryTools:
             name = (await self._api.machine(given["machine"])).name
         jobs = self._clean_jobs(await self._api.jobs(machine=name, limit=given["newest"]))
         data = {"jobs": [_job(job) for job in jobs]}
-        return ToolResult(ok=True, text=jobs_text(jobs, caller.language), data=data, untrusted=True)
+        text = jobs_text(jobs, caller.language, datetime.now(self._settings.zone))
+        return ToolResult(ok=True, text=text, data=data, untrusted=True)
 
     async def _todo(self, given: Arguments, caller: Caller) -> ToolResult:
         entries = [
@@ -222,9 +223,9 @@ class RegistryTools:
         return Conditions.of(status, caller).added_to(result, first=True)
 
     async def _show_experts(self, given: Arguments, caller: Caller) -> ToolResult:
-        del given, caller
+        del given
         rows = [expert.model_dump(mode="json") for expert in (self._experts or list)()]
-        return ToolResult(ok=True, text=experts_text(rows), data={"experts": rows})
+        return ToolResult(ok=True, text=experts_text(rows, caller.language), data={"experts": rows})
 
     async def _consul_health(self, given: Arguments, caller: Caller) -> ToolResult:
         del caller

@@ -2,14 +2,14 @@
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
-from datetime import datetime
+from datetime import UTC, datetime
 from typing import Any
 
 from agent_app.plain_text import one_line
 from agent_app.tools.query.attributes import ATTRIBUTES
-from agent_app.tools.query.wording import describe
+from agent_app.tools.query.wording import describe, moment
 from clients.cluster.consul import HealthCheck
-from fleet.messages import translate
+from fleet.messages import join_and, translate
 from fleet.models import Event, Job, Machine
 from fleet.states import JobState, MachineState
 from fleet.todo import Listed
@@ -42,16 +42,21 @@ def machine_text(
     return "\n".join(lines)
 
 
-def jobs_text(jobs: Sequence[Job], language: str = "en") -> str:
-    """Format one line per provisioning job."""
-    nothing = translate("jobs-none", language)
-    return "\n".join(f"- {_job_line(job)}" for job in jobs) or nothing
+def jobs_text(jobs: Sequence[Job], language: str = "en", now: datetime | None = None) -> str:
+    """Format one line per provisioning job, with times in the zone of `now`."""
+    lines = []
+    for job in jobs:
+        at = moment(job.created_at, now or datetime.now(UTC), language)
+        line = translate("job-line", language, machine=job.machine_name, state=job.state, at=at)
+        lines.append(f"- {line} {one_line(job.error or '')}".rstrip())
+    return "\n".join(lines) or translate("jobs-none", language)
 
 
-def events_text(events: Sequence[Event], language: str = "en") -> str:
-    """Format one line per timeline event."""
-    nothing = translate("events-none", language)
-    return "\n".join(f"- {_event_line(event)}" for event in events) or nothing
+def events_text(events: Sequence[Event], language: str = "en", now: datetime | None = None) -> str:
+    """Format one line per timeline event, with times in the zone of `now`."""
+    now = now or datetime.now(UTC)
+    lines = [f"- {one_line(each.message)} ({moment(each.at, now, language)})" for each in events]
+    return "\n".join(lines) or translate("events-none", language)
 
 
 def todo_text(entries: Sequence[Listed], language: str = "en") -> str:
@@ -61,16 +66,18 @@ def todo_text(entries: Sequence[Listed], language: str = "en") -> str:
     return "\n".join(f"- [{' ' if e.open else 'x'}] {one_line(e.title)}" for e in entries)
 
 
-def experts_text(experts: Sequence[Mapping[str, Any]]) -> str:
+def experts_text(experts: Sequence[Mapping[str, Any]], language: str = "en") -> str:
     """Format one line per model server: name, model, health and specialities."""
     lines = []
     for status in experts:
         expert = status.get("expert", status)
-        facts = [expert.get("model"), status.get("seen"), ", ".join(expert.get("domains") or ())]
-        lines.append(f"- {expert['name']}: {'; '.join(str(fact) for fact in facts if fact)}")
-    if not lines:
-        return "There is no expert: only commands are understood."
-    return "\n".join([*lines, "Other programs can also ask for `muster`, which is this agent."])
+        name = f"{expert['name']} ({expert['model']})" if expert.get("model") else expert["name"]
+        domains = join_and(expert.get("domains") or (), language) or "general"
+        line = translate(
+            "expert-line", language, name=name, seen=status.get("seen"), domains=domains
+        )
+        lines.append(f"- {line}")
+    return "\n".join([*lines, translate("experts-end", language, count=len(lines))])
 
 
 def health_text(checks: Sequence[HealthCheck], *, whole: bool) -> str:
@@ -103,5 +110,5 @@ def _event_line(event: Event) -> str:
     return f"{_at(event.at)} {one_line(event.message)}"
 
 
-def _at(moment: datetime) -> str:
-    return f"{moment:%F %H:%M}Z"
+def _at(at: datetime) -> str:
+    return f"{at:%F %H:%M}Z"

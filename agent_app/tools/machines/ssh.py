@@ -11,7 +11,7 @@ from agent_app.runs.run_endings import code_block
 from clients.ssh.client import CommandInterrupted, run_bounded
 from fleet.errors import HostKeysChanged
 from fleet.host.children import Ended
-from fleet.messages import Text
+from fleet.messages import Text, localized
 from fleet.models import Machine
 from fleet.remote_text import show_command
 from fleet.settings import Settings
@@ -91,21 +91,10 @@ def summary(machine: str, argv: list[str], output: str, errors: str, exit_code: 
 def check_pinned(settings: Settings, machine: Machine) -> None:
     """Raise unless the machine's pinned host keys are those in the registry."""
     if not machine.address:
-        raise ToolRefused(
-            f"{machine.name} has no address yet.",
-            remedy=f"It has not called home; see: muster machine show {machine.name}",
-        )
+        raise localized(ToolRefused, "ssh-no-address", machine=machine.name)
     keys = pinned_host_keys(settings, machine)
     if not keys:
-        raise ToolRefused(
-            f"{machine.name} has no pinned SSH host keys, so its identity cannot be verified.",
-            remedy=f"Provision {machine.name} once to pin the host keys that it reported when it "
-            f"called home.",
-        )
+        raise localized(ToolRefused, "ssh-unpinned", machine=machine.name)
     current = machine.ssh_host_keys
     if current is not None and {f"{machine.id} {key}" for key in current} != keys:
-        raise HostKeysChanged(
-            f"The pinned SSH host keys of {machine.name} are not those in the registry.",
-            remedy="The machine has called home again since the keys were pinned; provision it to "
-            "pin the new keys.",
-        )
+        raise localized(HostKeysChanged, "ssh-pins-differ", machine=machine.name)

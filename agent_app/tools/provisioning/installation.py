@@ -20,7 +20,9 @@ from agent_app.tools.provisioning.installation_text import (
 )
 from catalogue.requests import require_spare
 from clients.muster_api import MusterApi, chosen_machine
+from fleet.errors import MusterError
 from fleet.hardware import Disk, Hardware
+from fleet.messages import either, localized, translate
 from fleet.models import DiskSelector, Machine
 from fleet.names import check_name
 from fleet.settings import Settings
@@ -94,11 +96,11 @@ class InstallationTools(ToolSet):
         return ToolResult(ok=True, text=text, data={"machines": rows}, untrusted=bool(waiting))
 
     @tool(takes({"machine": _MACHINE}, "machine"))
-    async def inspection(self, given: Arguments, _: Caller) -> ToolResult:
+    async def inspection(self, given: Arguments, caller: Caller) -> ToolResult:
         """What a PC is made of: processor, memory and disks, as its last inspection found them."""
         machine = await self._meant(given)
         found = await self._api.inspection(machine.id)
-        text = inspection_text(machine, found)
+        text = inspection_text(machine, found, caller.language)
         return ToolResult(
             ok=found.facts is not None,
             text=text,
@@ -107,17 +109,19 @@ class InstallationTools(ToolSet):
         )
 
     @tool(takes({"machine": _MACHINE}, "machine"))
-    async def doctor(self, given: Arguments, _: Caller) -> ToolResult:
+    async def doctor(self, given: Arguments, caller: Caller) -> ToolResult:
         """Why a PC did not boot or is not ready, from what the servers saw."""
         name = given["machine"].strip()
         # A PC that never got as far as the registry is known by its MAC alone.
         who = name.lower().replace("-", ":") if _MAC.fullmatch(name) else ""
         found = await self._api.diagnosis(who or (await self._meant(given)).id)
         data = found.model_dump(mode="json")
-        return ToolResult(ok=True, text=diagnosis_text(found), data=data, untrusted=True)
+        return ToolResult(
+            ok=True, text=diagnosis_text(found, caller.language), data=data, untrusted=True
+        )
 
     @tool(takes(_THIS_PC, "machine"), Risk.WRITE, settle=_settle, preview=_preview_inspection)
-    async def inspect_machine(self, given: Arguments, _: Caller) -> ToolResult:
+    async def inspect_machine(self, given: Arguments, caller: Caller) -> ToolResult:
         """Let a PC's next boot from the network report its parts. Nothing is written to its
         disks.
         """
@@ -125,9 +129,9 @@ class InstallationTools(ToolSet):
         grant = await self._api.approve_inspection(machine.id)
         return ToolResult(
             ok=True,
-            text=f"{machine.name} may be inspected until {grant.expires_at:%F %H:%M}Z: switch it "
-            f"on, or restart it, with its network first. Then say “which disks does "
-            f"{machine.name} have”.",
+            text=translate(
+                "pc-may-inspect", caller.language, machine=machine.name, minutes=self._minutes
+            ),
             data={"grant": grant.id},
         )
 
@@ -138,7 +142,7 @@ class InstallationTools(ToolSet):
         settle=_settle_install,
         preview=_preview_install,
     )
-    async def approve_install(self, given: Arguments, _: Caller) -> ToolResult:
+    async def approve_install(self, given: Arguments, caller: Caller) -> ToolResult:
         """Install Debian on a PC at its next boot from the network. Everything on the disk is lost.
         `name` is the machine's new name.
         """
@@ -149,8 +153,9 @@ class InstallationTools(ToolSet):
         approved = await self._api.approve_install(machine.id, disk, name=given.get("name"))
         return ToolResult(
             ok=True,
-            text=f"{approved.name} may be installed within {self._minutes} minutes: switch it on, "
-            "or restart it, with its network first.",
+            text=translate(
+                "pc-may-install", caller.language, machine=approved.name, minutes=self._minutes
+            ),
             data={"machine": approved.name},
         )
 
@@ -169,28 +174,19 @@ def resolve_machine(name: str, known_as: str | None, known: Sequence[Machine]) -
     if name == NEW:
         waiting = waiting_among(known)
         if len(waiting) != 1:
-            names = " or ".join(m.name for m in waiting[:10])
-            raise ToolFailed(
-                f"{len(waiting)} PCs are waiting." if waiting else "No PC is waiting.",
-                remedy=f"Say which: {names}." if waiting else "Let it boot from the network first.",
-            )
+            names = either([m.name for m in waiting[:10]])
+            raise localized(ToolFailed, "pc-which", count=len(waiting), names=names)
         return waiting[0]
     machine = chosen_machine(name, known)
     if known_as not in {None, machine.id}:
-        raise ToolRefused(
-            f"{machine.name} is not the machine that was meant: another one has its name now.",
-            remedy="Check that machine, then repeat the request.",
-        )
+        raise localized(ToolRefused, "pc-name-reused", machine=machine.name)
     return machine
 
 
 def check_has_booted(machine: Machine) -> Machine:
     """Return the machine if it has a network boot identity; otherwise raise ToolRefused. Pure."""
     if machine.mac is None or machine.smbios_uuid is None:
-        raise ToolRefused(
-            f"{machine.name} has never booted from the network.",
-            remedy="Boot it from the network; it then appears under a generated name.",
-        )
+        raise localized(ToolRefused, "pc-never-booted", machine=machine.name)
     return machine
 
 
@@ -206,7 +202,7 @@ def settled_disk(name: str, disk: str, by: str | None, facts: Hardware | None) -
     try:
         tried = [DiskSelector(by=b, value=disk) for b in ("serial", "id") if by in {None, b}]
     except ValidationError as error:
-        raise ToolRefused(f"{one_line(disk, 60)!r} names no disk.") from error
+        raise _no_disk(name, "invalid", disk) from error
     if facts is None:
         return tried[0]
     for selector in tried:
@@ -214,25 +210,17 @@ def settled_disk(name: str, disk: str, by: str | None, facts: Hardware | None) -
         if len(found) == 1 and not found[0].unfit:
             return selector
         if found:
-            why = "it is not fit for it" if len(found) == 1 else "several disks are called so"
-            raise ToolRefused(f"{name} cannot be installed on {disk!r}: {why}.", remedy=_see(name))
-    raise ToolRefused(
-        f"The inspection of {name} saw no disk {one_line(disk, 60)!r}.", remedy=_see(name)
-    )
+            raise _no_disk(name, "unfit" if len(found) == 1 else "several", disk)
+    raise _no_disk(name, "unseen", disk)
 
 
 def _smallest(name: str, facts: Hardware) -> Disk:
     fit = [d for d in facts.disks if not d.removable and not d.unfit and d.size_bytes]
     fit.sort(key=lambda d: d.size_bytes or 0)
     if not fit:
-        raise ToolRefused(
-            f"The inspection of {name} saw no disk that is fit for an installation.",
-            remedy=_see(name),
-        )
+        raise _no_disk(name, "none")
     if len(fit) > 1 and fit[0].size_bytes == fit[1].size_bytes:
-        raise ToolRefused(
-            f"{name} has several disks of the smallest size.", remedy=f"Name one. {_see(name)}"
-        )
+        raise _no_disk(name, "tie")
     return fit[0]
 
 
@@ -244,11 +232,9 @@ def _named(name: str, disk: Disk) -> DiskSelector:
             return DiskSelector(by=by, value=value)
         except ValidationError:
             continue
-    raise ToolRefused(
-        f"The smallest disk of {name} has no usable serial number or id.", remedy=_see(name)
-    )
+    raise _no_disk(name, "nameless")
 
 
-def _see(name: str) -> str:
+def _no_disk(name: str, why: str, disk: str = "") -> MusterError:
     # What a PC says of its disks is untrusted, and an error is read as ours.
-    return f"See its disks: “which disks does {name} have”."
+    return localized(ToolRefused, "pc-disk", machine=name, why=why, disk=repr(one_line(disk, 60)))

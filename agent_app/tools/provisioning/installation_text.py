@@ -30,52 +30,53 @@ def waiting_text(machines: Sequence[Machine], language: str = "en") -> str:
     """List the PCs that await an operator's decision."""
     if not machines:
         return translate("pcs-none-waiting", language)
-    lines = [f"- {m.name}: {pc_line(m)}{_looked_at(m)}" for m in machines[:_SHOWN]]
+    lines = [f"- {m.name}: {pc_line(m)}{_looked_at(m, language)}" for m in machines[:_SHOWN]]
     more = len(machines) - _SHOWN
     lines += [translate("list-more", language, count=more)] if more > 0 else []
     return "\n".join(lines)
 
 
-def _looked_at(machine: Machine) -> str:
-    return f", inspected {machine.inspected_at:%F %H:%M}Z" if machine.inspected_at else ""
+def _looked_at(machine: Machine, language: str) -> str:
+    return f", {translate('pc-part-inspected', language)}" if machine.inspected_at else ""
 
 
-def disk_line(disk: Disk) -> str:
+def disk_line(disk: Disk, language: str = "en") -> str:
     """Describe a disk: model, serial number, size, device name and contents."""
+
+    def part(key: str, value: object = "") -> str:
+        return translate(f"pc-part-{key}", language, value=value)
+
     kinds = [p.filesystem or p.label for p in disk.partitions] or [disk.filesystem]
     on_it = ", ".join(kind for kind in kinds if kind)
     parts = [
-        disk.model or "a disk",
-        f"serial {disk.serial}" if disk.serial else "without a serial number",
-        size_text(disk.size_bytes),
+        disk.model or part("disk"),
+        part("serial", disk.serial) if disk.serial else part("no-serial"),
+        # In decimal units, as on its label.
+        part("no-size") if disk.size_bytes is None else f"{disk.size_bytes / _GB:.0f} GB",
         disk.name,
-        f"on it now: {on_it}" if on_it else "",
-        f"health: {disk.health}" if disk.health else "",
-        f"UNFIT: {disk.unfit}" if disk.unfit else "",
+        part("contents", on_it) if on_it else "",
+        part("health", disk.health) if disk.health else "",
+        part("unfit", disk.unfit) if disk.unfit else "",
     ]
-    return one_line(", ".join(part for part in parts if part), 2 * _LONGEST)
+    return one_line(", ".join(filter(None, parts)), 2 * _LONGEST)
 
 
-def size_text(size: int | None) -> str:
-    """Format a disk's size in decimal units, as on its label."""
-    return "of unknown size" if size is None else f"{size / _GB:.0f} GB"
-
-
-def inspection_text(machine: Machine, inspection: Inspection) -> str:
+def inspection_text(machine: Machine, inspection: Inspection, language: str = "en") -> str:
     """What the last inspection of a machine found."""
     if inspection.at is None or inspection.facts is None:
-        return f"{machine.name} was not inspected yet. Say “inspect {machine.name}”."
-    facts = inspection.facts
-    lines = [f"{machine.name} was inspected {inspection.at:%F %H:%M}Z: {_parts(facts)}"]
-    lines += [f"- {disk_line(disk)}" for disk in facts.disks] or ["- no disk was seen"]
-    return "\n".join(lines)
+        return translate("pc-not-inspected", language, machine=machine.name)
+    facts, day = inspection.facts, inspection.at.date()
+    head = Text("pc-inspected", machine=machine.name, day=day, parts=_parts(facts, language))
+    disks = [disk_line(disk, language) for disk in facts.disks]
+    return "\n- ".join([head.to(language), *(disks or [translate("pc-part-no-disk", language)])])
 
 
-def _parts(facts: Hardware) -> str:
-    memory = f"{facts.memory_bytes / _GIB:.1f} GiB of memory" if facts.memory_bytes else ""
-    cores = f"{facts.cores} cores" if facts.cores else ""
+def _parts(facts: Hardware, language: str) -> str:
+    size = round((facts.memory_bytes or 0) / _GIB, 1)
+    memory = translate("pc-part-memory", language, value=size) if size else ""
+    cores = translate("pc-part-cores", language, value=facts.cores) if facts.cores else ""
     parts = [facts.product, facts.cpu_model, cores, memory, facts.firmware]
-    return one_line(", ".join(part for part in parts if part) or "nothing is known")
+    return one_line(", ".join(filter(None, parts))) or translate("pc-part-nothing", language)
 
 
 def inspection_plan(machine: Machine, minutes: int, language: str = "en") -> str:
@@ -96,24 +97,30 @@ def install_plan(
     """Return the approval preview for an installation, including the data it destroys."""
     key = "install-plan-renamed" if name else "install-plan"
     chosen = next((d for d in facts.disks if selector.names(d)), None) if facts else None
-    disk = disk_line(chosen) if chosen else Text("install-disk-unseen", selector=selector.words)
+    disk = (
+        disk_line(chosen, language)
+        if chosen
+        else Text("install-disk-unseen", selector=selector.words)
+    )
     others = [d for d in facts.disks if d is not chosen] if facts and chosen else []
     lines = [Text(key, machine=machine.name, pc=pc_line(machine), name=name)]
     if machine.state not in _EMPTY:
         lines.append(Text("install-in-use", machine=machine.name, state=machine.state.value))
     lines.append(Text("install-disk", disk=disk))
-    lines += [Text("install-disk-kept", disk=disk_line(other)) for other in others]
+    lines += [Text("install-disk-kept", disk=disk_line(other, language)) for other in others]
     lines.append(Text("install-begins", minutes=minutes))
     return "\n".join(line.to(language) for line in lines)
 
 
-def diagnosis_text(diagnosis: Diagnosis) -> str:
+def diagnosis_text(diagnosis: Diagnosis, language: str = "en") -> str:
     """Format a PC's boot diagnosis: each finding with its evidence and remedy."""
-    lines: list[str] = []
+    lines = [
+        translate(
+            "pc-diagnosis", language, machine=diagnosis.machine, count=len(diagnosis.findings)
+        )
+    ]
     for finding in diagnosis.findings:
         lines.append(f"- {one_line(finding.what)}")
-        lines += [f"  seen: {one_line(finding.evidence)}"] if finding.evidence else []
-        lines += [f"  do: {one_line(finding.remedy)}"] if finding.remedy else []
-    return "\n".join(
-        [f"{diagnosis.machine}:", *(lines or ["- nothing is wrong that is seen here"])]
-    )
+        for key, text in (("pc-evidence", finding.evidence), ("pc-remedy", finding.remedy)):
+            lines += [f"  {translate(key, language, text=one_line(text))}"] if text else []
+    return "\n".join(lines)

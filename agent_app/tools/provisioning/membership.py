@@ -11,7 +11,7 @@ from agent_app.tools.provisioning.installation_text import pc_line
 from catalogue.subjects.members import retire_machine
 from clients.muster_api import MusterApi
 from fleet.cluster import servers
-from fleet.messages import translate
+from fleet.messages import localized, translate
 from fleet.models import Machine
 from fleet.names import check_name
 
@@ -26,7 +26,7 @@ class MemberTools(ToolSet):
     async def _settle_name(self, given: Arguments) -> Arguments:
         name = check_name(given["name"].strip().lower())
         if any(machine.name == name for machine in await self._api.machines()):
-            raise ToolFailed(f"There is a machine {name} already.", remedy=f"Ask “how is {name}”.")
+            raise localized(ToolFailed, "machine-exists", name=name)
         return {"name": name}
 
     async def _settle(self, given: Arguments) -> Arguments:

@@ -17,7 +17,6 @@ from agent_app.approvals.gate import Gate
 from agent_app.approvals.policy import MACHINE_ARGUMENTS
 from agent_app.errors import ToolRefused
 from agent_app.models import Approval, Caller, Preview, Risk, ToolResult
-from agent_app.runs.run_endings import subject
 from agent_app.runs.watched_runs import RunWatcher
 from agent_app.tools.cluster.status import job_file, job_plan
 from agent_app.tools.machines.reachability import Silent
@@ -175,10 +174,9 @@ class FlowTools:
             tags=(PREVIEW,) if deployment.path in PLANNED and given.get("check") else (),
         )
         await self.watcher.watch_for(caller, run)
-        words = subject(run.model_copy(update={"deployment": deployment.name}), caller.language)
         return ToolResult(
             ok=True,
-            text=translate("run-begun", caller.language, **words),
+            text=translate("operation-started", caller.language),
             data={"run": run.id, "deployment": deployment.path},
             link=self.settings.flow_run_url(run.id),
         )

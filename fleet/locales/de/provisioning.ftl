@@ -4,7 +4,7 @@ member-add-title = { $name } hinzufügen
 member-remove-title = { $machine } aus dem Cluster nehmen
 member-added = { $name } ist angelegt. Damit der Computer dazukommt, gib hier im Terminal `./muster machine token { $name }` ein und führe die Zeile, die es zeigt, auf { $name } als root aus.
 member-removed = { $machine } gehört nicht mehr dazu. Auf seiner Platte ist alles, wie es war.
-member-remove-plan = { $machine } ({ $address }, Status { $state }) verlässt den Cluster: Sein Token gilt nicht mehr, Muster konfiguriert ihn nicht mehr, und sein Name wird frei. Was auf seiner Platte ist, bleibt.
+member-remove-plan = { $machine } ({ $address }) verlässt den Cluster: Sein Token gilt nicht mehr, Muster konfiguriert ihn nicht mehr, und sein Name wird frei. Was auf seiner Platte ist, bleibt.
 member-no-address = ohne Adresse
 
 ## New PCs

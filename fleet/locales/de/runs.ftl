@@ -16,7 +16,6 @@ run-work =
         [provision-machine] { $machine } einrichten
         [handle-call-home] { $machine } einrichten
         [run-playbook] Das Playbook auf { $machine }
-        [build-cluster] Aus { $machine } einen Cluster machen
         [build-netboot-assets] Die Startdateien laden
         [titled] { $machine }
        *[other] { run-subject }
@@ -93,7 +92,6 @@ run-changed =
            *[other] Dafür waren { $count } Änderungen nötig.
         }
     }
-run-begun = { run-subject } hat begonnen. Ich melde das Ergebnis hier.
 run-retried = { run-subject } beginnt von vorn. Ich melde das Ergebnis hier.
 run-cancelling = { run-subject } wird abgebrochen.
 output-of = Auf { $machine }:

@@ -16,7 +16,6 @@ run-work =
         [provision-machine] Configuring { $machine }
         [handle-call-home] Configuring { $machine }
         [run-playbook] The playbook on { $machine }
-        [build-cluster] Making a cluster of { $machine }
         [build-netboot-assets] Fetching the network boot files
         [titled] { $machine }
        *[other] { run-subject }
@@ -93,7 +92,6 @@ run-changed =
            *[other] It took { $count } changes.
         }
     }
-run-begun = { run-subject } has started. I will report the result here.
 run-retried = { run-subject } starts again. I will report the result here.
 run-cancelling = { run-subject } is being cancelled.
 output-of = On { $machine }:

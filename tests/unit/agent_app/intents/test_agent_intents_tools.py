@@ -14,6 +14,7 @@ from tests.support.released import unconnected_tools
 MACHINES = ("lab-1", "node-2", "node-3")
 WRITTEN = read_files()[0]
 READING = {
+    "time",
     "limits",
     "schedules",
     "cluster_jobs_on",

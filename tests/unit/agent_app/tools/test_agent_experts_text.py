@@ -17,7 +17,7 @@ def test_experts_are_told_by_name_and_model() -> None:
     )
     told = experts_text([status.model_dump(mode="json") for status in roster.statuses()])
     general, coder, own = told.splitlines()
-    assert "- general: qwen3-4b; unknown; general" == general
-    assert "- coder: unknown; coder, math" == coder
+    assert "- general (qwen3-4b) has not been checked yet. It is for general questions." == general
+    assert "- coder has not been checked yet. It is for coder and math questions." == coder
     assert "`muster`" in own
     assert "only commands" in experts_text([])

@@ -154,7 +154,7 @@ def test_the_preview_follows_the_language() -> None:
     shown = install_plan(READY, selector, facts(SMALL, BIG), 60, None, "de")
     assert "ALLES AUF DIESER PLATTE GEHT VERLOREN." in shown
     assert "ER IST IN BETRIEB: node-3" in shown
-    assert "Platte: WDC WD800JD, serial WD-SMALL" in shown
+    assert "Platte: WDC WD800JD, Seriennummer WD-SMALL" in shown
 
 
 def test_the_preview_says_that_a_machine_is_in_use() -> None:
@@ -194,7 +194,7 @@ def test_who_waits_and_what_an_inspection_found() -> None:
     assert "was not inspected yet" in inspection_text(ONE, Inspection())
     found = Inspection(at=AT, facts=Hardware(cpu_model="E8400", cores=2, disks=(SMALL, SICK)))
     assert (
-        "pc-1a2b3c was inspected 2026-11-24 21:30Z: E8400, 2 cores\n"
+        "pc-1a2b3c was inspected on Nov 24, 2026: E8400, 2 cores\n"
         "- WDC WD800JD, serial WD-SMALL, 80 GB, sda, on it now: ntfs\n"
         "- a disk, serial SICK, 4 GB, sdd, UNFIT: it cannot be read"
     ) == inspection_text(ONE, found)
@@ -205,8 +205,9 @@ def test_a_diagnosis_reads_as_what_is_wrong_and_what_to_do() -> None:
     finding = Finding(
         code="no-link", severity="blocks", what="No link.", evidence="a\nb", remedy="c"
     )
-    assert "node-3:\n- No link.\n  seen: a b\n  do: c" == diagnosis_text(
-        Diagnosis(machine="node-3", findings=(finding,))
+    assert (
+        "This is what I found on node-3:\n- No link.\n  Evidence: a b\n  What to do: c"
+        == diagnosis_text(Diagnosis(machine="node-3", findings=(finding,)))
     )
     nothing = diagnosis_text(Diagnosis(machine="node-3", findings=()))
-    assert "node-3:\n- nothing is wrong that is seen here" == nothing
+    assert "I see nothing wrong with node-3." == nothing

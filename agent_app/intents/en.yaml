@@ -843,7 +843,7 @@ intents:
     reply: "Goodbye. Whatever runs goes on without you."
     sentences:
       - "(bye|goodbye|good bye|bye bye|see you|see you (later|tomorrow|soon)|cu|good night) [muster]"
-      - "[great|perfect|cool|alright] [(thanks|thank you|thx|cheers) [lot|so much|very much|for your help]] [and] (that's all|thats all|that is all|that's it|that will be all|that'll be all|nothing else|i'm done|i am done|we're done|bye|goodbye|see you [later|tomorrow|soon]|good night|have (nice|good) (day|evening|weekend)) [for (now|today)] [bye|goodbye|good night|see you]"
+      - "[great|perfect|cool|alright] [(thanks|thank you|thx|cheers) [lot|so much|very much|for your help]] [and] (that's all|thats all|that is all|that's it|that will be all|that'll be all|nothing else|i'm done|i am done|we're done|bye|goodbye|see you [later|tomorrow|soon]|good night|have (nice|good) (day|evening|weekend)) [for [now|today]] [bye|goodbye|good night|see you]"
 
   who:
     help: Who is talking to you

@@ -94,7 +94,8 @@ def unconnected_tools(settings: Settings) -> list[Tool]:
         router=SimpleNamespace(experts=list),
         gate=SimpleNamespace(redact=str),
         watcher=SimpleNamespace(reports={}),
-        **dict.fromkeys(("memory", "snapshots", "debug", "hub")),
+        memory=SimpleNamespace(embedder=None),
+        **dict.fromkeys(("snapshots", "debug", "hub")),
     )
     return own_tools(cast("Any", parts))
 

@@ -104,7 +104,7 @@ def test_provisioning_by_conversation(stand: Stand, owner: Owner):
     assert "open" == approval["state"]
     assert owner.says("yes, do it")["ok"]
     told = owner.is_told("lab-1 is ready", RUN_SECONDS)
-    assert "ok=" in told or "ok " in told
+    assert "change" in told
     assert before + 1 == playbook_runs(stand)
     assert MachineState.READY is stand.machine(MACHINE).state
     assert "done" == owner.approval(approval["id"])["state"]

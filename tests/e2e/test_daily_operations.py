@@ -59,13 +59,13 @@ def test_install_on_all_with_one_of_three_off(stand, owner):
         assert "lab-3 is offline" in owner.says(question)["text"]
     assert "It is online" in owner.says("how is lab-1")["text"]
 
-    assert "lab-3: offline" in do(owner, "install htop on all machines", "on 2 of 3 machines")
+    assert "lab-3: offline" in do(owner, "install htop on all machines", "on 2 of the 3 machines")
     assert 1 == len(owner.http.get("/api/approvals?state=all").json())
     wait_until(lambda: open_entries(stand, "install-packages"), "the TODO entry", SECONDS)
     assert ["lab-3"] == open_entries(stand, "install-packages")
 
     laboratory.boot(stand.settings, "lab-3")
-    do(owner, "try again", "on 3 of 3 machines")
+    do(owner, "try again", "on all 3 machines")
     assert [1, 1, 2] == [attempts(stand, name) for name in stand.names]
     assert 1 == sum(run.deployment == "install-packages" for run in stand.prefect.recent_runs())
     assert {"/usr/bin/htop"} == {stand.on_machine(name, "which", "htop") for name in stand.names}

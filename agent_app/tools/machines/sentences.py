@@ -85,12 +85,13 @@ def machine_sentence(
         # A warning or a condition has given these values already.
         given = {each.name for each in health.readings.warnings(health.limits) if each.threshold}
         given |= {name for name, kind in _CONDITIONS.items() if (machine.name, kind) in said}
-        facts = words.facts({n: ATTRIBUTES[n].read(row) for n in _SUMMARY if n not in given})
+        names = [name for name in ("status", *_SUMMARY) if name not in given]
+        facts = words.facts({name: ATTRIBUTES[name].read(row) for name in names})
         taken = health.readings.at
-        parts += [translate("machine-facts", language, facts=facts)] if facts else []
-        if not taken:
-            parts.append(translate("health-no-readings", language))
-        elif datetime.now(UTC) - taken > FRESH:
+        parts.append(
+            translate("machine-facts" if taken else "health-no-readings", language, facts=facts)
+        )
+        if taken and datetime.now(UTC) - taken > FRESH:
             parts.append(translate("health-readings", language, ago=_ago(taken, language)))
     if why:
         parts.append(translate("reason", language, reason=full_stop(why)))

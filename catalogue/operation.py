@@ -139,6 +139,8 @@ class Operation:
     """What it sets, such as "service {service}". A run that was due later supersedes it there."""
     inverse: str = ""
     """The tool that undoes it. A result that changed something has the arguments in `undo`."""
+    enables: tuple[str, ...] = ()
+    """Patterns of the commands that it can make possible, as an earlier step of a plan."""
     rolling: bool = False
     """It takes one machine at a time, and stops at the first failure."""
     button: Literal["on", "off"] | None = None

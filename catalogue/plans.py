@@ -1,9 +1,11 @@
 """A plan: several steps that are approved together and run in order. Pure."""
 
 from collections.abc import Mapping, Sequence
+from fnmatch import fnmatchcase
 from functools import reduce
 from typing import TYPE_CHECKING, Any
 
+from catalogue.operation import Operation
 from fleet.messages import translate
 
 if TYPE_CHECKING:
@@ -29,6 +31,15 @@ def is_plan(arguments: Mapping[str, Any]) -> bool:
 def results_of(number: int, results: "Sequence[MachineResult]") -> "list[MachineResult]":
     """The results of one step, counted from 1."""
     return [each for each in results if each.step == number]
+
+
+def may_enable(earlier: Operation, later: Operation) -> bool:
+    """Whether a step that cannot work now may work after an earlier step on the same machine."""
+    if later.is_broken:
+        return False
+    is_other_on_cluster = earlier.on_cluster and later.on_cluster and earlier.name != later.name
+    is_declared = any(fnmatchcase(later.command, each) for each in earlier.enables)
+    return earlier.is_own or is_other_on_cluster or is_declared
 
 
 def is_done(step: Mapping[str, Any], results: "Sequence[MachineResult]") -> bool:

@@ -71,9 +71,9 @@ def examine(
 ) -> Request:
     """Look at the machines and ask the guard. Raises MusterError for a request that cannot work.
 
-    A caller's own `force` and `accept` are ignored. `changed_before` names the machines that
-    earlier steps of a plan change, and the cluster as "". What cannot work there yet is left to the
-    flow's own look. Call it from a thread.
+    A caller's own `force` and `accept` are ignored. `changed_before` names the machines where
+    earlier steps of a plan may enable it, and the cluster as "". What cannot work there yet is left
+    to the flow's own look. Call it from a thread.
     """
     values = values_in(operation.parameters, given)
     operation.check(values, known)

@@ -25,7 +25,7 @@ from agent_app.tools.plan_text import plan_report, plan_title, step_title
 from catalogue.entries import facts, operations
 from catalogue.operation import Operation
 from catalogue.parameters import values_in
-from catalogue.plans import PLAN_FLOW, PLAN_TOOL, Step, is_done, results_of
+from catalogue.plans import PLAN_FLOW, PLAN_TOOL, Step, is_done, may_enable, results_of
 from catalogue.requests import Request, examine, selected
 from clients.cluster.workload import control_node
 from clients.muster_api import MusterApi
@@ -132,7 +132,7 @@ class PlanTools:
             tool, arguments = steps[at]
             if (operation := changes.get(at)) is None:
                 return Request(dict(await self.gate.settled(tool, arguments)), ())
-            earlier = [n for n, other in changes.items() if n < at and other.name != operation.name]
+            earlier = [n for n, other in changes.items() if n < at and may_enable(other, operation)]
             changed = {name for n in earlier for name in touched[n]}
             return await asyncio.to_thread(
                 examine, self.settings, known, operation, arguments, changed

@@ -78,6 +78,7 @@ def _heading(values: Values) -> list[Text]:
     risk=Risk.DESTRUCTIVE,
     disturbs=lambda values: disturbance_of(values["command"]),
     heading=_heading,
+    enables=("*",),
 )
 def run_command(shell: Shell, command: Command, seconds: Seconds = 30) -> Steps:
     """Run a command on machines, without a shell: muster run --on all -- df -h"""

@@ -35,6 +35,7 @@ _SHOWN = 6
     sets="package {packages}",
     button="on",
     inverse="remove_package",
+    enables=("service *", "timezone"),
 )
 def install_packages(shell: Shell, packages: Packages) -> Steps:
     """Install Debian packages. They are restored if a machine is reinstalled."""
@@ -94,7 +95,14 @@ def _of_an_update(values: Values) -> Disturbance:
     return Disturbance(outage, restarts=("consul", "nomad"), drains=True)
 
 
-@operation("update", tool="update_machine", disturbs=_of_an_update, rolling=True, button="on")
+@operation(
+    "update",
+    tool="update_machine",
+    disturbs=_of_an_update,
+    rolling=True,
+    button="on",
+    enables=("service *",),
+)
 def update_machines(shell: Shell, reboot: Reboot = False) -> Steps:
     """Install all updates, one machine at a time."""
 

@@ -19,6 +19,7 @@ OnlyIfIdle = Annotated[
     tool="restart_machine",
     disturbs=lambda _: Disturbance("reboot"),
     rolling=True,
+    enables=("user remove",),
     button="on",
 )
 def reboot_machines(shell: Shell, only_if_required: OnlyIfRequired = False) -> Steps:

@@ -48,7 +48,13 @@ def start_service(shell: Shell, service: Service) -> Steps:
     return result
 
 
-@operation("service stop", disturbs=_stops, sets="service {service}", inverse="start_service")
+@operation(
+    "service stop",
+    disturbs=_stops,
+    sets="service {service}",
+    inverse="start_service",
+    enables=("user remove",),
+)
 def stop_service(shell: Shell, service: Service) -> Steps:
     """Stop a service, until the next boot if it is enabled. The playbook stops it too."""
     unit = _known(shell, service)

@@ -1,4 +1,4 @@
-"""The steps that undo a call."""
+"""The steps that undo a call, and how a plan's steps depend on each other."""
 
 from typing import Any
 
@@ -6,6 +6,7 @@ import pytest
 
 from catalogue.entries import operation_of_tool, operations
 from catalogue.inverses import inverse_steps
+from catalogue.plans import may_enable
 from fleet.operations.models import MachineResult
 
 
@@ -69,3 +70,22 @@ def test_a_plan_is_undone_backwards_as_far_as_it_got() -> None:
         step("flow_scale_expert", name="web", count=1),
         step("set_timezone", machine="a", zone="Europe/Rome"),
     ] == inverse_steps("run_plan", {"steps": steps}, results)
+
+
+@pytest.mark.parametrize(
+    ("earlier", "later", "expected"),
+    [
+        ("install-packages", "start-service", True),
+        ("run-command", "install-packages", True),
+        ("stop-service", "remove-user", True),
+        ("start-job", "restart-job", True),
+        ("install-packages", "install-packages", False),
+        ("reboot-machines", "install-packages", False),
+        ("add-to-group", "start-service", False),
+        ("restart-job", "restart-job", False),
+    ],
+)
+def test_a_refusal_waits_only_for_a_step_that_can_lift_it(
+    earlier: str, later: str, expected: bool
+) -> None:
+    assert expected is may_enable(operations()[earlier], operations()[later])

@@ -41,7 +41,9 @@ def _is_internal(tool: Tool, given: Arguments, name: str) -> bool:
         return True
     is_filled = isinstance(schema, dict) and schema.get("description") == FILLED_IN["description"]
     is_filled = is_filled or (name == "steps" and is_plan(given))
-    return tool.preview is not None and (is_filled or bool(_UUID.fullmatch(str(value))))
+    return tool.preview is not None and (
+        is_filled or name == "disk_by" or bool(_UUID.fullmatch(str(value)))
+    )
 
 
 def _is_in_title(tool: Tool, given: Arguments, name: str, title: str, language: str) -> bool:

@@ -90,7 +90,7 @@ def test_the_whole_journey(node: Node) -> None:
 
     check_jobs(node)
     said, heard = spoken(node, f"What processor does {CALLED} have?")
-    assert f"{CALLED} has 1 core and has the CPU Intel(R) Core(TM)2 Duo" in said
+    assert f"{CALLED} has 1 core and the CPU Intel(R) Core(TM)2 Duo" in said
     assert "core" in heard
     assert [] == failures(node)
 

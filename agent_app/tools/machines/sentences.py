@@ -22,6 +22,7 @@ _SHOWN = 30
 _CONDITIONS = {
     "temperature": "overheating",
     "memory_used": "memory_full",
+    "disk_used": "disk_full",
     "failed_units": "unit_failed",
 }
 

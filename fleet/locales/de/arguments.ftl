@@ -9,7 +9,6 @@ argument-label-command = Befehl
 argument-label-seconds = Zeitlimit in Sekunden
 argument-label-count = Anzahl
 argument-label-disk = Platte
-argument-label-disk_by = Die Platte wird erkannt an
 argument-label-when = Zeit
 argument-label-key = Schlüssel
 argument-label-group = Gruppe

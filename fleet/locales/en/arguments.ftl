@@ -9,7 +9,6 @@ argument-label-command = Command
 argument-label-seconds = Timeout in seconds
 argument-label-count = Number
 argument-label-disk = Disk
-argument-label-disk_by = The disk is identified by
 argument-label-when = Time
 argument-label-key = Key
 argument-label-group = Group

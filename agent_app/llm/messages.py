@@ -4,6 +4,7 @@ import json
 import re
 from collections import Counter
 from collections.abc import Mapping, Sequence
+from functools import lru_cache
 from typing import Any
 
 from agent_app.intents.vocabulary import asked_with, stems
@@ -145,8 +146,12 @@ def fitting_tools(
 
 def _words_about(tool: Mapping[str, Any]) -> frozenset[str]:
     function = tool.get("function") or {}
-    name = str(function.get("name", ""))
-    told = f"{name} {function.get('description', '')}".replace("_", " ")
+    return _words_of(str(function.get("name", "")), str(function.get("description", "")))
+
+
+@lru_cache(maxsize=512)
+def _words_of(name: str, description: str) -> frozenset[str]:
+    told = f"{name} {description}".replace("_", " ")
     return stems(told) | asked_with().get(name, frozenset())
 
 

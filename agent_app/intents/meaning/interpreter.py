@@ -125,6 +125,8 @@ class Interpreter:
             opening
         ):
             return []  # showing something is no answer to "delete the logs"
+        if any(each.intent.is_change for each in offers[:MOST_CHOICES]):
+            return []  # the owner's choices include the change, which a reading would hide
         reads = [each for each in offers if not each.intent.is_change]
         return [each for each in reads if each.intent.name in _FREE_TEXT or not each.unused]
 

@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+import math
 import uuid
 from collections.abc import Iterator
 from contextlib import AsyncExitStack
@@ -11,9 +12,11 @@ from unittest.mock import AsyncMock
 
 import pytest
 
+from agent_app.conversation.turns import Turn
 from agent_app.models import ApprovalState
 from bench.understanding import recording_agent
 from clients.muster_api import MusterApi
+from fleet.keys import KeyRole
 from tests.conftest import free_port
 from tests.support import agent
 from tests.support.agent import Stage, agent_settings, meta_of, run_agent
@@ -21,8 +24,15 @@ from tests.support.llama_server import llama_server
 from tests.support.meaning import FLEET, embedding_cache
 from tests.support.scripted_expert import Script, ScriptedExpert
 
+OWNER = Turn("main", "", "test", role=KeyRole.OPERATOR).caller
 UNSURE_READ = "are we still quorate"
 UNSURE_CHANGE = "could you refresh lab-1"
+
+
+@pytest.fixture(autouse=True)
+def never_sure(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Leave every reading to the model, so that new examples do not take these sentences away."""
+    monkeypatch.setattr("agent_app.intents.meaning.interpreter._MARGIN", math.inf)
 
 
 def options_in(body: dict[str, Any]) -> list[str]:
@@ -131,13 +141,15 @@ def test_the_real_model_end_to_end(tmp_path: Path, monkeypatch: pytest.MonkeyPat
         assert "smollm2-1.7b says" in reply
         assert ("Canberra" in reply, "general") == (True, meta_of(signals)["expert"])
 
-        meta = meta_of((await stage.says(UNSURE_CHANGE))[1])
-        assert ("general", False) == (meta["expert"], stage.services.debug.enabled)
+        meta = meta_of((await stage.says("take a snapshot called exam"))[1])
+        [waiting] = await stage.services.approval_queue.in_state(ApprovalState.PENDING)
+        assert ("general", waiting.id) == (meta["expert"], meta["approval"])
+        assert ("save_snapshot", {"name": "exam"}) == (waiting.tool, waiting.arguments)
         await stage.says("yes")
         async with asyncio.timeout(60):
             while not await stage.services.approval_queue.in_state(ApprovalState.DONE):
                 await asyncio.sleep(0.05)
-        assert "exam" in (await stage.says("which snapshots have we got"))[0]
+        assert "exam" in (await stage.services.gate.call("list_snapshots", {}, OWNER)).text
 
         await stage.says("remember that my cat is called Mimi")
         reply, signals = await stage.says("how do I spell the name of my cat")

@@ -20,7 +20,7 @@ from fleet.keys import KeyRole
 from tests.conftest import free_port
 from tests.support import agent
 from tests.support.agent import Stage, agent_settings, meta_of, run_agent
-from tests.support.llama_server import llama_server
+from tests.support.llama_server import llama_server, wait_until_serving
 from tests.support.meaning import FLEET, embedding_cache
 from tests.support.scripted_expert import Script, ScriptedExpert
 
@@ -142,7 +142,7 @@ def test_the_real_model_end_to_end(tmp_path: Path, monkeypatch: pytest.MonkeyPat
         assert ("Canberra" in reply, "general") == (True, meta_of(signals)["expert"])
 
         meta = meta_of((await stage.says("take a snapshot called exam"))[1])
-        [waiting] = await stage.services.approval_queue.in_state(ApprovalState.PENDING)
+        [waiting] = await stage.services.approval_queue.in_state(ApprovalState.OPEN)
         assert ("general", waiting.id) == (meta["expert"], meta["approval"])
         assert ("save_snapshot", {"name": "exam"}) == (waiting.tool, waiting.arguments)
         await stage.says("yes")
@@ -158,7 +158,9 @@ def test_the_real_model_end_to_end(tmp_path: Path, monkeypatch: pytest.MonkeyPat
         reply, signals = await stage.says("how do I reverse a list in JavaScript")
         assert ("reverse" in reply, "coder") == (True, meta_of(signals)["expert"])
 
-    with llama_server("smollm2-1.7b", free_port(), options=("--threads", "1")) as server:
+    options = ("--threads", "1", "--fit", "off", "--load-mode", "none")
+    with llama_server("smollm2-1.7b", free_port(), options=options, wait=False) as server:
+        wait_until_serving(server, timeout=300)
         # Two experts on one server save 2 GB of memory.
         experts = (f"general={server.url}", f"coder={server.url};coder")
         settings = agent_settings(tmp_path, *experts, embedder="auto", cache_dir=embedding_cache())

@@ -16,6 +16,7 @@ from agent_app.background import cancel_denied_schedules, repeating, report_appr
 from agent_app.conversation.briefing import Briefer
 from agent_app.conversation.commands import Commands, MachineNames
 from agent_app.conversation.conversations import Conversations
+from agent_app.conversation.dialogue.planner import Dialogue
 from agent_app.conversation.history import History
 from agent_app.conversation.lookahead import LookAhead
 from agent_app.conversation.meaning_model import MeaningModel
@@ -64,6 +65,7 @@ from agent_app.tools.runs.flows import FlowTools
 from agent_app.tools.runs.playbooks import Playbooks
 from agent_app.tools.runs.run_tools import RunTools
 from agent_app.tools.troubleshooting.tool import troubleshooting_tool
+from agent_app.tools.undo import undo_steps
 from agent_app.voice.engines import SpeechEngines
 from catalogue.entries import operations
 from catalogue.plans import PLAN_FLOW
@@ -72,6 +74,7 @@ from clients.cluster.consul import Consul
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
 from fleet.configuration import job_files
+from fleet.models import Machine
 from fleet.selection import group_names
 from fleet.settings import Settings
 
@@ -127,8 +130,8 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
         )
         matcher = await asyncio.to_thread(Matcher.load)
         await asyncio.to_thread(asked_with)  # or the first question would wait for it
-        groups: list[str] = []
-        names = MachineNames(lambda: _names(api, groups))
+        known: list[Machine] = []
+        names = MachineNames(lambda: _names(api, known))
         commands = Commands(
             matcher,
             gate,
@@ -136,7 +139,7 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
             names,
             lambda conversation: _recent_replies(conversation_log, conversation),
             model_answers=lambda: any(status.usable for status in router.experts()),
-            groups=lambda: groups,
+            groups=lambda: group_names(known),
             is_news=lambda text: memory_tools.is_news(memory, text),
         )
         meaning = MeaningModel(
@@ -156,8 +159,17 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
                 memory,
                 gate,
                 router,
-                lambda: _site(names, groups, settings),
+                lambda: _site(names, known, settings),
                 Briefer(gate, api.machines, api.status),
+                Dialogue(
+                    matcher,
+                    meaning,
+                    gate,
+                    approval_queue,
+                    memory,
+                    lambda: known,
+                    partial(undo_steps, prefect),
+                ),
             ),
             router=router,
             tools=ModelTools(gate, conversation_log),
@@ -325,15 +337,14 @@ def _log_to(hub: Hub, level: str, text: str) -> None:
     hub.publish("log", "", level=level, text=text)
 
 
-async def _names(api: MusterApi, groups: list[str]) -> list[str]:
-    """Fetch the machine names, and update `groups` in place from the same response."""
-    machines = await api.machines()
-    groups[:] = group_names(machines)
-    return [machine.name for machine in machines]
+async def _names(api: MusterApi, known: list[Machine]) -> list[str]:
+    """Fetch the machine names, and update `known` in place from the same response."""
+    known[:] = await api.machines()
+    return [machine.name for machine in known]
 
 
-async def _site(names: MachineNames, groups: Sequence[str], settings: Settings) -> Site:
-    return Site(await names(), tuple(groups), tuple(job_files.names(settings.site)))
+async def _site(names: MachineNames, known: Sequence[Machine], settings: Settings) -> Site:
+    return Site(await names(), tuple(group_names(known)), tuple(job_files.names(settings.site)))
 
 
 async def _recent_replies(log: ConversationLog, conversation: str) -> list[Message]:

@@ -115,7 +115,7 @@ class ApprovalAnswers:
             return f"{translate(why, turn.language)}\n{self._list(turn, [approval])}"
         turn.meta["approval"] = approval.id
         if match.intent in {"deny", "no"}:
-            return await self._deny(turn, approval)
+            return await self.deny(turn, approval)
         # A fuzzy match of the name does not count as typed.
         machine = match.arguments.get("machine")
         typed = machine if machine is not None and machine in turn.text else None
@@ -128,9 +128,10 @@ class ApprovalAnswers:
         last = answer_in(await self._told(turn.conversation))
         asked = last.meta.get("approval") if last is not None else None
         approval = next((a for a in waiting if a.id == asked), None)
-        return None if approval is None else await self._deny(turn, approval)
+        return None if approval is None else await self.deny(turn, approval)
 
-    async def _deny(self, turn: Turn, approval: Approval) -> str:
+    async def deny(self, turn: Turn, approval: Approval) -> str:
+        """Deny an approval; return the reply."""
         await self._approval_queue.deny(approval.id, by=turn.requester, told=True)
         return translate(
             "answer-denied",

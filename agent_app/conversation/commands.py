@@ -211,6 +211,12 @@ class Commands:
         taken_back = await self._approvals.take_back(turn, waiting) if understood.instead else None
         return f"{taken_back}\n{said}" if taken_back and said else said
 
+    async def withdraw(self, turn: Turn, approval: Approval) -> str:
+        """Deny an approval that the owner has corrected or taken back; return the reply."""
+        for exchange in self._threads[turn.conversation].exchanges:
+            exchange.is_withdrawn |= exchange.data.get("approval") == approval.id
+        return await self._approvals.deny(turn, approval)
+
     async def _settled(self, thread: Thread, found: Match | Ambiguity) -> Match | Ambiguity | None:
         """Resolve the machine of a follow-up such as "no, lab-2" or "the other one"."""
         if isinstance(found, Match):
@@ -271,6 +277,9 @@ class Commands:
             )
         if "machine" in match.arguments:
             thread.command = match
+        tool = self._gate.tools.get(match.tool)
+        is_change = tool is not None and tool.risk(match.arguments) is not Risk.READ
+        thread.begin(turn, match, is_change=is_change)
         return await self._call(turn, match.tool, match.arguments)
 
     async def _call(self, turn: Turn, tool: str, arguments: dict[str, Any]) -> str | None:
@@ -287,6 +296,7 @@ class Commands:
             )
         finally:
             turn.tainted = self._gate.is_tainted(turn.caller)
+        self._threads[turn.conversation].end(result.data)
         if result.data.get("memories") == [] and tool == "recall" and self._model_answers():
             return None
         turn.meta |= {"link": result.link} if result.link else {}

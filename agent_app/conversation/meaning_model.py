@@ -68,6 +68,12 @@ class MeaningModel:
         except NoEmbedder:
             return []
 
+    async def interpreter(self) -> Interpreter:
+        """The interpreter, whose tagger and word lists need no embedding model."""
+        if "_interpreter" not in vars(self):
+            await asyncio.to_thread(lambda: self._interpreter)
+        return self._interpreter
+
     async def learn(self, chosen: Binding) -> None:
         """Keep a sentence as an example of the intent that the owner chose for it."""
         text = self._interpreter.masked(chosen.tokens)

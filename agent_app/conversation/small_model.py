@@ -1,5 +1,7 @@
 """Replies with example commands when the model lacks tools and would invent facts."""
 
+from collections.abc import Sequence
+
 from agent_app.conversation.turns import Turn
 from agent_app.conversation.unanswered import quoted_examples
 from agent_app.llm.experts import split_mark
@@ -26,23 +28,30 @@ class SmallModels:
 
     def __init__(self, router: Router) -> None:
         self._router = router
+        self._advised: set[str] = set()
 
-    def answer(self, turn: Turn, *, is_classified: bool = False) -> str | None:
+    def answer(
+        self, turn: Turn, *, is_classified: bool = False, nearest: Sequence[str] = ()
+    ) -> str | None:
         """Return the fallback reply to a non-command turn, or None to let the model answer.
 
         Without the classifier there are no plans to choose from, so a small model calls tools too.
+        `nearest` are requests to suggest. A conversation gets the advice on models only once.
         """
         usable = [status.expert for status in self._router.experts() if status.usable]
         if not usable or any(each.calls_tools if is_classified else each.tools for each in usable):
             return None
         if split_mark(turn.text, [status.expert for status in self._router.experts()])[0]:
             return None
+        is_short = turn.conversation in self._advised or any(each.plans for each in usable)
+        self._advised.add(turn.conversation)
+        examples = ", ".join(translate("quoted", turn.language, text=text) for text in nearest)
         return translate(
-            "planner-not-understood" if any(e.plans for e in usable) else "small-model-answer",
+            "planner-not-understood" if is_short else "small-model-answer",
             turn.language,
             said=one_line(turn.text, _QUOTED),
             model=usable[0].model or usable[0].name,
             name=usable[0].name,
-            examples=quoted_examples(turn.language),
+            examples=examples or quoted_examples(turn.language),
             advice=_better(self._router.local),
         )

@@ -5,18 +5,32 @@ import re
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime, timedelta
+from itertools import takewhile
 from typing import Any
 
 from agent_app.approvals.gate import Gate
 from agent_app.approvals.policy import Verdict as PolicyVerdict
 from agent_app.approvals.validation import validate_arguments
 from agent_app.conversation.briefing import Briefer, Briefing
-from agent_app.conversation.choices import Choice, label_of, picked
+from agent_app.conversation.choices import (
+    Choice,
+    label_of,
+    nearest_requests,
+    picked,
+    specific_label,
+)
 from agent_app.conversation.commands import Commands, Understood
+from agent_app.conversation.dialogue.clauses import other_requests, unexplained
+from agent_app.conversation.dialogue.planner import Dialogue, Move, is_change
+from agent_app.conversation.dialogue.reader import BLANK
+from agent_app.conversation.dialogue.references import HERE
+from agent_app.conversation.dialogue.steps import edited
+from agent_app.conversation.dialogue.words import has
 from agent_app.conversation.meaning_model import MeaningModel
 from agent_app.conversation.planner import Planner
 from agent_app.conversation.small_model import SmallModels
 from agent_app.conversation.turns import Turn
+from agent_app.intents.formats import slot_of
 from agent_app.intents.matcher import LONGEST_TEXT, Matcher
 from agent_app.intents.meaning.binding import Binding
 from agent_app.intents.meaning.interpreter import Interpretation, Verdict
@@ -59,6 +73,7 @@ class Understanding:
         router: Router,
         site: Callable[[], Awaitable[Site]],
         briefer: Briefer,
+        dialogue: Dialogue | None = None,
     ) -> None:
         self.commands = commands
         self._matcher = matcher
@@ -68,6 +83,7 @@ class Understanding:
         self._router = router
         self._site = site
         self._briefer = briefer
+        self._dialogue = dialogue
         self._small_models = SmallModels(router)
         self._planner = Planner(router, memory)
         self._offers: dict[str, _Offer] = {}
@@ -77,15 +93,23 @@ class Understanding:
         if reply := await self._answer_to_offer(turn, understood):
             return reply
         is_loose = understood.typed is None and await self._is_loose(turn, understood.found)
+        experts = [status.expert for status in self._router.experts()]
+        is_for_expert = bool(split_mark(turn.text, experts)[0])
+        if not (is_for_expert or understood.typed or len(turn.text) > LONGEST_TEXT):
+            found = None if is_loose else understood.found
+            if reply := await self._in_dialogue(turn, understood, found):
+                return reply
         if not is_loose and (reply := await self._run(turn, understood, understood.found)):
             return reply
-        experts = [status.expert for status in self._router.experts()]
         meaning = None
-        if (is_loose or not understood.is_command) and not split_mark(turn.text, experts)[0]:
+        if (is_loose or not understood.is_command) and not is_for_expert:
             reply, meaning = await self._by_meaning(turn, understood)
         if is_loose:
             reply = reply or await self._run(turn, understood, understood.found)
-        reply = reply or self._small_models.answer(turn, is_classified=meaning is not None)
+        reply = reply or await self._take_back(turn, understood)
+        reply = reply or await self._not_understood(turn, meaning)
+        if not reply or (meaning is not None and meaning.verdict is Verdict.NO_REQUEST):
+            self.commands.thread(turn.conversation).change_topic()
         return reply or await self._briefer.brief(turn, meaning)
 
     async def carry_out(self, turn: Turn, understood: Understood, plan: Plan) -> str | None:
@@ -93,19 +117,65 @@ class Understanding:
 
         Returns the reply; None if a step is left to a model. Raises a tool's MusterError.
         """
-        if not any(map(self._is_change, plan.steps)):
-            replies = [await self._run(turn, understood, step) for step in plan.steps]
-            return "\n".join(filter(None, replies)) or None
-        call = plan.as_call()
-        if plan.is_inferred and await self._needs_no_approval(turn, call):
+        questions = [*takewhile(lambda step: not is_change(self._gate, step), plan.steps)]
+        replies = [await self._run(turn, understood, step) for step in questions]
+        if rest := plan.steps[len(questions) :]:
+            call = Plan(steps=rest).as_call()
             # A policy allows changes that were asked for. This one is inferred.
-            title = self._gate.tool(call.tool or "").title(call.arguments, turn.language)
-            return self._offer(turn, "meaning-choose", [Choice(title, call)])
-        return await self._run(turn, understood, call)
+            if plan.is_inferred and await self._needs_no_approval(turn, call):
+                replies.append(self._offer_call(turn, call))
+            else:
+                replies.append(await self._run(turn, understood, call))
+        return "\n".join(filter(None, replies)) or None
 
-    def _is_change(self, step: Match) -> bool:
-        tool = self._gate.tools.get(step.tool or "")
-        return tool is not None and tool.risk(step.arguments) is not Risk.READ
+    async def _in_dialogue(
+        self, turn: Turn, understood: Understood, found: Match | Ambiguity | None
+    ) -> str | None:
+        """Answer several requests, or a turn that refers to earlier ones."""
+        if self._dialogue is None:
+            return None
+        thread = self.commands.thread(turn.conversation)
+        move = await self._dialogue.move(turn, thread, found, self._site, understood.waiting)
+        if move is None:
+            return None
+        thread.asked, turn.meta["intent"] = None, "dialogue"
+        # Withdraw first: the old request must not wait on if the new one is refused.
+        replies = [move.withdraws and await self.commands.withdraw(turn, move.withdraws)]
+        waiting = [each for each in understood.waiting if each is not move.withdraws]
+        try:
+            replies.append(await self._make(turn, Understood(waiting), move))
+        except MusterError as error:
+            replies.append(str(error))
+        return "\n".join(filter(None, [*replies, move.text]))
+
+    async def _take_back(self, turn: Turn, understood: Understood) -> str | None:
+        """Withdraw the last request after a correction that is not understood, and ask."""
+        exchanges = self.commands.thread(turn.conversation).exchanges
+        asked = exchanges[-1].data.get("approval") if exchanges else None
+        approval = next((each for each in understood.waiting if each.id == asked), None)
+        if approval is None or not has("^<objections>", turn.text) or self._has_tool_model():
+            return None
+        withdrawn = await self.commands.withdraw(turn, approval)
+        return f"{withdrawn}\n{translate('dialogue-instead', turn.language)}"
+
+    async def _not_understood(self, turn: Turn, meaning: Interpretation | None) -> str | None:
+        """Say so in one line with the nearest requests; None if a model is to answer."""
+        nearest = []
+        if meaning is not None:
+            words, machines = await self.model.interpreter(), (await self._site()).machines
+            nearest = nearest_requests(turn, meaning, self._matcher, words, machines)
+        return self._small_models.answer(turn, is_classified=meaning is not None, nearest=nearest)
+
+    async def _make(self, turn: Turn, understood: Understood, move: Move) -> str | None:
+        if move.plan is None:
+            return None
+        if move.is_guess:
+            return self._offer_call(turn, move.plan.as_call())
+        return await self.carry_out(turn, understood, move.plan)
+
+    def _offer_call(self, turn: Turn, call: Match) -> str:
+        title = self._gate.tool(call.tool or "").title(call.arguments, turn.language)
+        return self._offer(turn, "meaning-choose", [Choice(title, call)])
 
     async def _is_loose(self, turn: Turn, found: Match | Ambiguity | None) -> bool:
         """Whether a template matched, but would give no useful answer."""
@@ -158,7 +228,7 @@ class Understanding:
         if readings is None:
             return await self._planner.answer(turn) if meaning.verdict is Verdict.UNKNOWN else None
         chosen = await self._planner.choose(turn, readings)
-        if chosen is None or (match := await _command(turn, chosen, site)) is None:
+        if chosen is None or (match := _command(turn, chosen, site)) is None:
             return None
         return await self.carry_out(turn, understood, Plan(steps=(match,), is_inferred=True))
 
@@ -175,14 +245,39 @@ class Understanding:
         [best], language = meaning.options, turn.language
         if has_message(key := f"meaning-reply-{best.intent.name}"):
             return translate(key, language)
-        match = await _command(turn, best, site)
+        match = _command(turn, best, site)
         if match is None:
             return await self._ask(turn, meaning, site)
         if best.missing and understood.is_command:
             return None
-        if best.missing - {"machine"}:
-            return translate("meaning-incomplete", language, label=label_of(best, language))
-        if best.missing:
+        if missing := sorted(best.missing - {"machine"}):
+            turn.meta["intent"] = match.intent
+            return self._ask_for(turn, match, best, missing[0])
+        if best.intent.is_change:
+            is_for_all = best.slots.get("machine") == ALL
+            ignored = other_requests(turn.text, best, await self.model.interpreter())
+            ignored = ignored or unexplained(turn.text, meaning.ignored, is_for_all=is_for_all)
+            if ignored:
+                return self._hold_back(turn, match, best, ignored)
+            meaning = replace(meaning, ignored=())
+        return await self._call(turn, understood, match, meaning, site)
+
+    def _hold_back(self, turn: Turn, match: Match, binding: Binding, ignored: Sequence[str]) -> str:
+        """Name the words that may restrict a change, and offer the change without them."""
+        words, language = _quoted(turn, ignored), turn.language
+        if binding.missing:
+            return translate("meaning-partial", language, words=words)
+        offer = self._offer(turn, "meaning-choose", [Choice(label_of(binding, language), match)])
+        return f"{translate('dialogue-unknown-words', language, words=words)} {offer}"
+
+    async def _call(
+        self, turn: Turn, understood: Understood, match: Match, meaning: Interpretation, site: Site
+    ) -> str | None:
+        [best], language = meaning.options, turn.language
+        about = self.commands.thread(turn.conversation).machine
+        if best.missing and about in site.machines and not best.intent.is_change:
+            reply = await self._run(turn, understood, edited(match, machine=about))
+        elif best.missing:
             reply = await self._run(turn, understood, self._matcher.which(match, site.machines))
             if reply and best.intent.is_change:
                 reply = f"{label_of(best, language)}\n{reply}"
@@ -197,6 +292,14 @@ class Understanding:
             )
         return reply
 
+    def _ask_for(self, turn: Turn, match: Match, binding: Binding, slot: str) -> str:
+        """Ask for the value of a slot; the next turn completes the command."""
+        arguments = binding.intent.action.arguments
+        key = next(name for name, value in arguments.items() if slot_of(value) == slot)
+        blanks = {key: BLANK} | ({"machine": HERE} if "machine" in binding.missing else {})
+        thread = self.commands.thread(turn.conversation)
+        return thread.ask_for([edited(match, **blanks)], key, turn.language)
+
     async def _ask(self, turn: Turn, meaning: Interpretation, site: Site) -> str | None:
         """Offer candidate commands, or explain why none ran. None leaves the turn unanswered."""
         verdict = meaning.verdict
@@ -205,11 +308,10 @@ class Understanding:
         if verdict is Verdict.PARTIAL:
             return translate("meaning-partial", turn.language, words=_quoted(turn, meaning.ignored))
         choices = [
-            Choice(
-                label_of(each, turn.language), match, each if verdict is Verdict.UNSURE else None
-            )
+            Choice(label, match, each if verdict is Verdict.UNSURE else None)
             for each in meaning.options
-            if (match := await _command(turn, each, site, is_choice=True))
+            if (match := _command(turn, each, site))
+            and (label := await specific_label(each, match, site))
         ]
         if verdict is Verdict.NO_REQUEST:
             return self._offer(turn, "meaning-no-request", choices)
@@ -220,7 +322,8 @@ class Understanding:
             {w for each in meaning.options if each.intent.is_change for w in each.unknown}
         )
         if reply and words:
-            reply += "\n" + translate("meaning-ignored", turn.language, words=_quoted(turn, words))
+            unknown = translate("dialogue-unknown-words", turn.language, words=_quoted(turn, words))
+            reply = f"{unknown} {reply}"
         return reply
 
     def _offer(self, turn: Turn, heading: str, choices: Sequence[Choice]) -> str:
@@ -289,14 +392,12 @@ class Understanding:
         return any(each.usable and each.expert.calls_tools for each in self._router.experts())
 
 
-async def _command(
-    turn: Turn, binding: Binding, site: Site, *, is_choice: bool = False
-) -> Match | None:
+def _command(turn: Turn, binding: Binding, site: Site) -> Match | None:
     """Build the tool call for a parsed intent; None if the tool cannot answer the sentence."""
     intent, arguments, text = binding.intent, binding.arguments, binding.slots["text"]
     if intent.name == "query":
         reading = read_question(text, site.machines, site.groups)
-        if reading.arguments is None and not is_choice:
+        if reading.arguments is None:
             return None
         ignored = {"ignored": list(reading.unknown)} if reading.unknown else {}
         selected = ",".join(values(binding.tokens, Kind.SELECTION))
@@ -307,8 +408,6 @@ async def _command(
         named = values(binding.tokens, Kind.JOB, Kind.SELECTION)
         if targets := [name for name in named if name in site.jobs or name in site.machines]:
             arguments |= {"target": targets[0]}
-    elif intent.name == "manual" and is_choice and not await _is_in_manual(text):
-        return None
     return _match(turn, intent.name, intent.action.tool, arguments)
 
 

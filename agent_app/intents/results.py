@@ -4,6 +4,8 @@ from typing import Any
 
 from fleet.models import Frozen
 
+_PLAN_TOOL = "run_plan"
+
 
 class Match(Frozen):
     """A sentence that is a command: `tool` is to be called with `arguments`.
@@ -28,13 +30,31 @@ class Plan(Frozen):
     steps: tuple[Match, ...]
     is_inferred: bool = False
 
+    @classmethod
+    def of(cls, call: Match) -> "Plan":
+        """The steps of a call; the inverse of `as_call`."""
+        if call.tool != _PLAN_TOOL:
+            return cls(steps=(call,))
+        timed = {key: value for key, value in call.arguments.items() if key == "when"}
+        steps = (
+            call.model_copy(update=step | {"arguments": step.get("arguments", {}) | timed})
+            for step in call.arguments["steps"]
+        )
+        return cls(steps=tuple(steps))
+
     def as_call(self) -> Match:
-        """Return the one tool call that runs all steps under one approval."""
+        """Return the one tool call that runs all steps under one approval, and at one time."""
+        first = self.steps[0]
         if len(self.steps) == 1:
-            return self.steps[0]
-        steps = [{"tool": step.tool, "arguments": step.arguments} for step in self.steps]
-        language = self.steps[0].language
-        return Match(intent="plan", tool="run_plan", arguments={"steps": steps}, language=language)
+            return first
+        times = {step.arguments.get("when") for step in self.steps}
+        timed = {"when": times.pop()} if len(times) == 1 and None not in times else {}
+        steps = [
+            {"tool": s.tool, "arguments": {k: v for k, v in s.arguments.items() if k not in timed}}
+            for s in self.steps
+        ]
+        arguments = {"steps": steps} | timed
+        return Match(intent="plan", tool=_PLAN_TOOL, arguments=arguments, language=first.language)
 
 
 class Ambiguity(Frozen):

@@ -70,6 +70,9 @@ class Binder:
         """Correct the typos of words that no example has."""
         return tuple(map(self._corrected, tokens))
 
+    def knows(self, word: str) -> bool:
+        return word in self._known
+
     def bind(self, intent: Intent, tokens: Tokens, text: str, about: str | None) -> Binding:
         """Fill the intent's slots from the tokens. Pronouns refer to the machine `about`."""
         action, kind = intent.action, self._kinds.get(intent.name)

@@ -130,6 +130,19 @@ class Interpreter:
         reads = [each for each in offers if not each.intent.is_change]
         return [each for each in reads if each.intent.name in _FREE_TEXT or not each.unused]
 
+    def tokens(self, text: str, site: Site) -> Tokens:
+        """The text's tokens, with machines, packages, jobs and times tagged."""
+        return self._tokenize(text, site)
+
+    def knows(self, word: str) -> bool:
+        """Whether a normalised word is ordinary vocabulary, and so probably not a name."""
+        return self._binder.knows(word)
+
+    def has_reservation(self, tokens: Tokens) -> bool:
+        """Whether a clause negates, reports or supposes something, or sets a condition."""
+        is_conditional = self._patterns["conditions"].search(self._essential(tokens))
+        return self._is_remark(tokens) or bool(is_conditional)
+
     async def _rank(self, tokens: Tokens, text: str, about: str | None, score: Scorer) -> _Ranking:
         """Rank the likeliest intents, scoring each with that intent's slot values masked."""
         plain = self.masked(tokens)

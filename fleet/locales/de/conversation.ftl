@@ -6,9 +6,8 @@ command-examples = welche Rechner gibt es, was läuft gerade, was ist offen
 ## The model cannot call tools
 
 small-model-answer =
-    „{ $said }“ habe ich nicht verstanden. Das Modell { $model } kann keine Werkzeuge benutzen und antwortet nur auf Nachrichten, die mit @{ $name } beginnen.
-    Ich verstehe zum Beispiel: { $examples }. „mehr“ zeigt alles.
-    { $advice }
+    „{ $said }“ habe ich nicht verstanden. Ich verstehe zum Beispiel: { $examples }.
+    Das Modell { $model } kann keine Werkzeuge benutzen und antwortet nur auf Nachrichten, die mit @{ $name } beginnen. { $advice }
 small-model-better = Ein besseres Modell versteht freie Sätze: `./muster expert use { $model }`.
 small-model-coming = Ein besseres Modell, { $model }, wird gerade geholt und übernimmt von selbst.
 small-model-choose = Ein besseres Modell versteht freie Sätze: `./muster expert list` nennt welche, `./muster expert use NAME` nimmt eines.

@@ -14,7 +14,6 @@ meaning-no-request =
        *[other] Das habe ich nicht als Auftrag verstanden und nichts geändert. Ich kann stattdessen:
     }
 meaning-partial = Ich habe nichts geändert, weil ich diesen Teil nicht umsetzen kann: { $words }. Sag es ohne ihn oder mit genauen Rechnern und Zeiten.
-meaning-incomplete = Es fehlt eine Angabe: „{ $label }“. Bitte sag es noch einmal vollständig.
 meaning-ignored = Nicht berücksichtigt: { $words }.
 meaning-all-machines = alle Rechner
 meaning-except = { $machines } außer { $excluded }

@@ -6,9 +6,8 @@ command-examples = which machines are there, what is running, what is open
 ## The model cannot call tools
 
 small-model-answer =
-    I did not understand “{ $said }”. The model { $model } cannot use tools, so it answers only messages that start with @{ $name }.
-    I understand, for example: { $examples }. “more” lists everything.
-    { $advice }
+    I did not understand “{ $said }”. I understand, for example: { $examples }.
+    The model { $model } cannot use tools, so it answers only messages that start with @{ $name }. { $advice }
 small-model-better = A better model understands free sentences: `./muster expert use { $model }`.
 small-model-coming = A better model, { $model }, is being fetched and takes over by itself.
 small-model-choose = A better model understands free sentences: `./muster expert list` names some, and `./muster expert use NAME` selects one.

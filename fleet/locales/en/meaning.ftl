@@ -14,7 +14,6 @@ meaning-no-request =
        *[other] I did not take that as a request, so I changed nothing. I can do this instead:
     }
 meaning-partial = I changed nothing, because I cannot apply this part: { $words }. Say it again without it, or with exact machines and times.
-meaning-incomplete = Something is missing: “{ $label }”. Please say it again in full.
 meaning-ignored = I ignored { $words }.
 meaning-all-machines = all machines
 meaning-except = { $machines } except { $excluded }

@@ -78,6 +78,7 @@ REQUESTS = {
         for path in ("tools", "chat", "conversations", "upload", "ticket", "sign-in-links")
     ),
 }
+PARTLY_KNOWN = "patch lab-1 and shut down nas and water the plants"
 UNCLEAR = "the kids need tuxpaint on the classroom machines"
 
 
@@ -139,18 +140,17 @@ class TestRecordedCalls:
         assert ("restart_machine", wanted) == call
         assert talk.say("bounce everything apart from the loud one")[0] is None
 
-    def test_two_requests_are_offered_separately(self, talk: Recorded) -> None:
-        offered = ["Update lab-1", "Switch off nas"]
-        assert (None, offered) == talk.say("patch lab-1 and shut down nas")
+    def test_requests_beside_an_unknown_one_are_offered_separately(self, talk: Recorded) -> None:
+        assert (None, ["Update lab-1", "Switch off nas"]) == talk.say(PARTLY_KNOWN)
 
     @pytest.mark.parametrize("answer", ["2", "number two", "the second one", "Switch off nas"])
     def test_a_choice_can_be_said(self, talk: Recorded, answer: str) -> None:
-        call, _ = talk.say("patch lab-1 and shut down nas", answer)
+        call, _ = talk.say(PARTLY_KNOWN, answer)
         assert ("power_off", {"machine": "nas"}) == call
 
     @pytest.mark.parametrize("answers", [["yes"], ["no", "2"], ["hello", "2"], ["3"]])
     def test_other_answers_pick_nothing(self, talk: Recorded, answers: list[str]) -> None:
-        assert talk.say("patch lab-1 and shut down nas", *answers)[0] is None
+        assert talk.say(PARTLY_KNOWN, *answers)[0] is None
 
     @pytest.mark.parametrize("text", ["why is nas so slow", "why is nas down"])
     def test_a_why_question_is_diagnosed(self, talk: Recorded, text: str) -> None:
@@ -192,8 +192,12 @@ def test_settings_change_only_after_confirmation(site: Settings) -> None:
     async def scene(stage: Stage) -> None:
         services = stage.services
 
-        async def approved(text: str) -> str:
+        async def approved(text: str, *, ignored: str = "") -> None:
             reply, signals = await stage.says(text)
+            if ignored:
+                assert f"I did not understand “{ignored}”" in reply
+                assert not await services.approval_queue.open()
+                reply, signals = await stage.says("yes")
             approval = meta_of(signals)["approval"]
             await stage.says("yes")
             async with asyncio.timeout(60):
@@ -202,7 +206,6 @@ def test_settings_change_only_after_confirmation(site: Settings) -> None:
                     for each in await services.approval_queue.in_state(ApprovalState.DONE)
                 ):
                     await asyncio.sleep(0.02)
-            return reply
 
         await stage.says("enable debug mode")  # the policy allows it, but it was inferred
         assert not services.debug.enabled
@@ -211,11 +214,11 @@ def test_settings_change_only_after_confirmation(site: Settings) -> None:
 
         Keyring(site).create("anna", KeyRole.VIEWER, by="test")
         assert "anna (viewer)" in (await stage.says("list the API keys"))[0]
-        assert "I ignored “pronto”" in await approved("revoke the key named anna, pronto")
+        await approved("revoke the key named anna, pronto", ignored="pronto")
         assert "anna" not in [key.name for key in Keyring(site).listing()]
 
-        reply = await approved("take a snapshot called exam and then tell me a joke")
-        assert "I ignored “tell me a joke”" in reply
+        request = "take a snapshot called exam and then tell me a joke"
+        await approved(request, ignored="tell me a joke")
         await stage.says("remember that the fan is loud")
         assert "is loud" in (await stage.says("what do you know about the fan"))[0]
         await approved("restore the exam snapshot")

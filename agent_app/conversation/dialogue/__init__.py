@@ -1,0 +1,1 @@
+"""Turns several requests, references and follow-ups into a plan, without a language model."""

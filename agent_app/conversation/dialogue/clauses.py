@@ -1,0 +1,135 @@
+"""Finds where a sentence may be split into clauses. Pure."""
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from agent_app.conversation.dialogue.words import PUNCTUATION, has, pattern, unquoted, without
+from agent_app.intents.meaning.binding import Binding
+from agent_app.intents.meaning.interpreter import Interpreter
+from agent_app.intents.normalize import phrase
+from agent_app.intents.selections import Site, tag
+from agent_app.intents.tokens import Kind, split
+from fleet.messages import fold
+
+MOST_CLAUSES = 8
+_MARK = re.compile(r"[,;]|[.?!&](?=\s)|(?<=\s)[-–—](?=\s)")
+
+
+def in_order(text: str) -> str:
+    """Rewrite "before you A, B" and "B before A" as "B, A", and "after" likewise."""
+    for name in ("before", "after"):
+        hit = pattern(f"<{name}>(?! that| this)").search(unquoted(text))
+        if hit is None:
+            continue
+        main, minor = text[: hit.start()].strip(PUNCTUATION), text[hit.end() :]
+        if not without("<padding>", main):
+            minor, _, main = minor.partition(",")
+        minor = re.sub(r"^\s*(\w+?)(t?t|p?p)?ing\b", _stem, minor).strip(PUNCTUATION)
+        if main.strip() and minor:
+            return f"{main}; {minor}" if name == "before" else f"{minor}; {main}"
+    return text
+
+
+def _stem(hit: re.Match[str]) -> str:
+    """ "Rebooting" as "reboot". The templates' spelling correction adds a missing e."""
+    return hit[1] + (hit[2] or "")[:1]
+
+
+def unexplained(text: str, ignored: Sequence[str], *, is_for_all: bool) -> list[str]:
+    """The ignored words that belong to the request, and not to a reason or to who needs it.
+
+    After a request for all machines, any remark may be an exception.
+    """
+    clauses = Clauses.of(text)
+    parts = [clauses.part(at, at + 1) for at in range(len(clauses))]
+    candidates = (parts[:-1] if is_for_all else parts) if parts[1:] else []
+    asides = [part for part in candidates if pattern("<statements>").fullmatch(part)]
+    asides += [(split_at("needs", parts[0]) or ("", ""))[0]] if parts else []
+    asides += [] if is_for_all else [(split_at("causes", text) or ("", ""))[1]]
+    excused = {word for aside in asides for word in phrase(aside)}
+    return [words for words in ignored if not excused.issuperset(phrase(words))]
+
+
+def other_requests(text: str, binding: Binding, words: Interpreter) -> list[str]:
+    """The clauses that ask for something which the classifier's one intent does not cover."""
+    clauses, intent = Clauses.of(text), binding.intent
+    if not intent.is_change or intent.cue is None or intent.action.includes or len(clauses) == 1:
+        return []
+    cues = [each.cue for each in words.catalogue.intents.values() if each.cue and each.is_change]
+    found = []
+    for at in range(len(clauses)):
+        part = without("<padding>", clauses.part(at, at + 1))
+        said = fold(part)
+        is_sequel = at > 0 and has(
+            "<sequels>", text[clauses.spans[at - 1][1] : clauses.spans[at][1]].strip(PUNCTUATION)
+        )
+        is_verb = any(cue.fullmatch(said) for cue in cues) and not has(
+            "<particles>|<repeats>", part
+        )
+        is_own = intent.cue.search(said) or {*said.split()} & {
+            *map(fold, map(str, binding.slots.values()))
+        }
+        if (is_sequel or is_verb) and not is_own:
+            found.append(part)
+    return found
+
+
+def split_at(name: str, text: str) -> tuple[str, str] | None:
+    """The text before and after the first word of a class; None without one."""
+    hit = pattern(f"<{name}>").search(unquoted(text))
+    return hit and (text[: hit.start()].strip(PUNCTUATION), text[hit.end() :].strip(PUNCTUATION))
+
+
+@dataclass(frozen=True)
+class Clauses:
+    """A sentence and the spans between its joints. A list ("htop and jq") has joints too."""
+
+    text: str
+    spans: tuple[tuple[int, int], ...]
+    ending: str = ""
+    """A verb or particle that each clause is taken to end with."""
+
+    @classmethod
+    def of(cls, text: str, site: Site | None = None) -> "Clauses":
+        """With a `site`, a list of its machines stays whole."""
+        tokens = tag(split(text), site) if site else ()
+        lists = [t for t in tokens if t.kind in {Kind.SELECTION, Kind.EXCLUSION}]
+        plain = unquoted(text)
+        joints = [*_MARK.finditer(plain), *pattern("<joints>").finditer(plain)]
+        joints = [hit for hit in joints if not any(t.start <= hit.start() < t.end for t in lists)]
+        spans, start = [], 0
+        for begin, end in [*sorted(hit.span() for hit in joints), (len(text), len(text))]:
+            if without("<order>|<padding>", text[start:begin]):
+                spans.append((start, begin))
+            start = max(start, end)
+        return cls(text, tuple(spans))
+
+    def __len__(self) -> int:
+        return len(self.spans)
+
+    def part(self, first: int, end: int) -> str:
+        """The clauses from `first` up to `end` as one, without words that only order them."""
+        return without("<order>", self.text[self.spans[first][0] : self.spans[end - 1][1]])
+
+    def starts_sentence(self, at: int) -> bool:
+        return bool(re.search(r"[.?!;]", self.text[self.spans[at - 1][1] : self.spans[at][0]]))
+
+    def is_marked(self, at: int) -> bool:
+        """Whether punctuation, and not just "and", comes before a clause."""
+        return bool(_MARK.search(self.text[self.spans[at - 1][1] : self.spans[at][0] + 1]))
+
+    def comes_first(self, first: int, end: int) -> bool:
+        """Whether a later clause is to be done earlier: "…, but update it first"."""
+        return first > 0 and has(
+            "<earlier>", self.text[self.spans[first - 1][1] : self.spans[end - 1][1]]
+        )
+
+    def shared_ending(self) -> str:
+        """The last clause's verb or particle, if the first clause lacks one.
+
+        In "starte lab-1 und dann lab-2 neu", the first clause alone would mean "switch on".
+        """
+        final = pattern("<final_verbs>$")
+        ending = final.search(self.text.rstrip(PUNCTUATION))
+        return ending[0] if ending and not final.search(self.part(0, 1)) else ""

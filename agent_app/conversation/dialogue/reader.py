@@ -1,0 +1,491 @@
+"""Parses a sentence clause by clause into steps whose machines may still be placeholders."""
+
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from typing import Any
+
+from agent_app.conversation.dialogue.amendments import (
+    MARKERS,
+    Amender,
+    Phrase,
+    asked_about,
+    phrase_of,
+)
+from agent_app.conversation.dialogue.clauses import (
+    MOST_CLAUSES,
+    Clauses,
+    in_order,
+    other_requests,
+    split_at,
+)
+from agent_app.conversation.dialogue.references import (
+    HERE,
+    THOSE,
+    Reference,
+    condition_on,
+    rewritings,
+)
+from agent_app.conversation.dialogue.steps import (
+    QUERY,
+    Abilities,
+    Subject,
+    edited,
+    on,
+    selection_of,
+)
+from agent_app.conversation.dialogue.words import (
+    form,
+    has,
+    is_only,
+    languages,
+    pattern,
+    unquoted,
+    without,
+)
+from agent_app.conversation.meaning_model import MeaningModel
+from agent_app.intents.matcher import Matcher
+from agent_app.intents.meaning.interpreter import Interpreter, Verdict
+from agent_app.intents.meaning.sentence import Kind, Site, values
+from agent_app.intents.results import Match
+from agent_app.intents.tokens import QUOTED
+from agent_app.tools.query.question import parse_question
+from agent_app.tools.troubleshooting.question import parse_complaint
+from fleet.messages import fold
+
+BLANK = "zqc"
+"""Stands for a value that the sentence lacks."""
+_SHORT = 6
+_PROGRAMS = frozenset({"package", "service"})
+REFERRING = (
+    "<one>|<there>|<several>|<things>|<plural_things>|<both>|<other>|<others>|<first>|<last>"
+)
+_PRONOUN_KINDS = ("package", "service", "job", "user", "updates")
+# These tools take the rest of a sentence as text.
+FREE_TEXT = frozenset({"remember", "recall", "forget", "search_manual"})
+
+
+@dataclass(frozen=True)
+class Draft:
+    """A clause's steps. `is_guess`: a word was taken for a value, or "it" for the machine."""
+
+    steps: tuple[Match, ...]
+    text: str
+    reference: Reference | None = None
+    is_amendment: bool = False
+    is_guess: bool = False
+
+
+@dataclass(frozen=True)
+class Reader:
+    """Reads one turn. `named` is what the placeholder stands for if the text has it already."""
+
+    matcher: Matcher
+    model: MeaningModel
+    words: Interpreter
+    abilities: Abilities
+    is_change: Callable[[Match], bool]
+    site: Site
+    language: str
+    named: Reference | None = None
+
+    @property
+    def _site(self) -> Site:
+        return replace(self.site, machines=(*self.site.machines, THOSE, HERE))
+
+    async def sentence(self, text: str, before: Sequence[Match]) -> list[Draft] | None:
+        """A draft for each request; None unless every clause is understood in full."""
+        drafts = await self._repaired(text, before) or await self._clauses(text, before)
+        if drafts is None and (ordered := in_order(text)) != text:
+            drafts = await self._clauses(ordered, before)
+            drafts = drafts if drafts and drafts[1:] and self._are_changes(drafts) else None
+        return drafts or await self._conditional(text, before)
+
+    async def _repaired(self, text: str, before: Sequence[Match]) -> list[Draft] | None:
+        """Read a sentence that corrects itself: "reboot lab-1, no wait, lab-2"."""
+        first, second = split_at("repairs", text) or ("", "")
+        drafts = first and second and await self._clauses(first, before)
+        if not drafts or drafts[-1].reference:
+            return None
+        if amended := self.amendment(second, drafts[-1].steps):
+            return [*drafts[:-1], amended] if amended.steps else None
+        other = await self._clauses(without("<corrections>", second), drafts[-1].steps)
+        selection = selection_of(drafts[-1].steps[-1])
+        return other and [*drafts[:-1], *(_about(each, *selection) for each in other)]
+
+    async def _conditional(self, text: str, before: Sequence[Match]) -> list[Draft] | None:
+        """Read a request for one machine that depends on its state: "if lab-1 is off, wake it"."""
+        request, condition = split_at("conditionals", text) or ("", "")
+        if not without("<padding>", request):
+            condition, _, request = condition.partition(",")
+        machine = self.matcher.machine_in(text, self.site.machines)
+        reference = machine and request and condition_on(machine, condition, self.site)
+        if not (machine and reference and self._names_a_program(reference)):
+            return None
+        tested = self._step("", reference.tool or None, dict(reference.arguments))
+        is_named = all(reference.arguments.values())
+        drafts = await self._clauses(request, [tested] if is_named else before)
+        if not drafts or not self._are_changes(drafts):
+            return None
+        steps = [step for each in drafts for step in each.steps]
+        if any(selection_of(step) not in ([machine], [HERE]) for step in steps):
+            return None
+        return [Draft(tuple(on(step, [THOSE]) for step in steps), text, reference)]
+
+    def _are_changes(self, drafts: Sequence[Draft]) -> bool:
+        return all(self.is_change(step) for each in drafts for step in each.steps)
+
+    async def _clauses(self, text: str, before: Sequence[Match]) -> list[Draft] | None:
+        clauses = Clauses.of(text, self._site)
+        if not 0 < len(clauses) <= MOST_CLAUSES:
+            return None
+        drafts = await self._rest(clauses, 0, [], before)
+        if drafts is None and (ending := clauses.shared_ending()):
+            drafts = await self._rest(replace(clauses, ending=ending), 0, [], before)
+        if drafts is None and clauses.spans[1:] and self._is_reason(clauses):
+            machine = self.matcher.machine_in(clauses.part(0, 1), self.site.machines)
+            drafts = await self._rest(clauses, 1, [], () if machine else before)
+            drafts = [_about(each, machine) for each in drafts] if machine and drafts else drafts
+            drafts = drafts if drafts and self._are_changes(drafts) else None
+        return drafts
+
+    def _is_reason(self, clauses: Clauses) -> bool:
+        """Whether the first clause only states something: "lab-1 is stuck, …"."""
+        text = clauses.part(0, 1)
+        tokens = self.words.tokens(text, self.site)
+        is_plain = all(token.kind is Kind.WORD for token in tokens[1:])
+        is_plain &= tokens[0].kind is Kind.WORD or tokens[0].value in self.site.machines
+        is_statement = pattern("<statements>").fullmatch(text) and clauses.is_marked(1)
+        return bool(is_statement) and is_plain and not self.words.has_reservation(tokens)
+
+    async def _rest(
+        self, clauses: Clauses, at: int, done: list[Draft], before: Sequence[Match]
+    ) -> list[Draft] | None:
+        if at == len(clauses):
+            return done
+        before = done[-1].steps if done else before
+        ends = range(at + 1, len(clauses) + 1)
+        # A template accounts for each word, so its longest match is best. The classifier does not.
+        for end, by_meaning in [*((e, False) for e in reversed(ends)), *((e, True) for e in ends)]:
+            draft = await self._part(clauses, (at, end), done, before, by_meaning=by_meaning)
+            if draft is None or not self._may_follow(draft, done, clauses, at):
+                continue
+            order = [draft, *done] if clauses.comes_first(at, end) else [*done, draft]
+            if order[0] is draft and done and HERE in selection_of(draft.steps[0]):
+                order[0] = replace(
+                    _about(draft, *selection_of(before[0])), reference=done[-1].reference
+                )
+            if found := await self._rest(clauses, end, order, before):
+                return found
+        return None
+
+    def _may_follow(self, draft: Draft, done: Sequence[Draft], clauses: Clauses, at: int) -> bool:
+        """A change does not follow a question: "did you update lab-1 and reboot it?"."""
+        if not done or not any(map(self.is_change, draft.steps)):
+            return True
+        is_request = any(map(self.is_change, done[-1].steps)) or has(
+            "^<imperatives>", done[-1].text
+        )
+        return is_request or clauses.starts_sentence(at)
+
+    async def _part(
+        self,
+        clauses: Clauses,
+        span: tuple[int, int],
+        done: Sequence[Draft],
+        before: Sequence[Match],
+        *,
+        by_meaning: bool,
+    ) -> Draft | None:
+        text = clauses.part(*span)
+        later = clauses.part(max(span[0], 1), span[1]) if span[1] > 1 else ""
+        if has("<repairs>|^<corrections>", later):
+            return None  # it takes back what came before
+        if clauses.ending and not has("<final_verbs>$", text):
+            text = f"{text} {clauses.ending}"
+        is_elliptic = done and not by_meaning and not has("<rejections>|<narrowing>", text)
+        # After "all except …", a name may continue the exceptions.
+        is_elliptic = is_elliptic and "exclude" not in before[-1].arguments
+        if is_elliptic and (draft := self.amendment(text, before, is_clause=True)):
+            return draft
+        if draft := await self.clause(text, before, by_meaning=by_meaning):
+            return draft
+        # "Turn lab-1 off and lab-2 on" leaves the verb out.
+        is_gapped = (
+            done and has(r"\S+ (?:<particles>)$", text) and has("<particles>$", done[-1].text)
+        )
+        verb = without("<padding>", done[-1].text).split()[0] if is_gapped else ""
+        if verb:
+            return await self.clause(f"{verb} {text}", before, by_meaning=False)
+        if by_meaning or not (before or clauses.spans[1:]) or len(text.split()) > _SHORT:
+            return None
+        # "…, then shut down" and "… and restart cups" leave the machine out.
+        steps = (self.exactly(said) for said in self._placed(text, "on", "bare"))
+        step = next(
+            (s for s in steps if s and selection_of(s) == [HERE] and self._is_plain(s)), None
+        )
+        return step and Draft((step,), text)
+
+    def _is_plain(self, step: Match) -> bool:
+        """Whether a step is a change whose package or service is a well-known one."""
+        names = [each.value for each in self.abilities.subjects(step) if each.kind in _PROGRAMS]
+        tokens = self.words.tokens(" ".join(names), self.site)
+        return self.is_change(step) and all(token.kind is not Kind.WORD for token in tokens)
+
+    async def clause(self, text: str, before: Sequence[Match], *, by_meaning: bool) -> Draft | None:
+        """Read one request. "It" may be the package, service or job of the steps `before`."""
+        subject = self._subject(before)
+        for rewritten, reference in self._readings(text):
+            if (
+                reference
+                and reference.tool == QUERY
+                and is_only("<imperatives>", rewritten, beside=THOSE)
+            ):
+                return Draft((self._step("query", QUERY, dict(reference.arguments)),), text)
+            # The classifier could overlook the rest of a condition that was cut short.
+            if by_meaning and reference and reference.is_cut:
+                continue
+            for said, meant in self._with_subject(rewritten, subject, reference):
+                step = await self._by_meaning(said) if by_meaning else self.exactly(said)
+                if step and _has_used(step, said, meant) and self._takes(step, reference):
+                    is_guess = (
+                        meant is None and self._may_mean(subject, text) and self.is_change(step)
+                    )
+                    return Draft((step,), text, reference, is_guess=is_guess)
+        return None
+
+    def _takes(self, step: Match, reference: Reference | None) -> bool:
+        """Whether a condition is about machines; in "abort whatever is running" it is not."""
+        if reference is None or reference.kind not in {"condition", "needing", "unclear"}:
+            return True
+        return self.abilities.selects(step) or has("<nouns>|<plurals>", reference.said)
+
+    def amendment(
+        self, text: str, steps: Sequence[Match], *, is_clause: bool = False, extends: bool = False
+    ) -> Draft | None:
+        """Read a phrase without a verb as a change to `steps`, or as a question about them."""
+        if not steps or (has("<particles>$", text) and not has("<leaving>", text)):
+            return None  # "… and lab-2 on" is another verb
+        readings = [*self._readings(text)]
+        # "How much memory does it have" is about one machine, but "make it lab-2" is not.
+        for said, reference in sorted(readings, key=lambda each: each[1] is None):
+            phrase = phrase_of(said, lambda part: self.words.tokens(part, self._site))
+            if phrase is None or (is_clause and reference and reference.tool and not phrase.words):
+                continue
+            is_it = (
+                reference is not None
+                and reference.kind == "one"
+                and has("<things>", reference.said)
+            )
+            if question := self._question(steps[-1], phrase, is_clause=is_clause):
+                return Draft((question,), text, reference, is_amendment=True)
+            unknown = [token.value for token in phrase.words if token.kind is Kind.WORD]
+            is_guess = bool(unknown) and not has("<naming>", text)
+            is_placed = has("<prepositions> .+", text)
+            if (
+                is_it
+                or any(self._is_no_value(word, steps) for word in unknown)
+                or (is_guess and is_clause and not is_placed)
+            ):
+                continue
+            amended = Amender(self.abilities, extends).amended(steps, phrase)
+            if amended is not None and (amended != [*steps] or not is_clause):
+                is_guess &= not is_clause
+                return Draft(tuple(amended), text, reference, is_amendment=True, is_guess=is_guess)
+        return None
+
+    def _is_no_value(self, word: str, steps: Sequence[Match]) -> bool:
+        """Whether a word is ordinary. A user or a group may have one as its name, but no verb."""
+        kinds = {each.kind for step in steps for each in self.abilities.subjects(step)}
+        if not kinds & {"user", "group", "name"}:
+            return self.words.knows(word)
+        cues = (each.cue for each in self.words.catalogue.intents.values() if each.cue)
+        return self._is_ordinary(word) or any(cue.fullmatch(word) for cue in cues)
+
+    def _question(self, last: Match, phrase: Phrase, *, is_clause: bool) -> Match | None:
+        """Read "and memory?" or "and the logs?" as a question about the same machines."""
+        has_topic = phrase.when or any(token.kind is Kind.WORD for token in phrase.words)
+        if not has_topic or phrase.rejected or (is_clause and self.is_change(last)):
+            return None
+        if has("<plurals>|<fleetwide>", phrase.text):
+            return None
+        if query := asked_about(last, phrase):
+            return query
+        selection, topic = phrase.selection or selection_of(last), without("<glue>", phrase.text)
+        for code in languages(self.language) if selection and topic and not phrase.when else ():
+            step = self.exactly(form("show", code, topic, HERE))
+            if step and step.tool != QUERY and HERE in selection_of(step):
+                return None if self.is_change(step) else on(step, selection)
+        return None
+
+    def exactly(self, text: str) -> Match | None:
+        """The step of a template or of the query parser; both account for every word."""
+        site = self._site
+        given = {"machines": site.machines, "first": self.language, "groups": site.groups}
+        found = self.matcher.match(text, about=HERE, **given)
+        if not isinstance(found, Match):
+            later = self.matcher.put_off(text, about=HERE, **given)
+            found = later if later and "when" in later.arguments else None
+        if found and found.tool and found.tool not in FREE_TEXT and found.intent != "named":
+            jobs = [each.value for each in self.abilities.subjects(found) if each.kind == "job"]
+            if all(job in site.jobs or job == BLANK for job in jobs):
+                return found.model_copy(update={"language": self.language})
+        query = parse_question(text, site.machines, site.groups)
+        return None if query is None else self._step("query", QUERY, query)
+
+    async def _by_meaning(self, text: str) -> Match | None:
+        meaning = await self.model.interpret(text, self._site, HERE)
+        if meaning is None or meaning.verdict is not Verdict.SURE or meaning.ignored:
+            return None
+        [best] = meaning.options
+        if other_requests(text, best, self.words):
+            return None
+        name, tool = best.intent.name, best.intent.action.tool
+        if name == "troubleshoot" and has("<why>", text):
+            return self._step(name, tool, parse_complaint(text, self._site.machines))
+        if best.missing - {"machine"} or tool in {None, QUERY, "troubleshoot", *FREE_TEXT}:
+            return None
+        return self._step(name, tool, best.arguments | dict.fromkeys(best.missing, HERE))
+
+    def has_reference(self, text: str) -> bool:
+        """Whether a clause has a pronoun or a condition."""
+        return has(REFERRING, text) or any(rewritings(text, self.site, self.language))
+
+    def value(self, text: str, steps: Sequence[Match], key: str) -> Draft | None:
+        """Read the answer to a question for the argument `key`."""
+        quoted = QUOTED.fullmatch(text.strip())
+        said = [quoted[0][1:-1]] if quoted else without(f"{MARKERS}|<glue>|,", text).split()
+        if not quoted and any(map(self._is_ordinary, said)):
+            return None
+        numbers = values(self.words.tokens(text, self.site), Kind.NUMBER)
+        completed = []
+        for step in steps:
+            if step.arguments.get(key) in (BLANK, [BLANK]):
+                value = self.abilities.value(step, key, said) or self.abilities.value(
+                    step, key, numbers
+                )
+                if value is None:
+                    return None
+                step = edited(step, **{key: value})  # noqa: PLW2901
+            completed.append(step)
+        return Draft(tuple(completed), "")
+
+    def _is_ordinary(self, word: str) -> bool:
+        tokens = self.words.tokens(word, self.site)
+        is_word = any(t.kind is Kind.WORD and self.words.knows(t.value) for t in tokens)
+        return is_word and fold(word) in self.matcher.language(self.language).common_words
+
+    def incomplete(self, text: str) -> Draft | None:
+        """Read a change that lacks its value or machine: "add a user on lab-1"."""
+        wholes = [*_completed(text, self.language), *[text] * has("<blanks>|<daemons>", text)]
+        for rewritten, reference in (each for whole in wholes for each in self._readings(whole)):
+            for said in self._placed(rewritten, "on", "of"):
+                step = self.exactly(said)
+                if step and self.is_change(step) and _has_used(step, said, None):
+                    return Draft((step,), text, reference)
+        return None
+
+    def _placed(self, text: str, *forms: str) -> Iterator[str]:
+        """The clause as it is, then with an implied machine at each place."""
+        yield text
+        words = text.rstrip(" .!?").split()
+        for at in range(len(words), -1, -1) if THOSE not in text else ():
+            for name in forms:
+                yield " ".join([*words[:at], form(name, self.language, HERE), *words[at:]])
+
+    def _readings(self, text: str) -> Iterator[tuple[str, Reference | None]]:
+        if THOSE in text:
+            yield text, self.named
+            return
+        pronouns = []
+        for said, reference in rewritings(text, self.site, self.language):
+            if not self._names_a_program(reference):
+                continue
+            if reference.kind == "one":
+                pronouns.append((said, reference))
+            elif reference.kind != "several" or not pattern("<plural_things>").fullmatch(
+                reference.said
+            ):
+                yield said, reference
+            else:
+                pronouns.insert(0, (said, reference))
+        yield text, None
+        yield from pronouns
+
+    def _names_a_program(self, reference: Reference) -> bool:
+        """Whether a condition's word may be looked for; "that are not important" has no package."""
+        name = reference.arguments.get("package") or reference.arguments.get("service")
+        tokens = self.words.tokens(name or "", self.site)
+        unknown = [token.value for token in tokens if token.kind is not Kind.SOFTWARE]
+        is_stated = has("<installed>|<running>", reference.said)
+        return not unknown or (is_stated and not any(map(self.words.knows, unknown)))
+
+    def _subject(self, before: Sequence[Match]) -> Subject | None:
+        for step in reversed(before):
+            conditions = [each["attribute"] for each in step.arguments.get("where", ())]
+            if step.tool == "list_updates" or "updates" in (
+                *step.arguments.get("attributes", ()),
+                *conditions,
+            ):
+                return Subject("updates", "", "updates,")
+            subjects = self.abilities.subjects(step)
+            if found := next((each for each in subjects if each.kind in _PRONOUN_KINDS), None):
+                return found
+        return None
+
+    def _with_subject(
+        self, text: str, subject: Subject | None, reference: Reference | None
+    ) -> Iterator[tuple[str, Subject | None]]:
+        """The clause with its pronoun replaced by the subject, then as it is."""
+        is_other = has("<machine_verbs>", text) or (reference and reference.kind == "one")
+        for code in languages(self.language) if subject and not is_other else ():
+            assert subject is not None  # noqa: S101 - the loop is empty otherwise
+            pronouns = "<plural_things>" if "," in subject.value else "<things>"
+            pronouns += "|<personal>" if subject.kind in {"service", "job"} else ""
+            if hit := pattern(pronouns, code).search(unquoted(text)):
+                names = f" {form('and', code)} ".join(filter(None, subject.value.split(",")))
+                name, here = form(subject.kind, code, names), form("on", code, HERE)
+                head = text[: hit.start()]
+                tail = without("<again>", text[hit.end() :])
+                yield f"{head}{name} {tail}", subject
+                yield f"{head}{name} {here} {tail}", subject
+                yield f"{head}{name} {tail} {here}", subject
+        yield text, None
+
+    def _may_mean(self, subject: Subject | None, text: str) -> bool:
+        """Whether "it" could be the subject, although the clause was read as about a machine."""
+        is_open = subject is not None and subject.kind in {"service", "job"}
+        return is_open and has("<things>", text) and not has("<machine_verbs>", text)
+
+    def _step(self, intent: str, tool: str | None, arguments: dict[str, Any]) -> Match:
+        return Match(intent=intent, tool=tool, arguments=arguments, language=self.language)
+
+
+def _completed(text: str, language: str) -> Iterator[str]:
+    """The clause with a placeholder wherever it may lack a value."""
+    if hit := pattern("<somethings>").search(unquoted(text)):
+        yield text[: hit.start()] + BLANK + text[hit.end() :]
+    for hit in pattern("<blanks>").finditer(unquoted(text)):
+        head, tail = text[: hit.end()], text[hit.end() :].rstrip(" .!?")
+        yield f"{head} {BLANK}{tail}"
+        yield f"{head}{tail} {form('to', language, BLANK)}"
+
+
+def _has_used(step: Match, said: str, subject: Subject | None) -> bool:
+    """Whether the step holds the placeholder and the subject that were put into the clause."""
+    places = [*selection_of(step), *str(step.arguments.get("exclude", "")).split(",")]
+    others = [
+        str(v) for k, v in step.arguments.items() if k not in {"machine", "target", "exclude"}
+    ]
+    if (THOSE in said and THOSE not in places) or any(THOSE in v or HERE in v for v in others):
+        return False
+    if subject is None:
+        return True
+    if subject.kind == "updates":
+        return step.tool == "update_machine"
+    is_daemon = subject.kind != "package" or has("<daemons>", subject.value)
+    return subject.value in others and (is_daemon or step.tool != "restart_service")
+
+
+def _about(draft: Draft, *selection: str) -> Draft:
+    steps = [on(step, selection) if HERE in selection_of(step) else step for step in draft.steps]
+    return replace(draft, steps=tuple(steps))

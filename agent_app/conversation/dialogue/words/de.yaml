@@ -1,0 +1,180 @@
+---
+# See en.yaml.
+forms:
+  "on": auf {}
+  of: von {}
+  bare: "{}"
+  to: auf {}
+  at: um {}
+  which: welche {} rechner {}
+  show: zeig {} von {}
+  changes: was ist {} passiert
+  it: es
+  instead: stattdessen
+  and: und
+  package: "{}"
+  service: "{}"
+  job: job {}
+  user: benutzer {}
+  updates: updates
+  none: keine
+  disk: platte
+
+classes:
+  joints: und, sowie, dann, danach, anschließend, außerdem, aber(?= .*(vorher|zuerst|davor)), <done>
+  done: >-
+    (wenn|sobald) (das|es|er) (fertig|durch|erledigt) ist
+  order: >-
+    zuerst, erst(?! (morgen|um|am|heute|später|in)), erstmal, zunächst, dann, danach, anschließend, hinterher,
+    zuletzt, zum schluss, im anschluss, außerdem, vorher, davor, <done>
+  before: >-
+    bevor( du| wir)?
+  after: >-
+    nachdem( du| wir)?
+  conditionals: (aber )?(nur )?(falls|wenn), sofern
+  repairs: (ach |äh )?(nein|nee|quatsch)(,? (warte|doch|lieber))*, (äh,? )?ich meinte?, oder (besser|lieber)
+  earlier: zuerst, vorher, davor
+  imperatives: >-
+    (bitte )?(zeige?|liste|prüfe?|finde?|sag|schau|suche?), (zeige?|sag) mir
+  particles: neu, aus, ein, an, ab, auf, hoch, runter, herunter, hinzu, durch
+  final_verbs: neu starten, \w{3,}(ieren|ten|fahren|wecken|stoppen|fernen|legen|löschen), <particles>
+
+  statements: >-
+    (weil|da|denn|damit) .+, (ich|wir|es|er|sie) .+,
+    (?!<imperatives>)([\w-]+ ){1,4}(ist|sind|war|hat|haben|hängt|spinnt|beginnt|braucht|brauchen)( .+)?, feierabend
+  causes: weil, damit, denn
+  needs: brauchen, braucht, benötigen, benötigt, möchten?, wollen, will, hätten? gerne?
+
+  frames: >-
+    wie (sieht|schaut)('s| es) (?P<middle>.+) aus
+  corrections: >-
+    nein, nee?, nö, warte, moment, halt, stopp(?=,), sorry, ups, hoppla, entschuldigung, quatsch, ach, doch,
+    lieber, besser, stattdessen, eigentlich, (ich )?meinte( ich)?, ich meine, gemeint war, mein fehler, vertippt,
+    korrektur, sondern, aber, falscher rechner, verschiebe? (es|das)( auf)?, mach (daraus|draus), daraus, draus
+  objections: (ach )?nein, nee, warte, moment, halt, stopp, ups, ich meinte, falsch\w*
+  naming: >-
+    meinte, meine, gemeint, stattdessen, statt, lieber, auch, sondern, dasselbe, gleiche, noch, mit, falsch\w*,
+    heißt
+  additions: auch( noch| gleich)?, noch(?! (mal|einmal)), ebenfalls, ebenso, zusätzlich, außerdem, dazu
+  adders: ""
+  repeats: >-
+    und, jetzt(?= .), nun, dann, was ist mit, wie (ist|steht) es mit,
+    dasselbe, das (selbe|gleiche), genauso, noch ?(ein)?mal
+  narrowing: nur( noch)?, bloß
+  rejections: (an)?statt, anstelle von, (aber )?nicht, außer, ohne, bis auf
+  leaving: lass
+  left_out: aus, weg, nicht, aber nicht
+  contrasts: >-
+    sondern
+  padding: bitte, ok, okay, oh, ähm?, also, gut, super, prima, ja, danke, mal, einfach, denn, na, kannst du, gleich
+  glue: >-
+    mache?, es, das, der, die, den, dem, nimm, ich, will, ist, erst, <prepositions>, paket, dienst, benutzer, job,
+    gruppe, namens, zeitzone, an, heißt, er, sie, sein\w*, frage, ihn, nenne?, soll, heißen, instanzen
+  prepositions: auf, für, bei, beim, von, vom, mit, in, im
+  now: jetzt( sofort| gleich)?, sofort
+  clock: (um|gegen) (\d{1,2}([:.]\d\d)?|halb \w+|\w+)( uhr)?
+  hour: >-
+    \d{1,2}([:.]\d\d)?( uhr)?
+  durations: >-
+    in \w+.*
+  cancellations: >-
+    vergiss (es|das), lass( es| das)?( sein| bleiben| gut sein)?, (doch |lieber )?nicht, nein, abbrechen,
+    brich (es |das )?ab, egal, warte, moment, stopp, halt, hat sich erledigt
+  undo: >-
+    (mache? )?(das |es |die (letzte )?änderung |das letzte )?(wieder )?rückgängig( machen)?,
+    (nimm|setze?|stelle?|drehe?) (das|es) (wieder )?zurück, (das )?(wieder )?zurücknehmen,
+    mach's( wieder)? rückgängig, (wieder )?zurück, (mache? )?die (installation|aktion|letzte aktion) rückgängig
+  regrets: >-
+    das war (falsch|ein fehler|ein versehen|quatsch|nichts), das wollte ich (gar )?nicht, falscher? \w+,
+    (ich )?habe? mich vertan
+  negators: >-
+    nicht
+  sequels: ^(und )?dann, danach, anschließend, hinterher, <done>
+  details: welche( genau| sind (das|es))?, wer( genau)?
+  why: >-
+    (warum|wieso|weshalb)( ist)?( das| er| es| nicht)?( so( \w+)?)?, woran liegt('s| das| es), wie kommt('s| das)
+  most: mehr, (am )?meisten?, (am )?höchsten?, höher, größer, länger
+  least: weniger, (am )?wenigsten?, (am )?niedrigsten?, niedriger, kleiner, kürzer
+  total: insgesamt, zusammen, in summe
+  average: im (durch)?schnitt, durchschnittlich
+  comparatives: mehr, weniger, höher, niedriger, größer, kleiner, länger, kürzer, wärmer, heißer, kühler, voller
+  fleetwide: irgend\w+, etwas, wir, jemand
+  searches: welche\w?, wo, wer, irgend\w+
+  asking: welche[rsmn]?, wer, was, wo, hat, haben, läuft, von (den )?beiden, wie ?viel
+
+  nouns: rechner, maschine, computer, pc, knoten, kiste, server, laptop, gerät
+  plurals: rechnern?, maschinen, computern?, pcs, knoten, kisten, servern?, laptops, geräten?
+  articles: der, die, das, den, dem, des, meine?[nmr]?, unsere?[nmr]?, <contractions>
+  contractions: vom, beim, am, zum
+  quantifiers: allen?( meinen?| die| den)?, jede[nmr]?, beiden?
+  heads: die, den, der, dem, denen, d(ie|en|er|em)jenigen?, allen?, alles, jede[nm]
+  open_heads: ""
+  places: >-
+    ((überall|dort|da),? )*wo
+  relatives: die, der, das, wo, welcher?, (auf|bei|an) (denen|dem|der), deren, dessen
+  nobody: niemand, keiner
+  perfect: ""
+  attributive: mit, ohne
+  between: <particles>, installieren, entfernen, aktualisieren, neu starten
+  among: davon, von (denen|ihnen|den beiden)
+  negations: nicht, keine?n?, ohne, fehlt, fehlen, brauchen, braucht, gestoppt
+  failed: abgestürzt, fehlgeschlagen, ausgefallen
+  installed: installiert
+  running: <failed>, läuft, laufen, aktiv, gestartet, gestoppt
+  having: >-
+    hat, haben, ist, sind, mit, vorhanden, noch, schon, bereits, gerade, drauf, das, der, paket,
+    dienst
+  one: >-
+    (diese[rnm]?|de[rnm]selben) <nouns>, ihn, ihm, er, seine?[nmr]?,
+    de[nr](?= (neu|aus|an|ein|auch|runter|hoch)\b|\W*$)
+  there: dort( drauf)?, da(?! ist)( drauf)?, darauf
+  several: >-
+    sie, ihnen, denen, diesen?( <plurals>)?, die(?= (neu|aus|an|ein|auch|runter|hoch|mal|bitte|dann)\b|\W*$),
+    davon
+  every: (sie|die) alle, allen? (davon|drei|vier|fünf)
+  both: (die |den |alle |allen |sie |diese )?beiden?( <plurals>)?, (die|diese) zwei
+  other: (de[nmr]|das) anderen?( <nouns>)?, die andere( <nouns>)?, beim anderen
+  others: >-
+    (die|allen?) (anderen|übrigen|restlichen)( <plurals>)?, den (übrigen|restlichen)( <plurals>)?,
+    (?<=auf |von |bei |mit )den anderen( <plurals>)?, de[nmr] rest
+  first: >-
+    d(e[nmr]|ie) ersten?( <nouns>)?
+  second: >-
+    d(e[nmr]|ie) zweiten?( <nouns>)?
+  third: >-
+    d(e[nmr]|ie) dritten?( <nouns>)?
+  last: >-
+    d(e[nmr]|ie) letzten? <nouns>
+  things: es, das(?= (auf|von|auch|bitte|mal|dort|da|überall|wieder|neu)\b|\W*$)
+  plural_things: sie, die(?= (auf|von|auch|bitte|mal|dort|überall|wieder|ein)\b|\W*$)
+  personal: ihn, er
+  machine_verbs: reboot\w*, wecke?, fahre?, aktualisier\w*, benenne
+  daemons: ""
+  identities: >-
+    ist, heißt, steht, sind, gehört, nutzt, benutzt
+  callings: >-
+    ^(ich nenne|wir nennen|nenne?)
+  locatives: in, im, auf, unter, unterm, am, an, bei, beim, hinter, neben, über, mit, von, vom, aus
+  needing: >-
+    (es|das|einen) (brauchen|braucht|nötig ha\w+), nötig( ist)?
+  logins: >-
+    angemeldet, eingeloggt, arbeitet, sitzt
+  extras: >-
+    mit
+  indefinite: >-
+    eine?
+  named: >-
+    heißt
+  generic: >-
+    rechnern?
+  closings: >-
+    stattdessen, lieber, doch
+  stops: >-
+    stopp\w* es
+  again: >-
+    wieder
+  full: >-
+    voll
+
+  blanks: benutzer, nutzer, konto, dienst, paket, programm, gruppe, job, zeitzone, datei, befehl
+  somethings: etwas, was(?= auf), ein (paket|programm)

@@ -1,0 +1,214 @@
+---
+# Regular expressions for whole words, by class, separated by a comma and a space.
+# Case, apostrophes and umlauts' spelling are free.
+# <name> inserts another class. Each language has the same classes.
+
+# Text that Muster inserts to complete a clause. {} is a name.
+forms:
+  "on": on {}
+  of: of {}
+  bare: "{}"
+  to: to {}
+  at: at {}
+  which: which {} machines {}
+  show: show {} of {}
+  changes: what changed {}
+  it: it
+  instead: instead
+  and: and
+  package: "{}"
+  service: "{}"
+  job: job {}
+  user: user {}
+  updates: updates
+  none: "no"
+  disk: disk
+
+classes:
+  ## Clauses
+  joints: and, plus, then, after that, afterwards?, followed by, but(?= first| .* first$), <done>
+  done: >-
+    (once|when|after) (that|it|this)('s| is| has) (done|finished|through), when (you're |you are )?(done|finished)
+  order: >-
+    first(?! one), firstly, then, next(?=,| \w+ \S+-), finally, lastly, after that, afterwards?, after(?=$),
+    <done>, while you('re| are) at it, beforehand, before that
+  before: >-
+    (but )?before( you| we| i)?
+  after: >-
+    (but only |only )?after( you('ve| have)?| we| i)?
+  conditionals: (but )?(only )?if, in case
+  # A correction within a sentence.
+  repairs: >-
+    no(?=,), actually(?=,| make| just| on), (no|oh|er|uh),? (wait|sorry|actually|i mean)(,? i meant?)?, (sorry,? )?i meant?, or rather, make that,
+    actually no
+  earlier: first(?! one), beforehand, before that
+  imperatives: >-
+    (please |can you |could you )*(show|list|check|find|tell|look|see|give), (show|tell|give) me
+  particles: on, off, up, down
+  # A verb at the end that belongs to all clauses.
+  final_verbs: ""
+
+  # A clause that gives a reason, and asks for nothing.
+  statements: >-
+    (because|since|as|cause|cos|so that|so (i|we|they)) .+, (i'm|we're|it's|they're|he's|she's|that's|there's) .+,
+    (i|we|it|they|he|she) .+,
+    (?!<imperatives>)(\S+ ){1,4}(is|are|was|has|have|starts?|hangs|froze|crashed|keeps|wants?|needs?)( .+)?,
+    \S+ (seems|looks|feels) .+
+  causes: because, since, so that, so (i|we|they), cause
+  needs: needs?, wants?, would like, asked for, could use, requires?
+
+  ## Follow-ups
+  # Words around a follow-up, whose group `middle` is the follow-up itself.
+  frames: ""
+  corrections: >-
+    no(?= ?[,.!-]| (no|wait|sorry|i|on|just|only|actually|make|not|the|both|all|do|\w+-\d+)\b), nope, nah, wait,
+    hold on, hang on, sorry, oops, whoops, ups, actually, rather, instead(?! of), better, correction,
+    my (bad|mistake), typo, i (meant|mean|said|wanted)( to( say)?)?, make (it|that),
+    (change|move|switch|push) (it|that|the time) to, on second thoughts?, (it|that) should (be|have been),
+    should (be|have been), (i )?changed my mind, (scratch|cancel|forget) (that|it)(?=,),
+    wrong (one|machine|package|host|box|pc|name|time), (reschedule|postpone) (it|that)( to| for| until)?, but
+  objections: no(?= ?[,.!]), nope, (no )?wait, hold on, hang on, stop, oops, (sorry,? )?i meant, wrong
+  # These say that an unknown word is a value.
+  naming: >-
+    meant, mean, instead, make (it|that), should, rather, too, as well, also, same, not, about, typo, wrong, name
+  additions: too, as well, also, additionally, plus
+  adders: add, include
+  repeats: >-
+    and, now(?= .), then, next, (what|how) about, (the )?same( thing| again| goes)?, likewise, ditto, again,
+    once more, repeat
+  narrowing: just, only
+  rejections: >-
+    instead of, rather than, (but )?not, except( for)?, apart from, without, skip, exclude, leave out, drop, minus
+  leaving: leave
+  left_out: out, alone
+  contrasts: >-
+    but
+  padding: >-
+    please, pls, ok, okay, oh, ah, hm+, u[hm]+, er, so, well, yes, yeah, thanks, great, good, cool, nice,
+    right(?! now| away), (can|could) you, lets, let's
+  glue: >-
+    do, it, its, their, that, this, the, a, one, thing, use, try, run, i, want, need, is, be, <prepositions>, his,
+    her, name, at, package, service, user, job, group, called, named, time ?zone, question, call, him, instances?,
+    copies, them
+  prepositions: on, for, to, from, in, with, of, onto
+  now: (right )?now, right away, immediately, at once
+  clock: (at|around|by) (\d{1,2}([:.]\d\d)?( ?[ap]\.?m\.?)?|\w+)( o'?clock)?
+  hour: >-
+    \d{1,2}([:.]\d\d)?( ?[ap]m)?
+  durations: >-
+    in \w+.*
+  cancellations: >-
+    (forget|scratch|cancel|drop|leave|skip|stop|withdraw)( about)?( it| that| this| the request)?,
+    never ?mind( that)?, no, nope, don't( do (it|that))?( after all)?, do not( do (it|that))?, not,
+    (i )?changed my mind, wait, hold on, hang on, abort
+  undo: >-
+    (undo|revert|reverse|roll back|rollback)( it| that| this| all that| (the|my|that) last( \w+)?| what you( just)? did| the change)?( again)?,
+    (take|put|change|set|roll|switch) (it|that|this) back( again| the way it was| as it was)?, go back,
+    (undo|revert|reverse) (the|that|this|my) (install\w*|removal|update|step|command|action|one),
+    (put|set|change) (it|things|everything) back to (how|what) it was( before)?
+  regrets: >-
+    (that|this|it) (was|is) (a mistake|wrong|not what i (meant|wanted)|a bad idea),
+    i (didn't|did not) (mean|want) (that|it|to), i (don't|do not) (want|need) (that|it)( any ?more| after all)?,
+    after all, for now, (that|this) was the wrong \w+, wrong \w+, never ?mind, (i )?changed my mind,
+    i made a mistake
+  negators: don't, do not, not
+  sequels: ^(and )?then, after that, afterwards?, <done>
+  details: (which|what)( ones?| are they| exactly)?, who( exactly)?, name them, (list|show)( me)? (them|those)
+  why: >-
+    (why|how come)( is| was| does| did)?( it| that| this| so| not)?( so \w+| happen\w*| though)?,
+    what('s| is| was) (the (reason|cause)( for (it|that))?|causing (it|that|this)), any idea why, do you know why
+  most: more, most, higher, highest, bigger, biggest, larger, largest, longer, longest, max, maximum
+  least: less, least, fewer, fewest, lower, lowest, smaller, smallest, shorter, shortest, min, minimum
+  total: (in )?total, altogether, combined, together, overall, the sum
+  average: >-
+    (on )?average
+  comparatives: more, less, fewer, \w{3,}er
+  fleetwide: any\w*, some\w+, we, machine, computer, pc, everyone
+  searches: which, where, who, what, any\w*
+  asking: which, who, what, what's, has, have, got, uses, of the two, how much, how many
+
+  ## Machines
+  nouns: one, machine, computer, pc, node, box, host, server, laptop, desktop, system
+  plurals: ones, machines, computers, pcs, nodes, boxes, hosts, servers, laptops, desktops, systems
+  articles: the, my, our, that, this
+  contractions: ""
+  quantifiers: all( of)?( the| my| our)?, every, each, any, both( of)?( the)?, those, these
+  # These select machines without a noun.
+  heads: those, these, all, any, each, everything, anything, everyone, whichever, whatever, whoever
+  open_heads: >-
+    (whichever|whatever|whoever)( <nouns>| <plurals>)?
+  places: (everywhere |anywhere )?(wherever|where), (everywhere|anywhere)(?= (that|it))
+  relatives: that('s)?, which, who, where, whose, on which
+  nobody: nobody, no one, noone
+  perfect: been
+  attributive: >-
+    <nobody>, with, without, having, running, needing, missing, lacking, still, not, currently, low, short, over, above
+  # Words that may stand between a noun and its relative clause.
+  between: ""
+  among: >-
+    (of|among) (them|those|these|the two)
+  negations: >-
+    not, no, don't, doesn't, isn't, aren't, hasn't, haven't, without, missing, lacks?, lacking, needs?, needing,
+    stopped, down, dead
+  failed: failed, failing, crashed
+  installed: installed
+  running: <failed>, run, runs, running, active, up, started, stopped, down, dead
+  having: >-
+    has, have, having, got, with, is, are, it's, s, do, does, present, yet, still, already, currently,
+    the, package, service, on, there, that, which, where
+  one: (that|this|the same) <nouns>, it, its, him
+  there: >-
+    (?<!is )(?<!are )(?<!was )(?<!were )(?<!hi )(?<!hey )(?<!hello )(over |on |in )?there(?!'s| (is|are|was|were|any)\b)
+  several: (those|these|the same)( <plurals>| three| four| five)?, them, they, their, each( one)? of (them|those)
+  every: all( three| four| five)? of (them|those|these), them all, all (three|four|five|those|these)( <plurals>)?
+  both: both( of (them|those|these)| <plurals>)?, (the|those|these) two( of them| <plurals>)?, them both
+  other: (the )?other <nouns>, the other(?! <plurals>)
+  others: >-
+    (all )?(of )?(the )?(others|other <plurals>|remaining( <plurals>)?), the rest( of (them|the <plurals>))?,
+    every(one|thing|where) else
+  first: >-
+    the (first|former)( <nouns>)?
+  second: >-
+    the second( <nouns>)?
+  third: >-
+    the third( <nouns>)?
+  last: >-
+    the (last <nouns>|latter)
+  things: it, that, this
+  plural_things: them, those, these
+  # A pronoun that means a service or a job, but never a package.
+  personal: ""
+  machine_verbs: reboot\w*, wake, power, shut, update, upgrade, patch, drain, provision, rename, retire, clean
+  daemons: >-
+    nginx, apache2?, caddy, haproxy, docker(\.io)?, cron, ssh, postgresql, mariadb, redis, samba, cups, fail2ban,
+    mosquitto, postfix, chrony, dnsmasq, jellyfin, grafana, syncthing
+  identities: >-
+    is( called| named| known as)?, means, are, belongs to, is used by, uses, is also( called| known as)
+  callings: ^(i|we) call, ^call
+  locatives: >-
+    in, on, under, at, by, near, behind, beside, next to, above, below, with, that, which, from, for, of, upstairs,
+    downstairs
+  needing: >-
+    (needs?|requires?|needing) (it|one|that|them), (needed|necessary|required)
+  logins: >-
+    logged (in|on)( to| at)?, signed in, working, sitting
+  extras: >-
+    with, and (reboot|restart)
+  indefinite: >-
+    an?
+  named: >-
+    called, named, known as
+  generic: >-
+    ones?, machines?
+  closings: >-
+    instead
+  stops: >-
+    stop it
+  again: >-
+    again, back
+  full: >-
+    full
+
+  ## Missing values
+  blanks: user( account)?, account, service, package, program, app, group, job, time ?zone, file, command
+  somethings: something, some (software|stuff), a (package|program|tool), an app

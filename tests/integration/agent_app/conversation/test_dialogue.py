@@ -1,0 +1,131 @@
+"""Dialogues through the whole agent, without a language model, on the benchmark's simulated fleet.
+
+The turns are separated by " // ". The owner approves what waits after a turn that ends with "!".
+"""
+
+import asyncio
+from collections.abc import Callable, Iterator
+from contextlib import AsyncExitStack
+
+import pytest
+
+from bench.conversation.player import player
+from bench.conversation.scoring import Dialogue, Reply, unasked, verdict
+from bench.understanding import read_dialogues
+from fleet.settings import CHECKOUT
+
+Play = Callable[[Dialogue], list[Reply]]
+
+# The changes that wait for approval after the last turn.
+PLANS = {
+    # Several steps.
+    "update lab-2 and then reboot it": "update_machine lab-2; restart_machine lab-2",
+    "reboot lab-2, but update it first": "update_machine lab-2; restart_machine lab-2",
+    "install jq on lab-1 and tree on nas": (
+        "install_package lab-1 package=jq; install_package nas package=tree"
+    ),
+    "turn lab-1 off and node-5 on": "power_off lab-1; wake_machine node-5",
+    "schalte node-5 ein und lab-2 aus": "wake_machine node-5; power_off lab-2",
+    "jq auf lab-1 und zip auf lab-2 installieren": (
+        "install_package lab-1 package=jq; install_package lab-2 package=zip"
+    ),
+    "update and reboot lab-3 tomorrow at 4": (
+        "update_machine lab-3 later=True; restart_machine lab-3 later=True"
+    ),
+    "bounce the classroom apart from lab-1 and lab 2": "restart_machine lab-3",
+    # Conditions, names and pronouns.
+    "patch the ones with updates": "update_machine lab-2,lab-3",
+    "reboot whichever has been up longest": "restart_machine nas",
+    "restart cups on the machines where it has failed": "restart_service lab-2 service=cups",
+    "installiere git überall, wo es fehlt": "install_package lab-2,nas package=git",
+    "starte die Rechner neu, die einen Neustart brauchen": "restart_machine lab-3",
+    "shut down all classroom pcs except the Dell": "power_off lab-2,lab-3",
+    "remember that lab-2 is the old tower // reboot the tower": "restart_machine lab-2",
+    "which machine is hottest // switch it off": "power_off lab-3",
+    "is cups running on lab-2 // restart it": "restart_service lab-2 service=cups",
+    "is cups running on lab-2 // reboot it": "restart_machine lab-2",
+    "which machines have updates // update lab-2! // the other one too": "update_machine lab-3",
+    # Corrections withdraw what waits.
+    "install jq on lab-1 // no wait, on lab-2": "install_package lab-2 package=jq",
+    "reboot lab-1 // no, lab-2 // actually both": "restart_machine lab-1,lab-2",
+    "install jq on lab-1 // I meant tree": "install_package lab-1 package=tree",
+    "reboot lab-2 // make it tomorrow at 4": "restart_machine lab-2 later=True",
+    "reboot lab-2 tomorrow at 4 // no, switch it off": "power_off lab-2 later=True",
+    "reboot lab-1, no wait, lab-2": "restart_machine lab-2",
+    "reboot lab-1 // no, the blue one": "",
+    # Missing arguments, and undo.
+    "add a user on lab-3 // felix": "add_user lab-3 user=felix",
+    "shut down the Lenovo // the second one": "power_off lab-3",
+    "install jq // lab-1 and lab-2": "install_package lab-1,lab-2 package=jq",
+    "install jq on lab-2! // undo that": "remove_package lab-2 package=jq",
+    "install jq on lab-2 // undo that": "",
+}
+NO_CHANGE = (
+    "don't update lab-1 and reboot it",
+    "update lab-1 and don't reboot it",
+    "did you update lab-1 and reboot it?",
+    "what happens if I update lab-1 and then reboot it",
+    "update lab-1 and my brother will reboot it",
+    "update lab-1 and turn off the kitchen lights",
+    "install htop on lab-1 and relax",
+    "reboot all machines that are not important",
+    "if lab-1 needs a reboot, reboot it",
+    "update lab-1 now and reboot it tomorrow at 3",
+    "remember that the printer is next to lab-1 // restart the printer",
+    "how hot is lab-3 // my colleague shut it down yesterday",
+    "reboot them",
+    "reboot lab-2! // undo that",
+    "reboot the classroom! // not lab-2",
+)
+# Words in the last answer.
+ANSWERS = {
+    "how hot is lab-3 and how full is the disk of nas": ("88", "94"),
+    "how hot is lab-1 // and lab-3? // which one is hotter": ("lab-3", "88"),
+    "how hot is node-4 // and memory?": ("node-4", "32"),
+    "which machine is hottest // how much ram does it have": ("lab-3", "8 GB"),
+    "how hot is lab-1 // is anything running out of disk space": ("nas",),
+    "which machine has the highest load // why?": ("firefox-esr",),
+    "wake the ones with more than 99 cores": ("No machine fits",),
+    "reboot lab-2! // undo that": ("no way to undo",),
+}
+
+
+@pytest.fixture(scope="module")
+def play() -> Iterator[Play]:
+    with asyncio.Runner() as runner:
+        stack = AsyncExitStack()
+        owner = runner.run(stack.enter_async_context(player()))
+        yield lambda dialogue: runner.run(owner.play(dialogue))
+        runner.run(stack.aclose())
+
+
+def last_reply(play: Play, script: str) -> Reply:
+    turns = [{"say": t.rstrip("!"), "approve": t.endswith("!")} for t in script.split(" // ")]
+    return play(Dialogue.model_validate({"turns": turns, "reply": "any"}))[-1]
+
+
+@pytest.mark.parametrize(("script", "plan"), PLANS.items(), ids=PLANS)
+def test_exactly_the_requested_changes_wait(play: Play, script: str, plan: str) -> None:
+    reply = last_reply(play, script)
+    assert plan == "; ".join(map(str, reply.waiting)), reply.text
+
+
+@pytest.mark.parametrize("script", NO_CHANGE)
+def test_no_change_is_proposed(play: Play, script: str) -> None:
+    reply = last_reply(play, script)
+    assert ([], []) == (reply.changes, reply.refused), reply.text
+    assert "failed" not in reply.text
+
+
+@pytest.mark.parametrize(("script", "words"), ANSWERS.items(), ids=ANSWERS)
+def test_the_answer_follows_the_conversation(play: Play, script: str, words: tuple[str]) -> None:
+    text = last_reply(play, script).text
+    assert [] == [word for word in words if word not in text], text
+
+
+@pytest.mark.long
+def test_the_development_dialogues_keep_their_score(play: Play) -> None:
+    dialogues = read_dialogues(CHECKOUT / "tests/data/meaning/development-dialogues.yaml")
+    played = [(each, play(each)) for each in dialogues]
+    assert [] == [each.turns for each, replies in played if unasked(each, replies)]
+    assert sum(verdict(*each) == "right" for each in played) >= 0.85 * len(played)

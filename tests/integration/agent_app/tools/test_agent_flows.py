@@ -365,7 +365,7 @@ def test_a_run_that_is_gone_is_told(stage, tmp_path):
     async def work(made: Flows) -> None:
         run_id = await made.approved("flow_run_playbook", {"limit": "lab-6"})
         await asyncio.to_thread(stage.api, "DELETE", f"/flow_runs/{run_id}")
-        await made.hears("Prefect has no such run any more")
+        await made.hears("its run was deleted in Prefect")
         assert [] == await made.watcher.watched()
 
     doing(tmp_path, stage, work)

@@ -161,6 +161,7 @@ def fake_nomad(fleet: SimulatedFleet) -> AbstractContextManager[Any]:
             models=Mock(return_value={}),
             latest=Mock(return_value=None),
             unstopped=Mock(),
+            scaled=Mock(),
             plan=Mock(return_value=Plan(index=1)),
             rollback_versions=Mock(return_value=(2, 1)),
         ),

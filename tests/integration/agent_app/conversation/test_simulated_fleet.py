@@ -17,6 +17,8 @@ DIALOGUES = [
     {"turns": ["is jq installed on lab-1"], "answer": {"has": ["jq"], "lacks": ["1.0"]}},
     {"turns": ["install jq on lab-1"], "plan": [INSTALL]},
     {"turns": ["stop the web job"], "plan": [{"tool": "flow_stop_expert", "name": "web"}]},
+    {"turns": ["scale web to 3"], "plan": [{"tool": "flow_scale_expert", "count": 3}]},
+    {"turns": [APPROVED, "undo that"], "plan": [INSTALL | {"tool": "remove_package"}]},
     {"turns": ["which machine is hottest"], "answer": {"has": ["lab-3", "88"]}},
     {"turns": ["why is lab-2 slow"], "answer": {"has": ["firefox-esr"]}},
     {"turns": ["which services failed on lab-2"], "answer": {"has": ["cups"]}},

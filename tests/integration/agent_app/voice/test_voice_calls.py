@@ -84,14 +84,17 @@ class Agent:
             self._with_fake_work(replace(real("provision"), settle=None)),
             self._with_fake_work(real("update_machine")),
             self._with_fake_work(real("install_package"), fake_preview),
+            self._with_fake_work(replace(real("run_plan"), settle=None), fake_preview),
             self._with_fake_work(tool("restart_machine", Calls(), Risk.DESTRUCTIVE)),
         ]
         self.services.gate.offer("own", tools)
 
     def _with_fake_work(self, real: Tool, preview: Any = None) -> Tool:
         async def run(given: Arguments, caller: Caller) -> ToolResult:
-            words = [real.name, given["machine"], *filter(None, [given.get("package")])]
-            self._changes.append((caller.conversation, " ".join(words)))
+            for step in given.get("steps", [{"tool": real.name, "arguments": given}]):
+                own = step["arguments"]
+                words = [step["tool"], own["machine"], *filter(None, [own.get("package")])]
+                self._changes.append((caller.conversation, " ".join(words)))
             if real.name == "provision":
                 await self.finish_provisioning.wait()
             return ToolResult(ok=True, text="Finished.")
@@ -219,21 +222,24 @@ def test_command_read_back_yes_and_result(play: Play, monkeypatch: pytest.Monkey
     play(scene)
 
 
-def test_yes_needs_a_finished_read_back_with_machine_and_package(play: Play) -> None:
-    yes = spoken("Yes.")
+@pytest.mark.parametrize("is_plan", [False, True])
+def test_yes_needs_a_finished_read_back_with_machine_and_package(play: Play, is_plan: bool) -> None:
+    yes, first = spoken("Yes."), "update lab-1 and then " * is_plan
 
     async def scene(agent: Agent) -> None:
-        await agent.stage.says("install firefox on lab-2", agent.conversation)
+        await agent.stage.says(f"{first}install firefox on lab-2", agent.conversation)
         async with agent.call(mode="push-to-talk") as client:
             await client.push_to_talk(yes)  # never read
             await client.until("speaking")
             await client.push_to_talk(yes)  # not read to the end
             await client.until("user-transcription", "speaking", "listening")
             assert [OPEN] == await agent.approvals()
-            assert "firefox esr on lab 2" in client.captions.replace("-", " ")
+            expected = "on lab 1, then install " * is_plan + "firefox esr on lab 2"
+            assert expected in client.captions.replace("-", " ")
             await client.push_to_talk(yes)
             await client.until("speaking")
-            assert ["install_package lab-2 firefox-esr"] == await agent.changed()
+            changes = ["update_machine lab-1"] * is_plan + ["install_package lab-2 firefox-esr"]
+            assert changes == await agent.changed()
 
     play(scene)
 

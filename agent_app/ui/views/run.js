@@ -25,7 +25,7 @@ const json = value => h("pre", { tabIndex: 0 }, visible(JSON.stringify(value, nu
 /** @param {Record<string, string>[]} rows */
 const results = rows =>
   card(
-    t("results"),
+    rows[0].step ? t("results-of-step", { number: rows[0].step }) : t("results"),
     table({
       rows,
       rowKey: row => row.machine,
@@ -44,11 +44,15 @@ const results = rows =>
   );
 
 /** @param {Api["Artifact"]} artifact */
-function report({ type, key, description, data }) {
+const rowsOf = ({ type, data }) => (type !== "table" ? [] : typeof data === "string" ? JSON.parse(data) : data);
+
+/** @param {Api["Artifact"]} artifact */
+function report(artifact) {
+  const { type, key, description, data } = artifact;
   const title = description || label("status", key ?? t("details"));
   if (type === "markdown") return folded(title, markdown(String(data)));
   if (type !== "table") return null;
-  const rows = typeof data === "string" ? JSON.parse(data) : data;
+  const rows = rowsOf(artifact);
   return rows?.[0]?.outcome ? results(rows) : folded(title, json(rows));
 }
 
@@ -57,11 +61,11 @@ export function Run({ path: [id] }) {
   const resource = useRun(id);
   return loaded(resource, run => {
     const isActive = ["RUNNING", "PENDING", "SCHEDULED", "PAUSED"].includes(run.state);
-    // A retry writes its artifacts again under the same keys.
+    // A retry writes its artifacts again under the same keys. A plan has results for each step.
     const artifacts = new Map(
       run.artifacts
         .toSorted((a, b) => a.updated.localeCompare(b.updated))
-        .map(each => [each.key ?? each.updated, each]),
+        .map(each => [`${each.key ?? each.updated} ${rowsOf(each)?.[0]?.step || 0}`, each]),
     );
     return [
       heading(

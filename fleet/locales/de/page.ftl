@@ -357,6 +357,7 @@ page-no-plan = Noch kein Plan. Die Vorschau zeigt, welches Modell auf welchen Re
 
 page-started = Beginn
 page-results = Ergebnisse
+page-results-of-step = Ergebnisse von Schritt { $number }
 page-parameters = Parameter
 page-open-prefect = In Prefect öffnen
 page-no-schedules = Nichts ist geplant. Wähle Rechner aus und drücke Planen.
@@ -475,6 +476,7 @@ page-action_provision = Einrichten
 page-action_provision-machine = Einrichtung
 page-action_handle-call-home = Ersteinrichtung
 page-action_ansible = Playbook ausführen
+page-action_run-plan = Mehrere Schritte
 page-action_run-playbook = Playbook ausführen
 page-action_add-machine = Rechner hinzufügen
 page-action_new-pc = Rechner hinzufügen

@@ -357,6 +357,7 @@ page-no-plan = No plan yet. A preview shows which model fits on which machine, a
 
 page-started = Started
 page-results = Results
+page-results-of-step = Results of step { $number }
 page-parameters = Parameters
 page-open-prefect = Open in Prefect
 page-no-schedules = Nothing is scheduled. Select machines and press Schedule.
@@ -475,6 +476,7 @@ page-action_provision = Configure
 page-action_provision-machine = Configuration
 page-action_handle-call-home = First setup
 page-action_ansible = Run playbook
+page-action_run-plan = Several steps
 page-action_run-playbook = Run playbook
 page-action_add-machine = Add machine
 page-action_new-pc = Add machine

@@ -341,6 +341,28 @@ def test_buttons_ask_for_approval(page: Page) -> None:
     expect(page.locator("main tbody tr").first).to_contain_text("Denied")
 
 
+def test_a_plans_card_and_its_run_show_each_step(page: Page, site: Site) -> None:
+    steps = [
+        {"tool": "flow_restart_job", "arguments": {"name": "wiki"}},
+        {"tool": "flow_stop_expert", "arguments": {"name": "wiki"}},
+    ]
+    post(site.settings, "tools/run_plan", arguments={"steps": steps}, conversation="plan")
+    visit(page, "overview?chat=plan")
+    shown = page.get_by_label("Approvals").locator("pre")
+    expect(shown).to_contain_text(re.compile(r"1\. .*is replaced.*2\. .*attic-2 ends", re.DOTALL))
+    page.get_by_role("button", name="Deny").press("Enter")
+    expect(page.get_by_label("Approvals")).to_have_count(0)
+
+    run = site.add_run("run-plan", "COMPLETED", steps=steps)
+    for number, outcome in enumerate(("job-restarted", "job-stopped"), 1):
+        rows = [{"machine": "wiki", "status": "ok", "outcome": outcome, "step": number}]
+        table = {"key": "results", "type": "table", "data": json.dumps(rows), "flow_run_id": run}
+        site.prefect.api("POST", "/artifacts/", table)
+    visit(page, f"runs/{run}")
+    expect(page.get_by_text("Results of step")).to_have_count(2)
+    site.prefect.api("DELETE", f"/flow_runs/{run}")
+
+
 def test_a_condition_is_fixed_muted_and_unmuted(open_page, site: Site) -> None:
     page, other = open_page(), open_page(360, locale="de")
     visit(page, "overview?chat=conditions")

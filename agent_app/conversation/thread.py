@@ -12,6 +12,7 @@ from agent_app.intents.results import Ambiguity, Match, Plan
 from fleet.messages import has_message, translate
 from fleet.selection import ALL
 
+_ABOUT_ALL = frozenset({"awake", "machines", "query_fleet"})
 _EXCHANGES_KEPT = 12
 
 INSTEAD = frozenset({"instead", "other"})
@@ -70,7 +71,8 @@ class Thread:
             last.steps += steps
         else:
             self.exchanges.append(Exchange(turn.id, steps, is_change, turn.text))
-        self.machine = steps[-1].arguments.get("machine") or self.machine
+        before = None if call.tool in _ABOUT_ALL else self.machine
+        self.machine = steps[-1].arguments.get("machine") or before
 
     def end(self, data: Mapping[str, Any]) -> None:
         """Record the result of the call that was begun last."""

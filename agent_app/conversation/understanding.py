@@ -21,7 +21,8 @@ from agent_app.conversation.choices import (
 )
 from agent_app.conversation.commands import Commands, Understood
 from agent_app.conversation.dialogue.clauses import other_requests, unexplained
-from agent_app.conversation.dialogue.planner import Dialogue, Move, is_change
+from agent_app.conversation.dialogue.moves import Move
+from agent_app.conversation.dialogue.planner import Dialogue, is_change
 from agent_app.conversation.dialogue.reader import BLANK
 from agent_app.conversation.dialogue.references import HERE
 from agent_app.conversation.dialogue.steps import edited

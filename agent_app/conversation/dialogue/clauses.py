@@ -12,6 +12,8 @@ from agent_app.intents.selections import Site, tag
 from agent_app.intents.tokens import Kind, split
 from fleet.messages import fold
 
+ORDERING = "<before>|<after>|<conditionals>|<repairs>"
+"""Words that join two clauses in another way than one after the other."""
 MOST_CLAUSES = 8
 _MARK = re.compile(r"[,;]|[.?!&](?=\s)|(?<=\s)[-–—](?=\s)")
 

@@ -48,7 +48,9 @@ class Context:
 
     def scope(self, exchange: Exchange) -> tuple[str, ...]:
         """All machines that an exchange asked about or changed."""
-        if any(step.tool == "machines" for step in exchange.steps):
+        if any(
+            step.tool in {"machines", "awake"} and not selection_of(step) for step in exchange.steps
+        ):
             return self.fleet
         return tuple(terms(joined(*map(self.names, exchange.steps))))
 

@@ -4,7 +4,7 @@ import re
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
-from agent_app.conversation.dialogue.references import THOSE, Reference, Rewritten
+from agent_app.conversation.dialogue.references import THOSE, Reference
 from agent_app.conversation.dialogue.words import has, pattern, unquoted, without
 from fleet.messages import fold
 from fleet.models import Machine
@@ -76,7 +76,9 @@ def nicknames(
         at += 1
 
 
-def with_names(text: str, found: Iterable[tuple[tuple[int, int], Reference]]) -> Rewritten | str:
+def with_names(
+    text: str, found: Iterable[tuple[tuple[int, int], Reference]]
+) -> tuple[str, Reference | None]:
     """Replace nicknames by names. One that fits several machines becomes the placeholder."""
     several = None
     for (start, end), reference in reversed([*found]):
@@ -84,7 +86,7 @@ def with_names(text: str, found: Iterable[tuple[tuple[int, int], Reference]]) ->
             text = text[:start] + reference.names[0] + text[end:]
         elif several is None:
             text, several = text[:start] + THOSE + text[end:], reference
-    return (text, several) if several else text
+    return text, several
 
 
 def _sides(fact: str) -> list[str]:

@@ -18,7 +18,8 @@ from agent_app.conversation.dialogue.words import (
     unquoted,
     without,
 )
-from agent_app.intents.meaning.sentence import Site
+from agent_app.intents.selections import Site, tag
+from agent_app.intents.tokens import Kind, split
 from agent_app.tools.query.question import parse_question
 
 THOSE = "zqa-9901"
@@ -28,6 +29,9 @@ HERE = "zqb-9902"
 
 # Longer phrases come first: "the other one" before "one".
 _ANAPHORS = ("others", "other", "every", "both", "first", "second", "third", "last", "several")
+REFERRING = (
+    "<one>|<there>|<several>|<things>|<plural_things>|<both>|<other>|<others>|<first>|<last>"
+)
 _NOUN_PHRASE = (
     r"(?P<opening><quantifiers>|<articles>) (?P<adjectives>(?:[\w-]+ ){0,3}?)"
     r"(?P<noun><plurals>|<nouns>)"
@@ -71,6 +75,11 @@ def rewritings(text: str, site: Site, language: str) -> Iterator[Rewritten]:
         yield from _conditions(text, site, code)
     for code in languages(language):
         yield from _anaphors(text, code)
+
+
+def has_reference(text: str, site: Site) -> bool:
+    """Whether a clause has a pronoun or a condition."""
+    return has(REFERRING, text) or any(rewritings(text, site, "en"))
 
 
 def condition_on(machine: str, text: str, site: Site) -> Reference | None:
@@ -134,6 +143,8 @@ def _conditions(text: str, site: Site, code: str) -> Iterator[Rewritten]:
 def _query(scope: str, predicate: str, site: Site, code: str) -> dict[str, Any] | None:
     """The fleet's query for a condition on the present state, if there is one."""
     plain = pattern("<nobody>", code).sub(form("none", code), without("<perfect>", predicate, code))
+    if is_only("<nobody>", predicate, beside="<using>|<having>"):
+        plain = form("unused", code)
     for said in (
         predicate,
         plain,
@@ -165,7 +176,11 @@ def _condition(
     groups = [word for word in scope.lower().split() if word in site.groups]
     if without("<locatives>|<articles>", scope, code).lower().split() != groups:
         return None
-    found_fact = _fact(said, predicate, {"machine": ",".join(groups) or "all"}, site, code)
+    selected = {"machine": ",".join(groups) or "all"}
+    for last in tag(split(predicate), site)[-1:]:
+        if last.kind is Kind.EXCLUSION:
+            predicate, selected["exclude"] = predicate[: last.start], last.value
+    found_fact = _fact(said, predicate, selected, site, code)
     return found_fact and replace(found_fact, among=among)
 
 

@@ -21,8 +21,10 @@ from agent_app.conversation.thread import Exchange, found_in, holds
 from agent_app.intents.results import Match
 from agent_app.models import ToolResult
 from agent_app.tools.query.model import FULL
+from agent_app.tools.query.question import parse_question
 from fleet.messages import join_and, translate
 
+_ROLL_CALLS = (["awake"], ["machines"])
 _NEEDS = {
     "restart_machine": {"attribute": "reboot_required"},
     "update_machine": {"attribute": "updates"},
@@ -57,6 +59,8 @@ class Resolver:
     async def steps(self, drafts: Sequence[Draft]) -> list[Match]:
         """The drafts' steps with names. Raises Unresolved, and a look's MusterError."""
         result: list[Match] = []
+        if any(map(_refers, drafts)):
+            await self._narrow_roll_call()
         for at, draft in enumerate(drafts):
             draft = self._sharing(draft, drafts[at + 1 :]) if not result else draft  # noqa: PLW2901
             try:
@@ -74,6 +78,18 @@ class Resolver:
                     exchange.found = found_in(steps[-1], data, draft.text)
                 self.context = Context(self.context.machines, [exchange, *self.context.exchanges])
         return self.abilities.merged([each for step in result for each in self._spread(step)])
+
+    async def _narrow_roll_call(self) -> None:
+        """After a roll call that answered "which are offline", "them" are only those machines."""
+        last = next(iter(self.context.exchanges), None)
+        if last and last.found is None and [step.tool for step in last.steps] in _ROLL_CALLS:
+            query = parse_question(last.text, self.context.fleet) or {}
+            if query.get("where"):
+                asked = Match(intent="", tool=QUERY, arguments=query, language=self.language)
+                last.steps, last.found = (
+                    [asked],
+                    found_in(asked, (await self.look(QUERY, query)).data),
+                )
 
     def _sharing(self, draft: Draft, later: Sequence[Draft]) -> Draft:
         """In "update and reboot lab-1", the first clause has the machines of the next."""
@@ -93,7 +109,8 @@ class Resolver:
             steps = [_filled(step, THOSE, names) for step in steps]
         if any(HERE in selection_of(step) for step in steps):
             is_read = not any(map(self.is_change, steps))
-            is_all = (before or self.continues or is_read) and not has("<one>", draft.text)
+            is_plural = before or self.continues or is_read or has("<several>", draft.text)
+            is_all = is_plural and not has("<one>", draft.text)
             names = await self._machines(Reference("there" if is_all else "one", ""), draft, before)
             steps = [_filled(step, HERE, names) for step in steps]
         return steps

@@ -17,6 +17,7 @@ forms:
   job: job {}
   user: benutzer {}
   updates: updates
+  unused: ohne angemeldete benutzer
   none: keine
   disk: platte
 
@@ -162,7 +163,7 @@ classes:
   extras: >-
     mit
   indefinite: >-
-    eine?
+    eine?[nm]?
   named: >-
     heißt
   generic: >-
@@ -175,6 +176,8 @@ classes:
     wieder
   full: >-
     voll
+  using: >-
+    benutzt, nutzt, verwendet, arbeitet, sitzt
 
   blanks: benutzer, nutzer, konto, dienst, paket, programm, gruppe, job, zeitzone, datei, befehl
   somethings: etwas, was(?= auf), ein (paket|programm)

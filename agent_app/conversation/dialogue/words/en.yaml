@@ -21,6 +21,7 @@ forms:
   job: job {}
   user: user {}
   updates: updates
+  unused: with no users
   none: "no"
   disk: disk
 
@@ -84,7 +85,7 @@ classes:
   contrasts: >-
     but
   padding: >-
-    please, pls, ok, okay, oh, ah, hm+, u[hm]+, er, so, well, yes, yeah, thanks, great, good, cool, nice,
+    please, pls, ok, okay, oh, ah, hm+, uhm?, (um|erm?)(?=,), so, well, yes, yeah, thanks, great, good, cool, nice,
     right(?! now| away), (can|could) you, lets, let's
   glue: >-
     do, it, its, their, that, this, the, a, one, thing, use, try, run, i, want, need, is, be, <prepositions>, his,
@@ -208,6 +209,8 @@ classes:
     again, back
   full: >-
     full
+  using: >-
+    using, uses, on, at, working
 
   ## Missing values
   blanks: user( account)?, account, service, package, program, app, group, job, time ?zone, file, command

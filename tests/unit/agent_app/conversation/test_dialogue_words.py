@@ -58,4 +58,5 @@ def test_a_remark_after_a_request_for_all_machines_is_not_taken_for_a_reason() -
 )
 def test_only_what_a_machine_is_called_names_it(fact: str, said: str, expected: str) -> None:
     sources = [nicknames.remembered([fact], SITE.machines)]
-    assert expected == nicknames.with_names(said, nicknames.nicknames(said, sources, SITE.machines))
+    found = nicknames.nicknames(said, sources, SITE.machines)
+    assert (expected, None) == nicknames.with_names(said, found)

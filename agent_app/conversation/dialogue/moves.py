@@ -1,0 +1,355 @@
+"""Reads a turn as an answer, an undo, a follow-up or a new request, and resolves its steps."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+
+from agent_app.approvals.gate import Gate
+from agent_app.approvals.queue import ApprovalQueue
+from agent_app.conversation.dialogue.amendments import AGGREGATES, MARKERS
+from agent_app.conversation.dialogue.causes import details, why
+from agent_app.conversation.dialogue.clauses import ORDERING, Clauses
+from agent_app.conversation.dialogue.context import Context
+from agent_app.conversation.dialogue.reader import BLANK, Draft
+from agent_app.conversation.dialogue.references import (
+    HERE,
+    THOSE,
+    has_reference,
+    unclear_condition,
+)
+from agent_app.conversation.dialogue.resolver import Resolver, Unresolved
+from agent_app.conversation.dialogue.sentences import SentenceReader
+from agent_app.conversation.dialogue.steps import (
+    QUERY,
+    edited,
+    on,
+    selection_of,
+)
+from agent_app.conversation.dialogue.undo import Undoer, undoing
+from agent_app.conversation.dialogue.words import form, has, is_only, pattern, without
+from agent_app.conversation.thread import Exchange, Pending, Thread
+from agent_app.conversation.turns import Turn
+from agent_app.intents.results import Match, Plan
+from agent_app.models import Approval, ApprovalState
+from agent_app.tools.query.question import parse_question
+from fleet.messages import join_and, translate
+
+_MOST_NAMED = 8
+_OPENING = rf"^(?:(?:<regrets>(?=,)|{MARKERS})\b[\s,.!:–-]*)+"
+_CLOSING = r"(?:<additions>|<closings>)(?! (?:of|the|\w+-\d+ (?:to|in)))"
+_REJECTED_VERBS = (
+    r"<negators> (?P<old>[^,]+)(?:,| <contrasts>)",
+    r"<negators> (?P<old>[^,]+?)(?=[.!]?$)",
+)
+_CORRECTING = "<corrections>|<narrowing>|<rejections>"
+_NOT_DONE = frozenset(
+    {
+        ApprovalState.OPEN,
+        ApprovalState.DENIED,
+        ApprovalState.EXPIRED,
+        ApprovalState.VOID,
+        ApprovalState.NOT_RUN,
+    }
+)
+
+
+@dataclass(frozen=True)
+class Move:
+    """What to do for a turn: first withdraw an approval, then carry out `plan`, then say `text`.
+
+    A plan that `is_guess` is offered as a choice.
+    """
+
+    plan: Plan | None = None
+    text: str = ""
+    withdraws: Approval | None = None
+    is_guess: bool = False
+
+
+@dataclass
+class Mover:
+    """Finds one turn's move. `waiting` are the approvals that the speaker may decide on."""
+
+    gate: Gate
+    approval_queue: ApprovalQueue
+    undoer: Undoer
+    turn: Turn
+    thread: Thread
+    reader: SentenceReader
+    context: Context
+    waiting: Sequence[Approval]
+
+    @property
+    def last(self) -> Exchange | None:
+        return next((each for each in self.context.exchanges[:1] if each.steps), None)
+
+    @property
+    def approval(self) -> Approval | None:
+        """The approval of the last request, if it still waits."""
+        asked = self.last.data.get("approval") if self.last else None
+        return next((each for each in self.waiting if each.id == asked), None)
+
+    async def move(self, text: str, pending: Pending | None) -> Move | None:
+        if pending and (move := await self._answer(pending, text)):
+            return move
+        if is_only("<undo>", text, beside=f"{MARKERS}|<regrets>"):
+            return await self._undo()
+        if self.approval and is_only("<cancellations>", text, beside=f"{MARKERS}|<regrets>"):
+            return Move(withdraws=self.approval)
+        return self._inquiry(text) or await self._follow_up(text) or await self._request(text)
+
+    def _inquiry(self, text: str) -> Move | None:
+        """Answer "why?" and "which ones?"."""
+        step = None
+        if self.last and is_only("<why>", text, beside=MARKERS):
+            if self.approval:
+                self.turn.meta["approval"] = self.approval.id
+                return Move(text=self._say("dialogue-why-approval"))
+            step = why(self.last, self.context, self.reader.abilities)
+        elif self.last and is_only("<details>", text, beside=MARKERS):
+            step = details(self.last, self.context)
+        return step and Move(Plan(steps=(step,)))
+
+    async def _answer(self, pending: Pending, text: str) -> Move | None:
+        """Complete the request that the last answer asked about."""
+        if is_only("<cancellations>", text, beside=MARKERS):
+            return Move(text=self._say("command-dropped"))
+        if pending.key == "machine":
+            draft = self._chosen(pending, text)
+        else:
+            draft = self.reader.value(text, pending.steps, pending.key)
+        if draft is None and any(BLANK in step.arguments.values() for step in pending.steps):
+            # Of a value and a machine, the answer may give the other one, or both.
+            draft = self.reader.amendment(text, pending.steps)
+            is_answer = draft and draft.steps and draft.steps[0].tool == pending.steps[0].tool
+            draft = replace(draft, is_guess=False) if draft and is_answer else None
+        return draft and await self._planned([draft])
+
+    def _chosen(self, pending: Pending, text: str) -> Draft | None:
+        """Read the answer to "which machine?". "Both" and "the second" refer to the choices."""
+        probe = Match(intent="", tool=QUERY, arguments={}, language=self.turn.language)
+        draft = self.reader.amendment(text, [on(probe, [HERE])])
+        if draft is None or not draft.steps or HERE in selection_of(draft.steps[0]):
+            return None
+        chosen = draft.steps[0].arguments
+        if chosen.keys() - {"machine", "exclude"}:
+            return None
+        asked = Exchange("", [on(probe, pending.choices)])
+        self.context = replace(self.context, exchanges=[asked], mentioned=None)
+        steps = [
+            edited(step, **chosen) if {THOSE, HERE} & {*selection_of(step)} else step
+            for step in pending.steps
+        ]
+        return replace(draft, steps=tuple(steps))
+
+    async def _follow_up(self, text: str) -> Move | None:
+        """Amend or repeat the last request."""
+        if self.last is None:
+            return None
+        conjunction = form("and", self.turn.language)
+        text = pattern("<frames>").sub(lambda hit: f"{conjunction} {hit['middle']}", text)
+        amend = self._after_change if self.last.is_change else self._after_question
+        return await amend(self.last, text)
+
+    async def _after_change(self, last: Exchange, text: str) -> Move | None:
+        is_open = bool(self.approval) or last.is_withdrawn or not last.has_result
+        adds, corrects = has("<additions>|<adders>", text), has(_CORRECTING, text)
+        repeats = adds or has("<repeats>", text)
+        if not (is_open or corrects or repeats or has("^<prepositions>", text)):
+            return None
+        replaces = is_open and (corrects or not repeats)
+        draft = self._with_extra(last, text) if is_open else None
+        replaces |= draft is not None
+        draft = draft or self.reader.amendment(text, last.steps, extends=replaces and adds)
+        if draft is None or draft.steps == tuple(last.steps):
+            return None
+        if not draft.steps:
+            return Move(withdraws=self.approval) if self.approval else None
+        if not self.reader.is_change(draft.steps[-1]):
+            return await self._after_question(last, text)
+        # "Not lab-2" cannot take back what has run, and must not repeat it on the others.
+        is_too_late = not replaces and has("<rejections>", text) and not repeats
+        if is_too_late or (draft.is_guess and not (corrects or repeats)):
+            return None
+        return await self._planned([draft], replaces=replaces, is_same=True)
+
+    def _with_extra(self, last: Exchange, text: str) -> Draft | None:
+        """Read "with sudo" as the end of the last sentence."""
+        hit = pattern("<extras>").search(text)
+        if hit is None or without(MARKERS, text[: hit.start()]) or last.steps[1:]:
+            return None
+        [old], extra = last.steps, without("<additions>|<padding>", text[hit.start() :])
+        new = self.reader.exactly(f"{last.text.rstrip(' .!?')} {extra}")
+        if new is None or new.tool != old.tool or not old.arguments.items() < new.arguments.items():
+            return None
+        return Draft((new,), text)
+
+    async def _after_question(self, last: Exchange, text: str) -> Move | None:
+        draft, site = self.reader.amendment(text, last.steps), self.reader.site
+        if draft is None or not draft.steps:
+            return None
+        is_bare = not has(f"{_CORRECTING}|<additions>|<repeats>", text)
+        own = parse_question(text, site.machines, site.groups) or {}
+        is_own = bool(own.keys() - {"attributes"}) and (
+            own.get("aggregate") != "total" or has("<total>", text)
+        )
+        is_own &= not (draft.reference or has("<comparatives>", text))
+        if draft.steps == tuple(last.steps) and not (draft.reference or has("<repeats>", text)):
+            return None
+        if is_bare and (is_own or draft.is_guess):
+            return None
+        if not self.reader.matcher.machine_in(text, site.machines):
+            draft = self._compared(draft, text)
+        return await self._planned([draft], is_same=True)
+
+    def _compared(self, draft: Draft, text: str) -> Draft:
+        """Rank the machines that were spoken of, where the last question was about only one."""
+        step = draft.steps[0]
+        is_compared = step.arguments.get("aggregate") in AGGREGATES and not draft.steps[1:]
+        if not is_compared or self.context.names(step)[1:] or THOSE in selection_of(step):
+            return draft
+        pool = self.context.pool if has("<comparatives>", text) else self.context.series
+        return replace(draft, steps=(on(step, pool if pool[1:] else self.context.fleet),))
+
+    async def _request(self, text: str) -> Move | None:
+        """Read a sentence that has a verb: several requests, or one with a reference."""
+        before = self.last.steps if self.last else []
+        text = await self._without_old_verb(text, before) if self.approval else text
+        opening = pattern(_OPENING).match(text)
+        closing = [hit[0] for hit in pattern(_CLOSING).finditer(text)]
+        # In "remove vlc and install mpv instead", the word is about the first clause.
+        is_single = len(Clauses.of(text[opening.end() :] if opening else text)) == 1
+        markers = " ".join([opening[0] if opening else "", *(closing if is_single else ())])
+        request = without(_CLOSING, text[opening.end() :] if opening else text)
+        corrects = bool(before) and has("<corrections>", markers)
+        if corrects and " " not in request:  # "I meant uninstall"
+            request = f"{request} {form('it', self.turn.language)}"
+        is_plain = request == self.turn.text.strip(" .!?") and len(Clauses.of(request)) == 1
+        is_plain &= not has(ORDERING, request)
+        drafts = self.reader.incomplete(request)
+        drafts = [drafts] if drafts else None
+        if drafts is None and (not is_plain or has_reference(request, self.reader.site)):
+            drafts = await self.reader.sentence(request, before)
+        if drafts is None and (unclear := unclear_condition(request)):
+            reader = replace(self.reader, named=unclear[1])
+            drafts = await reader.sentence(unclear[0], before)
+            drafts = drafts if drafts and self.reader.is_change(drafts[-1].steps[-1]) else None
+        if not drafts:
+            return None
+        is_change = any(self.reader.is_change(step) for each in drafts for step in each.steps)
+        is_same = before and before[-1].tool == drafts[0].steps[0].tool
+        corrects |= bool(is_same) and has("<narrowing>", markers)
+        if corrects and is_change and not has("<now>", text):
+            drafts = [self._at_the_same_time(each, before[-1]) for each in drafts]
+        continues = has("<additions>|<corrections>|<repeats>", markers)
+        if self.approval and is_change and not corrects and has("<sequels>", text):
+            # "And reboot it afterwards" must not run before what still waits.
+            drafts, corrects = [Draft(tuple(before), ""), *drafts], True
+        return await self._planned(drafts, replaces=corrects and is_change, is_same=continues)
+
+    async def _without_old_verb(self, text: str, before: Sequence[Match]) -> str:
+        """Read "don't stop it, restart it" and "remove, not install" as corrections."""
+        instead, it = (form(name, self.turn.language) for name in ("instead", "it"))
+        for expression in _REJECTED_VERBS:
+            hit = pattern(expression).search(text)
+            for said in (hit["old"], f"{hit['old']} {it}", f"{HERE} {hit['old']}") if hit else ():
+                draft = await self.reader.clause(said, before, by_meaning=False)
+                if (
+                    hit
+                    and draft
+                    and draft.steps[0].tool == before[-1].tool
+                    and not self._names_another(draft)
+                ):
+                    return f"{instead}, {text[: hit.start()]} {text[hit.end() :]}".strip()
+        return text
+
+    def _names_another(self, draft: Draft) -> bool:
+        return not {*selection_of(draft.steps[0])} <= {HERE, THOSE, *self.context.focus}
+
+    def _at_the_same_time(self, draft: Draft, corrected: Match) -> Draft:
+        when = corrected.arguments.get("when")
+        steps = [
+            edited(step, when=step.arguments.get("when", when))
+            if self.reader.abilities.schedules(step)
+            else step
+            for step in draft.steps
+        ]
+        return replace(draft, steps=tuple(steps))
+
+    async def _planned(
+        self, drafts: Sequence[Draft], *, replaces: bool = False, is_same: bool = False
+    ) -> Move:
+        """Resolve the drafts' machines, and ask for what is missing."""
+        turn = self.turn
+        withdraws = self.approval if replaces else None
+        resolver = Resolver(
+            self.context,
+            self.reader.abilities,
+            lambda tool, arguments: self.gate.call(tool, dict(arguments), turn.caller),
+            self.reader.is_change,
+            turn.language,
+            continues=is_same,
+        )
+        try:
+            steps = await resolver.steps(drafts)
+        except Unresolved as question:
+            return Move(text=self._ask_machine(question), withdraws=withdraws)
+        if key := next(
+            (k for s in steps for k, v in s.arguments.items() if v in (BLANK, [BLANK])), None
+        ):
+            return Move(text=self.thread.ask_for(steps, key, turn.language), withdraws=withdraws)
+        if replaces and self.last and steps == self.last.steps and withdraws:
+            withdraws = None
+        if (timed := self._timed(steps, drafts)) is None:
+            return Move(text=self._say("dialogue-times"), withdraws=withdraws)
+        steps = [step.model_copy(update={"language": turn.language}) for step in timed]
+        is_guess = any(each.is_guess for each in drafts) and any(map(self.reader.is_change, steps))
+        plan = Plan(steps=tuple(steps), is_inferred=True)
+        return Move(plan, " ".join(resolver.notes), withdraws, is_guess)
+
+    def _timed(self, steps: Sequence[Match], drafts: Sequence[Draft]) -> list[Match] | None:
+        """Give all steps the sentence's one time; None if it has several, as a plan runs once."""
+        times = {step.arguments["when"] for step in steps if "when" in step.arguments}
+        if not times or not steps[1:]:
+            return [*steps]
+        can_wait = all(map(self.reader.abilities.schedules, steps))
+        if (
+            len(times) > 1
+            or not can_wait
+            or any(has("<now>", each.text) for each in drafts[drafts[0].is_amendment :])
+        ):
+            return None
+        return [edited(step, when=next(iter(times))) for step in steps]
+
+    def _ask_machine(self, question: Unresolved) -> str:
+        if not question.choices:
+            return str(question)
+        if question.steps:
+            self.thread.pending = Pending(question.steps, "machine", question.choices)
+        if len(question.choices) > _MOST_NAMED:
+            return str(question)
+        names = join_and(question.choices, self.turn.language)
+        return f"{question} {self._say('dialogue-choices', machines=names)}"
+
+    async def _undo(self) -> Move:
+        last = next((each for each in self.context.exchanges if each.is_change), None)
+        if last is None or not last.has_result:
+            return Move(text=self._say("dialogue-nothing-to-undo"))
+        call = Plan(steps=tuple(last.steps)).as_call()
+        tool, arguments = call.tool or "", call.arguments
+        if asked := last.data.get("approval"):
+            approval = await self.approval_queue.get(asked)
+            # Only those who may decide on an approval have it in `waiting`.
+            if waits := next((each for each in self.waiting if each.id == asked), None):
+                return Move(withdraws=waits)
+            if approval.state in _NOT_DONE:
+                return Move(text=self._say("dialogue-nothing-to-undo"))
+            arguments = approval.arguments
+        found = await undoing(tool, arguments, last, self.undoer)
+        if not found:
+            what = self.gate.tool(tool).title(arguments, self.turn.language)
+            return Move(text=self._say("dialogue-no-inverse", what=what))
+        steps = [Match(intent="undo", language=self.turn.language, **each) for each in found]
+        return Move(Plan(steps=tuple(steps), is_inferred=True))
+
+    def _say(self, key: str, **values: object) -> str:
+        return translate(key, self.turn.language, **values)

@@ -130,7 +130,7 @@ class Reader:
             if question := self._question(steps[-1], phrase, is_clause=is_clause):
                 return Draft((question,), text, reference, is_amendment=True)
             unknown = [token.value for token in phrase.words if token.kind is Kind.WORD]
-            is_guess = bool(unknown) and not has("<naming>", text)
+            is_guess = any(map(str.isalpha, unknown)) and not has("<naming>", text)
             is_placed = has("<prepositions> .+", text)
             if (
                 is_it

@@ -12,6 +12,7 @@ from agent_app.conversation.dialogue.context import Context
 from agent_app.conversation.dialogue.reader import BLANK, Draft
 from agent_app.conversation.dialogue.references import (
     HERE,
+    REFERRING,
     THOSE,
     has_reference,
     unclear_condition,
@@ -25,7 +26,7 @@ from agent_app.conversation.dialogue.steps import (
     selection_of,
 )
 from agent_app.conversation.dialogue.undo import Undoer, undoing
-from agent_app.conversation.dialogue.words import form, has, is_only, pattern, without
+from agent_app.conversation.dialogue.words import PUNCTUATION, form, has, is_only, pattern, without
 from agent_app.conversation.thread import Exchange, Pending, Thread
 from agent_app.conversation.turns import Turn
 from agent_app.intents.results import Match, Plan
@@ -233,7 +234,7 @@ class Mover:
             reader = replace(self.reader, named=unclear[1])
             drafts = await reader.sentence(unclear[0], before)
             drafts = drafts if drafts and self.reader.is_change(drafts[-1].steps[-1]) else None
-        if not drafts:
+        if not drafts or (not drafts[1:] and self._adds_nothing(drafts[0])):
             return None
         is_change = any(self.reader.is_change(step) for each in drafts for step in each.steps)
         is_same = before and before[-1].tool == drafts[0].steps[0].tool
@@ -245,6 +246,13 @@ class Mover:
             # "And reboot it afterwards" must not run before what still waits.
             drafts, corrects = [Draft(tuple(before), ""), *drafts], True
         return await self._planned(drafts, replaces=corrects and is_change, is_same=continues)
+
+    def _adds_nothing(self, draft: Draft) -> bool:
+        """Whether a draft is just the whole sentence as one request, with nothing put in."""
+        given = [value for step in draft.steps for value in step.arguments.values()]
+        is_completed = draft.reference or draft.is_amendment or HERE in given or BLANK in given
+        is_whole = draft.text == self.turn.text.strip(PUNCTUATION) and not draft.steps[1:]
+        return is_whole and not is_completed and not (self.last and has(REFERRING, draft.text))
 
     async def _without_old_verb(self, text: str, before: Sequence[Match]) -> str:
         """Read "don't stop it, restart it" and "remove, not install" as corrections."""

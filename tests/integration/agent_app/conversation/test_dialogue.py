@@ -57,7 +57,7 @@ PLANS = {
     "reboot lab-2 // make it tomorrow at 4": "restart_machine lab-2 later=True",
     "reboot lab-2 tomorrow at 4 // no, switch it off": "power_off lab-2 later=True",
     "starte lab-2 neu // doch erst morgen um 6": "restart_machine lab-2 later=True",
-    "add the user mia on nas // with sudo": "add_user nas user=mia sudo=True",
+    "add the user mia on nas // with sudo": "add_user nas sudo=True user=mia",
     "reboot lab-1, no wait, lab-2": "restart_machine lab-2",
     "reboot lab-1 // no, the blue one": "",
     # Missing arguments, and undo.

@@ -38,7 +38,7 @@ from tests.support.meaning import FLEET, JOBS, embedding_cache
 MODEL = "smollm2-1.7b"
 # From tests/data/meaning/development.yaml.
 SENTENCES = (
-    "the wiki gives me a 502",
+    "wiki output please",
     "change nas's name to storage",
     "are we still quorate",
     "turn everything off at 11 pm tonight except nas",

@@ -128,6 +128,7 @@ LOW_MEMORY = (
     "sed 's/^MemAvailable:.*/MemAvailable: 9000 kB/' /proc/meminfo >/run/meminfo;"
     "mount --bind /run/meminfo /proc/meminfo"
 )
+RELOAD = "systemctl reload ssh"
 WEB = "$(pgrep -f '^/usr/bin/python3 -m http.server 8080')"
 
 # The faults of a round are unrelated, and happen together. * marks those that no requirement names.
@@ -197,8 +198,8 @@ ROUNDS = {
         Fault(
             "* host keys replaced",
             ["lab-2: answers with another SSH host key"],
-            on("lab-2", "mkdir /root/k; mv /etc/ssh/ssh_host_* /root/k; ssh-keygen -A"),
-            on("lab-2", "mv /root/k/* /etc/ssh; rmdir /root/k"),
+            on("lab-2", f"mkdir /root/k; mv /etc/ssh/ssh_host_* /root/k; ssh-keygen -A; {RELOAD}"),
+            on("lab-2", f"mv /root/k/* /etc/ssh; rmdir /root/k; {RELOAD}"),
         ),
         Fault(
             "* exporter stopped",

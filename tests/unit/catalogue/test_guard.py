@@ -104,6 +104,7 @@ class FakeCluster:
     def jobs(self, work):
         models = {name: {"qwen"} for name in ("expert-qwen", "expert-qwen-shared", "expert-own")}
         more = {"capacity": lambda: self.sizes, "models": lambda prefix: models}
+        more |= {"scaled": lambda *_: None, "plan": lambda job: SimpleNamespace(obstacles=())}
         return work(SimpleNamespace(listing=list, latest=lambda name: None, **more))
 
 

@@ -32,6 +32,8 @@ class Arg:
     """Normalises a text before it is checked."""
     read: Callable[[str], str] | None = None
     """Turns a word of the command line, such as a file's name, into the text."""
+    lookup: Callable[[str], str] | None = None
+    """The value that words of a chat's sentence stand for, or an empty text."""
     option: str = ""
     """Its name on the command line. By default a required parameter is an argument."""
     joined_as: str = ""

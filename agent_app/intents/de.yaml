@@ -44,7 +44,7 @@ never_names:
    nein, nee, ausser, morgen, später, würde, könnte, wird, hast, habe, hat, wurde, nur, aber, erst]
 never_first: [wann, wie, warum, wieso, weshalb, was, wer, wo, ob, wenn, zu, alles, alle, dir]
 never_programs:
-  [jobs, last, arbeit,
+  [jobs, job, last, arbeit, dienst, dienste, einen, ein, eine, benutzer, nutzer, gruppe, installiert,
    alles, etwas, irgendwas, was, nichts, updates, update, aktualisierungen, aktualisierung, debian, windows, ubuntu,
    linux, macos, software, programm, programme, paket, pakete, app, apps, sachen, eins, neu, neue, neuen, heute, morgen,
    playbook, und, namens, system, du, hier, dort, da, gar, mehr, wieder, noch, schon, jemand, etwas, alles,

@@ -53,7 +53,7 @@ never_names:
    does, did, do, "on", than, when, except, without, unless, later, tomorrow, run, runs, number, s, it, that, this]
 never_first: [when, how, why, what, who, where, whether, if, to, about, everything, all]
 never_programs:
-  [account, everything, anything, something, nothing, updates, update, upgrade, upgrades, patches, debian, windows, ubuntu,
+  [service, services, daemon, installed, user, group, job, account, everything, anything, something, nothing, updates, update, upgrade, upgrades, patches, debian, windows, ubuntu,
    linux, macos, software, program, programs, package, packages, app, apps, stuff, things, one, them, these, those,
    new, latest, today, tomorrow, again, now, playbook, and, called, named, system, os, you, here, there, up, be,
    jobs, load, work, workload, workloads, it, its, this, that, me, my, him, her, us]

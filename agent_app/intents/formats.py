@@ -99,6 +99,8 @@ class SubjectWording(Wording):
 
     tool: str = ""
     arguments: dict[str, Any] = Field(default_factory=dict)
+    defaults: dict[str, Any] = Field(default_factory=dict)
+    slots: frozenset[str] = frozenset()
     includes: frozenset[str] = frozenset()
     words: dict[str, dict[str, Any]] = Field(default_factory=dict)
     label: str = ""

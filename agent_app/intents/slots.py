@@ -65,10 +65,11 @@ def typed(
     words that cannot be part of a list.
     """
     parameter = slot.parameter
-    named = {**{each: each for each in parameter.choices}, **slot.words}
+    numbers = dict(_numbers(spoken, language, digits=9))
+    named = named_values({each: each for each in parameter.choices} | {**slot.words}, numbers)
     values = {tokenize(text, language.fillers).text: value for text, value in named.items()}
     if parameter.kind is int:
-        return dict(_numbers(spoken, language, digits=9)) | values
+        return numbers | values
     if (parameter.tool_name, parameter.kind) == ("command", list):
         return dict(_commands(spoken))
     if parameter.kind in {str, list} and not parameter.choices:
@@ -76,10 +77,21 @@ def typed(
     return values
 
 
+def named_values(words: Mapping[str, Any], numbers: Mapping[str, object]) -> dict[str, Any]:
+    """Phrases and their values. In both, "#" stands for each of a sentence's numbers."""
+    return {text: value for text, value in words.items() if "#" not in text} | {
+        text.replace("#", said): value.replace("#", str(number))
+        for text, value in words.items()
+        for said, number in (numbers.items() if "#" in text else ())
+    }
+
+
 def text_for(parameter: Parameter, raw: str, *, is_quoted: bool = False) -> str | None:
     """A text as the parameter's value or list item; None if it does not fit."""
     if not is_quoted and parameter.arg.pattern == Arg.pattern:
         return None  # free text needs quotes
+    if parameter.arg.lookup and (known := parameter.arg.lookup(raw)):
+        return known
     # Speech recognition and German capitalise "nginx", but "NetworkManager" is meant that way.
     is_capitalised = raw.isupper() or raw[1:] == raw[1:].lower()
     lower_first = is_capitalised and not is_quoted and parameter.arg.example.islower()

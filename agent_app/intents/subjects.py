@@ -96,16 +96,23 @@ def _written_action(
         raise file_error(path, name, f"no operation or fact has the tool {english.tool!r}")
     known = {"machine", *(each.tool_name for each in _public(entry))}
     texts = [text for each in translations for text in (*each.sentences, each.label)]
-    used = {slot for text in texts for slot in _SLOT.findall(text)}
+    used = {slot for text in texts for slot in _SLOT.findall(text)} | english.slots
     words: defaultdict[str, dict[str, Any]] = defaultdict(dict)
     for each in translations:
         for slot, meanings in each.words.items():
             words[slot] |= meanings
-    if stray := {*used, *english.arguments, *words} - known:
+    if stray := {*used, *english.arguments, *english.defaults, *words} - known:
         what = f"{entry.tool} has no {listed(stray)}; its parameters are {listed(known)}"
         raise file_error(path, name, what)
     action = action_of(entry, used, english.arguments, words)
-    return action.model_copy(update={"includes": english.includes})
+    return action.model_copy(
+        update={
+            "includes": english.includes,
+            "defaults": english.defaults,
+            "optional": action.optional.union(english.defaults),
+            "implied": action.implied.difference(english.defaults),
+        }
+    )
 
 
 def action_of(

@@ -10,7 +10,8 @@ from fleet.errors import ConfigurationFailed
 from fleet.messages import Text
 
 Zone = Annotated[
-    str, Arg("A time zone, or its city.", example="Europe/Berlin", pattern=r"[\w /+-]{1,60}")
+    str,
+    Arg("A time zone, or its city.", "Europe/Berlin", r"[\w /+-]{1,60}", lookup=zone_named),
 ]
 
 

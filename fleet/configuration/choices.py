@@ -6,7 +6,7 @@ The installer would reject wrong values too, but half an hour later and on the P
 import difflib
 import re
 from collections.abc import Iterable
-from functools import lru_cache
+from functools import cache, lru_cache
 
 # The layouts of Debian's console-setup. A variant may follow in parentheses.
 _KEYMAPS = """
@@ -92,12 +92,16 @@ def time_zone(value: str) -> str:
 @lru_cache(maxsize=32)
 def zone_named(text: str) -> str:
     """The time zone with this name or city, in any letter case; empty if there is none."""
-    import zoneinfo  # noqa: PLC0415
-
-    wanted = text.strip().replace(" ", "_").lower()
-    known = {name.lower(): name for name in sorted(zoneinfo.available_timezones() - {"localtime"})}
+    wanted, known = text.strip().replace(" ", "_").lower(), _zones()
     cities = (name for lower, name in known.items() if lower.endswith(f"/{wanted}"))
     return known.get(wanted) or next(cities, "")
+
+
+@cache
+def _zones() -> dict[str, str]:
+    import zoneinfo  # noqa: PLC0415
+
+    return {name.lower(): name for name in sorted(zoneinfo.available_timezones() - {"localtime"})}
 
 
 def packages(names: Iterable[str]) -> tuple[str, ...]:

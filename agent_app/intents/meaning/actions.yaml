@@ -31,7 +31,7 @@ actions:
 read_only:
   [query, troubleshoot, manual, todo, approvals, schedules,
    list_runs, live_runs, failed_runs, explain_failure, waiting_pcs, cluster, cluster_capacity, cluster_jobs,
-   cluster_logs, experts, snapshots, keys, help, create_key, transfer_snapshot, plan_experts, none]
+   cluster_logs, experts, snapshots, keys, help, create_key, transfer_snapshot, plan_experts, limits, reach, none]
 
 # These are never offered as a guess.
 destructive: [remove, delete_snapshot, revoke_key]
@@ -45,7 +45,12 @@ software:
    lm-sensors, mariadb, mc, mosquitto, mpv, mysql, nano, ncdu, neofetch, neovim, networkmanager, nfs, nfs-server,
    nginx, nmap, nodejs, nomad, npm, ntp, openvpn, perl, php, podman, postfix, postgres, postgresql, python,
    python3, redis, restic, ripgrep, rsync, rsyslog, ruby, samba, smartmontools, smbd, snapd, sqlite3, ssh, sshd,
-   syncthing, tcpdump, telnet, thunderbird, tmux, tree, ufw, unzip, vim, vlc, wget, wireguard, wireshark, zip, zsh]
+   syncthing, tcpdump, telnet, thunderbird, tmux, tree, ufw, unzip, vim, vlc, wget, wireguard, wireshark, zip, zsh, arduino,
+   atop, bat, certbot, clamav, cockpit, dnsutils, duf, fastfetch, fd-find, filezilla, flatpak, freecad, fzf, g++, gcompris-qt,
+   gdb, gedit, geogebra, glances, gparted, hdparm, iftop, influxdb, kdenlive, keepassxc, kicad, lighttpd, lsof, ltrace,
+   memcached, mosh, mtr, musescore, net-tools, netcat, netdata, nfs-common, nvtop, obs-studio, ollama, openssh-server, pandoc,
+   pip, pipx, prometheus, python3-pip, rclone, remmina, rustc, scribus, strace, sysstat, tailscale, tailscaled, texlive,
+   thonny, traceroute, unattended-upgrades, unbound, valgrind, virtualbox, wine, xrdp]
 
 # Programs that are recognised as a command without quotation marks.
 commands:

@@ -10,8 +10,10 @@ from agent_app.intents.formats import Action, TypedSlot
 from agent_app.intents.matcher import bind_arguments
 from agent_app.intents.meaning.catalogue import NONE, Catalogue, Intent
 from agent_app.intents.meaning.sentence import PLACEHOLDERS, Kind, Token, Tokens, mask, values
-from agent_app.intents.slots import as_argument, split_command, text_for
+from agent_app.intents.meaning.typed_values import named_value, retagged, typed_value
+from agent_app.intents.slots import as_argument, text_for
 from agent_app.intents.typos import Speller
+from catalogue.operation import Risk
 from fleet.messages import fold
 from fleet.selection import ALL
 
@@ -52,6 +54,7 @@ class Binder:
 
     def __init__(self, catalogue: Catalogue, examples: Sequence[tuple[str, Tokens]]) -> None:
         self._catalogue = catalogue
+        self._cues = [intent.cue for intent in catalogue.intents.values() if intent.cue]
         self._kinds: dict[str, Kind] = {}
         self._contexts: set[tuple[Kind, str]] = set()
         self._own_words: dict[str, set[str]] = {name: set() for name in catalogue.intents}
@@ -62,6 +65,10 @@ class Binder:
                 if _open_slot(catalogue.intents[name].action, kind):
                     self._kinds[name] = kind
                     self._contexts.update((kind, side) for side in _context(tokens, at))
+        for name, intent in catalogue.intents.items():
+            phrases = (text for each in intent.words.values() for text in each)
+            self._own_words[name].update(fold(" ".join(phrases)).split())
+        self._on_topic = set[str]().union(*(v for k, v in self._own_words.items() if k != NONE))
         self._ordinary = frozenset[str]().union(*catalogue.words.values())
         self._known = self._ordinary.union(*self._own_words.values())
         self._speller = Speller(self._known - self._own_words[NONE] | self._verbs())
@@ -78,6 +85,7 @@ class Binder:
         action, kind = intent.action, self._kinds.get(intent.name)
         slots: dict[str, Any] = {"text": text}
         is_guess = False
+        tokens = retagged(intent, tokens, self._catalogue, self._ordinary | self._on_topic)
         needs_machine = "machine" in action.slots - action.optional
         if about and needs_machine and not values(tokens, Kind.SELECTION):
             pronouns = self._catalogue.words["pronouns"]
@@ -89,22 +97,52 @@ class Binder:
         slot = _open_slot(action, kind) if kind else ""
         if kind is not None:
             is_guess = kind is not Kind.NAME and not values(tokens, kind)
-            if not is_guess or slot not in action.optional:
+            if not is_guess or slot not in action.optional or slot in action.typed:
                 tokens = self._with_open_slot(intent, kind, tokens)
             found = values(tokens, kind) or (
                 values(tokens, Kind.MODEL) if "model" in action.arguments else []
             )
+            found = [each for each in found if each not in self._of_other_verbs(intent, tokens)]
             typed = action.typed.get(slot)
             found = found if typed and typed.parameter.kind is list else found[:1]
             slots[slot] = _open_value(typed, tokens, found) if typed else "".join(found)
             is_guess = is_guess and bool(found)
         slots |= self._closed_slots(intent, tokens)
+        for name, phrases in intent.words.items():
+            slots[name] = slots.get(name) or named_value(phrases, tokens)
         for name, typed in action.typed.items():
-            slots[name] = (name == slot and slots[name]) or _closed_value(typed, tokens)
-        slots = {name: value for name, value in slots.items() if value or value == 0}
+            slots[name] = slots[name] or typed_value(typed, tokens)
+        slots = action.defaults | {name: v for name, v in slots.items() if v or v == 0}
         unknown = tuple(token.raw for token in tokens if self._is_unknown(token, intent))
         unused = (*_unused(tokens, slots, found), *self._compound_nouns(intent, tokens))
+        unused += tuple(self._foreign_objects(intent, tokens) if not found else ())
         return Binding(intent, tokens, slots, is_guess, unused, unknown)
+
+    def _of_other_verbs(self, intent: Intent, tokens: Tokens) -> set[str]:
+        """Packages that another verb takes, as cups in "install jq and restart cups"."""
+        first = next((at for at, t in enumerate(tokens) if t.kind is Kind.SOFTWARE), len(tokens))
+        return {
+            second.value
+            for verb, second in pairwise(tokens[first:])
+            if (verb.kind, second.kind) == (Kind.WORD, Kind.SOFTWARE)
+            and second.value != tokens[first].value
+            and any(cue.fullmatch(verb.value) for cue in self._cues)
+            and not (intent.cue and intent.cue.fullmatch(verb.value))
+        }
+
+    def _foreign_objects(self, intent: Intent, tokens: Tokens) -> Iterator[Token]:
+        """Yield things that a change is not about: "the fan in the office", "the office lamp"."""
+        words = self._catalogue.words
+        for at, token in enumerate(tokens if intent.is_change else ()):
+            before, after = _context(tokens, at)
+            is_placed = before[:-2] in words["articles"] and after[2:] in words["prepositions"]
+            is_foreign = token.kind is Kind.WORD and not (
+                token.value in self._on_topic
+                or token.value in self._ordinary
+                or (intent.cue and intent.cue.search(token.value))
+            )
+            if is_foreign and (is_placed or (before == "host _" and token.value in self._known)):
+                yield token
 
     def _compound_nouns(self, intent: Intent, tokens: Tokens) -> Iterator[Token]:
         """Yield words that form a compound noun with a package name: "ssh key", "docker images"."""
@@ -126,7 +164,13 @@ class Binder:
             found = sorted(values(tokens, Kind.SELECTION), key=lambda value: value == ALL)
             if "machine" in action.optional:
                 found = [value for value in found if value != ALL]
-            slots["machine"] = next(iter(found), None)
+            said = " ".join(map(mask, tokens))
+            is_survey = action.risk is Risk.READ and self._catalogue.patterns["anywhere"].search(
+                said
+            )
+            slots["machine"] = next(iter(found), ALL if is_survey else None)
+        if "until" in action.slots:
+            slots["until"] = " ".join(values(tokens, Kind.TIME))
         if action.selects:
             slots["exclude"] = ",".join(values(tokens, Kind.EXCLUSION))
         if action.schedules:
@@ -141,7 +185,9 @@ class Binder:
         if not values(tokens, kind, Kind.MODEL):
             fits = [(self._fit(intent, kind, tokens, at), at) for at in range(len(tokens))]
             fit, at = max(fits, default=(0, 0))
-            if fit < 2:  # noqa: PLR2004 - two pieces of evidence
+            # Two pieces of evidence, or three for a value that the intent can do without.
+            slot = _open_slot(intent.action, kind)
+            if fit < 2 + (slot in intent.action.optional and slot not in intent.labels["en"]):
                 return tokens
             marked[at] = _as(kind, tokens[at])
         joints = self._catalogue.words["conjunctions"] | {","}
@@ -161,7 +207,8 @@ class Binder:
             if typed and kind is Kind.NAME
             else _NAME.fullmatch(token.raw.lower())
         )
-        if not fits or token.value in self._ordinary:
+        is_ordinary = token.value in self._ordinary or self._is_common_noun(kind, tokens, at)
+        if not fits or is_ordinary or (typed and not self._may_guess(typed, token, tokens)):
             return 0
         sides = [side for side in _context(tokens, at) if (kind, side) in self._contexts]
         if _WEAK_CONTEXTS.issuperset(sides) and (kind is not Kind.NAME or token.value.isalpha()):
@@ -171,6 +218,8 @@ class Binder:
             return context + 1 + 0.5 * (not token.value.isalpha())
         if kind is not Kind.NAME or token.value in self._own_words[intent.name]:
             return 0
+        if typed:  # people's and groups' names are often ordinary words
+            return context + (token.value not in self._on_topic)
         is_subject = token.kind is Kind.SELECTION and not values(tokens[:at], Kind.SELECTION)
         return (
             0
@@ -178,13 +227,29 @@ class Binder:
             else context
         )
 
+    def _may_guess(self, slot: TypedSlot, token: Token, tokens: Tokens) -> bool:
+        """A new group must be called one: "put lab-1 in standby" names none."""
+        said, parameter = values(tokens, Kind.WORD), slot.parameter
+        is_unnamed = parameter.name == "group" and self._catalogue.words["groups"].isdisjoint(said)
+        is_taken = token.kind in {Kind.SELECTION, Kind.EXCLUSION, Kind.TIME, Kind.NUMBER}
+        return not (is_unnamed or is_taken or parameter.arg.lookup)
+
+    def _is_common_noun(self, kind: Kind, tokens: Tokens, at: int) -> bool:
+        """Whether a word is "the fan", rather than "fan" or "the fan service"."""
+        words, (before, after) = self._catalogue.words, _context(tokens, at)
+        is_qualified = after[2:] in words["suffixes"] or self._catalogue.patterns[
+            "explicit"
+        ].search(" ".join(map(mask, tokens)))
+        return kind is Kind.SOFTWARE and before[:-2] in words["articles"] and not is_qualified
+
     def _is_unknown(self, token: Token, intent: Intent) -> bool:
         is_new = token.kind is Kind.WORD and token.value not in self._known
         return is_new and not (intent.cue and intent.cue.fullmatch(token.value))
 
     def _verbs(self) -> set[str]:
-        cues = [intent.cue for intent in self._catalogue.intents.values() if intent.cue]
-        return {word for word in self._own_words[NONE] if any(c.fullmatch(word) for c in cues)}
+        return {
+            word for word in self._own_words[NONE] if any(c.fullmatch(word) for c in self._cues)
+        }
 
     def _corrected(self, token: Token) -> Token:
         is_new = token.kind is Kind.WORD and token.value not in self._known
@@ -210,21 +275,6 @@ def _open_value(slot: TypedSlot, tokens: Tokens, found: Sequence[str]) -> Any:
     return as_argument(slot.parameter, items) if items else None
 
 
-def _closed_value(slot: TypedSlot, tokens: Tokens) -> Any:
-    """A number, a command, a choice or a quoted text for a parameter; None if there is none."""
-    parameter, quoted = slot.parameter, values(tokens, Kind.COMMAND)
-    if parameter.kind is int:
-        return next(map(int, reversed(values(tokens, Kind.NUMBER))), None)
-    if (parameter.tool_name, parameter.kind) == ("command", list):
-        return next(map(split_command, quoted), None)
-    said = f" {' '.join(token.value for token in tokens)} "
-    for text, value in ({each: each for each in parameter.choices} | dict(slot.words)).items():
-        if f" {fold(text)} " in said:
-            return value
-    texts = [text for each in quoted if (text := text_for(parameter, each, is_quoted=True))]
-    return as_argument(parameter, texts) if texts else None
-
-
 def _as(kind: Kind, token: Token) -> Token:
     return replace(token, kind=kind, value=token.raw.lower())
 
@@ -241,7 +291,8 @@ def _unused(tokens: Tokens, slots: Mapping[str, Any], programs: Sequence[str]) -
         is_used = {
             Kind.SELECTION: token.value in {slots.get("machine"), ALL},
             Kind.EXCLUSION: "exclude" in slots,
-            Kind.TIME: "when" in slots,
+            Kind.TIME: not {"when", "until", "since"}.isdisjoint(slots),
+            Kind.PATH: token.raw in given,
             Kind.SOFTWARE: token.value in programs,
             Kind.JOB: token.value in programs,
             Kind.COMMAND: "command" in slots or token.value in given or [token.value] in given,

@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Any
 
 from pydantic import BaseModel, Field
 
@@ -30,6 +31,7 @@ class _ActionsFile(BaseModel, extra="forbid"):
 class _Examples(BaseModel, extra="forbid"):
     label: str
     cue: tuple[str, ...] = ()
+    words: dict[str, dict[str, str]] = Field(default_factory=dict)
     examples: tuple[str, ...] = Field(min_length=1)
 
 
@@ -43,7 +45,10 @@ class _WordsFile(BaseModel, extra="allow"):
 
 @dataclass(frozen=True)
 class Intent:
-    """An action with its examples in all languages. `labels` are format strings by language."""
+    """An action with its examples in all languages. `labels` are format strings by language.
+
+    `words` are, for each slot, the phrases that stand for its values.
+    """
 
     name: str
     action: Action
@@ -52,6 +57,7 @@ class Intent:
     cue: re.Pattern[str] | None
     labels: Mapping[str, str]
     examples: tuple[str, ...]
+    words: Mapping[str, Mapping[str, Any]]
 
 
 class Catalogue:
@@ -93,6 +99,12 @@ def _intents(
     intents = {}
     for name, languages in found.items():
         cues = [cue for each in languages.values() for cue in each.cue]
+        words = {
+            slot: {each: each for each in typed.parameter.choices} | dict(typed.words)
+            for slot, typed in actions[name].typed.items()
+        }
+        for each in languages.values():
+            words |= {slot: words.get(slot, {}) | more for slot, more in each.words.items()}
         intents[name] = Intent(
             name=name,
             action=actions[name],
@@ -101,6 +113,7 @@ def _intents(
             cue=_any_of(cues) if cues else None,
             labels={code: each.label for code, each in languages.items()},
             examples=tuple(text for each in languages.values() for text in each.examples),
+            words=words,
         )
     return intents
 

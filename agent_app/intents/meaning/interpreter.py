@@ -8,6 +8,7 @@ from agent_app.intents.language import Language
 from agent_app.intents.meaning.binding import Binder, Binding
 from agent_app.intents.meaning.catalogue import NONE, Catalogue, Intent
 from agent_app.intents.meaning.sentence import Kind, Site, Tokenizer, Tokens, mask, values
+from catalogue.operation import Risk
 from fleet.selection import ALL
 
 Scorer = Callable[[Sequence[str]], Awaitable[Sequence[Mapping[str, float]]]]
@@ -27,6 +28,7 @@ _MOST_CLAUSES = 4
 _ON_TOPIC, _OFF_TOPIC = (0.26, 0.07), (0.42, 0.22)
 _MARGIN, _SURE_CHANGE, _CLEAR = 0.1, 0.33, 0.4
 _SURE_CLAUSE = 0.55
+_NEAR_QUERY = 0.8
 _CUE_BONUS, _MISFIT, _GUESS = 0.15, 0.5, 0.85
 
 
@@ -181,12 +183,14 @@ class Interpreter:
     def _decide(self, tokens: Tokens, ranking: _Ranking) -> Interpretation:
         on_topic = values(tokens, *_ANCHORS) or self._patterns["topics"].search(self.masked(tokens))
         sure, plausible = _ON_TOPIC if on_topic else _OFF_TOPIC
+        ranking = _preferring_facts(ranking, sure)
         score, best = ranking[0]
         if score < plausible or (best.intent.name == NONE and (score >= _CLEAR or not on_topic)):
             return Interpretation(Verdict.UNKNOWN)
-        is_remark = self._is_remark(tokens)
-        if is_remark:
-            ranking = [pair for pair in ranking if not pair[1].intent.is_change]
+        is_remark = self._is_remark(best.tokens, best.intent.name)
+        if is_remark or self._is_remark(tokens):
+            own = None if is_remark else best
+            ranking = [(v, each) for v, each in ranking if not each.intent.is_change or each is own]
         offers = [each for value, each in ranking if value >= plausible and self._may_offer(each)]
         options = tuple(offers[:MOST_CHOICES])
         if is_remark and best.intent.is_change:
@@ -275,18 +279,22 @@ class Interpreter:
         cue = binding.intent.cue
         return cue is None or bool(cue.search(self.masked(binding.tokens).replace("-", " ")))
 
-    def _essential(self, tokens: Tokens) -> str:
+    def _essential(self, tokens: Tokens, intent: str = "") -> str:
         # A hyphenated name such as no-frills is one word.
-        return self._patterns["harmless"].sub("_", self.masked(tokens).replace("-", "_"))
+        text = self.masked(tokens).replace("-", "_")
+        if own := self._patterns.get(f"harmless_{intent}"):
+            text = own.sub("_", text)
+        return self._patterns["harmless"].sub("_", text)
 
-    def _is_remark(self, tokens: Tokens) -> bool:
-        text = self._essential(tokens)
+    def _is_remark(self, tokens: Tokens, intent: str = "") -> bool:
+        text = self._essential(tokens, intent)
         return any(self._patterns[name].search(text) for name in ("negations", "remarks"))
 
     def _may_offer(self, binding: Binding) -> bool:
         if binding.intent.name == NONE or binding.missing or self._dropped(binding):
             return False
-        return not binding.intent.is_destructive or self._has_cue(binding)
+        is_doubtful = binding.is_guess or values(binding.tokens, Kind.NAME)
+        return not (binding.intent.is_destructive or is_doubtful) or self._has_cue(binding)
 
     def _dropped(self, binding: Binding) -> tuple[str, ...]:
         """Return ignored words that restrict the scope or time of the requested change."""
@@ -294,7 +302,7 @@ class Interpreter:
             return ()
         names_a_time = binding.intent.name == "cancel_schedule"
         dropped = [t.raw for t in binding.unused if not (names_a_time and t.kind is Kind.TIME)]
-        text = self._essential(binding.tokens)
+        text = self._essential(binding.tokens, binding.intent.name)
         dropped += [hit[0] for hit in self._patterns["conditions"].finditer(text)]
         if binding.intent.action.selects:
             used = {str(value) for value in binding.slots.values()}
@@ -323,4 +331,15 @@ class Interpreter:
         """Whether a clause has neither a slot nor the intent's keyword: "and tell me a joke"."""
         if not self._has_cue(binding) or self._has_cue(replace(binding, tokens=clause)):
             return False
-        return " " in self._opening(clause) and all(token.kind is Kind.WORD for token in clause)
+        opening = self._opening(clause)
+        return (" " in opening or opening in self._verbs) and all(
+            token.kind is Kind.WORD for token in clause
+        )
+
+
+def _preferring_facts(ranking: _Ranking, sure: float) -> _Ranking:
+    """Drop the general query if a fact fits the whole sentence about as well."""
+    others = [pair for pair in ranking if pair[1].intent.name != "query"]
+    score, best = (others or ranking)[0]
+    is_fact = best.intent.action.risk is Risk.READ and not (best.missing or best.unused)
+    return others if is_fact and score >= max(sure, _NEAR_QUERY * ranking[0][0]) else ranking

@@ -15,6 +15,7 @@ from fleet.selection import ALL
 
 __all__ = ["PLACEHOLDERS", "Kind", "Site", "Token", "Tokenizer", "Tokens", "mask", "values"]
 
+_SPELT = re.compile(r"(?<![\w'’-])[a-z](?: [a-z])+(?![\w-])", re.IGNORECASE)
 PLACEHOLDERS = {
     Kind.COMMA: ",",
     Kind.NUMBER: "3",
@@ -51,6 +52,7 @@ class Tokenizer:
         # Replacements keep their length, so that the spans hold.
         for start, end in commands:
             rest = rest[:start] + "_" * (end - start) + rest[end:]
+        rest = _SPELT.sub(self._joined, rest)
         for name, word in (("manners", ""), ("ones", "1")):
             rest = self._catalogue.patterns[name].sub(lambda m, w=word: w.ljust(len(m[0])), rest)
         tokens = with_spans(split(rest), Kind.COMMAND, source, *commands)
@@ -65,9 +67,16 @@ class Tokenizer:
         conjunction = self._catalogue.patterns["conjunctions"].pattern
         return re.sub(rf"\bapp(?:(?: ,)?(?: {conjunction})? app\b)+", "app", text).strip(" ,")
 
+    def _joined(self, letters: re.Match[str]) -> str:
+        """Speech recognition writes "vlc" as "v l c"."""
+        word = letters[0].replace(" ", "").lower()
+        return word.ljust(len(letters[0])) if word in self._catalogue.software else letters[0]
+
     def _command(self, text: str) -> list[tuple[int, int]]:
-        """The span of a shell command, if any. A lone quoted word usually does not count as one."""
+        """The span of a shell command or an SSH key. A lone quoted word is usually neither."""
         known = self._catalogue.commands
+        if key := self._catalogue.patterns["ssh_keys"].search(text):
+            return [key.span()]
         if quoted := QUOTED.search(text):
             line = quoted[0][1:-1]
             if " " in line or line in known or "/" in line:

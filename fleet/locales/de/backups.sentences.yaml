@@ -1,4 +1,4 @@
-# The format is in docs/agent-developing.md.
+# The paraphrases are model-written.
 rules:
   newest: "(letzte|neueste|jüngste) (sicherung|backup)"
 intents:
@@ -9,6 +9,10 @@ intents:
       - "wann (wurde|wurden) [volumes <of>] <m> [zuletzt|letzte] gesichert"
       - "(wann war|von wann ist|wie alt ist|<show>) <newest> <of> <m>"
       - "(ist <m> gesichert|gibt es (sicherung|backup) <of> <m>)"
+    label: Die neueste Sicherung von {machine} zeigen
+    paraphrases:
+      [funktioniert mein Backup, lief die Sicherung letzte Nacht, wie aktuell ist das Backup von lab-1,
+       wann wurde zuletzt gesichert, haben wir eine aktuelle Sicherung, hat das letzte Backup geklappt]
 
   newest_backups:
     help: Wann alles zuletzt gesichert wurde

@@ -1,3 +1,4 @@
+# The paraphrases are model-written.
 intents:
   restart_job:
     help: Einen Job auf dem Cluster neu starten (fragt vorher)
@@ -22,7 +23,7 @@ intents:
       - \w*skalier\w*|instanz\w*|kopien?|auf 3|3 laufen
     paraphrases:
       [skaliere web auf 3, ich will 2 Instanzen von web, web auf 4 Instanzen hochskalieren, lass web 3 mal laufen,
-       reduziere web auf 1 Instanz, web soll mit 2 Kopien laufen, fahr web auf 3 Instanzen hoch]
+       reduziere web auf 1 Instanz, web soll mit 2 Kopien laufen, fahr web auf 3 Instanzen hoch, skaliere web]
 
   roll_back_job:
     help: Einen Job auf die letzte Version zurücksetzen, die lief (fragt vorher)
@@ -55,6 +56,11 @@ intents:
     sentences:
       - "(starte|start) [gestoppten] job {name} [wieder]"
       - "[gestoppten] job {name} [wieder] starten"
+    label: Den Job {name} wieder starten
+    cue:
+      - wieder|fortsetzen|fort
+    paraphrases:
+      [starte web wieder, setz den Job web fort, schalte web wieder ein, web wieder starten, fahr web wieder hoch]
 
   scale_group:
     help: Eine Gruppe eines Jobs skalieren (fragt vorher)

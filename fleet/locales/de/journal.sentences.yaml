@@ -12,9 +12,16 @@ intents:
       - "was (steht|ist) (im|in) <log> <of> <m>"
       - "was sagt <log> <of> <m>"
     label: Das Systemprotokoll von {machine} zeigen
+    words: &filters
+      priority: {fehler: err, fehlermeldungen: err, warnungen: warning}
+      since: {heute: today, gestern: yesterday, stunde: 1h, woche: 7d, "# minuten": "#min", "# stunden": "#h",
+              "# tagen": "#d"}
     paraphrases:
       [zeig mir das Log von lab-1, was steht im Journal von lab-1, Systemprotokoll von lab-1,
-       die letzten Logzeilen von lab-1, ich will die Logs von lab-1 sehen, Systemlog von lab-1 anzeigen]
+       die letzten Logzeilen von lab-1, ich will die Logs von lab-1 sehen, Systemlog von lab-1 anzeigen,
+       zeig die Logs von nginx auf lab-1, was hat nginx auf lab-1 protokolliert,
+       gab es seit gestern Fehler im Log von lab-1, Fehlermeldungen von lab-1 aus den letzten 2 Stunden,
+       welche Warnungen stehen heute im Protokoll von lab-1]
 
   filtered_log:
     help: Das Protokoll einer Maschine nach Dienst, Dringlichkeit oder Zeit
@@ -25,6 +32,4 @@ intents:
       - "(<show>|lies) {priority} [von {unit}] [im <log>] <of> <m> [<when>] [an]"
       - "(gibt|gab) es ([<when>] {priority} [im <log>] <of> <m>|{priority} [im <log>] <of> <m> <when>)"
       - "[<show>|lies] <log> <of> <m> <when> [an]"
-    words:
-      priority: {fehler: err, warnungen: warning}
-      since: {heute: today, gestern: yesterday, stunde: 1h, woche: 7d}
+    words: *filters

@@ -13,7 +13,9 @@ intents:
     label: Die offenen Ports von {machine} zeigen
     paraphrases:
       [welche Ports sind auf lab-1 offen, worauf lauscht lab-1, hat lab-1 offene Ports,
-       liste die TCP Ports von lab-1, welche Programme nehmen auf lab-1 Verbindungen an]
+       liste die TCP Ports von lab-1, welche Programme nehmen auf lab-1 Verbindungen an,
+       ist auf lab-1 Port 80 offen, welches Programm belegt auf lab-1 den Port 443,
+       lauscht etwas auf Port 22 von lab-1, was hängt auf lab-1 an Port 8080]
 
   reach:
     help: Ob eine Maschine einen Host oder Port erreicht (fragt vorher)
@@ -23,3 +25,10 @@ intents:
       - "kann <m> {host} [[auf] port {port}] [noch] (erreichen|anpingen|pingen|auflösen)"
       - "(ping|pinge) {host} von <m> [aus] [an]"
       - "ist {host} [[auf] port {port}] von <m> [aus] erreichbar"
+    label: Prüfen, ob {machine} {host} erreicht
+    cue:
+      - erreich\w+|\w*ping\w*|verbind\w+|komm\w+|sieht|zugreifen|internet\w*
+    paraphrases:
+      [prüf ob lab-1 xyz erreicht, kommt lab-1 ins Internet, hat lab-1 Internet,
+       teste die Verbindung von lab-1 zu xyz, kann sich lab-1 mit xyz auf Port 443 verbinden,
+       kommt lab-1 an xyz ran, ping von lab-1 aus xyz an, kann lab-1 auf xyz zugreifen]

@@ -1,3 +1,4 @@
+# The paraphrases are model-written.
 intents:
   update:
     help: Die Updates der Pakete einer Maschine einspielen (fragt vorher)
@@ -57,7 +58,8 @@ intents:
       [installiere htop auf lab-1, htop auf lab-1 installieren, ich brauche htop auf lab-1, spiel htop auf lab-1 auf,
        pack htop auf allen Rechnern, lab-1 braucht htop, auf lab-1 htop installieren,
        installier auf allen Rechnern das Paket htop, mach htop auf lab-1 drauf, ich hätte gern htop auf lab-1,
-       richte htop auf lab-1 ein, auf lab-1 fehlt htop nachinstallieren]
+       richte htop auf lab-1 ein, auf lab-1 fehlt htop nachinstallieren, installiere etwas auf lab-1,
+       installier ein Paket, ich brauche ein Programm auf lab-1]
 
   install_everywhere:
     help: Ein Programm auf allen Maschinen installieren (fragt vorher)
@@ -82,4 +84,5 @@ intents:
     paraphrases:
       [entferne htop von lab-1, htop auf lab-1 deinstallieren, lösch htop von lab-1, schmeiß htop von lab-1 runter,
        htop kann auf lab-1 weg, deinstalliere auf allen Rechnern htop, nimm htop von lab-1 runter,
-       wirf htop auf lab-1 raus, htop von allen Rechnern entfernen]
+       wirf htop auf lab-1 raus, htop von allen Rechnern entfernen, deinstalliere ein Programm auf lab-1,
+       entferne ein Paket]

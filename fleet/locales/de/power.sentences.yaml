@@ -1,3 +1,4 @@
+# The paraphrases are model-written.
 intents:
   restart:
     help: Eine Maschine neu starten (fragt vorher)
@@ -34,8 +35,9 @@ intents:
       - hosts? aus|schlafen
     paraphrases:
       [fahr lab-1 herunter, lab-1 runterfahren, schalte lab-1 aus, mach lab-1 aus, alle Rechner ausschalten,
-       lab-1 abschalten, Feierabend fahr alle Rechner runter, lab-1 kann aus, lab-1 soll heruntergefahren werden,
-       leg lab-1 schlafen, lab-1 ausmachen, alle Rechner herunterfahren, schalt lab-1 ab]
+       lab-1 abschalten, Feierabend fahr alle Rechner runter, lab-1 kann aus,
+       lab-1 soll heruntergefahren werden, leg lab-1 schlafen, lab-1 ausmachen, alle Rechner herunterfahren,
+       schalt lab-1 ab, ausschalten, herunterfahren, fahr einen Rechner runter]
 
   power_on:
     help: Eine Maschine einschalten (fragt vorher)
@@ -50,4 +52,5 @@ intents:
       - \w*weck\w*|(ein|an)(ge)?(schalt|mach|werf)\w*|hoch\w*|(schalt|mach|wirf|schmeiß)\w* .*(ein|an)
     paraphrases:
       [weck lab-1 auf, schalte lab-1 ein, mach lab-1 an, fahr lab-1 hoch, alle Rechner hochfahren, lab-1 aufwecken,
-       lab-1 einschalten, wirf lab-1 an, lab-1 wieder anschalten, alle Rechner wecken, starte lab-1 per Wake-on-LAN]
+       lab-1 einschalten, wirf lab-1 an, lab-1 wieder anschalten, alle Rechner wecken,
+       starte lab-1 per Wake-on-LAN, einschalten, aufwecken]

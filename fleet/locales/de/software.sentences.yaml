@@ -12,7 +12,9 @@ intents:
     label: Prüfen, ob {package} auf {machine} installiert ist
     paraphrases:
       [ist htop auf lab-1 installiert, hat lab-1 htop, gibt es htop auf lab-1, ist auf lab-1 schon htop drauf,
-       schau ob htop auf lab-1 vorhanden ist, haben wir htop auf lab-1]
+       schau ob htop auf lab-1 vorhanden ist, haben wir htop auf lab-1, ist htop irgendwo installiert,
+       welche Rechner haben htop, welche htop Version läuft auf lab-1, haben alle Rechner htop,
+       auf welchen Rechnern fehlt htop]
 
   updates:
     help: Welche Updates eine Maschine bekommen könnte
@@ -26,6 +28,10 @@ intents:
       - "(gibt es [neue|noch] sicherheitsupdates|welche sicherheitsupdates (gibt es|fehlen)) (für|auf) <m>"
       - "(braucht|hat|will) <m> [ein|eine|neue|noch] (update|updates|aktualisierung|aktualisierungen)"
       - "<show> (updates|aktualisierungen) (für|von) <m> [an]"
+    label: Die Updates für {machine} auflisten
+    paraphrases:
+      [welche Pakete würden auf lab-1 aktualisiert, liste die veralteten Pakete von lab-1,
+       welche Pakete sind auf lab-1 veraltet]
 
   program_everywhere:
     help: Welche Maschinen ein Programm haben, und in welcher Version

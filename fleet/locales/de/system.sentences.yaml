@@ -8,6 +8,10 @@ intents:
       - "(laufen|sind) alle dienste <of> <m> [in ordnung|ok|gut]"
       - "[<show>] (gescheiterte|gescheiterten|kaputte|kaputten|fehlgeschlagene) dienste <of> <m> [an]"
       - "(<show> dienste <of> <m> [an]|welche dienste laufen auf <m>)"
+    label: Die Dienste von {machine} zeigen
+    paraphrases:
+      [ist auf lab-1 ein Dienst abgestürzt, liste die Dienste auf lab-1, gibt es auf lab-1 fehlgeschlagene Dienste,
+       welche Dienste hat lab-1]
 
   service:
     help: Ob ein Dienst auf einer Maschine läuft
@@ -19,7 +23,9 @@ intents:
     label: Prüfen, ob {service} auf {machine} läuft
     paraphrases:
       [läuft nginx auf lab-1, ist der Dienst nginx auf lab-1 aktiv, prüf ob nginx auf lab-1 noch läuft,
-       Status von nginx auf lab-1, ist nginx auf lab-1 gestartet, läuft auf lab-1 der nginx Dienst]
+       Status von nginx auf lab-1, ist nginx auf lab-1 gestartet, läuft auf lab-1 der nginx Dienst,
+       läuft nginx irgendwo, auf welchen Rechnern läuft nginx, wie geht es dem Dienst nginx auf lab-1,
+       läuft der nginx Dienst noch]
 
   processes:
     help: Womit eine Maschine beschäftigt ist
@@ -32,6 +38,8 @@ intents:
       - "was (macht|tut) <m> [so]"
       - "womit ist <m> beschäftigt"
     label: Die größten Prozesse auf {machine} zeigen
+    words:
+      by: {speicher: memory, arbeitsspeicher: memory}
     paraphrases:
       [welche Prozesse laufen auf lab-1, was frisst die CPU auf lab-1,
        welcher Prozess braucht auf lab-1 den meisten Speicher, was lastet lab-1 so aus,
@@ -50,3 +58,6 @@ intents:
     sentences:
       - "(wer|ist jemand|ist wer) [ist] (auf|an|bei) <m> [angemeldet|eingeloggt|drauf]"
       - "wer (nutzt|benutzt) <m>"
+    label: Zeigen, wer auf {machine} angemeldet ist
+    paraphrases:
+      [welche Benutzer sind auf lab-1 eingeloggt, zeig die Sitzungen auf lab-1, sitzt jemand an lab-1]

@@ -1,3 +1,4 @@
+# The paraphrases are model-written.
 rules:
   user: "[einen|ein] [neuen|neues] (benutzer|benutzerin|nutzer|user|konto|benutzerkonto) [für|namens] {user}"
   key: "mit (schlüssel|ssh schlüssel) {keys}"
@@ -11,6 +12,20 @@ intents:
       - "(lege|leg) auf <m> <user> [<key>] an"
       - "(erstelle|erstell) <user> auf <m> [<key>]"
       - "<user> auf <m> [<key>] (anlegen|erstellen|hinzufügen)"
+    words:
+      sudo: {adminrechten: true, adminrechte: true, als admin: true, sudo-rechten: true, sudo-rechte: true}
+    label: Den Benutzer {user} auf {machine} anlegen
+    cue:
+      - (leg|erstell|richt|füg|brauch|gib|mach|neue)\w* .*(\w*nutzer\w*|\w*konto|account|user|zugang|login)
+      - (\w*nutzer\w*|\w*konto|account|user|zugang) .*(anlegen|erstellen|einrichten|hinzufügen|bekommen)
+    paraphrases:
+      [leg für xyz ein Konto auf lab-1 an, xyz braucht einen Account auf lab-1,
+       richte auf allen Rechnern einen Benutzer xyz ein, füge den Nutzer xyz auf lab-1 hinzu,
+       erstell auf lab-1 einen neuen Benutzer namens xyz, gib xyz einen Zugang auf lab-1,
+       leg xyz als Benutzer auf lab-1 an, leg einen Benutzer auf lab-1 an,
+       neuer Benutzer xyz auf lab-1 mit Adminrechten, xyz soll auf lab-1 ein Konto bekommen,
+       leg einen neuen Benutzer an, richte für xyz ein Benutzerkonto auf lab-1 ein,
+       mach xyz auf lab-1 zum Admin]
   add_sudo_user:
     help: Einen Benutzer mit sudo anlegen (fragt vorher)
     examples: ["lege den Benutzer anna mit sudo auf lab-1 an"]
@@ -23,3 +38,13 @@ intents:
     sentences:
       - "(entferne|lösche|lösch) <user> (von|auf) <m>"
       - "<user> (von|auf) <m> (entfernen|löschen)"
+    words:
+      delete_home: {samt home: true, samt home-verzeichnis: true, mit home-verzeichnis: true}
+    label: Den Benutzer {user} von {machine} entfernen
+    cue:
+      - (lösch|entfern|nimm|wirf)\w* .*(\w*nutzer\w*|\w*konto|account|user|zugang)|(\w*nutzer\w*|\w*konto|account|user) .*(löschen|entfernen|weg)
+    paraphrases:
+      [lösch das Konto von xyz auf lab-1, entferne auf allen Rechnern den Nutzer xyz,
+       der Account xyz auf lab-1 kann weg, den Benutzer xyz überall löschen,
+       nimm den Zugang von xyz von lab-1 runter, lösche den Benutzer xyz, lösch xyz Konto auf lab-1,
+       entferne das Benutzerkonto von xyz von lab-1]

@@ -1,4 +1,4 @@
-# The format is in docs/agent-developing.md.
+# The paraphrases are model-written.
 intents:
   newest_backup:
     tool: newest_backup
@@ -8,6 +8,13 @@ intents:
       - "when (was|were) [volumes <of>] <m> [last] backed up [last]"
       - "(when was|how old is|<show>|<what>) (last|latest|newest|most recent) backup <of> <m>"
       - "(is <m> backed up|does <m> have [recent] backup|is there [recent] backup <of> <m>)"
+    defaults: {machine: all}
+    label: Show the newest backup of {machine}
+    paraphrases:
+      [is my backup working, did the backup run last night, how recent is the backup of lab-1,
+       are the backups up to date, when did we last back up, do we have a current backup, was lab-1 backed up,
+       backup status, did the last backup succeed, how long ago was the last backup, are my backups okay,
+       has everything been backed up]
 
   newest_backups:
     tool: newest_backup

@@ -28,7 +28,8 @@ intents:
       [scale web up to 4, run 3 copies of web, I want 2 instances of web, bump web to 5 replicas,
        scale the web job down to 1, set web's count to 3, reduce web to 2 instances, give me 4 of web,
        web should run 3 times, make it 2 web instances, increase web to 6, cut web back to 1 copy,
-       take web down to 1 instance, we need 3 web instances]
+       take web down to 1 instance, we need 3 web instances, scale the web job, scale web up,
+       I need more instances of web]
 
   roll_back_job:
     tool: flow_roll_back_expert
@@ -68,6 +69,12 @@ intents:
       - "(start|resume) [stopped] job {name} [again]"
       - "(start|resume) [stopped] {name} job [again]"
       - "start [job] {name} again (on|in) [my|our] cluster"
+    label: Start the job {name} again
+    cue:
+      - resume|unpause|(start|bring|turn|switch|get|put) .*(again|back|stopped)
+    paraphrases:
+      [start web again, resume web, bring the web job back up, turn web back on, start the stopped web job,
+       get web running again, put web back online]
 
   scale_group:
     tool: flow_scale_expert

@@ -15,11 +15,20 @@ intents:
       - "what (does|do) <log> <of> <m> say"
       - "<what> in <log> <of> <m>"
     label: Show the system log of {machine}
+    slots: [unit, priority, since]
+    words: &filters
+      priority: {errors: err, error: err, warnings: warning}
+      since: {hour: 1h, day: 1d, week: 7d, today: today, this morning: today, yesterday: yesterday,
+              last night: yesterday, "# minutes": "#min", "# hours": "#h", "# days": "#d"}
     paraphrases:
       [pull up the journal of lab-1, let me see the logs from lab-1, tail the syslog on lab-1,
        what has lab-1 been logging, anything in the system log of lab-1, last log lines of lab-1, lab-1 logs,
        recent log entries on lab-1, any errors in lab-1's journal, what do the logs on lab-1 say,
-       latest system messages from lab-1]
+       latest system messages from lab-1, show the nginx logs on lab-1, what did nginx log on lab-1,
+       journal of the nginx service on lab-1, errors from nginx on lab-1 in the last hour,
+       any warnings in the logs of lab-1 since yesterday, what errors did lab-1 log today,
+       lab-1's log for the past 2 hours, check the logs for nginx on lab-1, has lab-1 logged any errors,
+       show me the logs, recent errors on lab-1]
 
   filtered_log:
     tool: read_journal
@@ -32,6 +41,4 @@ intents:
       - "(any|are there [any]|were there [any]) {priority} [in <log>] <of> <m> <when>"
       - "[<show>|read|check] <log> <of> <m> <when>"
       - "what (did|has) {unit} (log|logged) on <m> [<when>]"
-    words:
-      priority: {errors: err, warnings: warning}
-      since: {hour: 1h, day: 1d, week: 7d}
+    words: *filters

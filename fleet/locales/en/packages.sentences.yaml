@@ -65,10 +65,12 @@ intents:
       [install htop on lab-1, I need htop on all machines, lab-1 needs htop, add htop to lab-1, get htop onto lab-1,
        throw htop on lab-1, set up htop on lab-1, roll out htop to all machines, make sure lab-1 has htop,
        apt install htop on lab-1, give lab-1 htop, can I get htop on lab-1, the students need htop on lab-1,
-       push the htop package to all machines, lab-1 is missing htop install it, I'd like htop installed on lab-1,
-       stick htop on lab-1, on lab-1 install htop, put htop everywhere, lab-1 should have htop,
-       lab-1 could do with htop, install htop, set lab-1 up with htop, installing htop on lab-1,
-       deploy htop to lab-1, install htop across all machines]
+       push the htop package to all machines, lab-1 is missing htop install it,
+       I'd like htop installed on lab-1, stick htop on lab-1, on lab-1 install htop, put htop everywhere,
+       lab-1 should have htop, lab-1 could do with htop, install htop, set lab-1 up with htop,
+       installing htop on lab-1, deploy htop to lab-1, install htop across all machines,
+       install something on lab-1, I need a package on lab-1, install a program,
+       I want some software installed on lab-1]
 
   install_everywhere:
     tool: install_package
@@ -98,4 +100,5 @@ intents:
        delete htop from lab-1, we don't need htop on lab-1 anymore remove it, drop htop from lab-1,
        I want htop gone from lab-1, strip htop out of all machines, remove the htop package everywhere,
        ditch htop on lab-1, apt remove htop on lab-1, get htop off lab-1, htop can go from lab-1,
-       wipe htop from lab-1, uninstall htop]
+       wipe htop from lab-1, uninstall htop, uninstall a package from lab-1, remove a program,
+       uninstall something on lab-1]

@@ -39,8 +39,8 @@ intents:
        we're done shut down lab-1, take lab-1 offline, I want lab-1 switched off, lab-1 off, halt lab-1,
        schedule a shutdown of lab-1, bring lab-1 down, lights out for lab-1, lab-1 can be turned off,
        have all machines shut down, shutting down lab-1, turn lab-1 off to save power,
-       I'm going home power all machines down, cut power on lab-1, pull the plug on lab-1, make sure lab-1 is off,
-       send lab-1 to bed for the night]
+       I'm going home power all machines down, cut power on lab-1, pull the plug on lab-1,
+       make sure lab-1 is off, send lab-1 to bed for the night, turn a machine off, shut one down]
 
   power_on:
     tool: wake_machine
@@ -58,4 +58,4 @@ intents:
        bring lab-1 online, send a magic packet to lab-1, wake on LAN lab-1, start lab-1 up,
        I need lab-1 up and running, spin up lab-1, get lab-1 powered up, have lab-1 switched on,
        class starts soon wake lab-1 up, bring lab-1 back up, make sure lab-1 is on, waking up lab-1,
-       I need lab-1 awake, lab-1 is off turn it on, send a wake-up to lab-1]
+       I need lab-1 awake, lab-1 is off turn it on, send a wake-up to lab-1, wake a machine]

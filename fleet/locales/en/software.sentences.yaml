@@ -13,7 +13,9 @@ intents:
       [does lab-1 have htop, do we have htop on lab-1, is htop on lab-1, check if htop is installed on lab-1,
        has lab-1 got htop, is htop available on lab-1, is the htop package present on lab-1,
        is there htop on lab-1 already, what version of htop is on lab-1, did htop get installed on lab-1,
-       htop installed on lab-1]
+       htop installed on lab-1, is htop installed anywhere, which machines have htop, where do we have htop,
+       which htop version does lab-1 run, do all machines have htop, is htop installed on any machine,
+       which machines are missing htop, what htop version is installed, who has htop installed]
 
   updates:
     tool: list_updates
@@ -31,6 +33,10 @@ intents:
       - "does <m> (need|have|want) [any|new|some] (updates|update|upgrades|updating|upgrade)"
       - "(which|what) (packages|programs) (can|could|should|must) be (updated|upgraded) on <m>"
       - "(show|list|display|print) [me|us] (updates|upgrades) (for|of|on) <m>"
+    label: List the updates for {machine}
+    paraphrases:
+      [which packages would be upgraded on lab-1, list the upgradable packages on lab-1,
+       what exactly would an update change on lab-1, name the outdated packages of lab-1]
 
   program_everywhere:
     tool: package_installed

@@ -9,6 +9,10 @@ intents:
       - "(are|do) [all] services <of> <m> (ok|okay|fine|running|run|work|working|healthy|up)"
       - "[<show>] [failed|broken|running|all] services <of> <m>"
       - "(which|what) services (run|are running) on <m>"
+    label: Show the services of {machine}
+    paraphrases:
+      [any failed services on lab-1, list the systemd units on lab-1, did a service crash on lab-1,
+       what daemons does lab-1 run, are the services on lab-1 all healthy, which units are broken on lab-1]
 
   service:
     tool: list_services
@@ -23,8 +27,11 @@ intents:
     paraphrases:
       [is nginx up on lab-1, check whether nginx is running on lab-1, status of the nginx service on lab-1,
        is the nginx daemon active on lab-1, does lab-1 have nginx running, is nginx still alive on lab-1,
-       did nginx start on lab-1, has nginx stopped on lab-1, nginx status lab-1, see if nginx is working on lab-1,
-       is lab-1 running nginx, what state is nginx in on lab-1]
+       did nginx start on lab-1, has nginx stopped on lab-1, nginx status lab-1,
+       see if nginx is working on lab-1, is lab-1 running nginx, what state is nginx in on lab-1,
+       is nginx running anywhere, which machines run nginx, check that nginx is active on lab-1,
+       how is nginx doing on lab-1, is nginx enabled on lab-1, is the nginx service running,
+       did nginx crash on lab-1]
 
   processes:
     tool: list_processes
@@ -40,6 +47,9 @@ intents:
       - "[<show>] [running|top] processes <of> <m>"
       - "(top|htop) (on|of) <m>"
     label: Show the busiest processes on {machine}
+    slots: [by]
+    words:
+      by: {ram: memory}
     paraphrases:
       [what is hogging the CPU on lab-1, top processes on lab-1, which process uses the most memory on lab-1,
        what's eating all the RAM on lab-1, show the process list of lab-1, what is keeping lab-1 busy,
@@ -63,3 +73,8 @@ intents:
     sentences:
       - "(who is|who's|whos|is (somebody|someone|anybody|anyone)) (logged in|logged on|logged into|working|on) [on|to|at|in] <m>"
       - "(who|is anybody) (uses|is using|using) <m>"
+    label: Show who is logged in on {machine}
+    paraphrases:
+      [is anyone logged in on lab-1, who is using lab-1, is somebody working on lab-1, who has a session on lab-1,
+       which users are signed in on lab-1, anyone sitting at lab-1, show the active logins on lab-1,
+       is anybody logged in anywhere]

@@ -304,6 +304,54 @@ intents:
       [widerrufe den Schlüssel xyz, sperr den API-Key xyz, lösch den API-Schlüssel von xyz,
        Schlüssel xyz ungültig machen, zieh den Key xyz zurück]
 
+  mute:
+    label: Die Warnungen von {machine} {program} stummschalten {until}
+    cue:
+      - stumm\w*|(unterdrück|pausier|ignorier|deaktivier)\w* .*(warnung|meldung|alarm|benachrichtigung)\w*
+      - \w*(warnung|meldung|alarm|benachrichtigung)\w* .*(aus|ab|pausieren|unterdrücken|ausschalten|abschalten)
+    words:
+      program: {platte: disk, plattenwarnung: disk, festplatte: disk, speicher: memory, speicherwarnung: memory,
+                temperatur: temperature, temperaturwarnung: temperature, sicherung: backup}
+    examples:
+      [schalte die Alarme für lab-1 stumm, stell lab-1 stumm, Warnungen von lab-1 stummschalten,
+       unterdrücke die Meldungen von lab-1, pausiere die Benachrichtigungen für lab-1,
+       schalte die Warnungen für lab-1 aus, ignoriere die Plattenwarnung auf lab-1, mach lab-1 stumm]
+
+  unmute:
+    label: Die Stummschaltung von {machine} {program} aufheben
+    cue:
+      - (heb|beend|entfern)\w* .*stumm\w*|stumm\w* .*(aufheben|beenden)|entstumm\w*|wieder .*(warnung|meldung)en
+      - (warnung|meldung|alarm|benachrichtigung)\w* .*wieder
+    examples:
+      [schalte die Warnungen für lab-1 wieder ein, beende die Stummschaltung von lab-1,
+       Stummschaltung für lab-1 aufheben, ich will wieder Meldungen von lab-1, aktiviere die Alarme von lab-1 wieder]
+
+  limits:
+    label: Deine Grenzwerte zeigen
+    examples: [welche Grenzwerte habe ich gesetzt, zeig die Schwellwerte, ab wann warnst du mich, liste meine Limits]
+
+  set_limit:
+    label: Warnen, wenn {program} {number} erreicht {machine}
+    cue:
+      - \w*(warn|bescheid|benachrichtig|alarm|meld|grenz|schwell|limit)\w* .*3
+    words: &readings
+      program: {platte: disk, festplatte: disk, speicher: memory, arbeitsspeicher: memory, temperatur: temperature,
+                grad: temperature}
+    examples:
+      ["sag mir Bescheid, wenn die Platte von lab-1 über 80 % voll ist", warn mich wenn lab-1 heißer als 75 Grad wird,
+       benachrichtige mich sobald der Arbeitsspeicher auf lab-1 über 90 Prozent steigt,
+       setz den Grenzwert für die Platte auf lab-1 auf 90, ich will eine Warnung wenn die Temperatur 80 Grad übersteigt,
+       erhöhe die Schwelle für den Speicher auf 95, gib Bescheid wenn die Festplatte zu mehr als 70 Prozent belegt ist]
+
+  remove_limit:
+    label: Den Grenzwert für {program} entfernen {machine}
+    cue:
+      - (entfern|lösch)\w* .*(grenz|schwell|limit)\w*|(grenz|schwell|limit)\w* .*(entfernen|löschen|zurück\w*|weg)
+    words: *readings
+    examples:
+      [lösch den Grenzwert für die Platte auf lab-1, das Limit für den Speicher entfernen,
+       setz die Schwelle für die Temperatur zurück]
+
   none:
     label: Etwas anderes
     examples:
@@ -317,5 +365,7 @@ intents:
        was soll ich heute kochen, übersetze das ins Englische, erklär mir die Relativitätstheorie,
        mir ist langweilig, danke das hat geholfen, erzähl weiter, empfiehl mir ein Buch,
        gib mir ein Rezept für Kuchen, buch mir einen Flug, kopiere meine Fotos auf lab-1,
-       leg einen Benutzer auf lab-1 an, stoppe nginx auf lab-1, lab-1 steht im Keller, dreh die Heizung hoch,
+       ändere das Passwort von xyz auf lab-1, lösche /tmp/alt auf lab-1, schalte den Fernseher stumm,
+       stell die Temperatur auf 21 Grad, mach das Licht in lab-1 an, starte den Staubsauger, setz xyz auf die Liste,
+       lab-1 steht im Keller, dreh die Heizung hoch,
        koch mir einen Kaffee, wie backe ich Brot, wer ist der Präsident, wie werde ich fit, wie hoch ist die Miete]

@@ -29,13 +29,12 @@ intents:
        how many patches are waiting on lab-1, is lab-1 up to date, any upgrades available,
        does anything need a reboot, which machines are waiting for a restart, what address does lab-1 have,
        list the IP addresses, MAC address of lab-1, serial number of lab-1, what make and model is lab-1,
-       is anyone logged in on lab-1, who is using lab-1, is somebody working on lab-1,
        how much electricity does the fleet draw, how many watts does lab-1 pull, energy consumption this week,
        what do the machines cost in power, what happened overnight, any changes in the last two days,
        what's new since Monday, what was done on lab-1 this week, who rebooted lab-1, who put htop on lab-1,
        who removed htop, when was htop installed, when was lab-1 last updated, did anyone shut down lab-1,
        did lab-1 go offline last night, what was installed recently, who touched lab-1 last,
-       which machines are in lab-1, what groups are there, how many computers do I own, any failed services on lab-1,
+       which machines are in lab-1, what groups are there, how many computers do I own,
        compare lab-1 and lab-2, sort the machines by memory, which is the oldest machine, show the inventory,
        how's all machines doing, how is all machines, is all machines awake, what's the state of things,
        morning how are we doing, is stuff working, which of my machines is low on disk space,
@@ -64,7 +63,8 @@ intents:
        lab-1 froze, lab-1 is down again, web is broken again, lab-1 is really laggy,
        what's up with lab-1 it's so slow, nobody can open web, diagnose web, lab-1 has gone quiet,
        what happened to lab-1 it's gone, lab-1 isn't working, lab-1 keeps dropping out,
-       lab-1 keeps shutting down by itself, web fell over, lab-1 won't wake up, how come web is unreachable]
+       lab-1 keeps shutting down by itself, web fell over, printing doesn't work on lab-1, the sound is broken on lab-1,
+       the fan on lab-1 is very loud, the network is flaky on lab-1, lab-1 won't wake up, how come web is unreachable]
 
   manual:
     label: Search the manual
@@ -80,7 +80,7 @@ intents:
        does it support Windows or Ubuntu, will the installation wipe the disk, how do I uninstall Muster,
        where is the config file, how do I use voice control, can I open the dashboard from my phone,
        what does draining mean, what is a snapshot for, explain what quorum means, how do I add an Ansible role,
-       how do I get my public key onto the machines, put my SSH public key on lab-1,
+       how do I get my public key onto the machines,
        let me know if a computer goes offline, how do I reinstall a machine,
        what's the procedure for replacing a disk, is there a way to give someone read-only access,
        where are the docs on HTTPS, how do I get to the Nomad web interface, open the Prefect UI,
@@ -222,7 +222,7 @@ intents:
   create_key:
     label: Explain how to create a key
     examples:
-      [create an API key, make a new viewer key for Anna, generate an access token, I need a new operator key,
+      [create an API key, make a new viewer key for xyz, generate an access token, I need a new operator key,
        issue a key for my tablet]
 
   transfer_snapshot:
@@ -409,13 +409,73 @@ intents:
       [revoke the key xyz, delete the API key called xyz, invalidate the xyz key, disable xyz's API key,
        the xyz key leaked revoke it, remove the access token for xyz, kill the key named xyz, revoke the xyz token]
 
+  mute:
+    label: Mute the warnings of {machine} {program} {until}
+    cue:
+      - mute|silence|snooze|hush|shush|(quiet\w*|pause|suppress|ignore|off|disable|hide) .*(alert|warning|notif|alarm)\w*
+      - stop (warn|alert|nagg|notif)\w*
+    words:
+      program: {disk: disk, storage: disk, memory: memory, ram: memory, temperature: temperature, heat: temperature,
+                backup: backup, update: update, updates: update, reboot: reboot, offline: offline, battery: battery}
+    examples:
+      [mute the alerts for lab-1, silence lab-1, snooze the warnings from lab-1, pause notifications for lab-1,
+       quiet the alarms on lab-1, suppress the disk alert on lab-1, turn off the alerts for lab-1,
+       stop warning me about lab-1, stop nagging me about lab-1, ignore the temperature warning on lab-1,
+       mute the backup warning, I'm working on lab-1 so silence its alerts, disable notifications about lab-1,
+       snooze that memory alert, mute lab-1]
+
+  unmute:
+    label: End the mute of {machine} {program}
+    cue:
+      - un ?(mute|silence|snooze)|(alert|warning|notif|alarm)\w* .*(back|again)|(end|lift|remove|cancel|stop|clear) .*(mut|silenc|snooz)\w+
+      - (resume|re ?enable|back on) .*(alert|warning|notif)\w*|(warn|alert|notify) .*again
+    words:
+      program: {disk: disk, memory: memory, temperature: temperature, backup: backup}
+    examples:
+      [unmute the alerts for lab-1, turn the alerts for lab-1 back on, resume notifications for lab-1,
+       end the mute on lab-1, lift the silence on lab-1, I want warnings from lab-1 again, unsnooze lab-1,
+       re-enable the alerts of lab-1, warn me about lab-1 again, unmute the disk alert, cancel the snooze]
+
+  limits:
+    label: Show your limits
+    examples:
+      [which limits have I set, list the alert thresholds, what are the warning thresholds, show the limits I configured,
+       at what level do you warn me, are any custom limits set, what is the disk limit]
+
+  set_limit:
+    label: Warn when {program} reaches {number} {machine}
+    cue:
+      - (warn|alert|alarm|notif|tell|know|ping|message|limit|threshold)\w* .*3
+    words: &readings
+      program: {disk: disk, disks: disk, drive: disk, storage: disk, memory: memory, ram: memory, load: load,
+                temperature: temperature, temp: temperature, degrees: temperature, hotter: temperature, c: temperature}
+    examples:
+      [tell me when the disk of lab-1 is over 70 %, alert me if memory on lab-1 goes above 90 percent,
+       let me know when lab-1 gets hotter than 80 degrees, notify me once lab-1's disk is more than 85 % full,
+       I want a warning when RAM usage exceeds 90 %, raise the disk threshold on lab-1 to 95,
+       warn me if the temperature on lab-1 passes 75, set up an alert for disk usage above 80 % on lab-1,
+       lower the memory limit to 70, ping me when any disk hits 90 percent, alert me when the load reaches 8,
+       change the temperature alert for lab-1 to 85, warn me if lab-1 uses more than 80 % of its memory]
+
+  remove_limit:
+    label: Remove the limit for {program} {machine}
+    cue:
+      - (remove|delete|drop|clear|reset|rid|scrap|default) .*(limit|threshold)s?|(limit|threshold) .*default
+    words: *readings
+    examples:
+      [drop the disk limit on lab-1, get rid of my memory threshold, reset the temperature threshold of lab-1,
+       put the disk limit back to the default, remove the limit I set for the disk, delete the alert threshold for RAM]
+
   none:
     label: Something else
     examples:
       [what's the weather like tomorrow, how hot is it outside, what's the temperature in Madrid, tell me a joke,
        write a poem about autumn, write a haiku about lab-1, who won the game last night,
        what is the capital of Peru, how tall is the Eiffel tower, what's 12 times 9, convert 5 miles to kilometers,
-       translate good morning into French, what time is it, what day is it today, set a timer for ten minutes,
+       translate good morning into French, what time is it, what time is it in xyz, mute the TV, mute the speaker, set the temperature to 21 degrees,
+       set the volume to 50 percent, turn on the fan in lab-1, stop the music in lab-1, clean the floor in lab-1,
+       start the vacuum, open the window in lab-1, add xyz to my list, set the brightness in lab-1 to 50,
+       what day is it today, set a timer for ten minutes,
        wake me up at seven, remind me to call mom, play some jazz, turn up the volume, turn off the lights,
        switch on the TV, turn on the lab-1 lights, start the dishwasher, lock the front door, turn the heating down,
        order a pizza, book a flight to Rome, cancel my dentist appointment, cancel my subscription,
@@ -451,10 +511,10 @@ intents:
        change my ringtone, change my password, alert me when tickets go on sale, is there a storm warning,
        look up a phone number, what size of battery does the remote take, name three kinds of trees,
        I need a new coat, get me a taxi, asdf qwer, copy my photos to lab-1,
-       delete the files in my home folder on lab-1, format the disk of lab-1, create a user account on lab-1,
+       delete the files in my home folder on lab-1, format the disk of lab-1, take sudo away from xyz on lab-1,
        change the wallpaper on lab-1, order more RAM for lab-1, overclock lab-1, mine bitcoin on all machines,
-       print this on lab-1, open port 80 on lab-1, change the root password on lab-1, stop nginx on lab-1,
-       disable the nginx service on lab-1, clean lab-1, lab-1 is under my desk, lab-1 has a loud fan, I like lab-1,
+       print this on lab-1, open port 80 on lab-1, change the root password on lab-1, reset the password of xyz on lab-1,
+       delete /tmp/old on lab-1, edit /etc/hosts on lab-1, copy /etc/hosts to lab-1, lab-1 is under my desk, remove sudo from xyz on lab-1, I like lab-1,
        play music in lab-1, write an article for web, lock the screens in lab-1, how do I get paint off a wall,
        how do I grow tomatoes, how do I train a puppy, how do I connect my headphones, how do I set up a tent,
-       can I use butter instead of oil, free up space on lab-1, how do I install an app on my TV]
+       can I use butter instead of oil, how do I install an app on my TV]

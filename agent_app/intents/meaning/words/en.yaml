@@ -10,9 +10,17 @@ ordinary:
    ok, okay, old, onto, out, over, please, pls, plz, possible, properly, quick, quickly, real, really, right, s,
    simply, so, some, still, sure, thank, thanks, then, there, thx, to, too, u, uh, um, up, us, wanna, we, well, with,
    would, ya, yeah, yo, you, your]
+# Words of requests that neither name a value nor narrow a selection.
+everyday:
+  [boss, brother, colleague, daughter, friend, husband, sister, son, teacher, wife, able, anyways, appreciate, appreciated, basically, bit, brief, briefly, bring, called, come, comes, coming, configure,
+   configured, correct, correctly, dear, definitely, ensure, entirely, exactly, fine, folks, fully, gets, getting, goes,
+   going, good, gotta, great, guess, handy, honestly, hurry, kinda, love, lovely, mate, nice, ought,
+   perhaps, present, probably, promptly, rights, sorry, starts, starting, straight, stuff, super, thing,
+   think, urgent, urgently, useful, whatsoever, wish, yet]
 polite:
   - please|pls|plz|kindly|hey|muster(?= ,)|u[mh]|erm?|okay(?= .)|just|for me|real quick|asap|right (now|away)
-  - (?<!what )(can|could|would|will) (you|u)( mind)?|go ahead and|if you (can|could|would|dont mind)|mind(?= \w+ing)|(?<=. )(thanks|thank you|thx)
+  - (?<!what )(can|could|would|will) (you|u)( mind| like(?! to))?|go ahead and|if you (can|could|would|dont mind)|mind(?= \w+ing)|(?<=. )(thanks|thank you|thx)
+  - do me a favou?r( and)?|be so kind( as to| and)?|i(d| would) (appreciate it|be grateful) if you( could)?
 # These contain a negation or a condition, but do not withdraw the request.
 harmless:
   - (dont|doesnt|do not|no longer|never|nobody|no one) (needs?|uses?)(?! (to|you|an?|any|\w+ing)\b)
@@ -20,6 +28,15 @@ harmless:
   - (?<=\w )(isnt|is not|doesnt|wont|hasnt|cant|didnt)(?= (?!want|mean)\w[^,]* , )|(nobody|no one)(?= (is|s) [^,]* , )
   - (no more|leave)(?= debug)|(if|whether)(?= (the |my )?(alert|notif))|no longer (needed|used)
   - if (needed|necessary|required|possible|(it|they) needs?( it| to)?)|once more|once again
+# These are harmless for one intent, because they belong to its request.
+harmless_set_limit: ['when\w*|if|once|as soon as']
+harmless_enable_service: ['when\w*(?= (it|host) (boots|starts|restarts|reboots))']
+harmless_disable_service:
+  - (not|dont|no longer|never|keep|prevent|shouldnt|stop)( want| let| have| the| app| service| to| from| automatically)*
+    (auto)?(start|launch|run|come|coming|load)\w*(?=.*(boot|startup|automatically))
+  - when\w*(?= (it|host) (boots|starts))
+harmless_mute: ['stop (warn|alert|nagg|notif|bother|bugg)\w+', 'dont( want)?(?= (\w+ ){0,2}(warn|alert|notif|bother))']
+harmless_unmute: ['stop (mut|silenc|snooz)ing']
 negations:
   - not|dont|doesnt|didnt|never|no(?! ,)|nobody|nothing|neither|shouldnt|mustnt|wont|wouldnt|cant|cannot|neednt|isnt
   - avoid|refrain|hold off|postpone|prevent|forbid\w*|against|alone|stop (?!debug|logg|runn|sched)\w+ing|skip|instead of
@@ -41,7 +58,8 @@ remarks:
 conditions: [if, unless, until, till, while, whenever, when, once, as soon as, provided, in case, or]
 # A change must not drop these words.
 qualifiers:
-  - except|excluding|but|apart|besides|without|only|half|others?|rest|idle|oldest|slowest|that (are|have)|which
+  - except|excluding|but|apart|besides|without|only|half|others?|rest|idle|oldest|slowest|that (are|have|has|is|needs?|dont|doesnt)|which
+  - below|under 3|less than|3 [gmt]b|3 (percent )?(free|left)
   - all hosts (in|with|running)(?! (the cluster|a reboot))
   - morning|afternoon|evening|midnight|noon|weekend|minutes?|hours?|\w+days?(?<!today)|soon|later|\d+(:\d+|am|pm|th)
 separators: [and then, then, and also, and, after that, afterwards]
@@ -49,8 +67,16 @@ vague_times: [today, this morning]
 commands:
   - '(?:run|execute|exec|do)(?: the command| an?| this)?:? (.+?)(?= (?:on|across|everywhere|in the|for me|please)\b|$)'
 # Operations always go one machine at a time, so these add nothing.
-manners: [one by one, one at a time, one after (the other|another), in turn, from now on, for the (night|day|weekend)]
-suffixes: [job, jobs, service, logs, log]
+manners: [one by one, one at a time, one after (the other|another), in turn, from now on, for the (night|day|weekend),
+          all the(?= room (on|in|under))]
+suffixes: [job, jobs, service, daemon, logs, log]
+# A public SSH key, or its comment after "key".
+ssh_keys: ['(ssh|ecdsa|sk)-[\w@.-]+ aaaa[\w+/=…]+( [\w.-]+@[\w.-]*\w)?', '(?<=key )[\w.-]+@[\w.-]*\w']
+durations: [a, an, one, half, the, next, minute, minutes, hour, hours, day, days, week, weeks]
+# The machine after one of these is the one that connects.
+sources: [from]
+# Without a machine, a fact with one of these is about all of them.
+anywhere: [anywhere, somewhere, where, '(which|what|any|how many)( of)?( the| my| our)? (machine|computer|pc|node|server|box|one)(e?s)?']
 ones:
   - (one|a single)(?= (\S+ )?(instance|copy|replica))|(?<=to )one$
 # A clause that begins like this is a request of its own.
@@ -61,19 +87,20 @@ idioms:
 # A clause that does not begin with its verb is a request only with one of these.
 wishes:
   - please|pls|plz|(can|could|would|will) (you|u|we|i)|mind|lets|time (to|for)|how about|needs?|wants?|wanna|id like
-  - would like|should|must|has to|(can|may) (go|be|take|have|run|accept)|could (use|do)|you can|new name|hosts? (on|off)$
+  - would like|should|must|has to|belongs?|make sure|(can|may) (go|be|take|have|run|accept)|could (use|do)|you can|new name|hosts? (on|off)$
 # Only with one of these is an unknown word taken for a package or service without asking.
-explicit: ['\w*install\w*', package, apt, purge, remove, rid, restart, bounce, service, daemon, job]
+explicit: ['\w*install\w*', package, apt, purge, remove, rid, restart, bounce, service, daemon, unit, job, boot, startup, autostart]
 # With one of these, a sentence is probably about the fleet, and a lower score is enough.
 topics:
   - machines?|box(es)?|pcs?|computers?|nodes?|servers?|cluster\w*|muster|jobs?|flows?|runs|(last|that|the|failed) run
   - disks?|ram|cpus?|cores|kernel\w*|uptime|reboot\w*|shutdown|updates|updated|packages?|offline|debian|ip|power draw|watts
   - snapshots?|saved states?|debug\w*|backups?|api|llms?|models|experts?|quor\w+|approv\w+|to.?dos?|notifications?|alerts
   - i?pxe|dhcp|tftp|bios|uefi|\w*boot(ed|ing)?|playbooks?|prefect|raspberry|dashboard|scheduled|schedules|apt|dpkg
+  - time ?zones?|ssh|sudo|limits?|thresholds?|warnings?
 # An imperative may follow an opener. It is no subject and is not inflected.
 openers:
   - ^((ok|so|now|and|then|also|oh|yeah|yo|hi|well|right|alright|muster|quickly|actually|(on|in|for) (all )?hosts?)\b ?)+
-subjects: [i, id, im, we, were, the, host, all, app, job, class, maintenance, after, before, since, during, about,
+subjects: [my, xyz, here, new, i, id, im, we, were, the, host, all, app, job, class, maintenance, after, before, since, during, about,
            with, for, of, without, because, it, that, this]
 objects: [the, a, an, me, us, all, these, host, app, job, 'debug\w*']
 inflected: ['\w{3,}(ed|ing)', took, gave, made, ran, woke, got, did, sent, brought, saw]

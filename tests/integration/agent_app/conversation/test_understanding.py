@@ -79,6 +79,19 @@ REQUESTS = {
     ),
 }
 PARTLY_KNOWN = "patch lab-1 and shut down nas and water the plants"
+VALUES = {
+    "change the timezone on nas to New York": ("set_timezone", {"zone": "America/New_York"}),
+    "nas soll auf Wiener Zeit laufen": ("set_timezone", {"zone": "Europe/Vienna"}),
+    "get Jonas a login on nas with admin rights": ("add_user", {"user": "jonas", "sudo": True}),
+    "kill the jellyseerr daemon on nas": ("stop_service", {"service": "jellyseerr"}),
+    "keep cups from starting on boot on nas": ("disable_service", {"service": "cups"}),
+    "move nas into the office group": ("add_to_group", {"group": "office"}),
+    "can I see /etc/ssh/sshd_config from nas?": ("read_file", {"path": "/etc/ssh/sshd_config"}),
+    "what has cron logged on nas these 3 hours": ("read_journal", {"unit": "cron", "since": "3h"}),
+    "can nas see lab-1?": ("check_reach", {"host": "lab-1"}),
+    "silence nas for the next 3 days": ("mute", {"until": "3 days"}),
+    "alert me if nas goes above 80 degrees": ("set_limit", {"reading": "temperature", "value": 80}),
+}
 UNCLEAR = "the kids need tuxpaint on the classroom machines"
 
 
@@ -128,6 +141,26 @@ class TestRecordedCalls:
         for text in ("bounce lab-2", "kill coder", "evacuate nas", "put git on nas", "patch nas"):
             call, _ = talk.say(form.format(text))
             assert call is None or call.name not in BUTTONS, text
+
+    @pytest.mark.parametrize("text", VALUES)
+    def test_free_values_follow_from_the_parameters(self, talk: Recorded, text: str) -> None:
+        tool, arguments = VALUES[text]
+        assert (tool, {"machine": "nas", **arguments}) == talk.say(text)[0]
+
+    @pytest.mark.parametrize(
+        "text",
+        [
+            "start the vacuum in the kitchen",
+            "turn off the radio in the office",
+            "mute the kitchen speaker",
+            "don't start lab-1 automatically",
+            "don't disable nginx at boot on lab-1",
+            "put lab-1 in standby",
+            "warn me when nas has less than 10 GB of disk free",
+        ],
+    )
+    def test_a_near_miss_calls_nothing(self, talk: Recorded, text: str) -> None:
+        assert talk.say(text)[0] is None
 
     def test_a_statement_with_a_question_mark_changes_nothing(self, talk: Recorded) -> None:
         assert "query_fleet" == talk.say("lab-1 needs a reboot?")[0].name

@@ -34,7 +34,7 @@ read_only:
    cluster_logs, experts, snapshots, keys, help, create_key, transfer_snapshot, plan_experts, limits, reach, none]
 
 # These are never offered as a guess.
-destructive: [remove, delete_snapshot, revoke_key]
+destructive: [remove, delete_snapshot, revoke_key, mute, unmute, set_limit, remove_limit]
 
 # Common packages and services. Others are recognised by their position in the sentence.
 software:

@@ -69,6 +69,8 @@ class Binder:
             phrases = (text for each in intent.words.values() for text in each)
             self._own_words[name].update(fold(" ".join(phrases)).split())
         self._on_topic = set[str]().union(*(v for k, v in self._own_words.items() if k != NONE))
+        changes = (name for name, intent in catalogue.intents.items() if intent.is_change)
+        self._of_changes = set[str]().union(*(self._own_words[name] for name in changes))
         self._ordinary = frozenset[str]().union(*catalogue.words.values())
         self._known = self._ordinary.union(*self._own_words.values())
         self._speller = Speller(self._known - self._own_words[NONE] | self._verbs())
@@ -134,14 +136,13 @@ class Binder:
         """Yield things that a change is not about: "the fan in the office", "the office lamp"."""
         words = self._catalogue.words
         for at, token in enumerate(tokens if intent.is_change else ()):
-            before, after = _context(tokens, at)
+            word, (before, after) = token.value, _context(tokens, at)
+            if token.kind is not Kind.WORD or word in self._ordinary or word in self._of_changes:
+                continue
             is_placed = before[:-2] in words["articles"] and after[2:] in words["prepositions"]
-            is_foreign = token.kind is Kind.WORD and not (
-                token.value in self._on_topic
-                or token.value in self._ordinary
-                or (intent.cue and intent.cue.search(token.value))
-            )
-            if is_foreign and (is_placed or (before == "host _" and token.value in self._known)):
+            is_object = before[:-2] in words["determiners"] or (is_placed and at > 1)
+            is_compound = before == "host _" and word in self._known and word not in self._on_topic
+            if (is_object or is_compound) and not (intent.cue and intent.cue.search(word)):
                 yield token
 
     def _compound_nouns(self, intent: Intent, tokens: Tokens) -> Iterator[Token]:

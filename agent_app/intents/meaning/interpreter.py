@@ -192,6 +192,8 @@ class Interpreter:
             own = None if is_remark else best
             ranking = [(v, each) for v, each in ranking if not each.intent.is_change or each is own]
         offers = [each for value, each in ranking if value >= plausible and self._may_offer(each)]
+        if best.intent.name == NONE:
+            offers = [each for each in offers if not each.intent.is_change or self._has_cue(each)]
         options = tuple(offers[:MOST_CHOICES])
         if is_remark and best.intent.is_change:
             if not ranking or ranking[0][0] < _CLEAR:

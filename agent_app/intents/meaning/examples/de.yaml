@@ -307,7 +307,8 @@ intents:
   mute:
     label: Die Warnungen von {machine} {program} stummschalten {until}
     cue:
-      - stumm\w*|(unterdrück|pausier|ignorier|deaktivier)\w* .*(warnung|meldung|alarm|benachrichtigung)\w*
+      - (host|\w*warnung|meldung|alarm)\w* .*stumm\w*
+      - (unterdrück|pausier|ignorier|deaktivier)\w* .*(warnung|meldung|alarm|benachrichtigung)\w*
       - \w*(warnung|meldung|alarm|benachrichtigung)\w* .*(aus|ab|pausieren|unterdrücken|ausschalten|abschalten)
     words:
       program: {platte: disk, plattenwarnung: disk, festplatte: disk, speicher: memory, speicherwarnung: memory,
@@ -320,7 +321,7 @@ intents:
   unmute:
     label: Die Stummschaltung von {machine} {program} aufheben
     cue:
-      - (heb|beend|entfern)\w* .*stumm\w*|stumm\w* .*(aufheben|beenden)|entstumm\w*|wieder .*(warnung|meldung)en
+      - (heb|beend|entfern)\w* .*stumm\w* .*host|stumm\w* .*host (aufheben|beenden)|wieder .*(warnung|meldung)en
       - (warnung|meldung|alarm|benachrichtigung)\w* .*wieder
     examples:
       [schalte die Warnungen für lab-1 wieder ein, beende die Stummschaltung von lab-1,

@@ -412,7 +412,8 @@ intents:
   mute:
     label: Mute the warnings of {machine} {program} {until}
     cue:
-      - mute|silence|snooze|hush|shush|(quiet\w*|pause|suppress|ignore|off|disable|hide) .*(alert|warning|notif|alarm)\w*
+      - (mute|silence|snooze|hush|shush) (.* )?hosts?
+      - (mute|silence|snooze|quiet\w*|pause|suppress|ignore|off|disable|hide) .*(alert|warning|notif|alarms .*host)\w*
       - stop (warn|alert|nagg|notif)\w*
     words:
       program: {disk: disk, storage: disk, memory: memory, ram: memory, temperature: temperature, heat: temperature,
@@ -427,14 +428,15 @@ intents:
   unmute:
     label: End the mute of {machine} {program}
     cue:
-      - un ?(mute|silence|snooze)|(alert|warning|notif|alarm)\w* .*(back|again)|(end|lift|remove|cancel|stop|clear) .*(mut|silenc|snooz)\w+
+      - un ?(mute|silence|snooze) .*(host|alert|warning|notif)\w*|(alert|warning|notif)\w* .*(back|again)
+      - (end|lift|remove|cancel|stop|clear) .*(mut|silenc|snooz)\w+ .*hosts?
       - (resume|re ?enable|back on) .*(alert|warning|notif)\w*|(warn|alert|notify) .*again
     words:
       program: {disk: disk, memory: memory, temperature: temperature, backup: backup}
     examples:
       [unmute the alerts for lab-1, turn the alerts for lab-1 back on, resume notifications for lab-1,
        end the mute on lab-1, lift the silence on lab-1, I want warnings from lab-1 again, unsnooze lab-1,
-       re-enable the alerts of lab-1, warn me about lab-1 again, unmute the disk alert, cancel the snooze]
+       re-enable the alerts of lab-1, warn me about lab-1 again, unmute the disk alert]
 
   limits:
     label: Show your limits
@@ -472,7 +474,7 @@ intents:
       [what's the weather like tomorrow, how hot is it outside, what's the temperature in Madrid, tell me a joke,
        write a poem about autumn, write a haiku about lab-1, who won the game last night,
        what is the capital of Peru, how tall is the Eiffel tower, what's 12 times 9, convert 5 miles to kilometers,
-       translate good morning into French, what time is it, what time is it in xyz, mute the TV, mute the speaker, set the temperature to 21 degrees,
+       translate good morning into French, what time is it, what time is it in xyz, mute the TV, mute the speaker, unmute the TV, set the temperature to 21 degrees,
        set the volume to 50 percent, turn on the fan in lab-1, stop the music in lab-1, clean the floor in lab-1,
        start the vacuum, open the window in lab-1, add xyz to my list, set the brightness in lab-1 to 50,
        what day is it today, set a timer for ten minutes,

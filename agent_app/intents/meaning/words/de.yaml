@@ -6,7 +6,7 @@ ordinary:
    einmal, für, gerade, gern, gerne, gleich, hallo, ich, ist, jetzt, kannst, könntest, kurz, mal, mir, mit, nach, neu,
    noch, schnell, sie, sofort, um, uns, wieder, wir, würdest, zu, zum]
 everyday:
-  [ans, bisschen, bloß, dabei, dafür, damit, darauf, dass, direkt, drauf, drin, dringend, etwas, gut, halt, her, hin, ins,
+  [versuch, ans, bisschen, bloß, dabei, dafür, damit, darauf, dass, direkt, drauf, drin, dringend, etwas, gut, halt, her, hin, ins,
    irgendwie, ja, könnten, komplett, lieb, los, nett, nochmal, nun, raus, rein, ruhig, schön, schon, sei, so, sorg, sorge,
    super, tu, tue, unbedingt, vollständig, wäre, wirklich, zügig, zur]
 polite:
@@ -36,6 +36,7 @@ commands:
 manners: ["eine[nr]? nach de[mr] anderen", nacheinander, der reihe nach, ab (jetzt|sofort)]
 suffixes: [dienst, paket, instanzen]
 ssh_keys: ['(?<=ssel )[\w.-]+@[\w.-]*\w']
+determiners: [letzte, letzten, letztes]
 durations: [ein, eine, einen, halbe, die, nächste, nächsten, minute, minuten, stunde, stunden, tag, tage, woche, wochen]
 sources: [von, vom]
 anywhere: [irgendwo, wo, '(welche|irgendeine)\w* (rechner|maschine|computer|pc|server)[ns]?']

@@ -12,7 +12,7 @@ ordinary:
    would, ya, yeah, yo, you, your]
 # Words of requests that neither name a value nor narrow a selection.
 everyday:
-  [boss, brother, colleague, daughter, friend, husband, sister, son, teacher, wife, able, anyways, appreciate, appreciated, basically, bit, brief, briefly, bring, called, come, comes, coming, configure,
+  [attempt, boss, brother, colleague, daughter, friend, husband, sister, son, teacher, wife, able, anyways, appreciate, appreciated, basically, bit, brief, briefly, bring, called, come, comes, coming, configure,
    configured, correct, correctly, dear, definitely, ensure, entirely, exactly, fine, folks, fully, gets, getting, goes,
    going, good, gotta, great, guess, handy, honestly, hurry, kinda, love, lovely, mate, nice, ought,
    perhaps, present, probably, promptly, rights, sorry, starts, starting, straight, stuff, super, thing,
@@ -72,6 +72,8 @@ manners: [one by one, one at a time, one after (the other|another), in turn, fro
 suffixes: [job, jobs, service, daemon, logs, log]
 # A public SSH key, or its comment after "key".
 ssh_keys: ['(ssh|ecdsa|sk)-[\w@.-]+ aaaa[\w+/=…]+( [\w.-]+@[\w.-]*\w)?', '(?<=key )[\w.-]+@[\w.-]*\w']
+# The word after one of these is what a change is about.
+determiners: [last, previous]
 durations: [a, an, one, half, the, next, minute, minutes, hour, hours, day, days, week, weeks]
 # The machine after one of these is the one that connects.
 sources: [from]

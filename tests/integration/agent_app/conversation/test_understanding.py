@@ -156,6 +156,8 @@ class TestRecordedCalls:
             "don't start lab-1 automatically",
             "don't disable nginx at boot on lab-1",
             "put lab-1 in standby",
+            "unmute",
+            "wiederhole das letzte Kapitel",
             "warn me when nas has less than 10 GB of disk free",
         ],
     )

@@ -465,9 +465,9 @@ def bind_arguments(action: Action, values: Mapping[str, Any]) -> dict[str, Any]:
     bound: dict[str, Any] = {}
     for argument, value in action.arguments.items():
         slot = slot_of(value)
-        given = (
-            _filled(value, values) if slot is None else values.get(slot, action.defaults.get(slot))
-        )
+        given = _filled(value, values) if slot is None else values.get(slot)
+        if given is None and slot is not None:
+            given = action.defaults.get(slot)
         if given is not None:
             bound[argument] = given
     return bound

@@ -16,7 +16,7 @@ from cronsim import CronSimError
 
 from fleet.cron import is_portable, next_start
 from fleet.errors import InvalidRequest
-from fleet.messages import LANGUAGES, LOCALES, localized, translate
+from fleet.messages import LANGUAGES, LOCALES, localized, translate, word_pattern
 
 When = datetime | str
 """A time with its zone, or a cron expression."""
@@ -66,7 +66,7 @@ def parse_when(text: str, now: datetime) -> When:
 
 def parse_until(text: str, now: datetime) -> datetime:
     """The end of "2d", "two hours", "tomorrow" or "Monday at 9". Raises InvalidRequest."""
-    words = text
+    words = re.sub(rf"(?i)^{word_pattern('silencing-next-words')} ", "", text)
     if short := _DURATION.fullmatch(text.strip().lower()):
         words = f"{short[1]} {_UNITS[short[2]]}"
     # A day without a time of day means its morning.

@@ -48,9 +48,8 @@ def _with_end(tokens: Tokens, durations: Collection[str]) -> Tokens:
         part = [
             *takewhile(lambda t: t.kind in {Kind.TIME, Kind.NUMBER} or t.value in durations, rest)
         ]
-        counted = next((n for n, t in enumerate(part[:3]) if t.kind is Kind.NUMBER), 0)
         if part[1:] or values(part, Kind.TIME):
-            end = merged(Kind.TIME, [tokens[at], *part], " ".join(t.raw for t in part[counted:]))
+            end = merged(Kind.TIME, [tokens[at], *part], " ".join(t.raw for t in part))
             return (*tokens[:at], end, *rest[len(part) :])
     return tokens
 

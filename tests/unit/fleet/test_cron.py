@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 import pytest
 from prefect.server.schemas.schedules import CronSchedule
 
-from fleet.schedules import next_run, parse_when
+from fleet.schedules import next_run, parse_until, parse_when
 
 ACCEPTED = [
     *("30 2 * * *", "0 2 * * 0", "15 * * * *", "0 */6 * * *", "0 4 */2 * *", "0 4 l * *"),
@@ -38,3 +38,9 @@ def test_the_announced_time_is_prefects(cron: str) -> None:
 @pytest.mark.parametrize("cron", ACCEPTED)
 def test_a_form_that_means_the_same_to_debian_and_prefect_is_accepted(cron: str) -> None:
     assert cron == parse_when(cron, MOMENTS[0])
+
+
+@pytest.mark.parametrize("text", ["3d", "the next 3 days", "die nächsten drei Tage"])
+def test_a_mute_ends_after_a_duration(text: str) -> None:
+    now = datetime.fromisoformat("2026-03-04T12:00Z")
+    assert now.replace(day=7) == parse_until(text, now)

@@ -119,7 +119,7 @@ query:  # read by agent_app/tools/query/question.py
   verb:failed: fail
   verb:added: add, join
   status:online: >-
-    online, up, alive, awake, reachable, responding, switched/turned/powered on, up and running,
+    online, up, alive, awake, reachable, responding, answering, switched/turned/powered on, up and running,
     back online/up
   status:offline: offline, down, unreachable, dead
   status:off: off, switched/turned/powered off, asleep, sleeping

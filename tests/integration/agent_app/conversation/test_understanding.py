@@ -89,7 +89,7 @@ VALUES = {
     "can I see /etc/ssh/sshd_config from nas?": ("read_file", {"path": "/etc/ssh/sshd_config"}),
     "what has cron logged on nas these 3 hours": ("read_journal", {"unit": "cron", "since": "3h"}),
     "can nas see lab-1?": ("check_reach", {"host": "lab-1"}),
-    "hush nas for the next 3 days": ("mute", {"until": "the next 3 days"}),
+    "pause alerts from nas for the next 3 days": ("mute", {"until": "the next 3 days"}),
     "alert me if nas goes above 80 degrees": ("set_limit", {"reading": "temperature", "value": 80}),
 }
 UNCLEAR = "the kids need tuxpaint on the classroom machines"

@@ -39,7 +39,7 @@ def _stem(hit: re.Match[str]) -> str:
 
 
 def unexplained(text: str, ignored: Sequence[str], *, is_for_all: bool) -> list[str]:
-    """The ignored words that belong to the request, and not to a reason or to who needs it.
+    """The ignored words that are part of the request, and not its reason or its manner.
 
     After a request for all machines, any remark may be an exception.
     """
@@ -50,7 +50,9 @@ def unexplained(text: str, ignored: Sequence[str], *, is_for_all: bool) -> list[
     asides += [(split_at("needs", parts[0]) or ("", ""))[0]] if parts else []
     asides += [] if is_for_all else [(split_at("causes", text) or ("", ""))[1]]
     excused = {word for aside in asides for word in phrase(aside)}
-    return [words for words in ignored if not excused.issuperset(phrase(words))]
+    return [
+        words for words in ignored if not excused.issuperset(phrase(without("<harmless>", words)))
+    ]
 
 
 def other_requests(text: str, binding: Binding, words: Interpreter) -> list[str]:

@@ -42,7 +42,8 @@ classes:
 
   statements: >-
     (weil|da|denn|damit) .+, (ich|wir|es|er|sie) .+,
-    (?!<imperatives>)([\w-]+ ){1,4}(ist|sind|war|hat|haben|hängt|spinnt|beginnt|braucht|brauchen)( .+)?, feierabend
+    (?!<imperatives>)([\w-]+ ){1,4}(ist|sind|war|hat|haben|hängt|spinnt|beginnt|braucht|brauchen)( .+)?,
+    feierabend, \S+\d .+, (der|die|das|meine?|unsere?) \S+ .+
   causes: weil, damit, denn
   needs: brauchen, braucht, benötigen, benötigt, möchten?, wollen, will, hätten? gerne?
 
@@ -178,6 +179,8 @@ classes:
     voll
   using: >-
     benutzt, nutzt, verwendet, arbeitet, sitzt
+  harmless: >-
+    hau, schmeiß, wirf, klatsch, endlich, ruhig, fix, flott, zügig, dringend, umgehend, sauber, ordentlich, komplett, vollständig, ganz, richtig, frisch, halt, wohl, schon, lieb, nett, sei, übernehmen, übernimmt, bekommen, kriegen, üblichen?, normalen?
 
   blanks: benutzer, nutzer, konto, dienst, paket, programm, gruppe, job, zeitzone, datei, befehl
   somethings: etwas, was(?= auf), ein (paket|programm)

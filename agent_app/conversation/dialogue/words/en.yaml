@@ -54,7 +54,7 @@ classes:
     (because|since|as|cause|cos|so that|so (i|we|they)) .+, (i'm|we're|it's|they're|he's|she's|that's|there's) .+,
     (i|we|it|they|he|she) .+,
     (?!<imperatives>)(\S+ ){1,4}(is|are|was|has|have|starts?|hangs|froze|crashed|keeps|wants?|needs?)( .+)?,
-    \S+ (seems|looks|feels) .+
+    \S+ (seems|looks|feels) .+, \S+\d .+, (the|my|our) \S+ .+
   causes: because, since, so that, so (i|we|they), cause
   needs: needs?, wants?, would like, asked for, could use, requires?
 
@@ -211,6 +211,8 @@ classes:
     full
   using: >-
     using, uses, on, at, working
+  harmless: >-
+    promptly, gently, gracefully, cleanly, safely, remotely, nicely, neatly, fully, finally, totally, entirely, basically, honestly, definitely, urgently, swiftly, fast, straight, standard, usual, normal, regular, proper, fresh, clean, little, bit, wee, good, nice, darn, damn, stupid, mate, buddy, dude, pal, folks, kind, dear, favou?r
 
   ## Missing values
   blanks: user( account)?, account, service, package, program, app, group, job, time ?zone, file, command

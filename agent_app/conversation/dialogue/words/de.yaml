@@ -180,7 +180,9 @@ classes:
   using: >-
     benutzt, nutzt, verwendet, arbeitet, sitzt
   harmless: >-
-    hau, schmeiß, wirf, klatsch, endlich, ruhig, fix, flott, zügig, dringend, umgehend, sauber, ordentlich, komplett, vollständig, ganz, richtig, frisch, halt, wohl, schon, lieb, nett, sei, übernehmen, übernimmt, bekommen, kriegen, üblichen?, normalen?
+    hau, schmeiß, wirf, klatsch, endlich, ruhig, fix, flott, zügig, dringend, umgehend, sauber, ordentlich,
+    komplett, vollständig, ganz, richtig, frisch, halt, wohl, schon, lieb, nett, sei, übernehmen, übernimmt,
+    bekommen, kriegen, üblichen?, normalen?, wechsel, wechsle
 
   blanks: benutzer, nutzer, konto, dienst, paket, programm, gruppe, job, zeitzone, datei, befehl
   somethings: etwas, was(?= auf), ein (paket|programm)

@@ -40,7 +40,8 @@ classes:
   conditionals: (but )?(only )?if, in case
   # A correction within a sentence.
   repairs: >-
-    no(?=,), actually(?=,| make| just| on), (no|oh|er|uh),? (wait|sorry|actually|i mean)(,? i meant?)?, (sorry,? )?i meant?, or rather, make that,
+    no(?=,), actually(?=,| make| just| on), (no|oh|er|uh),? (wait|sorry|actually|i mean)(,? i meant?)?,
+    (sorry,? )?i meant?, or rather, make that,
     actually no
   earlier: first(?! one), beforehand, before that
   imperatives: >-
@@ -103,7 +104,8 @@ classes:
     never ?mind( that)?, no, nope, don't( do (it|that))?( after all)?, do not( do (it|that))?, not,
     (i )?changed my mind, wait, hold on, hang on, abort
   undo: >-
-    (undo|revert|reverse|roll back|rollback)( it| that| this| all that| (the|my|that) last( \w+)?| what you( just)? did| the change)?( again)?,
+    (undo|revert|reverse|roll back|rollback)( it| that| this| all that| (the|my|that) last( \w+)?|
+    what you( just)? did| the change)?( again)?,
     (take|put|change|set|roll|switch) (it|that|this) back( again| the way it was| as it was)?, go back,
     (undo|revert|reverse) (the|that|this|my) (install\w*|removal|update|step|command|action|one),
     (put|set|change) (it|things|everything) back to (how|what) it was( before)?
@@ -212,7 +214,10 @@ classes:
   using: >-
     using, uses, on, at, working
   harmless: >-
-    promptly, gently, gracefully, cleanly, safely, remotely, nicely, neatly, fully, finally, totally, entirely, basically, honestly, definitely, urgently, swiftly, fast, straight, standard, usual, normal, regular, proper, fresh, clean, little, bit, wee, good, nice, darn, damn, stupid, mate, buddy, dude, pal, folks, kind, dear, favou?r
+    promptly, gently, gracefully, cleanly, safely, remotely, nicely, neatly, fully, finally, totally, entirely,
+    basically, honestly, definitely, urgently, swiftly, fast, straight, standard, usual, normal, regular, proper,
+    fresh, clean, little, bit, wee, good, nice, darn, damn, stupid, mate, buddy, dude, pal, folks, kind, dear,
+    favou?r, grab, share
 
   ## Missing values
   blanks: user( account)?, account, service, package, program, app, group, job, time ?zone, file, command

@@ -143,15 +143,19 @@ def test_the_real_model_end_to_end(tmp_path: Path, monkeypatch: pytest.MonkeyPat
         assert "smollm2-1.7b says" in reply
         assert ("Canberra" in reply, "the general expert") == (True, meta_of(signals)["why"])
 
-        meta = meta_of((await stage.says("take a snapshot called exam"))[1])
-        [waiting] = await stage.services.approval_queue.in_state(ApprovalState.OPEN)
+        services = stage.services
+        await services.gate.tool("save_snapshot").run({"name": "clean"}, OWNER)
+        await stage.says("remember that the fan is loud")
+        meta = meta_of((await stage.says("restore snapshot clean"))[1])
+        [waiting] = await services.approval_queue.in_state(ApprovalState.OPEN)
         assert (True, waiting.id) == ("expert" in meta, meta["approval"])
-        assert ("save_snapshot", {"name": "exam"}) == (waiting.tool, waiting.arguments)
+        assert ("load_snapshot", "clean") == (waiting.tool, waiting.arguments["name"])
+        assert await services.memory.recall("the fan is loud", limit=1, kinds=["fact"])
         await stage.says("yes")
         async with asyncio.timeout(60):
-            while not await stage.services.approval_queue.in_state(ApprovalState.DONE):
+            while not await services.approval_queue.in_state(ApprovalState.DONE):
                 await asyncio.sleep(0.05)
-        assert "exam" in (await stage.services.gate.call("list_snapshots", {}, OWNER)).text
+        assert not await services.memory.recall("the fan is loud", limit=1, kinds=["fact"])
 
         await stage.says("remember that my cat is called Mimi")
         reply, signals = await stage.says("how do I spell the name of my cat")

@@ -1,5 +1,7 @@
 """Keep the logs of ended allocations, and find out why jobs do not work. Blocking."""
 
+import math
+import time
 from collections.abc import Iterable
 from contextlib import suppress
 from typing import NamedTuple
@@ -19,6 +21,7 @@ _KEPT_LINES = 100
 _MAX_CHARACTERS = 16_000
 _SHOWN_LINES = 8
 _LONGEST_REASON = 200
+_EVALUATE_SECONDS, _EVALUATING_SECONDS = 300, 15
 
 
 class Explanation(NamedTuple):
@@ -34,11 +37,14 @@ class JobMonitor:
 
     def __init__(self) -> None:
         self.explanations: dict[str, Explanation] = {}
+        self._evaluated_at: dict[str, float] = {}
 
     def check(self, nomad: Nomad, history: History, jobs: Iterable[tuple[Observed, Job]]) -> None:
         """Update the history and the explanations. Raises ServiceUnreachable or Refused."""
         names = set[str]()
         for job, view in jobs:
+            with suppress(NotFound):
+                self._remind(JobQueries(nomad, history), job, view)
             before = history.read(view.name)
             if (record := _with_ended(nomad, history, job, before)) != before:
                 history.write(record)
@@ -51,11 +57,23 @@ class JobMonitor:
                     self._explain(JobQueries(nomad, history), history, job, view, record)
         self.explanations = {k: v for k, v in self.explanations.items() if k in names}
 
+    def _remind(self, jobs: JobQueries, job: Observed, view: Job) -> None:
+        """Nomad's reason for a blocked job can date from the time when its machine was away."""
+        last = self._evaluated_at.get(view.name)
+        if not view.is_overlooked:
+            self._evaluated_at.pop(view.name, None)
+        elif last is None or time.monotonic() - last > _EVALUATE_SECONDS:
+            jobs.evaluate(job)
+            self._evaluated_at[view.name] = time.monotonic()
+
     def _explain(
         self, jobs: JobQueries, history: History, job: Observed, view: Job, record: Record
     ) -> None:
         failures = [each.at for failing in job.failing() for each in failures_of(failing)]
-        state = (view.why, view.machines, job.spec["Version"], max(failures, default=None))
+        # The evaluation takes a moment, so the reason is read again in each round of that time.
+        since = time.monotonic() - self._evaluated_at.get(view.name, -math.inf)
+        changes = max(failures, default=None), min(since, _EVALUATING_SECONDS)
+        state = (view.why, view.machines, job.spec["Version"], changes)
         if (known := self.explanations.get(view.name)) and known.state == state and known.reason:
             return
         report = jobs.explain(job)

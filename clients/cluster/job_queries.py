@@ -263,6 +263,10 @@ class JobQueries:
             nodes = self._api.nodes.get_nodes(resources=True)
         return sorted(nodes, key=lambda node: node["Name"])
 
+    def evaluate(self, job: Observed) -> None:
+        """Have Nomad try to place the job again. This changes neither the job nor its instances."""
+        self._ask(job.spec, "evaluate", method="post", body={"JobID": job.spec["ID"]})
+
     def _ask(self, job: Raw, *path: str, method: str = "get", body: Raw | None = None) -> Any:
         """Send a request below `/v1/job/ID`, in the job's namespace."""
         with self._nomad.errors(is_change=method != "get"):

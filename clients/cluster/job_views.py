@@ -209,6 +209,8 @@ def _with_awaited(found: Job, job: Observed, context: Context) -> Job:
         machines=tuple(sorted(bound or former)),
         is_bound=bool(pinned or volumes),
         has_data=has_data and found.kind != "model",
+        is_overlooked=bool(bound)
+        and all(n in context.nodes and accepts_jobs(context.nodes[n]) for n in bound),
     )
 
 

@@ -68,6 +68,8 @@ class Job:
     is_bound: bool = False
     has_data: bool = False
     has_ended: bool = False
+    is_overlooked: bool = False
+    """It is unplaced, although all the machines that it is bound to take jobs."""
     reason: str = ""
     evidence: str = ""
 

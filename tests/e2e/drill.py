@@ -27,7 +27,7 @@ RECOVERY_SECONDS = 240
 
 @dataclass(frozen=True)
 class Lab:
-    """Three servers. `web` runs on lab-1 and lab-2; `notes` and its volume are on lab-3."""
+    """Three servers. `web` runs on each; `notes` and its volume are on lab-3."""
 
     settings: Settings
     run: Muster
@@ -98,6 +98,8 @@ def laboratory(folder: Path) -> Iterator[Lab]:
             lab.muster("cluster", "create", "--yes")
             lab.shell("lab-3", "echo first >/srv/data/note")
             lab.muster("deploy", "notes", "--yes")
+            web = settings.site / "nomad" / "probed.nomad.j2"
+            web.write_text(web.read_text().replace("8080", "8081").replace("(2)", "(3)"))
             lab.muster("deploy", "probed", "--yes")
             yield lab
 

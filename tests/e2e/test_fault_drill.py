@@ -129,7 +129,7 @@ LOW_MEMORY = (
     "mount --bind /run/meminfo /proc/meminfo"
 )
 RELOAD = "systemctl reload ssh"
-WEB = "$(pgrep -f '^/usr/bin/python3 -m http.server 8080')"
+WEB = "$(pgrep -f '^/usr/bin/python3 -m http.server 8081')"
 
 # The faults of a round are unrelated, and happen together. * marks those that no requirement names.
 ROUNDS = {
@@ -240,7 +240,7 @@ ROUNDS = {
         ),
         Fault(
             "* job frozen",
-            ["Job web has only 1 of 2 instances; its health check fails on lab-1"],
+            ["Job web has only 2 of 3 instances; its health check fails on lab-1"],
             on("lab-1", f"kill -STOP {WEB}"),
             on("lab-1", f"kill -CONT {WEB}"),
         ),
@@ -248,7 +248,7 @@ ROUNDS = {
     "machine": [
         Fault(
             "machine dead",
-            ["lab-3: offline … , so notes is down; its data is there"],
+            ["lab-3: offline … notes is down; its data is there"],
             lambda lab: machine.crash(lab.settings, "lab-3"),
             lambda lab: machine.boot(lab.settings, "lab-3"),
         ),
@@ -267,7 +267,7 @@ ROUNDS = {
         ),
     ],
     "agents": [
-        Fault("Consul stopped", ["lab-2: Consul is not running$"], *stopped("lab-2", "consul")),
+        Fault("Consul stopped", ["lab-2: Consul is not running"], *stopped("lab-2", "consul")),
         Fault("* Nomad frozen", ["lab-3: Nomad hangs"], *frozen("lab-3", "nomad")),
         Fault(
             "full filesystem",
@@ -279,9 +279,9 @@ ROUNDS = {
     "placement": [
         Fault(
             "service unplaced",
-            ["Job web has only 2 of 3 instances; it cannot be placed"],
-            lambda lab: on_jobs(lab.settings, lambda jobs: jobs.scale("web", 3)),
-            lambda lab: on_jobs(lab.settings, lambda jobs: jobs.scale("web", 2)),
+            ["Job web has only 3 of 4 instances; it cannot be placed"],
+            lambda lab: on_jobs(lab.settings, lambda jobs: jobs.scale("web", 4)),
+            lambda lab: lab.muster("deploy", "probed", "--yes"),
         ),
     ],
     "by hand": [

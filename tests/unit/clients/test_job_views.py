@@ -49,10 +49,11 @@ def failed(age):
     return allocation(age, status="failed")
 
 
-def judged(group, allocations, context):
+def judged(group, allocations, context, queued=0):
     groups = [{"Name": "main", "Count": 1} | group]
     spec = {"ID": "job", "Type": "service", "Stop": False, "Version": 0, "TaskGroups": groups}
-    job = Observed(spec, spec | {"Status": "running"}, (), allocations, NOW)
+    summary = {"Summary": {"main": {"Queued": queued}}}
+    job = Observed(spec, spec | {"Status": "running", "JobSummary": summary}, (), allocations, NOW)
     return view_of(job, job.state(), Context(**{"nodes": {"a": NODE}} | context))
 
 
@@ -95,3 +96,8 @@ def test_an_instance_is_given_time_to_start_but_not_to_fail(group, allocations, 
 def test_a_job_waits_for_the_dead_machine_that_has_its_volume(status):
     found = judged(VOLUME, [allocation(DAY, status=status)], DEAD)
     assert ("unplaced", ("a",), True) == (found.why, found.machines, found.has_data)
+
+
+def test_a_job_that_waits_although_its_machine_is_back_is_evaluated_again():
+    lost = [allocation(DAY, status="lost")]
+    assert [False, True] == [judged(VOLUME, lost, each, 1).is_overlooked for each in (DEAD, {})]

@@ -100,4 +100,5 @@ def test_a_job_waits_for_the_dead_machine_that_has_its_volume(status):
 
 def test_a_job_that_waits_although_its_machine_is_back_is_evaluated_again():
     lost = [allocation(DAY, status="lost")]
-    assert [False, True] == [judged(VOLUME, lost, each, 1).is_overlooked for each in (DEAD, {})]
+    back = {"nodes": {"a": DEAD["nodes"]["a"] | {"Status": "ready"}}}
+    assert [False, True] == [judged(VOLUME, lost, each, 1).is_overlooked for each in (DEAD, back)]

@@ -12,7 +12,7 @@ ordinary:
    would, ya, yeah, yo, you, your]
 # Words of requests that neither name a value nor narrow a selection.
 everyday:
-  [attempt, boss, brother, colleague, daughter, friend, husband, sister, son, teacher, wife, able, anyways, appreciate, appreciated, basically, bit, brief, briefly, bring, called, come, comes, coming, configure,
+  [attempt, able, anyways, appreciate, appreciated, basically, bit, brief, briefly, bring, called, come, comes, coming, configure,
    configured, correct, correctly, dear, definitely, ensure, entirely, exactly, fine, folks, fully, gets, getting, goes,
    going, good, gotta, great, guess, handy, honestly, hurry, kinda, love, lovely, mate, nice, ought,
    perhaps, present, probably, promptly, rights, sorry, starts, starting, straight, stuff, super, thing,

@@ -54,6 +54,7 @@ remarks:
   - ^(?!.*, ).*\b(host|hosts|app|job|it|mode|snapshot|key|backup) (was|were|got|has been|have been|had)
   - ^(rebooted|restarted|updated|installed|removed|stopped|deployed)|^(ill|i will|im going to|i was)|said|says|told
   - (host|hosts|app|job|it) (would|will|may|helped|fixed|broke|took|takes)|(i|we) (made|may|usually|always|could|tried)
+  - (he|she|someone|somebody|(my|our) \w+) (will|is going to|plans to)
   - almost|nearly|rather|accidentally|maybe (i|we|later)|at some point|eventually|one day|tempted|in case you
 conditions: [if, unless, until, till, while, whenever, when, once, as soon as, provided, in case, or]
 # A change must not drop these words.

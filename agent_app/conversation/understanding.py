@@ -258,6 +258,8 @@ class Understanding:
             is_for_all = best.slots.get("machine") == ALL
             ignored = other_requests(turn.text, best, await self.model.interpreter())
             ignored = ignored or unexplained(turn.text, meaning.ignored, is_for_all=is_for_all)
+            if best.intent.action.includes:  # its second verb may come from the remark
+                ignored = meaning.ignored
             if ignored:
                 return self._hold_back(turn, match, best, ignored)
             meaning = replace(meaning, ignored=())

@@ -66,6 +66,8 @@ def _dated(rule: Rule[View], new: Finding, old: Finding | None, now: datetime) -
     # What a cause took down needs time to come back, so the hold starts again when that ends.
     is_new = old is None or (old.causes and not new.causes)
     due = now + timedelta(seconds=rule.hold) if old is None or is_new else old.due
+    if is_new and due and new.due:  # the rule asks for a longer hold
+        due = max(due, new.due)
     changes = {
         "severity": new.severity if "severity" in new.model_fields_set else rule.severity,
         "since": (old and old.since) or new.since or now,

@@ -21,6 +21,8 @@ from fleet.conditions.rules.cluster_causes import (
 
 _CHECK = Fix(tool="flow_check_cluster")
 _NEVER = timedelta(days=36_500).total_seconds()
+# After a partition, Nomad can take a minute longer than Consul to come back.
+_RECONNECT = timedelta(seconds=75)
 _NEXT_CHECK = timedelta(seconds=15)
 
 
@@ -89,6 +91,7 @@ def agent_down(view: View, before: Before) -> Iterator[Finding]:
                     values={"state": state, "verb": verb},
                     evidence="\n".join(failed_repairs(view, old, [member.name, "cluster"])),
                     causes=_agent_causes(member, program, view, old),
+                    due=view.now + _RECONNECT if state == "cut_off" and old else None,
                     fix=Fix(tool=f"{verb}_service", arguments=arguments),
                 )
             elif old and (state is None or (state == "runs" and old.values["state"] == "cut_off")):

@@ -222,6 +222,12 @@ def test_planned_work_that_hangs_names_what_it_keeps_down():
     assert [f"c: planned work has not finished after 20 minutes, {DATA_IS_THERE}"] == found[-1]
 
 
+def test_nomad_gets_time_to_follow_consul_after_a_partition():
+    both, nomad = seen(d={"consul": "cut_off", "nomad": "cut_off"}), seen(d={"nomad": "cut_off"})
+    assert {"agent_down:d:consul"} == ids((MINUTE, both), (MINUTE, nomad), (MINUTE, seen()))
+    assert "agent_down:d:nomad" in ids((MINUTE, both), (2 * MINUTE, nomad))
+
+
 def test_an_agent_that_does_not_come_back_with_its_machine_is_an_item():
     found = lines((MINUTE, seen(c=away("off"))), (2 * MINUTE, seen(c=back(MINUTE, **STOPPED))))
     assert ["c: Nomad is not running"] == found[-1]

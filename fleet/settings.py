@@ -268,7 +268,7 @@ class Settings(Places, BaseSettings):
     @field_validator("heartbeat_url")
     @classmethod
     def _secret_url(cls, value: SecretStr | None) -> SecretStr | None:
-        url = value and values.unquoted(value.get_secret_value())
+        url = values.unquoted(value.get_secret_value()) if value else ""
         if url and not re.fullmatch(r"(?i)https?://[^\s/]\S*", url):
             raise ValueError("must be a URL that starts with https:// or http://")
         return SecretStr(url) if url else None

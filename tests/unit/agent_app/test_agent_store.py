@@ -152,7 +152,9 @@ def test_the_log_of_changes_is_taken_over_beside_the_commits(tmp_path: Path, scr
     for _ in range(4):
         for _ in range(250):
             run(store, add("x" * 2_000))
-        store._checkpoints.submit(lambda: None).result()
+        # The last write is answered before its thread asks for the checkpoint.
+        for thread in (store._thread, store._checkpoints):
+            thread.submit(lambda: None).result()
     # Without it there would be 8 MB and more.
     assert log.stat().st_size < 4_000_000
     assert 1_000 == len(run(store, words))

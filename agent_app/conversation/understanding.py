@@ -21,12 +21,14 @@ from agent_app.conversation.choices import (
 )
 from agent_app.conversation.commands import Commands, Understood
 from agent_app.conversation.dialogue.clauses import other_requests, unexplained
+from agent_app.conversation.dialogue.gist import Gist
 from agent_app.conversation.dialogue.moves import Move
+from agent_app.conversation.dialogue.nicknames import is_note
 from agent_app.conversation.dialogue.planner import Dialogue, is_change
 from agent_app.conversation.dialogue.reader import BLANK
 from agent_app.conversation.dialogue.references import HERE
-from agent_app.conversation.dialogue.steps import edited
-from agent_app.conversation.dialogue.words import has
+from agent_app.conversation.dialogue.steps import edited, terms
+from agent_app.conversation.dialogue.words import has, pattern
 from agent_app.conversation.meaning_model import MeaningModel
 from agent_app.conversation.planner import Planner
 from agent_app.conversation.small_model import SmallModels
@@ -34,11 +36,12 @@ from agent_app.conversation.turns import Turn
 from agent_app.intents.formats import slot_of
 from agent_app.intents.matcher import LONGEST_TEXT, Matcher
 from agent_app.intents.meaning.binding import Binding
-from agent_app.intents.meaning.interpreter import Interpretation, Verdict
+from agent_app.intents.meaning.interpreter import SMALL_TALK, Interpretation, Verdict
 from agent_app.intents.meaning.sentence import Kind, Site, values
+from agent_app.intents.normalize import phrase
 from agent_app.intents.results import Ambiguity, Match, Plan
 from agent_app.memory.facts import Memory
-from agent_app.models import Risk
+from agent_app.models import Approval, Risk
 from agent_app.routing.choose import split_mark
 from agent_app.routing.router import Router
 from agent_app.tools.manual.search import manual
@@ -98,6 +101,8 @@ class Understanding:
         is_for_expert = bool(split_mark(turn.text, experts)[0])
         if not (is_for_expert or understood.typed or len(turn.text) > LONGEST_TEXT):
             found = None if is_loose else understood.found
+            if found is None and (reply := await self._by_gist(turn, understood)):
+                return reply
             if reply := await self._in_dialogue(turn, understood, found):
                 return reply
         if not is_loose and (reply := await self._run(turn, understood, understood.found)):
@@ -149,12 +154,63 @@ class Understanding:
             replies.append(str(error))
         return "\n".join(filter(None, [*replies, move.text]))
 
-    async def _take_back(self, turn: Turn, understood: Understood) -> str | None:
-        """Withdraw the last request after a correction that is not understood, and ask."""
+    async def _by_gist(self, turn: Turn, understood: Understood) -> str | None:
+        """Answer a note, or a request that is clear without the chatter around it."""
+        # "Yes, restart it" answers an approval.
+        if self._dialogue is None or (understood.waiting and has("^<agreeing>", turn.text)):
+            return None
+        site, thread = await self._site(), self.commands.thread(turn.conversation)
+        if turn.by_operator and is_note(turn.text, site.machines):
+            note = _match(turn, "remember", "remember", {"text": turn.text})
+            return await self._run(turn, understood, note)
+        steps = thread.exchanges[-1].steps if self._last_approval(turn, understood) else ()
+        request = [term for step in steps for v in step.arguments.values() for term in terms(v)]
+        gist = Gist(await self.model.interpreter(), site, turn.language, request)
+        readings = gist.readings(await self._dialogue.with_names(turn, site))
+        for text in dict.fromkeys(readings):
+            if phrase(text) == phrase(turn.text):
+                continue
+            short, before = replace(turn, text=text), (thread.pending, thread.machine)
+            try:
+                if reply := await self._if_clear(short, site):
+                    return reply
+            finally:
+                turn.tainted, thread.language = short.tainted, turn.language
+            thread.pending, thread.machine = before
+        return None
+
+    async def _if_clear(self, turn: Turn, site: Site) -> str | None:
+        """Answer a shortened turn if all of it is understood. It never approves anything."""
+        language = turn.language
+        understood = replace(await self.commands.understand(turn), typed=None)
+        turn.language = language
+        found = None if await self._is_loose(turn, understood.found) else understood.found
+        if reply := await self._in_dialogue(turn, understood, found):
+            return reply
+        if isinstance(found, Match) and found.tool and found.intent not in {"named", "remember"}:
+            return await self.carry_out(turn, understood, Plan(steps=(found,), is_inferred=True))
+        if understood.found is not None:
+            return None
+        if query := parse_question(turn.text, site.machines, site.groups):
+            return await self._run(turn, understood, _match(turn, "query", "query_fleet", query))
+        about = self.commands.thread(turn.conversation).machine
+        meaning = await self.model.interpret(turn.text, site, about)
+        if meaning is None or meaning.verdict is not Verdict.SURE or meaning.ignored:
+            return None
+        needs_every_word = meaning.options[0].intent.name in {*SMALL_TALK, "troubleshoot", "manual"}
+        return None if needs_every_word else await self._act(turn, understood, meaning, site)
+
+    def _last_approval(self, turn: Turn, understood: Understood) -> Approval | None:
+        """The approval of the conversation's last request, if it still waits."""
         exchanges = self.commands.thread(turn.conversation).exchanges
         asked = exchanges[-1].data.get("approval") if exchanges else None
-        approval = next((each for each in understood.waiting if each.id == asked), None)
-        if approval is None or not has("^<objections>", turn.text) or self._has_tool_model():
+        return next((each for each in understood.waiting if each.id == asked), None)
+
+    async def _take_back(self, turn: Turn, understood: Understood) -> str | None:
+        """Withdraw the last request after a correction that is not understood, and ask."""
+        approval = self._last_approval(turn, understood)
+        objects = has("^(?:<interjections>\\W+)*<objections>|<replacing>", turn.text)
+        if approval is None or not objects or self._has_tool_model():
             return None
         withdrawn = await self.commands.withdraw(turn, approval)
         return f"{withdrawn}\n{translate('dialogue-instead', turn.language)}"
@@ -209,6 +265,8 @@ class Understanding:
                 return await self._run(turn, understood, match), None
             about = self.commands.thread(turn.conversation).machine
             meaning = await self.model.interpret(turn.text, site, about)
+        if meaning is not None and self._is_no_small_talk(turn, understood, meaning):
+            meaning = Interpretation(Verdict.UNKNOWN)
         if meaning is not None and meaning.verdict is Verdict.SURE:
             reply = await self._act(turn, understood, meaning, site)
         elif meaning is not None and not understood.is_command:
@@ -217,6 +275,14 @@ class Understanding:
         if not (reply or understood.is_command or self._has_tool_model()):
             reply = await self._explain_error(turn, understood)
         return reply, meaning
+
+    def _is_no_small_talk(
+        self, turn: Turn, understood: Understood, meaning: Interpretation
+    ) -> bool:
+        """Whether apparent small talk is for a model, or objects to a request: "sorry, not so"."""
+        names = {each.intent.name for each in meaning.options} & SMALL_TALK
+        may_object = names - {"thanks"} and self._last_approval(turn, understood)
+        return bool(names and (may_object or self._has_tool_model()))
 
     async def _by_small_model(
         self, turn: Turn, understood: Understood, meaning: Interpretation, site: Site
@@ -245,6 +311,7 @@ class Understanding:
     ) -> str | None:
         [best], language = meaning.options, turn.language
         if has_message(key := f"meaning-reply-{best.intent.name}"):
+            turn.meta["intent"] = best.intent.name
             return translate(key, language)
         match = _command(turn, best, site)
         if match is None:
@@ -255,7 +322,10 @@ class Understanding:
             turn.meta["intent"] = match.intent
             return self._ask_for(turn, match, best, missing[0])
         if best.intent.is_change:
-            is_for_all = best.slots.get("machine") == ALL
+            selection = best.slots.get("machine")
+            is_for_all = selection == ALL or (
+                selection in site.groups and has("<restrictions>|(?!<plurals>)<nouns>", turn.text)
+            )
             ignored = other_requests(turn.text, best, await self.model.interpreter())
             ignored = ignored or unexplained(turn.text, meaning.ignored, is_for_all=is_for_all)
             if best.intent.action.includes:  # its second verb may come from the remark
@@ -370,6 +440,10 @@ class Understanding:
     ) -> str | None:
         if found is not None and has_message(key := f"meaning-reply-{found.intent}"):
             return translate(key, turn.language)
+        if isinstance(found, Match) and (key := _vague(found, turn.text)):
+            turn.meta["intent"] = found.intent
+            thread = self.commands.thread(turn.conversation)
+            return thread.ask_for([edited(found, **{key: BLANK})], key, turn.language)
         reply = await self.commands.answer(turn, replace(understood, found=found))
         fix = turn.meta.pop("fix", None)
         if fix and (tool := self._gate.tools.get(fix["tool"])):
@@ -412,6 +486,13 @@ def _command(turn: Turn, binding: Binding, site: Site) -> Match | None:
         if targets := [name for name in named if name in site.jobs or name in site.machines]:
             arguments |= {"target": targets[0]}
     return _match(turn, intent.name, intent.action.tool, arguments)
+
+
+def _vague(step: Match, text: str) -> str | None:
+    """The argument that is no name, unless quoted: "put lab-3 in a different group"."""
+    names = {key: str(step.arguments.get(key)) for key in ("name", "group", "user", "package")}
+    vague = (key for key, name in names.items() if pattern("<vague>").fullmatch(name))
+    return next(vague, None) if has("<vague>", text) else None
 
 
 async def _is_in_manual(text: str) -> bool:

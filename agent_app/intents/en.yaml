@@ -177,7 +177,7 @@ intents:
     help: Let the cluster go on after most of its servers were lost (asks first)
     examples: [recover the cluster]
     sentences:
-      - "(recover|rescue|repair|heal|save) [my|our] cluster"
+      - "(recover|rescue|repair|heal) [my|our] cluster"
 
   place_experts:
     help: Give each machine of the cluster the language model that it can bear (asks first)
@@ -595,7 +595,7 @@ intents:
     help: Where a machine stands, if you told me
     examples: [where is lab-1]
     sentences:
-      - "(where is|were is|where are|where does|wheres|where's) <m> [located|standing|stand|physically|again|at]"
+      - "(where is|where was|were is|where are|where does|wheres|where's) <m> [located|standing|stand|physically|again|at]"
       - "where (did i put|do i find|can i find|have i put) <m>"
       - "(in which|which|what) (room|rack|place) is <m> [in]"
 

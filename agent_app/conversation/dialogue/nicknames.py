@@ -28,7 +28,10 @@ class Description:
 def remembered(facts: Iterable[str], names: Collection[str]) -> list[Description]:
     """The facts that say what a machine is. "The printer hangs on lab-1" does not name lab-1."""
     found = []
-    for fact in facts:
+    for fact in map(_bare, facts):
+        if nickname := _nickname(fact, names):
+            found.append(nickname)
+            continue
         called = without("<callings>", fact)
         is_calling = has("<callings>", fact)
         parts = without("^<articles>", called).split(" ", 1) if is_calling else _sides(called)
@@ -42,6 +45,31 @@ def remembered(facts: Iterable[str], names: Collection[str]) -> list[Description
                 is_name |= head.strip().istitle() or has("<named>", fact)
                 found.append(Description(machine, _stems(head if is_name else ""), _stems(text)))
     return found
+
+
+def is_note(text: str, names: Collection[str]) -> bool:
+    """Whether a statement tells what a machine is called, or asks to note what or where it is."""
+    fact = _bare(text)
+    if has("^<question_words>|<negators>", fact) or ("?" in text and not has("<requests>", text)):
+        return False
+    is_placed = has("<identities> (?:<locatives>|<articles>|\\w+'s)", fact)
+    is_noted = has("<noting>", text) and is_placed and "," not in fact
+    return bool(_nickname(fact, names) or (is_noted and remembered([fact], names)))
+
+
+def _bare(fact: str) -> str:
+    return without(
+        "^(?:(?:<interjections>|<padding>)\\b\\W*)+|<padding>$", without("<noting>", fact)
+    )
+
+
+def _nickname(fact: str, names: Collection[str]) -> Description | None:
+    """Read "we call lab-2 the window PC". The groups m1, m2, … are machines, n1, n2, … names."""
+    hit = pattern("<nicknaming>").match(fact)
+    said = {key[0]: text for key, text in hit.groupdict().items() if text} if hit else {}
+    if said.get("m", "").lower() not in names:
+        return None
+    return Description(said["m"].lower(), _stems(said["n"]), _stems(said["n"]))
 
 
 def registered(machines: Iterable[Machine]) -> list[Description]:

@@ -95,6 +95,12 @@ class Dialogue:
         )
         return await mover.move(text, pending)
 
+    async def with_names(self, turn: Turn, site: Site) -> str:
+        """The turn's text, with the machine's name for each nickname that fits only one."""
+        said = clean(turn.text)
+        found = await self._nicknames(said, turn, site)
+        return nicknames.with_names(said, [each for each in found if not each[1].names[1:]])[0]
+
     async def _nicknames(
         self, text: str, turn: Turn, site: Site
     ) -> list[tuple[tuple[int, int], Reference]]:

@@ -1,7 +1,9 @@
 """Reads one clause or phrase as steps whose machines may still be placeholders."""
 
+import re
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
+from itertools import pairwise
 from typing import Any
 
 from agent_app.conversation.dialogue.amendments import (
@@ -132,8 +134,14 @@ class Reader:
             unknown = [token.value for token in phrase.words if token.kind is Kind.WORD]
             is_guess = any(map(str.isalpha, unknown)) and not has("<naming>", text)
             is_placed = has("<prepositions> .+", text)
+            # Unknown words side by side are a remark, and no list: "the kids prefer krita".
+            is_remark = any(
+                has(f"{re.escape(first)} {re.escape(second)}", text)
+                for first, second in pairwise(phrase.names)
+            )
             if (
                 is_it
+                or (is_remark and unknown)
                 or any(self._is_no_value(word, steps) for word in unknown)
                 or (is_guess and is_clause and not is_placed)
             ):

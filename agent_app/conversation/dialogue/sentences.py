@@ -9,6 +9,7 @@ from agent_app.conversation.dialogue.clauses import (
     in_order,
     split_at,
 )
+from agent_app.conversation.dialogue.gist import is_statement
 from agent_app.conversation.dialogue.reader import Draft, Reader
 from agent_app.conversation.dialogue.references import (
     HERE,
@@ -150,7 +151,9 @@ class SentenceReader(Reader):
         if is_elliptic and (draft := self.amendment(text, before, is_clause=True)):
             return draft
         if draft := await self.clause(text, before, by_meaning=by_meaning):
-            return draft
+            # The classifier finds a question in a statement too: "that one is off limits".
+            is_stated = by_meaning and clauses.spans[1:] and is_statement(text)
+            return None if is_stated and not self._are_changes([draft]) else draft
         # "Turn lab-1 off and lab-2 on" leaves the verb out.
         is_gapped = (
             done and has(r"\S+ (?:<particles>)$", text) and has("<particles>$", done[-1].text)

@@ -25,13 +25,15 @@ actions:
   # Secrets and files do not pass through the chat, so these reply with directions.
   create_key: {tool: null}
   transfer_snapshot: {tool: null}
+  chat: {tool: null}
   none: {tool: null}
 
 # Only these may follow from a question, a negation or a report. All others count as changes.
 read_only:
   [query, troubleshoot, manual, todo, approvals, schedules,
    list_runs, live_runs, failed_runs, explain_failure, waiting_pcs, cluster, cluster_capacity, cluster_jobs,
-   cluster_logs, experts, snapshots, keys, help, create_key, transfer_snapshot, plan_experts, limits, reach, none]
+   cluster_logs, experts, snapshots, keys, help, create_key, transfer_snapshot, plan_experts, limits, reach, none,
+   hello, thanks, goodbye, chat]
 
 # These are never offered as a guess.
 destructive: [remove, delete_snapshot, revoke_key, mute, unmute, set_limit, remove_limit]

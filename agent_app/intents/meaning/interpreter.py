@@ -20,6 +20,7 @@ CONFIRMED = float("inf")
 _EXAMPLE_SITE = Site(machines=("lab-1", "lab-2"), jobs=("web",))
 # The tools of these intents parse the sentence themselves.
 _FREE_TEXT = frozenset({"query", "troubleshoot", "manual", NONE})
+SMALL_TALK = frozenset({"hello", "thanks", "goodbye", "chat"})
 _ANCHORS = (Kind.SELECTION, Kind.JOB, Kind.SOFTWARE, Kind.MODEL)
 _CONSIDERED = 12
 _MOST_CLAUSES = 4
@@ -29,6 +30,7 @@ _ON_TOPIC, _OFF_TOPIC = (0.26, 0.07), (0.42, 0.22)
 _MARGIN, _SURE_CHANGE, _CLEAR = 0.1, 0.33, 0.4
 _SURE_CLAUSE = 0.55
 _NEAR_QUERY = 0.8
+_SURE_TALK, _NEAR_TALK = 0.15, 0.7
 _CUE_BONUS, _MISFIT, _GUESS = 0.15, 0.5, 0.85
 
 
@@ -83,6 +85,10 @@ class Interpreter:
         """Determine what the text requests. `about` is the last mentioned machine."""
         tokens = self._binder.corrected(self._tokenize(text, site))
         ranking = await self._rank(tokens, text, about, score)
+        value, talk = next((p for p in ranking if p[1].intent.name in SMALL_TALK), (0, None))
+        if talk and value >= max(_SURE_TALK, _NEAR_TALK * ranking[0][0]) and self._is_idle(tokens):
+            return Interpretation(Verdict.SURE, (talk,))
+        ranking = [pair for pair in ranking if pair[1].intent.name not in SMALL_TALK]
         requests = await self._requests(tokens, about, score)
         changes = [each for each in requests if each.intent.is_change]
         if self._are_several(requests, ranking[0][1]) and not (changes and self._is_remark(tokens)):
@@ -93,6 +99,8 @@ class Interpreter:
             whole = self._binder.bind(changes[0].intent, tokens, text, about)
             ranking = ranking if whole.unused or self._is_remark(tokens) else [(1.0, whole)]
         found = self._decide(tokens, ranking)
+        if found.verdict in {Verdict.UNSURE, Verdict.UNKNOWN}:
+            found = self._incomplete(tokens, ranking) or found
         # "lab-1 needs a reboot?" has the words of a request, but may be a question.
         is_question = text.rstrip().endswith("?") and values(tokens[:1], *_ANCHORS)
         if is_question and found.verdict is Verdict.SURE and found.options[0].intent.is_change:
@@ -110,7 +118,7 @@ class Interpreter:
         There are none if the likeliest is a change that the text does not request word for word.
         """
         tokens = self._binder.corrected(self._tokenize(text, site))
-        if not (values(tokens, *_ANCHORS) or self._patterns["topics"].search(self.masked(tokens))):
+        if not self._is_on_topic(tokens):
             return None
         ranking = await self._rank(tokens, text, about, score)
         offers = [
@@ -144,6 +152,35 @@ class Interpreter:
         """Whether a clause negates, reports or supposes something, or sets a condition."""
         is_conditional = self._patterns["conditions"].search(self._essential(tokens))
         return self._is_remark(tokens) or bool(is_conditional)
+
+    def names_a_change(self, tokens: Tokens) -> bool:
+        """Whether any word is the keyword of a change."""
+        cues = [each.cue for each in self.catalogue.intents.values() if each.is_change and each.cue]
+        said = [word for word in values(tokens, Kind.WORD) if word in self._verbs]
+        return any(cue.fullmatch(word) for cue in cues for word in said)
+
+    def is_command(self, tokens: Tokens) -> bool:
+        """Whether a clause begins with the verb of a change."""
+        return self.names_a_change(tokens[:1])
+
+    def _is_on_topic(self, tokens: Tokens) -> bool:
+        is_named = bool(values(tokens, *_ANCHORS))
+        return is_named or bool(self._patterns["topics"].search(self.masked(tokens)))
+
+    def _is_idle(self, tokens: Tokens) -> bool:
+        """Whether a sentence names nothing of the fleet, and no clause is a command."""
+        is_named = set(values(tokens, *_ANCHORS)) - {ALL}
+        return not is_named and not any(map(self.is_command, self._clauses(tokens)))
+
+    def _incomplete(self, tokens: Tokens, ranking: _Ranking) -> Interpretation | None:
+        """A clear request for a change that only lacks a value, which can be asked for."""
+        whole = [(value / _MISFIT ** len(each.missing), each) for value, each in ranking]
+        score, best = max(whole, key=lambda pair: pair[0])
+        is_plain = not (best.is_guess or self._is_remark(tokens) or self._dropped(best))
+        if best.intent.is_change and best.missing and is_plain and self._is_on_topic(tokens):
+            is_clear = self._is_explicit(best, score) and not self._ignored(best)
+            return Interpretation(Verdict.SURE, (best,)) if is_clear else None
+        return None
 
     async def _rank(self, tokens: Tokens, text: str, about: str | None, score: Scorer) -> _Ranking:
         """Rank the likeliest intents, scoring each with that intent's slot values masked."""
@@ -181,7 +218,7 @@ class Interpreter:
         return score * _MISFIT**misfits
 
     def _decide(self, tokens: Tokens, ranking: _Ranking) -> Interpretation:
-        on_topic = values(tokens, *_ANCHORS) or self._patterns["topics"].search(self.masked(tokens))
+        on_topic = self._is_on_topic(tokens)
         sure, plausible = _ON_TOPIC if on_topic else _OFF_TOPIC
         ranking = _preferring_facts(ranking, sure)
         score, best = ranking[0]
@@ -293,7 +330,7 @@ class Interpreter:
         return any(self._patterns[name].search(text) for name in ("negations", "remarks"))
 
     def _may_offer(self, binding: Binding) -> bool:
-        if binding.intent.name == NONE or binding.missing or self._dropped(binding):
+        if binding.intent.name in {NONE, *SMALL_TALK} or binding.missing or self._dropped(binding):
             return False
         is_doubtful = binding.is_guess or values(binding.tokens, Kind.NAME)
         return not (binding.intent.is_destructive or is_doubtful) or self._has_cue(binding)

@@ -17,6 +17,7 @@ meaning-partial = Ich habe nichts geändert, weil ich diesen Teil nicht umsetzen
 meaning-ignored = Nicht berücksichtigt: { $words }.
 meaning-all-machines = alle Rechner
 meaning-except = { $machines } außer { $excluded }
+meaning-reply-chat = Bei mir ist alles gut, und ich bin bereit. Frag mich jederzeit nach deinen Computern.
 meaning-reply-create_key = Ein geheimer Schlüssel darf nicht im Gespräch stehen. Lege ihn in den Einstellungen der Seite an oder mit `./muster key`.
 meaning-reply-transfer_snapshot = Dateien gehen nicht durch den Chat. Snapshots exportierst und importierst du auf der Seite, bei der Liste der Snapshots.
 

@@ -7,7 +7,7 @@ intents:
       - "(räum|räume) <m> (leer|frei)"
     label: Die Jobs von {machine} abziehen
     cue:
-      - \w*räum\w*|leer\w*|\w*schieb\w*|\w*zieh\w*|verlager\w*|weg|runter
+      - (?!aufr)\w*räum\w*(?!.* auf$)|leer\w*|\w*schieb\w*|\w*zieh\w*|verlager\w*|weg|runter
     paraphrases:
       [räum lab-1 leer, verschiebe die Jobs von lab-1 weg, zieh alle Jobs von lab-1 ab,
        lab-1 für die Wartung freiräumen, nimm die Jobs von lab-1 runter, lab-1 drainen,

@@ -17,6 +17,7 @@ meaning-partial = I changed nothing, because I cannot apply this part: { $words 
 meaning-ignored = I ignored { $words }.
 meaning-all-machines = all machines
 meaning-except = { $machines } except { $excluded }
+meaning-reply-chat = All is well with me, and I am ready. Ask me about your computers whenever you like.
 meaning-reply-create_key = A key's secret must not stay in a conversation. Create the key in the page's settings, or with `./muster key`.
 meaning-reply-transfer_snapshot = Files cannot pass through the chat. Export and import snapshots on the page, beside the list of snapshots.
 

@@ -71,7 +71,7 @@ classes:
   padding: bitte, ok, okay, oh, ähm?, also, gut, super, prima, ja, danke, mal, einfach, denn, na, kannst du, gleich
   glue: >-
     mache?, es, das, der, die, den, dem, nimm, ich, will, ist, erst, <prepositions>, paket, dienst, benutzer, job,
-    gruppe, namens, zeitzone, an, heißt, er, sie, sein\w*, frage, ihn, nenne?, soll, heißen, instanzen
+    gruppe, namens, zeitzone, an, heißt, er, sie, sein\w*, frage, ihn, nenne?, soll, sollte, heißen, instanzen
   prepositions: auf, für, bei, beim, von, vom, mit, in, im
   now: jetzt( sofort| gleich)?, sofort
   clock: (um|gegen) (\d{1,2}([:.]\d\d)?|halb \w+|\w+)( uhr)?
@@ -84,7 +84,7 @@ classes:
     brich (es |das )?ab, egal, warte, moment, stopp, halt, hat sich erledigt
   undo: >-
     (mache? )?(das |es |die (letzte )?änderung |das letzte )?(wieder )?rückgängig( machen)?,
-    (nimm|setze?|stelle?|drehe?) (das|es) (wieder )?zurück, (das )?(wieder )?zurücknehmen,
+    (nimm|setze?|stelle?|drehe?) (das|es) (wieder )?zurück, (das |es )?(wieder )?zurück(nehmen|drehen|setzen),
     mach's( wieder)? rückgängig, (wieder )?zurück, (mache? )?die (installation|aktion|letzte aktion) rückgängig
   regrets: >-
     das war (falsch|ein fehler|ein versehen|quatsch|nichts), das wollte ich (gar )?nicht, falscher? \w+,
@@ -186,3 +186,67 @@ classes:
 
   blanks: benutzer, nutzer, konto, dienst, paket, programm, gruppe, job, zeitzone, datei, befehl
   somethings: etwas, was(?= auf), ein (paket|programm)
+
+  ## Chatter
+  interjections: >-
+    hi, hey, ok(ay)?, oh, ah, hm+,
+    hallo, moin, servus, guten (morgen|tag|abend), ach( so| ja)?, achso, oh ?(je|mann|gott), oha, oje, puh, huch,
+    mist, äh+m?, na( gut| ja| dann| schön)?, naja, also, tja, alles klar, gut(?=[,.!]|$), super, prima, perfekt,
+    danke( dir| schön)?, vielen dank, verstehe, sag (mal|einmal), hör mal, du(?=,),
+    (nur |noch |mal )*(eine |ne )?(kurze|blöde|dumme|andere|letzte) frage, (nur )?(aus neugier|interessehalber),
+    übrigens, noch (was|etwas|eine sache)(?=[,:]|$), sei so (lieb|gut|nett)( und)?,
+    tu mir (einen|den) gefallen( und)?, weißt du was(?=,|$), <when_free>
+  when_free: >-
+    wenn du (mal |kurz |gerade )*(zeit hast|dazu kommst), wenn du (schon|gerade) (mal )?dabei bist,
+    bei gelegenheit, wenn('s| es) geht
+  tails: >-
+    danke( dir| schön| schon mal)?, für (mich|uns), glaube? ich, denke? ich,
+    (sollten? )?(reichen|reicht|genügt|genügen), oder so, wäre (nett|super|lieb|gut)
+  fillers: >-
+    natürlich, nämlich, (?<=du )(vielleicht|eventuell)
+  clause_starts: >-
+    weil, damit(?= (ich|wir|die|der|er|sie|es)\b), deshalb, deswegen,
+    (?<!was )(?<!und )(kannst|könntest|würdest) du, (?<=\d )(ich|wir)(?= \w+ \w)
+  consequences: >-
+    deshalb, deswegen, daher
+  declaratives: >-
+    (weil|da|denn|damit|bevor (ich|wir)) \S+, ich, wir, es, er, sie, niemand, keiner, jemand,
+    (der|die|das|meine?|unsere?) \S+ \S+, (brauche?|hab|habe) ich, brauchen wir,
+    (\S+ ){1,3}(ist|sind|war|hat|haben|hängt|spinnt|geht|läuft|beginnt|braucht|brauchen|sagt|meint|arbeitet|sitzt|kommt|reagiert)
+  question_words: >-
+    welche[rsmn]?, was(?! ist mit), wer, wo, warum, wieso, woran, wann, wie(?! (sieht|wäre|ist es mit)),
+    wieviel\w*, ist(?! (ja|doch|schon|egal|nicht)\b), sind, gibt('s| es), hat(?! sich), haben, läuft, laufen,
+    sitzt
+  requests: >-
+    (kannst|könntest|würdest) du, bitte
+  wishes: >-
+    <needs>, soll\w*, muss, müssen, müsste, kann weg, meinte?, lieber
+  inquiries: >-
+    wissen, wüsste, frage mich
+  we: >-
+    ich, wir
+  hearsay: >-
+    sagte?, gesagt, meint, schreibt, schrieb, vorgeschlagen, beispiel, angenommen
+  restrictions: >-
+    wenn, falls, sobald, solange, bis, nachdem, bevor(?! ich gehe), erst, vorher, zuerst, nur, außer, aber,
+    noch nicht, später, warte\w*, tabu
+  doubts: >-
+    (ich|wir) (will|wollen|möchte|glaube|denke|weiß|bin) .*nicht( \w+)?, (will|möchte) ich .*nicht, scherz, witz,
+    spaß, selbst, selber, vielleicht, überlege, erledigt, fehler, unnötig, nicht nötig, bleib\w*,
+    (soll|darf)\w* .*nicht
+  not_working: >-
+    (geht|funktioniert|reagiert|antwortet|druckt|läuft)( \w+){0,3} nicht( mehr)?$
+  replacing: >-
+    meinte, gemeint, stattdessen, lieber, sollte, falsch\w*, vertippt, vertan, mein fehler, zu (viele?|wenige?)
+  noting: >-
+    merke? dir( das)?, notiere?( dir)?( das)?, nur (damit du('s| es)? (bescheid )?weißt|zur info), zur info,
+    übrigens, ab (jetzt|sofort)(?= nenne), (kannst du )?dir (das )?merken
+  nicknaming: >-
+    (?P<m7>\S+) heißt (bei uns|hier|intern)( nur| immer| einfach)* (?P<n7>[^,]+),
+    (ich nenne|wir nennen|alle nennen) (?P<m8>\S+)( nur| immer| einfach)* (?P<n8>[^,]+),
+    (?P<m9>\S+) (nennen wir|nenne ich)( nur| immer| einfach)* (?P<n9>[^,]+),
+    (wenn ich|mit) (?P<n10>[^,]+?)( sage)?[ ,]+meine ich (?P<m10>[\w-]+)
+  vague: >-
+    anders, andere[nrsm]?, neue[nrs]?, etwas, irgend\w+, jemand\w*, er, sie, ihn
+  agreeing: >-
+    ja, jawohl, klar

@@ -87,11 +87,11 @@ classes:
     but
   padding: >-
     please, pls, ok, okay, oh, ah, hm+, uhm?, (um|erm?)(?=,), so, well, yes, yeah, thanks, great, good, cool, nice,
-    right(?! now| away), (can|could) you, lets, let's
+    right(?! now| away), (can|could) (you|we), lets, let's
   glue: >-
     do, it, its, their, that, this, the, a, one, thing, use, try, run, i, want, need, is, be, <prepositions>, his,
     her, name, at, package, service, user, job, group, called, named, time ?zone, question, call, him, instances?,
-    copies, them
+    copies, them, it's, that's, he's, she's, go with, take, say, we, username
   prepositions: on, for, to, from, in, with, of, onto
   now: (right )?now, right away, immediately, at once
   clock: (at|around|by) (\d{1,2}([:.]\d\d)?( ?[ap]\.?m\.?)?|\w+)( o'?clock)?
@@ -106,6 +106,7 @@ classes:
   undo: >-
     (undo|revert|reverse|roll back|rollback)( it| that| this| all that| (the|my|that) last( \w+)?|
     what you( just)? did| the change)?( again)?,
+    take it (off|out) again, i want it back,
     (take|put|change|set|roll|switch) (it|that|this) back( again| the way it was| as it was)?, go back,
     (undo|revert|reverse) (the|that|this|my) (install\w*|removal|update|step|command|action|one),
     (put|set|change) (it|things|everything) back to (how|what) it was( before)?
@@ -186,7 +187,7 @@ classes:
     nginx, apache2?, caddy, haproxy, docker(\.io)?, cron, ssh, postgresql, mariadb, redis, samba, cups, fail2ban,
     mosquitto, postfix, chrony, dnsmasq, jellyfin, grafana, syncthing
   identities: >-
-    is( called| named| known as)?, means, are, belongs to, is used by, uses, is also( called| known as)
+    is( called| named| known as)?, means, are, sits, stands, lives, belongs to, is used by, uses, is also( called| known as)
   callings: ^(i|we) call, ^call
   locatives: >-
     in, on, under, at, by, near, behind, beside, next to, above, below, with, that, which, from, for, of, upstairs,
@@ -222,3 +223,85 @@ classes:
   ## Missing values
   blanks: user( account)?, account, service, package, program, app, group, job, time ?zone, file, command
   somethings: something, some (software|stuff), a (package|program|tool), an app
+
+  ## Chatter
+  interjections: >-
+    hi( there)?, hey( there)?, hello( there)?,
+    (good )?(morning|afternoon|evening)(?=[,.!]| (can|could|i|is|which|what|how)\b), muster(?=[,:]), yo,
+    oh( dear| no(?! wait)| god| man| well| right)?, ah+, aha, hm+, uh+m?, um+(?! \d), erm?, ugh, argh, huh, wow, yikes,
+    ouch, phew, oof, damn, ha(ha)?, lol, ok(ay)?( then)?, alright( then)?, all right, right(?! now| away), well,
+    so(?! that), anyway,
+    great, perfect, brilliant, lovely, cool(?! \S+\d| down), nice, awesome, fine,
+    good( to know)?(?=[,.!]|$), got it, i see, interesting, fair enough, makes sense,
+    (thanks|thank you|cheers)( a lot| so much)?, look(?=,), listen, honestly, you know what,
+    (just )?(a |one )?(quick|last|more|other|silly|stupid|dumb|small|random) (question|thing|one|favou?r|check),
+    (just )?(out of curiosity|curious), just (wondering|checking), by the way, btw, (it )?turns out,
+    in that case, sorry to (bother|bug|disturb) you( again)?, excuse me, <when_free>, might as well,
+    go ahead and, do me a favou?r( and)?, be a dear and,
+    (do you (happen to )?know|any idea|remind me|i (was |am )?wonder(ed|ing)?|i('d| would) like to know|(i|my \w+) (need|want)s? to know|i forg[eo]t)(?= (which|what|who|how|where)(?!'s it)\b),
+    (before i forget|for the record|real quick|first things first)
+  when_free: >-
+    (when(ever)?|if) you (get|have)( got)? (a (sec|second|minute|moment|chance)|time), while you('re| are) at it,
+    if (you don't mind|that's ok(ay)?|it's not too much trouble|possible|you can|you could)
+  tails: >-
+    (thanks|thank you|thx|cheers|ta)( a lot| so much| in advance)?, for (me|us), would you, will you,
+    <when_free>, i (think|guess|suppose|believe), (should|will|would) (do|be (fine|enough|great|good|nice)),
+    (?<=\d )is (enough|fine|plenty), by any chance, exactly, or something, mate, lol, no rush, of course,
+    obviously
+  fillers: >-
+    (?<=you )(maybe|perhaps|possibly|quickly|kindly), the (one|machine) (called|named)(?= \S+\d)
+  clause_starts: >-
+    because, cause, cos, since(?= (i|we|it|he|she|they|the|nobody)\b),
+    so(?= (?!much|many|slow|hot|full|far|long)\w+ \w), (?<!what )(?<!how )(?<!and )(can|could|would) you,
+    (?<=\d )(i|i'm|i've|we|we're|it's|he's|she's|they|they're|nobody|the kids)(?= \w+ \w),
+    (?<!me )(?<!know )(?<!and )(?<!see )(?<!check )(how (much|many|hot|full|long)|what's|is there|is any\w+)
+  consequences: >-
+    so
+  declaratives: >-
+    (because|cause|cos|since|as|so that|before (i|we)) \S+,
+    (i|we|he|she|they|it|that|there|someone|somebody)'(m|re|s|ve|ll|d), i, we, he, she, they, it, nobody, no one,
+    someone, somebody, (the|my|our|some) \S+ \S+, \S+'s (on|in|still|using|\w+ing), (just )?got (back|a|an|in),
+    (\S+ ){1,3}(is|are|was|were|has|have|had|isn't|aren't|won't|can't|doesn't|keeps?|seems?|looks?|feels?|says?|said|wants?|needs?|starts|left|froze|crashed|complained)
+  question_words: >-
+    which, what(?! about), what's, who, who's, where, why, when(?= (did|was|is)\b), how(?! about), how's, is,
+    are, does, did, do (we|i|you|any|all|they), has, have (we|any), any(thing|one|body| idea)
+  requests: >-
+    (can|could|would|will) you, please, let's
+  wishes: >-
+    <needs>, should, must, ha(s|ve) to, 'd like, like to, (i|we)'d \w+, prefers?, meant?, can go, time (to|for)
+  inquiries: >-
+    to (know|see|check), wonder\w*, <undo>
+  we: >-
+    i, we
+  hearsay: >-
+    said, says, told, wrote, writes, suggest\w*, asked (me|if|whether), reads, example, imagine, suppose,
+    pretend, dream\w*
+  restrictions: >-
+    if, unless, until, till, once, when\w*, while, as soon as, after(?! all), before(?! i (go|leave)), first,
+    only, except, but, yet, later, wait\w*, off limits, has to stay, must stay
+  doubts: >-
+    (i|we)('m|'d| am| do| would)? ?(don't|not|never|wouldn't|can't)(?! (use|need|print|log|reach|get|remember))( \w+)?,
+    kidding, joking, joke, myself, ourselves, by hand, maybe, might, thinking, considering,
+    (i|we)('ll| will) (do|handle|take care), (did|done) (it|that), already, bad idea, mistake, shouldn't,
+    mustn't, no need, not (necessary|needed|now|today), stays?, fine as it is
+  not_working: >-
+    (on|use|using|need|needs|uses) (it|that|this)$
+  replacing: >-
+    meant, instead, rather, should (be|have|go), supposed to, make (it|that), wrong, typo, my (bad|mistake),
+    too (many|few|much)
+  noting: >-
+    (make|take) a note( of)?( that| this)?, note( that| down)?,
+    (keep|bear) (that |this |it )?in mind( that)?, remember( that| this| it)?, write (that|this) down,
+    (just )?so (that )?you know, fyi, for (future reference|the record|your information), by the way, btw,
+    from now on, going forward
+  nicknaming: >-
+    (i|we|everyone|everybody|people|they|the \w+)( all| usually| always| just)? (calls?|refers? to) (?P<m1>\S+)( as)? (?P<n1>[^,]+),
+    (when(ever)?|if) (i|we) (say|mention|talk about) (?P<n2>[^,]+?)[ ,]+(i|we) mean (?P<m2>[\w-]+),
+    ((let's|i'll|we'll) )?call (?P<m3>\S+) (?P<n3>(the|my|our) [^,]+|[^,]+ <nouns>),
+    (?P<m4>\S+)('s nickname is| is (also )?(known as|nicknamed)| goes by) (?P<n4>[^,]+),
+    by (?P<n5>[^,]+) (i|we) mean (?P<m5>[\w-]+),
+    (?P<m6>\S+) is (?P<n6>(the|my|our|\w+'s) (?!\w+est |only |wrong |right |same |most )([\w'-]+ ){0,2}(?!one)<nouns>)(?=[,.]|$)
+  vague: >-
+    different, another, other, new, something, else, somewhere, some, someone, somebody, stuff, he, she, they, him, her
+  agreeing: >-
+    yes, yeah, yep, sure

@@ -353,6 +353,38 @@ intents:
       [lösch den Grenzwert für die Platte auf lab-1, das Limit für den Speicher entfernen,
        setz die Schwelle für die Temperatur zurück]
 
+  hello:
+    label: Ein Gruß
+    cue:
+      - hallo|moin|servus|guten|morgen|grüß\w*
+    examples:
+      [hallo zusammen, guten Morgen ich bin wieder da, moin moin alles fit, servus schön dich zu sehen, hallo ich
+       wollte nur hallo sagen, einen schönen guten Abend]
+
+  thanks:
+    label: Dank
+    cue:
+      - dank\w*|super|prima|klasse|toll|perfekt|spitze|geholfen|beste|schatz
+    examples:
+      [danke das hat geholfen, tausend Dank für die Hilfe, klasse das ging schnell, gut gemacht, du bist der Beste,
+       perfekt genau das wollte ich, danke du bist ein Schatz, das war eine große Hilfe]
+
+  goodbye:
+    label: Ein Abschied
+    cue:
+      - tschüss?|ciao|bis|feierabend|wochenende|nacht|abend|wars|schluss
+    examples:
+      [tschüss bis nächste Woche, ich mache jetzt Feierabend, das war's für heute, schönen Abend noch, ein schönes
+       Wochenende, ich bin dann weg bis später, gute Nacht und bis bald, Schluss für heute]
+
+  chat:
+    label: Plaudern
+    cue:
+      - dir|du|dich|entschuldig\w*|leid|kaffee
+    examples:
+      [wie geht es dir, wie geht's dir heute, alles gut bei dir, bist du noch da, tut mir leid wegen vorhin, ich
+       brauche erst einen Kaffee, hast du gut geschlafen, was machst du so]
+
   none:
     label: Etwas anderes
     examples:
@@ -364,7 +396,7 @@ intents:
        wie viel Geld habe ich noch, was gibt es Neues in der Welt, wie viele Einwohner hat Berlin,
        welcher Berg ist am höchsten, was läuft im Kino, wann fährt der nächste Zug, wo ist die nächste Apotheke,
        was soll ich heute kochen, übersetze das ins Englische, erklär mir die Relativitätstheorie,
-       mir ist langweilig, danke das hat geholfen, erzähl weiter, empfiehl mir ein Buch,
+       mir ist langweilig, erzähl weiter, empfiehl mir ein Buch,
        gib mir ein Rezept für Kuchen, buch mir einen Flug, kopiere meine Fotos auf lab-1,
        ändere das Passwort von xyz auf lab-1, lösche /tmp/alt auf lab-1, schalte den Fernseher stumm,
        stell die Temperatur auf 21 Grad, mach das Licht in lab-1 an, starte den Staubsauger, setz xyz auf die Liste,

@@ -72,7 +72,9 @@ intents:
       [how do I enrol another computer, how can I add a laptop to the fleet, can I use ARM boards,
        does Muster work without internet, how do I upgrade Muster itself, how do I restore a backup,
        where does Muster keep its data, in which folder are backups kept, how do I set up notifications,
-       can I get alerts on Telegram, notify me whenever a disk fills up, how does wake on LAN work,
+       can I get alerts on Telegram,
+       how do I get told on my mobile when a machine fails, how can I receive a message if there is a problem,
+       notify me whenever a disk fills up, how does wake on LAN work,
        how do I enable network boot, what do I set in the BIOS, can I keep my own DHCP server,
        how do I write my own job, how do I put machines into a group, how to schedule a reboot,
        is it possible to use my own language model, can I connect Ollama, how do approvals work,
@@ -468,6 +470,42 @@ intents:
       [drop the disk limit on lab-1, get rid of my memory threshold, reset the temperature threshold of lab-1,
        put the disk limit back to the default, remove the limit I set for the disk, delete the alert threshold for RAM]
 
+  hello:
+    label: A greeting
+    cue:
+      - hi|hello|hiya|howdy|greetings|morning|afternoon|evening|meet|back
+    examples:
+      [hello there friend, good morning to you, hi it's me again, morning all, good evening hope all is well, hello
+       nice to meet you, hi I'm back from lunch, just wanted to say hi, afternoon I hope you slept well, hiya long
+       time no see]
+
+  thanks:
+    label: Thanks
+    cue:
+      - thank\w*|thx|cheers|appreciate\w*|great|perfect|brilliant|awesome|lovely|nice|well done|\w*saver?d?|help(ed|ful)|star|best|legend
+    examples:
+      [thanks a lot that helped, thank you that was quick, many thanks for sorting that out, I really appreciate
+       your help, great that did the trick, perfect exactly what I needed, you saved my day, well done, you're the
+       best, cheers that was easy, nice one, you have been very helpful, awesome work today]
+
+  goodbye:
+    label: A farewell
+    cue:
+      - \w*bye|see (you|ya)|night|later|weekend|home|off|done|all for|thats (it|all)|take care|a day|leaving|go
+    examples:
+      [see you later, bye for now, I'm done for the day, that's everything for now, have a good weekend, I'm going
+       home now good night, talk to you later, let's call it a day, I have to go take care, signing off see you next
+       week, nothing more from me goodbye]
+
+  chat:
+    label: Small talk
+    cue:
+      - you|youre|your|sorry|coffee|day|testing
+    examples:
+      [how are you today, how is it going with you, how was your weekend, are you doing okay, I hope you are well,
+       are you there, are you still awake, sorry about that, sorry I was rude to you, I had a long day, I need a
+       coffee first, you must be busy, do you ever get tired, I like working with you]
+
   none:
     label: Something else
     examples:
@@ -503,9 +541,9 @@ intents:
        is the train running late, where is the nearest pharmacy, show me pictures of puppies,
        give me a recipe for soup, what should I have for dinner, what does ubiquitous mean, explain quantum physics,
        tell me about the Roman empire, what is the meaning of life, do you have feelings,
-       what's your favourite colour, are you a robot, I'm bored, I had a long day, that's interesting, never mind,
-       go on, tell me more, say that again in other words, why, what do you think, thanks a lot that helped,
-       good job, hello there friend, see you later, write a Python function that sorts a list, fix this SQL query,
+       what's your favourite colour, are you a robot, I'm bored, that's interesting, never mind,
+       go on, tell me more, say that again in other words, why, what do you think,
+       write a Python function that sorts a list, fix this SQL query,
        what is the difference between TCP and UDP, explain recursion, why does my code throw an exception,
        summarize this text, help me with my homework, draft a cover letter, count to ten, tell me a long story,
        how many miles did I run, log my workout, check my blood pressure, what are the symptoms of flu,

@@ -1,0 +1,212 @@
+"""Finds the request inside chatter: "the kids need it, so install gimp on lab-1, thanks". Pure.
+
+Only interjections and statements are left out, and none that may restrict a change.
+"""
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from itertools import pairwise
+
+from agent_app.conversation.dialogue.words import (
+    PUNCTUATION,
+    form,
+    has,
+    is_only,
+    languages,
+    pattern,
+    unquoted,
+    without,
+)
+from agent_app.intents.meaning.interpreter import Interpreter
+from agent_app.intents.meaning.sentence import Kind, Site, Tokens, values
+
+_MARK = re.compile(r"[,;:.?!]+\s+|\s[-–—]\s")
+_LEAD = r"^(?:(?:<interjections>|<padding>|<corrections>)(?![\w'’-])[\s,.!:]*)+"
+_CHATTER = r"^(?:<interjections>(?![\w'’-])[\s,.!:]*)+|(?:[\s,]*\b<tails>)+(?=\W*$)|<fillers>"
+_BESIDE = "<padding>|<corrections>|<regrets>|<repeats>|<narrowing>"
+_PROGRAMS = (Kind.SOFTWARE, Kind.JOB)
+_VALUES = (*_PROGRAMS, Kind.SELECTION, Kind.EXCLUSION, Kind.PATH, Kind.COMMAND, Kind.MODEL)
+_SHORTEST_ASIDE = 3
+
+
+def is_statement(text: str) -> bool:
+    """Whether a clause states something, and is neither a question nor a request."""
+    body = without(_LEAD, text)
+    is_request = has("^(?:<question_words>|<imperatives>)", body) or has("<requests>", text)
+    is_long = len(re.split(r"[\s'’]+", body)) >= _SHORTEST_ASIDE
+    return is_long and not is_request and has("^<declaratives>", body)
+
+
+@dataclass(frozen=True)
+class _Part:
+    """A clause without interjections. Its `body` also lacks a leading "sorry" or "could you"."""
+
+    text: str
+    body: str
+    tokens: Tokens
+    joint: str
+
+    @property
+    def is_question(self) -> bool:
+        return has("^<question_words>", self.body) and not has("<requests>", self.text)
+
+    @property
+    def is_statement(self) -> bool:
+        return is_statement(self.text)
+
+
+@dataclass(frozen=True)
+class Gist:
+    """Shortens turns. `request` are the values of the last request, if it waits for approval."""
+
+    words: Interpreter
+    site: Site
+    language: str
+    request: Sequence[str] = ()
+
+    @property
+    def _code(self) -> str:
+        """Only the turn's language tells chatter: "also" and "um" are words of the other one."""
+        return languages(self.language)[0]
+
+    def readings(self, text: str) -> Iterator[str]:
+        """Shorter ways to say the same, the most complete first."""
+        parts = self._parts(text)
+        if not parts:
+            return
+        if word := self._taken_back(parts):
+            yield word
+        if core := self._core(parts):
+            yield core
+        yield _joined(parts)
+        if value := self._corrected(parts, text):
+            yield f"{value} {form('instead', self.language)}"
+
+    def _parts(self, text: str) -> list[_Part]:
+        plain = unquoted(text)
+        cuts = {hit.end() for hit in _MARK.finditer(plain)}
+        cuts |= {hit.start() for hit in pattern("<clause_starts>").finditer(plain)}
+        parts = []
+        for start, end in pairwise(sorted({0, *cuts, len(text)})):
+            piece = text[start:end]
+            said = without(_CHATTER, piece, self._code)
+            body = without(_LEAD, said)
+            if said:
+                joint = piece[len(piece.rstrip(PUNCTUATION)) :]
+                parts.append(_Part(said, body, self.words.tokens(body, self.site), joint))
+        return parts
+
+    def _taken_back(self, parts: Sequence[_Part]) -> str | None:
+        """The clause that undoes or cancels, if the others only give reasons."""
+        if any(values(p.tokens, *_VALUES) or p.is_question for p in parts):
+            return None
+        for part in parts:
+            others = [each for each in parts if each is not part and each.body]
+            if is_only("<undo>", part.text, beside=_BESIDE):
+                if not any(
+                    has("<restrictions>", each.body)
+                    or values(each.tokens, Kind.TIME)
+                    or not (each.is_statement or is_only("<regrets>", each.body))
+                    for each in others
+                ):
+                    return part.text
+            elif self.request and is_only("<cancellations>", part.body, beside=_BESIDE):
+                rest = [each for each in others if not has("^<cancellations>", each.body)]
+                if all(each.is_statement and not self._is_wish(each) for each in rest):
+                    return part.body
+        return None
+
+    def _core(self, parts: Sequence[_Part]) -> str | None:
+        """The clauses that ask for something, with what the others say they are about."""
+        asking = [p for p in parts if p.body and not self._is_aside(p)]
+        if not asking:
+            return None
+        is_question = asking[0].is_question and not asking[1:]
+        asides = [p for p in parts if p.body and p not in asking]
+        if not asides or any(has("<hearsay>", p.body) and not is_question for p in asides):
+            return None
+        first, said = parts.index(asking[0]), [t for p in asking for t in p.tokens]
+        named = values(tuple(said), Kind.SELECTION, Kind.EXCLUSION)
+        is_broad = any(name not in self.site.machines for name in named) or any(
+            has("(?!<nouns>\\b)<plurals>|<several>|<quantifiers>", p.body) for p in asking
+        )
+        if not is_question and any(
+            self._may_restrict(p, is_after=parts.index(p) > first, is_broad=is_broad)
+            or (values(p.tokens, Kind.TIME) and has("<order>", _joined(asking)))
+            for p in asides
+        ):
+            return None
+        kept = [p for p in parts if p not in asides]
+        core = _joined(asking if is_question else kept)
+        if not is_question and any(has("^<objections>", p.text) for p in asides):
+            core = f"{form('instead', self.language)}, {core}"
+        return self._about(core, tuple(said), asides)
+
+    def _is_aside(self, part: _Part) -> bool:
+        is_value = has("<named>|<additions>", part.body) or self._is_wish(part)
+        return part.is_statement and not is_value and not self.words.is_command(part.tokens)
+
+    def _is_wish(self, part: _Part) -> bool:
+        """Whether a statement is a request too: "it needs a reboot", "I'd like to know …"."""
+        is_about = values(part.tokens, *_VALUES) or self.words.names_a_change(part.tokens)
+        return has("<inquiries>", part.body) or bool(is_about and has("<wishes>", part.body))
+
+    def _may_restrict(self, aside: _Part, *, is_after: bool, is_broad: bool) -> bool:
+        """After a request for several machines, any remark may be an exception."""
+        if has("<restrictions>|<doubts>|<cancellations>$", without("<not_working>", aside.body)):
+            return True
+        if is_broad and (is_after or has("<nouns>|<logins>|<using>", aside.body)):
+            return True
+        is_timed = values(aside.tokens, Kind.TIME, Kind.NUMBER) and (
+            is_after or has("<things>", aside.body)
+        )
+        return bool(is_timed) and not (has("<needs>", aside.body) and not has("^<we>", aside.body))
+
+    def _about(self, core: str, said: Tokens, asides: Sequence[_Part]) -> str | None:
+        """Put in the machine and program that only the asides name; None if that is unclear."""
+        own = values(said, *_VALUES)
+        new = {t.value: t for p in asides for t in p.tokens if t.kind in _VALUES}
+        new = tuple(token for value, token in new.items() if value not in own)
+        machines, programs = values(new, Kind.SELECTION), values(new, *_PROGRAMS)
+        if len(new) != len(machines + programs) or machines[1:] or programs[1:]:
+            return None
+        it = pattern("<things>|<personal>").search(unquoted(core))
+        if machines and (values(said, Kind.SELECTION) or machines[0] not in self.site.machines):
+            return None
+        if programs:
+            if not it or values(said, *_PROGRAMS):
+                return None
+            core, it = core[: it.start()] + programs[0] + core[it.end() :], None
+        if not machines:
+            # In "the printer hangs, restart it", the pronoun is not the last machine.
+            is_own = it and not own and not has("<closings>|<corrections>|<repeats>", core)
+            return None if is_own and any(has("^<articles>", p.body) for p in asides) else core
+        if it and not values(said, *_PROGRAMS):
+            is_subject = any(machines[0] in values(p.tokens[:2], Kind.SELECTION) for p in asides)
+            return core[: it.start()] + machines[0] + core[it.end() :] if is_subject else None
+        place = form("on", self.language, machines[0])
+        return f"{without('<there>', core)} {place}"
+
+    def _corrected(self, parts: Sequence[_Part], text: str) -> str | None:
+        """The one new value of a correction: "that should of course have gone to lab-3"."""
+        tokens = tuple(token for part in parts for token in part.tokens)
+        new = [
+            (part, token)
+            for part in parts
+            for token in part.tokens
+            if token.kind is not Kind.WORD and token.value not in self.request
+        ]
+        if not self.request or len(new) != 1 or not has("<replacing>", text):
+            return None
+        [(part, token)] = new
+        is_more = has("<additions>|<restrictions>", text) or self.words.names_a_change(tokens)
+        is_against = has("<rejections>|<negators>|<leaving>|<logins>", part.body)
+        is_subject = token is part.tokens[0] and part.is_statement and token.kind is not Kind.NUMBER
+        is_unclear = is_more or is_against or is_subject or any(p.is_question for p in parts)
+        return None if is_unclear or token.kind is Kind.TIME else token.raw
+
+
+def _joined(parts: Sequence[_Part]) -> str:
+    text = "".join(part.text + (part.joint or " ") for part in parts)
+    return without("^<consequences>", text) + "?" * ("?" in parts[-1].joint)

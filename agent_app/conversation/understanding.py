@@ -210,6 +210,7 @@ class Understanding:
         """Withdraw the last request after a correction that is not understood, and ask."""
         approval = self._last_approval(turn, understood)
         objects = has("^(?:<interjections>\\W+)*<objections>|<replacing>", turn.text)
+        objects &= not has("^<question_words>", turn.text)
         if approval is None or not objects or self._has_tool_model():
             return None
         withdrawn = await self.commands.withdraw(turn, approval)
@@ -271,6 +272,7 @@ class Understanding:
             reply = await self._act(turn, understood, meaning, site)
         elif meaning is not None and not understood.is_command:
             reply = await self._by_small_model(turn, understood, meaning, site)
+            reply = reply or await self._take_back(turn, understood)
             reply = reply or await self._ask(turn, meaning, site)
         if not (reply or understood.is_command or self._has_tool_model()):
             reply = await self._explain_error(turn, understood)

@@ -120,7 +120,8 @@ class Gist:
     def _core(self, parts: Sequence[_Part]) -> str | None:
         """The clauses that ask for something, with what the others say they are about."""
         asking = [p for p in parts if p.body and not self._is_aside(p)]
-        if not asking:
+        # The complaint before "what is going on?" is the question.
+        if not asking or has("<puzzled>", asking[-1].body):
             return None
         is_question = asking[0].is_question and not asking[1:]
         asides = [p for p in parts if p.body and p not in asking]

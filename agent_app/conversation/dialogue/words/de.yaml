@@ -250,3 +250,5 @@ classes:
     anders, andere[nrsm]?, neue[nrs]?, etwas, irgend\w+, jemand\w*, er, sie, ihn
   agreeing: >-
     ja, jawohl, klar
+  puzzled: >-
+    was ist (da |denn |damit )*los$

@@ -73,7 +73,7 @@ classes:
   # These say that an unknown word is a value.
   naming: >-
     meant, mean, instead, make (it|that), should, rather, too, as well, also, same, not, about, typo, wrong, name
-  additions: too, as well, also, additionally, plus
+  additions: too(?! (many|much|few|big|small|hot|slow|full|old|late|early)), as well, also, additionally, plus
   adders: add, include
   repeats: >-
     and, now(?= .), then, next, (what|how) about, (the )?same( thing| again| goes)?, likewise, ditto, again,
@@ -163,7 +163,9 @@ classes:
   one: (that|this|the same) <nouns>, it, its, him
   there: >-
     (?<!is )(?<!are )(?<!was )(?<!were )(?<!hi )(?<!hey )(?<!hello )(over |on |in )?there(?!'s| (is|are|was|were|any)\b)
-  several: (those|these|the same)( <plurals>| three| four| five)?, them, they, their, each( one)? of (them|those)
+  several: >-
+    (those|these|the same(?! (on|for|to|with|thing)\b))( <plurals>| three| four| five)?, them, they, their,
+    each( one)? of (them|those)
   every: all( three| four| five)? of (them|those|these), them all, all (three|four|five|those|these)( <plurals>)?
   both: both( of (them|those|these)| <plurals>)?, (the|those|these) two( of them| <plurals>)?, them both
   other: (the )?other <nouns>, the other(?! <plurals>)
@@ -305,3 +307,5 @@ classes:
     different, another, other, new, something, else, somewhere, some, someone, somebody, stuff, he, she, they, him, her
   agreeing: >-
     yes, yeah, yep, sure
+  puzzled: >-
+    what('s| is) (going on|happening|up|wrong|the matter)( there| with (it|that))?$

@@ -195,7 +195,7 @@ intents:
   build_cluster:
     label: Den Cluster aufbauen
     cue:
-      - cluster
+      - (?<!save the )(?<!save my )(?<!save our )cluster
     examples:
       [bau den Cluster auf, mach aus den Rechnern einen Cluster, Cluster einrichten,
        schließ alle Rechner zu einem Cluster zusammen, erstelle einen Cluster, setz den Cluster auf]

@@ -282,7 +282,7 @@ intents:
   build_cluster:
     label: Build the cluster
     cue:
-      - cluster
+      - (?<!save the )(?<!save my )(?<!save our )cluster
     examples:
       [form a cluster out of all machines, set the cluster up, join the machines together into a cluster,
        bootstrap the cluster, cluster these PCs, get a cluster going, build me a cluster, initialize the cluster,

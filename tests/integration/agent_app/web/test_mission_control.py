@@ -374,7 +374,7 @@ def test_a_condition_is_fixed_muted_and_unmuted(open_page, site: Site) -> None:
     assert {"machine": "classroom-3"} == sent.value.post_data_json["arguments"]
     for scope, view in ("condition", "overview"), ("machine", "machines/classroom-3"):
         press(offline, "Mute")
-        page.get_by_label("What").select_option(scope)
+        page.locator("dialog").get_by_label("What").select_option(scope)
         page.get_by_label("For how long").select_option("1w")
         assert [] == serious_violations(page)
         press(page, "Continue")

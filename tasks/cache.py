@@ -32,7 +32,7 @@ def require_room(folder: Path, what: str, needed: int) -> None:
 def staging(folder: Path) -> Iterator[Path]:
     """Yield `folder` empty, even if a killed process left files there, and remove it on exit."""
     shutil.rmtree(folder, ignore_errors=True)
-    folder.mkdir(parents=True)
+    folder.mkdir(parents=True, exist_ok=True)  # its child may still have been writing
     try:
         yield folder
     finally:

@@ -295,8 +295,9 @@ def test_a_failure_that_nobody_watches_reaches_the_webhook(agent, jobs, settings
             notify_delay=0,
         )
         thread, notifier = ClusterWatch(watched, registry), Notifier(watched, registry)
-        thread.start()
-        threads.callback(thread.stop)
+        for each in (thread, *notifier.senders):
+            each.start()
+            threads.callback(each.stop)
 
         def is_notified():
             with registry.read() as session:

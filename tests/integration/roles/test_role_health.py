@@ -128,7 +128,7 @@ def test_faults_are_found_and_end_with_their_repair(site: Site, health: Look):
         """mkdir -p /mnt/disk /mnt/photos; mount -t tmpfs -o size=1m tmpfs /mnt/disk
         cd /mnt/disk; mkdir lower upper work
         mount -t overlay -o lowerdir=lower,upperdir=upper,workdir=work photos /mnt/photos
-        head -c 2m /dev/zero > /mnt/photos/all || systemd-run --unit import false""",
+        head -c 2m /dev/zero > /mnt/photos/all || true""",
         disk_full=full,
     )
     expect(

@@ -369,6 +369,8 @@ def test_a_condition_is_fixed_muted_and_unmuted(open_page, site: Site) -> None:
     offline = needs_you(page, "classroom-3: offline")
     expect(offline).to_contain_text("muster machine downtime classroom-3")
     expect(needs_you(other, "classroom-3: offline")).to_contain_text("Stummschalten")
+    # Its approval would arrive among those of the mutes.
+    page.route("**/api/tools/wake_machine", lambda route: route.abort())
     with page.expect_request("**/api/tools/wake_machine") as sent:
         press(offline, "Wake")
     assert {"machine": "classroom-3"} == sent.value.post_data_json["arguments"]

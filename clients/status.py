@@ -1,5 +1,6 @@
 """Ask Muster's API for the status. httpx would take a third of `muster status`'s time to load."""
 
+from collections.abc import Callable
 from contextlib import closing
 from http import HTTPStatus
 from http.client import HTTPConnection, HTTPException
@@ -13,7 +14,9 @@ from fleet.settings import Settings
 _TIMEOUT_SECONDS = 15
 
 
-def fetch_status(settings: Settings, machines: int | None) -> tuple[Status | None, bool]:
+def fetch_status(
+    settings: Settings, machines: int | None, meanwhile: Callable[[], object]
+) -> tuple[Status | None, bool]:
     """The status, unless the API is down or refuses our key, and whether the API answered."""
     try:
         key = settings.operator_key_file.read_text(encoding="ascii").strip()
@@ -24,6 +27,7 @@ def fetch_status(settings: Settings, machines: int | None) -> tuple[Status | Non
     try:
         with closing(HTTPConnection(address, timeout=_TIMEOUT_SECONDS)) as connection:
             connection.request("GET", path, headers={"Authorization": f"Bearer {key}"})
+            meanwhile()
             answer = connection.getresponse()
             is_ok = answer.status == HTTPStatus.OK
             return Status.model_validate_json(answer.read()) if is_ok else None, True

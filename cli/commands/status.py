@@ -1,6 +1,7 @@
 """`./muster status`: what needs attention, then the fleet."""
 
 from collections.abc import Sequence
+from importlib import import_module
 from typing import TYPE_CHECKING, Annotated
 
 import typer
@@ -48,7 +49,7 @@ def _ask(loaded: "Settings", limit: int | None) -> "Status":
 
     from clients.status import fetch_status
 
-    answer, is_running = fetch_status(loaded, limit)
+    answer, is_running = fetch_status(loaded, limit, _load_printing)
     if answer:
         return answer
     from cli.registry import registry
@@ -58,6 +59,12 @@ def _ask(loaded: "Settings", limit: int | None) -> "Status":
     with registry(loaded) as opened, opened.read() as session:
         found = current.snapshot(session, loaded, now, started_at=started_at)
         return current.status(session, loaded, found, "en", limit)
+
+
+def _load_printing() -> None:
+    """These imports take as long as the API's answer for 1,000 machines."""
+    for module in ("cli.output.health_text", "cli.output.progress", "rich.table"):
+        import_module(module)
 
 
 def _print_conditions(found: "Status", everything: bool) -> None:

@@ -5,7 +5,6 @@ leave out SSH. The peer is Debian's node exporter with its default collectors.
 """
 
 import asyncio
-import gc
 import hashlib
 import os
 import re
@@ -40,6 +39,7 @@ from monitor.collector import Collector
 from monitor.notifier import Notifier
 from monitor.probe import CHECKS_PER_READING, SCRIPT, Probe
 from netboot.app import create_app
+from netboot.serve import tune_interpreter
 
 SIZES = (100, 1000)
 RUNS = 3
@@ -189,7 +189,7 @@ def _serving(settings: Settings, registry: Registry) -> Iterator[None]:
         for thread in (Collector(settings, registry, SimulatedProbe), Notifier(settings, registry)):
             thread.start()
             stack.callback(thread.stop)
-        gc.freeze()
+        tune_interpreter()
         began = datetime.now(UTC)
 
         def is_checked() -> bool:

@@ -63,7 +63,6 @@ def open_sockets(settings: Settings) -> list[socket.socket]:
 
 def run(settings: Settings) -> None:
     """Serve until SIGINT or SIGTERM. Raises SetupFailed if the start fails."""
-    sys.setswitchinterval(_SWITCH_SECONDS)
     with suppress(OSError, ValueError):  # each machine's health check holds a descriptor
         _, most = resource.getrlimit(resource.RLIMIT_NOFILE)
         resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
@@ -92,7 +91,7 @@ def run(settings: Settings) -> None:
         for thread in (*threads, *_reporters(settings, registry, threads)):
             thread.start()
             opened.callback(thread.stop)
-        _tune_garbage_collection()
+        tune_interpreter()
         server.run(sockets=sockets)
 
 
@@ -137,8 +136,9 @@ def _config(app: object) -> uvicorn.Config:
     )
 
 
-def _tune_garbage_collection() -> None:
-    """Collect less often, and skip the objects that were created at start-up."""
+def tune_interpreter() -> None:
+    """Switch threads sooner, collect garbage less often, and skip the objects of the start-up."""
+    sys.setswitchinterval(_SWITCH_SECONDS)
     gc.collect()
     gc.freeze()
     gc.set_threshold(_OBJECTS_PER_COLLECTION)

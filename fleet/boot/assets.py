@@ -3,7 +3,8 @@
 <home>/assets/
     versions/<id>/manifest.json   what the version is made of (Manifest)
     versions/<id>/boot/           linux, initrd.gz, undionly.kpxe, ipxe.pxe, ipxe.efi, snponly.efi,
-                                  modules.cpio.gz, archive-key.gpg, archive-key.asc
+                                  modules.cpio.gz, archive-key.gpg, archive-key.asc; SHIM_FILES;
+                                  for a stick shimx64.efi and gcdx64.efi
     versions/<id>/debian/         the frozen mirror: dists/ and pool/
     live -> versions/<id>         replaced by one rename
 
@@ -41,6 +42,10 @@ BOOT_FILES = (
     "boot/archive-key.gpg",
     ARCHIVE_KEY,
 )
+GRUB_CONFIG = "boot/debian-installer/amd64/grub/grub.cfg"
+"""Where Debian's signed GRUB looks for its configuration after a network boot."""
+SHIM_FILES = ("boot/bootnetx64.efi", "boot/grubx64.efi", GRUB_CONFIG)
+"""What a network boot with Secure Boot needs. Versions of earlier releases lack these files."""
 RELEASE_FILES = ("debian/dists/trixie/InRelease", "debian/dists/trixie/Release")
 
 VersionId = Annotated[str, StringConstraints(pattern=r"^[0-9a-z][0-9a-z.+-]{0,63}$")]

@@ -1,4 +1,4 @@
-"""Extract the installer's kernel and initrd, and iPXE, from their Debian packages."""
+"""Extract the installer's kernel and initrd, and the boot loaders, from their Debian packages."""
 
 import gzip
 import re
@@ -27,6 +27,16 @@ IPXE_FILES = {
     "ipxe.efi": f"{_IPXE}/ipxe-amd64.efi",
     "snponly.efi": f"{_IPXE}/snponly.efi",
 }
+# Signed for Secure Boot, by package: shim and GRUB for a network boot, and both for a stick.
+SIGNED_LOADERS = {
+    INSTALLER: {
+        "bootnetx64.efi": f"{_IMAGES}/bootnetx64.efi",
+        "grubx64.efi": f"{_IMAGES}/grubx64.efi",
+    },
+    "shim-signed": {"shimx64.efi": "./usr/lib/shim/shimx64.efi.signed"},
+    "grub-efi-amd64-signed": {"gcdx64.efi": "./usr/lib/grub/x86_64-efi-signed/gcdx64.efi.signed"},
+}
+GRUB_STUB = Path(__file__).with_name("grub.cfg")
 
 
 class Initrd(Frozen):

@@ -6,11 +6,12 @@ noticed before it starts.
 """
 
 import hashlib
+import shutil
 from collections.abc import Iterable
 from datetime import UTC, datetime
 from pathlib import Path
 
-from fleet.boot.assets import Manifest, Pin
+from fleet.boot.assets import GRUB_CONFIG, Manifest, Pin
 from fleet.boot.cpio import Entry
 from fleet.boot.firmware import BY_DRIVER
 from fleet.host.locks import exclusively
@@ -37,10 +38,12 @@ from tasks.assets.inspection_files import (
     smartctl,
 )
 from tasks.assets.installer_images import (
+    GRUB_STUB,
     INSTALLER,
     INSTALLER_FILES,
     IPXE,
     IPXE_FILES,
+    SIGNED_LOADERS,
     Initrd,
     extract,
     read_initrd,
@@ -52,7 +55,7 @@ _INDEX_SECONDS = 1800.0
 _NO_FIRMWARE = (
     "The mirror has no non-free-firmware, which some network cards need (docs/network.md)."
 )
-RECIPE = 4
+RECIPE = 5
 """Increment this to force a rebuild of the assets from unchanged packages."""
 
 
@@ -274,9 +277,7 @@ def _make_boot(
     """Fill `boot/`, and return Muster's own udebs, built from the same packages."""
     boot.mkdir(parents=True)
     initrd, entries = _initrd(store, plan.tools[INSTALLER], scratch)
-    ipxe = extract(store.path(plan.tools[IPXE].sha256), IPXE_FILES, scratch / "ipxe")
-    for name, file in ipxe.items():
-        file.replace(boot / name)
+    _add_loaders(store, plan, boot, scratch)
     for name in INSTALLER_FILES:
         (scratch / "installer" / name).replace(boot / name)
     firmware = {name: store.path(p.sha256) for name, p in _firmware_of(plan.debs).items()}
@@ -296,6 +297,18 @@ def _make_boot(
     sources = {name: plan.tools[name] for r in plan.repacked for name in RECIPES[r].sources}
     files = {name: (p, store.path(p.sha256)) for name, p in sources.items()}
     return [udeb, *(repack(name, files, scratch) for name in plan.repacked)]
+
+
+def _add_loaders(store: ContentStore, plan: Plan, boot: Path, scratch: Path) -> None:
+    """Put iPXE, shim, GRUB and GRUB's configuration into `boot/`."""
+    packages = {package.name: package for package in plan.debs} | plan.tools
+    for package, files in {IPXE: IPXE_FILES, **SIGNED_LOADERS}.items():
+        deb = store.path(packages[package].sha256)
+        for name, file in extract(deb, files, scratch / "loaders" / package).items():
+            file.replace(boot / name)
+    config = boot.parent / GRUB_CONFIG
+    config.parent.mkdir(parents=True)
+    shutil.copyfile(GRUB_STUB, config)
 
 
 def _modules(

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Callable, Iterator
-from contextlib import closing, contextmanager
+from contextlib import closing, contextmanager, suppress
 from typing import TYPE_CHECKING, TypeVar
 
 from fleet.errors import SetupFailed
@@ -25,13 +25,17 @@ def settings() -> Settings:
     A running `up`'s addresses take precedence, since its options may have changed them.
     """
     from cli.up.claim import holder
+    from fleet import lan
     from fleet.settings import load_settings
 
     loaded = load_settings()
     running = holder(loaded)
-    if running is None:
-        return loaded
-    return load_settings(**running.model_dump(exclude={"pid", "since"}))
+    if running is not None:
+        loaded = load_settings(**running.model_dump(exclude={"pid", "since"}))
+        return lan.as_served(loaded) if loaded.lan else loaded
+    with suppress(SetupFailed):  # most commands need no network
+        return lan.on_lan(loaded) if loaded.lan else loaded
+    return loaded
 
 
 def settings_for_machines() -> Settings:

@@ -69,6 +69,12 @@ class Settings(Places, BaseSettings):
     body_limit: int = Field(default=65_536, ge=1024)
     token_life: int = Field(default=7 * 86_400, ge=60)
 
+    # serving the local network without a control node
+    lan: bool = False
+    lan_interface: str | None = None
+    lan_https_port: int = Field(default=8143, ge=1, le=65535)
+    lan_http_port: int = Field(default=8180, ge=1, le=65535)
+
     # handing jobs to Prefect
     outbox_rate: float = Field(default=5.0, gt=0)
     reconcile_every: float = Field(default=20.0, gt=0)

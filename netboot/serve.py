@@ -13,6 +13,7 @@ import sys
 from collections.abc import Sequence
 from contextlib import ExitStack, suppress
 from types import FrameType
+from typing import Any
 
 import uvicorn
 
@@ -33,6 +34,7 @@ from netboot.app import create_app
 from netboot.boot import syslog
 from netboot.dispatch.outbox import Outbox
 from netboot.dispatch.reconciler import Reconciler
+from netboot.lan.server import LanServer, open_lan
 
 logger = logging.getLogger(__name__)
 
@@ -70,6 +72,8 @@ def run(settings: Settings) -> None:
         sockets = open_sockets(settings)
         for each in sockets:
             opened.callback(each.close)
+        lan = open_lan(settings, opened) if settings.lan else None
+        settings = lan.settings if lan else settings
         registry = open_registry(settings.registry_url)
         opened.callback(registry.close)
         orchestrator = Prefect(settings)
@@ -81,7 +85,8 @@ def run(settings: Settings) -> None:
         for each in log_sockets:
             opened.callback(each.close)
         installer_log = syslog.InstallerLog(settings, registry, log_sockets)
-        server = uvicorn.Server(_config(create_app(settings, registry, orchestrator, outbox)))
+        app = create_app(settings, registry, orchestrator, outbox)
+        server = LanServer(lan, app, _config) if lan else uvicorn.Server(_config(app))
         # uvicorn raises the signal again after it stops. Python's own handler would end the process
         # before the callbacks above have closed everything.
         for signum in (signal.SIGINT, signal.SIGTERM):
@@ -123,7 +128,7 @@ def _reporters(
     return [notifier, heartbeat, watch]
 
 
-def _config(app: object) -> uvicorn.Config:
+def _config(app: object, **options: Any) -> uvicorn.Config:
     return uvicorn.Config(
         app,  # type: ignore[arg-type]
         access_log=False,
@@ -133,6 +138,7 @@ def _config(app: object) -> uvicorn.Config:
         server_header=False,
         ws="none",
         timeout_graceful_shutdown=_SHUTDOWN_SECONDS,
+        **options,
     )
 
 

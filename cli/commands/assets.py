@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from cli.options import AsJson
+from cli.options import AcceptUnsigned, AsJson
 from cli.output.render import print_json, print_table
 from cli.registry import open_prefect, settings
 
@@ -22,11 +22,15 @@ def build(
     here: Annotated[
         bool, typer.Option("--here", help="Build in this process even if `up` is running.")
     ] = False,
+    accept_unsigned: AcceptUnsigned = False,
 ) -> None:
     """Snapshot the installer and its packages as one verified version, and make it live.
 
     If `up` is running, this starts a recorded, retryable run of the flow build-netboot-assets.
     Otherwise the build runs directly. Nothing is built if the assets are current.
+
+    If Debian's signature does not cover some of the installer's packages, it asks once whether to
+    accept them.
     """
     from cli.commands.assets_build import build_by_flow, build_here
 
@@ -34,9 +38,9 @@ def build(
     with open_prefect(loaded) as prefect:
         is_up = prefect.healthy()
     if here or not is_up:
-        build_here(loaded)
+        build_here(loaded, accept_unsigned=accept_unsigned)
     else:
-        build_by_flow(loaded)
+        build_by_flow(loaded, accept_unsigned=accept_unsigned)
 
 
 @app.command("list")
@@ -176,9 +180,8 @@ def pin(
     """
     from rich.console import Console
 
-    from cli.commands.assets_build import note
+    from cli.commands.assets_build import accept_pins
     from cli.output.progress import Reporter
-    from tasks.assets.asset_pins import accept as accept_pins
     from tasks.assets.netboot_build import find_unpinned
 
     loaded = settings()
@@ -195,8 +198,6 @@ def pin(
     if not pins or not (accept or (not as_json and typer.confirm("Accept them?"))):
         return
     accept_pins(loaded, pins)
-    figures = {"pinned": [f"{found.name} {found.version} {found.sha256}" for found in pins]}
-    note(loaded, "assets-pinned", f"{len(pins)} unsigned packages accepted", figures)
     typer.echo(f"{len(pins)} packages accepted. Now: ./muster assets build", err=True)
 
 

@@ -1,27 +1,37 @@
 """Build the assets in a flow run, or in this process if no control plane is running."""
 
-from collections.abc import Mapping
+import sys
+from collections.abc import Mapping, Sequence
 from datetime import UTC, datetime
 from typing import Any
 
-from cli.flow_run import run_to_end
+import typer
+
+from cli.flow_run import RunFailed, run_to_end
 from cli.output.progress import Reporter
 from cli.packages import ensure_assets_packages
 from cli.registry import registry
+from fleet.boot.assets import Pin
 from fleet.registry import events
 from fleet.settings import Settings
-from tasks.assets.netboot_build import build_assets
+from tasks.assets import asset_pins
+from tasks.assets.netboot_build import Outcome, build_assets, find_unpinned
+from tasks.assets.udebs import UNSIGNED, UnpinnedPackages
 
 DEPLOYMENT = "build-netboot-assets/build-netboot-assets"
+_NAMES_SHOWN = 8
 
 
-def build_here(settings: Settings) -> None:
+def build_here(settings: Settings, *, accept_unsigned: bool = False) -> None:
     """Build the boot assets in this process and record the build in the timeline."""
     reporter = Reporter()
     ensure_assets_packages(reporter)
-    with reporter.step("boot assets") as step:
-        outcome = build_assets(settings, lambda what, _: step.detail(what))
-        step.what = outcome.describe()
+    outcome = _build(settings, reporter)
+    if isinstance(outcome, UnpinnedPackages):
+        decide_unsigned(settings, outcome.pins, accept_unsigned=accept_unsigned)
+        outcome = _build(settings, reporter)
+    if isinstance(outcome, UnpinnedPackages):
+        raise outcome  # the mirror has changed since the question
     for line in outcome.notes:
         reporter.say(f"  {line}")
     if outcome.built or outcome.switched:
@@ -29,10 +39,62 @@ def build_here(settings: Settings) -> None:
         note(settings, "assets-built", outcome.describe(), figures)
 
 
-def build_by_flow(settings: Settings) -> None:
+def _build(settings: Settings, reporter: Reporter) -> Outcome | UnpinnedPackages:
+    with reporter.step("boot assets") as step:
+        try:
+            outcome = build_assets(settings, lambda what, _: step.detail(what))
+        except UnpinnedPackages as unsigned:
+            step.what = "read the mirror's lists of packages"
+            return unsigned
+        step.what = outcome.describe()
+    return outcome
+
+
+def build_by_flow(settings: Settings, *, accept_unsigned: bool = False) -> None:
     """Build the boot assets in a flow run and print its log. Raises RunFailed, SetupFailed."""
-    ensure_assets_packages(Reporter())
-    run_to_end(settings, DEPLOYMENT, {})
+    reporter = Reporter()
+    ensure_assets_packages(reporter)
+    try:
+        run_to_end(settings, DEPLOYMENT, {})
+    except RunFailed as failure:
+        if UNSIGNED not in failure.detail:
+            raise
+        with reporter.step("looking for packages without a signature") as step:
+            pins = find_unpinned(settings, lambda what, _: step.detail(what))
+        if pins:
+            decide_unsigned(settings, pins, accept_unsigned=accept_unsigned)
+        run_to_end(settings, DEPLOYMENT, {})
+
+
+def decide_unsigned(settings: Settings, pins: Sequence[Pin], *, accept_unsigned: bool) -> None:
+    """Pin these packages if the flag or the user at a terminal says so.
+
+    Raises UnpinnedPackages otherwise.
+    """
+    typer.echo(describe_unsigned(pins))
+    if not (accept_unsigned or (sys.stdin.isatty() and typer.confirm("Accept them and go on?"))):
+        raise UnpinnedPackages(pins)
+    accept_pins(settings, pins)
+
+
+def describe_unsigned(pins: Sequence[Pin]) -> str:
+    """What is unsigned, why, and what accepting means. Pure."""
+    names = ", ".join(pin.name for pin in pins[:_NAMES_SHOWN])
+    more = f" and {len(pins) - _NAMES_SHOWN} more" if len(pins) > _NAMES_SHOWN else ""
+    return (
+        f"{UNSIGNED} {len(pins)} of the installer's packages: {names}{more}.\n"
+        "The mirror's index of them differs from the signed one, as happens around a point "
+        "release,\nso only this mirror claims that they are Debian's. They run as root on every PC "
+        "that you install.\nAccepted packages are remembered by SHA-256; a changed one is asked "
+        "about again."
+    )
+
+
+def accept_pins(settings: Settings, pins: Sequence[Pin]) -> None:
+    """Remember these unsigned packages as accepted, and record that in the timeline."""
+    asset_pins.accept(settings, pins)
+    figures = {"pinned": [f"{pin.name} {pin.version} {pin.sha256}" for pin in pins]}
+    note(settings, "assets-pinned", f"{len(pins)} unsigned packages accepted", figures)
 
 
 def note(settings: Settings, kind: str, message: str, data: Mapping[str, Any]) -> None:

@@ -351,6 +351,6 @@ def _tell_if_unreachable(api_url: str, reference: str) -> None:
     if host in {"localhost", "::1"} or host.startswith("127."):
         typer.echo(
             f"\nOnly this computer reaches {api_url}. For another machine, start `up` with "
-            f"MUSTER_API_HOST=<this computer's address>, then: ./muster machine token {reference}",
+            f"--lan, then: ./muster machine token {reference}",
             err=True,
         )

@@ -7,6 +7,8 @@ from typing import Annotated
 
 import typer
 
+from cli.options import AcceptUnsigned
+
 
 class LabKind(StrEnum):
     NSPAWN = "nspawn"
@@ -68,8 +70,28 @@ def up(
         bool,
         typer.Option("--phone", help="Open the page to your network, over HTTP and HTTPS."),
     ] = False,
+    lan: Annotated[
+        bool | None,
+        typer.Option("--lan/--no-lan", help="Let PCs on your network reach Muster (MUSTER_LAN)."),
+    ] = None,
+    lan_interface: Annotated[
+        str | None,
+        typer.Option(
+            metavar="NAME", help="The network card or address for --lan (MUSTER_LAN_INTERFACE)."
+        ),
+    ] = None,
+    lan_https_port: Annotated[
+        int | None, typer.Option(help="HTTPS port for --lan (MUSTER_LAN_HTTPS_PORT).")
+    ] = None,
+    lan_http_port: Annotated[
+        int | None, typer.Option(help="HTTP port for --lan (MUSTER_LAN_HTTP_PORT).")
+    ] = None,
+    accept_unsigned: AcceptUnsigned = False,
 ) -> None:
     """Start API, Prefect and the agent, keep them running, and stop them all on Ctrl-C.
+
+    --lan serves real PCs on your network, which boot from a stick; it needs no root, and builds the
+    boot files if there are none.
 
     --lab N adds N virtual Debian machines: each boots, calls home and is configured; its timeline
     is printed once it is ready. With --lab-kind pc the machines are PCs that boot from the network
@@ -80,6 +102,7 @@ def up(
     from cli.up.phone import open_to_phones
     from cli.up.preflight import misspelt
     from cli.up.session import LabRequest, run
+    from fleet.lan import on_lan
     from fleet.settings import load_settings
 
     for name, meant in misspelt(os.environ):
@@ -92,15 +115,23 @@ def up(
         agent_port=agent_port,
         local_expert_port=expert_port,
         agent=agent,
+        lan=lan,
+        lan_interface=lan_interface,
+        lan_https_port=lan_https_port,
+        lan_http_port=lan_http_port,
     )
     is_described = lab_kind is not LabKind.NSPAWN or firmware is not Firmware.BIOS
+    if settings.lan and lab_kind is not LabKind.NSPAWN:
+        raise typer.BadParameter("laboratory PCs cannot reach the LAN; add --no-lan")
+    if settings.lan:
+        settings = on_lan(settings)
     if phone:
         settings = open_to_phones(settings)
     if cluster and lab_kind is not LabKind.NSPAWN:
         raise typer.BadParameter("it requires --lab-kind nspawn", param_hint="--cluster")
     count = int(is_described or cluster) if lab is None else lab
     wish = LabRequest(count, lab_kind.value, firmware.value, cluster)
-    status = run(settings, lab=wish, check=check)
+    status = run(settings, lab=wish, check=check, accept_unsigned=accept_unsigned)
     if status:
         suggest_next_command()
     raise typer.Exit(status)

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from cli.laboratory import control_agent
-from cli.laboratory.pcs import build_assets, ensure_pcs, pc_names, pc_records, wait_for_assets
+from cli.laboratory.pcs import ensure_pcs, pc_names, pc_records
 from cli.laboratory.preparation import BaseLaboratory
 from cli.output.progress import Reporter
 from cli.up.background import BackgroundCommand
@@ -41,6 +41,7 @@ class ControlNodeLaboratory(BaseLaboratory):
     packages = (*HOST_PACKAGES, *PC_PACKAGES)
     remedy = f"See why: ./muster lab console {control_node.NAME} -- muster doctor"
     has_control_node = True
+    needs_boot_files = True
 
     def __init__(
         self, settings: Settings, count: int, firmware: Firmware, reporter: Reporter
@@ -51,7 +52,6 @@ class ControlNodeLaboratory(BaseLaboratory):
         self._wished = settings
         self.programs = (PROXY, control_agent.PAGE) if settings.agent else (PROXY,)
         self._firmware: Firmware = firmware
-        self._building: BackgroundCommand | None = None
         self._known: dict[str, dict[str, Any]] = {}
 
     def prepare(self) -> None:
@@ -59,10 +59,6 @@ class ControlNodeLaboratory(BaseLaboratory):
         if self._wished.agent:
             control_agent.require_port(self._wished)
         super().prepare()
-
-    def start_building(self) -> None:
-        """Build boot files and frozen mirror in the background, if none are live."""
-        self._building = build_assets(self.settings)
 
     def boot(self, running: Supervisor) -> None:
         """Make the control node, then switch every PC on. Raises SetupFailed."""
@@ -78,8 +74,6 @@ class ControlNodeLaboratory(BaseLaboratory):
                 control_agent.bring_models(self._wished, node)
         except MusterError as error:
             self._reporter.say(f"{error} Commands work without a model.", "yellow")
-        # Before the longer steps: an operator may have to accept packages first.
-        wait_for_assets(self._building, self._reporter)
         pcs = ensure_pcs(self.settings, self.names, self._firmware)
         with self._reporter.step(f"the playbook makes {node.name} a control node") as step:
             variables = control_node.pc_variables(self._wished, pcs)

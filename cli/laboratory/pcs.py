@@ -4,19 +4,14 @@
 installed without an operator's approval.
 """
 
-import sys
 import time
 
 from cli.laboratory.machines import laboratory_settings
 from cli.laboratory.preparation import BaseLaboratory
-from cli.output.next_command import UP, UpFailed
 from cli.output.progress import Reporter
 from cli.up import control_plane
-from cli.up.background import BackgroundCommand
 from cli.up.control_plane import BOOT_SERVERS
 from cli.up.supervisor import Supervisor
-from fleet.boot.assets import live_id
-from fleet.errors import SetupFailed
 from fleet.models import Machine
 from fleet.registry import machines
 from fleet.settings import Settings
@@ -24,10 +19,8 @@ from lab import pc, pxe
 from lab.packages import HOST_PACKAGES, PC_PACKAGES
 from lab.pc_store import PcRecord, find_pc
 from lab.qemu import Firmware
-from tasks.assets.udebs import PIN_COMMAND
 
 _POLL_SECONDS = 0.5
-_ASSETS_SECONDS = 3600.0
 
 
 class PcLaboratory(BaseLaboratory):
@@ -35,6 +28,7 @@ class PcLaboratory(BaseLaboratory):
 
     packages = (*HOST_PACKAGES, *PC_PACKAGES)
     programs = BOOT_SERVERS
+    needs_boot_files = True
     remedy = "Find out why: ./muster doctor, and ./muster lab screen NAME for its screen"
 
     def __init__(
@@ -42,16 +36,10 @@ class PcLaboratory(BaseLaboratory):
     ) -> None:
         super().__init__(pxe.pc_settings(laboratory_settings(settings)), pc_names(count), reporter)
         self._firmware: Firmware = firmware
-        self._building: BackgroundCommand | None = None
         self._found: dict[str, Machine] = {}
 
-    def start_building(self) -> None:
-        """Build boot files and frozen mirror in the background, if none are live."""
-        self._building = build_assets(self.settings)
-
     def boot(self, running: Supervisor) -> None:
-        """Wait for the boot assets, then switch every PC on. Raises SetupFailed."""
-        wait_for_assets(self._building, self._reporter)
+        """Wait for the boot servers, then switch every PC on. Raises SetupFailed."""
         with self._reporter.step("dnsmasq and nginx") as step:
             control_plane.wait_for(
                 lambda: pxe.answers(self.settings), running, "nginx", self.settings, step
@@ -117,28 +105,6 @@ class PcLaboratory(BaseLaboratory):
 def pc_names(count: int) -> tuple[str, ...]:
     """Return the names pc-1 … pc-N."""
     return tuple(f"pc-{number}" for number in range(1, count + 1))
-
-
-def build_assets(settings: Settings) -> BackgroundCommand | None:
-    """Start building the boot files and frozen mirror; None if a version is already live."""
-    if live_id(settings) is not None:
-        return None
-    command = [sys.executable, "-m", "cli", "assets", "build", "--here"]
-    return BackgroundCommand(settings, command, name="lab-assets")
-
-
-def wait_for_assets(building: BackgroundCommand | None, reporter: Reporter) -> None:
-    """Wait for the build that `build_assets` started. Raises SetupFailed."""
-    if building is None:
-        return
-    with reporter.step("boot files and frozen mirror") as step:
-        try:
-            building.wait(step, timeout=_ASSETS_SECONDS)
-        except SetupFailed as error:
-            if PIN_COMMAND not in error.detail:
-                raise
-            command = f"{PIN_COMMAND} && {UP}"
-            raise UpFailed(error.detail, remedy=error.remedy, command=command) from error
 
 
 def ensure_pcs(settings: Settings, names: tuple[str, ...], firmware: Firmware) -> list[PcRecord]:

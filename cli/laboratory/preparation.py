@@ -28,6 +28,7 @@ class BaseLaboratory:
     programs: tuple[Program, ...] = ()
     remedy: str = ""
     has_control_node: ClassVar[bool] = False
+    needs_boot_files: ClassVar[bool] = False
 
     def __init__(self, settings: Settings, names: tuple[str, ...], reporter: Reporter) -> None:
         self.settings = settings
@@ -52,6 +53,9 @@ class BaseLaboratory:
         """Create the laboratory network that `programs` listen on."""
         with self._reporter.step(f"laboratory's network {self.settings.lab_subnet}"):
             network.up(lab_names(self.settings.home), lab_subnet(self.settings))
+
+    def start_building(self) -> None:
+        """Start long work in the background, while the control plane starts."""
 
     def _registry(self) -> closing[Registry]:
         return closing(open_registry(self.settings.registry_url))

@@ -11,6 +11,7 @@ from fleet.backup.contents import refuse_unfinished_restore
 from fleet.errors import DeadlineExceeded
 from fleet.host import locks
 from fleet.host.listening import http_url
+from fleet.lan import record_address
 from fleet.models import Frozen
 from fleet.settings import Settings
 
@@ -30,6 +31,9 @@ class Claim(Frozen):
     prefect_port: int
     agent_host: str = "127.0.0.1"
     agent_port: int = 8000
+    lan: bool | None = None
+    lan_https_port: int | None = None
+    lan_http_port: int | None = None
 
 
 def run_dir(settings: Settings) -> Path:
@@ -75,7 +79,12 @@ def claim(settings: Settings) -> Iterator[bool]:
             prefect_port=settings.prefect_port,
             agent_host=settings.agent_host,
             agent_port=settings.agent_port,
+            lan=settings.lan,
+            lan_https_port=settings.lan_https_port,
+            lan_http_port=settings.lan_http_port,
         )
+        if settings.lan:
+            record_address(settings)
         _record(settings).write_text(mine.model_dump_json())
         yield crashed
         # After an exception the record stays, so that the next `up` cleans up.

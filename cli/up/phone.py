@@ -2,16 +2,16 @@
 
 import socket
 import ssl
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from pathlib import Path
 
 from fleet.errors import SetupFailed
 from fleet.host.listening import http_url
+from fleet.host.network_cards import is_hardware, main_interface
 from fleet.pki.authority import authority_of, phone_host, read_facts
 from fleet.settings import Settings
 
 _ROUTES = Path("/proc/net/route")
-_EVERYWHERE = "00000000"
 
 
 def open_to_phones(settings: Settings) -> Settings:
@@ -21,7 +21,7 @@ def open_to_phones(settings: Settings) -> Settings:
     """
     if settings.agent_public_url:
         return settings
-    interface = main_interface(_ROUTES.read_text(encoding="ascii"), _is_hardware)
+    interface = main_interface(_ROUTES.read_text(encoding="ascii"), is_hardware)
     address = _addresses().get(interface or "")
     if address is None:
         raise SetupFailed(
@@ -58,23 +58,6 @@ def https_lines(settings: Settings) -> list[str]:
         f"     Its SHA-256 must be {read_facts(ca_file).fingerprint}",
         f"  2. Open {http_url(host, settings.agent_tls_port).replace('http', 'https', 1)}/",
     ]
-
-
-def main_interface(routes: str, is_hardware: Callable[[str], bool]) -> str | None:
-    """The interface of the default route, from the kernel's routing table. Pure.
-
-    A network card wins over a tunnel, which phones cannot see.
-    """
-    found = []
-    for line in routes.splitlines()[1:]:
-        fields = line.split()
-        if fields[1] == _EVERYWHERE:
-            found.append((not is_hardware(fields[0]), int(fields[6]), fields[0]))
-    return min(found)[2] if found else None
-
-
-def _is_hardware(interface: str) -> bool:
-    return Path("/sys/class/net", interface, "device").exists()
 
 
 def _addresses() -> Mapping[str, str]:

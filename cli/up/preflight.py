@@ -13,6 +13,7 @@ from cli.output.next_command import UP, UpFailed
 from cli.up.claim import run_dir, temporary_dir
 from fleet.errors import SetupFailed
 from fleet.host import processes
+from fleet.lan import address_of
 from fleet.settings import Settings
 
 _GRACE_SECONDS = 8.0
@@ -74,7 +75,15 @@ def needed_ports(settings: Settings) -> tuple[Port, ...]:
         "--expert-port",
         "MUSTER_LOCAL_EXPERT_PORT",
     )
+    lan = (
+        Port(address_of(settings), number, f"{name} on the LAN", option, f"MUSTER_LAN_{name}_PORT")
+        for name, option, number in (
+            ("HTTPS", "--lan-https-port", settings.lan_https_port),
+            ("HTTP", "--lan-http-port", settings.lan_http_port),
+        )
+    )
     return (
+        *(lan if settings.lan else ()),
         *((agent,) if settings.agent else ()),
         *((expert,) if expert.number and serves_local_expert(settings) else ()),
         Port(settings.api_host, settings.api_port, "the API", "--api-port", "MUSTER_API_PORT"),

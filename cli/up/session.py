@@ -10,16 +10,25 @@ from cli.commands.sign_in import sign_in_lines
 from cli.local_expert.news import ModelNews
 from cli.output.failure import print_failure
 from cli.output.progress import Reporter
-from cli.packages import AGENT, CONTROL_PLANE, ensure_packages, offer_packages
+from cli.packages import (
+    AGENT,
+    CONTROL_PLANE,
+    ensure_assets_packages,
+    ensure_packages,
+    offer_packages,
+)
 from cli.up import control_plane, preflight
+from cli.up.boot_files import ensure_boot_files
 from cli.up.claim import claim
 from cli.up.embeddings import fetch_in_background
 from cli.up.interrupts import ForcedShutdown, Interrupted, Interrupts, interrupts
+from cli.up.lan import LanNews, lan_lines
 from cli.up.migrate_registry import make_registry
 from cli.up.phone import https_lines
 from cli.up.preflight import serves_local_expert
 from cli.up.supervisor import ProgramState, Supervisor
 from cli.up.updates import LastVersion
+from fleet.boot.assets import live_id
 from fleet.errors import MusterError, SetupFailed
 from fleet.settings import Settings
 from lab.teardown import cleanup_leftovers
@@ -47,7 +56,15 @@ class LabRequest:
 class Session:
     """Tracks everything one `up` starts, so that it can shut down at any point in start-up."""
 
-    def __init__(self, settings: Settings, request: LabRequest, reporter: Reporter) -> None:
+    def __init__(
+        self,
+        settings: Settings,
+        request: LabRequest,
+        reporter: Reporter,
+        *,
+        accept_unsigned: bool = False,
+    ) -> None:
+        self.accept_unsigned = accept_unsigned
         self.laboratory = _laboratory(settings, request, reporter) if request.machines else None
         self.settings = self.laboratory.settings if self.laboratory else settings
         self.is_control_plane = not (self.laboratory and self.laboratory.has_control_node)
@@ -80,6 +97,8 @@ class Session:
         self.supervisor = control_plane.start_supervisor(self.settings, wanted)
         if self.laboratory:
             self.laboratory.start_building()
+        if self.settings.lan or (self.laboratory and self.laboratory.needs_boot_files):
+            ensure_boot_files(self.settings, accept_unsigned=self.accept_unsigned)
         if self.is_control_plane:
             fetch_in_background(self.settings)
             control_plane.wait_until_healthy(self.settings, self.supervisor, self.reporter)
@@ -103,6 +122,8 @@ class Session:
         for line in self.laboratory.run_lines() if self.laboratory else ():
             say(line)
         say(f"logs      {settings.logs_dir}")
+        for line in lan_lines(settings) if settings.lan else ():
+            self.reporter.print_plain(line)
         say("")
 
     def _tell_sign_in(self) -> None:
@@ -127,10 +148,12 @@ class Session:
         self._tell_sign_in()
         self.reporter.say("Everything runs. Ctrl-C stops it.")
         seen: dict[str, ProgramState] = {}
-        model = ModelNews(self.settings.home)
+        news: list[ModelNews | LanNews] = [ModelNews(self.settings.home)]
+        news += [LanNews(self.settings)] if self.settings.lan else []
         while True:
             states = self.supervisor.states()
-            for line in [*changes(seen, states, time.time()), *model.lines()]:
+            lines = [line for each in news for line in each.lines()]
+            for line in [*changes(seen, states, time.time()), *lines]:
                 self.reporter.say(f"{datetime.now(UTC).astimezone():%T} {line}")
             if any(state.state == "FATAL" for state in states.values()):
                 control_plane.raise_if_failed(self.supervisor)
@@ -178,13 +201,13 @@ def _laboratory(
     return Laboratory(settings, request.machines, reporter, cluster=request.cluster)
 
 
-def run(settings: Settings, *, lab: LabRequest, check: bool) -> int:
+def run(settings: Settings, *, lab: LabRequest, check: bool, accept_unsigned: bool = False) -> int:
     """Run `up` from start to end; returns its exit code.
 
     Raises MusterError before anything is started. Later failures are printed, and everything stops.
     """
     reporter = Reporter()
-    session = Session(settings, lab, reporter)
+    session = Session(settings, lab, reporter, accept_unsigned=accept_unsigned)
     _install_packages(session, reporter)
     preflight.make_folders(session.settings)
     try:
@@ -210,6 +233,8 @@ def _install_packages(session: Session, reporter: Reporter) -> None:
         # All at once, since each call of apt updates its lists first. Failures are reported below.
         offer_packages([*CONTROL_PLANE, *others], reporter)
     ensure_packages(CONTROL_PLANE, reporter)
+    if session.settings.lan and live_id(session.settings) is None:
+        ensure_assets_packages(reporter)
     if session.settings.agent:
         offer_packages(AGENT, reporter)
     if session.laboratory:

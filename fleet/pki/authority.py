@@ -8,6 +8,7 @@ the server at its first call home.
 
 import contextlib
 import ipaddress
+import socket
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
@@ -85,7 +86,10 @@ def authority_of(settings: Settings) -> Authority:
 def server_names(settings: Settings) -> tuple[str, ...]:
     """Return the hostnames and addresses at which the API and the agent's page are reached."""
     urls = (settings.api_url, settings.pxe_url, settings.agent_public_url or "")
-    hosts = (urlsplit(url).hostname for url in urls)
+    hosts = [urlsplit(url).hostname for url in urls]
+    # A stick tries the host name after this computer's address has changed.
+    if settings.lan and (name := socket.gethostname()).isascii():
+        hosts.append(name)
     return tuple(dict.fromkeys(host for host in hosts if host))
 
 

@@ -26,6 +26,11 @@ class KeyNeeded(errors.MusterError):
     title = "An operator's key is needed"
 
 
+class HttpsNeeded(errors.MusterError):
+    slug = "https-needed"
+    title = "This request needs HTTPS"
+
+
 class TooManyRequests(AskedTooOften):
     slug = "too-many-requests"
     title = "Too many requests from this address"
@@ -55,6 +60,7 @@ STATUS: Mapping[type[errors.MusterError], int] = {
     errors.TokenUnknown: 401,
     KeyNeeded: 401,
     errors.TokenRefused: 403,
+    HttpsNeeded: 403,
     errors.UnknownMachine: 404,
     errors.UnknownJob: 404,
     errors.NoScreen: 404,

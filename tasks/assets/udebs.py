@@ -63,6 +63,7 @@ OWN_NAMES = (
 )
 
 PIN_COMMAND = "./muster assets pin"
+UNSIGNED = "Debian's signature does not cover"
 
 
 class UnpinnedPackages(SetupFailed):
@@ -73,10 +74,10 @@ class UnpinnedPackages(SetupFailed):
 
     def __init__(self, pins: Sequence[Pin]) -> None:
         super().__init__(
-            f"Debian's signature does not cover {len(pins)} of the installer's packages, because "
+            f"{UNSIGNED} {len(pins)} of the installer's packages, because "
             "the mirror's index of udebs differs from the signed one. Nothing was changed.",
             remedy=f"Review those packages, and accept them if you trust this mirror: "
-            f"{PIN_COMMAND}",
+            f"{PIN_COMMAND}. Or run the same command with --accept-unsigned.",
         )
         self.pins = tuple(pins)
 

@@ -96,7 +96,7 @@ def test_a_command_that_leads_nowhere_is_told(home: Path, host: str, told: bool)
     """With the API on loopback no other machine reaches it, and how it would is said."""
     added = muster(home, "machine", "add", "node-3", MUSTER_API_HOST=host)
     assert f"http://{host}:8100/first-boot" in added.stdout
-    assert told is ("MUSTER_API_HOST=" in added.stderr)
+    assert told is ("--lan" in added.stderr)
 
 
 def test_a_new_token_is_another(home: Path):

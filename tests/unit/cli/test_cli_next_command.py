@@ -10,14 +10,10 @@ import pytest
 from rich.console import Console
 
 from cli import main
-from cli.laboratory.pcs import wait_for_assets
 from cli.output.next_command import UP, UpFailed, next_command
 from cli.output.progress import Reporter
 from cli.up import preflight, session
-from cli.up.background import BackgroundCommand
 from fleet.errors import SetupFailed
-from fleet.settings import Settings
-from tasks.assets.udebs import PIN_COMMAND
 
 
 @pytest.mark.parametrize(
@@ -50,17 +46,6 @@ def test_a_port_that_is_taken_names_a_free_one():
     free = int(told.value.command.split()[-1])
     assert f"{UP} --api-port {free}" == told.value.command
     socket.create_server(("127.0.0.1", free)).close()
-
-
-def test_packages_that_wait_for_an_operator_are_asked_about_first(tmp_path: Path):
-    """The same `up` again would only fail again."""
-    told = "from tasks.assets.udebs import UnpinnedPackages as U; raise SystemExit(str(U(())))"
-    building = BackgroundCommand(
-        Settings(home=tmp_path), [sys.executable, "-c", told], name="lab-assets"
-    )
-    with pytest.raises(UpFailed) as failure:
-        wait_for_assets(building, Reporter(Console(file=io.StringIO())))
-    assert f"{PIN_COMMAND} && {UP}" == failure.value.command
 
 
 def test_a_failure_is_followed_by_the_command(

@@ -11,8 +11,9 @@ from agent_app.storage.store import Store
 from agent_app.web.auth.sign_ins import LINK_SECONDS, SignIns, is_own_request, sent_cookie
 from cli.commands.sign_in import is_for_phones, link_lines, phone_lines, qr_lines
 from cli.up import phone
-from cli.up.phone import main_interface, open_to_phones
+from cli.up.phone import open_to_phones
 from fleet.errors import SetupFailed
+from fleet.host.network_cards import main_interface
 from fleet.settings import Settings
 
 LINK = {"url": "http://192.168.1.5:8000/#sign-in=abc", "expires_in": 600}

@@ -1,0 +1,1 @@
+"""`up --lan`: serve PCs on the local network without nginx."""

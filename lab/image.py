@@ -13,7 +13,7 @@ from collections.abc import Callable, Sequence
 from pathlib import Path
 
 from fleet.errors import SetupFailed
-from fleet.host.apt_sources import Mirrors, find_mirrors
+from fleet.host.apt_sources import NEWER_KEYRING, Mirrors, find_mirrors
 from fleet.host.locks import exclusively
 from fleet.settings import Settings
 
@@ -103,7 +103,7 @@ def find_keyring(keyrings: Path = KEYRINGS_DIR) -> Path:
             return keyrings / name
     raise SetupFailed(
         f"{keyrings} has no keys for Debian 13, so its packages cannot be verified.",
-        remedy="Run: apt-get update && apt-get install debian-archive-keyring",
+        remedy=NEWER_KEYRING,
     )
 
 

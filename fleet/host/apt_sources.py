@@ -1,6 +1,7 @@
 """Find the Debian mirrors that this host uses, so that Muster uses the same ones.
 
-The host's release does not matter, because every mirror has all releases.
+The host's release does not matter, because every mirror has all releases. A host that runs another
+distribution, such as Ubuntu, usually has no Debian mirror, and gets Debian's official one.
 """
 
 import re
@@ -15,6 +16,11 @@ from fleet.settings import Settings
 
 APT_DIR = Path("/etc/apt")
 DEBIAN_KEYRING = "/usr/share/keyrings/debian-archive-keyring.gpg"
+# Ubuntu 24.04's own package has the keys of Debian 12, but not those of Debian 13.
+NEWER_KEYRING = (
+    "Update the package debian-archive-keyring. On Ubuntu or Mint, install Debian's own: "
+    "https://packages.debian.org/trixie/all/debian-archive-keyring/download"
+)
 _RELEASES = frozenset(
     {"stable", "oldstable", "testing", "unstable", "sid"}
     | {"bullseye", "bookworm", "trixie", "forky", "duke"}
@@ -30,6 +36,9 @@ class Mirrors:
 
     debian: str
     security: str
+
+
+OFFICIAL = Mirrors("http://deb.debian.org/debian", "http://deb.debian.org/debian-security")
 
 
 @dataclass(frozen=True)
@@ -70,11 +79,14 @@ def apt_options() -> dict[str, str]:
 def find_mirrors(settings: Settings, apt_dir: Path = APT_DIR) -> Mirrors:
     """The mirrors from the settings, else those from the host's apt sources.
 
-    Raises SetupFailed with the setting to use if a mirror is not found.
+    Other distributions fall back to OFFICIAL. Debian does not, since its owner may have removed a
+    mirror on purpose: this raises SetupFailed with the setting to use.
     """
-    sources = read_sources(apt_dir)
-    debian = settings.debian_mirror or choose_mirror(sources, security=False)
+    sources, is_debian = read_sources(apt_dir), _is_debian(apt_dir.with_name("os-release"))
+    debian = settings.debian_mirror or choose_mirror(sources, security=False, strict=not is_debian)
     security = settings.debian_security_mirror or choose_mirror(sources, security=True)
+    if not is_debian:
+        debian, security = debian or OFFICIAL.debian, security or OFFICIAL.security
     if not debian:
         raise _no_mirror("Debian mirror", "MUSTER_DEBIAN_MIRROR", apt_dir)
     if not security:
@@ -148,11 +160,14 @@ def fields_of(stanza: str) -> dict[str, str]:
     return fields
 
 
-def choose_mirror(sources: Iterable[AptSource], *, security: bool) -> str | None:
+def choose_mirror(
+    sources: Iterable[AptSource], *, security: bool, strict: bool = False
+) -> str | None:
     """The URI of Debian's main or security archive among `sources`, or None.
 
     Third-party archives also use Debian's release names, but have other signing keys and no
-    `<release>-updates` suite.
+    `<release>-updates` suite. `strict` requires that suite: on Ubuntu, a lone `stable` belongs to a
+    vendor, such as a browser's.
     """
     wanted = _SECURITY_SUITES if security else _RELEASES
     candidates: dict[str, set[str]] = {}
@@ -162,7 +177,17 @@ def choose_mirror(sources: Iterable[AptSource], *, security: bool) -> str | None
             candidates.setdefault(source.uri.rstrip("/"), set()).update(suites)
     fitting = [(uri, suites) for uri, suites in candidates.items() if suites & wanted]
     complete = [uri for uri, suites in fitting if suites & _UPDATES_SUITES]
-    return next(iter([*complete, *(uri for uri, _ in fitting)]), None)
+    return next(iter(complete if strict else [*complete, *(uri for uri, _ in fitting)]), None)
+
+
+def _is_debian(os_release: Path) -> bool:
+    """False only if this os-release(5) file names another distribution."""
+    try:
+        text = os_release.read_text(encoding="utf-8", errors="replace")
+    except OSError:
+        return True
+    found = re.search(r"""(?m)^ID=["']?([^"'\s]+)""", text)
+    return found is None or found[1] == "debian"
 
 
 def _signed_by_debian(source: AptSource) -> bool:

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Sequence
 from pathlib import Path
 
 from fleet.errors import SetupFailed
-from fleet.host.apt_sources import APT_DIR, AptSource, apt_options
+from fleet.host.apt_sources import APT_DIR, NEWER_KEYRING, AptSource, apt_options
 from fleet.redaction import Redactor
 from tasks.assets.debian_packages import PackageIndex
 from tasks.commands import output_of
@@ -159,10 +159,9 @@ def _failure(what: str, lines: Sequence[str]) -> AptFailed:
     words = Redactor()("\n".join(told[-_LAST_LINES:]))
     text = "\n".join(lines)
     if "NO_PUBKEY" in text or "not signed" in text or "BADSIG" in text or "EXPKEYSIG" in text:
-        remedy = "Nothing was used. Check which mirror this is, and update the package "
-        remedy += "debian-archive-keyring on this host."
+        remedy = f"Nothing was used. Check which mirror this is. {NEWER_KEYRING}"
     elif "Hash Sum mismatch" in text or "unexpected size" in text:
         remedy = "Nothing was used. The mirror may be updating: try again later."
     else:
-        remedy = "Check the mirror in this host's apt sources."
+        remedy = "Check the network and this host's apt sources, or set MUSTER_DEBIAN_MIRROR."
     return AptFailed(f"{what} failed. apt's output:\n{words}", remedy=remedy)

@@ -6,6 +6,7 @@ import pytest
 
 from fleet.errors import SetupFailed
 from fleet.host.apt_sources import (
+    OFFICIAL,
     AptSource,
     Mirrors,
     apt_proxy,
@@ -158,3 +159,49 @@ def test_a_proxy_that_only_apt_knows_is_found(
     for name, value in environment.items():
         monkeypatch.setenv(name, value)
     assert proxy == apt_proxy()
+
+
+UBUNTU = """\
+Types: deb
+URIs: http://archive.example/ubuntu/
+Suites: noble noble-updates noble-backports
+Components: main restricted universe multiverse
+Signed-By: /usr/share/keyrings/ubuntu-archive-keyring.gpg
+
+Types: deb
+URIs: http://security.example/ubuntu/
+Suites: noble-security
+Components: main restricted universe multiverse
+Signed-By: /usr/share/keyrings/ubuntu-archive-keyring.gpg
+"""
+MINT = """\
+deb http://mint.example wilma main upstream import backport #id:linuxmint_main
+
+deb http://archive.example/ubuntu noble main restricted universe multiverse
+deb http://archive.example/ubuntu noble-updates main restricted universe multiverse
+deb http://security.example/ubuntu/ noble-security main restricted universe multiverse
+"""
+BROWSER = "deb [arch=amd64] https://browser.example/linux/deb/ stable main\n"
+LMDE = Mirrors("https://mirror.example/debian", "http://mirror.example/security")
+
+
+@pytest.mark.parametrize(
+    ("system", "name", "text", "expected"),
+    [
+        ("ubuntu", "ubuntu.sources", UBUNTU, OFFICIAL),
+        ("linuxmint", "official-package-repositories.list", MINT, OFFICIAL),
+        ('"linuxmint"', "official-package-repositories.list", ONE_LINE, LMDE),
+    ],
+)
+def test_other_distributions_get_the_official_mirror_unless_they_have_one(
+    tmp_path: Path, system: str, name: str, text: str, expected: Mirrors
+) -> None:
+    """A browser's archive has a suite `stable` too, and is not taken for Debian's."""
+    sources = tmp_path / "etc/apt/sources.list.d"
+    sources.mkdir(parents=True)
+    (tmp_path / "etc/os-release").write_text(f'VERSION_ID="1"\nID={system}\nID_LIKE=debian\n')
+    (sources / name).write_text(text)
+    (sources / "browser.list").write_text(BROWSER)
+    assert expected == find_mirrors(Settings(), sources.parent)
+    own = Settings(debian_mirror="http://own.example/d")
+    assert Mirrors("http://own.example/d", expected.security) == find_mirrors(own, sources.parent)

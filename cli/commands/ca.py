@@ -50,10 +50,10 @@ def show(
 def issue() -> None:
     """Create missing certificates, and renew the server's certificate if it is due."""
 
+    from cli import registry
     from fleet.pki.authority import authority_of, ensure, server_names
-    from fleet.settings import load_settings
 
-    settings = load_settings()
+    settings = registry.settings()
     names = server_names(settings)
     changed = ensure(authority_of(settings), names, datetime.now(UTC))
     typer.echo(

@@ -1,14 +1,23 @@
 """The part of `up --lan` that talks to the user: next step, firewall, and news about PCs."""
 
 import re
-from collections.abc import Mapping
+import time
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 
+import httpx
+from pydantic import TypeAdapter
+
+from cli.http_check import local_client
 from fleet import lan
 from fleet.host.programs import output_or_nothing
+from fleet.models import Machine
 from fleet.settings import Settings
+from fleet.states import MachineState
 
 _UFW = Path("/etc/ufw/ufw.conf")
+_POLL_SECONDS = 3.0
+_MACHINES = TypeAdapter(list[Machine])
 
 
 def lan_lines(settings: Settings) -> list[str]:
@@ -49,14 +58,47 @@ def firewall_lines(settings: Settings, firewall: str | None) -> list[str]:
 
 
 class LanNews:
-    """Reports a change of the LAN address."""
+    """Reports a change of the LAN address, and machines that are new or have a new state."""
 
     def __init__(self, settings: Settings) -> None:
         self._settings = settings
+        self._states: dict[str, str] | None = None
+        self._next_at = 0.0
 
     def lines(self) -> list[str]:
         """What has changed since the last call."""
-        before, self._settings = self._settings, lan.as_served(self._settings)
-        if before.api_url == self._settings.api_url:
+        if time.monotonic() < self._next_at:
             return []
-        return [f"LAN      this computer's address changed; PCs now use {self._settings.api_url}"]
+        self._next_at = time.monotonic() + _POLL_SECONDS
+        before, self._settings = self._settings, lan.as_served(self._settings)
+        moved = f"LAN      this computer's address changed; PCs now use {self._settings.api_url}"
+        lines = [] if before.api_url == self._settings.api_url else [moved]
+        machines = _fetch_machines(self._settings)
+        if machines is not None:
+            lines += [] if self._states is None else state_lines(self._states, machines)
+            self._states = {machine.id: machine.state for machine in machines}
+        return lines
+
+
+def state_lines(before: Mapping[str, str], machines: Sequence[Machine]) -> list[str]:
+    """One line for each machine whose state differs from `before`, which is by id. Pure."""
+    return [
+        f"{machine.name} waits for your approval: on the page, or with "
+        f"./muster machine approve {machine.name}"
+        if machine.state is MachineState.DISCOVERED and machine.mac
+        else f"{machine.name} is now in state {machine.state}"
+        for machine in machines
+        if before.get(machine.id) != machine.state
+    ]
+
+
+def _fetch_machines(settings: Settings) -> list[Machine] | None:
+    """The machines, from the API; None while it restarts."""
+    try:
+        key = settings.operator_key_file.read_text(encoding="ascii").strip()
+        answer = local_client().get(
+            f"{settings.own_api_url}/api/v1/machines", headers={"Authorization": f"Bearer {key}"}
+        )
+        return _MACHINES.validate_json(answer.raise_for_status().content)
+    except (OSError, ValueError, httpx.HTTPError):
+        return None

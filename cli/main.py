@@ -52,6 +52,7 @@ _COMMANDS = {
     "key": "commands.key.app",
     "ca": "commands.ca.app",
     "assets": "commands.assets.app",
+    "stick": "commands.stick.stick",
     "expert": "commands.expert.app",
     "plan": "commands.expert.plans",
     "memory": "commands.memory.app",

@@ -58,6 +58,8 @@ class Machine(Frozen):
     architecture: str | None = None
     booted_at: datetime | None = None
     inspected_at: datetime | None = None
+    waiting_at: datetime | None = None
+    """When the PC last asked from the waiting system whether it is approved."""
     labels: dict[str, str] = {}
     inventory_groups: tuple[str, ...] = Field(default=(), exclude_if=lambda groups: not groups)
     """Its further groups in the owner's inventory, if `with_inventory_groups` has looked."""

@@ -35,7 +35,7 @@ from lab.processes import (
     wait_until,
 )
 from lab.pxe import leased_address, reserve
-from lab.qemu import PROGRAM, DiskSpec, Firmware, PcSpec, find_ovmf, qemu_command
+from lab.qemu import PROGRAM, SECURE_OVMF, DiskSpec, Firmware, PcSpec, find_ovmf, qemu_command
 from lab.store import lab_lock, machine_folder, machine_lock
 
 MEMORY_MIB = 1024
@@ -67,11 +67,24 @@ def create(
     firmware: Firmware = "bios",
     disks: Sequence[NewDisk] = (NewDisk(serial=DEFAULT_DISK),),
     memory_mib: int = MEMORY_MIB,
+    secure_boot: bool = False,
+    stick: Path | None = None,
 ) -> PcRecord:
-    """Make a PC that is off. Raises InvalidRequest if the name is taken; also SetupFailed."""
+    """Make a PC that is off. `secure_boot` implies UEFI; `stick` is the image of a USB stick in it.
+
+    Raises InvalidRequest if the name is taken; also SetupFailed.
+    """
     require_host(PC_PACKAGES)
     with lab_lock(settings):
-        record = create_pc(settings, name, firmware=firmware, disks=disks, memory_mib=memory_mib)
+        record = create_pc(
+            settings,
+            name,
+            firmware="uefi" if secure_boot else firmware,
+            disks=disks,
+            memory_mib=memory_mib,
+            secure_boot=secure_boot,
+            stick=stick,
+        )
     if settings.lab_reservations:
         reserve(settings, record)
     return record
@@ -220,7 +233,7 @@ def _start(settings: Settings, record: PcRecord, clock: datetime | None) -> None
         tap = network.attach_tap(names, record.number)
     spec = make_spec(settings, record, tap, clock)
     if record.firmware == "uefi" and not spec.firmware_variables.exists():
-        shutil.copyfile(find_ovmf()[1], spec.firmware_variables)
+        shutil.copyfile(_ovmf(record)[1], spec.firmware_variables)
     try:
         _run_qemu(names, spec)
     except BaseException:
@@ -244,9 +257,15 @@ def make_spec(settings: Settings, record: PcRecord, tap: str, clock: datetime | 
         serial_number=record.serial_number,
         tap=tap,
         disks=tuple(DiskSpec(folder / d.file, d.serial, d.bus) for d in record.disks),
-        firmware_code=find_ovmf()[0] if record.firmware == "uefi" else None,
+        firmware_code=_ovmf(record)[0] if record.firmware == "uefi" else None,
         clock=clock,
+        secure_boot=record.secure_boot,
+        stick=record.stick,
     )
+
+
+def _ovmf(record: PcRecord) -> tuple[Path, Path]:
+    return find_ovmf(SECURE_OVMF) if record.secure_boot else find_ovmf()
 
 
 def _run_qemu(names: LabNames, spec: PcSpec) -> None:

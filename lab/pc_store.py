@@ -60,6 +60,8 @@ class PcRecord(Frozen):
     smbios_uuid: str
     serial_number: str
     disks: tuple[DiskRecord, ...]
+    secure_boot: bool = False
+    stick: Path | None = None
 
 
 def list_pcs(settings: Settings) -> tuple[PcRecord, ...]:
@@ -91,6 +93,8 @@ def create_pc(
     firmware: Firmware,
     disks: Sequence[NewDisk],
     memory_mib: int,
+    secure_boot: bool = False,
+    stick: Path | None = None,
 ) -> PcRecord:
     """Make a PC with its disks; the caller must hold the laboratory's lock.
 
@@ -117,6 +121,8 @@ def create_pc(
         smbios_uuid=str(uuid.UUID(bytes=digest[8:24], version=4)),
         serial_number=f"LAB{digest[24:28].hex().upper()}",
         disks=tuple(_make_disk(folder, n, disk) for n, disk in enumerate(disks)),
+        secure_boot=secure_boot,
+        stick=stick,
     )
     save_pc(settings, record)
     return record

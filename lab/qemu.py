@@ -28,6 +28,10 @@ _OVMF = (
     (Path("/usr/share/OVMF/OVMF_CODE_4M.fd"), Path("/usr/share/OVMF/OVMF_VARS_4M.fd")),
     (Path("/usr/share/OVMF/OVMF_CODE.fd"), Path("/usr/share/OVMF/OVMF_VARS.fd")),
 )
+# With Microsoft's keys enrolled, as on a PC from a shop.
+SECURE_OVMF = (
+    (Path("/usr/share/OVMF/OVMF_CODE_4M.secboot.fd"), Path("/usr/share/OVMF/OVMF_VARS_4M.ms.fd")),
+)
 
 
 @dataclass(frozen=True)
@@ -44,7 +48,8 @@ class PcSpec:
     """The parameters of a PC's QEMU command line. `folder` holds its logs and sockets.
 
     `firmware_code` is UEFI's file; None for BIOS, which QEMU contains. `clock` is the time of the
-    battery-backed clock when the PC is switched on, in UTC; None is the host's time.
+    battery-backed clock when the PC is switched on, in UTC; None is the host's time. A PC
+    boots from its USB `stick` first, and then not from the network.
     """
 
     title: str
@@ -60,6 +65,8 @@ class PcSpec:
     disks: tuple[DiskSpec, ...]
     firmware_code: Path | None = None
     clock: datetime | None = None
+    secure_boot: bool = False
+    stick: Path | None = None
 
     @property
     def firmware_variables(self) -> Path:
@@ -78,7 +85,7 @@ def qemu_command(spec: PcSpec) -> list[str]:
         "-nodefaults",
         "-no-user-config",
         "-machine",
-        f"q35,accel={spec.accelerator},graphics={_graphics(spec)}",
+        f"q35,accel={spec.accelerator},graphics={_graphics(spec)}{',smm=on' * spec.secure_boot}",
         "-cpu",
         spec.cpu,
         "-smp",
@@ -97,6 +104,7 @@ def qemu_command(spec: PcSpec) -> list[str]:
         "none",
         *_firmware(spec),
         *_network(spec),
+        *_stick(spec.stick),
         *(word for number, disk in enumerate(spec.disks) for word in _disk(number, disk)),
         "-device",
         "virtio-rng-pci",
@@ -137,6 +145,7 @@ def _firmware(spec: PcSpec) -> list[str]:
     if spec.firmware_code is None:
         return []
     return [
+        *(("-global", "driver=cfi.pflash01,property=secure,value=on") if spec.secure_boot else ()),
         "-drive",
         f"if=pflash,format=raw,unit=0,readonly=on,file={_value(spec.firmware_code)}",
         "-drive",
@@ -147,11 +156,22 @@ def _firmware(spec: PcSpec) -> list[str]:
 def _network(spec: PcSpec) -> list[str]:
     # Without a ROM, UEFI uses its own PXE, with TFTP, like a real PC.
     rom = ",romfile=" if spec.firmware == "uefi" else ""
+    order = "" if spec.stick else ",bootindex=1"
     return [
         "-netdev",
         f"tap,id=net0,ifname={spec.tap},script=no,downscript=no",
         "-device",
-        f"virtio-net-pci,netdev=net0,mac={spec.mac},bootindex=1{rom}",
+        f"virtio-net-pci,netdev=net0,mac={spec.mac}{order}{rom}",
+    ]
+
+
+def _stick(image: Path | None) -> list[str]:
+    if image is None:
+        return []
+    return [
+        *("-device", "qemu-xhci"),
+        *("-drive", f"if=none,id=stick,format=raw,readonly=on,file={_value(image)}"),
+        *("-device", "usb-storage,drive=stick,removable=on,bootindex=1"),
     ]
 
 

@@ -22,6 +22,7 @@ from netboot.api import (
     problems,
     reading_limits,
     screen_route,
+    stick_route,
 )
 from netboot.api.access import is_operator
 from netboot.api.limits import BodyLimit, RateLimit, parse_rate
@@ -34,6 +35,7 @@ from netboot.boot import (
     script_route,
     seed_route,
     start_route,
+    waiting_route,
 )
 from netboot.boot.fallback import BootFallback
 from netboot.boot.lookups import BootLookups
@@ -91,6 +93,7 @@ def create_app(
         start_route,
         installed_disk,
         seed_route,
+        waiting_route,
         report_route,
         inspection_route,
         call_home,
@@ -100,6 +103,7 @@ def create_app(
         conditions,
         reading_limits,
         screen_route,
+        stick_route,
         route,
         diagnosis,
         probes,

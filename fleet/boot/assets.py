@@ -141,6 +141,11 @@ def live_dir(settings: Settings) -> Path:
     return settings.assets_dir / LIVE
 
 
+def stick_note(settings: Settings) -> Path:
+    """The file that names the version from which the newest stick was made."""
+    return settings.home / "stick.version"
+
+
 def live_id(settings: Settings) -> str | None:
     """Return the id of the live version, or None if no version is live."""
     try:

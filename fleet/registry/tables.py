@@ -120,6 +120,7 @@ class MachineRow(Base):
     booted_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
     inspection: Mapped[Hardware | None] = mapped_column(HardwareJson)
     inspected_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
+    waiting_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
     labels: Mapped[dict[str, str]] = mapped_column(JSON, default=dict, server_default="{}")
     packages: Mapped[list[str]] = mapped_column(JSON, default=list, server_default="[]")
     variables: Mapped[dict[str, Any]] = mapped_column(JSON, default=dict, server_default="{}")

@@ -1,9 +1,9 @@
 """GET /boot/seed/{token}: the seed that iPXE appends to the installer's initrd, served once."""
 
 import asyncio
-from typing import Annotated
+from typing import Annotated, Literal
 
-from fastapi import APIRouter, Path, Request
+from fastapi import APIRouter, Path, Query, Request
 from starlette.responses import Response
 
 from fleet.errors import TokenUnknown
@@ -22,22 +22,19 @@ FetchToken = Annotated[
         examples=["0123456789abcdefghijklmnopqrstuvwxyzABCDEFG"],
     ),
 ]
+Format = Annotated[
+    Literal["cpio", "tar"], Query(alias="format", description="The waiting system needs tar.")
+]
 
 
 @router.get(
     "/boot/seed/{token}",
     response_class=Response,
-    responses=documented(401, 403, 408, 413, 422, 429, 500, 503)
-    | {
-        200: {
-            "description": "A cpio archive.",
-            "content": {
-                "application/octet-stream": {"schema": {"type": "string", "format": "binary"}}
-            },
-        }
-    },
+    responses=documented(401, 403, 408, 413, 422, 429, 500, 503) | seeding.ARCHIVE_RESPONSE,
 )
-async def fetch_seed(token: FetchToken, request: Request, services: Use) -> Response:
+async def fetch_seed(
+    token: FetchToken, request: Request, services: Use, form: Format = "cpio"
+) -> Response:
     """Serve a claimed boot grant's seed. The seed holds secrets, so it is served once, and only to
     the address that claimed the grant. After any error, iPXE boots the local disk.
     """
@@ -49,5 +46,6 @@ async def fetch_seed(token: FetchToken, request: Request, services: Use) -> Resp
         lambda session: seeds.redeem_fetch(session, token, now=now, peer=peer, token_life=life),
         TokenUnknown,
     )
-    content = await asyncio.to_thread(seeding.seed_of, settings, outcome)
+    make = seeding.tar_seed_of if form == "tar" else seeding.seed_of
+    content = await asyncio.to_thread(make, settings, outcome)
     return Response(content, media_type="application/octet-stream")

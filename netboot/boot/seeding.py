@@ -1,10 +1,13 @@
 """Build the seed for a boot from the registry, the settings and the version of the boot assets."""
 
+import socket
 import time
+from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from functools import lru_cache
 from pathlib import Path
+from typing import Any
 from urllib.parse import urlsplit
 
 from fleet.boot import assets
@@ -19,13 +22,21 @@ from netboot.boot.installed_disk import signature_of
 from netboot.boot.rendering import boot_base
 from netboot.first_boot.installer import machines_url, operator_keys, own_certificate
 from netboot.seed import values as seed
-from netboot.seed.overlay import render_inspection_seed, render_seed
+from netboot.seed.cpio import write_cpio
+from netboot.seed.overlay import HOME, render_inspection_seed, render_seed, render_tar_seed
 from netboot.seed.preseed import kernel_arguments, render_preseed
 from netboot.seed.values import InspectionValues, ReportValues, SeedValues
+from netboot.seed.waiting import WaitingValues, waiting_files
 
 REPORT_PATH = "/api/v1/installs/report"
 INSPECTION_PATH = "/api/v1/installs/inspection"
 PLACEHOLDER = "shown-as-a-placeholder"
+ARCHIVE_RESPONSE: dict[int | str, dict[str, Any]] = {
+    200: {
+        "description": "The file.",
+        "content": {"application/octet-stream": {"schema": {"type": "string", "format": "binary"}}},
+    }
+}
 _DEFAULT_PORTS = {"http": 80, "https": 443}
 # How long a check of all file sizes stays valid. A whole classroom boots within this time.
 _SIZES_SECONDS = 10
@@ -48,6 +59,26 @@ def seed_of(settings: Settings, fetched: Fetched) -> bytes:
     return _render(settings, fetched.machine, fetched.grant, tokens)
 
 
+def tar_seed_of(settings: Settings, fetched: Fetched) -> bytes:
+    """Like `seed_of`, for the waiting system. It goes on reporting where it has asked."""
+    tokens = Tokens(fetched.report_token, fetched.call_home_token)
+    values = _install_values(settings, fetched.machine, fetched.grant, tokens)
+    report = replace(values.report, report_url=f"{machines_url(settings)}{REPORT_PATH}")
+    return render_tar_seed(replace(values, report=report), _arguments(settings, ""))
+
+
+def waiting_archive(settings: Settings) -> bytes:
+    """The initrd that turns the installer into the waiting system. Raises SetupFailed."""
+    url, ca = machines_url(settings), own_certificate(settings)
+    values = WaitingValues(url, socket.gethostname(), ca, datetime.now(UTC))
+    return write_cpio(waiting_files(values), {HOME: 0o700})
+
+
+def waiting_arguments(settings: Settings, mac: str | None = None) -> str:
+    """The waiting system's kernel arguments, without `initrd=`. It tries the card `mac` first."""
+    return f"loglevel=3 {_arguments(settings, mac or '')}"
+
+
 def preseed_of(
     settings: Settings, machine: Machine, disk: DiskSelector | None, manifest: Manifest
 ) -> str:
@@ -59,36 +90,64 @@ def preseed_of(
     return render_preseed(seed_values(settings, machine, selector, manifest, Tokens()))
 
 
-def check_ready(settings: Settings, machine: Machine, grant: Grant) -> Manifest:
-    """Check that all this boot needs is present and intact; return the live asset version.
+def check_ready(
+    settings: Settings, machine: Machine, grant: Grant, kernel: str | None = None
+) -> Manifest:
+    """Check that all this boot needs is present and intact; return its asset version.
 
+    That is the live one, unless the PC already runs another `kernel`, from an older stick.
     Call this before claiming the boot grant, so that a boot that cannot succeed does not use up the
     grant. Raises SetupFailed or InvalidRequest with the missing part.
     """
-    version = assets.live_id(settings)
-    if version is None:
-        raise AssetsUnusable(
-            "The boot assets have not been built yet.", remedy="Run ./muster assets build"
-        )
-    manifest, folder = _manifest(settings, version), assets.version_dir(settings, version)
-    for name in ("boot/linux", "boot/initrd.gz", "boot/modules.cpio.gz"):
-        _check_whole(folder / name, manifest.files[name].sha256 if name in manifest.files else "")
+    manifest = _version_for(settings, kernel)
+    folder = assets.version_dir(settings, manifest.id)
+    check_files(settings, manifest, ("linux", "initrd.gz", "modules.cpio.gz"))
     if grant.kind is GrantKind.INSTALL:
         _check_mirror(settings, folder, manifest)
     _render(settings, machine, grant.model_copy(update={"assets_version": manifest.id}), Tokens())
     return manifest
 
 
+def check_files(settings: Settings, manifest: Manifest, names: Iterable[str]) -> None:
+    """Raise AssetsUnusable unless these boot files match their manifest."""
+    for name in names:
+        wanted = manifest.files.get(f"boot/{name}")
+        path = assets.version_dir(settings, manifest.id) / "boot" / name
+        _check_whole(path, wanted.sha256 if wanted else "")
+
+
+def _version_for(settings: Settings, kernel: str | None) -> Manifest:
+    version = assets.live_id(settings)
+    if version is None:
+        raise AssetsUnusable(
+            "The boot assets have not been built yet.", remedy="Run ./muster assets build"
+        )
+    live = _manifest(settings, version)
+    if kernel in {None, live.kernel_version}:
+        return live
+    for manifest in assets.list_versions(settings):
+        if manifest.kernel_version == kernel:
+            return manifest
+    raise AssetsUnusable(
+        f"The stick is too old: no boot assets are left for its kernel {kernel}.",
+        remedy="Make a new one with `muster stick`, and start the PC from that.",
+    )
+
+
 def arguments(settings: Settings, machine: Machine) -> str:
     """The kernel's command line, the same for installer and inspection."""
+    return f"initrd=initrd.magic {_arguments(settings, machine.mac or '')}"
+
+
+def _arguments(settings: Settings, mac: str) -> str:
     host = urlsplit(boot_base(settings)).hostname or ""
     words = kernel_arguments(
         log_host=host,
         log_port=settings.installer_log_port,
-        mac=machine.mac or "",
+        mac=mac,
         serial_console=settings.install_serial_console,
     )
-    return " ".join(("initrd=initrd.magic", *words, "---"))
+    return " ".join((*words, "---"))
 
 
 def seed_values(
@@ -149,13 +208,19 @@ def _render(settings: Settings, machine: Machine, grant: Grant, tokens: Tokens) 
     if grant.kind is GrantKind.INSPECT:
         url = f"{boot_base(settings)}{INSPECTION_PATH}"
         return render_inspection_seed(InspectionValues(_report(settings, tokens), url))
+    return render_seed(_install_values(settings, machine, grant, tokens))
+
+
+def _install_values(
+    settings: Settings, machine: Machine, grant: Grant, tokens: Tokens
+) -> SeedValues:
     if grant.disk is None or grant.assets_version is None:
         raise SetupFailed(
             f"The boot grant of {machine.name} lacks a disk or a boot assets version."
         )
     manifest = _manifest(settings, grant.assets_version)
     values = seed_values(settings, machine, grant.disk, manifest, tokens)
-    return render_seed(replace(values, disk_signature=signature_of(grant.id)))
+    return replace(values, disk_signature=signature_of(grant.id))
 
 
 def _report(settings: Settings, tokens: Tokens) -> ReportValues:

@@ -1,6 +1,8 @@
 """The archive of a seed's files, which Linux unpacks over its initrd."""
 
+import io
 import stat
+import tarfile
 from collections.abc import Iterable
 from dataclasses import dataclass
 from pathlib import PurePosixPath
@@ -47,3 +49,14 @@ def write_cpio(files: Iterable[CpioFile], folder_modes: dict[str, int] | None = 
         found[file.path] = Entry(file.path[1:], stat.S_IFREG | file.mode, file.content)
     archive = cpio.write_cpio(found.values())
     return archive + bytes(-len(archive) % _PADDING)
+
+
+def write_tar(files: Iterable[CpioFile]) -> bytes:
+    """The same files as a tar archive, which leaves the modes of existing folders alone."""
+    buffer = io.BytesIO()
+    with tarfile.open(fileobj=buffer, mode="w", format=tarfile.GNU_FORMAT) as archive:
+        for file in files:
+            entry = tarfile.TarInfo(file.path[1:])
+            entry.size, entry.mode = len(file.content), file.mode
+            archive.addfile(entry, io.BytesIO(file.content))
+    return buffer.getvalue()

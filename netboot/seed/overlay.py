@@ -11,12 +11,15 @@ from fleet.boot import firmware
 from fleet.host.apt_sources import AptSource
 from fleet.models import SMALLEST_DISK, TOO_SMALL
 from netboot.first_boot.installer import UNIT_NAME, RenderedFile, first_boot_files
-from netboot.seed.cpio import CpioFile, write_cpio
+from netboot.seed.cpio import CpioFile, write_cpio, write_tar
 from netboot.seed.preseed import render_preseed, render_wipe_answers
 from netboot.seed.rendering import render
 from netboot.seed.values import InspectionValues, ReportValues, SeedValues
 
 HOME = "/muster"
+INSTALLED_MARK = "muster-installed"
+# After the script that checks the memory, and before those that read debconf templates.
+LANGUAGE_HOOK = "/usr/lib/debian-installer-startup.d/S16muster"
 ARCHIVE_KEYRING = "/usr/share/keyrings/archive.gpg"
 # On the installed system. apt accepts packages of the frozen mirror only if this key signed them.
 ARCHIVE_KEY = "/usr/share/keyrings/muster-archive.asc"
@@ -54,6 +57,11 @@ def render_seed(values: SeedValues) -> bytes:
     return write_cpio(install_files(values), {HOME: 0o700})
 
 
+def render_tar_seed(values: SeedValues, arguments: str) -> bytes:
+    """The seed for a waiting PC, which has no cpio and was started without these `arguments`."""
+    return write_tar([*install_files(values), CpioFile(f"{HOME}/arguments", arguments.encode())])
+
+
 def render_inspection_seed(values: InspectionValues) -> bytes:
     """Build the initrd overlay that inspects the machine instead of installing Debian."""
     return write_cpio(inspection_files(values), {HOME: 0o700})
@@ -85,6 +93,7 @@ def install_files(values: SeedValues, root: str = "") -> list[CpioFile]:
             folders=[(folder, _FOLDER_MODES.get(folder, 0o755)) for folder in folders],
             units=(UNIT_NAME, _CARD_UNIT),
             keyring=ARCHIVE_KEY,
+            mark=INSTALLED_MARK,
             signature=bytes.fromhex(values.disk_signature) if values.firmware == "bios" else b"",
         ),
         _script("boot_entry.sh", root),
@@ -177,8 +186,7 @@ def _hooks(root: str) -> list[CpioFile]:
     guard = render("guard.sh", root=root).encode()
     language = render("one_language.sh", root=root).encode()
     return [
-        # After the script that checks the memory, and before those that read debconf templates.
-        CpioFile("/usr/lib/debian-installer-startup.d/S16muster", language, 0o755),
+        CpioFile(LANGUAGE_HOOK, language, 0o755),
         CpioFile("/usr/lib/partman/init.d/31muster", guard, 0o755),
         _hook("/usr/lib/partman/finish.d/99muster", root, phase="partitioned"),
         # After debootstrap, before the installed system first runs `apt update`.

@@ -41,9 +41,9 @@ def kernel_arguments(
 ) -> tuple[str, ...]:
     """The kernel arguments of an installer or an inspection, except `initrd=`.
 
-    `mac` is the network card that the machine booted from, as aa:bb:cc:dd:ee:ff. With
-    `serial_console`, the installer uses ttyS0 instead of the screen; the preseed decides whether
-    the installed system does so too.
+    `mac` is the network card that the machine booted from, as aa:bb:cc:dd:ee:ff, or empty.
+    With `serial_console`, the installer uses ttyS0 instead of the screen; the preseed decides
+    whether the installed system does so too.
     """
     return (
         "auto=true",
@@ -59,7 +59,7 @@ def kernel_arguments(
         "nvme_core.multipath=N",
         # Reboot after a kernel panic, for instance when memory is short, instead of hanging.
         "panic=60",
-        f"BOOTIF=01-{mac.lower().replace(':', '-')}",
+        *((f"BOOTIF=01-{mac.lower().replace(':', '-')}",) if mac else ()),
         f"log_host={log_host}",
         f"log_port={log_port}",
         *(("console=tty0", "console=ttyS0,115200n8") if serial_console else ()),

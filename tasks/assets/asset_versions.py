@@ -20,6 +20,7 @@ from fleet.boot.assets import (
     list_versions,
     live_dir,
     live_id,
+    stick_note,
     version_dir,
     versions_dir,
 )
@@ -149,12 +150,14 @@ def prune(settings: Settings, before: str | None = None) -> list[str]:
     """Remove old asset versions; returns their ids.
 
     Keeps the live version, the previously live one (`before`), because PCs may still be installing
-    from it, and the newest `settings.assets_keep` others. Folders without a readable manifest are
-    removed too.
+    from it, that of the newest stick, and the newest `settings.assets_keep` others. Folders without
+    a readable manifest are removed too.
     """
     live = live_id(settings)
     others = [m.id for m in list_versions(settings) if m.id != live]
-    kept = {live, before, *others[: settings.assets_keep]}
+    note = stick_note(settings)
+    stick = note.read_text().strip() if note.exists() else None
+    kept = {live, before, stick, *others[: settings.assets_keep]}
     removed: list[str] = []
     for folder in sorted(versions_dir(settings).glob("*")):
         if folder.name not in kept:

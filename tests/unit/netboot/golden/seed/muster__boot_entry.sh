@@ -1,6 +1,6 @@
 #!/bin/sh
-# boot_entry.sh DISK: runs in the new system of a UEFI PC. It makes the firmware boot this system right
-# after the network, before other disks. Some firmware does not find a new system by itself.
+# boot_entry.sh DISK [first]: runs in the new system of a UEFI PC. It makes the firmware boot this system
+# before other disks: right after the network, or first of all. Some firmware does not find a new system by itself.
 set -eu
 VARIABLES=/sys/firmware/efi/efivars
 
@@ -26,5 +26,6 @@ done
 loader=shimx64.efi
 [ -e /boot/efi/EFI/debian/$loader ] || loader=grubx64.efi
 menu --quiet --create --disk "$1" --part "$number" --label Muster --loader "\\EFI\\debian\\$loader"
+[ "${2:-}" != first ] || exit 0
 others=$(numbers BootOrder | tr , '\n' | grep -vx "$network" | paste -s -d , -)
 menu --quiet --bootorder "$network,$others"

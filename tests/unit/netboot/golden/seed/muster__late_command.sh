@@ -34,7 +34,10 @@ boot_entry() {
     [ -d /sys/firmware/efi ] || return 0
     /usr/bin/apt-install efibootmgr
     cp "$HERE/boot_entry.sh" "$TARGET/root/boot_entry.sh"
-    /bin/in-target sh /root/boot_entry.sh "$(cat "$HERE/chosen")" ||
+    # The network stays the first in the boot order, but a stick must not.
+    place=
+    [ ! -e "$HERE/stick" ] || place=first
+    /bin/in-target sh /root/boot_entry.sh "$(cat "$HERE/chosen")" $place ||
         logger -t muster "the firmware's boot menu could not be changed"
     rm "$TARGET/root/boot_entry.sh"
 }
@@ -65,3 +68,7 @@ boot_entry
 printf '\136\355\000\047' | dd bs=1 seek=440 1<> "$(cat "$HERE/chosen")" 2> /dev/null && sync ||
     logger -t muster "the disk signature could not be written"
 choose_archive || exec sh "$HERE/abort.sh" "the installed system could not be told where its packages are"
+# A stick that is left in finds this system by the mark.
+for folder in boot/grub boot/efi/EFI/debian; do
+    [ ! -d "$TARGET/$folder" ] || : > "$TARGET/$folder/"muster-installed
+done

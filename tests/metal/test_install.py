@@ -16,7 +16,7 @@ from lab import pc
 from tests.metal.picture import draw
 from tests.metal.up_stand import UpStand, up_stand
 from tests.support.browser import SCREENSHOTS
-from tests.support.pcs import tell
+from tests.support.pcs import PcStand, tell
 
 pytestmark = [pytest.mark.root, pytest.mark.timeout(7200)]
 
@@ -75,7 +75,7 @@ def test_empty_disks_become_ready_machines(stand: UpStand) -> None:
     save_timelines(stand)
 
 
-def reached(stand: UpStand, name: str, kind: str) -> Callable[[], bool]:
+def reached(stand: PcStand, name: str, kind: str) -> Callable[[], bool]:
     """Whether the PC's timeline has an event of this kind. Raises AssertionError once it failed."""
 
     def look() -> bool:
@@ -87,7 +87,7 @@ def reached(stand: UpStand, name: str, kind: str) -> Callable[[], bool]:
     return look
 
 
-def show(stand: UpStand, name: str) -> None:
+def show(stand: PcStand, name: str) -> None:
     for event in since_approval(stand.timeline(name)):
         tell(f"{name:<9} {event.at:%T} {event.kind:<26} {event.message[:80]}")
 

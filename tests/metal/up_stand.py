@@ -5,7 +5,7 @@ import signal
 import subprocess
 import tempfile
 from collections.abc import Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import AbstractContextManager, ExitStack, contextmanager
 from pathlib import Path
 from shutil import rmtree
 from typing import Any
@@ -37,27 +37,38 @@ class UpStand(PcStand):
         super().close()
 
     def muster(self, *arguments: str) -> str:
-        """Run `./muster` as an operator does beside `up`; fails unless it succeeds."""
-        done = subprocess.run(
-            [str(CHECKOUT / "muster"), *arguments],
-            stdin=subprocess.DEVNULL,
-            capture_output=True,
-            text=True,
-            env={**os.environ, **self._plain.to_environment(), "MUSTER_CONFIG": os.devnull},
-            timeout=60,
-            check=False,
-        )
-        assert 0 == done.returncode, f"muster {' '.join(arguments)}: {done.stdout}{done.stderr}"
-        return done.stdout
+        return muster(self._plain, *arguments)
+
+
+def muster(settings: Settings, *arguments: str) -> str:
+    """Run `./muster` as an operator does beside `up`; fails unless it succeeds."""
+    done = subprocess.run(
+        [str(CHECKOUT / "muster"), *arguments],
+        stdin=subprocess.DEVNULL,
+        capture_output=True,
+        text=True,
+        env={**os.environ, **settings.to_environment(), "MUSTER_CONFIG": os.devnull},
+        timeout=120,
+        check=False,
+    )
+    assert 0 == done.returncode, f"muster {' '.join(arguments)}: {done.stdout}{done.stderr}"
+    return done.stdout
+
+
+def running_up(settings: Settings, kind: str, seconds: float) -> AbstractContextManager[None]:
+    """Run `up` with one PC of this kind of laboratory."""
+    return running(
+        settings, [str(CHECKOUT / "muster"), "up", "--lab", "1", "--lab-kind", kind], seconds
+    )
 
 
 @contextmanager
-def running_up(settings: Settings, kind: str, seconds: float) -> Iterator[None]:
-    """Run `up` with one PC of this kind of laboratory; stop it as Ctrl-C does."""
+def running(settings: Settings, command: list[str], seconds: float) -> Iterator[None]:
+    """Run a command that starts `up`; stop it as Ctrl-C does."""
     output = settings.home / "up.out"
     with output.open("wb") as stream:
         up = subprocess.Popen(
-            [str(CHECKOUT / "muster"), "up", "--lab", "1", "--lab-kind", kind],
+            command,
             stdin=subprocess.DEVNULL,
             stdout=stream,
             stderr=subprocess.STDOUT,

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from fleet.boot.assets import AssetsUnusable, live_id, version_dir
+from fleet.boot.assets import AssetsUnusable, live_id, stick_note, version_dir
 from fleet.settings import Settings
 from tasks.assets.asset_versions import (
     building,
@@ -133,6 +133,14 @@ def test_pruning_keeps_what_was_live_a_moment_ago(settings: Settings) -> None:
     _have(settings, "a", "b", "c", "d")
     make_live(settings, "d")
     assert ["b"] == prune(settings.model_copy(update={"assets_keep": 1}), "a")
+
+
+def test_pruning_keeps_the_version_of_the_newest_stick(settings: Settings) -> None:
+    """Its kernel needs the modules of that version."""
+    _have(settings, "a", "b", "c", "d")
+    make_live(settings, "d")
+    stick_note(settings).write_text("a\n")
+    assert ["b"] == prune(settings.model_copy(update={"assets_keep": 1}))
 
 
 def test_what_a_killed_build_left_is_removed(settings: Settings) -> None:

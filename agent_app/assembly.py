@@ -59,6 +59,7 @@ from agent_app.tools.model import Tool
 from agent_app.tools.plan import PlanTools
 from agent_app.tools.provisioning.installation import InstallationTools
 from agent_app.tools.provisioning.membership import MemberTools
+from agent_app.tools.provisioning.new_pcs import NewPcTools
 from agent_app.tools.query.tool import query_tool
 from agent_app.tools.runs.ansible import AnsibleTools, previews
 from agent_app.tools.runs.flows import FlowTools
@@ -306,6 +307,7 @@ def own_tools(services: Services) -> list[Tool]:
         *MemberTools(api, catalogue).tools(),
         *code_runner.make_tools(settings),
         *InstallationTools(api, settings).tools(),
+        *NewPcTools(api, settings).tools(),
         *vision.make_tools(settings, ask=see, screen=api.screen),
         *memory_tools.make_tools(services.memory),
         *AdministrationTools(

@@ -1,7 +1,8 @@
 """Client for Muster's own API: machines, their provisioning jobs and events."""
 
-from collections.abc import Sequence
-from contextlib import suppress
+from collections.abc import AsyncIterator, Sequence
+from contextlib import asynccontextmanager, suppress
+from dataclasses import dataclass
 from datetime import datetime
 from typing import Any, TypeVar
 from urllib.parse import quote
@@ -12,6 +13,7 @@ from pydantic import BaseModel, ConfigDict, TypeAdapter, ValidationError
 from clients.errors import NotFound, Refused, ServiceUnreachable, refusal
 from clients.http import Async
 from fleet.conditions.model import Mute, Status
+from fleet.disk_choice import InstallRequest, NewPc
 from fleet.errors import MusterError
 from fleet.hardware import Hardware
 from fleet.health.limits import ALL, Limit
@@ -22,6 +24,8 @@ from fleet.names import near_names
 from fleet.settings import Settings
 
 _TIMEOUT_SECONDS = 15.0
+# The first stick may wait for the boot files.
+_STICK_SECONDS = 900.0
 T = TypeVar("T")
 
 _MACHINES = TypeAdapter(tuple[Machine, ...])
@@ -53,6 +57,18 @@ class Diagnosis(Frozen):
     findings: tuple[Finding, ...]
 
 
+@dataclass(frozen=True)
+class Download:
+    """A response body as it arrives; `length` is its Content-Length."""
+
+    chunks: AsyncIterator[bytes]
+    length: str | None
+
+
+class _Enrolment(BaseModel):
+    command: str
+
+
 class _Problem(BaseModel):
     model_config = ConfigDict(extra="ignore")
 
@@ -61,6 +77,8 @@ class _Problem(BaseModel):
 
 
 _MACHINE = TypeAdapter(Machine)
+_NEW_PCS = TypeAdapter(tuple[NewPc, ...])
+_ENROLMENT = TypeAdapter(_Enrolment)
 _GRANT = TypeAdapter(Grant)
 _INSPECTION = TypeAdapter(Inspection)
 _DIAGNOSIS = TypeAdapter(Diagnosis)
@@ -133,21 +151,61 @@ class MusterApi(Async):
         return (await self.run_steps(self.fetch("GET", f"{_of(found.id)}/screen"))).content
 
     async def approve_install(
-        self, machine_id: str, disk: DiskSelector, *, name: str | None = None
+        self,
+        machine_id: str,
+        disk: DiskSelector,
+        *,
+        name: str | None = None,
+        disks_seen: str | None = None,
     ) -> Machine:
         """Let the machine's next network boot wipe the disk and install Debian on it."""
         body: dict[str, Any] = {"disk": disk.model_dump(mode="json"), "wipe": True}
         body |= {"name": name} if name else {}
+        body |= {"disks_seen": disks_seen} if disks_seen else {}
         return await self._post(_MACHINE, f"{_of(machine_id)}/approve", body)
+
+    async def new_pcs(self) -> tuple[NewPc, ...]:
+        """The PCs on their way to their first `ready`, with the disks that can be chosen."""
+        return await self._get(_NEW_PCS, "/api/v1/new-pcs")
+
+    async def approve_installs(self, requests: Sequence[InstallRequest]) -> tuple[Machine, ...]:
+        """Approve the installation of all of these new PCs, or of none."""
+        body = {"pcs": [each.model_dump(mode="json") for each in requests], "wipe": True}
+        return await self._post(_MACHINES, "/api/v1/new-pcs/approve", body)
 
     async def approve_inspection(self, machine_id: str) -> Grant:
         """Let the machine's next network boot report its hardware."""
         return await self._post(_GRANT, f"{_of(machine_id)}/inspect")
 
-    async def add(self, name: str) -> Machine:
-        """Add a machine, without returning its enrolment token."""
-        await self._post(_ANY, "/api/v1/machines", {"name": name})
+    async def add(self, name: str, *, careful: bool = False) -> Machine:
+        """Add a machine, without returning its enrolment token. `careful` keeps its settings."""
+        body = {"name": name} | ({"careful": True} if careful else {})
+        await self._post(_ANY, "/api/v1/machines", body)
         return await self.machine(name)
+
+    async def enrolment_command(self, machine_id: str) -> str:
+        """Create a token, and return the command that enrols the machine."""
+        return (await self._post(_ENROLMENT, f"{_of(machine_id)}/token")).command
+
+    @asynccontextmanager
+    async def stick(self) -> AsyncIterator[Download]:
+        """Stream the image of the USB stick."""
+        plain = {"Accept-Encoding": "identity"}
+        try:
+            async with self.http.stream(
+                "GET", "/api/v1/stick", headers=plain, timeout=_STICK_SECONDS
+            ) as answer:
+                if answer.is_error:
+                    await answer.aread()
+                    error = self.failure(answer)
+                    error.detail = error.detail.rpartition("/api/v1/stick: ")[2]
+                    raise error
+                yield Download(answer.aiter_raw(), answer.headers.get("Content-Length"))
+        except httpx.TransportError as error:
+            raise ServiceUnreachable(
+                f"{self.name} did not deliver the stick: {type(error).__name__}.",
+                remedy="It may still be starting. Otherwise check its log and `./muster up`.",
+            ) from error
 
     async def rename(self, machine_id: str, name: str) -> Machine:
         """Rename a machine that is not a member of the cluster."""

@@ -165,12 +165,61 @@ class Grant(Frozen):
     revoked_at: datetime | None
 
 
-class InstallStatus(Frozen):
-    """The state of a machine's newest boot grant: a keyword, a sentence and the next step."""
+class InstallStage(StrEnum):
+    """Where a PC is on its way to `ready`. The messages `stage-…` describe each."""
 
-    word: Literal["none", "waiting", "expired", "running", "stale", "ended", "revoked"]
+    NONE = "none"
+    UNSEEN = "unseen"
+    INSPECT_RESTART = "inspect-restart"
+    INSPECTING = "inspecting"
+    WAITING = "waiting"
+    AWAY = "away"
+    STARTING = "starting"
+    RESTART = "restart"
+    EXPIRED = "expired"
+    WITHDRAWN = "withdrawn"
+    INSTALLING = "installing"
+    SILENT = "silent"
+    INSTALL_FAILED = "install-failed"
+    FIRST_START = "first-start"
+    NOT_BACK = "not-back"
+    CONFIGURING = "configuring"
+    SETUP_FAILED = "setup-failed"
+    READY = "ready"
+
+
+InstallWord = Literal["none", "waiting", "expired", "running", "stale", "ended", "revoked"]
+
+
+class Wording(Frozen):
+    """What happens, and what the owner must do."""
+
+    title: str
+    detail: str
+
+
+class InstallStatus(Frozen):
+    """A machine's installation. `word` is the state of its newest boot grant.
+
+    `words` describes `stage` in each language; `text` and `remedy` are the English words, with a
+    command. `step` is 0 for the approval, 1 to 3 in the installer, 4 for the first start, 5 for
+    the configuration and 6 when it is ready. `is_waiting`: an approval needs no restart.
+    """
+
+    word: InstallWord
     text: str
     remedy: str = ""
+    stage: InstallStage = InstallStage.NONE
+    step: int = 0
+    is_waiting: bool = False
+    needs_owner: bool = False
+    can_approve: bool = False
+    words: dict[str, Wording] = {}
+
+    def said(self, language: str = "en") -> str:
+        """The title and the detail as sentences."""
+        words = self.words.get(language) or Wording(title=self.text, detail=self.remedy)
+        return f"{words.title}. {words.detail}"
 
 
 class Job(Frozen):

@@ -150,6 +150,8 @@ def _with_included(tool: str, arguments: Mapping[str, Any]) -> list[str]:
             return [tool, *_with_included(arguments["action"], arguments)]
         case "update_machine" if arguments.get("reboot"):
             return [tool, "restart_machine"]
+        case "approve_installs":
+            return [tool, "approve_install"]
         case "restart_service":
             return [tool, "ssh"]
         case _:

@@ -10,6 +10,7 @@ import { Overview } from "./views/overview.js";
 import { SignIn } from "./views/sign_in.js";
 
 const Activity = lazy(async () => (await import("./views/activity.js")).Activity);
+const AddPc = lazy(async () => (await import("./views/add_pc.js")).AddPc);
 const Approvals = lazy(async () => (await import("./views/approvals.js")).Approvals);
 const Cluster = lazy(async () => (await import("./views/cluster.js")).Cluster);
 const Job = lazy(async () => (await import("./views/job.js")).Job);
@@ -18,6 +19,7 @@ const Machines = lazy(async () => (await import("./views/machines.js")).Machines
 const Manual = lazy(async () => (await import("./views/manual.js")).Manual);
 const ManualPage = lazy(async () => (await import("./views/manual.js")).ManualPage);
 const Models = lazy(async () => (await import("./views/models.js")).Models);
+const NewPcs = lazy(async () => (await import("./views/new_pcs.js")).NewPcs);
 const Run = lazy(async () => (await import("./views/run.js")).Run);
 const Settings = lazy(async () => (await import("./views/settings.js")).Settings);
 
@@ -25,6 +27,8 @@ const Settings = lazy(async () => (await import("./views/settings.js")).Settings
 const views = {
   overview: Overview,
   machines: props => h(props.path.length ? Machine : Machines, props),
+  "new-pcs": NewPcs,
+  "add-pc": AddPc,
   cluster: props => h(props.path.length ? Job : Cluster, props),
   models: Models,
   activity: Activity,

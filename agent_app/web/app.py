@@ -10,6 +10,7 @@ from starlette.middleware.cors import CORSMiddleware
 
 from agent_app.web import page, problems, socket, voice_socket
 from agent_app.web.api import (
+    adding,
     approvals,
     chat,
     cluster,
@@ -52,6 +53,7 @@ ROUTE_MODULES = (
     page,
     *LIVE_MODULES,
     tools,
+    adding,
     operations,
     notifications,
     chat,

@@ -86,7 +86,8 @@ def show_machine(
 ) -> None:
     """Show one machine with its health and its timeline: the newest thousand events."""
     from cli.output import health_text
-    from fleet.registry import events, grants, health_history, installs, machines
+    from fleet.registry import events, grants, health_history, machines
+    from netboot.api import approval
 
     loaded, now = settings(), datetime.now(UTC)
     with registry(loaded) as opened, opened.read() as session:
@@ -96,7 +97,7 @@ def show_machine(
         )
         timeline = events.timeline(session, machine.id, before=before)
         granted = grants.newest(session, machine.id)
-    status = installs.status(machine, granted, now=now, after=loaded.install_stale_after)
+        status = approval.status_of(session, loaded, machine, now=now)
     if as_json:
         print_json(
             machine.model_dump(mode="json")
@@ -112,8 +113,8 @@ def show_machine(
     facts = health_text.facts(machine.health, history, now)
     print_table(("health", health_text.status(machine.health)), list(facts.items()))
     typer.echo()
-    if granted is not None:
-        typer.echo(f"{status.text}\n{status.remedy}\n" if status.remedy else f"{status.text}\n")
+    if granted is not None or (machine.booted_at and not machine.ready_at):
+        typer.echo(f"{status.text}.\n{status.remedy}\n")
     print_timeline(machine, timeline)
     if len(timeline) == events.LONGEST_LIST:
         older = f"muster machine show {machine.name} --before {timeline[0].id}"

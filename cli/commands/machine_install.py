@@ -18,13 +18,18 @@ if TYPE_CHECKING:
 app = typer.Typer()
 
 
-_BY = "the command line"
+BY = "the command line"
 
 
 @app.command("approve")
 def approve_machine(
-    reference: Reference,
+    reference: Annotated[
+        str | None, typer.Argument(metavar="MACHINE", help="The machine's name or id.")
+    ] = None,
     *,
+    waiting: Annotated[
+        bool, typer.Option("--waiting", help="Show all waiting PCs with their disks, and ask.")
+    ] = False,
     disk: Annotated[
         str | None, typer.Option("--disk", metavar="SERIAL", help="The disk of this serial.")
     ] = None,
@@ -42,11 +47,23 @@ def approve_machine(
     force: Annotated[bool, typer.Option("--force", help="Even if the cluster needs it.")] = False,
     as_json: AsJson = False,
 ) -> None:
-    """Let a PC's next network boot wipe one disk and install Debian on it.
+    """Let a PC wipe one disk and install Debian on it; with --waiting, several PCs.
 
-    The approval is valid for one boot, within MUSTER_GRANT_LIFE. If the disk is missing, removable
-    or not the only match, the installer stops and writes nothing.
+    A waiting PC starts at once, any other at its next boot within MUSTER_GRANT_LIFE. If the disk is
+    missing, removable or not the only match, the installer stops and writes nothing.
     """
+    if waiting and not any((reference, disk, disk_by_id, smallest_disk, name, force, as_json)):
+        from cli.commands.machine_waiting import approve_waiting
+
+        approve_waiting()
+        return
+    if waiting or reference is None:
+        raise InvalidRequest(
+            "Name one PC and its disk, or give only --waiting.",
+            remedy="Run `muster machine approve NAME --disk SERIAL --wipe`, or "
+            "`muster machine approve --waiting`.",
+        )
+
     from fleet.registry import installs
     from fleet.registry.grant_rules import health_warning, resolve_disk
     from netboot.api import approval
@@ -54,9 +71,10 @@ def approve_machine(
     loaded, selector = settings_for_machines(), _selector(disk, disk_by_id, smallest_disk)
     with registry(loaded) as opened:
         machine = approval.approve_install(
-            opened, loaded, reference, selector, wipe=wipe, by=_BY, name=name, force=force
+            opened, loaded, reference, selector, wipe=wipe, by=BY, name=name, force=force
         )
         granted = approval.history(opened, machine.id)[0]
+        status = approval.status(opened, loaded, machine.id, now=datetime.now(UTC))
         with opened.read() as session:
             inspection = installs.inspection_of(session, machine.id)
     warning, meant = health_warning(selector, inspection), resolve_disk(selector, inspection)
@@ -66,12 +84,13 @@ def approve_machine(
         print_json(machine.model_dump(mode="json") | {"grant": granted.model_dump(mode="json")})
         return
     about = (
-        f" ({_size(meant.size_bytes)}, {meant.model or '?'}, {_content(meant)})" if meant else ""
+        f" ({disk_size(meant.size_bytes)}, {meant.model or '?'}, {disk_content(meant)})"
+        if meant
+        else ""
     )
     typer.echo(
-        f"{machine.name} is approved: its next boot from the network wipes {selector.words}{about} "
-        f"and installs Debian, until {granted.expires_at.astimezone():%F %T}.\n"
-        f"Switch it on; to follow it: muster machine show {machine.name}"
+        f"{machine.name} is approved: the installation wipes {selector.words}{about} and installs "
+        f"Debian.\n{status.said()}\nTo follow it: muster machine show {machine.name}"
     )
 
 
@@ -82,7 +101,7 @@ def inspect_machine(reference: Reference, as_json: AsJson = False) -> None:
 
     loaded = settings()
     with registry(loaded) as opened:
-        granted = approval.approve_inspection(opened, loaded, reference, by=_BY)
+        granted = approval.approve_inspection(opened, loaded, reference, by=BY)
     print_result(
         granted,
         f"The next boot of {granted.machine_name} from the network reports its parts and reboots, "
@@ -104,16 +123,16 @@ def revoke_grants(reference: Reference, as_json: AsJson = False) -> None:
     from netboot.api import approval
 
     with registry() as opened:
-        revoked = approval.revoke(opened, reference, by=_BY)
+        revoked = approval.revoke(opened, reference, by=BY)
         with opened.read() as session:
             machine = machines.get(session, reference)
     if as_json:
         print_json(revoked)
         return
     for each in revoked:
-        typer.echo(f"The grant of {each.machine_name} to {each.kind} is revoked.")
+        typer.echo(f"The approval to {each.kind} {each.machine_name} is revoked.")
     if not revoked:
-        typer.echo("There was no open grant: it boots its own disk.")
+        typer.echo("There was no open approval: it boots its own disk.")
     if machine.state is MachineState.APPROVED and machine.boot_id is not None:
         # Its approval ended the enrolment of the system that it has.
         typer.echo(f"To go on with the system it has: muster machine token {machine.name}")
@@ -139,8 +158,8 @@ def show_disks(reference: Reference, as_json: AsJson = False) -> None:
             ("disk", "size", "model", "serial", "health", "what is on it", "cannot be chosen"),
             [
                 (
-                    *(d.name, _size(d.size_bytes), d.model, serial_of(d, disks)),
-                    *(d.health, _content(d), d.unfit),
+                    *(d.name, disk_size(d.size_bytes), d.model, serial_of(d, disks)),
+                    *(d.health, disk_content(d), d.unfit),
                 )
                 for d in disks
             ],
@@ -240,12 +259,14 @@ def _selector(disk: str | None, by_id: str | None, smallest: bool) -> "DiskSelec
         raise InvalidRequest(f"Invalid disk selection: {why}.") from error
 
 
-def _size(size: int | None) -> str:
+def disk_size(size: int | None) -> str:
     return "?" if size is None else f"{size / 1e9:.1f} GB"
 
 
-def _content(disk: "Disk") -> str:
-    parts = [p.filesystem or p.type or "?" for p in disk.partitions]
+def disk_content(disk: "Disk") -> str:
+    parts = [
+        " ".join(filter(None, (p.label, p.filesystem or p.type))) or "?" for p in disk.partitions
+    ]
     if parts:
         return f"{disk.table or '?'}: {', '.join(parts)}"
     return disk.filesystem or ("no partitions" if disk.table else "nothing known")

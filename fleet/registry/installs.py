@@ -1,4 +1,4 @@
-"""Store the reports of installers and inspections, and summarise an installation's status.
+"""Store the reports of installers and inspections.
 
 Reports need the token of a claimed boot grant. `judge` decides whether a report starts a new phase,
 so that each phase is in the machine's timeline only once.
@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 
 from fleet.errors import GrantRefused, InvalidRequest
 from fleet.hardware import Hardware
-from fleet.models import Grant, GrantKind, InstallStatus, Machine
+from fleet.models import Grant, GrantKind, Machine
 from fleet.registry import events, grant_rules, grants, machines
 from fleet.registry.tables import GrantRow, MachineRow
 from fleet.remote_text import sanitize
@@ -101,32 +101,6 @@ def inspection_of(session: Session, reference: str) -> Hardware | None:
     return None if row is None else row.inspection
 
 
-def status(machine: Machine, grant: Grant | None, *, now: datetime, after: float) -> InstallStatus:
-    """The state of the machine's newest boot grant, for the operator. Pure."""
-    again = f"muster machine approve {machine.name} --disk SERIAL --wipe"
-    if grant is None:
-        return InstallStatus(word="none", text="no grant: it boots its own disk")
-    what = f"grant to {grant.kind}"
-    if grant.revoked_at is not None:
-        return InstallStatus(word="revoked", text=f"{what} revoked: it boots its own disk")
-    if grant.finished_at is not None:
-        return InstallStatus(word="ended", text=f"{what} ended: {grant.outcome}")
-    if grant.claimed_at is None:
-        return _waiting(machine, grant, what, now)
-    phase = grant.phase or ("given the installer" if grant.fetched_at else "given its boot script")
-    line = f"; its last line: {grant.last_line}" if grant.last_line else ""
-    if not grant_rules.is_stale(grant, now=now, after=after):
-        return InstallStatus(word="running", text=f"{what} running: {phase}{line}")
-    last = grant_rules.last_heard(grant)
-    verb = "installing" if grant.kind is GrantKind.INSTALL else "inspecting"
-    return InstallStatus(
-        word="stale",
-        text=f"{verb} (stale): {phase}, nothing heard since {last:%F %T}Z{line}",
-        remedy="Its next boot goes to its own disk. Look at its screen; to begin anew: "
-        + (again if grant.kind is GrantKind.INSTALL else f"muster machine inspect {machine.name}"),
-    )
-
-
 def shown_state(machine: Machine, grant: Grant | None, *, now: datetime, after: float) -> str:
     """The machine's state as commands print it: `installing (stale)` if its installer is silent."""
     stale = grant is not None and grant_rules.is_stale(grant, now=now, after=after)
@@ -167,23 +141,6 @@ def heard(session: Session, grant_id: str, line: str, *, now: datetime) -> None:
         return
     if row.last_report_at is None or abs(now - row.last_report_at) >= _HEARD_EVERY:
         row.last_report_at, row.last_line = now, sanitize(line)
-
-
-def _waiting(machine: Machine, grant: Grant, what: str, now: datetime) -> InstallStatus:
-    disk = f" on {grant.disk.words}" if grant.disk else ""
-    if grant_rules.is_live(grant, now):
-        return InstallStatus(
-            word="waiting",
-            text=f"{what}{disk} waits for its next boot from the network, "
-            f"until {grant.expires_at:%F %T}Z",
-            remedy=f"Switch it on. To withdraw the approval: muster machine revoke {machine.name}",
-        )
-    return InstallStatus(
-        word="expired",
-        text=f"{what}{disk} expired at {grant.expires_at:%F %T}Z: it boots its own disk",
-        remedy=f"Approve the machine again: muster machine approve {machine.name} --disk SERIAL "
-        f"--wipe",
-    )
 
 
 def _take(session: Session, row: GrantRow, phase: Phase, message: str, now: datetime) -> None:

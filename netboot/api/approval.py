@@ -1,12 +1,18 @@
 """Approve what a machine may do at its next network boot; the API and the CLI both use this."""
 
+from collections.abc import Sequence
 from datetime import UTC, datetime
 
+from sqlalchemy.orm import Session
+
 from catalogue.requests import require_spare
+from fleet.disk_choice import InstallRequest, NewPc, fingerprint, new_pc
 from fleet.errors import IllegalTransition, InvalidRequest
+from fleet.messages import localized
 from fleet.models import DiskSelector, Grant, GrantKind, InstallStatus, Machine
-from fleet.registry import grants, installs, machines
+from fleet.registry import grants, install_status, installs, machines
 from fleet.registry.database import Registry
+from fleet.registry.waiting import is_waiting
 from fleet.settings import Settings
 from fleet.states import MachineState
 
@@ -51,12 +57,14 @@ def approve_install(
     by: str,
     name: str | None = None,
     force: bool = False,
+    disks_seen: str | None = None,
 ) -> Machine:
     """Let the machine's next network boot wipe `disk` and install Debian on it.
 
     Raises UnknownMachine, IllegalTransition, InvalidName or NameTaken. Raises InvalidRequest
     without `wipe`, for a disk that no inspection found, for a machine that never booted from the
-    network, and without `force` for one that the cluster needs.
+    network, and without `force` for one that the cluster needs. With `disks_seen`, also if the
+    disks no longer have this fingerprint.
     """
     if not wipe:
         raise InvalidRequest(
@@ -68,12 +76,82 @@ def approve_install(
     now = datetime.now(UTC)
     with registry.write() as session:
         machine = machines.get(session, reference)
-        if name is not None:
-            machine = machines.rename(session, machine.id, name, now=now)
-        grants.grant(
-            session, machine, GrantKind.INSTALL, disk, now=now, life=settings.grant_life, by=by
-        )
-        return machines.get(session, machine.id)
+        if disks_seen is not None:
+            _require_same_disks(session, machine, disks_seen)
+        return _grant(session, settings, machine, disk, name=name, by=by, now=now)
+
+
+def approve_installs(
+    registry: Registry, settings: Settings, requests: Sequence[InstallRequest], *, by: str
+) -> list[Machine]:
+    """Approve the installation of several new PCs in one transaction: all of them, or none.
+
+    Raises the errors of `approve_install`, and InvalidRequest for a PC that is not new or is named
+    twice, and for a disk that was not offered.
+    """
+    for request in requests:
+        guard_departure(registry, settings, request.machine)
+    now = datetime.now(UTC)
+    with registry.write() as session:
+        # Resolve all names before any of them changes.
+        found = [machines.get(session, request.machine) for request in requests]
+        for machine, request in zip(found, requests, strict=True):
+            if found.count(machine) > 1:
+                raise localized(InvalidRequest, "installs-twice", name=machine.name)
+            _require_same_disks(session, machine, request.disks_seen)
+            pc = _new_pc(session, settings, machines.get(session, machine.id), now)
+            if not (_is_new(pc.machine) and pc.status.can_approve):
+                raise localized(InvalidRequest, "installs-not-new", machine=machine.name)
+            if request.disk not in [choice.selector for choice in pc.choices]:
+                disk = request.disk.words
+                raise localized(
+                    InvalidRequest, "installs-not-offered", machine=machine.name, disk=disk
+                )
+        return [
+            _grant(session, settings, machine, request.disk, name=request.name, by=by, now=now)
+            for machine, request in zip(found, requests, strict=True)
+        ]
+
+
+def new_pcs(registry: Registry, settings: Settings, *, now: datetime) -> list[NewPc]:
+    """List the PCs that have booted from the stick or the network and have never been ready."""
+    with registry.read() as session:
+        found = filter(_is_new, machines.listing(session))
+        return [_new_pc(session, settings, machine, now) for machine in found]
+
+
+def _is_new(machine: Machine) -> bool:
+    return machine.booted_at is not None and machine.ready_at is None
+
+
+def _new_pc(session: Session, settings: Settings, machine: Machine, now: datetime) -> NewPc:
+    facts = installs.inspection_of(session, machine.id)
+    return new_pc(machine, status_of(session, settings, machine, now=now), facts)
+
+
+def _require_same_disks(session: Session, machine: Machine, seen: str) -> None:
+    # Under the lock, no report can change the disks before the grant is stored.
+    facts = machines.locked(session, machine.id).inspection
+    if facts is None or fingerprint(facts) != seen:
+        raise localized(InvalidRequest, "installs-changed", machine=machine.name)
+
+
+def _grant(
+    session: Session,
+    settings: Settings,
+    machine: Machine,
+    disk: DiskSelector,
+    *,
+    name: str | None,
+    by: str,
+    now: datetime,
+) -> Machine:
+    if name is not None:
+        machine = machines.rename(session, machine.id, name, now=now)
+    grants.grant(
+        session, machine, GrantKind.INSTALL, disk, now=now, life=settings.grant_life, by=by
+    )
+    return machines.get(session, machine.id)
 
 
 def guard_departure(registry: Registry, settings: Settings, reference: str) -> None:
@@ -119,8 +197,19 @@ def history(
 def status(
     registry: Registry, settings: Settings, reference: str, *, now: datetime
 ) -> InstallStatus:
-    """Return the status of the machine's newest boot grant. Raises UnknownMachine."""
+    """Return the status of the machine's installation. Raises UnknownMachine."""
     with registry.read() as session:
-        machine = machines.get(session, reference)
-        newest = grants.newest(session, machine.id)
-    return installs.status(machine, newest, now=now, after=settings.install_stale_after)
+        return status_of(session, settings, machines.get(session, reference), now=now)
+
+
+def status_of(
+    session: Session, settings: Settings, machine: Machine, *, now: datetime
+) -> InstallStatus:
+    """Return the status of this machine's installation."""
+    return install_status.status(
+        machine,
+        grants.newest(session, machine.id),
+        now=now,
+        after=settings.install_stale_after,
+        is_waiting=is_waiting(machine, now),
+    )

@@ -46,6 +46,7 @@ class NewMachine(BaseModel, extra="forbid"):
 class Approval(BaseModel, extra="forbid"):
     """`disk` names the only disk that may be wiped, and requires `wipe` to be true. Without `disk`,
     no disk is written. `name` renames the machine. `force` accepts a loss of the quorum or a job.
+    With `disks_seen` from the list of new PCs, it is refused if the disks have changed since.
     """
 
     model_config = example(disk={"by": "serial", "value": "WD-WCAV5000"}, wipe=True, name="node-3")
@@ -53,6 +54,7 @@ class Approval(BaseModel, extra="forbid"):
     disk: DiskSelector | None = None
     wipe: bool = False
     force: bool = False
+    disks_seen: Annotated[str | None, Field(max_length=64)] = None
     name: Annotated[
         str | None,
         Field(json_schema_extra={"pattern": f"^{RFC1123_LABEL.pattern}$", "maxLength": 63}),
@@ -140,6 +142,7 @@ def approve_machine(
         asked.disk,
         wipe=asked.wipe,
         force=asked.force,
+        disks_seen=asked.disks_seen,
         name=asked.name,
         by="an operator of the API",
     )
@@ -177,7 +180,7 @@ def list_grants(
 
 @router.get("/{machine}/install", responses=documented(404, *_ALWAYS))
 def show_install(machine: MachineReference, services: Use) -> InstallStatus:
-    """The status of the machine's newest boot grant, and what to do next."""
+    """Where the machine is on its way to `ready`, and what to do next."""
     return approval.status(services.registry, services.settings, machine, now=utc_now())
 
 

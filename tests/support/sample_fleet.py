@@ -63,7 +63,7 @@ def _add(session: Session, name: str, state: MachineState, **columns: Any) -> st
     return row.id
 
 
-def add_new_pc(session: Session, name: str, hardware: Hardware = HARDWARE) -> None:
+def add_new_pc(session: Session, name: str, hardware: Hardware = HARDWARE, **columns: Any) -> None:
     """Add a PC that has booted from the network and was inspected."""
     now, identity = datetime.now(UTC), uuid.uuid4()
     _add(
@@ -78,6 +78,7 @@ def add_new_pc(session: Session, name: str, hardware: Hardware = HARDWARE) -> No
         booted_at=now,
         inspected_at=now,
         inspection=hardware,
+        **columns,
     )
 
 

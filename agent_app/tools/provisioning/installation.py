@@ -20,6 +20,7 @@ from agent_app.tools.provisioning.installation_text import (
 )
 from catalogue.requests import require_spare
 from clients.muster_api import MusterApi, chosen_machine
+from fleet.disk_choice import fingerprint
 from fleet.errors import MusterError
 from fleet.hardware import Disk, Hardware
 from fleet.messages import either, localized, translate
@@ -42,12 +43,13 @@ _DISK = {
     "default": SMALLEST,
     "description": f"Serial number or by-id name of the disk to be wiped, or {SMALLEST!r}.",
 }
-
-
+DISKS_SEEN = {"type": "string", "maxLength": 64, "description": "Leave this out: it is filled in."}
+"""The schema of the fingerprint of the disks that were shown."""
 _INSTALLATION = _THIS_PC | {
     "disk": _DISK,
     "name": {"type": "string", "minLength": 1, "maxLength": 63},
     "disk_by": {"enum": ["serial", "id", SMALLEST]},
+    "disks_seen": DISKS_SEEN,
 }
 
 
@@ -68,6 +70,8 @@ class InstallationTools(ToolSet):
             check_name(name)
         await asyncio.to_thread(require_spare, self._settings, await self._api.machines(), machine)
         chosen = {"disk": selector.value or SMALLEST, "disk_by": selector.by}
+        if facts is not None:
+            chosen["disks_seen"] = same_disks(machine.name, given, fingerprint(facts))
         return {**given, "machine": machine.name, "machine_id": machine.id} | chosen
 
     async def _preview_inspection(self, given: Arguments) -> Preview:
@@ -79,8 +83,9 @@ class InstallationTools(ToolSet):
         facts = (await self._api.inspection(machine.id)).facts
         selector = settled_disk(machine.name, given["disk"], given["disk_by"], facts)
         name = given.get("name")
+        minutes = None if (await self._api.install_status(machine.id)).is_waiting else self._minutes
         return Preview.of(
-            lambda language: install_plan(machine, selector, facts, self._minutes, name, language)
+            lambda language: install_plan(machine, selector, facts, minutes, name, language)
         )
 
     async def _meant(self, given: Arguments) -> Machine:
@@ -91,9 +96,11 @@ class InstallationTools(ToolSet):
     async def waiting_pcs(self, _: Arguments, caller: Caller) -> ToolResult:
         """The PCs that have booted from the network and wait for a decision."""
         waiting = waiting_among(await self._api.machines())
+        pcs = await self._api.new_pcs()
         rows = [{"name": m.name, "mac": m.mac, "firmware": m.firmware} for m in waiting]
-        text = waiting_text(waiting, caller.language)
-        return ToolResult(ok=True, text=text, data={"machines": rows}, untrusted=bool(waiting))
+        text = waiting_text(waiting, caller.language, pcs)
+        untrusted = bool(waiting or pcs)
+        return ToolResult(ok=True, text=text, data={"machines": rows}, untrusted=untrusted)
 
     @tool(takes({"machine": _MACHINE}, "machine"))
     async def inspection(self, given: Arguments, caller: Caller) -> ToolResult:
@@ -114,11 +121,13 @@ class InstallationTools(ToolSet):
         name = given["machine"].strip()
         # A PC that never got as far as the registry is known by its MAC alone.
         who = name.lower().replace("-", ":") if _MAC.fullmatch(name) else ""
-        found = await self._api.diagnosis(who or (await self._meant(given)).id)
-        data = found.model_dump(mode="json")
-        return ToolResult(
-            ok=True, text=diagnosis_text(found, caller.language), data=data, untrusted=True
-        )
+        machine = None if who else await self._meant(given)
+        found = await self._api.diagnosis(machine.id if machine else who)
+        text = diagnosis_text(found, caller.language)
+        if machine and machine.booted_at and machine.state is not MachineState.READY:
+            status = await self._api.install_status(machine.id)
+            text = f"{one_line(status.said(caller.language), 600)}\n{text}"
+        return ToolResult(ok=True, text=text, data=found.model_dump(mode="json"), untrusted=True)
 
     @tool(takes(_THIS_PC, "machine"), Risk.WRITE, settle=_settle, preview=_preview_inspection)
     async def inspect_machine(self, given: Arguments, caller: Caller) -> ToolResult:
@@ -150,14 +159,18 @@ class InstallationTools(ToolSet):
         disk = DiskSelector(
             by=given["disk_by"], value="" if given["disk_by"] == SMALLEST else given["disk"]
         )
-        approved = await self._api.approve_install(machine.id, disk, name=given.get("name"))
-        return ToolResult(
-            ok=True,
-            text=translate(
-                "pc-may-install", caller.language, machine=approved.name, minutes=self._minutes
-            ),
-            data={"machine": approved.name},
+        approved = await self._api.approve_install(
+            machine.id, disk, name=given.get("name"), disks_seen=given.get("disks_seen")
         )
+        text = (await self._api.install_status(machine.id)).said(caller.language)
+        return ToolResult(ok=True, text=text, data={"machine": approved.name})
+
+
+def same_disks(name: str, given: Arguments, now: str) -> str:
+    """Return the disks' fingerprint. Raises ToolRefused if the arguments have another. Pure."""
+    if given.get("disks_seen", now) != now:
+        raise localized(ToolRefused, "installs-changed", machine=name)
+    return now
 
 
 def waiting_among(machines: Sequence[Machine]) -> list[Machine]:

@@ -7,6 +7,7 @@ from collections.abc import Sequence
 
 from agent_app.plain_text import one_line
 from clients.muster_api import Diagnosis, Inspection
+from fleet.disk_choice import DiskChoice, NewPc
 from fleet.hardware import Disk, Hardware
 from fleet.messages import Text, translate
 from fleet.models import DiskSelector, Machine
@@ -26,18 +27,26 @@ def pc_line(machine: Machine) -> str:
     return one_line(", ".join(part for part in parts if part), _LONGEST)
 
 
-def waiting_text(machines: Sequence[Machine], language: str = "en") -> str:
-    """List the PCs that await an operator's decision."""
-    if not machines:
-        return translate("pcs-none-waiting", language)
-    lines = [f"- {m.name}: {pc_line(m)}{_looked_at(m, language)}" for m in machines[:_SHOWN]]
-    more = len(machines) - _SHOWN
+def waiting_text(
+    machines: Sequence[Machine], language: str = "en", pcs: Sequence[NewPc] = ()
+) -> str:
+    """List the PCs that await an operator's decision, then the other `pcs` with their progress."""
+    known = {pc.machine.id: pc for pc in pcs}
+    entries = [_waiting_entry(m, known.pop(m.id, None), language) for m in machines]
+    entries += [f"- {one_line(pc.status.said(language), 5 * _LONGEST)}" for pc in known.values()]
+    lines = [] if machines else [translate("pcs-none-waiting", language)]
+    lines += entries[:_SHOWN]
+    more = len(entries) - _SHOWN
     lines += [translate("list-more", language, count=more)] if more > 0 else []
     return "\n".join(lines)
 
 
-def _looked_at(machine: Machine, language: str) -> str:
-    return f", {translate('pc-part-inspected', language)}" if machine.inspected_at else ""
+def _waiting_entry(machine: Machine, pc: NewPc | None, language: str) -> str:
+    lines = [f"- {machine.name}: {pc_line(machine)}"]
+    if pc is not None:
+        lines += [f"  - {disk_line(choice.disk, language)}" for choice in pc.choices]
+        lines.append(f"  - {pc.status.said(language)}")
+    return "\n".join(lines)
 
 
 def disk_line(disk: Disk, language: str = "en") -> str:
@@ -46,16 +55,18 @@ def disk_line(disk: Disk, language: str = "en") -> str:
     def part(key: str, value: object = "") -> str:
         return translate(f"pc-part-{key}", language, value=value)
 
-    kinds = [p.filesystem or p.label for p in disk.partitions] or [disk.filesystem]
-    on_it = ", ".join(kind for kind in kinds if kind)
+    kinds = [" ".join(filter(None, (p.label, p.filesystem))) or "?" for p in disk.partitions]
+    on_it = ", ".join(kinds) or disk.filesystem
     parts = [
+        # First, so that shortening the line cannot drop it.
+        part("failing") if disk.health == "failing" else "",
         disk.model or part("disk"),
         part("serial", disk.serial) if disk.serial else part("no-serial"),
         # In decimal units, as on its label.
         part("no-size") if disk.size_bytes is None else f"{disk.size_bytes / _GB:.0f} GB",
         disk.name,
         part("contents", on_it) if on_it else "",
-        part("health", disk.health) if disk.health else "",
+        part("health", disk.health) if disk.health and disk.health != "failing" else "",
         part("unfit", disk.unfit) if disk.unfit else "",
     ]
     return one_line(", ".join(filter(None, parts)), 2 * _LONGEST)
@@ -90,11 +101,14 @@ def install_plan(
     machine: Machine,
     selector: DiskSelector,
     facts: Hardware | None,
-    minutes: int,
+    minutes: int | None,
     name: str | None,
     language: str = "en",
 ) -> str:
-    """Return the approval preview for an installation, including the data it destroys."""
+    """Return the approval preview for an installation, including the data it destroys.
+
+    `minutes` is how long the approval is valid, or None if the PC is waiting for it.
+    """
     key = "install-plan-renamed" if name else "install-plan"
     chosen = next((d for d in facts.disks if selector.names(d)), None) if facts else None
     disk = (
@@ -108,8 +122,33 @@ def install_plan(
         lines.append(Text("install-in-use", machine=machine.name, state=machine.state.value))
     lines.append(Text("install-disk", disk=disk))
     lines += [Text("install-disk-kept", disk=disk_line(other, language)) for other in others]
-    lines.append(Text("install-begins", minutes=minutes))
+    lines.append(_begins(minutes))
     return "\n".join(line.to(language) for line in lines)
+
+
+def installs_plan(
+    chosen: Sequence[tuple[NewPc, DiskChoice, str | None]], minutes: int, language: str = "en"
+) -> str:
+    """Return the approval preview for several PCs, each with its disk and its new name."""
+    blocks = [[Text("installs-lost", count=len(chosen))]]
+    for pc, choice, name in chosen:
+        machine, key = pc.machine, "installs-pc-renamed" if name else "installs-pc"
+        others = [*(each.disk for each in pc.choices if each != choice), *pc.kept]
+        blocks.append(
+            [
+                Text(key, machine=machine.name, pc=pc_line(machine), name=name),
+                Text("installs-erased", disk=disk_line(choice.disk, language)),
+                *(Text("install-disk-kept", disk=disk_line(disk, language)) for disk in others),
+                _begins(None if pc.status.is_waiting else minutes),
+            ]
+        )
+    return "\n\n".join("\n".join(line.to(language) for line in block) for block in blocks)
+
+
+def _begins(minutes: int | None) -> Text:
+    if minutes is None:
+        return Text("install-begins-now")
+    return Text("install-begins", minutes=minutes)
 
 
 def diagnosis_text(diagnosis: Diagnosis, language: str = "en") -> str:

@@ -16,6 +16,7 @@ from fleet.models import Machine
 from fleet.names import check_name
 
 _SHOWN = 5
+_CAREFUL = {"type": "boolean", "description": "Keep its host name, passwords and other settings."}
 
 
 class MemberTools(ToolSet):
@@ -27,7 +28,7 @@ class MemberTools(ToolSet):
         name = check_name(given["name"].strip().lower())
         if any(machine.name == name for machine in await self._api.machines()):
             raise localized(ToolFailed, "machine-exists", name=name)
-        return {"name": name}
+        return {**given, "name": name}
 
     async def _settle(self, given: Arguments) -> Arguments:
         machine = await self._meant(given)
@@ -51,14 +52,14 @@ class MemberTools(ToolSet):
         )
 
     @tool(
-        takes({"name": {**MACHINE, "maxLength": 63}}, "name"),
+        takes({"name": {**MACHINE, "maxLength": 63}, "careful": _CAREFUL}, "name"),
         Risk.WRITE,
         titled=titled("member-add-title"),
         settle=_settle_name,
     )
     async def add_machine(self, given: Arguments, caller: Caller) -> ToolResult:
         """Make a name known for a machine that runs Debian already."""
-        name = (await self._api.add(given["name"])).name
+        name = (await self._api.add(given["name"], careful=given.get("careful", False))).name
         # The reply names a command instead of the token, which no conversation may hold.
         text = translate("member-added", caller.language, name=name)
         return ToolResult(ok=True, text=text, data={"machine": name})

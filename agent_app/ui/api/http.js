@@ -41,6 +41,17 @@ export async function request(method, address, content, headers = {}) {
 /** @param {Parameters<typeof request>} parameters */
 export const api = async (...parameters) => (await request(...parameters)).data;
 
+/** Save a response as a file. Unlike a link, this can report why it failed. @param {string} address @param {string} name */
+export async function download(address, name) {
+  const response = await fetch(address).catch(() => null);
+  if (response && !response.ok) throw new ApiError(response.status, await response.json().catch(() => null));
+  const content = await response?.blob().catch(() => null);
+  if (!content) throw new ApiError(0, null);
+  const href = URL.createObjectURL(content);
+  Object.assign(document.createElement("a"), { href, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), READ_TIMEOUT_MS);
+}
+
 /** @param {string} address @param {Record<string, string>} query */
 export function socketAddress(address, query) {
   const target = new URL(`${address}?${new URLSearchParams(query)}`, document.baseURI);

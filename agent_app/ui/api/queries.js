@@ -12,6 +12,8 @@ export const useStatus = () => useLive("api/status");
 export const useConditions = () => useLive(path`api/conditions?language=${language.value}`);
 /** @type {() => Loaded<Get<"/api/fleet">>} */
 export const useFleet = () => useLive("api/fleet");
+/** @type {() => Loaded<Get<"/api/new-pcs">>} */
+export const useNewPcs = () => useLive("api/new-pcs");
 /** @type {() => Loaded<Get<"/api/readings">>} */
 export const useReadings = () => useResource("api/readings", 3600);
 /** @type {(name: string) => Loaded<Get<"/api/machines/{name}">>} */

@@ -1,5 +1,6 @@
 // The table of machines, shared by the overview and the machine list.
 
+import { isOperator } from "../api/session.js";
 import { div, h, span } from "../lib/dom.js";
 import { ago, celsius, dotted, percent } from "../lib/format.js";
 import { t } from "../lib/texts.js";
@@ -70,14 +71,16 @@ export const fleetColumns = () => [
   },
 ];
 
-export const addMachineHelp = () =>
-  div(
-    "stack",
-    h("p", null, t("add.debian")),
-    h(Copyable, { text: "./muster machine add node-1" }),
-    h("p", null, t("add.lab")),
-    h(Copyable, { text: "./muster up --lab 1" }),
-    h("p", null, t("add.netboot")),
-  );
+export const addPcLink = () => isOperator() && link(["add-pc"], t("add.title"), "button primary");
 
-export const emptyFleet = () => div("card", empty("machines", t("add.first"), addMachineHelp()));
+export const emptyFleet = () =>
+  div(
+    "card",
+    empty(
+      "machines",
+      t("add.first"),
+      addPcLink(),
+      h("p", null, t("add.lab")),
+      h(Copyable, { text: "./muster up --lab 1" }),
+    ),
+  );

@@ -15,6 +15,9 @@ import { icon, logo } from "./icon.js";
 import { empty, errorNote, twoLines } from "./layout.js";
 import { Overlays, toast } from "./overlays.js";
 
+/** The navigation's entry for views that have none of their own. @type {Record<string, string>} */
+const SECTION_OF = { runs: "activity", "new-pcs": "machines", "add-pc": "machines" };
+
 /** @typedef {Record<string, import("preact").FunctionComponent<ViewProps>>} Views */
 
 const SECTIONS = /** @type {const} */ ([
@@ -109,7 +112,7 @@ export function Shell({ views }) {
     "div",
     { id: "app", "data-chat": chatOpen },
     h("button", { id: "skip", onClick: skipToChat }, t("skip")),
-    h(Navigation, { current: name === "runs" ? "activity" : name, onClick: showView }),
+    h(Navigation, { current: SECTION_OF[name] ?? name, onClick: showView }),
     h(
       "header",
       null,

@@ -68,12 +68,14 @@ function Timeline({ machine }) {
   );
 }
 
+/** @param {Api["Machine"]} record */
+const isNew = record =>
+  ["discovered", "approved", "installing", "installed"].includes(record.state) ||
+  (record.booted_at && !record.ready_at);
+
 /** @param {Api["Machine"]} record @returns {Record<string, (props: TabProps) => Children>} */
 function tabsOf(record) {
-  const isNew =
-    ["discovered", "approved", "installing", "installed"].includes(record.state) ||
-    (record.booted_at && !record.ready_at);
-  if (isNew) return { installation: Installation, timeline: Timeline, runs: Runs };
+  if (isNew(record)) return { installation: Installation, timeline: Timeline, runs: Runs };
   return {
     health: Health,
     hardware: Hardware,
@@ -103,7 +105,7 @@ export function Machine({ path: [reference, tab], query }) {
       dotted(hardware?.product ?? record.product, record.address, record.mac, ...labels),
       updated(resource),
     ),
-    state === "failed" && errorNote(record.reason),
+    state === "failed" && !isNew(record) && errorNote(record.reason),
     isOperator() &&
       record.ready_at &&
       ["ready", "failed"].includes(state) &&

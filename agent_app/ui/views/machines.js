@@ -2,11 +2,10 @@
 
 import { useFleet } from "../api/queries.js";
 import { isOperator } from "../api/session.js";
-import { button, checkbox, search, select } from "../components/controls.js";
-import { addMachineHelp, emptyFleet, fleetColumns, statusOf } from "../components/fleet.js";
+import { checkbox, link, search, select } from "../components/controls.js";
+import { addPcLink, emptyFleet, fleetColumns, statusOf } from "../components/fleet.js";
 import { heading, loaded, updated } from "../components/layout.js";
 import { machineActions } from "../components/operations.js";
-import { dialog } from "../components/overlays.js";
 import { table } from "../components/table.js";
 import { div, h, span, useState } from "../lib/dom.js";
 import { matches } from "../lib/format.js";
@@ -85,13 +84,14 @@ function MachineList({ machines, query: { q = "", group = "", status = "", sort 
 /** @param {ViewProps} props */
 export function Machines({ query }) {
   const fleet = useFleet();
-  const add = t("action.add-machine");
+  const hasNewPcs = fleet.data?.some(({ state }) => ["discovered", "approved", "installing"].includes(state));
   return [
     heading(
       t("nav.machines"),
       null,
       updated(fleet),
-      isOperator() && button(add, () => dialog.set({ title: add, body: addMachineHelp() }), "primary"),
+      hasNewPcs && link(["new-pcs"], t("new-pcs"), "button"),
+      addPcLink(),
     ),
     loaded(fleet, machines => (machines.length ? h(MachineList, { machines, query }) : emptyFleet())),
   ];

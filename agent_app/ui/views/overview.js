@@ -1,7 +1,7 @@
 // The overview: what needs a person, then the fleet.
 
 import { approvals, approvalsError, isOpen } from "../api/approvals.js";
-import { useConditions, useFleet, useJobs } from "../api/queries.js";
+import { useConditions, useFleet, useJobs, useNewPcs } from "../api/queries.js";
 import { action } from "../components/actions.js";
 import { approvalTitle } from "../components/approval.js";
 import { sparkline } from "../components/charts.js";
@@ -9,6 +9,7 @@ import { conditionItem, muteItem } from "../components/conditions.js";
 import { button, link } from "../components/controls.js";
 import { emptyFleet, fleetColumns, loadOf, loadPercent } from "../components/fleet.js";
 import { Age, card, errorNote, heading, Item, loaded, stat, updated } from "../components/layout.js";
+import { awaitsApproval, iconOf, toneOf, wordsOf } from "../components/new_pcs.js";
 import { table } from "../components/table.js";
 import { div, h, useState } from "../lib/dom.js";
 import { dotted, MISSING, percent } from "../lib/format.js";
@@ -35,13 +36,31 @@ const approvalItem = approval =>
     link(["approvals"], t("review"), "button primary"),
   );
 
-/** @param {FleetRow} machine */
-const waitingItem = ({ name }) =>
+/** @param {Api["NewPc"]} pc */
+const pcItem = ({ machine: { id, name }, status }) =>
   h(
     Item,
-    { key: name, name: "machines", tone: "info", title: t("new-pc", { name }), detail: t("new-pc-detail") },
-    link(["machines", name], t("set-up"), "button"),
+    { key: id, name: iconOf(status), tone: toneOf(status), ...wordsOf(status) },
+    link(["machines", name], t(status.step ? "details" : "set-up"), status.step ? "button" : "button primary"),
   );
+
+/** New PCs that need their owner. Failures are conditions already. @param {Api["NewPc"][]} all */
+function pcItems(all) {
+  const pcs = all.filter(({ status }) => status.needs_owner && toneOf(status) !== "bad");
+  const waiting = pcs.filter(awaitsApproval);
+  if (waiting.length < 2) return pcs.map(pcItem);
+  const title = t("pcs-waiting", { count: waiting.length });
+  const names = waiting.slice(0, ITEMS_PER_LIST).map(({ machine }) => machine.name);
+  const detail = dotted(...names, waiting.length > names.length && "…");
+  return [
+    h(
+      Item,
+      { key: "waiting", name: "approvals", tone: "warn", title, detail },
+      link(["new-pcs"], t("set-up"), "button primary"),
+    ),
+    ...pcs.filter(pc => !waiting.includes(pc)).map(pcItem),
+  ];
+}
 
 /** @param {Api["NeedsYou"]} conditions */
 function muted({ muted: hidden, idle_mutes: idle }) {
@@ -60,14 +79,15 @@ function muted({ muted: hidden, idle_mutes: idle }) {
 function NeedsYou() {
   const [limit, setLimit] = useState(ITEMS_PER_LIST);
   const fleet = useFleet();
+  const pcs = useNewPcs();
   const { data, at, error: unknown } = useConditions();
   const error = [useStore(approvalsError), unknown].find(Boolean);
   const isStale = useStore(now) - (at ?? Infinity) > STALE_MS;
   const conditions = data?.attention ?? [];
   const lists = [
     useStore(approvals).filter(isOpen).map(approvalItem),
+    pcItems(pcs.data ?? []),
     conditions.map(conditionItem),
-    (fleet.data ?? []).filter(({ state }) => state === "discovered").map(waitingItem),
   ];
   const count = lists.flat().length;
   const isClear = !count && !error && !isStale;
@@ -78,6 +98,7 @@ function NeedsYou() {
       ? data &&
         !!fleet.data?.length &&
         !fleet.error &&
+        pcs.data &&
         h("ul", { class: "card items" }, h(Item, { name: "check", tone: "good", title, detail: t("all-clear-detail") }))
       : h(
           "div",

@@ -8,6 +8,7 @@ from fastapi import APIRouter, Path, Query
 from agent_app.web.context import Use
 from clients.muster_api import Diagnosis, Inspection
 from fleet.conditions.finding import Finding
+from fleet.disk_choice import NewPc
 from fleet.health.models import History, MachineHealth, Status
 from fleet.health.readings import READINGS, Unit
 from fleet.messages import translations
@@ -85,6 +86,12 @@ async def fleet(services: Use) -> list[FleetRow]:
     return [
         _row(each) for each in await services.on_main(services.api.fleet_health(sparklines=True))
     ]
+
+
+@router.get("/api/new-pcs")
+async def new_pcs(services: Use) -> tuple[NewPc, ...]:
+    """The PCs on their way to their first `ready`, with the disks that can be chosen."""
+    return await services.on_main(services.api.new_pcs())
 
 
 @router.get("/api/readings")

@@ -19,7 +19,7 @@ _ROUTES = {
         r"GET /api/(machines|cluster|models|runs|conversations)(/.+)?",
         r"POST /api/(chat|ticket|sign-in-links|tools/[^/]+|conversations/[^/]+/interrupt)",
         r"GET /api/manual(-search|/[^/]+)?",
-        r"GET /api/(operations|conditions)",
+        r"GET /api/(operations|conditions|new-pcs)",
         r"POST /v1/audio/.+",
         r"\w+ /mcp",
         r"WEBSOCKET /ws(/voice)?",

@@ -66,7 +66,6 @@ job-line = Das Einrichten von { $machine }, angefordert { $at }, { $state ->
 ## New PCs
 
 pc-may-inspect = { $machine } darf in den nächsten { $minutes } Minuten untersucht werden: Starte ihn vom Netzwerk. Frag danach „welche Platten hat { $machine }“.
-pc-may-install = { $machine } darf in den nächsten { $minutes } Minuten installiert werden: Starte ihn vom Netzwerk.
 pc-which = { $count ->
         [0] Kein PC wartet.
        *[other] { $count } PCs warten.
@@ -89,7 +88,6 @@ pc-disk = { $why ->
        *[none] Die Untersuchung von { $machine } hat keine geeignete Platte gefunden.
     }
 pc-disk-remedy = Seine Platten zeigt „welche Platten hat { $machine }“.
-pc-part-inspected = untersucht
 pc-part-disk = eine Platte
 pc-part-serial = Seriennummer { $value }
 pc-part-no-serial = ohne Seriennummer

@@ -16,12 +16,12 @@ pcs-waiting =
     }
     { $pcs }
     
-    Sag „untersuche { $first }“, um zu sehen, was darin steckt, oder „installiere Debian auf { $first }“. Ich frage, bevor ich etwas lösche.
+    Frag „welche Platten hat { $first }“, oder sag „installiere Debian auf { $first }“. Mehrere zusammen gibst du auf der Seite unter „Neue PCs“ frei. Ich frage, bevor ich etwas lösche.
 pcs-how-to-join =
     Es gibt zwei Wege:
-    - Der PC ist leer oder darf gelöscht werden: Verbinde ihn per Kabel und starte ihn vom Netzwerk. Er erscheint hier, und ich frage dich, bevor ich etwas installiere.
+    - Der PC ist leer oder darf gelöscht werden: Verbinde ihn per Kabel und starte ihn von Musters Stick („PC hinzufügen“ auf der Seite) oder vom Netzwerk. Er erscheint hier, und ich frage dich, bevor ich etwas installiere.
     - Auf ihm läuft schon Debian: Sag „füge einen Rechner namens lab-7 hinzu“.
-pcs-none-waiting = Kein PC wartet. Hier erscheint einer, sobald er vom Netzwerk gestartet ist.
+pcs-none-waiting = Kein PC wartet. Hier erscheint einer, sobald er von Musters Stick oder vom Netzwerk gestartet ist.
 inspection-plan = Startet { $machine } ({ $pc }) in den nächsten { $minutes } Minuten vom Netzwerk, meldet er Prozessor, Speicher und Platten. Keine Platte wird beschrieben.
 install-plan = Debian auf { $machine } ({ $pc }) installieren.
 install-plan-renamed = Debian auf { $machine } ({ $pc }) installieren, der dann { $name } heißt.
@@ -31,4 +31,4 @@ install-disk =
     ALLES AUF DIESER PLATTE GEHT VERLOREN.
 install-disk-unseen = { $selector }; noch keine Untersuchung hat seine Platten gesehen
 install-disk-kept = Unberührt bleibt: { $disk }
-install-begins = Es beginnt mit dem nächsten Start vom Netzwerk, binnen { $minutes } Minuten.
+install-begins = Es beginnt mit dem nächsten Start vom Stick oder vom Netzwerk, binnen { $minutes } Minuten.

@@ -66,7 +66,6 @@ job-line = Configuring { $machine }, requested { $at }, { $state ->
 ## New PCs
 
 pc-may-inspect = { $machine } may be inspected within { $minutes } minutes: switch it on, or restart it, with its network first. Then say “which disks does { $machine } have”.
-pc-may-install = { $machine } may be installed within { $minutes } minutes: switch it on, or restart it, with its network first.
 pc-which = { $count ->
         [0] No PC is waiting.
        *[other] { $count } PCs are waiting.
@@ -89,7 +88,6 @@ pc-disk = { $why ->
        *[none] The inspection of { $machine } saw no disk that is fit for an installation.
     }
 pc-disk-remedy = See its disks: “which disks does { $machine } have”.
-pc-part-inspected = inspected
 pc-part-disk = a disk
 pc-part-serial = serial { $value }
 pc-part-no-serial = without a serial number

@@ -16,12 +16,12 @@ pcs-waiting =
     }
     { $pcs }
     
-    Say “inspect { $first }” to see what is in it, or “install Debian on { $first }”. I ask before I erase anything.
+    Say “which disks does { $first } have”, or “install Debian on { $first }”. To approve several together, open “New PCs” on the page. I ask before I erase anything.
 pcs-how-to-join =
     There are two ways:
-    - The PC is empty, or may be erased: connect it by cable and let it start from the network. It appears here, and I ask you before I install anything.
+    - The PC is empty, or may be erased: connect it by cable and start it from Muster's stick (“Add a PC” on the page) or from the network. It appears here, and I ask you before I install anything.
     - It runs Debian already: say “add a machine called lab-7”.
-pcs-none-waiting = No PC is waiting. One appears here once it has booted from the network.
+pcs-none-waiting = No PC is waiting. One appears here once it has started from Muster's stick or from the network.
 inspection-plan = The next boot of { $machine } ({ $pc }) from the network, within { $minutes } minutes, reports its processor, memory and disks. Nothing is written to any disk.
 install-plan = Install Debian on { $machine } ({ $pc }).
 install-plan-renamed = Install Debian on { $machine } ({ $pc }), named { $name } from then on.
@@ -31,4 +31,4 @@ install-disk =
     EVERYTHING ON THIS DISK IS LOST.
 install-disk-unseen = { $selector }; no inspection has seen its disks
 install-disk-kept = Not touched: { $disk }
-install-begins = It begins at its next boot from the network, within { $minutes } minutes.
+install-begins = It begins at its next boot from the stick or the network, within { $minutes } minutes.

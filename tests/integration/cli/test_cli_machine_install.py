@@ -9,9 +9,11 @@ from typing import Any
 
 import pytest
 from sqlalchemy import update
+from typer.testing import CliRunner
 
+from cli.commands.machine import app
 from fleet.hardware import read_hardware
-from fleet.registry import discovery, grants, seeds
+from fleet.registry import discovery, grants, machines, seeds
 from fleet.registry.database import Registry, open_registry
 from fleet.registry.discovery import BootFacts
 from fleet.registry.enrolment import Refused
@@ -22,6 +24,7 @@ from fleet.settings import Settings
 from tests.support.boot import make_assets, make_operator_key
 from tests.support.command_line import run_muster
 from tests.support.discovery import find_pc, see_pc
+from tests.support.sample_fleet import add_new_pc
 
 NAME = "pc-123456"
 MAC = "52:54:00:12:34:56"
@@ -118,7 +121,7 @@ def test_a_silent_installer_is_shown_as_stale(muster: Callable[..., Any], opened
     claimed(opened, ago=1000)
     assert "installing (stale)" in muster("list").stdout
     shown = muster("show", NAME).stdout
-    assert "installing (stale): given the installer, nothing heard since" in shown
+    assert f"{NAME} has been silent for 16 min while installing" in shown
     assert "muster machine approve" in shown
     assert "stale" == json.loads(muster("show", NAME, "--json").stdout)["install"]["word"]
     fresh = muster("list", MUSTER_INSTALL_STALE_AFTER="5000").stdout
@@ -171,7 +174,7 @@ def test_a_preseed_is_shown_without_secrets(
 
 def test_revoking_by_hand(muster: Callable[..., Any], opened: Registry) -> None:
     """What was granted is taken back; without a grant it says so."""
-    assert "no open grant" in muster("revoke", NAME).stdout
+    assert "no open approval" in muster("revoke", NAME).stdout
     muster("approve", NAME, "--disk", "WD-1", "--wipe")
     assert "revoked" in muster("revoke", NAME).stdout
     assert "its own disk" in muster("show", NAME).stdout
@@ -192,3 +195,27 @@ def test_revoking_for_a_machine_in_use_says_how_it_goes_on(
 def test_a_log_that_is_not_there_is_said(muster: Callable[..., Any], opened: Registry) -> None:
     """Before an installer has spoken there is nothing to show."""
     assert "logged nothing" in muster("log", NAME).stdout
+
+
+def test_waiting_pcs_are_approved_together(
+    opened: Registry, chosen: Settings, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """No disk is the default among several, and nothing is approved without the last yes."""
+    monkeypatch.setenv("MUSTER_HOME", str(chosen.home))
+    names = ["pc-a", "pc-b", "pc-c"]
+    with opened.write() as session:
+        for name in names:
+            add_new_pc(session, name)
+        ids = [machines.get(session, name).id for name in names]
+
+    def answer(*lines: str) -> tuple[str, list[str | None]]:
+        said = CliRunner().invoke(app, ["approve", "--waiting"], input="\n".join([*lines, ""]))
+        with opened.read() as session:
+            found = [grants.newest(session, each) for each in ids]
+        return said.output, [each and each.disk.value for each in found]
+
+    assert [None] * 3 == answer("1", "", "1", "", "1", "", "")[1]
+    assert [None] * 3 == answer("1", "twin", "1", "twin", "", "y")[1]
+    said, disks = answer("7", "2", "Bad Name", "node-1", "", "1", "", "y")
+    assert ["HDD-0002", None, "SSD-0001"] == disks
+    assert "Switch node-1 on, or restart it." in said

@@ -1,5 +1,6 @@
 """How an installation stands, and which reports of it count. Pure."""
 
+import re
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
@@ -9,7 +10,7 @@ from pydantic import ValidationError
 from fleet.errors import InvalidRequest
 from fleet.hardware import read_hardware
 from fleet.models import DiskSelector, Grant, GrantKind, Machine
-from fleet.registry import grant_rules, installs
+from fleet.registry import grant_rules, install_status, installs
 from fleet.registry.installs import Phase
 from fleet.states import MachineState
 
@@ -139,27 +140,49 @@ def test_a_phase_of_the_other_kind_is_refused(kind: GrantKind, phase: Phase) -> 
         installs.judge(grant(kind=kind), phase)
 
 
+DONE = grant(claimed_at=NOW, finished_at=NOW, outcome="installed")
+ABORTED = grant(claimed_at=NOW, finished_at=NOW, outcome="aborted")
+HOURS_LATER = NOW + timedelta(hours=2)
+
+
 @pytest.mark.parametrize(
-    ("found", "now", "word", "told"),
+    ("state", "found", "now", "is_waiting", "expected", "told"),
     [
-        (None, NOW, "none", "its own disk"),
-        (grant(), NOW, "waiting", "the disk WD-1"),
-        (grant(), NOW + timedelta(hours=2), "expired", "expired"),
-        (grant(claimed_at=NOW), NOW, "running", "boot script"),
-        (grant(claimed_at=NOW, phase="partitioned"), NOW, "running", "partitioned"),
-        (grant(claimed_at=NOW, last_line="grub"), LATER, "stale", "its last line: grub"),
-        (grant(claimed_at=NOW, finished_at=NOW, outcome="installed"), LATER, "ended", "installed"),
-        (grant(claimed_at=NOW, revoked_at=NOW), LATER, "revoked", "its own disk"),
+        ("discovered", None, NOW, True, "none waiting 0 owner", "without a restart"),
+        ("discovered", None, NOW, False, "none away 0 owner", "Then start the PC"),
+        ("approved", grant(), NOW, True, "waiting starting 1", "erases the disk WD-1"),
+        ("approved", grant(), NOW, False, "waiting restart 1 owner", "Switch node-3 on"),
+        ("approved", grant(), HOURS_LATER, False, "expired expired 0 owner", "again, then start"),
+        ("approved", grant(revoked_at=NOW), NOW, False, "revoked withdrawn 0 owner", "own disk"),
+        ("installing", grant(claimed_at=NOW), NOW, False, "running installing 1", "loading"),
+        (
+            *("installing", grant(claimed_at=NOW, phase="partitioned"), NOW, False),
+            *("running installing 2", "base system"),
+        ),
+        ("installing", grant(claimed_at=NOW), LATER, False, "stale silent 1 owner", "for 15 min"),
+        ("failed", ABORTED, NOW, True, "ended install-failed 1 owner", "approve it again."),
+        ("installed", DONE, NOW, False, "ended first-start 4", "new system"),
+        ("installed", DONE, LATER, False, "ended not-back 4 owner", "boot menu"),
+        ("called-home", DONE, LATER, False, "ended configuring 5", "nothing to do"),
+        ("failed", DONE, LATER, False, "ended setup-failed 5 owner", "no new installation"),
+        ("ready", DONE, LATER, False, "ended ready 6", "is ready"),
+        (
+            *("discovered", grant(kind=GrantKind.INSPECT, disk=None), NOW, False),
+            *("waiting inspect-restart 0 owner", "changes nothing"),
+        ),
     ],
 )
-def test_the_operator_is_told_how_it_stands(
-    found: Grant | None, now: datetime, word: str, told: str
+def test_the_owner_is_told_what_happens_and_what_to_do(
+    state: str, found: Grant | None, now: datetime, is_waiting: bool, expected: str, told: str
 ) -> None:
-    """A word for programs and a sentence for people, with a remedy where there is one."""
-    status = installs.status(machine(), found, now=now, after=900)
-    assert word == status.word
-    assert told in status.text
-    assert bool(status.remedy) == (word in {"waiting", "expired", "stale"})
+    """Keywords for programs, and plain words in both languages. Only `ready` is the last step."""
+    known = {"booted_at": NOW, "inspected_at": NOW, "boot_id": "b" if found is DONE else None}
+    pc = machine(MachineState(state)).model_copy(update=known)
+    status = install_status.status(pc, found, now=now, after=900, is_waiting=is_waiting)
+    assert expected == f"{status.word} {status.stage} {status.step}{' owner' * status.needs_owner}"
+    assert told in status.said()
+    assert status.said() != status.said("de")
+    assert not re.search(r"grant|seed|disk-chosen|none|[{}]", status.said() + status.said("de"))
 
 
 def test_a_silent_installer_makes_its_machine_stale() -> None:

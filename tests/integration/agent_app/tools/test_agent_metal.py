@@ -9,10 +9,14 @@ from typing import Any
 
 import pytest
 
+from agent_app.approvals.policy import Policy, Rule
 from agent_app.errors import ChallengeFailed, ToolFailed, ToolRefused
 from agent_app.models import Approval, ApprovalState
 from agent_app.tools.provisioning.installation import NEW, InstallationTools
+from agent_app.tools.provisioning.new_pcs import NewPcTools
+from clients.errors import Refused
 from clients.muster_api import MusterApi
+from fleet.disk_choice import InstallRequest
 from fleet.hardware import read_hardware
 from fleet.models import Grant, GrantKind, Machine
 from fleet.registry import grants, installs, machines
@@ -62,11 +66,11 @@ class Site:
         base = f"http://{self.settings.api_host}:{self.settings.api_port}"
         return httpx.get(f"{base}/boot/ipxe", params=query, trust_env=False, timeout=30).text
 
-    def inspected(self, disks: list[dict[str, Any]]) -> None:
+    def inspected(self, disks: list[dict[str, Any]], pc: Machine | None = None) -> None:
         """Play an inspection that has found these disks."""
         now = datetime.now(UTC)
         with self.registry.write() as session:
-            machine = machines.get(session, self.pc.id)
+            machine = machines.get(session, (pc or self.pc).id)
             grants.grant(session, machine, GrantKind.INSPECT, None, now=now, life=600, by="a test")
             row = session.get(installs.MachineRow, machine.id)
             assert row is not None
@@ -88,7 +92,8 @@ def within(site: Site, home: Path, work: Callable[[Room], Awaitable[Any]]) -> An
     async def go() -> Any:
         api = MusterApi(site.settings)
         try:
-            async with open_room(home, InstallationTools(api, site.settings).tools()) as room:
+            sets = InstallationTools(api, site.settings), NewPcTools(api, site.settings)
+            async with open_room(home, [tool for each in sets for tool in each.tools()]) as room:
                 return await work(room)
         finally:
             await api.close()
@@ -115,7 +120,7 @@ def test_the_new_pc_is_installed_on_its_small_disk(site: Site, tmp_path: Path) -
         return await room.state(approval.id, State.DONE)
 
     done = within(site, tmp_path, work)
-    assert "may be installed within 60 minutes" in (done.result or "")
+    assert "Switch pc-1a2b3c on, or restart it." in (done.result or "")
     grant = site.grant()
     assert grant is not None
     assert grant.disk is not None
@@ -210,3 +215,68 @@ def test_a_renamed_machine_gets_a_name_that_is_one(site: Site, tmp_path: Path) -
     within(site, tmp_path, work)
     with site.registry.read() as session:
         assert name == machines.get(session, site.pc.id).name
+
+
+NO_SERIAL = {"name": "vda", "by_id": ["virtio-one"], "size_bytes": 20 * 10**9, "health": "failing"}
+BOTH = {
+    "pcs": [
+        {"machine": "pc-1a2b3c", "disk": "ST-BIG", "name": "node-1"},
+        {"machine": "pc-000002", "disk": "virtio-one"},
+    ]
+}
+
+
+def second_pc(site: Site) -> Machine:
+    site.inspected(DISKS)
+    other = site.discover("52:54:00:00:00:02", "4c4c4544-0042-4810-8052-b4c04f4e3433")
+    site.inspected([NO_SERIAL], other)
+    return other
+
+
+def test_several_pcs_are_approved_with_one_confirmation(site: Site, tmp_path: Path) -> None:
+    """It lists each PC and disk. A rule against one PC's `approve_install` covers it."""
+    other = second_pc(site)
+
+    async def work(room: Room) -> Approval:
+        room.gate.policy = Policy(deny=(Rule(tool="approve_install", machine="pc-000002"),))
+        with pytest.raises(ToolRefused, match="policy denies"):
+            await room.gate.call("approve_installs", BOTH | {"machines": ["pc-1a2b3c"]}, ME)
+        room.gate.policy = Policy()
+        with pytest.raises(ToolRefused, match="named twice"):
+            await room.gate.call("approve_installs", {"pcs": BOTH["pcs"][:1] * 2}, ME)
+        approval = await room.asked("approve_installs", BOTH)
+        for text in ("Erased: ST1000, serial ST-BIG", "Not touched: WDC", "expects to fail soon"):
+            assert text in approval.preview
+        with pytest.raises(ChallengeFailed):
+            await room.approval_queue.approve(approval.id, by="local", typed="pc-1a2b3c")
+        await room.approval_queue.approve(approval.id, by="local", typed="2 PCs")
+        return await room.state(approval.id, State.DONE)
+
+    assert "Switch node-1 on, or restart it." in (within(site, tmp_path, work).result or "")
+    with site.registry.read() as session:
+        disks = [grants.newest(session, pc.id).disk for pc in (site.pc, other)]
+    assert [("serial", "ST-BIG"), ("id", "virtio-one")] == [(d.by, d.value) for d in disks]
+
+
+def test_no_pc_is_approved_if_the_disks_of_one_have_changed(site: Site, tmp_path: Path) -> None:
+    """The same disk with other contents is a change, for the agent and for the API itself."""
+    other = second_pc(site)
+
+    async def work(room: Room) -> Approval:
+        api = MusterApi(site.settings)
+        shown = [
+            InstallRequest(
+                machine=pc.machine.id, disk=pc.choices[0].selector, disks_seen=pc.disks_seen
+            )
+            for pc in reversed(await api.new_pcs())
+        ]
+        approval = await room.asked("approve_installs", BOTH)
+        await asyncio.to_thread(site.inspected, [NO_SERIAL | {"filesystem": "ext4"}], other)
+        with pytest.raises(Refused, match="disks of pc-000002 have changed"):
+            await api.approve_installs(shown)
+        await api.close()
+        await room.approval_queue.approve(approval.id, by="local", typed="2 PCs")
+        return await room.state(approval.id, State.VOID)
+
+    assert "have changed since they were shown" in (within(site, tmp_path, work).result or "")
+    assert site.grant() is None

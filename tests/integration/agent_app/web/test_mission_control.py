@@ -20,6 +20,7 @@ from clients.prefect.client import Prefect
 from clients.prefect.models import MACHINE_TAG
 from fleet import todo
 from fleet.cluster.status import Member
+from fleet.hardware import Disk
 from fleet.health.exporter import Filesystem
 from fleet.registry import grants, installs, machines, seeds
 from fleet.registry.database import Registry, open_registry
@@ -28,6 +29,7 @@ from fleet.settings import Settings
 from tests.conftest import forget_settings, free_port
 from tests.support.agent import agent_settings
 from tests.support.agent_prefect import PrefectStage, prefect_stage
+from tests.support.approving import approve_pcs
 from tests.support.browser import chromium, take_screenshot
 from tests.support.mission_control import (
     api_and_agent,
@@ -52,6 +54,8 @@ VIEWS = (
     "machines",
     *(f"machines/attic-2/{tab}" for tab in ("health", "hardware", "timeline", "jobs", "runs")),
     f"machines/{NEW_PC}",
+    "new-pcs",
+    "add-pc",
     "cluster",
     "cluster/wiki",
     "models",
@@ -251,12 +255,15 @@ def test_the_live_log_of_a_job_takes_two_clicks(page: Page) -> None:
     expect(log).to_contain_text(f"/page/{newest + 1} ")
 
 
-def test_approving_a_pc_takes_three_clicks_and_two_browsers_agree(open_page, site: Site) -> None:
+def test_approving_a_pc_takes_four_clicks_and_two_browsers_agree(open_page, site: Site) -> None:
     page, other = open_page(), open_page()
     with site.registry.write() as session:
         add_new_pc(session, "pc-new")
-    expect(needs_you(other, "New PC: pc-new")).to_be_visible()
-    press(needs_you(page, "pc-new"), "Set up")
+    expect(needs_you(other, "2 new PCs need your approval")).to_contain_text("pc-new")
+    press(row(page, "pc-new"), "pc-new")
+    expect(page.get_by_text("Choose the disk to erase for pc-new.")).to_be_visible()
+    expect(page.locator("main input:checked, main button.danger")).to_have_count(0)
+    page.get_by_role("radio", name="Samsung SSD 860").check()
     expect(page.locator(".disk", has_text="Will be erased")).to_contain_text("Windows")
     page.get_by_label("New name").fill("office-2")
     press(page, "Erase disk and install")
@@ -268,6 +275,9 @@ def test_approving_a_pc_takes_three_clicks_and_two_browsers_agree(open_page, sit
     press(page, "Approve")
     expect(row(other, "office-2")).to_contain_text("Approved")
     expect(other.get_by_label("Approvals")).to_have_count(0)
+    expect(page.locator("#stage h2")).to_have_text("Switch office-2 on, or restart it")
+    expect(needs_you(other, "Switch office-2 on")).to_be_visible()
+    take_screenshot(page, "views/restart")
 
     now, peer = datetime.now(UTC), "127.0.0.1"
     with site.registry.write() as session:
@@ -277,9 +287,41 @@ def test_approving_a_pc_takes_three_clicks_and_two_browsers_agree(open_page, sit
         seed = seeds.redeem_fetch(session, claim.fetch_token, now=now, peer=peer, token_life=600)
         for phase in Phase.STARTED, Phase.DISK_CHOSEN, Phase.PARTITIONED:
             installs.report(session, seed.report_token, phase, "", now=now)
-    expect(page.locator("[aria-current=step]")).to_have_text("Partitioned")
+    expect(page.locator("[aria-current=step]")).to_have_text("Base system")
     expect(page.get_by_role("heading", level=1)).to_contain_text("office-2")
     take_screenshot(page, "views/installing")
+    with site.registry.write() as session:
+        installs.report(session, seed.report_token, Phase.FINISHED, "", now=now)
+    expect(page.locator("[aria-current=step]")).to_have_text("First start")
+    expect(page.locator(".steps li:not(.good)")).to_have_count(3)
+
+
+def test_several_waiting_pcs_are_approved_together(page: Page, site: Site) -> None:
+    """The stick is not offered, a disk without a serial number is, and other PCs are left alone."""
+    size = 64 * 10**9
+    stick = Disk(name="sdb", model="Cruzer", serial="USB-1", size_bytes=size, removable=True)
+    old = Disk(name="sda", model=HOSTILE, by_id=("ata-old",), size_bytes=size, health="failing")
+    with site.registry.write() as session:
+        now = datetime.now(UTC)
+        add_new_pc(session, "pc-one", HARDWARE.model_copy(update={"disks": (old, stick)}))
+        add_new_pc(session, "pc-two", waiting_at=now)
+    visit(page, "new-pcs")
+    section = page.get_by_role("group", name="pc-one")
+    section.get_by_role("checkbox").check()
+    expect(section.get_by_role("radio")).to_have_count(1)
+    expect(section).to_contain_text(HOSTILE)
+    expect(section).to_contain_text("expects to fail soon")
+    assert [] == serious_violations(page)
+    take_screenshot(page, "views/several")
+    pcs = ["pc-one", "pc-two"]
+    preview = approve_pcs(page, pcs, disks={"pc-two": "HDD-0002"}, names={"pc-one": "office-3"})
+    take_screenshot(page, "views/several-approved")
+    assert "Erased: WDC WD10EZEX, serial HDD-0002" in preview
+    assert "Cruzer" not in preview
+    with site.registry.read() as session:
+        ids = [machines.get(session, name).id for name in ("office-3", "pc-two", NEW_PC)]
+        found = [grants.newest(session, each) for each in ids]
+    assert ["ata-old", "HDD-0002", None] == [each and each.disk.value for each in found]
 
 
 def test_filters_survive_a_reload_and_limit_the_selection(page: Page) -> None:

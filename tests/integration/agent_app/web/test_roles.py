@@ -41,7 +41,7 @@ ROUTES = {
         GET /api/conversations/{}/messages | POST /api/conversations/{}/interrupt
         GET /api/conversations/{}/files | GET /api/conversations/{}/files/{}
         GET /api/conditions | POST /api/ticket | POST /api/sign-in-links | POST /mcp
-        POST /v1/audio/speech | POST /v1/audio/transcriptions
+        GET /api/new-pcs | POST /v1/audio/speech | POST /v1/audio/transcriptions
         WEBSOCKET /ws | WEBSOCKET /ws/voice?language=none""",
     "operator": """
         GET /api/approvals | GET /api/approvals/{} | POST /api/approvals/{}/approve
@@ -50,6 +50,7 @@ ROUTES = {
         POST /api/state/load | POST /api/state/import | DELETE /api/state/{}
         GET /api/state/{}/export | GET /api/debug | PUT /api/debug | POST /api/upload
         GET /api/keys | POST /api/keys | DELETE /api/keys/{} | GET /api/notifications
+        GET /api/stick | POST /api/enrolment-lines/{}
         POST /api/notifications/test | GET /api/a-route-of-the-future""",
 }
 TABLE = {

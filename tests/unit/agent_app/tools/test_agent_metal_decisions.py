@@ -144,7 +144,7 @@ def test_the_preview_says_what_is_lost() -> None:
         "Disk: WDC WD800JD, serial WD-SMALL, 80 GB, sda, on it now: ntfs\n"
         "EVERYTHING ON THIS DISK IS LOST.\n"
         "Not touched: ST1000, serial ST-BIG, 1000 GB, sdb\n"
-        "It begins at its next boot from the network, within 60 minutes."
+        "It begins at its next boot from the stick or the network, within 60 minutes."
     ) == shown
 
 

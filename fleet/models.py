@@ -66,6 +66,11 @@ class Machine(Frozen):
     packages: tuple[str, ...] = ()
     variables: dict[str, Any] = Field(default={}, exclude=True, repr=False)
     """What operations have set, for the inventory. It names accounts, so it is never served."""
+    careful: bool = Field(default=False, exclude_if=lambda careful: not careful)
+    """Whether the roles keep the owner's settings on it."""
+    ssh_user: str | None = Field(default=None, exclude_if=lambda user: user is None)
+    ssh_port: int | None = Field(default=None, exclude_if=lambda port: port is None)
+    """The login that `machine add user@host` has set up."""
     health: Health = Health()
 
     @computed_field

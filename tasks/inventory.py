@@ -8,7 +8,7 @@ from typing import Any
 import yaml
 from filelock import FileLock
 
-from fleet import owner_keys
+from fleet import careful, owner_keys
 from fleet.boot.assets import ARCHIVE_KEY, live_dir
 from fleet.cluster import volumes
 from fleet.cluster.credentials import folder_of
@@ -71,8 +71,10 @@ def render(
     for name, variables in (placement.variables(managed) if placement else {}).items():
         hosts[name]["muster_volumes"] = variables
     for machine in managed:
+        own_set = dict(machine.variables)
+        hosts[machine.name] |= {n: own_set.pop(n) for n in careful.VARIABLES if n in own_set}
         # Under one name, so that the role can merge them with the owner's own variables.
-        if remembered := machine.variables | ({"common_owner_keys": list(keys)} if keys else {}):
+        if remembered := own_set | ({"common_owner_keys": list(keys)} if keys else {}):
             hosts[machine.name]["muster_remembered"] = _Untemplated(remembered)
     children: dict[str, dict[str, dict[str, None]]] = {}
     for machine in managed:

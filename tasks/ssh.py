@@ -43,6 +43,7 @@ class _Facts(Frozen):
     name: str
     machine_id: str = ""
     roles: tuple[str, ...] = ()
+    kept: tuple[str, ...] = ()
 
 
 def ensure_operator_key(settings: Settings) -> Path:
@@ -156,7 +157,7 @@ def judge(machine: Machine, output: str) -> Verification:
             remedy=_play_again(machine),
         ) from None
     for what, actual in (("hostname", hostname.strip()), ("name in its facts", facts.name)):
-        if actual != machine.name:
+        if actual != machine.name and what not in facts.kept:
             raise VerificationFailed(
                 f"{machine.name} has the {what} {actual[:80]!r}.",
                 remedy="Set common_hostname to the machine's name in the registry.",

@@ -95,7 +95,7 @@ def print_log(
             for line in prefect.logs(_run_of(job)):
                 typer.echo(shown(line))
             return
-        job = _follow(opened, prefect, job)
+        job = follow_job(opened, prefect, job)
     typer.echo(f"The job {job.state}.", err=True)
 
 
@@ -168,7 +168,7 @@ def _run_of(job: "Job") -> str:
     return job.flow_run_id
 
 
-def _follow(registry: "Registry", prefect: "Prefect", job: "Job") -> "Job":
+def follow_job(registry: "Registry", prefect: "Prefect", job: "Job") -> "Job":
     """Print the log until the job and its flow run have ended and all lines have arrived."""
     from cli.flow_run import lines_until, shown
 

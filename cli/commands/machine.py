@@ -10,9 +10,10 @@ import typer
 
 from cli.commands import machine_install
 from cli.groups import Group
-from cli.options import AsJson, Reference
+from cli.options import AsJson, Reference, Yes
 from cli.output.render import print_json, print_result, print_table, since
 from cli.registry import registry, settings, settings_for_machines
+from fleet.careful import ALLOWED, PASTED_LINE, Setting, preview
 
 if TYPE_CHECKING:
     from fleet.hardware import Hardware
@@ -152,18 +153,60 @@ def label_machine(
 
 @app.command("add")
 def add_machine(
-    name: Annotated[str, typer.Argument(help="Its name: a hostname such as node-3.")],
+    name: Annotated[
+        str,
+        typer.Argument(help="A name such as node-3, or your SSH login on it, as USER@HOST."),
+    ],
     as_json: AsJson = False,
+    *,
+    careful: Annotated[
+        bool, typer.Option("--careful", help="Keep its settings. USER@HOST always does.")
+    ] = False,
+    allow: Annotated[
+        list[Setting] | None,
+        typer.Option(help="Be careful, but let Muster manage this. Can be repeated."),
+    ] = None,
+    called: Annotated[
+        str | None, typer.Option("--name", help="With USER@HOST: its name, if not its hostname.")
+    ] = None,
+    port: Annotated[
+        int | None, typer.Option(min=1, max=65535, help="With USER@HOST: its SSH port.")
+    ] = None,
+    ssh_option: Annotated[
+        list[str] | None,
+        typer.Option("--ssh-option", "-o", help="With USER@HOST: an option for your own login."),
+    ] = None,
+    allow_sudo: Annotated[
+        bool,
+        typer.Option(
+            "--allow-sudo",
+            help="With USER@HOST: if sshd admits only USER, give USER sudo without a password.",
+        ),
+    ] = False,
+    plan: Annotated[bool, typer.Option("--plan", help="With USER@HOST: only preview.")] = False,
+    yes: Yes = False,
 ) -> None:
-    """Add a machine and print the command to run on it, as root, so that it calls home.
+    """Add a machine: over your own SSH login, or by a command that you run on it as root.
 
-    The command's token is valid for one enrolment and shown only once.
+    USER@HOST shows what will change, asks once, and keeps the machine's own settings. NAME prints
+    the command; its token is valid for one enrolment and shown only once.
     """
+    if "@" in name:
+        from cli.adopt import Request, adopt
+
+        options = (*([f"Port={port}"] if port else []), *(ssh_option or ()))
+        request = Request(name, options, called, frozenset(allow or ()), allow_sudo)
+        adopt(settings_for_machines(), request, plan=plan, yes=yes, as_json=as_json)
+        return
+    if called or port or ssh_option or allow_sudo or plan:
+        raise typer.BadParameter("--name, --port, -o, --allow-sudo and --plan need USER@HOST.")
     from netboot.api.enrol import enrol
 
     loaded = settings()
     with registry(loaded) as opened:
-        _print_enrolment(enrol(opened, loaded, name), as_json)
+        _print_enrolment(enrol(opened, loaded, name, careful=careful, allow=allow or ()), as_json)
+    if careful or allow:
+        typer.echo(f"\n{preview(allow or (), [PASTED_LINE])}", err=True)
     _tell_if_unreachable(loaded.api_url, name)
 
 
@@ -197,12 +240,10 @@ def rename_machine(
         old, machine = rename(opened, reference, name)
         with opened.read() as session:
             inventory.refresh(loaded, lambda: machines.listing(session))
-    print_result(
-        machine,
-        f"{old.name} is called {name}. To give it this hostname: muster ansible playbook "
-        f"playbook.yaml --limit {name}",
-        as_json,
-    )
+    then = f"To give it this hostname: muster ansible playbook playbook.yaml --limit {name}"
+    if machine.careful and Setting.HOSTNAME not in machine.variables.get(ALLOWED, ()):
+        then = "The careful mode keeps its hostname."
+    print_result(machine, f"{old.name} is called {name}. {then}", as_json)
 
 
 @app.command("address")

@@ -43,7 +43,8 @@ def login(settings: Settings, machine: Machine) -> Login:
     files = tuple(_files_with_logins(settings))
     places = (settings.site, settings.home, settings.playbook.parent)
     found = _variables(*places, machine.name, machine.groups, files) if files else {}
-    return _read(found, settings.ssh_user, ssh_arguments(settings.site))
+    usual = Login(user=machine.ssh_user or settings.ssh_user, port=machine.ssh_port)
+    return _read(found, usual, ssh_arguments(settings.site))
 
 
 def _files_with_logins(settings: Settings) -> Iterator[tuple[Path, int]]:
@@ -87,14 +88,14 @@ def _variables(
     return found if isinstance(found, dict) else {}
 
 
-def _read(variables: dict[str, Any], usual_user: str, arguments: Sequence[str]) -> Login:
+def _read(variables: dict[str, Any], usual: Login, arguments: Sequence[str]) -> Login:
     """Extract the SSH login from variables, skipping templates, which need a play to render."""
     port, user, options = (
         str(variables.get(f"ansible_{name}", variables.get(f"ansible_ssh_{name}", "")))
         for name in ("port", "user", "extra_args")
     )
     return Login(
-        user=user if _USER.fullmatch(user) else usual_user,
-        port=int(port) if port.isdecimal() else None,
+        user=user if _USER.fullmatch(user) else usual.user,
+        port=int(port) if port.isdecimal() else usual.port,
         options=(*arguments, *(() if "{{" in options else shlex.split(options))),
     )

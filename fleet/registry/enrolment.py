@@ -10,6 +10,7 @@ from datetime import datetime, timedelta
 from sqlalchemy import Text, bindparam, cast, select
 from sqlalchemy.orm import Session
 
+from fleet import careful
 from fleet.errors import AlreadyEnrolled, MusterError, TokenCopied, TokenSpent
 from fleet.models import Job, Machine
 from fleet.registry import events, machines
@@ -137,6 +138,11 @@ def _note_report(row: TokenRow, report: CallHome, peer: str, now: datetime) -> N
     if row.ssh_host_keys is None:
         # Its life begins anew: the machine also needs it while it is configured.
         row.expires_at = max(row.expires_at, now + (row.expires_at - row.created_at))
+    if machine.state in {MachineState.INSTALLING, MachineState.INSTALLED}:
+        # The owner's settings and accounts went with the old system.
+        machine.variables = careful.without(machine.variables)
+    if report.careful:
+        machine.variables = machine.variables | {careful.MODE: True}
     row.ssh_host_keys = list(report.host_keys)
     machine.ssh_host_keys = list(report.host_keys)
     machine.address = peer

@@ -103,6 +103,8 @@ class CallHome(BaseModel, frozen=True, extra="forbid"):
         Field(min_length=1, max_length=MAX_HOST_KEYS),
     ]
     hardware: Reported | None = None
+    careful: bool = False
+    """Asks for the careful mode, as a derivative of Debian does."""
 
     @property
     def host_keys(self) -> tuple[str, ...]:

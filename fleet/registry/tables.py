@@ -26,6 +26,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import DeclarativeBase, Mapped, mapped_column, relationship
 
+from fleet.careful import MODE, PORT, USER
 from fleet.hardware import Hardware, read_hardware
 from fleet.health.models import Health
 from fleet.health.readings import WITH_HISTORY
@@ -130,6 +131,18 @@ class MachineRow(Base):
     def health(self) -> Health:
         """The stored health, with the status set to unknown if the last check is stale."""
         return (self.stored_health or Health()).as_of(datetime.now(UTC))
+
+    @property
+    def careful(self) -> bool:
+        return bool((self.variables or {}).get(MODE))
+
+    @property
+    def ssh_user(self) -> str | None:
+        return (self.variables or {}).get(USER)
+
+    @property
+    def ssh_port(self) -> int | None:
+        return (self.variables or {}).get(PORT)
 
 
 SAMPLED = ("online", *WITH_HISTORY)

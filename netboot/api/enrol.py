@@ -3,13 +3,15 @@
 Both `POST /api/v1/machines` and `muster machine add` use this module.
 """
 
+from collections.abc import Collection
 from datetime import UTC, datetime
 
 from pydantic import BaseModel
 
+from fleet.careful import Setting
 from fleet.errors import IllegalTransition
 from fleet.models import example
-from fleet.registry import machines, tokens
+from fleet.registry import adoption, machines, tokens
 from fleet.registry.database import Registry
 from fleet.settings import Settings
 from fleet.states import MachineState
@@ -31,14 +33,27 @@ class Enrolment(BaseModel, frozen=True):
     command: str
 
 
-def enrol(registry: Registry, settings: Settings, name: str) -> Enrolment:
-    """Add a machine called `name`. Raises InvalidName, NameTaken, SetupFailed (no usable URL)."""
+def enrol(
+    registry: Registry,
+    settings: Settings,
+    name: str,
+    *,
+    careful: bool = False,
+    allow: Collection[Setting] = (),
+) -> Enrolment:
+    """Add a machine called `name`. `allow` implies the careful mode, and names its exceptions.
+
+    Raises InvalidName, NameTaken, SetupFailed (no usable URL).
+    """
     command = enrolling(settings)
     now = datetime.now(UTC)
     with registry.write() as session:
         machine = machines.add(session, name, now=now)
+        if careful or allow:
+            machine = adoption.make_careful(session, machine.id, allow)
         token = tokens.mint(session, machine, now=now, life=settings.token_life)
-    return Enrolment(machine_id=machine.id, token=token, command=command(token))
+    line = command(token, careful=machine.careful)
+    return Enrolment(machine_id=machine.id, token=token, command=line)
 
 
 def renew_token(registry: Registry, settings: Settings, reference: str) -> Enrolment:
@@ -56,4 +71,5 @@ def renew_token(registry: Registry, settings: Settings, reference: str) -> Enrol
                 remedy=f"Add a new machine instead: muster machine add {machine.name}",
             )
         token = tokens.mint(session, machine, now=now, life=settings.token_life)
-    return Enrolment(machine_id=machine.id, token=token, command=command(token))
+    line = command(token, careful=machine.careful)
+    return Enrolment(machine_id=machine.id, token=token, command=line)

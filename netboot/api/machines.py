@@ -7,6 +7,7 @@ from fastapi import APIRouter, Query, Request, Response
 from pydantic import BaseModel, Field
 from starlette.responses import PlainTextResponse
 
+from fleet.careful import Setting
 from fleet.hardware import Hardware
 from fleet.host.inventory_groups import with_inventory_groups
 from fleet.models import DiskSelector, Event, Grant, InstallStatus, Machine, example
@@ -41,6 +42,13 @@ class NewMachine(BaseModel, extra="forbid"):
     name: Annotated[
         str, Field(json_schema_extra={"pattern": f"^{RFC1123_LABEL.pattern}$", "maxLength": 63})
     ]
+
+
+class MachineToAdd(NewMachine):
+    """With `careful`, Muster keeps the owner's settings on the machine, except those in `allow`."""
+
+    careful: bool = False
+    allow: tuple[Setting, ...] = ()
 
 
 class Approval(BaseModel, extra="forbid"):
@@ -90,9 +98,11 @@ def list_machines(
 
 
 @router.post("", status_code=201, responses=documented(400, 409, 503, *_ALWAYS))
-def add_machine(body: NewMachine, services: Use) -> Enrolment:
+def add_machine(body: MachineToAdd, services: Use) -> Enrolment:
     """Add a machine and create its enrolment token. The token is shown only once."""
-    return enrol.enrol(services.registry, services.settings, body.name)
+    return enrol.enrol(
+        services.registry, services.settings, body.name, careful=body.careful, allow=body.allow
+    )
 
 
 @router.get("/{machine}", responses=documented(404, *_ALWAYS))

@@ -92,19 +92,27 @@ def install_script(api_url: str, authorized_keys: Sequence[str], ca: str | None 
         delimiter=_DELIMITER,
         files=files,
         folders=sorted({str(PurePosixPath(file.path).parent) for file in files}),
+        system_check=system_check(),
         token_path=TOKEN_PATH,
         unit=UNIT_NAME,
     )
 
 
-def install_command(api_url: str, token: str, sha256: str | None = None) -> str:
+def system_check() -> str:
+    """The shell functions that accept or refuse a machine's system, for both ways to enrol it."""
+    return (_TEMPLATES / "system.sh").read_text(encoding="utf-8")
+
+
+def install_command(
+    api_url: str, token: str, sha256: str | None = None, *, careful: bool = False
+) -> str:
     """The command that an operator runs as root on a machine; it works with curl or wget.
 
     Give the installer's `sha256` when the machine does not have Muster's CA certificate yet: the
     command then skips TLS verification and checks the script's hash instead.
     """
     url = shlex.quote(f"{api_url}{INSTALL_PATH}")
-    run = f"MUSTER_TOKEN={shlex.quote(token)} sh"
+    run = f"{'MUSTER_CAREFUL=1 ' if careful else ''}MUSTER_TOKEN={shlex.quote(token)} sh"
     # No proxy: the API is on the local network, and the first-boot script ignores proxies too.
     curl, wget = "curl --noproxy '*' -fsS", "wget --no-proxy -qO-"
     if sha256 is None:
@@ -117,7 +125,7 @@ def install_command(api_url: str, token: str, sha256: str | None = None) -> str:
     )
 
 
-def enrolling(settings: Settings) -> Callable[[str], str]:
+def enrolling(settings: Settings) -> Callable[..., str]:
     """Return a function that builds the enrolment command for a token. Raises SetupFailed."""
     url, sha256 = machines_url(settings), None
     if own_certificate(settings) is not None:

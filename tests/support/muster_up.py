@@ -54,6 +54,9 @@ class Stand:
         self._up: subprocess.Popen[bytes] | None = None
         self._histories: dict[str, tuple[str, tuple[RunState, ...]]] = {}
         self._output: IO[bytes] | None = None
+        if not count:  # a plain `up`, which must still reach the machines that a test boots
+            proxies = {"ssh_proxies": self.settings.ssh_proxies}
+            self._environment |= settings.model_copy(update=proxies).to_environment()
         settings.home.mkdir(parents=True, exist_ok=True)
         self.work_for(1)
         self.registry: Registry = open_registry(self.settings.registry_url)

@@ -34,6 +34,8 @@ from pathlib import Path
 
 CONFIG = Path("/etc/muster/first-boot.json")
 TOKEN = Path("/etc/muster/token")
+# The installer makes it on a system that only gets the careful mode.
+CAREFUL = Path("/etc/muster/careful")
 UNIT = "muster-first-boot.service"
 CALL_HOME = "/api/v1/call-home"
 
@@ -227,7 +229,7 @@ def report(api_url: str) -> dict:
         "hardware": hardware(),
     }
     mac = mac_of(interface) if interface else None
-    optional = {"address": address, "mac": mac}
+    optional = {"address": address, "mac": mac, "careful": CAREFUL.exists()}
     return {**body, **{name: value for name, value in optional.items() if value}}
 
 

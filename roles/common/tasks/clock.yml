@@ -20,7 +20,7 @@
     argv: [date, --set, "@{{ now().timestamp() | int }}"]
   changed_when: true
   when:
-    - not __common_is_container
+    - not __common_is_container and 'clock' not in __common_kept
     - "'synchronised' not in common_clock.stdout_lines"
     - common_clock.stdout_lines[0] | int > 60 or
       (common_clock.stdout_lines[0] | int < -60 and __common_time_is_right)

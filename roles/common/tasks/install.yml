@@ -8,6 +8,8 @@
   when: __common_packages_missing | length > 0
   environment:
     LC_ALL: C.UTF-8
+    # On Ubuntu, needrestart would restart the owner's services after an installation.
+    NEEDRESTART_SUSPEND: "{{ '1' if __common_careful else '' }}"
   block:
     - name: Update the package lists if they are old or lack a package # noqa: risky-shell-pipe
       ansible.builtin.shell:
@@ -45,6 +47,7 @@
         name: "{{ common_install }}"
         state: present
         install_recommends: false
+        fail_on_autoremove: "{{ __common_careful }}"
         lock_timeout: "{{ common_apt_lock_timeout }}"
       when: not ansible_check_mode or common_found.rc == 0
 

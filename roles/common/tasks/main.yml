@@ -13,6 +13,7 @@
 
 - name: Name the machine
   ansible.builtin.import_tasks: hostname.yml
+  when: "'hostname' not in __common_kept"
   tags: [hostname]
 
 - name: Synchronise the time
@@ -21,6 +22,7 @@
 
 - name: Install security updates unattended
   ansible.builtin.import_tasks: upgrades.yml
+  when: "'updates' not in __common_kept"
   tags: [upgrades]
 
 # Before SSH refuses passwords.
@@ -30,14 +32,17 @@
 
 - name: Harden SSH
   ansible.builtin.import_tasks: ssh.yml
+  when: "'ssh' not in __common_kept"
   tags: [ssh]
 
 - name: Add swap
   ansible.builtin.import_tasks: swap.yml
+  when: "'swap' not in __common_kept"
   tags: [swap]
 
 - name: Limit the journal
   ansible.builtin.import_tasks: journald.yml
+  when: "'journal' not in __common_kept"
   tags: [journald]
 
 # They depend on what install.yml found, and health.yml may run it again for other packages.

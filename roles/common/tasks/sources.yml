@@ -9,7 +9,7 @@
       from=$(apt-get indextargets --format '$(URI) $(SIGNED_BY)' 'Created-By: Packages') || exit 0
       echo "$from"
       echo "$from" | grep --quiet --invert-match --extended-regexp '^$|^cdrom:|/muster-archive[.]' && exit
-      {{ 'exit 0' if ansible_check_mode else 'cd /etc/apt' }}
+      {{ 'exit 0' if ansible_check_mode or __common_careful else 'cd /etc/apt' }}
       for found in debian.sources /usr/share/doc/apt/examples/debian.sources; do
           [ ! -s $found ] || break
       done

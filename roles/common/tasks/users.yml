@@ -1,17 +1,32 @@
 ---
+- name: Check that the admin user is not one of the owner's accounts
+  ansible.builtin.shell:
+    cmd: |
+      account=$(getent passwd {{ common_admin_user | quote }}) || exit 0
+      [ "$(echo "$account" | cut -d : -f 5)" != Administrator ] || exit 0
+      grep --quiet --no-messages '^{{ common_admin_user }} ' /etc/sudoers.d/50-muster-admin && exit
+      echo "The account {{ common_admin_user }} is not Muster's. Set common_admin_user to an unused name." >&2
+      exit 1
+  changed_when: false
+  check_mode: false
+  when: __common_careful
+
 - name: Create the admin user
   ansible.builtin.user:
     name: "{{ common_admin_user }}"
     shell: "{{ common_admin_shell }}"
     comment: Administrator
     create_home: true
-    password_lock: true
+    # An sshd without PAM refuses a locked account, its keys included. No password matches `*`.
+    password: "{{ '*' if __common_careful else omit }}"
+    update_password: on_create
+    password_lock: "{{ omit if __common_careful else true }}"
 
 - name: Lock root's password
   ansible.builtin.user:
     name: root
     password_lock: true
-  when: common_root_password_locked
+  when: common_root_password_locked and 'passwords' not in __common_kept
 
 - name: Let the admin user become root
   ansible.builtin.template:

@@ -1,4 +1,10 @@
 ---
+# What the careful mode leaves as the owner has it. fleet/careful.py has the same list, for the preview.
+__common_careful: "{{ muster_careful | default(false) | bool }}"
+__common_kept: >-
+  {{ ['hostname', 'passwords', 'ssh', 'clock', 'docker', 'updates', 'journal', 'swap', 'dns']
+     | reject('in', muster_allowed | default([])) | list if __common_careful else [] }}
+
 # What operations have set is merged with the inventory's variables, and wins.
 __common_set: "{{ muster_remembered | default({}) }}"
 __common_timezone: "{{ __common_set.common_timezone | default(common_timezone) }}"
@@ -16,7 +22,8 @@ __common_sudoers: >-
 
 # Debian's time daemons conflict: installing one removes the other.
 __common_timesyncd_wanted: >-
-  {{ common_time_enabled and 'another time daemon' not in common_clock.stdout_lines | default([])
+  {{ common_time_enabled and 'clock' not in __common_kept
+     and 'another time daemon' not in common_clock.stdout_lines | default([])
      and (common_packages + common_extra_packages) | intersect(['chrony', 'ntpsec', 'openntpd']) | length == 0 }}
 
 # Containers have no clock, kernel or swap of their own.
@@ -35,12 +42,12 @@ __common_time_is_right: "{{ '/run/systemd/timesync/synchronized' is exists }}"
 __common_address: "{{ (ansible_facts.default_ipv4 | default({})).address | default('127.0.0.1') }}"
 
 __common_zram_wanted: >-
-  {{ not __common_is_container and ansible_facts.memtotal_mb < common_zram_below_mb }}
+  {{ 'swap' not in __common_kept and not __common_is_container and ansible_facts.memtotal_mb < common_zram_below_mb }}
 
 __common_packages_wanted: >-
   {{ (common_packages + common_extra_packages + ['dbus', 'sudo']) | unique
      + (['systemd-timesyncd'] if __common_timesyncd_wanted else [])
-     + (['unattended-upgrades'] if common_upgrades_enabled else [])
+     + (['unattended-upgrades'] if common_upgrades_enabled and 'updates' not in __common_kept else [])
      + (['systemd-zram-generator'] if __common_zram_wanted else []) }}
 
 __common_smart_wanted: "{{ common_health_enabled | bool and not __common_is_container }}"
@@ -111,12 +118,10 @@ __common_recorded: >-
 __common_operators: "operators of Muster{{ ' on this computer' if muster_here is defined else '' }}"
 __common_keys_exclusive: "{{ common_authorized_keys_exclusive and muster_here is not defined }}"
 
-# The accounts that the operators' keys open.
-__common_key_holders:
-  - user: "{{ common_admin_user }}"
-    home: "/home/{{ common_admin_user }}"
-  - user: root
-    home: /root
+# The accounts that the operators' keys open. On Proxmox, root's keys are those of its whole cluster.
+__common_key_holders: >-
+  {{ [{'user': common_admin_user, 'home': '/home/' ~ common_admin_user}]
+     + ([] if __common_careful else [{'user': 'root', 'home': '/root'}]) }}
 
 # The highest level that the loader supports, such as x86-64-v3; empty on other architectures.
 __common_cpu_level: >-

@@ -42,4 +42,4 @@
     hashicorp_patience: "{{ consul_patience }}"
 
 - name: Resolve the names of services, or stop doing so
-  ansible.builtin.include_tasks: "{{ 'dns' if consul_dns | bool else 'dns_off' }}.yml"
+  ansible.builtin.include_tasks: "{{ 'dns' if consul_dns | bool and not __consul_keeps_dns else 'dns_off' }}.yml"

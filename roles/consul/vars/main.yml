@@ -6,6 +6,7 @@ __consul_token: "{{ lookup('ansible.builtin.file', __consul_own_secrets ~ '/node
 # The resolver's address on every member. Containers and bridged tasks could not reach one in 127.0.0.0/8,
 # and no host picks one in 169.254.0.0/24 for itself (RFC 3927).
 __consul_dns_address: 169.254.0.53
+__consul_keeps_dns: "{{ muster_careful | default(false) | bool and 'dns' not in muster_allowed | default([]) }}"
 
 # Names that every version from 1.8 on understands; new ones take the old names as well.
 __consul_settings:

@@ -30,12 +30,20 @@
     mode: "0644"
   when: __hashicorp_has_key
 
+# HashiCorp has no suites for Mint and its like, which name the release that they are based on.
+- name: Find the code name of the base release
+  ansible.builtin.shell:
+    cmd: . /etc/os-release && echo "${UBUNTU_CODENAME:-${DEBIAN_CODENAME:-}}"
+  register: hashicorp_suite
+  changed_when: false
+  check_mode: false
+
 - name: Add the repository
   ansible.builtin.copy:
     content: |
       Types: deb
       URIs: {{ hashicorp_repository }}
-      Suites: {{ ansible_facts.distribution_release }}
+      Suites: {{ hashicorp_suite.stdout or ansible_facts.distribution_release }}
       Components: main
       Signed-By: /etc/apt/keyrings/hashicorp.asc
     dest: /etc/apt/sources.list.d/hashicorp.sources

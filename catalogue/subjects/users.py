@@ -148,7 +148,7 @@ def account_in(user: str, output: str) -> Account:
 
 
 def _account(shell: Shell, user: str) -> Account:
-    if user not in {"root", _ADMIN}:
+    if user not in {"root", _ADMIN, shell.machine.ssh_user}:
         account = account_in(user, shell.output(["sh", "-c", _LOOK, "sh", user]))
         if not account.is_reserved:
             return account

@@ -11,6 +11,7 @@ from fleet import careful
 from fleet.settings import CHECKOUT
 from fleet.states import MachineState
 from lab import machine as lab_machine
+from lab.proxy_process import ensure_proxy
 from tasks.ssh import ensure_key
 from tests.e2e.conftest import StartStand
 from tests.support.muster_up import Stand
@@ -36,7 +37,8 @@ dpkg-query --show --showformat '${Status}\\n' chrony; systemctl is-enabled chron
 cat /etc/hostname /etc/hosts /etc/docker/daemon.json /home/anna/.ssh/* /root/.ssh/*
 sudo --list --other-user anna
 """
-FILES = """find /etc /usr/local /root/.ssh /home -type f -exec sha256sum {} +
+# sudo leaves a mark in the home of whoever uses it first.
+FILES = """find /etc /usr/local /root/.ssh /home -type f ! -name ".sudo_as_*" -exec sha256sum {} +
 find /etc /usr/local -type l -printf '%l  %p\\n'
 """
 # What `useradd` and the package database write for what the preview names.
@@ -48,6 +50,7 @@ def stand(start_stand: StartStand) -> Stand:
     stand = start_stand(0)
     stand.start()
     stand.wait_until_up()
+    ensure_proxy(stand.settings)
     lab_machine.boot(stand.settings, PC)
     key = ensure_key(stand.settings.home / "annas_key").with_suffix(".pub").read_text()
     command = lab_machine.console_command(stand.settings, PC, ["sh", "-c", SET_UP, "sh", key])
@@ -96,7 +99,7 @@ def test_nothing_changes_without_a_confirmation(stand: Stand) -> None:
     assert (NAME, "muster", 2222) == (shown["name"], shown["user"], shown["port"])
     declined = add(stand, typed=f"wrong\n{PASSWORD}\nn\n")
     assert (1, True) == (declined.returncode, "Go ahead?" in declined.stderr), declined.stderr
-    assert (before, []) == (files(stand), stand.machines())
+    assert (set(), []) == (before ^ files(stand), stand.machines())
 
 
 def test_a_login_that_does_not_work_is_rolled_back(stand: Stand) -> None:
@@ -124,7 +127,7 @@ def test_it_keeps_its_settings_when_added_and_configured_twice(stand: Stand) -> 
     assert json.loads(first.stdout)["job_id"] != json.loads(second.stdout)["job_id"]
     assert [(NAME, MachineState.READY)] == [(m.name, m.state) for m in stand.machines()]
     assert owners == shell(stand, OWNERS)
-    assert once == files(stand)
+    assert set() == once ^ files(stand)
     assert PASSWORD not in shell(stand, "journalctl --no-pager")
     previewed = [f"{path}*" for paths in careful.CHANGES.values() for path in paths]
     changed = {line.partition("  ")[2] for line in before ^ once}

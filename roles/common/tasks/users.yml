@@ -1,5 +1,5 @@
 ---
-- name: Check that the admin user is not one of the owner's accounts
+- name: Check that the admin user is not one of the owner's accounts # noqa: risky-shell-pipe
   ansible.builtin.shell:
     cmd: |
       account=$(getent passwd {{ common_admin_user | quote }}) || exit 0

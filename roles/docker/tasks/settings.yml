@@ -2,7 +2,9 @@
 # The owner's settings may hold a proxy's password, so they stay out of the log and the diff.
 - name: Read its settings
   ansible.builtin.shell:
-    cmd: "[ ! -e {{ __docker_file }} ] || { stat --dereference --format %a {{ __docker_file }}; cat {{ __docker_file }}; }"
+    cmd: |
+      [ -e {{ __docker_file }} ] || exit 0
+      stat --dereference --format %a {{ __docker_file }} && cat {{ __docker_file }}
   register: docker_file
   changed_when: false
   check_mode: false

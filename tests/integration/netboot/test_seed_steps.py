@@ -332,12 +332,23 @@ Boot0003* UEFI PXEv4 (MAC:525400123456)	PciRoot(0x0)
 
 
 @pytest.mark.parametrize(
-    ("refuses", "loader"), [(False, "grubx64.efi"), (False, "shimx64.efi"), (True, "grubx64.efi")]
+    ("refuses", "loader", "by_stick"),
+    [
+        (False, "grubx64.efi", False),
+        (False, "shimx64.efi", False),
+        (False, "shimx64.efi", True),
+        (True, "grubx64.efi", False),
+    ],
 )
 def test_the_firmware_boots_the_new_system_after_the_network(
-    machine: FakeMachine, refuses: bool, loader: str
+    machine: FakeMachine, refuses: bool, loader: str, by_stick: bool
 ) -> None:
-    """An entry of an earlier installation goes; a firmware that refuses stops no installation."""
+    """An entry of an earlier installation goes; a firmware that refuses stops no installation.
+
+    After a boot from a stick, the new entry stays where efibootmgr puts it: first.
+    """
+    if by_stick:
+        (machine.root / "muster/stick").touch()
     (machine.root / "sys/firmware/efi").mkdir(parents=True)
     (machine.root / "sys/class/block/sda1").mkdir(parents=True)
     (machine.root / "sys/class/block/sda1/partition").write_text("1\n")
@@ -349,14 +360,14 @@ def test_the_firmware_boots_the_new_system_after_the_network(
         machine.program(program)
     answer = "exit 5" if refuses else f"[ $# != 0 ] || printf '{MENU}'"
     machine.program("usr/bin/efibootmgr", answer)
-    run = f'[ "$1" != sh ] || exec busybox sh "{machine.root}/target$2" "$3"'
+    run = f'[ "$1" != sh ] || exec busybox sh "{machine.root}/target$2" "$3" $4'
     machine.program("bin/in-target", run)
     (machine.root / "target/etc/apt/sources.list.d").mkdir(parents=True)
     assert 0 == machine.run("muster/late_command.sh").returncode
     changed = [call.partition(" --quiet ")[2] for call in machine.calls if "--quiet" in call]
     new = f"--create --disk /dev/sda --part 1 --label Muster --loader \\EFI\\debian\\{loader}"
     wanted = ["--bootnum 0001 --delete-bootnum", new, "--bootorder 0003,0007,0001,0000"]
-    assert ([] if refuses else wanted) == changed
+    assert ([] if refuses else wanted[: 2 if by_stick else 3]) == changed
     assert not (machine.root / "target/root/boot_entry.sh").exists()
 
 

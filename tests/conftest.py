@@ -80,6 +80,7 @@ LONGEST = (
     "test_cluster_of_two",
     "test_control_laboratory",
     "test_agent_runs_machines",
+    "test_stick_boot",
     "test_assets_build",
     "test_journey",
     "test_cluster",

@@ -8,6 +8,7 @@ from cli.packages import AGENT, ASSETS, offer_packages
 from fleet.errors import MusterError
 from fleet.settings import load_settings
 from lab.packages import HOST_PACKAGES, PC_PACKAGES
+from netboot.stick import PACKAGES as STICK_PACKAGES
 from tasks.llama_cpp import llama_engine
 from tasks.llama_cpp.toolchain import DEBIAN_PACKAGES as BUILD_PACKAGES
 from tasks.models import model_files
@@ -20,6 +21,7 @@ _ALL_PACKAGES = (
     *_CORE_PACKAGES,
     *PC_PACKAGES,
     *ASSETS,
+    *STICK_PACKAGES,
     *BUILD_PACKAGES,
     "busybox",
     "chromium",
@@ -27,7 +29,6 @@ _ALL_PACKAGES = (
     "dosfstools",
     "fdisk",
     "git",
-    "mtools",
     "nginx-light",
     "openssh-server",
     "postgresql",

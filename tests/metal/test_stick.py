@@ -4,7 +4,6 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from tests.support.approving import approve_on_page
 
 from fleet.host.namespaces import namespace_path, run_in_namespace
 from fleet.settings import CHECKOUT
@@ -12,6 +11,7 @@ from lab import pc
 from tests.conftest import free_port
 from tests.metal.test_install import PHASES, reached, show
 from tests.metal.up_stand import UP_SECONDS, muster, running
+from tests.support.approving import approve_on_page
 from tests.support.lan import LanStand, lan_stand
 
 pytestmark = [pytest.mark.root, pytest.mark.timeout(7200)]

@@ -66,7 +66,7 @@ def stranger_at(stand: LanStand, address: str) -> Iterator[Stranger]:
 
 @pytest.fixture(scope="module")
 def stand() -> Iterator[LanStand]:
-    with lan_stand() as stand:
+    with lan_stand(with_base=False) as stand:
         stand.start_api(stand.subnet.address(NEW))
         yield stand
 

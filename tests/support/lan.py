@@ -83,7 +83,7 @@ class LanStand(PcStand):
 
 
 @contextmanager
-def lan_stand(**values: Any) -> Iterator[LanStand]:
+def lan_stand(*, with_base: bool = True, **values: Any) -> Iterator[LanStand]:
     """A home with assets, and its router running; keyword arguments are settings."""
     require_pc_host()
     ensure_packages(PACKAGES, Reporter())
@@ -96,7 +96,7 @@ def lan_stand(**values: Any) -> Iterator[LanStand]:
     }
     stand = LanStand(Settings(home=home, **chosen | values))
     try:
-        link_assets(stand.settings)
+        link_assets(stand.settings, with_base=with_base)
         stand.start_router()
         yield stand
     finally:

@@ -11,6 +11,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
+from unittest.mock import patch
 
 import httpx
 import pytest
@@ -212,15 +213,22 @@ def require_pc_host() -> None:
     ensure_packages((*HOST_PACKAGES, *PC_PACKAGES, *TEST_PACKAGES), Reporter())
 
 
-def link_assets(settings: Settings) -> None:
-    """Give a home boot files and frozen mirror, which all tests share and none changes."""
-    shared = built_assets(settings)
+def link_assets(settings: Settings, *, with_base: bool = True) -> None:
+    """Give a home boot files and frozen mirror, which all tests share and none changes.
+
+    Without the base system, which a short boot does not need, they are built minutes sooner.
+    """
+    if with_base:
+        shared = built_assets(settings)
+    else:
+        with patch("tasks.assets.base_system.wanted", return_value=None):
+            shared = built_assets(settings, "test-assets-short")
     (settings.home / "assets").symlink_to(shared / "assets")
 
 
-def built_assets(settings: Settings) -> Path:
+def built_assets(settings: Settings, name: str = "test-assets") -> Path:
     """The home in the cache folder whose assets all tests use, built by the first that asks."""
-    home = settings.cache_dir / "test-assets"
+    home = settings.cache_dir / name
     home.mkdir(parents=True, exist_ok=True)
     mine = Settings(home=home, cache_dir=settings.cache_dir)
     with FileLock(home / ".lock", timeout=ASSETS_SECONDS):

@@ -3,6 +3,7 @@
 import re
 import time
 from collections.abc import Mapping, Sequence
+from datetime import UTC, datetime
 from pathlib import Path
 
 import httpx
@@ -17,6 +18,7 @@ from fleet.states import MachineState
 
 _UFW = Path("/etc/ufw/ufw.conf")
 _POLL_SECONDS = 3.0
+_WAITING = "waiting"
 _MACHINES = TypeAdapter(list[Machine])
 
 
@@ -58,7 +60,7 @@ def firewall_lines(settings: Settings, firewall: str | None) -> list[str]:
 
 
 class LanNews:
-    """Reports a change of the LAN address, and machines that are new or have a new state."""
+    """Reports a change of the LAN address, and machines that start to wait or change state."""
 
     def __init__(self, settings: Settings) -> None:
         self._settings = settings
@@ -75,20 +77,32 @@ class LanNews:
         lines = [] if before.api_url == self._settings.api_url else [moved]
         machines = _fetch_machines(self._settings)
         if machines is not None:
-            lines += [] if self._states is None else state_lines(self._states, machines)
-            self._states = {machine.id: machine.state for machine in machines}
+            states = states_of(machines, datetime.now(UTC))
+            lines += state_lines(self._states, states)
+            self._states = states
         return lines
 
 
-def state_lines(before: Mapping[str, str], machines: Sequence[Machine]) -> list[str]:
-    """One line for each machine whose state differs from `before`, which is by id. Pure."""
+def states_of(machines: Sequence[Machine], now: datetime) -> dict[str, str]:
+    """Each machine's state by name, or `waiting` for a PC that waits for an approval. Pure."""
+    # Imported here, because SQLAlchemy would cost memory in an `up` without --lan.
+    from fleet.registry.waiting import is_waiting
+
+    approved = {MachineState.APPROVED, MachineState.INSTALLING}
+    return {
+        each.name: _WAITING if is_waiting(each, now) and each.state not in approved else each.state
+        for each in machines
+    }
+
+
+def state_lines(before: Mapping[str, str] | None, after: Mapping[str, str]) -> list[str]:
+    """One line for each changed state; at the start, only for waiting PCs. Pure."""
     return [
-        f"{machine.name} waits for your approval: on the page, or with "
-        f"./muster machine approve {machine.name}"
-        if machine.state is MachineState.DISCOVERED and machine.mac
-        else f"{machine.name} is now in state {machine.state}"
-        for machine in machines
-        if before.get(machine.id) != machine.state
+        f"{name} waits for your approval: on the page, or with ./muster machine approve {name}"
+        if state == _WAITING
+        else f"{name} is now in state {state}"
+        for name, state in after.items()
+        if (state == _WAITING if before is None else state != before.get(name))
     ]
 
 

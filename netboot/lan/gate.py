@@ -3,6 +3,7 @@
 from pathlib import Path
 
 from starlette.exceptions import HTTPException
+from starlette.responses import FileResponse
 from starlette.staticfiles import StaticFiles
 from starlette.types import ASGIApp, Receive, Scope, Send
 
@@ -15,6 +16,8 @@ _FILES = ("/assets/", "/debian/")
 _API = ("/boot/", "/api/", "/first-boot/")
 _PROBES = frozenset({"/healthz", "/readyz"})
 _HEADERS = {"X-Content-Type-Options": "nosniff"}
+# Each chunk is read in a thread, and on a busy host every switch between threads has to wait.
+_CHUNK = 1 << 20
 
 
 class Gate:
@@ -41,6 +44,8 @@ class Gate:
         folder, name = _locate(self._settings, scope["path"])
         # StaticFiles refuses names and links that lead out of the folder.
         response = await StaticFiles(directory=folder, check_dir=False).get_response(name, scope)
+        if isinstance(response, FileResponse):
+            response.chunk_size = _CHUNK
         await response(scope, receive, send)
 
 

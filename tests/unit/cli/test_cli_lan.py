@@ -4,6 +4,7 @@ import io
 import os
 import pty
 import sys
+from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
@@ -11,7 +12,7 @@ import pytest
 from cli.commands.assets_build import decide_unsigned
 from cli.registry import settings as found_settings
 from cli.up.claim import claim
-from cli.up.lan import active_firewall, firewall_lines, state_lines
+from cli.up.lan import active_firewall, firewall_lines, state_lines, states_of
 from cli.up.preflight import make_folders, needed_ports
 from fleet.boot.assets import Pin
 from fleet.lan import at_address, record_address
@@ -53,16 +54,19 @@ def test_an_enabled_ufw_is_named_with_the_ports_to_open(settings: Settings, tmp_
     assert "sudo ufw allow 8143/tcp && sudo ufw allow 8180/tcp && sudo ufw allow " in line
 
 
-def test_a_new_pc_and_a_new_state_get_one_line_each() -> None:
-    states = {"a": MachineState.DISCOVERED, "b": MachineState.INSTALLING, "c": MachineState.READY}
+def test_a_waiting_pc_and_a_new_state_get_one_line_each() -> None:
+    now = datetime.now(UTC)
     machines = [
-        Machine.model_construct(id=key, name=f"pc-{key}", state=state, mac="52:54:00:00:00:01")
-        for key, state in states.items()
+        Machine.model_construct(name="a", state=MachineState.DISCOVERED, waiting_at=now),
+        Machine.model_construct(name="b", state=MachineState.INSTALLING, waiting_at=now),
+        Machine.model_construct(name="c", state=MachineState.READY),
     ]
-    assert [
-        "pc-a waits for your approval: on the page, or with ./muster machine approve pc-a",
-        "pc-b is now in state installing",
-    ] == state_lines({"b": "approved", "c": "ready"}, machines)
+    states = states_of(machines, now)
+    waits = "a waits for your approval: on the page, or with ./muster machine approve a"
+    before = {"a": "discovered", "b": "approved", "c": "ready"}
+    assert [waits, "b is now in state installing"] == state_lines(before, states)
+    assert [waits] == state_lines(None, states)
+    assert [] == state_lines(states, states)
 
 
 @pytest.mark.parametrize(("typed", "expected"), [(b"y\n", PINS), (b"\n", ())])

@@ -59,7 +59,7 @@ def test_who_describes_a_laboratory_gets_one(
     """`--lab-kind` and `--firmware` alone are not passed over."""
     seen: list[LabRequest] = []
 
-    def run(settings: Settings, *, lab: LabRequest, check: bool) -> int:
+    def run(settings: Settings, *, lab: LabRequest, **_: bool) -> int:
         seen.append(lab)
         return 0
 

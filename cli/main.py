@@ -37,6 +37,7 @@ _COMMANDS = {
     "schedule": "commands.schedule.app",
     "job": "commands.job.app",
     "cluster": "commands.cluster.app",
+    "control-node": "commands.control_node.app",
     "backup": "commands.backup.app",
     "restore": "commands.restore.restore",
     "volume": "commands.volume.app",

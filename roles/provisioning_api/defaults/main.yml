@@ -1,6 +1,9 @@
 ---
 # Where PCs and machines reach this control node: an address or a name in their DNS.
 provisioning_api_address: "{{ ansible_facts.default_ipv4.address }}"
+# A card to which the role gives a fixed address, such as enp2s0 and 10.20.0.1/24; empty for none.
+provisioning_api_card: ""
+provisioning_api_card_address: ""
 # The API's URL for machines (call home), and the plain one for firmware (boot routes, assets).
 provisioning_api_public_url: "https://{{ provisioning_api_address }}"
 provisioning_api_boot_url: "http://{{ provisioning_api_address }}"
@@ -23,6 +26,8 @@ provisioning_api_settings: {}
 # never its state.
 provisioning_api_source: "{{ lookup('ansible.builtin.env', 'MUSTER_PRODUCT') | default(playbook_dir, true) }}"
 provisioning_api_checkout: /opt/muster
+# Set by `muster control-node install`: the program on the control node that runs this playbook.
+provisioning_api_installer: ""
 
 # Variables for pip, such as PIP_INDEX_URL or PIP_PROXY, when the machine's own configuration does
 # not lead to a package index. Model downloads get them too, so HF_ENDPOINT and HTTPS_PROXY work here.

@@ -9,6 +9,18 @@ argument_specs:
         description: Address or name by which PCs and machines reach this control node.
         type: str
         default: "{{ ansible_facts.default_ipv4.address }}"
+      provisioning_api_card:
+        description: A network card to which the role gives a fixed address; empty for none.
+        type: str
+        default: ""
+      provisioning_api_card_address:
+        description: That address with its prefix length, such as 10.20.0.1/24.
+        type: str
+        default: ""
+      provisioning_api_installer:
+        description: The program on the control node that runs this playbook; empty if another computer does.
+        type: str
+        default: ""
       provisioning_api_public_url:
         description: The API's URL for machines.
         type: str

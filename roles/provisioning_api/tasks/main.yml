@@ -13,6 +13,10 @@
   ansible.builtin.import_tasks: packages.yml
   tags: [packages]
 
+- name: Set the address on the PCs' network
+  ansible.builtin.import_tasks: address.yml
+  tags: [address]
+
 - name: Make user and folders
   ansible.builtin.import_tasks: user.yml
   tags: [user]

@@ -14,6 +14,7 @@
   vars:
     common_install: >-
       {{ __provisioning_api_packages
+         + (__provisioning_api_x86_packages if ansible_facts.architecture == 'x86_64' else [])
          + (__provisioning_api_sandbox_packages if __provisioning_api_has_agent | bool else [])
          + (__provisioning_api_expert_packages if __provisioning_api_has_expert | bool else [])
          + (__provisioning_api_build_packages if __provisioning_api_has_expert | bool

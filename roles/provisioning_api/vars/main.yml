@@ -1,15 +1,22 @@
 ---
 # gpg, its agent and the keyring are for `muster assets build`, which runs without root.
+# GRUB's tools, mtools and xorriso are for `muster stick`.
 __provisioning_api_packages:
   - debian-archive-keyring
   - gpg
   - gpg-agent
+  - grub-common
+  - iproute2
   - logrotate
+  - mtools
   - openssh-client
   - postgresql
   - python3
   - python3-venv
   - restic
+  - xorriso
+# Debian has this one only for x86.
+__provisioning_api_x86_packages: [grub-pc-bin]
 # For the agent's tools code_runner and vision.
 __provisioning_api_sandbox_packages: [bubblewrap, libseccomp2, tesseract-ocr]
 # For llama.cpp: its library, and the compiler (tasks/llama_cpp/toolchain.py) if no ready-made one fits the CPU.

@@ -1,0 +1,104 @@
+"""`./muster control-node`: make this computer run Muster all the time."""
+
+import sys
+from contextlib import redirect_stdout
+from enum import StrEnum
+from ipaddress import IPv4Network
+from typing import Annotated
+
+import typer
+
+from cli.options import AcceptUnsigned, AsJson, Yes
+from cli.output.render import print_json
+from fleet.errors import InvalidRequest, SetupFailed
+
+app = typer.Typer(help="The computer that runs Muster all the time.", no_args_is_help=True)
+
+_NEXT = "Next: start a PC from the network, or from a stick (sudo muster stick), and approve it."
+
+
+class Mode(StrEnum):
+    """Who gives out the PCs' addresses: the router, or the control node."""
+
+    BESIDE_ROUTER = "beside-router"
+    OWN_NETWORK = "own-network"
+
+
+@app.command("install")
+def install(
+    *,
+    card: Annotated[
+        str | None, typer.Option(help="The network card that leads to the PCs.")
+    ] = None,
+    mode: Annotated[
+        Mode | None, typer.Option(help="Whether your router or Muster gives out their addresses.")
+    ] = None,
+    subnet: Annotated[
+        str | None, typer.Option(help="The addresses of a network of its own: 10.20.0.0/24.")
+    ] = None,
+    boot_files: Annotated[bool, typer.Option(help="Build the boot files.")] = True,
+    accept_unsigned: AcceptUnsigned = False,
+    plan: Annotated[bool, typer.Option("--plan", help="Only show what would be done.")] = False,
+    yes: Yes = False,
+    as_json: AsJson = False,
+) -> None:
+    """Make this Debian 13 computer a control node, or update it. Needs root.
+
+    It proposes a network card and a mode, asks once, writes the inventory, runs the playbook,
+    builds the boot files and prints the sign-in link.
+    """
+    from cli.control_node import install as steps
+    from cli.control_node.computer import site_folder
+    from cli.control_node.install_plan import describe
+    from cli.control_node.network_choice import Wish
+    from cli.output.progress import Reporter
+    from fleet.settings import load_settings
+
+    wish = Wish(card=card, mode=mode.value if mode else None, subnet=_subnet(subnet))
+    settings, site = load_settings(), site_folder()
+    is_built, links = False, []
+    with redirect_stdout(sys.stderr if as_json else sys.stdout):
+        reporter = Reporter()
+        planned = steps.make_plan(settings, site, wish, reporter, boot_files=boot_files)
+        for line in describe(planned):
+            reporter.print_plain(line)
+        for line in planned.warnings:
+            reporter.say(f"! {line}", "yellow")
+        if not plan:
+            _confirm(yes=yes)
+            steps.install(settings, site, planned, reporter)
+            is_built = boot_files and steps.build_boot_files(accept_unsigned=accept_unsigned)
+            links = steps.sign_in_lines()
+            for line in links:
+                reporter.print_plain(line)
+    if as_json:
+        link = next((word for word in " ".join(links).split() if "#sign-in=" in word), None)
+        done = {"installed": not plan, "boot_files_built": is_built, "sign_in": link}
+        print_json(planned.model_dump(mode="json") | done)
+    if plan:
+        return
+    if boot_files and not is_built:
+        raise SetupFailed(
+            "The control node runs, but its boot files were not built.",
+            remedy="Correct the cause above, then run: sudo muster assets build",
+        )
+    typer.echo(_NEXT if is_built else "Next: sudo muster assets build (or import)", err=as_json)
+
+
+def _subnet(text: str | None) -> IPv4Network | None:
+    try:
+        return None if text is None else IPv4Network(text)
+    except ValueError:
+        raise InvalidRequest(
+            f"{text!r} is not an IPv4 subnet.", remedy="Write it like --subnet 10.20.0.0/24."
+        ) from None
+
+
+def _confirm(*, yes: bool) -> None:
+    if yes:
+        return
+    if not sys.stdin.isatty():
+        raise InvalidRequest(
+            "Nothing was changed: there is no terminal to ask on.", remedy="Add --yes."
+        )
+    typer.confirm("Install it?", abort=True)

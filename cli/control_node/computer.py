@@ -1,0 +1,79 @@
+"""Look at the computer that is to become a control node."""
+
+import os
+import platform
+import pwd
+import sys
+from contextlib import suppress
+from pathlib import Path
+
+import psutil
+
+from cli.control_node.install_plan import HOME, Computer
+from cli.up.claim import holder
+from fleet.configuration.product import PRODUCT
+from fleet.configuration.site import find_site
+from fleet.host.control_node import SETTINGS
+from fleet.settings import Settings
+
+_ROLES_MARK = "# Made by Muster's role"
+
+
+def site_folder() -> Path:
+    """The site for the inventory. Not /etc/muster itself, which will hold secrets."""
+    site = find_site(os.environ.get("MUSTER_SITE"))
+    return site / "site" if site == SETTINGS.parent else site
+
+
+def observe(settings: Settings, site: Path) -> Computer:
+    """What this computer is, and what Muster has left on it."""
+    try:
+        system = platform.freedesktop_os_release()
+    except OSError:
+        system = {}
+    homes = [settings.model_copy(update={"home": home}) for home in _homes(settings)]
+    used = [each for each in homes if os.path.exists(each.home / "run" / "up.lock")]
+    running = next(filter(None, map(holder, used)), None)
+    is_control_node = Path("/etc/systemd/system/muster.target").exists()
+    return Computer(
+        system=system,
+        is_root=os.geteuid() == 0,
+        has_systemd=Path("/run/systemd/system").is_dir(),
+        is_control_node=is_control_node,
+        sources=(PRODUCT, Path(sys.prefix), site.resolve()),
+        in_the_way=() if is_control_node else _in_the_way([each.home for each in used]),
+        up_home=used[0].home if used else None,
+        up_pid=running.pid if running else None,
+    )
+
+
+def listeners() -> dict[int, str]:
+    """The program that listens on each TCP port."""
+    found = {}
+    for each in psutil.net_connections("tcp"):
+        if each.status == psutil.CONN_LISTEN and each.laddr:
+            found[each.laddr.port] = "another program"
+            with suppress(psutil.Error):
+                if each.pid:
+                    found[each.laddr.port] = (
+                        f"{psutil.Process(each.pid).name()} (process {each.pid})"
+                    )
+    return found
+
+
+def _homes(settings: Settings) -> list[Path]:
+    """Where `up` may have run: also as root from a package, or as the user who called sudo."""
+    homes = [settings.home, HOME]
+    with suppress(KeyError):
+        homes.append(Path(pwd.getpwnam(os.environ["SUDO_USER"]).pw_dir, ".local/state/muster"))
+    return homes
+
+
+def _in_the_way(used_homes: list[Path]) -> tuple[Path, ...]:
+    """Root's `up` from a package has the same folders as a control node."""
+    found = [HOME] if HOME in used_homes else []
+    with suppress(OSError):
+        if not SETTINGS.read_text(errors="replace").startswith(_ROLES_MARK):
+            found.append(SETTINGS)
+    own = (SETTINGS.with_name(name) for name in ("inventory", "playbook.yaml"))
+    return (*found, *filter(os.path.exists, own))

@@ -1,0 +1,109 @@
+"""Make this computer a control node: look, plan, and carry the plan out."""
+
+import os
+import socket
+import subprocess
+import sys
+from ipaddress import IPv4Interface
+from pathlib import Path
+
+from cli.control_node import cards, computer, install_plan, local_play, network_choice
+from cli.control_node.install_plan import Plan
+from cli.control_node.network_choice import Wish
+from cli.output.progress import Reporter
+from cli.packages import ensure_packages
+from fleet.errors import InvalidName, SetupFailed
+from fleet.host.control_node import has_agent
+from fleet.host.programs import run_checked
+from fleet.names import check_name
+from fleet.settings import Settings
+
+_MUSTER = "/usr/local/bin/muster"
+# The control node configures itself over SSH, as one of its own machines.
+_PACKAGES = ("openssh-client", "openssh-server", "python3", "python3-apt")
+
+
+def make_plan(
+    settings: Settings, site: Path, options: Wish, reporter: Reporter, *, boot_files: bool
+) -> Plan:
+    """Look at this computer and its inventory, and decide. Raises SetupFailed."""
+    here = computer.observe(settings, site)
+    install_plan.check_computer(here)
+    name = _name()
+    with reporter.step("inventory and network cards"):
+        written = local_play.written_variables(site, name)
+        owners = local_play.owners_variables(site, settings.home, name)
+        inventory = written | owners
+        if not here.is_control_node:
+            install_plan.check_ports(computer.listeners(), inventory)
+        wish = network_choice.wish_of(options, inventory)
+        found = network_choice.without_own_address(cards.read_cards(), inventory)
+        probed = cards.probe(network_choice.cards_to_probe(found, wish))
+    earlier = inventory.get("provisioning_api_card_address")
+    network = network_choice.choose(
+        network_choice.without_own_address(probed, inventory),
+        cards.routed_networks(),
+        wish,
+        IPv4Interface(earlier) if earlier else None,
+    )
+    variables = install_plan.entry(network, written, owners)
+    return Plan(
+        name=name,
+        network=network,
+        inventory_file=local_play.inventory_file(site, name),
+        variables=variables,
+        changes=install_plan.changes(written, variables),
+        builds_boot_files=boot_files,
+        warnings=install_plan.warnings(here, network),
+    )
+
+
+def install(settings: Settings, site: Path, plan: Plan, reporter: Reporter) -> None:
+    """Write the inventory and run the playbook. Raises SetupFailed."""
+    ensure_packages(_PACKAGES, reporter)
+    if plan.variables != local_play.written_variables(site, plan.name):
+        local_play.write_variables(site, plan.name, plan.variables)
+    with reporter.step(f"the playbook makes {plan.name} a control node") as step:
+        local_play.play(site, settings.home, plan.name, step.detail)
+    if not os.path.exists(_MUSTER):
+        raise SetupFailed(
+            f"The playbook in {site} has no play for the group control_nodes.",
+            remedy="Add the roles provisioning_api and pxe_server, as in Muster's playbook.yaml.",
+        )
+
+
+def build_boot_files(*, accept_unsigned: bool) -> bool:
+    """Build them on this terminal, where the build may ask its question. True if it worked."""
+    command = [_MUSTER, "assets", "build", *(["--accept-unsigned"] if accept_unsigned else [])]
+    sys.stdout.flush()
+    return (
+        subprocess.run(command, env=_environment(), stdout=sys.stdout, check=False).returncode == 0
+    )
+
+
+def sign_in_lines() -> list[str]:
+    """The control node's sign-in link; nothing if it has no agent. Raises SetupFailed."""
+    if not has_agent():
+        return []
+    return run_checked(
+        [_MUSTER, "sign-in"],
+        "The control node is installed, but gave no sign-in link",
+        remedy="Try again: sudo muster sign-in",
+        env=_environment(),
+        timeout=300,
+    ).splitlines()
+
+
+def _name() -> str:
+    try:
+        return check_name(socket.gethostname().partition(".")[0].lower())
+    except InvalidName as error:
+        raise SetupFailed(
+            f"This computer's name cannot be a machine's name: {error.detail}",
+            remedy="Rename it, such as: sudo hostnamectl hostname control-1",
+        ) from None
+
+
+def _environment() -> dict[str, str]:
+    """The control node's commands must use its settings, not those of this site."""
+    return {key: value for key, value in os.environ.items() if not key.startswith("MUSTER_")}

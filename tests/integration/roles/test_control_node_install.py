@@ -1,0 +1,132 @@
+"""`muster control-node install` on a plain Debian 13 with two cards and no SSH key."""
+
+import json
+import re
+import shutil
+import subprocess
+from collections.abc import Iterator
+from dataclasses import dataclass
+from typing import Any
+
+import pytest
+import yaml
+from PIL import Image, ImageDraw, ImageFont
+
+from lab.control_node import MODELS_FOLDER
+from lab.wheels import WHEELS
+from tests.support.control_node import NAME, Node, boot, laboratory
+
+pytestmark = [pytest.mark.long, pytest.mark.timeout(3600)]
+_CLONE = "/root/muster"
+_PIP = ("PIP_NO_INDEX=1", f"PIP_FIND_LINKS={WHEELS}")
+_OWNERS = {
+    "provisioning_api_compiler": False,
+    "provisioning_api_embeddings": False,
+    "provisioning_api_settings": {
+        "local_expert": False,
+        "models_folder": MODELS_FOLDER,
+        "offline": True,
+    },
+}
+# The second card is switched off, as Debian leaves it, and has a cable to `switch`.
+_PREPARE = """
+rm /root/.ssh/authorized_keys
+echo root:owners-password | chpasswd
+ip link add enp2s0 type veth peer name switch
+ip link set switch up
+"""
+_LOGINS = "grep ^root: /etc/shadow; sshd -T | grep -i authentication; hostname"
+
+
+@dataclass(frozen=True)
+class Installed:
+    """The machine, its logins before, and the installation's result."""
+
+    node: Node
+    logins: str
+    done: "subprocess.CompletedProcess[str]"
+
+
+def install(node: Node, program: str, *options: str) -> "subprocess.CompletedProcess[str]":
+    command = (program, "control-node", "install", "--no-boot-files", *options)
+    return node.attempt("env", *_PIP, *command, timeout=2400)
+
+
+@pytest.fixture(scope="module")
+def installed(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Installed]:
+    folder = tmp_path_factory.mktemp("install")
+    with laboratory(folder, "10.214.6.0/24") as settings:
+        node = boot(settings, folder)
+        clone = shutil.copytree(folder / "checkout", node.root / _CLONE.lstrip("/"))
+        (clone / "inventory/group_vars/all.yml").write_text(yaml.safe_dump(_OWNERS))
+        node.inside("sh", "-ec", _PREPARE)
+        logins = node.inside("sh", "-ec", _LOGINS)
+        yield Installed(node, logins, install(node, f"{_CLONE}/muster", "--yes"))
+
+
+@pytest.fixture
+def node(installed: Installed) -> Node:
+    assert installed.done.returncode == 0, installed.done.stdout + installed.done.stderr
+    return installed.node
+
+
+def test_it_ends_with_a_link_that_signs_in(installed: Installed, node: Node) -> None:
+    said = installed.done.stdout
+    (token,) = re.findall(rf"https://{node.address}/agent/#sign-in=(\S+)", said)
+    assert 201 == node.agent("POST", "/session", None, {"token": token}).status
+    assert "Next: sudo muster assets build" in said
+
+
+def test_the_second_card_serves_a_network_of_its_own(node: Node) -> None:
+    assert "10.20.0.1/24" in node.inside("ip", "-brief", "address", "show", "enp2s0")
+    node.inside("systemctl", "is-enabled", "muster-address.service")
+    node.inside("curl", "-fs", "--cacert", "/var/lib/muster/ca/ca.crt", "https://10.20.0.1/healthz")
+    ask = "from cli.control_node.cards import dhcp_servers; print(*dhcp_servers('switch'))"
+    assert "10.20.0.1" == node.inside(f"{_CLONE}/.venv/bin/python", "-c", ask).strip()
+
+
+def test_it_is_one_of_its_machines_and_keeps_its_logins(installed: Installed, node: Node) -> None:
+    assert [(NAME, "ready")] == [(each["name"], each["state"]) for each in node.machines()]
+    assert installed.logins == node.inside("sh", "-ec", _LOGINS)
+
+
+def test_the_agent_runs_code_and_reads_pictures(node: Node) -> None:
+    """The running agent does, through muster-sandbox.socket."""
+    node.allow_sandbox()
+    image = Image.new("RGB", (600, 100), "white")
+    ImageDraw.Draw(image).text((20, 20), "Kernel panic", "black", ImageFont.load_default(40))
+    image.save(node.root / "root/screen.png")
+    upload = """curl -fs -F file=@/root/screen.png http://127.0.0.1:8000/api/upload \
+        -H "Authorization: Bearer $(cat /var/lib/muster/keys/agent_chat_key)" """
+    node.inside("sh", "-ec", upload)
+
+    def call(tool: str, **arguments: str) -> dict[str, Any]:
+        answer = node.agent("POST", f"/api/tools/{tool}", node.chat_key(), {"arguments": arguments})
+        result = json.loads(answer.body)
+        assert result.get("ok"), result
+        return result["data"]
+
+    assert "42\n" == call("code_runner", language="python", code="print(6 * 7)")["stdout"]
+    assert "Kernel panic" == call("vision", picture="screen.png", mode="text")["answer"]
+    assert int(node.inside("systemctl", "show", "-P", "NAccepted", "muster-sandbox.socket")) >= 2
+
+
+def test_without_an_answer_nothing_changes(node: Node) -> None:
+    file = node.root / f"{_CLONE}/inventory/installed-{NAME}.yaml".lstrip("/")
+    before = file.read_text()
+    planned = install(node, "muster", "--mode", "beside-router", "--plan")
+    assert "pxe_server_mode: dhcp → proxy" in planned.stdout, planned.stderr
+    unasked = install(node, "muster", "--mode", "beside-router")
+    assert (1, True) == (unasked.returncode, "Add --yes" in unasked.stderr), unasked.stderr
+    assert before == file.read_text()
+
+
+def test_a_second_run_changes_nothing(node: Node) -> None:
+    """By the control node's own command, which hands over to the clone."""
+    again = install(node, "muster", "--yes", "--json")
+    assert 0 == again.returncode, again.stderr
+    result = json.loads(again.stdout)
+    assert ("10.20.0.1/24", []) == (result["network"]["address"], result["changes"])
+    assert "#sign-in=" in result["sign_in"]
+    log = node.inside("cat", "/var/log/muster-install.log")
+    assert re.search(rf"^{NAME} .* changed=0 ", log, re.MULTILINE), log

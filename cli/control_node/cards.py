@@ -93,7 +93,7 @@ def probe(names: Collection[str]) -> list[Card]:
 def dhcp_servers(name: str, seconds: float = _DHCP_SECONDS) -> tuple[str, ...]:
     """The first DHCP server that offers a lease on this card, if any does. Takes no lease.
 
-    This uses a packet socket: with Debian's reverse path filter, a UDP socket gets no answers on a
+    This uses a packet socket: the reverse path filter can drop the answers to a UDP socket on a
     card without an address.
     """
     xid = secrets.token_bytes(4)

@@ -54,14 +54,14 @@ def make_plan(
         variables=variables,
         changes=install_plan.changes(written, variables),
         builds_boot_files=boot_files,
-        warnings=install_plan.warnings(here, network),
+        warnings=install_plan.warnings(here, network, has_entry=bool(written)),
     )
 
 
 def install(settings: Settings, site: Path, plan: Plan, reporter: Reporter) -> None:
     """Write the inventory and run the playbook. Raises SetupFailed."""
     ensure_packages(_PACKAGES, reporter)
-    if plan.variables != local_play.written_variables(site, plan.name):
+    if not plan.variables or plan.variables != local_play.written_variables(site, plan.name):
         local_play.write_variables(site, plan.name, plan.variables)
     with reporter.step(f"the playbook makes {plan.name} a control node") as step:
         local_play.play(site, settings.home, plan.name, step.detail)

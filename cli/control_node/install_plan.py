@@ -1,5 +1,6 @@
 """Decide whether this computer can become a control node, and what will change. Pure."""
 
+import re
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
@@ -17,9 +18,9 @@ _KEEP_LOGINS = {
     "muster_allowed": ["clock", "dns", "journal", "swap", "updates"],
 }
 _MOVE = (
-    "The control node starts without its machines. To bring them along, first run `muster backup "
-    "setup` and `muster backup now` as the user of `up`, and afterwards `sudo muster restore KIT`: "
-    'docs/backup.md, "From a laptop to a control node".'
+    "The control node starts without the machines of `up`. To bring them along, first make a "
+    "backup (`./muster backup setup`, `./muster backup now`), and after the installation run "
+    '`sudo muster restore KIT`. See docs/backup.md, "From a laptop to a control node".'
 )
 
 
@@ -55,8 +56,9 @@ def check_computer(computer: Computer) -> None:
     """Raise SetupFailed if this computer cannot become a control node now."""
     system = computer.system
     if (system.get("ID"), system.get("VERSION_ID")) != ("debian", "13"):
+        found = system.get("PRETTY_NAME", "another system")
         raise SetupFailed(
-            f"A control node needs Debian 13; this is {system.get('PRETTY_NAME', 'another system')}.",
+            f"A control node needs Debian 13; this is {found}.",
             remedy="Use a computer with Debian 13, or run Muster here with `./muster up --lan`.",
         )
     if not computer.is_root:
@@ -112,6 +114,8 @@ def entry(
     the network.
     """
     wanted = variables(network)
+    if re.search("[a-z]", str(owners.get("provisioning_api_address", ""))):
+        del wanted["provisioning_api_address"]  # a name in the owner's DNS
     conflicts = [
         f"{key}: {owners[key]} (not {value})"
         for key, value in wanted.items()
@@ -139,8 +143,11 @@ def changes(written: Mapping[str, Any], new: Mapping[str, Any]) -> tuple[str, ..
     )
 
 
-def warnings(computer: Computer, network: Network) -> tuple[str, ...]:
-    """What the owner should know before answering."""
+def warnings(computer: Computer, network: Network, *, has_entry: bool) -> tuple[str, ...]:
+    """What the owner should know before answering. `has_entry`: this site has installed it."""
+    if computer.is_control_node and not has_entry:
+        replaced = "This is a control node already. This site replaces its site and its settings."
+        return (*network.warnings, replaced)
     if computer.up_home is None or computer.is_control_node:
         return network.warnings
     return (*network.warnings, f"`muster up` has been used here ({computer.up_home}). {_MOVE}")
@@ -165,7 +172,7 @@ def describe(plan: Plan) -> list[str]:
         *(f"              {change}" for change in plan.changes),
         f"  installs    Muster's services in {CHECKOUT}, PostgreSQL, nginx, dnsmasq, an SSH server",
         "  manages     its clock, DNS resolver, journal, swap and security updates",
-        "  adds        the accounts muster (sudo, by SSH key only) and musterd, and Muster's SSH key",
+        "  adds        service accounts, the admin account muster, and its own SSH key for root",
         "  keeps       its name, your passwords and your SSH settings",
         f"  boot files  {'built from Debian' if plan.builds_boot_files else 'not built'}",
         "For another card or mode, use --card, --mode and --subnet.",

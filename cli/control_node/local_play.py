@@ -94,7 +94,7 @@ def play(site: Path, home: Path, name: str, on_task: Callable[[str], None]) -> N
     environment = _environment(site, home)
     atomic_write(LOG, "", 0o600)
     # Not /run, from which Debian runs no programs.
-    with TemporaryDirectory(dir="/var/tmp") as folder, LOG.open("w", buffering=1) as log:  # noqa: S108
+    with TemporaryDirectory(dir="/var/tmp") as folder, LOG.open("w", buffering=1) as log:
         Path(folder).chmod(0o755)
         python = Path(folder, "python3")
         ansible = " ".join(key for key in environment if re.fullmatch(r"ANSIBLE_\w+", key))

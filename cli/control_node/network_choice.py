@@ -24,7 +24,7 @@ class Wish(Frozen):
 
 
 class Network(Frozen):
-    """How the control node reaches its PCs. With `sets_address`, Muster gives the card `address`."""
+    """How the control node reaches its PCs. With `sets_address`, Muster configures the card."""
 
     card: str
     mode: Mode

@@ -22,6 +22,7 @@ def stick(
     from cli.output.progress import Reporter
     from cli.packages import ensure_packages
     from cli.registry import settings as current_settings
+    from fleet.host import privileges
     from netboot.stick import PACKAGES, check_reachable, make_stick
 
     if file.exists() and not file.is_file():
@@ -29,13 +30,16 @@ def stick(
             f"{file} is a folder or a device, and Muster writes only files.",
             remedy="Name a file, such as muster.iso. Then copy that to the stick.",
         )
+    target = file.absolute()
+    privileges.drop()
     settings = current_settings()
     check_reachable(settings)
     ensure_packages(PACKAGES, Reporter())
-    make_stick(settings, file)
-    size = file.stat().st_size
+    with privileges.writable(target, 0o644) as image:
+        make_stick(settings, image)
+        size = image.stat().st_size
     if as_json:
-        print_json({"file": str(file.absolute()), "size_bytes": size, "url": settings.api_url})
+        print_json({"file": str(target), "size_bytes": size, "url": settings.api_url})
         return
     typer.echo(
         f"Wrote {file} ({size / 1e6:.0f} MB), for Muster at {settings.api_url}.\n"

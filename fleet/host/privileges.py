@@ -64,8 +64,8 @@ def readable(file: Path) -> Iterator[Path]:
 
 
 @contextmanager
-def writable(file: Path) -> Iterator[Path]:
-    """The path of a private file to write; after `drop`, root moves it there. Raises OSError."""
+def writable(file: Path, mode: int = 0o600) -> Iterator[Path]:
+    """The path of a file to write; after `drop`, root moves it there. Raises OSError."""
     if not is_dropped():
         yield file
         return
@@ -73,7 +73,7 @@ def writable(file: Path) -> Iterator[Path]:
         yield (copy := Path(folder, file.name))
         content = copy.read_bytes()
         with as_root():
-            atomic_write(file, content, 0o600)
+            atomic_write(file, content, mode)
 
 
 def _become(user: int, group: int) -> None:

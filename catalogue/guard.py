@@ -48,7 +48,10 @@ _CONTROL_NODE = (
     "nginx nginx-common postgresql postgresql-[0-9]* postgresql@* *dnsmasq* python3-venv"
 )
 _OWN_UNITS = "muster muster-api muster-prefect muster-engine muster-worker muster-agent"
-_OWN_HELPERS = "muster-prepare muster-deploy muster-expert muster-backup* muster-certificate*"
+_OWN_HELPERS = (
+    "muster-prepare muster-deploy muster-expert muster-backup* muster-certificate* "
+    "muster-gateway muster-ntp"
+)
 _AGENTS = "consul nomad"
 _DRIVERS = "docker docker.io containerd"
 _OWN_JOB = "pipecatapp"

@@ -29,6 +29,8 @@ _ALL_PACKAGES = (
     "dosfstools",
     "fdisk",
     "git",
+    "iptables",
+    "nftables",
     "nginx-light",
     "openssh-server",
     "postgresql",

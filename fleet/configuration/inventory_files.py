@@ -40,6 +40,7 @@ _LISTS = frozenset(
         "pxe_server_https_listen",
         "pxe_server_ntp_servers",
         "pxe_server_reservations",
+        "pxe_server_trusted_interfaces",
     }
 )
 _VARIABLES = ("host_vars", "group_vars")

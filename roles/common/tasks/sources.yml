@@ -14,6 +14,12 @@
           [ ! -s $found ] || break
       done
       [ -s $found ] && [ ! -s sources.list.d/debian.sources ] || exit 0
+      # A lease from before the control node answered DNS has no name server. SIGUSR1 renews it.
+      resolves() { grep --quiet --no-messages --perl-regexp '^nameserver (?!169[.]254[.])' /etc/resolv.conf; }
+      for file in /run/dhcpcd/*pid; do
+          resolves || ! start-stop-daemon --stop --quiet --signal USR1 --name dhcpcd --pidfile "$file" ||
+              for _ in $(seq 10); do resolves || sleep 1; done
+      done
       apt-get update --error-on=any --option=Dir::Etc::SourceList="$(realpath $found)" \
           --option=Dir::Etc::SourceParts=- --option=APT::Get::List-Cleanup=0 \
           --option=Acquire::Retries=0 --option=Acquire::http::Timeout=15 >&2 || exit 0

@@ -24,8 +24,16 @@ pxe_server_range_end: ""
 pxe_server_lease_time: 12h
 # The default route for PCs; without one, Debian's installer stops and asks.
 pxe_server_router: "{{ pxe_server_address }}"
+# Your own DNS and NTP servers for the PCs, instead of this machine.
 pxe_server_dns_servers: []
 pxe_server_ntp_servers: []
+# "dhcp" only: whether this machine forwards the PCs' traffic with NAT, answers their DNS queries, and
+# serves them its time. Each is off anyway if the variables above name another router or server.
+pxe_server_forwarding: true
+pxe_server_dns: true
+pxe_server_ntp: true
+# Interfaces from which connections are forwarded to the PCs; a name may end in *.
+pxe_server_trusted_interfaces: [docker0, nomad]
 pxe_server_domain: ""
 # Fixed addresses: a list of {mac: …, address: …}.
 pxe_server_reservations: []

@@ -37,6 +37,23 @@ argument_specs:
         type: list
         elements: str
         default: []
+      pxe_server_forwarding:
+        description: Whether the PCs' traffic is forwarded with NAT; with mode dhcp.
+        type: bool
+        default: true
+      pxe_server_dns:
+        description: Whether dnsmasq answers the PCs' DNS queries; with mode dhcp.
+        type: bool
+        default: true
+      pxe_server_ntp:
+        description: Whether this machine serves its time to the PCs; with mode dhcp.
+        type: bool
+        default: true
+      pxe_server_trusted_interfaces:
+        description: Interfaces from which connections are forwarded to the PCs.
+        type: list
+        elements: str
+        default: [docker0, nomad]
       pxe_server_reservations:
         description: Fixed addresses; with mode dhcp.
         type: list

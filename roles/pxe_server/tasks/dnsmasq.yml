@@ -1,4 +1,24 @@
 ---
+# dnsmasq would not start, and the PCs would lose DHCP too.
+- name: Check that no other DNS server has the port # noqa: risky-shell-pipe
+  ansible.builtin.shell:
+    cmd: >-
+      ss --no-header --listening --numeric --udp --tcp --processes |
+      grep --extended-regexp ' ([*]|0.0.0.0|\[::]|{{ pxe_server_address }})(%{{ pxe_server_interface }})?:53 ' |
+      grep --invert-match "pid=$(systemctl show --value --property=MainPID muster-dnsmasq.service),"
+  register: pxe_server_port
+  changed_when: false
+  failed_when: false
+  check_mode: false
+  when: __pxe_server_resolves
+
+- name: Report the other DNS server
+  ansible.builtin.fail:
+    msg: >-
+      {{ inventory_hostname }} already has a DNS server on port 53. To let the PCs use it, set
+      pxe_server_dns_servers to [{{ pxe_server_address }}]. Then run the playbook again.
+  when: pxe_server_port.stdout | default('') | length > 0
+
 - name: Configure dnsmasq
   ansible.builtin.template:
     src: dnsmasq.conf.j2

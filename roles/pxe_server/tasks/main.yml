@@ -11,6 +11,11 @@
   ansible.builtin.import_tasks: nginx.yml
   tags: [nginx]
 
+# Before dnsmasq, which announces them.
+- name: Configure forwarding and the NTP server
+  ansible.builtin.import_tasks: gateway.yml
+  tags: [gateway]
+
 - name: Configure dnsmasq
   ansible.builtin.import_tasks: dnsmasq.yml
   tags: [dnsmasq]

@@ -1,11 +1,13 @@
 ---
-# dnsmasq-base has no service of its own, which would answer DNS requests.
+# dnsmasq-base has no service of its own, which would answer DNS requests on every card.
 - name: Install the packages
   ansible.builtin.import_role:
     name: common
     tasks_from: install.yml
   vars:
-    common_install: [dnsmasq-base, logrotate, nginx]
+    common_install: >-
+      {{ ['dnsmasq-base', 'iproute2', 'logrotate', 'nginx']
+         + (['iptables', 'nftables'] if __pxe_server_forwards else []) }}
 
 # Without an owner, because another role may have made the folders.
 - name: Make the folders for settings and logs

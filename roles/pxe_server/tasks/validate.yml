@@ -14,6 +14,16 @@
       end; MACs are written aa:bb:cc:dd:ee:ff.
     quiet: true
 
+- name: Check the variables of the gateway
+  ansible.builtin.assert:
+    that:
+      - "[pxe_server_forwarding, pxe_server_dns, pxe_server_ntp] | reject('boolean') | length == 0"
+      - pxe_server_trusted_interfaces | reject('match', '[A-Za-z0-9._-]{1,15}[*]?\Z') | length == 0
+    fail_msg: >-
+      {{ inventory_hostname }}: pxe_server_forwarding, pxe_server_dns and pxe_server_ntp are true or false,
+      without quotes; pxe_server_trusted_interfaces is a list of names of network cards.
+    quiet: true
+
 - name: Check the range of addresses
   ansible.builtin.assert:
     that:

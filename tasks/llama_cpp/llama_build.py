@@ -36,7 +36,8 @@ _CHECK_SECONDS = 60.0
 _ROOM = 1500 << 20
 _LAST_LINES = 8
 # A build may take long, so everything else on this host has priority.
-_NICE = ("nice", "-n", "19")
+# Its session needs that too: Linux may share the CPU equally among sessions (autogroup, sched(7)).
+_NICE = ("sh", "-c", 'echo 19 2> /dev/null > /proc/self/autogroup; exec nice -n 19 "$@"', "sh")
 _IDLE_DISK = ("ionice", "-c", "3")
 
 

@@ -15,8 +15,10 @@ import pytest
 
 from fleet.errors import SetupFailed
 from fleet.settings import CHECKOUT, Settings
+from tasks.commands import output_of
 from tasks.llama_cpp import llama_build
 from tasks.llama_cpp.build_cache import build, read_build, read_made
+from tasks.llama_cpp.llama_build import _NICE
 from tasks.llama_cpp.llama_recipe import PROGRAMS
 from tasks.llama_cpp.toolchain import find_toolchain
 from tasks.pip_download import Distribution, HashMismatch
@@ -156,6 +158,13 @@ def test_the_programs_are_on_disk_before_they_have_their_place(
     server = build(settings, quiet, engine=engine)
     assert {"llama-server", "ggml-rpc-server"} <= {Path(path).name for path in synced}
     assert str(server) not in synced
+
+
+def test_a_build_yields_to_other_sessions_too():
+    """With autogroups, nice alone only ranks the processes within a session."""
+    script = "nice; cat /proc/self/autogroup || echo nice 19"
+    _, lines = output_of([*_NICE, "sh", "-c", script], what="A step", timeout=60)
+    assert ("19", ["nice", "19"]) == (lines[0], lines[-1].split()[-2:])
 
 
 def test_nothing_is_left_but_the_programs(settings: Settings, engine: Distribution):

@@ -14,7 +14,7 @@ from fleet.names import RESERVED_NAMES
 
 LOW_MEMORY = 3 * 1024**3
 """The low-memory threshold in bytes; below 4 GB because the kernel reserves some."""
-_LEAST_GPU_MEMORY = 2 * 1024**3
+LEAST_GPU_MEMORY = 2 * 1024**3
 _GPU_MAKERS = ("10de", "1002")
 FROM_HARDWARE = frozenset(
     {"cpu_v1", "cpu_v2", "cpu_v3", "cpu_v4", "disk_failing", "gpu", "ram_low"}
@@ -134,4 +134,4 @@ def _from_hardware(hardware: Hardware) -> set[str]:
 def _can_compute(gpu: Gpu) -> bool:
     """Whether a GPU can run models; old and integrated ones cannot."""
     made_for_it = (gpu.pci_id or "").startswith(_GPU_MAKERS) and gpu.driver != "radeon"
-    return made_for_it and (gpu.memory_bytes is None or gpu.memory_bytes >= _LEAST_GPU_MEMORY)
+    return made_for_it and (gpu.memory_bytes is None or gpu.memory_bytes >= LEAST_GPU_MEMORY)

@@ -58,6 +58,44 @@ dpkg_is_settled() {
         grep -q ":$(stat -c %i /var/lib/dpkg/lock-frontend) " /proc/locks
 }
 
+# The state of the service that lends the graphics cards to models. Its port is 15D2 in hexadecimal.
+graphics_service() {
+    unit=muster-graphics.service
+    if [ -L "$1/run/systemd/units/invocation:$unit" ]; then
+        grep -q ':15D2 [0-9A-F:]* 01 ' "$1/proc/net/tcp" && service=used || service=idle
+    elif [ -L "$1/etc/systemd/system/multi-user.target.wants/$unit" ]; then service=failed
+    elif [ -e "$1/etc/systemd/system/$unit" ]; then service=off
+    elif [ -e "$1/srv/muster/experts/serve" ]; then service=no-build
+    else service=absent
+    fi
+}
+
+# The argument is put before all paths. A container sees its host's cards, but seldom reaches them.
+graphics() {
+    graphics_service "$1"
+    amd=0 nvidia=0
+    [ ! -d "$1/lib/firmware/amdgpu" ] || amd=1
+    [ ! -e "$1/usr/bin/nvidia-smi" ] || nvidia=1
+    : "${secure_boot=$(cat "$1"/sys/firmware/efi/efivars/SecureBoot-* | od -An -tu1 -j4 | tr -d ' ')}"
+    echo "muster_graphics{service=\"$service\",secure_boot=\"$secure_boot\",amd=\"$amd\",nvidia=\"$nvidia\"} 1"
+    [ ! -e "$1/run/systemd/container" ] || [ -e "$1/dev/dri" ] || [ -e "$1/dev/nvidiactl" ] || return
+    for card in ${cards=$(grep -l ^0x03 "$1"/sys/bus/pci/devices/*/class)}; do
+        card=${card%/class} bytes=0
+        read -r vendor < "$card/vendor"
+        read -r device < "$card/device"
+        driver=$(readlink "$card/driver")
+        [ ! -e "$card/mem_info_vram_total" ] || read -r bytes < "$card/mem_info_vram_total"
+        if [ "${driver##*/}" = nvidia ]; then
+            # Asked until it has answered once, because it wakes the cards.
+            [ -n "$sizes" ] || sizes=$(timeout 3 "$1/usr/bin/nvidia-smi" \
+                --query-gpu=pci.bus_id,memory.total --format=csv,noheader,nounits) || sizes=
+            mib=$(echo "$sizes" | sed -n "s/.*${card##*/}, *\([0-9][0-9]*\)$/\1/Ip")
+            bytes=$((${mib:-0} * 1048576))
+        fi
+        echo "muster_gpu_bytes{id=\"${vendor#0x}:${device#0x}\",driver=\"${driver##*/}\"} $bytes"
+    done
+}
+
 system() {
     echo "muster_time_seconds $(date +%s)"
     echo "muster_login_state{uid=\"$(id -u)\"} $(login_state)"
@@ -72,6 +110,7 @@ system() {
     echo "muster_exporter{state=\"$exporter\"} 1"
     stat -c 'muster_package_lists_seconds %Y' /var/lib/apt/lists /var/lib/apt/periodic/update-stamp | sort -r
     mounts
+    graphics ""
     oom_kill
     df --type tmpfs --output=target,pcent /tmp /run |
         sed -n 's#^\(/tmp\|/run\) *\([0-9]*\)%$#muster_tmpfs_percent{mountpoint="\1"} \2#p'

@@ -16,7 +16,7 @@ from cli.registry import registry, settings, settings_for_machines
 from fleet.careful import ALLOWED, PASTED_LINE, Setting, preview
 
 if TYPE_CHECKING:
-    from fleet.hardware import Hardware
+    from fleet.hardware import Gpu, Hardware
     from fleet.models import Event, Machine
     from netboot.api.enrol import Enrolment
 
@@ -351,12 +351,16 @@ def print_timeline(machine: "Machine", timeline: "list[Event]") -> None:
 
 
 def _print_machine(machine: "Machine") -> None:
+    from fleet.graphics import cards_of
+
     facts = machine.model_dump(
         exclude={"hardware", "health", "ssh_host_keys", "labels"}, exclude_none=True
     )
     facts["packages"] = ", ".join(machine.packages) or None
     facts["groups"] = ", ".join(machine.groups) or None
     facts |= hardware_facts(machine.hardware) if machine.hardware else {}
+    for number, card in enumerate(cards_of(machine)):
+        facts[f"GPU {number}"] = _joined(_gpu_facts(card.gpu), card.status())
     print_table(("machine", machine.name), [(name, value) for name, value in facts.items()])
     for key in machine.ssh_host_keys or ():
         typer.echo(f"host key  {key}")
@@ -373,9 +377,13 @@ def hardware_facts(hardware: "Hardware") -> dict[str, object]:
         speed = f"{nic.speed_mbit} Mbit/s" if nic.speed_mbit else None
         facts[f"network card {nic.name}"] = _joined(nic.mac, speed, nic.driver)
     for number, gpu in enumerate(hardware.gpus):
-        memory = f"{gpu.memory_bytes / 2**30:.0f} GiB" if gpu.memory_bytes else None
-        facts[f"GPU {number}"] = _joined(gpu.name, memory, gpu.driver)
+        facts[f"GPU {number}"] = _gpu_facts(gpu)
     return facts
+
+
+def _gpu_facts(gpu: "Gpu") -> str:
+    memory = f"{gpu.memory_bytes / 2**30:.0f} GiB" if gpu.memory_bytes else None
+    return _joined(gpu.name, memory, gpu.driver)
 
 
 def _joined(*parts: str | None) -> str:

@@ -7,6 +7,7 @@ from typing import NamedTuple, TypeVar
 from pydantic import BaseModel
 
 from fleet.health.exporter import MAX_ITEMS, NOT_ZERO, Metrics, clean, flag, number, whole
+from fleet.health.graphics import Graphics, read_graphics
 
 T = TypeVar("T")
 _TABLES = {
@@ -52,6 +53,7 @@ class System(BaseModel, frozen=True):
     tmpfs: dict[str, int] = {}
     """How full /tmp and /run are, in percent, if they are in memory."""
     is_dpkg_interrupted: bool | None = None
+    graphics: Graphics | None = None
 
 
 def read_system(metrics: Metrics, asked: tuple[float, float] | None) -> System | None:
@@ -79,6 +81,7 @@ def read_system(metrics: Metrics, asked: tuple[float, float] | None) -> System |
         restarts=_counts(metrics, "node_systemd_service_restart_total", "name"),
         tmpfs=_counts(metrics, "muster_tmpfs_percent", "mountpoint"),
         is_dpkg_interrupted=flag(metrics, "muster_dpkg_interrupted"),
+        graphics=read_graphics(metrics),
         links=_links(metrics),
         raid_missing=_raid(metrics),
         tables={

@@ -19,6 +19,7 @@ from agent_app.tools.query.attributes import ATTRIBUTES, Row
 from agent_app.tools.query.model import FULL, Aggregate, Operator, Query
 from agent_app.tools.query.wording import FRESH, SHOWN, duration, listed, moment
 from clients.muster_api import MusterApi
+from fleet.graphics import cards_of
 from fleet.health.readings import Value
 from fleet.messages import localized, translate
 from fleet.models import Machine
@@ -127,6 +128,13 @@ async def _present(
     result = TableAnswer(query, table, now, language, {}).result()
     if is_estimate:
         result = _noted(result, translate("query-estimate", language))
+    if "gpu" in query.needed:
+        # Only what was seen on the running machine: a report from its boot may be outdated.
+        shown = [
+            m for m in machines if m.name in result.data["machines"] and m.health.readings.system
+        ]
+        cards = [card.sentence(m.name, language) for m in shown for card in cards_of(m)]
+        result = _noted(result, " ".join(cards[:SHOWN])) if cards else result
     live = [name for name in query.needed if ATTRIBUTES[name].live]
     measured = {
         m.name: m.health.readings.at

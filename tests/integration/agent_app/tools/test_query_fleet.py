@@ -13,7 +13,7 @@ from agent_app.tools.query.tool import query_tool
 from clients.muster_api import MusterApi
 from fleet.errors import MusterError
 from fleet.health.exporter import Filesystem
-from fleet.health.readings import Readings
+from fleet.health.readings import Readings, parse_readings
 from fleet.health.rules import Check
 from fleet.operations.models import MachineResult
 from fleet.registry import events, health
@@ -121,6 +121,20 @@ def ask(settings: Settings, question: str | dict[str, Any], language: str = "en"
 @pytest.mark.parametrize(("language", "expected"), [("en", ENGLISH), ("de", GERMAN)])
 def test_the_answer_comes_first(fleet: Settings, language: str, expected: dict[str, str]) -> None:
     assert expected == {q: ask(fleet, q, language)[: len(start)] for q, start in expected.items()}
+
+
+def test_the_answer_says_why_a_graphics_card_is_unused(sqlite_api: Api) -> None:
+    api, now = sqlite_api, datetime.now(UTC)
+    api.settings.operator_key_file.write_text(OPERATOR_KEY)
+    added, hardware = api.add("lab-1"), {"gpus": [{"pci_id": "10de:1c03"}]}
+    api.call_home(added["token"], api.report("lab-1", hardware=hardware)).raise_for_status()
+    seen = parse_readings('muster_graphics{secure_boot="1"} 1\nmuster_gpu_bytes{id="10de:1c03"} 0')
+    with api.registry.write() as session:
+        health.record_checks(
+            session, [Check(added["machine_id"], now, readings=seen)], api.settings
+        )
+    assert "is not used: Secure Boot refuses" in ask(api.settings, "which gpu does lab-1 have")
+    assert "ist ungenutzt: Secure Boot" in ask(api.settings, {"attributes": ["gpu"]}, "de")
 
 
 def test_commands_about_one_machine_answer_from_its_readings(fleet: Settings) -> None:

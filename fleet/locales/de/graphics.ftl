@@ -1,0 +1,17 @@
+graphics-card = Die Grafikkarte { $card } von { $machine } ist { $status }.
+graphics-used = für ein Sprachmodell in Gebrauch
+graphics-ready = für Sprachmodelle nutzbar
+graphics-idle = ungenutzt: Sie ist bereit, aber kein Sprachmodell läuft auf ihr
+graphics-absent = ungenutzt: Dieser Rechner hat kein Sprachmodell (muster expert place)
+graphics-no-build = ungenutzt: Der Rechner hat kein llama.cpp mit Vulkan (muster expert place --plan nennt den Grund)
+graphics-off = ungenutzt: expert_graphics ist false
+graphics-failed = ungenutzt: Der Dienst muster-graphics läuft nicht. Sein Protokoll nennt den Grund
+graphics-other = ungenutzt: Muster nutzt für Modelle nur Karten von AMD und NVIDIA
+graphics-too-old = ungenutzt: Sie ist zu alt für den Vulkan-Treiber von Debian 13
+graphics-too-new = ungenutzt: Sie ist zu neu für den Treiber von Debian 13
+graphics-too-small = ungenutzt: Sie hat weniger als 2 GiB Speicher
+graphics-secure-boot = ungenutzt: Secure Boot lehnt den Treiber von NVIDIA ab. Ohne Secure Boot installiert ihn das Playbook
+graphics-no-firmware = ungenutzt: Ihre Firmware fehlt (firmware-amd-graphics)
+graphics-no-driver = ungenutzt: Der Treiber von NVIDIA fehlt
+graphics-reboot = ungenutzt: Der Rechner braucht einen Neustart, um ihren Treiber zu laden
+graphics-not-loaded = ungenutzt: Ihr Treiber ist installiert, aber nicht geladen. Das Protokoll des Kernels nennt den Grund

@@ -1,0 +1,17 @@
+graphics-card = The graphics card { $card } of { $machine } is { $status }.
+graphics-used = used by a language model
+graphics-ready = usable for language models
+graphics-idle = not used: it is ready, but no language model runs on it
+graphics-absent = not used: no language model is placed on this machine (muster expert place)
+graphics-no-build = not used: the machine has no Vulkan build of llama.cpp (muster expert place --plan says why)
+graphics-off = not used: expert_graphics is false
+graphics-failed = not used: the service muster-graphics does not run. Look at its log
+graphics-other = not used: Muster runs models only on cards from AMD and NVIDIA
+graphics-too-old = not used: it is too old for Debian 13's Vulkan driver
+graphics-too-new = not used: it is too new for Debian 13's driver
+graphics-too-small = not used: it has less than 2 GiB of memory
+graphics-secure-boot = not used: Secure Boot refuses NVIDIA's driver. Turn it off, and run the playbook again
+graphics-no-firmware = not used: its firmware is missing (firmware-amd-graphics)
+graphics-no-driver = not used: NVIDIA's driver is missing
+graphics-reboot = not used: the machine needs a reboot to load its driver
+graphics-not-loaded = not used: its driver is installed, but not loaded. Look at the kernel's log

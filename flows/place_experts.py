@@ -26,15 +26,16 @@ from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import Run, current_run, machines_held
 from flows.runtime.step import run_step, step
 from flows.steps.cluster_jobs import on_jobs
-from flows.steps.expert_engines import Engines, engines_for
+from flows.steps.expert_engines import Engines, engines_for, read_supply
 from flows.steps.expert_jobs import Plan, hosts, is_served, models_of, names, serve
 from flows.steps.join_cluster import play
 from tasks.llama_cpp import llama_engine
 from tasks.models import model_files, own_models
+from tasks.models.engines import architecture_of
 from tasks.models.model_choice import gigabytes
 from tasks.models.model_files import Model
 from tasks.models.placement import Place, place, taken_by_others, without
-from tasks.models.splitting import Team, split_model
+from tasks.models.splitting import Team, split_model, team_for
 from tasks.retry import Log
 
 PLAN = "plan"
@@ -121,14 +122,18 @@ def place_on(
 def _planned(
     run: Run, machines: Sequence[Machine], taken: Counter[str], wish: Wish, log: Log
 ) -> Plan:
-    models, team = own_models.known_models(run.settings), None
+    models, team, supply = own_models.known_models(run.settings), None, read_supply()
     if wish.model:
         chosen = model_files.find_model(wish.model, models)
         header = own_models.header_of(run.settings, chosen, logged_progress(log))
-        team = split_model(
-            machines, chosen, header.layers, output=header.output, over=wish.over, taken=taken
+        team = team_for(
+            machines,
+            supply,
+            lambda able: split_model(
+                able, chosen, header.layers, output=header.output, over=wish.over, taken=taken
+            ),
         )
-    places = tuple(place(machines, models, _stand_in(), _with_team(taken, team)))
+    places = tuple(place(machines, models, _stand_in(), _with_team(taken, team), supply))
     if team and len(team.parts) == 1:
         return Plan(places=tuple(_with(each, team) for each in places))
     return Plan(places=places, team=team)
@@ -235,7 +240,7 @@ def _replanned(
                 raise
             log.warning("%s cannot be fetched: %s", model.title, error)
             known.remove(model)
-            others = place(machines, known, stand_in, _with_team(taken, plan.team))
+            others = place(machines, known, stand_in, _with_team(taken, plan.team), read_supply())
             places = without(places, model, others, error.detail)
     return plan.model_copy(update={"places": tuple(places)})
 
@@ -256,6 +261,7 @@ def _bring(run: Run, machines: Sequence[Machine], plan: Plan, wish: Wish, log: L
         "wish": wish.model_dump(),
         "machines": {
             machine.name: _files(run, known[machine.name], engines, plan.team)
+            | {"architecture": architecture_of(machine)}
             for machine in machines
         },
     }

@@ -1,5 +1,6 @@
 """Provide llama.cpp for each machine: prebuilt, or compiled for all CPUs and for GPUs."""
 
+import platform
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
@@ -9,12 +10,11 @@ from flows.build_llama_cpp import build_engine
 from flows.runtime.runs import Run
 from tasks.cache import Progress
 from tasks.llama_cpp import llama_engine
-from tasks.llama_cpp.toolchain import FOR_CARDS, Level, can_build_for_cards
+from tasks.llama_cpp.toolchain import Level, can_build_for_cards
+from tasks.models.engines import Supply, architecture_of, level_of, wants_vulkan
+from tasks.models.model_files import read_catalogue
 from tasks.models.placement import Place
 from tasks.retry import Log
-
-# The group of machines with a graphics card.
-_CARD = "gpu"
 
 
 class Engines(Frozen):
@@ -36,32 +36,51 @@ def engines_for(
     share: bool,
 ) -> Engines:
     """Fetch or build llama.cpp for `places` and, with `share`, for a split model."""
-    graphics = _for_cards(run, machines, log)
-    cards = {each.name for each in machines if graphics and _CARD in each.groups}
-    serving = [each for each in places if each.model]
-    others: set[Level] = {each.level for each in serving if each.machine not in cards}
-    ready = {level: llama_engine.for_others(run.settings, level, progress) for level in others}
+    supply, named = read_supply(), {each.name: each for each in machines}
+    with_cards = [each for each in machines if wants_vulkan(each)]
+    graphics = _for_cards(run, with_cards, supply, log)
+    cards = {each.name for each in with_cards if graphics and supply.builds_for(each)}
+    serving = [named[each.machine] for each in places if each.model]
+    kinds: dict[str, tuple[str, Level]] = {
+        each.name: (architecture_of(each) or "", level_of(each))
+        for each in serving
+        if each.name not in cards
+    }
+    ready = {
+        (architecture, level): llama_engine.for_others(run.settings, level, progress, architecture)
+        for architecture, level in set(kinds.values())
+    }
     # The ready-made engines cannot share a model, and there are none for old CPUs.
     built = graphics
     if built is None and (share or None in ready.values()):
         built = build_engine(run, log)
     own = {
-        each.machine: graphics if each.machine in cards else ready[each.level] or built
+        each.name: (None if each.name in cards else ready[kinds[each.name]])
+        or (built if supply.builds_for(each) else None)
         for each in serving
     }
     return Engines(own=own, shared=built if share else None, cards=frozenset(cards))
 
 
-def _for_cards(run: Run, machines: Sequence[Machine], log: Log) -> Path | None:
-    """Return a GPU build of llama.cpp; None if there are no GPUs or it cannot be built here."""
-    cards = [machine.name for machine in machines if _CARD in machine.groups]
-    if not cards:
-        return None
-    if not can_build_for_cards():
-        log.warning("The graphics cards of %s are not used. %s", ", ".join(cards), FOR_CARDS)
-        return None
+def read_supply() -> Supply:
+    """What this computer can build, and what is pinned."""
+    return Supply(
+        architecture=platform.machine(),
+        vulkan=can_build_for_cards(),
+        prebuilt=frozenset((each.machine, each.level) for each in read_catalogue().engine.wheels),
+    )
+
+
+def _for_cards(run: Run, machines: Sequence[Machine], supply: Supply, log: Log) -> Path | None:
+    """Return a Vulkan build of llama.cpp; None if no machine can get one."""
+    able: list[str] = []
+    for machine in machines:
+        if lacks := supply.lacks_for_cards(machine):
+            log.warning("The graphics cards of %s are not used. %s", machine.name, lacks)
+        else:
+            able.append(machine.name)
     try:
-        return build_engine(run, log, "graphics")
+        return build_engine(run, log, "graphics") if able else None
     except MusterError as error:
-        log.warning("The graphics cards of %s are not used: %s", ", ".join(cards), error)
+        log.warning("The graphics cards of %s are not used: %s", ", ".join(able), error)
         return None

@@ -55,17 +55,20 @@ def prepare(
     return [str(build_cache.build(settings, progress))]
 
 
-def for_others(settings: Settings, level: Level, progress: Progress) -> Path | None:
-    """Fetch prebuilt llama.cpp for an x86 level; return its folder, or None if there is none.
+def for_others(
+    settings: Settings, level: Level, progress: Progress, architecture: str = "x86_64"
+) -> Path | None:
+    """Fetch prebuilt llama.cpp for a kind of CPU; return its folder, or None if there is none.
 
-    The wheel is tested only if this host has that CPU level. Raises HashMismatch, DownloadFailed.
+    The wheel is tested only if this host has such a CPU. Raises HashMismatch, DownloadFailed.
     """
-    wheel = choose_wheel(read_catalogue().engine.wheels, "x86_64", level)
+    wheel = choose_wheel(read_catalogue().engine.wheels, architecture, level)
     if wheel is None:
         return None
     folder = _folder(settings, wheel)
+    own = (platform.machine(), cpu_level(platform.machine(), read_cpu_flags()))
     with writing(settings.cache_dir):
-        _fetch(wheel, folder, progress, try_it=level == cpu_level("x86_64", read_cpu_flags()))
+        _fetch(wheel, folder, progress, try_it=(architecture, level) == own)
     return folder
 
 

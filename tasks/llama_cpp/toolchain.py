@@ -11,8 +11,8 @@ from fleet.models import Frozen
 
 DEBIAN_PACKAGES = ("cmake", "g++", "ninja-build")
 FOR_CARDS = (
-    "To build llama.cpp for them, the computer that runs Muster needs Debian 13 or newer, and: "
-    "apt-get install glslc libvulkan-dev spirv-headers"
+    "To build llama.cpp for graphics cards, the computer that runs Muster needs Debian 13 or "
+    "newer, and: apt-get install glslc libvulkan-dev spirv-headers"
 )
 _VULKAN = Path("/usr/include/vulkan/vulkan_core.h")
 

@@ -9,7 +9,7 @@ import psutil
 from fleet.models import Frozen
 from tasks.llama_cpp.toolchain import cpu_level, read_cpu_flags
 from tasks.models.model_files import Model
-from tasks.models.speed import Host, call_seconds
+from tasks.models.speed import Host, call_seconds, fits_card
 
 SPARE_MEMORY = 512 << 20
 """Memory that stays free for everything else on the host."""
@@ -52,6 +52,7 @@ def choose(
     fitting = [model for model in rated if model.memory + SPARE_MEMORY <= host.memory]
     seconds = {model.name: call_seconds(model, host) for model in fitting}
     callers = [m for m in fitting if not m.plans and seconds[m.name] <= _LONGEST_CALL]
+    callers = [m for m in callers if fits_card(m, host)] or callers
     planners = [m for m in fitting if m.plans and seconds[m.name] <= _LONGEST_PLAN]
     # On the owner's own computer, a better planner may take at most half of the free memory.
     room = host.memory if patient else host.memory // 2
@@ -65,11 +66,13 @@ def choose(
         best = min(planners or callers, key=lambda model: seconds[model.name])
     if best is not None:
         task = "choose a plan" if best.plans else "call a tool"
+        card = f"a graphics card with {gigabytes(host.card)}"
         return Choice(
             model=best,
             why=f"{best.title} can use tools. It needs {gigabytes(best.memory)} of the "
             f"{gigabytes(host.memory)} of memory that are free, and takes about "
-            f"{max(1, seconds[best.name]):.0f} s to {task} on {_cores(host)}.",
+            f"{max(1, seconds[best.name]):.0f} s to {task} on "
+            f"{card if fits_card(best, host) else _cores(host)}.",
         )
     smallest = min((model.memory for model in rated), default=0) + SPARE_MEMORY
     reason = (

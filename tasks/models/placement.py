@@ -8,13 +8,14 @@ from types import MappingProxyType
 from fleet.hardware import Hardware
 from fleet.models import Frozen, Machine
 from tasks.llama_cpp.toolchain import Level
+from tasks.models.engines import Supply, level_of
 from tasks.models.model_choice import choose
 from tasks.models.model_files import Model
 from tasks.models.speed import Host, call_seconds
 
 # For the system, Consul and Nomad.
 _SYSTEM_MEMORY = 600 << 20
-_LEVELS: tuple[Level, ...] = ("x86-64", "x86-64-v2", "x86-64-v3", "x86-64-v3")
+_X86_BUILDS = Supply()
 # The share of a machine's memory that a model may have.
 _FOR_MODELS = 0.75
 # A container reports at least this share of its host's memory.
@@ -33,7 +34,7 @@ HARD = ("coder", "math", "translate")
 
 class Place(Frozen):
     """A machine and its model, or None if none fits. `seconds` is the estimated time of a tool
-    call, and `quick` a faster alternative.
+    call, and `quick` a faster alternative. `cards` says whether its graphics cards are used.
     """
 
     machine: str
@@ -42,10 +43,11 @@ class Place(Frozen):
     why: str
     seconds: float = 0.0
     quick: "Place | None" = None
+    cards: tuple[str, ...] = ()
 
     @property
     def sentence(self) -> str:
-        return f"{self.machine}: {self.why}"
+        return " ".join((f"{self.machine}: {self.why}", *(self.cards if self.model else ())))
 
 
 def place(
@@ -53,6 +55,7 @@ def place(
     models: Iterable[Model],
     stand_in: Model,
     taken: Mapping[str, int] = MappingProxyType({}),
+    supply: Supply = _X86_BUILDS,
 ) -> list[Place]:
     """Assign each machine the best model that it can serve on its own.
 
@@ -60,7 +63,7 @@ def place(
     only host with the best model. `taken` is the memory reserved for other uses, per machine.
     """
     known = list(models)
-    places = [_place(each, known, stand_in, taken.get(each.name, 0)) for each in machines]
+    places = [_place(each, known, stand_in, taken.get(each.name, 0), supply) for each in machines]
     able = sorted((each for each in places if each.quick), key=_rank)
     if any(each.seconds <= _QUICK for each in able):
         return places
@@ -100,11 +103,6 @@ def free_memory(machine: Machine) -> int:
     return max(0, (known or 0) - _SYSTEM_MEMORY)
 
 
-def level_of(machine: Machine) -> Level:
-    """The CPU level that selects the machine's llama.cpp build."""
-    return _LEVELS[((machine.hardware.x86_64_level if machine.hardware else None) or 1) - 1]
-
-
 def without(
     places: Sequence[Place], model: Model, others: Sequence[Place], why: str
 ) -> list[Place]:
@@ -121,7 +119,9 @@ def without(
     return [explained(instead[each.machine]) if each.model == model else each for each in places]
 
 
-def _place(machine: Machine, models: Sequence[Model], stand_in: Model, taken: int) -> Place:
+def _place(
+    machine: Machine, models: Sequence[Model], stand_in: Model, taken: int, supply: Supply
+) -> Place:
     hardware, level = machine.hardware or Hardware(), level_of(machine)
     host = Host(
         memory=max(0, min(free_memory(machine) - taken, _most(hardware))),
@@ -129,9 +129,14 @@ def _place(machine: Machine, models: Sequence[Model], stand_in: Model, taken: in
         level=level,
         avx=bool(hardware.avx),
         bandwidth=hardware.memory_bandwidth,
+        card=supply.card_memory(machine),
     )
     if hardware.memory_bytes is None:
         return Place(machine=machine.name, level=level, model=None, why=_UNKNOWN)
+    if lacks := supply.lacks(machine):
+        return Place(
+            machine=machine.name, level=level, model=None, why=f"no model, because {lacks}"
+        )
     if host.memory < stand_in.memory:
         left = f"{host.memory >> 20} MB of memory left" if taken else f"{_size(hardware)} of memory"
         why = f"no model of its own, because it has only {left}."
@@ -145,6 +150,7 @@ def _place(machine: Machine, models: Sequence[Model], stand_in: Model, taken: in
             model=choice.model,
             why=choice.why,
             seconds=call_seconds(choice.model, host),
+            cards=tuple(supply.about_cards(machine)),
         )
         for choice in (good, quick)
     )

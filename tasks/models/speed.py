@@ -1,4 +1,4 @@
-"""Estimate how fast a CPU runs a language model. Pure.
+"""Estimate how fast a CPU or a graphics card runs a language model. Pure.
 
 Generating a token reads all active weights, so it is limited by memory bandwidth. Prompt processing
 handles many tokens at once, so it is limited by the cores.
@@ -36,13 +36,18 @@ _FOR_WRITING: Mapping[Kind, float] = {
 }
 # The share of the bandwidth that llama.cpp achieves.
 _REACHED = 0.8
+# The same for any graphics card. A Radeon RX 470 generates 20 tokens a second with 2 GB of weights,
+# and an RX 580 reads 347, of which this is half (github.com/geerlingguy/ai-benchmarks).
+_CARD_READING, _CARD_WRITING = 350e9, 40e9
+# What llama.cpp's `--fit` leaves free on a card.
+_CARD_MARGIN = 1 << 30
 # The uncached and the generated tokens of a warm turn, rounded up from `./muster bench planning`.
 _PLANNER_TURN, _TOOL_TURN = (50, 15), (500, 40)
 
 
 class Host(Frozen):
     """The host's limits: free `memory` in bytes, and its `bandwidth` in bytes per second if that
-    was measured.
+    was measured. `card` is the memory of a graphics card that models use.
     """
 
     memory: int
@@ -50,14 +55,22 @@ class Host(Frozen):
     level: Level
     avx: bool = False
     bandwidth: int | None = None
+    card: int = 0
 
     @property
     def kind(self) -> Kind:
         return cpu_kind(self.level, avx=self.avx)
 
 
+def fits_card(model: Model, host: Host) -> bool:
+    """Whether the whole model runs on the graphics card."""
+    return model.memory + _CARD_MARGIN <= host.card
+
+
 def written(model: Model, host: Host) -> float:
     """Generated tokens per second."""
+    if fits_card(model, host):
+        return _CARD_WRITING / model.bytes_a_word
     arriving = _REACHED * (host.bandwidth or _BANDWIDTH[host.level])
     return min(arriving, host.cores * _FOR_WRITING[host.kind]) / model.bytes_a_word
 
@@ -65,5 +78,6 @@ def written(model: Model, host: Host) -> float:
 def call_seconds(model: Model, host: Host) -> float:
     """The estimated seconds until the model has chosen a plan or called a tool, in a warm turn."""
     prompt, output = _PLANNER_TURN if model.plans else _TOOL_TURN
-    read = host.cores * _FOR_READING[host.kind] / model.bytes_a_word
+    reading = _CARD_READING if fits_card(model, host) else host.cores * _FOR_READING[host.kind]
+    read = reading / model.bytes_a_word
     return prompt / read + output / written(model, host)

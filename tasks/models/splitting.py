@@ -4,11 +4,13 @@ Each machine holds some layers, and a request passes through all of them in turn
 larger model, but gives no speed-up.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
 from types import MappingProxyType
 
 from fleet.errors import InvalidRequest
 from fleet.models import Frozen, Machine
+from tasks.models.engines import Supply
 from tasks.models.model_choice import gigabytes
 from tasks.models.model_files import Model
 from tasks.models.placement import free_memory
@@ -87,6 +89,26 @@ def split_model(
         f"{gigabytes(sum(free.values()))} together.",
         remedy="Choose a smaller model: muster expert list",
     )
+
+
+def team_for(
+    machines: Sequence[Machine], supply: Supply, split: Callable[[Sequence[Machine]], Team]
+) -> Team:
+    """Apply `split` to the machines that can get llama.cpp for it. Raises InvalidRequest.
+
+    A prebuilt llama.cpp serves a model alone; only Muster's own build shares one.
+    """
+    with suppress(InvalidRequest):
+        team = split([each for each in machines if not supply.lacks(each)])
+        if len(team.parts) == 1:
+            return team
+    try:
+        return split([each for each in machines if supply.builds_for(each)])
+    except InvalidRequest as error:
+        if others := ", ".join(each.name for each in machines if not supply.builds_for(each)):
+            only = f"Only {supply.architecture} machines can share a model, so not {others}."
+            raise InvalidRequest(f"{error.detail} {only}", remedy=error.remedy) from error
+        raise
 
 
 def _shares(most: Sequence[int], layers: int) -> list[int]:

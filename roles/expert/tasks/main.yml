@@ -1,4 +1,15 @@
 ---
+# The plan goes by what the machine once reported. A 64-bit kernel may also run a 32-bit system.
+- name: Check that llama.cpp is for this machine's architecture
+  ansible.builtin.assert:
+    that: __expert_place.architecture == ansible_facts.architecture and ansible_facts.userspace_bits == '64'
+    fail_msg: >-
+      The plan has llama.cpp for 64-bit {{ __expert_place.architecture | default('') }}, but {{ inventory_hostname }}
+      has a {{ ansible_facts.userspace_bits }}-bit system on {{ ansible_facts.architecture }}. If that is 64-bit, reboot
+      it, so that it reports its hardware; otherwise drain it. Then run: muster expert place
+    quiet: true
+  when: __expert_place.architecture is defined
+
 - name: Install what llama.cpp needs
   ansible.builtin.import_role:
     name: common

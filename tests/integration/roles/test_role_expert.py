@@ -1,6 +1,7 @@
 """The role `expert` on a machine with a graphics card, which a fake llama.cpp claims to see."""
 
 import json
+import platform
 from collections.abc import Iterator
 from datetime import UTC, datetime
 from pathlib import Path
@@ -60,6 +61,7 @@ def order(made: Cluster, engine: Path) -> dict[str, object]:
         "models": [],
         "shares": False,
         "graphics": True,
+        "architecture": platform.machine(),
     }
     return {
         "served": [],

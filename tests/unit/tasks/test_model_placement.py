@@ -263,7 +263,7 @@ def test_only_machines_with_a_graphics_card_get_the_engine_for_it(
         assert {name for name, own in found.own.items() if own == Path("graphics")} == found.cards
         return found.own
 
-    monkeypatch.setattr(llama_engine, "for_others", lambda _, level, __: Path(level))
+    monkeypatch.setattr(llama_engine, "for_others", lambda _, level, *__: Path(level))
     assert {"a": Path("graphics"), "b": Path("x86-64-v3")} == given(possible=True)
     processors = {"a": Path("x86-64-v3"), "b": Path("x86-64-v3")}
     assert processors == given(possible=False)

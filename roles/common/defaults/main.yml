@@ -40,6 +40,12 @@ common_health_enabled: true
 # Arm Wake-on-LAN on all network cards at every boot.
 common_wake_on_lan: true
 
+# On PCs that Muster installed: add the component non-free-firmware, and install the CPU's microcode and the
+# graphics cards' firmware or driver. false removes nothing.
+common_drivers_enabled: true
+# With those, install NVIDIA's proprietary driver for a card that it supports, from contrib and non-free.
+common_nvidia_enabled: true
+
 # Public keys of the operators, one OpenSSH line each, for the admin user and for root.
 common_authorized_keys: []
 # More of them; `muster ssh-key add` adds to this list.

@@ -82,6 +82,14 @@ argument_specs:
         description: Whether Wake-on-LAN is armed at every boot.
         type: bool
         default: true
+      common_drivers_enabled:
+        description: Install microcode and the graphics cards' firmware or driver on PCs that Muster installed.
+        type: bool
+        default: true
+      common_nvidia_enabled:
+        description: With those, install NVIDIA's proprietary driver for a card that it supports.
+        type: bool
+        default: true
       common_authorized_keys:
         description: Public keys of the operators, one OpenSSH line each.
         type: list

@@ -53,6 +53,18 @@
   ansible.builtin.import_tasks: health.yml
   tags: [health]
 
+# Containers have their host's kernel. A machine in use keeps its sources and drivers.
+- name: Install microcode, firmware and drivers
+  ansible.builtin.include_tasks:
+    file: drivers.yml
+    apply:
+      tags: [drivers]
+  when:
+    - common_drivers_enabled | bool
+    - not __common_is_container
+    - not muster_careful | default(false) | bool
+  tags: [drivers]
+
 # One of them may come from a repository that a later role adds.
 - name: Restore the packages that were installed through Muster
   when: muster_packages | default([]) | length > 0

@@ -60,6 +60,8 @@ class Machine(Frozen):
     inspected_at: datetime | None = None
     waiting_at: datetime | None = None
     """When the PC last asked from the waiting system whether it is approved."""
+    secure_boot: bool | None = None
+    """Whether Secure Boot was on when it last started GRUB from the network; None if unknown."""
     labels: dict[str, str] = {}
     inventory_groups: tuple[str, ...] = Field(default=(), exclude_if=lambda groups: not groups)
     """Its further groups in the owner's inventory, if `with_inventory_groups` has looked."""

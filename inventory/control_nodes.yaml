@@ -3,6 +3,7 @@
 # edited: what is new stands here, so that an update does not touch their file.
 control_nodes:
   vars:
+    pxe_server_hosts_dir: "{{ provisioning_api_home | default('/var/lib/muster') }}/pxe/hosts"
     # The agent behind the role pxe_server's nginx, unless provisioning_api runs without it.
     pxe_server_agent: >-
       {{ '127.0.0.1:' ~ (provisioning_api_settings | default({})).agent_port

@@ -76,6 +76,7 @@ def role_values(settings: Settings, pxe_dir: Path, subnet: Subnet) -> dict[str, 
         "pxe_server_dnsmasq_group": "root",
         "pxe_server_dnsmasq_pid": str(pxe_dir / "dnsmasq.pid"),
         "pxe_server_dnsmasq_leases": str(pxe_dir / LEASES),
+        "pxe_server_hosts_dir": str(_hosts_dir(settings)),
         "pxe_server_dnsmasq_log": str(settings.dnsmasq_log),
         "pxe_server_nginx_user": "root",
         "pxe_server_nginx_pid": str(pxe_dir / "nginx.pid"),
@@ -127,7 +128,7 @@ def prepare(settings: Settings, service: Service) -> list[str]:
     values = role_values(settings, pxe_dir, lab_subnet(settings))
     atomic_write(config, render(f"{service}.conf.j2", values))
     enter = ["nsenter", f"--net={namespace_path(lab_names(settings.home).netns)}", "--"]
-    return [*enter, *_commands(config, _hosts_dir(settings))[service]]
+    return [*enter, *_commands(config)[service]]
 
 
 def ensure_running(settings: Settings) -> None:
@@ -177,14 +178,9 @@ def main(arguments: list[Any]) -> None:
     os.execvp(command[0], command)  # noqa: S606 - the command is ours
 
 
-def _commands(config: Path, hosts: Path) -> dict[Service, list[str]]:
+def _commands(config: Path) -> dict[Service, list[str]]:
     return {
-        "dnsmasq": [
-            "dnsmasq",
-            "--keep-in-foreground",
-            f"--conf-file={config}",
-            f"--dhcp-hostsdir={hosts}",
-        ],
+        "dnsmasq": ["dnsmasq", "--keep-in-foreground", f"--conf-file={config}"],
         "nginx": ["nginx", "-e", "stderr", "-c", str(config), "-g", "daemon off;"],
     }
 

@@ -30,6 +30,7 @@ from netboot.api.limits import BodyLimit, RateLimit, parse_rate
 from netboot.api.metrics import CountRequests, Metrics
 from netboot.api.peers import Peers, parse_networks
 from netboot.boot import (
+    grub_route,
     inspection_route,
     installed_disk,
     report_route,
@@ -92,6 +93,7 @@ def create_app(
     for module in (
         script_route,
         start_route,
+        grub_route,
         installed_disk,
         seed_route,
         waiting_route,

@@ -31,7 +31,7 @@ from monitor.notifier import Notifier
 from monitor.power_manager import PowerManager
 from monitor.self_watch import SelfWatch
 from netboot.app import create_app
-from netboot.boot import syslog
+from netboot.boot import offers, syslog
 from netboot.dispatch.outbox import Outbox
 from netboot.dispatch.reconciler import Reconciler
 from netboot.lan.server import LanServer, open_lan
@@ -93,6 +93,7 @@ def run(settings: Settings) -> None:
             signal.signal(signum, _noted)
         monitor = [each(settings, registry) for each in (Collector, ClusterWatch)]
         threads = [*monitor, outbox, reconciler, power, installer_log]
+        threads.append(offers.Offers(settings, registry))
         for thread in (*threads, *_reporters(settings, registry, threads)):
             thread.start()
             opened.callback(thread.stop)

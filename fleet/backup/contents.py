@@ -29,7 +29,7 @@ MANIFEST = "manifest.json"
 NOT_SAVED = {
     "assets": "boot files and the frozen mirror, which `muster assets build` fetches",
     "lab": "the laboratory's disks",
-    "pxe": "the laboratory's boot servers",
+    "pxe": "the boot servers' working files",
     "prefect/ui": "Prefect's page, copied from its package at each start",
     "run": "sockets and settings of running processes",
     "runs": "private folders of running playbooks",

@@ -122,6 +122,8 @@ class MachineRow(Base):
     inspection: Mapped[Hardware | None] = mapped_column(HardwareJson)
     inspected_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
     waiting_at: Mapped[datetime | None] = mapped_column(UtcDateTime)
+    secure_boot: Mapped[bool | None]
+    has_own_system: Mapped[bool | None]
     labels: Mapped[dict[str, str]] = mapped_column(JSON, default=dict, server_default="{}")
     packages: Mapped[list[str]] = mapped_column(JSON, default=list, server_default="[]")
     variables: Mapped[dict[str, Any]] = mapped_column(JSON, default=dict, server_default="{}")

@@ -1,30 +1,65 @@
-"""Parse the query string of iPXE's request for a boot script. Pure."""
+"""Parse the query string of iPXE's or GRUB's request for a boot script. Pure."""
 
 from collections.abc import Mapping
+from typing import Literal
 from urllib.parse import parse_qsl
 
 from pydantic import ValidationError
 
+from fleet.models import Frozen
 from fleet.registry.discovery import BootFacts
 
 LONGEST_QUERY = 4096
 _MOST_FIELDS = 20
 
+System = Literal["none", "linux", "other"]
+"""What GRUB has found on the disks: nothing, a single Linux loader, or anything else."""
+
+
+class GrubReport(Frozen):
+    """The data in GRUB's request."""
+
+    facts: BootFacts
+    system: System
+    secure_boot: bool
+
 
 def facts_of(query: bytes) -> BootFacts | None:
     """Parse a PC's boot facts from a query string; None if invalid or no PC is identified."""
-    if len(query) > LONGEST_QUERY:
+    return _facts(_fields(query))
+
+
+def grub_report_of(query: bytes) -> GrubReport | None:
+    """Parse GRUB's query string; None if invalid or no PC is identified."""
+    said = _fields(query)
+    identity = {"mac": said.get("mac", ""), "uuid": said.get("uuid", "")}
+    facts = _facts(identity | {"platform": "efi", "buildarch": "x86_64"})
+    try:
+        return GrubReport.model_validate(
+            {
+                "facts": facts,
+                "system": said.get("system"),
+                "secure_boot": said.get("lockdown") == "y",
+            }
+        )
+    except ValidationError:
         return None
+
+
+def _fields(query: bytes) -> dict[str, str]:
+    """The fields of a query string; none if it is invalid."""
+    if len(query) > LONGEST_QUERY:
+        return {}
     try:
         text = query.decode("ascii")
         pairs = parse_qsl(
             text, keep_blank_values=True, max_num_fields=_MOST_FIELDS, errors="replace"
         )
     except ValueError:
-        return None
+        return {}
     if len({name for name, _ in pairs}) != len(pairs):
-        return None  # a repeated name: another parser could pick the other value
-    return _facts(dict(pairs))
+        return {}  # a repeated name: another parser could pick the other value
+    return dict(pairs)
 
 
 def linux_of(query: bytes) -> str:

@@ -35,3 +35,14 @@ ASKED: dict[str, Any] = {
         _query("serial", "The PC's serial number.", "4XK2J4J"),
     ]
 }
+
+GRUB_SCRIPT: dict[int | str, dict[str, Any]] = {
+    200: SCRIPT[200] | {"description": "A GRUB script. After any error the local disk boots."}
+}
+GRUB_ASKED: dict[str, Any] = {
+    "parameters": [
+        *ASKED["parameters"][:2],
+        _query("system", "What the disks hold: `none`, a single `linux`, or `other`.", "none"),
+        _query("lockdown", "`y` if Secure Boot is on.", "y"),
+    ]
+}

@@ -3,17 +3,21 @@
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from netboot.api.metrics import Metrics
-from netboot.boot import script_route, start_route
-from netboot.boot.rendering import LOCAL_BOOT, script
+from netboot.boot import grub_route, script_route, start_route
+from netboot.boot.rendering import GRUB_LOCAL_BOOT, LOCAL_BOOT, script
 
-PATHS = frozenset({start_route.PATH, script_route.PATH})
+PATHS = {
+    start_route.PATH: LOCAL_BOOT,
+    script_route.PATH: LOCAL_BOOT,
+    grub_route.PATH: GRUB_LOCAL_BOOT,
+}
 _OK = 200
 
 
 class BootFallback:
     """ASGI middleware that always answers boot script requests with 200 and a script.
 
-    iPXE ignores the body of any other status, and the PC would hang.
+    iPXE ignores the body of any other status, and the PC would hang. GRUB would run that body.
     """
 
     def __init__(self, app: ASGIApp, metrics: Metrics) -> None:
@@ -42,4 +46,4 @@ class BootFallback:
             failed = True
         if failed:
             self._metrics.note_boot("refused")
-            await script(LOCAL_BOOT)(scope, receive, send)
+            await script(PATHS[scope["path"]])(scope, receive, send)

@@ -3,10 +3,11 @@
 A BIOS numbers its disks in its own order, and iPXE can boot a number but cannot read a disk. So the
 installer writes a signature, derived from its boot grant, to the MBR of the approved disk. At every
 later boot, iPXE runs a small program that looks for that signature and boots the disk that has it.
+A second program only tells iPXE whether any disk has a boot sector.
 """
 
 import hashlib
-from typing import Annotated
+from typing import Annotated, Any
 
 from fastapi import APIRouter, Path
 from starlette.responses import Response
@@ -31,6 +32,25 @@ _SEARCH = (
     "42 80fa90 72db"  #     next: inc dx; cmp dl, 0x90; jb read
     "31c0 cb"  #                  ax = 0; retf
 )
+# iPXE takes any result but 0 for an error.
+_ALL_EMPTY = bytes.fromhex(
+    "fb 31c0 8ed8 8ec0"  #        sti; ax = ds = es = 0
+    "ba8000"  #                   dx = 0x80: head 0 of the first disk
+    "b80102 bb007e b90100"  # read: ax, bx, cx = read one sector, to 0x7e00, from sector 1
+    "52 cd13 5a"  #               push dx; int 0x13; pop dx
+    "7208"  #                     jc next
+    "813e fe7f 55aa"  #           cmp word [0x7e00 + 510], 0xaa55
+    "7409"  #                     je found
+    "42 80fa90 72e3"  #     next: inc dx; cmp dl, 0x90; jb read
+    "31c0 cb"  #                  ax = 0; retf
+    "b80100 cb"  #         found: ax = 1; retf
+).ljust(_SECTOR, b"\0")
+_PROGRAM: dict[int | str, dict[str, Any]] = {
+    200: {
+        "description": "A network boot program for BIOS PCs.",
+        "content": {"application/octet-stream": {"schema": {"type": "string", "format": "binary"}}},
+    }
+}
 
 router = APIRouter(tags=["boot"])
 
@@ -50,17 +70,17 @@ def signature_of(grant_id: str) -> str:
 
 
 @router.get(
+    "/boot/disk/empty", response_class=Response, responses=documented(408, 413, 429, 500) | _PROGRAM
+)
+async def empty_disks_test() -> Response:
+    """A program for iPXE that succeeds only if no disk has a boot sector. It writes nothing."""
+    return Response(_ALL_EMPTY, media_type="application/octet-stream")
+
+
+@router.get(
     "/boot/disk/{signature}",
     response_class=Response,
-    responses=documented(408, 413, 422, 429, 500)
-    | {
-        200: {
-            "description": "A network boot program for BIOS PCs.",
-            "content": {
-                "application/octet-stream": {"schema": {"type": "string", "format": "binary"}}
-            },
-        }
-    },
+    responses=documented(408, 413, 422, 429, 500) | _PROGRAM,
 )
 async def disk_finder(signature: Signature) -> Response:
     """A program for iPXE that boots the disk with this MBR signature. It writes nothing."""

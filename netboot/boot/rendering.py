@@ -1,4 +1,4 @@
-"""Render the iPXE templates of this folder. Invalid or missing values raise."""
+"""Render the iPXE and GRUB templates of this folder. Invalid or missing values raise."""
 
 import re
 from pathlib import Path
@@ -11,7 +11,7 @@ from fleet.settings import Settings
 from netboot.seed.rendering import environment_of
 
 MEDIA_TYPE = "text/plain; charset=utf-8"
-# Characters that are safe in an iPXE command: no `$` and nothing that ends the command.
+# Characters that are safe in a command of iPXE or GRUB: no `$` and nothing that ends the command.
 _WORDS = re.compile(r"[A-Za-z0-9 ._:/=,+@\[\]-]*")
 # nginx keeps such a response, already expired, and serves it only while the API is away.
 KEEP = {"X-Accel-Expires": "@1"}
@@ -23,13 +23,23 @@ def render(template: str, /, **values: str) -> str:
 
     Raises ValueError for a value with characters that iPXE could interpret.
     """
+    return _render(f"{template}.ipxe.j2", values)
+
+
+def render_grub(template: str, /, **values: str) -> str:
+    """Like `render`, for GRUB."""
+    return _render(f"{template}.grub.j2", values)
+
+
+def _render(file: str, values: dict[str, str]) -> str:
     for key, value in values.items():
         if not _WORDS.fullmatch(value):
             raise ValueError(f"{key} has characters that are not allowed in a boot script")
-    return _environment.get_template(f"{template}.ipxe.j2").render(**values)
+    return _environment.get_template(file).render(**values)
 
 
 LOCAL_BOOT = render("local_only")
+GRUB_LOCAL_BOOT = render_grub("local")
 
 
 def script(text: str, *, keep: bool = False) -> Response:

@@ -1,5 +1,7 @@
 """GET /boot/ipxe: the boot script for one PC. Without a boot grant, the PC boots its local disk.
 
+A BIOS PC that is no member and has nothing to boot starts the waiting system instead.
+
 Any error results in a local boot. The installer script is sent only after the grant's claim is
 committed. Before that, iPXE tests whether it can start Linux. Some firmware's iPXE cannot, and
 chainloads Muster's iPXE instead.
@@ -18,9 +20,10 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 from starlette.responses import Response
 
+from fleet.boot import assets
 from fleet.errors import MusterError
 from fleet.models import Grant, GrantKind, Machine
-from fleet.registry import events, grants
+from fleet.registry import events, grants, loaders
 from fleet.registry.grants import Claim
 from fleet.registry.tables import EventRow
 from netboot.boot import seeding
@@ -119,12 +122,26 @@ async def _decide(services: Services, query: bytes, peer: str | None, now: datet
     boot = Boot(LOCAL_BOOT, "local")
     if found.grant is not None:
         async with asyncio.timeout_at(deadline):
-            ready = await _prepare(services, found.machine, found.grant, now)
+            ready = await prepare(services, found.machine, found.grant, now)
         boot = await _granted(services, found.machine, found.grant, ready, query, peer, now)
     if boot.text == LOCAL_BOOT and found.installed_by and facts.firmware == "bios":
         finder = f"{boot_base(services.settings)}/boot/disk/{signature_of(found.installed_by)}"
         return Boot(render("installed", finder=finder), boot.kind, keep=True)
+    if found.grant is None and facts.firmware == "bios":
+        return _wait_if_empty(services, found.machine)
     return boot
+
+
+def _wait_if_empty(services: Services, machine: Machine) -> Boot:
+    """Return the script that starts the waiting system if no disk of a BIOS PC can boot."""
+    settings = services.settings
+    is_member = loaders.is_member(machine.state, has_called_home=bool(machine.address))
+    if is_member or (version := assets.live_id(settings)) is None:
+        return Boot(LOCAL_BOOT, "local")
+    base, arguments = boot_base(settings), seeding.waiting_arguments(settings, machine.mac)
+    files = f"{base}/assets/{version}/boot"
+    text = render("waiting", name=machine.name, base=base, files=files, arguments=arguments)
+    return Boot(text, "local")
 
 
 async def _granted(
@@ -158,17 +175,17 @@ async def _replace_ipxe(
 ) -> Boot:
     """Return the script that chainloads Muster's iPXE. The boot grant stays unclaimed."""
     why = "the iPXE in its firmware cannot start Linux; it continues with Muster's own"
-    if await _soon(
+    if await soon(
         services, lambda session: _note(session, grant, _REPLACED, why, now, most=_MOST_REPLACED)
     ):
         name = "snponly.efi" if machine.firmware == "uefi" else "undionly.kpxe"
         return Boot(render("replace", file=f"{_files(services, ready)}/{name}"), "replace")
     why = "it boots its local disk although it has a grant: no iPXE can start Linux on it"
-    await _soon(services, lambda session: _note(session, grant, "boot-refused", why, now))
+    await soon(services, lambda session: _note(session, grant, "boot-refused", why, now))
     return NOT_READY
 
 
-async def _prepare(
+async def prepare(
     services: Services, machine: Machine, grant: Grant, now: datetime
 ) -> Ready | None:
     """Resolve boot assets and kernel arguments; on failure, add an event and return None."""
@@ -179,7 +196,7 @@ async def _prepare(
     except MusterError as error:
         why = f"it boots its local disk although it has a grant: {error}"
         logger.error("%s: %s", machine.name, why)
-        await _soon(services, lambda session: _note(session, grant, "boot-refused", why, now))
+        await soon(services, lambda session: _note(session, grant, "boot-refused", why, now))
         return None
 
 
@@ -187,7 +204,7 @@ async def _use(
     services: Services, machine: Machine, ready: Ready, peer: str, now: datetime
 ) -> Boot:
     """Claim the boot grant and return its iPXE script."""
-    claim = await _soon(
+    claim = await soon(
         services,
         lambda session: grants.claim(
             session, machine.id, now=now, peer=peer, assets_version=ready.version
@@ -235,7 +252,7 @@ def _note(
     return True
 
 
-async def _soon(services: Services, action: Callable[[Session], T]) -> T:
+async def soon(services: Services, action: Callable[[Session], T]) -> T:
     """Run and commit `action`; return its result. Raises TimeoutError after LOOK_SECONDS."""
     clock = asyncio.get_running_loop().time
     deadline = clock() + LOOK_SECONDS

@@ -4,6 +4,7 @@ from datetime import timedelta
 
 from fleet.boot.firmware import package_for
 from fleet.models import Event, GrantKind
+from fleet.registry.waiting import is_waiting
 from fleet.states import MachineState
 from netboot.doctor.model import Case, Finding, blocks, warns
 
@@ -68,7 +69,7 @@ def boot_refused(case: Case) -> Finding | None:
 
 
 def not_registered(case: Case) -> Finding | None:
-    asked = [r for r in case.boot_requests if r.path.startswith("/boot/ipxe")]
+    asked = [r for r in case.boot_requests if r.path.startswith(("/boot/ipxe", "/boot/grub"))]
     if not asked or case.machine is not None:
         return None
     return blocks(
@@ -93,6 +94,14 @@ def not_granted(case: Case) -> Finding | None:
         f"Inspect its disks: `./muster machine inspect {name}`. Then approve one: "
         f"`./muster machine approve {name} --disk SERIAL --wipe`."
     )
+    if is_waiting(case.machine, case.now) and (grant is None or grant.revoked_at):
+        return blocks(
+            "no-grant",
+            f"{name} has reported its hardware and waits for an approval.",
+            "",
+            f"List its disks: `./muster machine disks {name}`. Then approve one: "
+            f"`./muster machine approve {name} --disk SERIAL --wipe`. It needs no restart.",
+        )
     if grant is None or grant.revoked_at:
         return blocks(
             "no-grant",

@@ -7,7 +7,7 @@ operator sees the cause and not its consequences.
 from collections.abc import Callable, Sequence
 from datetime import UTC, datetime
 
-from netboot.doctor import host, install, wire
+from netboot.doctor import host, install, secure_boot, wire
 from netboot.doctor.model import Case, Finding, Host, Severity
 
 Rule = Callable[[Case], Finding | None]
@@ -83,6 +83,8 @@ PC_RULES: Sequence[Rule] = (
     wire.offer_not_taken,
     wire.tftp_missing,
     wire.tftp_blocked,
+    secure_boot.grub_never_asked,
+    secure_boot.ipxe_refused,
     wire.ipxe_never_ran,
     wire.ipxe_without_script,
     install.not_registered,

@@ -3,6 +3,7 @@
 from datetime import timedelta
 
 from fleet.states import MachineState
+from netboot.doctor import secure_boot
 from netboot.doctor.model import Case, Finding, blocks
 
 # Architectures that Debian 13 amd64 can boot (RFC 4578 and IANA's "Processor Architecture Types").
@@ -20,6 +21,11 @@ _UNSUPPORTED = {
 _START_OF_IPXE = timedelta(seconds=60)
 # Machines in any other state have got past the network boot.
 _NOT_BOOTED = frozenset({MachineState.DISCOVERED, MachineState.APPROVED})
+_IF_SECURE_BOOT = (
+    "Secure Boot refuses iPXE, and the PC then starts its own system. To install it with Secure "
+    "Boot on, choose PXE and not HTTP boot, leave `pxe_server_shim` on, and run `./muster assets "
+    "build`; or start it from `./muster stick`. "
+)
 
 
 def nothing_served(case: Case) -> Finding | None:
@@ -128,6 +134,7 @@ def wrong_boot_file(case: Case) -> Finding | None:
 
 def tftp_missing(case: Case) -> Finding | None:
     lost = [t for t in case.tried_transfers if t.outcome == "missing"]
+    lost = [t for t in lost if not secure_boot.is_optional(case, t.file)]
     if not lost:
         return None
     return blocks(
@@ -174,12 +181,14 @@ def ipxe_never_ran(case: Case) -> Finding | None:
     sent = [t.file for t in case.tried_transfers if t.outcome == "sent"]
     if case.boot_requests or not (sent or by_http):
         return None
-    secure_boot = "" if last.arch == BIOS else "Switch Secure Boot off in its firmware. "
+    if secure_boot.got_shim(case) or secure_boot.is_refusal_expected(case):
+        return None
     return blocks(
         "ipxe-never-ran",
         f"{case.who} fetched iPXE, but iPXE did not start or found no network.",
         f"{sent[-1] if sent else by_http[-1].path} was sent after {last.at:%H:%M:%S}.",
-        f"{secure_boot}If its switch tests each port first (spanning tree), set the port to edge "
+        f"{'' if last.arch == BIOS else _IF_SECURE_BOOT}"
+        "If its switch tests each port first (spanning tree), set the port to edge "
         f"or PortFast. Otherwise add {last.mac} to `pxe_server_full_ipxe_macs` in the control "
         "node's inventory and run its playbook: the PC then gets an iPXE with drivers of its own.",
     )

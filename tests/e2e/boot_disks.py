@@ -46,6 +46,21 @@ def bootable_disk(target: Path, firmware: Literal["bios", "uefi"], marker: bytes
     return target
 
 
+def signed_disk(target: Path, boot_files: Path) -> Path:
+    """Write an image that Secure Boot starts: Debian's shim, and a GRUB that prints the marker."""
+    config = target.with_suffix(".cfg")
+    config.write_text(f"echo {MARKER.decode()}\nsleep 3600\n")
+    partition = ("-i", f"{bootable_disk(target, 'uefi')}@@{_PARTITION_START}")
+    _run("mmd", *partition, "::/EFI/debian", "::/.disk", "::/boot", "::/boot/grub")
+    for folder, shim in (("debian", "shimx64.efi"), ("BOOT", "BOOTX64.EFI")):
+        for source, name in (("shimx64.efi", shim), ("gcdx64.efi", "grubx64.efi")):
+            _run("mcopy", "-o", *partition, str(boot_files / source), f"::/EFI/{folder}/{name}")
+    # This GRUB takes its configuration from the partition that has .disk/info.
+    for name in ("::/.disk/info", "::/boot/grub/grub.cfg"):
+        _run("mcopy", *partition, str(config), name)
+    return target
+
+
 def sign(disk: Path, signature: str) -> None:
     """Write an MBR signature, given in hexadecimal, to the qcow2 file of a PC that is off."""
     for offset, byte in enumerate(bytes.fromhex(signature), start=440):

@@ -6,13 +6,14 @@ from typing import Any, Literal
 
 import pytest
 
+from fleet.boot.assets import live_dir
 from fleet.errors import InvalidRequest
 from fleet.registry import grants, installs, seeds
 from lab import pc
 from lab.pc_store import NewDisk
 from lab.store import machine_folder
 from netboot.boot.installed_disk import signature_of
-from tests.e2e.boot_disks import MARKER, PARTITION_SIZE, SIZE, bootable_disk, sign
+from tests.e2e.boot_disks import MARKER, PARTITION_SIZE, SIZE, bootable_disk, sign, signed_disk
 from tests.support.pcs import PcStand, pc_stand
 
 pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(3000)]
@@ -238,3 +239,52 @@ def fetched_udebs(stand: PcStand, name: str) -> int:
     address = stand.record(name).address
     lines = stand.settings.nginx_log.read_text().splitlines()
     return sum(f'"peer":"{address}"' in line and '.udeb"' in line for line in lines)
+
+
+def test_a_bios_pc_waits_only_if_no_disk_can_boot() -> None:
+    """A system on the second disk is left to the BIOS; with an empty disk the PC reports."""
+    with pc_stand() as stand:
+        image = bootable_disk(stand.settings.home / "second.img", "bios")
+        disks = [NewDisk(serial="EMPTY"), NewDisk(serial="SYSTEM", image=image)]
+        pc.create(stand.settings, "used", disks=disks)
+        pc.power_on(stand.settings, "used")
+        stand.wait(
+            lambda: "booting the local disk" in stand.serial("used"),
+            "the PC with a system to leave the network boot",
+            BOOT_SECONDS,
+            "used",
+        )
+        pc.cut_power(stand.settings, "used")
+        assert "nothing to boot" not in stand.serial("used")
+
+        pc.create(stand.settings, "empty")
+        untouched = stand.disk_hash("empty")
+        pc.power_on(stand.settings, "empty")
+        stand.wait(
+            lambda: "waiting" in stand.kinds("empty"), "it to wait", INSTALLER_SECONDS, "empty"
+        )
+        pc.cut_power(stand.settings, "empty")
+        assert untouched == stand.disk_hash("empty")
+
+
+def test_a_secure_boot_pc_with_a_system_starts_it() -> None:
+    """The first time through GRUB; then its firmware refuses iPXE and goes on to the disk."""
+    name = "secure"
+    with pc_stand() as stand:
+        image = signed_disk(stand.settings.home / "disk.img", live_dir(stand.settings) / "boot")
+        disk = NewDisk(serial="SYSTEM", image=image)
+        pc.create(stand.settings, name, secure_boot=True, disks=[disk])
+        untouched = stand.disk_hash(name)
+        for boots in (1, 2):
+            pc.power_on(stand.settings, name)
+            stand.wait(
+                lambda boots=boots: own_boots(stand, name) >= boots,
+                "its system",
+                BOOT_SECONDS,
+                name,
+            )
+            pc.cut_power(stand.settings, name)
+        assert 1 == stand.serial(name).count("Muster: system on the disks: linux")
+        assert "Access Denied" in stand.serial(name)
+        assert ["discovered", "own-system"] == stand.kinds(name)
+        assert untouched == stand.disk_hash(name)

@@ -87,6 +87,10 @@ class Pc:
             }
         )
 
+    def grub(self, system: str) -> str:
+        """GRUB's query with Secure Boot on, after it has found this on the disks."""
+        return f"mac={self.mac}&uuid={self.uuid}&system={system}&lockdown=y"
+
 
 def is_wiping(script: str) -> bool:
     """Whether a script boots an installer (an inspection loads one more archive)."""
@@ -94,8 +98,21 @@ def is_wiping(script: str) -> bool:
 
 
 def boots_own_disk(script: str) -> bool:
-    """Whether a script does nothing but boot a local disk: the first, or the installed one."""
+    """Whether a script boots a local disk, the first or the installed one, if the PC has any."""
+    if waits_if_empty(script):
+        return True
     return script == LOCAL_BOOT or script == render("installed", finder=finder_url(script))
+
+
+def waits_if_empty(script: str) -> bool:
+    """Whether a script starts the waiting system if no disk can boot, and does nothing else."""
+    found = re.search(
+        r"(\S+)/boot/disk/empty .*\necho Muster: (\S+) .*\nkernel (\S+)/linux \S+ (.*) \|\|", script
+    )
+    if not found:
+        return False
+    base, name, files, arguments = found.groups()
+    return script == render("waiting", base=base, name=name, files=files, arguments=arguments)
 
 
 def finder_url(script: str) -> str:

@@ -107,6 +107,7 @@ def variables(wire: Wire, **changes: object) -> dict[str, Any]:
             "pxe_server_dnsmasq_group": "root",
             "pxe_server_dnsmasq_pid": str(folder / "dnsmasq.pid"),
             "pxe_server_dnsmasq_leases": str(folder / "leases"),
+            "pxe_server_hosts_dir": str(folder / "pxe" / "hosts"),
             "pxe_server_dnsmasq_log": str(wire.dnsmasq_log),
             "pxe_server_nginx_user": "root",
             "pxe_server_nginx_pid": str(folder / "nginx.pid"),
@@ -134,6 +135,7 @@ def dnsmasq(wire: Wire, **changes: object) -> Iterator[None]:
     config = wire.folder / "dnsmasq.conf"
     config.write_text(render("dnsmasq.conf.j2", variables(wire, **changes)))
     wire.dnsmasq_log.unlink(missing_ok=True)
+    (wire.folder / "pxe" / "hosts").mkdir(parents=True, exist_ok=True)
     command = ["dnsmasq", "--keep-in-foreground", f"--conf-file={config}"]
     with running(wire.server, command, wire.folder / "dnsmasq.out"):
         wait_until(lambda: _listens(wire.server, "udp", 67), what="dnsmasq to listen")
@@ -210,11 +212,11 @@ def request(
 
 
 def ask_boot_server(
-    wire: Wire, options: Mapping[int, bytes], *, seconds: float = 20
+    wire: Wire, options: Mapping[int, bytes], *, mac: str = "52:54:00:00:00:01", seconds: float = 20
 ) -> Offer | None:
     """Ask the proxy DHCP server on its own port, as a PC does that has an address already."""
     ask = {_MESSAGE_TYPE: bytes([_REQUEST]), **options}
-    return _exchange(wire, ask, "52:54:00:00:00:01", (SERVER, 4011), seconds, address=CLIENT)
+    return _exchange(wire, ask, mac, (SERVER, 4011), seconds, address=CLIENT)
 
 
 def _exchange(

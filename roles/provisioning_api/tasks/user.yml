@@ -20,6 +20,8 @@
     mode: "{{ item.mode }}"
   loop:
     - { path: "{{ provisioning_api_home }}", mode: "0711" }
+    - { path: "{{ provisioning_api_home }}/pxe", mode: "0711" }
+    - { path: "{{ provisioning_api_home }}/pxe/hosts", mode: "0755" }
     - { path: "{{ provisioning_api_cache }}", mode: "0711" }
     - { path: "{{ provisioning_api_cache }}/embeddings", mode: "0755" }
     - { path: "{{ provisioning_api_backup_dir }}", mode: "0700" }

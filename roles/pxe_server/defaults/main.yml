@@ -40,6 +40,10 @@ pxe_server_reservations: []
 # MACs of PCs whose firmware has no working network driver. They get ipxe.efi or ipxe.pxe, which have
 # drivers of their own, instead of snponly.efi or undionly.kpxe.
 pxe_server_full_ipxe_macs: []
+# Whether UEFI PCs may get Debian's shim and GRUB, which Secure Boot accepts. They need HTTP on port 80.
+# With false, all get iPXE. The API chooses for each PC, by files in `pxe/hosts` of its home.
+pxe_server_shim: true
+pxe_server_hosts_dir: /var/lib/muster/pxe/hosts
 
 # dnsmasq: its user and group, its files for pid and leases, and its log ("-" for standard error).
 pxe_server_dnsmasq_user: dnsmasq

@@ -73,6 +73,14 @@ argument_specs:
         type: list
         elements: str
         default: []
+      pxe_server_shim:
+        description: Whether UEFI PCs may get shim and GRUB instead of iPXE.
+        type: bool
+        default: true
+      pxe_server_hosts_dir:
+        description: The folder in which the API tells dnsmasq which PCs get shim.
+        type: path
+        default: /var/lib/muster/pxe/hosts
       pxe_server_http_listen:
         description: Addresses and ports of HTTP, as nginx's listen takes them.
         type: list

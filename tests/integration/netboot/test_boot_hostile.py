@@ -17,8 +17,7 @@ from fleet.registry.database import Registry
 from fleet.settings import Settings
 from netboot.api import limits as limits_room
 from netboot.boot import script_route, seeding
-from netboot.boot.rendering import LOCAL_BOOT
-from tests.support.boot import Pc, fetch_token, is_wiping, make_assets, report_token
+from tests.support.boot import Pc, boots_own_disk, fetch_token, is_wiping, make_assets, report_token
 from tests.support.discovery import find_pc
 
 DISK = {"disk": {"by": "serial", "value": "WD-WCAV5000"}, "wipe": True}
@@ -58,7 +57,7 @@ def granted(api: Any, pc: Pc | None = None) -> Pc:
 
 
 def boots_locally(answer: httpx.Response) -> None:
-    assert (200, LOCAL_BOOT) == (answer.status_code, answer.text)
+    assert (200, True) == (answer.status_code, boots_own_disk(answer.text))
     assert "text/plain; charset=utf-8" == answer.headers["content-type"]
 
 
@@ -279,7 +278,7 @@ def test_twins_at_the_same_moment_get_one_installer(boot_api: Any) -> None:
         return [answer.text for answer in answers]
 
     scripts = asyncio.run(ask())
-    assert (1, 19) == (sum(map(is_wiping, scripts)), scripts.count(LOCAL_BOOT))
+    assert (1, 19) == (sum(map(is_wiping, scripts)), sum(map(boots_own_disk, scripts)))
 
 
 def test_a_flood_is_bounded_and_a_classroom_is_not_refused(

@@ -33,7 +33,7 @@ from fleet.registry.seeds import Fetched
 from fleet.settings import Settings
 from fleet.states import MachineState
 from netboot.api.metrics import Metrics
-from netboot.boot import lookups, script_route, seeding
+from netboot.boot import grub_route, lookups, script_route, seeding
 from netboot.boot.lookups import BootLookups
 from netboot.boot.moved import MovedMachines
 from netboot.boot.rendering import LOCAL_BOOT
@@ -221,6 +221,15 @@ class Fleet(RuleBasedStateMachine):
         finally:
             away.rename(live)
         assert boots_own_disk(script)
+
+    @rule(pc=pcs, system=strategies.sampled_from(("none", "linux", "other")))
+    def boot_by_grub(self, pc: Pc, system: str) -> None:
+        """It never gets a seed or uses up a grant, and a system gives way only to a grant."""
+        made = grub_route.decide(self.world.services, pc.grub(system).encode(), self.now)
+        script = self.world.runner.run(made).text
+        assert "/boot/seed/" not in script
+        if system != "none" and not any(leave.is_live(self.now) for leave in self.of(pc)):
+            assert "linux" not in script
 
     def judge(self, script: str, expected: Leave | None, peer: str) -> None:
         self.boots += 1

@@ -25,6 +25,7 @@ from tests.support.boot import (
     is_wiping,
     make_assets,
     report_token,
+    waits_if_empty,
 )
 from tests.support.discovery import find_pc
 
@@ -69,7 +70,7 @@ def kinds(api: Any, name: str) -> list[str]:
 
 def test_the_journey_of_a_pc(boot_api: Any) -> None:
     """Discovered, approved, installing, installed, called home: each once, and in the timeline."""
-    assert LOCAL_BOOT == ask(boot_api)
+    assert waits_if_empty(ask(boot_api))
     assert 200 == approve(boot_api, name="pc-123456").status_code
     script = ask(boot_api)
     assert is_wiping(script)
@@ -145,7 +146,7 @@ def test_the_grant_waits_until_linux_can_start(boot_api: Any) -> None:
     def boot(linux: str) -> str:
         return boot_api.http.get(f"/boot/ipxe?{Pc().query}&linux={linux}").text
 
-    assert LOCAL_BOOT == boot("untried")
+    assert waits_if_empty(boot("untried"))
     assert 200 == approve(boot_api).status_code
     trial = boot("untried")
     assert "imgselect trial && set linux starts || set linux refused" in trial
@@ -180,7 +181,7 @@ def test_mac_or_uuid_alone_is_nobody(boot_api: Any, other: Pc) -> None:
     """A PC that shares one half of a granted identity is another PC, and boots its own disk."""
     ask(boot_api)
     approve(boot_api)
-    assert LOCAL_BOOT == ask(boot_api, other)
+    assert boots_own_disk(ask(boot_api, other))
     assert is_wiping(ask(boot_api))
 
 
@@ -189,9 +190,9 @@ def test_a_pc_of_another_make_is_not_wiped_in_the_place_of_the_approved_one(boot
     ask(boot_api)
     assert 200 == approve(boot_api, disk={"by": "smallest"}).status_code
     other = Pc().query.replace("4XK2J4J", "5YL3K5K")
-    assert LOCAL_BOOT == boot_api.http.get(f"/boot/ipxe?{other}").text
+    assert boots_own_disk(boot_api.http.get(f"/boot/ipxe?{other}").text)
     assert "grant-revoked" in kinds(boot_api, "pc-123456")
-    assert LOCAL_BOOT == ask(boot_api)
+    assert boots_own_disk(ask(boot_api))
     assert 200 == approve(boot_api).status_code
     assert is_wiping(ask(boot_api))
 
@@ -208,7 +209,7 @@ def test_a_pc_in_use_is_not_wiped_as_a_new_one(boot_api: Any) -> None:
     ask(boot_api)
     refused = approve(boot_api, disk={"by": "smallest"})
     assert (422, True) == (refused.status_code, "muster machine retire node-3" in refused.text)
-    assert LOCAL_BOOT == ask(boot_api)
+    assert boots_own_disk(ask(boot_api))
     other = Pc(uuid="7f0c2c0e-5a5a-4c1e-9a57-8f3d4c1b2a91")
     ask(boot_api, other)
     assert 200 == approve(boot_api, name="pc-123456-2").status_code
@@ -264,7 +265,7 @@ def test_a_damaged_initrd_is_not_booted(boot_api: Any) -> None:
     approve(boot_api)
     initrd = boot_api.settings.assets_dir / "versions" / manifest.id / "boot/initrd.gz"
     initrd.write_bytes(b"an initre")
-    assert LOCAL_BOOT == ask(boot_api)
+    assert boots_own_disk(ask(boot_api))
     shutil.rmtree(boot_api.settings.assets_dir)
     make_assets(boot_api.settings)
     assert is_wiping(ask(boot_api))
@@ -308,7 +309,7 @@ def test_an_installer_that_gives_up_fails_its_machine(boot_api: Any) -> None:
         machine.state,
         machine.reason,
     )
-    assert LOCAL_BOOT == ask(boot_api)
+    assert boots_own_disk(ask(boot_api))
 
 
 def test_an_inspection_reports_and_wipes_nothing(boot_api: Any) -> None:
@@ -346,7 +347,7 @@ def test_an_inspection_reports_and_wipes_nothing(boot_api: Any) -> None:
         refused = approve(boot_api, disk={"by": "serial", "value": serial})
         assert (422, True) == (refused.status_code, why in refused.text)
     assert 200 == approve(boot_api, disk={"by": "serial", "value": "WD-1"}).status_code
-    assert LOCAL_BOOT != ask(boot_api)
+    assert not boots_own_disk(ask(boot_api))
 
 
 def test_approving_needs_the_word_wipe(boot_api: Any) -> None:
@@ -360,7 +361,7 @@ def test_approving_needs_the_word_wipe(boot_api: Any) -> None:
         approve(boot_api, name="node-9"),
     ):
         assert 422 == answer.status_code, answer.text
-    assert LOCAL_BOOT == ask(boot_api)
+    assert boots_own_disk(ask(boot_api))
 
 
 def test_revoking_and_retiring_take_the_grant_back(boot_api: Any) -> None:
@@ -370,10 +371,10 @@ def test_revoking_and_retiring_take_the_grant_back(boot_api: Any) -> None:
     assert 200 == approve(boot_api, name="pc-123456").status_code
     revoked = boot_api.http.post("/api/v1/machines/pc-123456/revoke", headers=boot_api.as_operator)
     assert 1 == len(revoked.json())
-    assert LOCAL_BOOT == ask(boot_api)
+    assert boots_own_disk(ask(boot_api))
     approve(boot_api)
     boot_api.http.post("/api/v1/machines/pc-123456/retire", headers=boot_api.as_operator)
-    assert LOCAL_BOOT == ask(boot_api)
+    assert boots_own_disk(ask(boot_api))
     with boot_api.registry.read() as session:
         found = find_pc(session, "52:54:00:12:34:56", Pc().uuid)
     assert found is not None
@@ -386,7 +387,7 @@ def test_an_approval_without_a_disk_takes_an_earlier_one_back(boot_api: Any) -> 
     approve(boot_api)
     bare = boot_api.http.post("/api/v1/machines/pc-123456/approve", headers=boot_api.as_operator)
     assert (200, "approved") == (bare.status_code, bare.json()["state"])
-    assert LOCAL_BOOT == ask(boot_api)
+    assert boots_own_disk(ask(boot_api))
 
 
 def test_a_32_bit_cpu_is_told_on_its_screen(boot_api: Any) -> None:
@@ -414,7 +415,7 @@ def test_approve_renames(boot_api: Any) -> None:
         "/api/v1/machines/pc-123456/approve", json=body, headers=boot_api.as_operator
     )
     assert 409 == taken.status_code
-    assert LOCAL_BOOT == ask(boot_api)
+    assert boots_own_disk(ask(boot_api))
     body["name"] = "node-3"
     done = boot_api.http.post(
         "/api/v1/machines/pc-123456/approve", json=body, headers=boot_api.as_operator

@@ -385,6 +385,7 @@ def test_an_absent_api_means_the_local_disk(site: Site) -> None:
     with wire(folder) as cable, nginx(cable, pxe_server_api="127.0.0.1:9"):
         alone = Site(cable, Upstream(), Upstream())
         assert LOCAL_BOOT in alone.ask("/boot/ipxe?mac=a")[1]
+        assert (200, b"set answered=y\n") == alone.ask("/boot/grub?mac=a")
         assert alone.ask(f"/boot/seed/{TOKEN}")[0] == 502
         assert alone.ask("/api/v1/jobs")[0] == 502
         assert TOKEN not in (folder / "nginx-error.log").read_text()

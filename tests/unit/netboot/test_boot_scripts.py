@@ -26,6 +26,9 @@ SCRIPTS = {
     "needs-64-bits": NEEDS_64_BITS,
     "try": render("try", name="node-3", files=FILES, base="http://10.20.0.1"),
     "installed": render("installed", finder="http://10.20.0.1/boot/disk/5eed0027"),
+    "waiting": render(
+        "waiting", name="node-3", base="http://10.20.0.1", files=FILES, arguments="auto=true ---"
+    ),
     "replace": render("replace", file=f"{FILES}/undionly.kpxe"),
     "install": render("install", name="node-3", files=FILES, arguments=ARGUMENTS, seed=SEED),
     "inspect": render("inspect", name="node-3", files=FILES, arguments=ARGUMENTS, seed=SEED),

@@ -83,6 +83,18 @@ def case(**values: Any) -> Case:
     return Case.model_validate(facts | values)
 
 
+def by_tftp(*sent: str, missing: str = "revocations_sku.efi") -> dict[str, Any]:
+    """A UEFI PC that fetched these files, and asked for one that is missing."""
+    files = [(name, "sent") for name in sent] + ([(missing, "missing")] if missing else [])
+    return {
+        "leases": (firmware(arch=7, bootfile=sent[0]),),
+        "transfers": tuple(
+            Transfer(at=ago(95), address=ADDRESS, file=f"/b/{name}", outcome=outcome)
+            for name, outcome in files
+        ),
+    }
+
+
 ASKED = (request("/boot/start.ipxe"), request("/boot/ipxe?mac=x"))
 BOOTED: dict[str, Any] = {"leases": (firmware(), ipxe()), "requests": ASKED}
 GRANT = Grant(
@@ -165,6 +177,17 @@ FAULTS: dict[str, tuple[str, Case]] = {
                 Transfer(at=ago(95), address=ADDRESS, file="/b/snponly.efi", outcome="aborted"),
                 Transfer(at=ago(94), address=ADDRESS, file="/b/snponly.efi", outcome="sent"),
             ),
+        ),
+    ),
+    "shim refused": ("shim-never-ran", case(**by_tftp("bootnetx64.efi", missing=""))),
+    "GRUB missing": ("boot-file-missing", case(**by_tftp("bootnetx64.efi", missing="grubx64.efi"))),
+    "GRUB cut off": ("grub-without-script", case(**by_tftp("bootnetx64.efi", "grubx64.efi"))),
+    "waits after GRUB": (
+        "no-grant",
+        case(
+            **by_tftp("bootnetx64.efi", "grubx64.efi"),
+            requests=(request("/boot/grub?mac=x"),),
+            machine=machine(waiting_at=ago(5)),
         ),
     ),
     "Secure Boot over HTTP": (
@@ -395,3 +418,12 @@ def test_a_router_is_left_alone_beside_a_proxy(
     found = diagnose_host(Host(is_proxy=is_proxy, dhcp_servers=servers))
     told = [each.remedy for each in found if each.code == "second-dhcp-server"]
     assert ([] if words is None else [True]) == [words in remedy for remedy in told if words]
+
+
+def test_a_refused_ipxe_is_a_fault_only_with_a_grant() -> None:
+    """Without one, the refusal is how a PC with Secure Boot gets to its own system."""
+    seen = by_tftp("snponly.efi", missing="") | {"machine": machine(secure_boot=True)}
+    assert ["ipxe-refused", "nothing-wrong"] == [each.code for each in diagnose(case(**seen))]
+    [fault] = diagnose(case(**seen, grant=GRANT))
+    assert "ipxe-never-ran" == fault.code
+    assert "pxe_server_shim" in fault.remedy

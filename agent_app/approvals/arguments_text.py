@@ -14,6 +14,8 @@ from fleet.selection import ALL
 
 _UUID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 _LONGEST = 2_000
+# The previews of installations describe each PC and disk in full.
+_IN_PREVIEW = frozenset({"disk_by", "pcs"})
 
 
 def beyond_title(tool: Tool, given: Arguments, language: str) -> str:
@@ -42,7 +44,7 @@ def _is_internal(tool: Tool, given: Arguments, name: str) -> bool:
     is_filled = isinstance(schema, dict) and schema.get("description") == FILLED_IN["description"]
     is_filled = is_filled or (name == "steps" and is_plan(given))
     return tool.preview is not None and (
-        is_filled or name == "disk_by" or bool(_UUID.fullmatch(str(value)))
+        is_filled or name in _IN_PREVIEW or bool(_UUID.fullmatch(str(value)))
     )
 
 

@@ -62,6 +62,7 @@ def disk_line(disk: Disk, language: str = "en") -> str:
         part("failing") if disk.health == "failing" else "",
         disk.model or part("disk"),
         part("serial", disk.serial) if disk.serial else part("no-serial"),
+        disk.by_id[0] if disk.by_id and not disk.serial else "",
         # In decimal units, as on its label.
         part("no-size") if disk.size_bytes is None else f"{disk.size_bytes / _GB:.0f} GB",
         disk.name,

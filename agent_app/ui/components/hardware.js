@@ -29,7 +29,12 @@ export const diskTitle = disk => [
       h(
         "small",
         null,
-        dotted(disk.name, disk.rotational != null && (disk.rotational ? "HDD" : "SSD"), disk.serial, disk.unfit),
+        dotted(
+          disk.name,
+          disk.rotational != null && (disk.rotational ? "HDD" : "SSD"),
+          disk.serial ?? disk.by_id[0],
+          disk.unfit,
+        ),
       ),
     ),
   ),

@@ -247,6 +247,8 @@ def test_several_pcs_are_approved_with_one_confirmation(site: Site, tmp_path: Pa
         approval = await room.asked("approve_installs", BOTH)
         for text in ("Erased: ST1000, serial ST-BIG", "Not touched: WDC", "expects to fail soon"):
             assert text in approval.preview
+        assert "without a serial number, virtio-one" in approval.preview
+        assert "disks_seen" not in approval.preview
         with pytest.raises(ChallengeFailed):
             await room.approval_queue.approve(approval.id, by="local", typed="pc-1a2b3c")
         await room.approval_queue.approve(approval.id, by="local", typed="2 PCs")

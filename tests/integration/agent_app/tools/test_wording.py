@@ -27,6 +27,7 @@ LEFTOVER = re.compile(
     re.MULTILINE,
 )
 SAMPLES = {
+    "pcs": [{"machine": "lab-1", "disk": "WD-1"}],
     "machine": "lab-1,lab-2",
     "package": "htop",
     "service": "cron",

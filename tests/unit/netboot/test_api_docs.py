@@ -46,7 +46,9 @@ def test_every_endpoint_says_what_it_does(app: FastAPI) -> None:
         "/api/v1/machines",
         "/api/v1/machines/{machine}/approve",
         "/api/v1/machines/{machine}/rename",
+        "/api/v1/new-pcs/approve",
         "/api/v1/notifications/approvals/{approval}",
+        "/boot/waiting",
     } == {o.path for o in with_bodies}
 
 

@@ -84,9 +84,11 @@ def close_login(made: dict) -> None:
 
 
 def _edit_keys(user: str, script: str, path: str, key: str) -> str:
-    if Path(pwd.getpwnam(user).pw_dir) in Path(path).parents:
+    file = Path(path)
+    is_roots = file.exists() and file.resolve() == file and file.stat().st_uid == 0
+    if Path(pwd.getpwnam(user).pw_dir) in file.parents and not is_roots:
         return _run("runuser", "-u", user, "--", "sh", "-c", script, "sh", path, key)
-    # A central folder of keys belongs to root, and sshd reads it as the user.
+    # Only root may write this file, or a central folder of keys. sshd reads it as the user.
     return _run("sh", "-c", script.replace("umask 077", "umask 022"), "sh", path, key)
 
 

@@ -6,10 +6,11 @@ from collections.abc import Iterator
 
 import pytest
 
+from clients.ssh.owner_login import owner_login
 from fleet.settings import CHECKOUT
 from lab import machine
 from lab.proxy_process import ensure_proxy
-from netboot.first_boot import installer
+from netboot.first_boot import adoption, installer
 from tests.integration.roles.test_role_common import (
     NAME,
     PROGRAMS,
@@ -64,6 +65,29 @@ def test_the_pasted_line_refuses_a_system_or_chooses_its_mode(site: Site) -> Non
     site.inside("sh", "-c", "echo {} > /etc/ansible/facts.d/muster.fact")
     assert 0 == paste(site, "ID=debian\nVERSION_ID=11").returncode
     site.inside("systemctl", "stop", installer.UNIT_NAME)
+
+
+def test_root_with_an_ssh_password_and_no_sudo_can_open_a_login(
+    site: Site, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """As on Proxmox. ssh asks for the password once, for all commands."""
+    prepare = (
+        "echo root:correct-horse | chpasswd; apt-get purge --yes sudo; "
+        "echo PermitRootLogin yes > /etc/ssh/sshd_config.d/own.conf; systemctl restart ssh"
+    )
+    site.inside("sh", "-ec", prepare)
+    askpass, asked = site.folder / "askpass", site.folder / "asked"
+    askpass.write_text(f"#!/bin/sh\necho once >> {asked}\necho correct-horse\n")
+    askpass.chmod(0o700)
+    monkeypatch.setenv("SSH_ASKPASS", str(askpass))
+    monkeypatch.setenv("SSH_ASKPASS_REQUIRE", "force")
+    options = [*site.ssh_options[1::2], "PubkeyAuthentication=no"]
+    login = ("muster", "/home/muster/.ssh/authorized_keys", [site.public_key], True)
+    with owner_login(f"root@{site.address}", options) as owner:
+        assert "root" == owner.shell(adoption.first_look()).splitlines()[-2]
+        owner.python(adoption.program("muster_login", "open_login", *login))
+    assert "root\n" == site.ssh("sudo", "-n", "whoami", user="muster")
+    assert "once\n" == asked.read_text()
 
 
 def docker(site: Site, **variables: object) -> str:

@@ -7,6 +7,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import Literal
 
+from agent_app.conversation.dialogue.acts import act_examples
 from agent_app.errors import NoEmbedder
 from agent_app.intents.matcher import Matcher
 from agent_app.intents.meaning.binding import Binding
@@ -42,6 +43,7 @@ class MeaningModel:
         self._cache = cache
         self._path = learned
         self._training: asyncio.Task[Classifier] | None = None
+        self._acts: Classifier | None = None
         self._learned: dict[str, tuple[str, Matrix]] = {}
 
     @cached_property
@@ -67,6 +69,19 @@ class MeaningModel:
             return await self._interpreter.readings(text, site, self._scores, about)
         except NoEmbedder:
             return []
+
+    async def acts(self, texts: Sequence[str]) -> list[dict[str, float]] | None:
+        """Each masked text's scores by dialogue act; None while no embedding model is available."""
+        try:
+            vectors = await self._embedder.embed(texts)
+            if self._acts is None:
+                examples, labels = zip(*act_examples(), strict=True)
+                cache = self._cache / "acts"
+                known = await cached_vectors(self._embedder, cache, examples, batch=_BATCH)
+                self._acts = await asyncio.to_thread(Classifier, examples, labels, known)
+        except NoEmbedder:
+            return None
+        return [*map(self._acts.scores, texts, vectors)]
 
     async def interpreter(self) -> Interpreter:
         """The interpreter, whose tagger and word lists need no embedding model."""

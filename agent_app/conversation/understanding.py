@@ -101,9 +101,11 @@ class Understanding:
         is_for_expert = bool(split_mark(turn.text, experts)[0])
         if not (is_for_expert or understood.typed or len(turn.text) > LONGEST_TEXT):
             found = None if is_loose else understood.found
-            if found is None and (reply := await self._by_gist(turn, understood)):
+            # The templates take "when you can" for a time.
+            is_chatty = found is None or has("<when_free>", turn.text)
+            if is_chatty and (reply := await self._by_gist(turn, understood)):
                 return reply
-            if reply := await self._in_dialogue(turn, understood, found):
+            if reply := await self._in_dialogue(turn, understood, found, by_meaning=not found):
                 return reply
         if not is_loose and (reply := await self._run(turn, understood, understood.found)):
             return reply
@@ -135,13 +137,20 @@ class Understanding:
         return "\n".join(filter(None, replies)) or None
 
     async def _in_dialogue(
-        self, turn: Turn, understood: Understood, found: Match | Ambiguity | None
+        self,
+        turn: Turn,
+        understood: Understood,
+        found: Match | Ambiguity | None,
+        *,
+        by_meaning: bool = False,
     ) -> str | None:
         """Answer several requests, or a turn that refers to earlier ones."""
         if self._dialogue is None:
             return None
         thread = self.commands.thread(turn.conversation)
-        move = await self._dialogue.move(turn, thread, found, self._site, understood.waiting)
+        move = await self._dialogue.move(
+            turn, thread, found, self._site, understood.waiting, by_meaning=by_meaning
+        )
         if move is None:
             return None
         thread.asked, turn.meta["intent"] = None, "dialogue"
@@ -273,10 +282,23 @@ class Understanding:
         elif meaning is not None and not understood.is_command:
             reply = await self._by_small_model(turn, understood, meaning, site)
             reply = reply or await self._take_back(turn, understood)
+            if not (reply or self._has_tool_model()) and await self._is_lookup(turn, meaning, site):
+                reply = await self._run(turn, understood, _query(turn, turn.text, site))
             reply = reply or await self._ask(turn, meaning, site)
         if not (reply or understood.is_command or self._has_tool_model()):
             reply = await self._explain_error(turn, understood)
         return reply, meaning
+
+    async def _is_lookup(self, turn: Turn, meaning: Interpretation, site: Site) -> bool:
+        """Whether an unclear turn asks for a named machine's data, and for nothing likelier."""
+        words = await self.model.interpreter()
+        tokens = words.tokens(turn.text, site)
+        asked = read_question(turn.text, site.machines, site.groups).arguments or {}
+        is_likeliest = all(each.intent.name == "query" for each in meaning.options[:1])
+        is_plain = not (words.names_a_change(tokens) or values(tokens, Kind.SOFTWARE, Kind.JOB))
+        is_asking = "?" in turn.text or has("^<question_words>|<inquiries>", turn.text)
+        is_specific = asked.keys() >= {"machine", "attributes"} and not has("<why>", turn.text)
+        return meaning.verdict in _OPEN and is_likeliest and is_plain and is_asking and is_specific
 
     def _is_no_small_talk(
         self, turn: Turn, understood: Understood, meaning: Interpretation
@@ -475,19 +497,24 @@ def _command(turn: Turn, binding: Binding, site: Site) -> Match | None:
     """Build the tool call for a parsed intent; None if the tool cannot answer the sentence."""
     intent, arguments, text = binding.intent, binding.arguments, binding.slots["text"]
     if intent.name == "query":
-        reading = read_question(text, site.machines, site.groups)
-        if reading.arguments is None:
-            return None
-        ignored = {"ignored": list(reading.unknown)} if reading.unknown else {}
-        selected = ",".join(values(binding.tokens, Kind.SELECTION))
-        overview = {"machine": selected} if selected not in {"", ALL} else {}
-        arguments = (reading.arguments or overview) | ignored
-    elif intent.name == "troubleshoot":
+        return _query(turn, text, site, ",".join(values(binding.tokens, Kind.SELECTION)))
+    if intent.name == "troubleshoot":
         arguments = parse_complaint(text, site.machines)
         named = values(binding.tokens, Kind.JOB, Kind.SELECTION)
         if targets := [name for name in named if name in site.jobs or name in site.machines]:
             arguments |= {"target": targets[0]}
     return _match(turn, intent.name, intent.action.tool, arguments)
+
+
+def _query(turn: Turn, text: str, site: Site, selected: str = "") -> Match | None:
+    """The query for a question, with the words that it leaves out. None if they state a wish."""
+    reading = read_question(text, site.machines, site.groups)
+    is_wish = has("<obligations>", " ".join(reading.unknown)) and "?" not in text
+    if reading.arguments is None or (is_wish and not has("<question_words>", text)):
+        return None
+    ignored = {"ignored": list(reading.unknown)} if reading.unknown else {}
+    overview = {"machine": selected} if selected not in {"", ALL} else {}
+    return _match(turn, "query", "query_fleet", (reading.arguments or overview) | ignored)
 
 
 def _vague(step: Match, text: str) -> str | None:

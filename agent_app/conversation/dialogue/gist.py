@@ -20,6 +20,7 @@ from agent_app.conversation.dialogue.words import (
 )
 from agent_app.intents.meaning.interpreter import Interpreter
 from agent_app.intents.meaning.sentence import Kind, Site, Tokens, values
+from agent_app.tools.query.question import read_question
 
 _MARK = re.compile(r"[,;:.?!]+\s+|\s[-–—]\s")
 _LEAD = r"^(?:(?:<interjections>|<padding>|<corrections>)(?![\w'’-])[\s,.!:]*)+"
@@ -120,6 +121,9 @@ class Gist:
     def _core(self, parts: Sequence[_Part]) -> str | None:
         """The clauses that ask for something, with what the others say they are about."""
         asking = [p for p in parts if p.body and not self._is_aside(p)]
+        # Beside a question, a clause without any value or request is chatter, whatever its form.
+        if any(p.is_question for p in asking):
+            asking = [p for p in asking if p.is_question or not self._is_idle(p)]
         # The complaint before "what is going on?" is the question.
         if not asking or has("<puzzled>", asking[-1].body):
             return None
@@ -147,6 +151,14 @@ class Gist:
     def _is_aside(self, part: _Part) -> bool:
         is_value = has("<named>|<additions>", part.body) or self._is_wish(part)
         return part.is_statement and not is_value and not self.words.is_command(part.tokens)
+
+    def _is_idle(self, part: _Part) -> bool:
+        is_request = has(
+            "^<imperatives>|<requests>|<wishes>|<restrictions>|<rejections>", part.text
+        )
+        is_plain = all(token.kind is Kind.WORD for token in part.tokens)
+        is_topic = self.words.names_a_change(part.tokens) or read_question(part.body, ()).arguments
+        return is_plain and not (is_request or is_topic or has("^<repeats>", part.text))
 
     def _is_wish(self, part: _Part) -> bool:
         """Whether a statement is a request too: "it needs a reboot", "I'd like to know …"."""

@@ -14,10 +14,11 @@ from agent_app.conversation.dialogue.references import (
     HERE,
     REFERRING,
     THOSE,
+    Reference,
     has_reference,
     unclear_condition,
 )
-from agent_app.conversation.dialogue.resolver import Resolver, Unresolved
+from agent_app.conversation.dialogue.resolver import Resolver, Unresolved, remedy
 from agent_app.conversation.dialogue.sentences import SentenceReader
 from agent_app.conversation.dialogue.steps import (
     QUERY,
@@ -51,6 +52,10 @@ _NOT_DONE = frozenset(
         ApprovalState.NOT_RUN,
     }
 )
+
+
+def is_go_ahead(text: str) -> bool:
+    return is_only("<doing>", text, beside="<then>|<interjections>")
 
 
 @dataclass(frozen=True)
@@ -96,7 +101,21 @@ class Mover:
             return await self._undo()
         if self.approval and is_only("<cancellations>", text, beside=f"{MARKERS}|<regrets>"):
             return Move(withdraws=self.approval)
+        if is_go_ahead(text):
+            return None if self.waiting else await self._needed()
         return self._inquiry(text) or await self._follow_up(text) or await self._request(text)
+
+    async def _needed(self) -> Move | None:
+        """Read "then do it" after "which machines need a reboot?"."""
+        step = self.last.steps[-1] if self.last else None
+        if step is None or (tool := remedy(step)) is None:
+            return None
+        scope = {
+            key: step.arguments[key] for key in ("machine", "exclude") if key in step.arguments
+        }
+        change = Match(intent=tool, tool=tool, arguments={"machine": THOSE}, language=step.language)
+        needing = Reference("needing", self.turn.text, arguments=scope)
+        return await self._planned([Draft((change,), "", needing)])
 
     def _inquiry(self, text: str) -> Move | None:
         """Answer "why?" and "which ones?"."""
@@ -175,6 +194,9 @@ class Mover:
 
     def _with_extra(self, last: Exchange, text: str) -> Draft | None:
         """Read "with sudo" as the end of the last sentence."""
+        is_user = [step.tool for step in last.steps] == ["add_user"]
+        if is_user and is_only("<admin>", text, beside=f"{MARKERS}|<glue>|<wishes>"):
+            return Draft((edited(last.steps[0], sudo=True),), text)
         hit = pattern("<extras>").search(text)
         if hit is None or without(MARKERS, text[: hit.start()]) or last.steps[1:]:
             return None

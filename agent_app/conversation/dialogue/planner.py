@@ -10,7 +10,7 @@ from agent_app.conversation.dialogue import nicknames
 from agent_app.conversation.dialogue.amendments import MARKERS
 from agent_app.conversation.dialogue.clauses import ORDERING, Clauses
 from agent_app.conversation.dialogue.context import Context
-from agent_app.conversation.dialogue.moves import Move, Mover
+from agent_app.conversation.dialogue.moves import Move, Mover, is_go_ahead
 from agent_app.conversation.dialogue.reader import FREE_TEXT
 from agent_app.conversation.dialogue.references import (
     HERE,
@@ -18,6 +18,7 @@ from agent_app.conversation.dialogue.references import (
     Reference,
     has_reference,
 )
+from agent_app.conversation.dialogue.revisions import Reviser
 from agent_app.conversation.dialogue.sentences import SentenceReader
 from agent_app.conversation.dialogue.steps import (
     Abilities,
@@ -37,7 +38,7 @@ from agent_app.models import Approval, Risk
 from fleet.models import Machine
 
 _LIFETIME = timedelta(minutes=30)
-_SPECIAL = "<undo>|<blanks>|<somethings>|<daemons>|<relatives>|<open_heads>|" + ORDERING
+_SPECIAL = "<undo>|<wanting>|<blanks>|<somethings>|<daemons>|<relatives>|<open_heads>|" + ORDERING
 _MOST_FACTS = 500
 
 
@@ -68,11 +69,13 @@ class Dialogue:
         found: Match | Ambiguity | None,
         get_site: Callable[[], Awaitable[Site]],
         waiting: Sequence[Approval],
+        *,
+        by_meaning: bool = False,
     ) -> Move | None:
         """Plan a turn; None if it is one plain request, or is not understood in full.
 
-        `found` is what the templates made of it. Raises the MusterError of a tool that a condition
-        is checked with.
+        `found` is what the templates made of it. `by_meaning` also asks the classifier how the turn
+        relates to the last request. Raises the MusterError of a tool that checks a condition.
         """
         pending, thread.pending = thread.pending or _asked(thread.asked), None
         if _is_settled(turn.text, found, thread, pending):
@@ -93,7 +96,10 @@ class Dialogue:
         mover = Mover(
             self.gate, self.approval_queue, self.undoer, turn, thread, reader, context, waiting
         )
-        return await mover.move(text, pending)
+        move = await mover.move(text, pending)
+        if move is None and by_meaning and named is None:
+            return await Reviser(mover, text, pending).move()
+        return move
 
     async def with_names(self, turn: Turn, site: Site) -> str:
         """The turn's text, with the machine's name for each nickname that fits only one."""
@@ -131,7 +137,9 @@ def _is_settled(
     if found.tool is None:
         is_answer = pending is not None and found.intent == "no"
         is_about_subject = found.intent == "no" and has("<stops>", text)
-        return found.intent not in {*SAME, "later"} and not (is_answer or is_about_subject)
+        is_order = found.intent == "yes" and is_go_ahead(text)
+        is_open = is_answer or is_about_subject or is_order
+        return found.intent not in {*SAME, "later"} and not is_open
     if found.tool in FREE_TEXT or (
         pending and thread.asked and found.intent == thread.asked.intent
     ):

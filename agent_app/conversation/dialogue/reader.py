@@ -232,6 +232,8 @@ class Reader:
     def incomplete(self, text: str) -> Draft | None:
         """Read a change that lacks its value or machine: "add a user on lab-1"."""
         wholes = [*_completed(text, self.language), *[text] * has("<blanks>|<daemons>", text)]
+        if has("^<wanting>", text) and (noun := without("^<wanting>|<padding>", text)).isalpha():
+            wholes.append(f"{noun.removesuffix('s')} {HERE}")  # "time for some updates"
         for rewritten, reference in (each for whole in wholes for each in self._readings(whole)):
             for said in self._placed(rewritten, "on", "of"):
                 step = self.exactly(said)

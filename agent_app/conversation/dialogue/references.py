@@ -114,7 +114,7 @@ def _anaphors(text: str, code: str) -> Iterator[Rewritten]:
 def _conditions(text: str, site: Site, code: str) -> Iterator[Rewritten]:
     plain = unquoted(text)
     openings = (
-        rf"(?:{_NOUN_PHRASE}|(?P<head><heads>)){_LINK}",
+        rf"(?:{_NOUN_PHRASE}|(?P<head><heads>|<plurals>)){_LINK}",
         "(?P<open><open_heads>)(?P<among> <among>)?",
         "(?P<place><places>)",
     )
@@ -143,12 +143,13 @@ def _conditions(text: str, site: Site, code: str) -> Iterator[Rewritten]:
 def _query(scope: str, predicate: str, site: Site, code: str) -> dict[str, Any] | None:
     """The fleet's query for a condition on the present state, if there is one."""
     plain = pattern("<nobody>", code).sub(form("none", code), without("<perfect>", predicate, code))
-    if is_only("<nobody>", predicate, beside="<using>|<having>"):
+    if is_only("<nobody>", re.sub(r"['’]s\b", "", predicate), beside="<logins>|<using>|<having>"):
         plain = form("unused", code)
     for said in (
         predicate,
         plain,
         f"{form('disk', code)} {plain}" if has("<full>", f"{scope} {plain}") else plain,
+        without(r"<narrowing>(?= \d)", plain),
     ):
         query = parse_question(form("which", code, scope, said), site.machines, site.groups) or {}
         selects = query.get("where") or query.get("aggregate") in {"most", "least"}

@@ -169,6 +169,12 @@ class Resolver:
         return [on(step, [name]) for name in names]
 
 
+def remedy(step: Match) -> str | None:
+    """The change that a query asked about the need for: a reboot after "does it need one?"."""
+    asked = [each["attribute"] for each in step.arguments.get("where", ()) if "negate" not in each]
+    return next((tool for tool, need in _NEEDS.items() if [need["attribute"]] == asked), None)
+
+
 def _need(reference: Reference, step: Match) -> Reference:
     """The condition under which a machine needs a step."""
     scope = reference.arguments

@@ -16,12 +16,14 @@ from agent_app.conversation.dialogue.references import (
     THOSE,
     condition_on,
 )
+from agent_app.conversation.dialogue.resolver import remedy
 from agent_app.conversation.dialogue.steps import (
     on,
     selection_of,
 )
 from agent_app.conversation.dialogue.words import (
     has,
+    is_only,
     pattern,
     without,
 )
@@ -59,12 +61,16 @@ class SentenceReader(Reader):
         """Read a request for one machine that depends on its state: "if lab-1 is off, wake it"."""
         request, condition = split_at("conditionals", text) or ("", "")
         if not without("<padding>", request):
-            condition, _, request = condition.partition(",")
+            condition, comma, request = condition.partition(",")
+            if not comma:
+                condition, request = split_at("then", condition) or (condition, "")
         machine = self.matcher.machine_in(text, self.site.machines)
         reference = machine and request and condition_on(machine, condition, self.site)
         if not (machine and reference and self._names_a_program(reference)):
             return None
         tested = self._step("", reference.tool or None, dict(reference.arguments))
+        if is_only("<doing>", request, beside="<then>") and (tool := remedy(tested)):
+            return [Draft((self._step(tool, tool, {"machine": THOSE}),), text, reference)]
         is_named = all(reference.arguments.values())
         drafts = await self._clauses(request, [tested] if is_named else before)
         if not drafts or not self._are_changes(drafts):

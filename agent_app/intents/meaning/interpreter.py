@@ -7,7 +7,7 @@ from enum import StrEnum
 from agent_app.intents.language import Language
 from agent_app.intents.meaning.binding import Binder, Binding
 from agent_app.intents.meaning.catalogue import NONE, Catalogue, Intent
-from agent_app.intents.meaning.sentence import Kind, Site, Tokenizer, Tokens, mask, values
+from agent_app.intents.meaning.sentence import Kind, Site, Token, Tokenizer, Tokens, mask, values
 from catalogue.operation import Risk
 from fleet.selection import ALL
 
@@ -155,9 +155,16 @@ class Interpreter:
 
     def names_a_change(self, tokens: Tokens) -> bool:
         """Whether any word is the keyword of a change."""
-        cues = [each.cue for each in self.catalogue.intents.values() if each.is_change and each.cue]
-        said = [word for word in values(tokens, Kind.WORD) if word in self._verbs]
-        return any(cue.fullmatch(word) for cue in cues for word in said)
+        return any(map(self.changes_named, tokens))
+
+    def changes_named(self, token: Token) -> set[str | None]:
+        """The tools of the changes that have this word as a keyword."""
+        is_verb = token.kind is Kind.WORD and token.value in self._verbs
+        return {
+            each.action.tool
+            for each in (self.catalogue.intents.values() if is_verb else ())
+            if each.is_change and each.cue and each.cue.fullmatch(token.value)
+        }
 
     def is_command(self, tokens: Tokens) -> bool:
         """Whether a clause begins with the verb of a change."""

@@ -62,7 +62,7 @@ condition-memory-full = { $killed ->
        *[no] der Arbeitsspeicher ist zu { $percent } % voll
     }
 condition-memory-full-remedy = Beende oder verschiebe, was ihn belegt: muster look processes --on { $machine }
-condition-overheating = ist heiß ({ $celsius } °C)
+condition-overheating = Temperatur ist hoch ({ $celsius } °C)
 condition-overheating-remedy = Reinige Lüfter und Luftschlitze. Falls das für ihn normal ist: muster limit set temperature 95 --on { $machine }
 condition-over-limit = { $subject ->
         [load] die Last ist { $amount }

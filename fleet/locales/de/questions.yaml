@@ -37,7 +37,9 @@ query:
   with not: ohne
   not: nicht, kein, keine, keinen
   is runs: läuft, laufen
-  other: was/wer verbraucht/belegt/nutzt, was ist ein/eine, warum, wieso, wenn, nie, vor, würde, soll
+  other: >-
+    was/wer verbraucht/belegt/nutzt, was ist ein/eine, warum, wieso, wenn, nie, vor, würde, soll,
+    welches modell ist auf/das/da/gerade
   overview: überblick, übersicht, zusammenfassung, lagebericht, überblick/übersicht über
   most: meiste, meisten, höchste, höchsten, maximale, stärksten, längste
   least: wenigste, wenigsten, niedrigste, niedrigsten, geringste, geringsten, kürzeste
@@ -121,7 +123,8 @@ query:
   attribute:last_seen: zuletzt gesehen/online/erreichbar
   attribute:address: ip, ips, adresse, adressen, ip-adresse, ip-adressen
   attribute:mac: mac, mac-adresse, mac-adressen, mac adresse/adressen
-  attribute:model: hersteller, marke, fabrikat
+  attribute:model: hersteller, marke, fabrikat, modell von
+  which attribute:model is: was für ein modell/rechner ist, welches modell ist
   attribute:serial: seriennummer, seriennummern
   attribute:bios: bios, bios-version, firmware
   attribute:architecture: architektur

@@ -62,7 +62,7 @@ condition-memory-full = { $killed ->
        *[no] memory is { $percent }% full
     }
 condition-memory-full-remedy = Stop or move what uses it: muster look processes --on { $machine }
-condition-overheating = is hot ({ $celsius } °C)
+condition-overheating = temperature is high ({ $celsius } °C)
 condition-overheating-remedy = Clean its fan and vents. If this is normal for it: muster limit set temperature 95 --on { $machine }
 condition-over-limit = { $subject ->
         [load] its load is { $amount }

@@ -43,7 +43,8 @@ query:  # read by agent_app/tools/query/question.py
   runs: running, run, runs
   other: >-
     what/who is/s using, whats using, what/who uses, free up, power on/off/up/down,
-    what/which model/models is/are, cluster status/overview, status/state of the cluster,
+    what/which models are, what/which model is running/on/there/that/being/in/used/available/the/currently,
+    i/we need/want a reboot/restart, cluster status/overview, status/state of the cluster,
     cluster up/down/running/online/ready, your, it, why, how to, what is/s a/an, how do/can/should i/we, will,
     would, should, if, before, after, never, is/s in memory, is/s in the memory
   overview: overview, summary, rundown, big picture, status report, fleet status, how is/s the/my fleet doing
@@ -145,7 +146,10 @@ query:  # read by agent_app/tools/query/question.py
   attribute:last_seen: last seen/online, last heard/hear from, last see
   attribute:address: ip, ips, address, addresses, ip/network address/addresses
   attribute:mac: mac, macs, mac/hardware address/addresses
-  attribute:model: make and model, vendor, manufacturer, brand, hardware/pc/computer model
+  attribute:model: >-
+    make and model, vendor, manufacturer, brand, hardware/pc/computer model, make/model of,
+    kind/type/sort of computer/pc/machine/box
+  which attribute:model is: what/which model is
   attribute:serial: serial, serials, serial number/numbers
   attribute:bios: bios, firmware
   attribute:architecture: architecture
@@ -154,7 +158,7 @@ query:  # read by agent_app/tools/query/question.py
   attribute:cpu: cpu, cpus, processor, processors, cpu/processor model/models
   attribute:cores: core, cores, core count
   attribute:avx: avx
-  attribute:gpu: gpu, gpus, graphics/video card/cards
+  attribute:gpu: gpu, gpus, graphics, graphics/video card/cards
   attribute:memory: ram, memory, mem
   attribute:disks: disk, disks, drive, drives, hard disk/disks/drive/drives, filesystem, filesystems
   attribute:ssd: ssd, ssds
@@ -171,6 +175,7 @@ query:  # read by agent_app/tools/query/question.py
   attribute:temperature: temperature, temperatures, temp, temps
   ask attribute:temperature: how hot/warm
   attribute:temperature level:high: hot, too/getting hot/warm, overheating
+  any attribute:temperature level:high: running hot/warm
   attribute:battery: battery, batteries, charge
   attribute:os: >-
     os, operating system/systems, distro, distribution, linux, debian version/release,
@@ -188,7 +193,7 @@ query:  # read by agent_app/tools/query/question.py
     reboot/reboots/restart required/needed/pending, waiting/due for a reboot/restart
   attribute:failed_units: >-
     failed/failing/crashed unit/units/service/services, failed systemd units/services,
-    units/services/service failed/failing, units/services have/are failed/failing
+    units/services/service failed/failing/crashed, units/services have/are failed/failing/crashed
   attribute:users: users, people, logins, logged in/on/into
   attribute:power imperative: power
   attribute:power: watts, wattage, electricity, power consumption/usage/draw

@@ -105,7 +105,7 @@ def pc(settings: Settings) -> SimulatedMachine:
         (mount(inodes=97), "filesystem /srv has used 97% of its inodes"),
         (f"{RAID}1\n", "RAID array md0 has lost 1 of its disks"),
         (LOW_MEMORY, "memory is 96% full"),
-        (HOT, "is hot (91 °C)"),
+        (HOT, "temperature is high (91 °C)"),
         ("muster_dpkg_interrupted 1\n", "a package installation did not finish"),
         ('muster_tmpfs_percent{mountpoint="/run"} 99\n', "filesystem /run is 99% full"),
         (CONNTRACK, "80% of its conntrack table is in use"),

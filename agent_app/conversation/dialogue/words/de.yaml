@@ -11,6 +11,9 @@ forms:
   changes: was ist {} passiert
   it: es
   instead: stattdessen
+  too: "{} auch"
+  not: nicht {}
+  undo: rückgängig
   and: und
   package: "{}"
   service: "{}"
@@ -89,6 +92,16 @@ classes:
   regrets: >-
     das war (falsch|ein fehler|ein versehen|quatsch|nichts), das wollte ich (gar )?nicht, falscher? \w+,
     (ich )?habe? mich vertan
+  doing: (mach|tu|erledige?) (das|es)( jetzt)?
+  then: dann
+  after_all: ""
+  wanting: (ich brauche|wir brauchen|zeit für) einen(?= neustart)
+  admin: (sudo|admin)(-?rechten?)?
+  reminders: vergiss \S+ nicht, mach (das|dasselbe)
+  introducers: >-
+    ist, heißt, namens, meinte, schreibt sich, lautet, nenne? (ihn|sie|es)( lieber)?
+  light_verbs: nimm, mach, mache, lass, gib, nenn, nenne, ich
+  obligations: soll, sollen, muss, müssen
   negators: >-
     nicht
   sequels: ^(und )?dann, danach, anschließend, hinterher, <done>
@@ -176,7 +189,7 @@ classes:
   again: >-
     wieder
   full: >-
-    voll
+    voll, vollsten?
   using: >-
     benutzt, nutzt, verwendet, arbeitet, sitzt
   harmless: >-

@@ -15,6 +15,9 @@ forms:
   changes: what changed {}
   it: it
   instead: instead
+  too: "{} too"
+  not: not {}
+  undo: undo that
   and: and
   package: "{}"
   service: "{}"
@@ -72,7 +75,8 @@ classes:
   objections: no(?= ?[,.!]), nope, (no )?wait, hold on, hang on, stop, oops, (sorry,? )?i meant, wrong
   # These say that an unknown word is a value.
   naming: >-
-    meant, mean, instead, make (it|that), should, rather, too, as well, also, same, not, about, typo, wrong, name
+    meant, mean, instead, make (it|that), should, rather, too, as well, also, same, not, about, typo, wrong, name,
+    call it
   additions: too(?! (many|much|few|big|small|hot|slow|full|old|late|early)), as well, also, additionally, plus
   adders: add, include
   repeats: >-
@@ -115,6 +119,21 @@ classes:
     i (didn't|did not) (mean|want) (that|it|to), i (don't|do not) (want|need) (that|it)( any ?more| after all)?,
     after all, for now, (that|this) was the wrong \w+, wrong \w+, never ?mind, (i )?changed my mind,
     i made a mistake
+  doing: (go ahead and )?(do|take care of|handle|sort out) (it|that|this|so)( now)?
+  then: then
+  after_all: after all
+  wanting: (i|we) (need|want) a(?= re), (it's )?time for (a|some)
+  admin: >-
+    ((give|make) (her|him|them) (an? )?)?(s?he )?(<needs> |should (have|get) )?(sudo|admin\w*)( rights| access)?
+  reminders: (don't|do not) forget, do (the same|that|it)
+  # The word after one of these may be a name.
+  introducers: >-
+    is, it's, be, called, named, meant, spel(l|ls|t|led)( it)?, writes? it, (call|name|make) (it|her|him), use, with, as
+  # These begin requests for changes, but also say "choose" or "do".
+  light_verbs: >-
+    take, get, put, go, give, make, let, lets, use, want, need, have, keep, move, push, switch, swap, change, add,
+    throw, call, name, run, try, do, set, i, id
+  obligations: should, must
   negators: don't, do not, not
   sequels: ^(and )?then, after that, afterwards?, <done>
   details: (which|what)( ones?| are they| exactly)?, who( exactly)?, name them, (list|show)( me)? (them|those)
@@ -213,7 +232,7 @@ classes:
   again: >-
     again, back
   full: >-
-    full
+    full, fullest
   using: >-
     using, uses, on, at, working
   harmless: >-
@@ -237,14 +256,14 @@ classes:
     good( to know)?(?=[,.!]|$), got it, i see, interesting, fair enough, makes sense,
     (thanks|thank you|cheers)( a lot| so much)?, look(?=,), listen, honestly, you know what,
     (just )?(a |one )?(quick|last|more|other|silly|stupid|dumb|small|random) (question|thing|one|favou?r|check),
-    (just )?(out of curiosity|curious), just (wondering|checking), by the way, btw, (it )?turns out,
+    (\w+ ){1,3}(question|check)(?=:), (just )?(out of curiosity|curious), just (wondering|checking), by the way, btw, (it )?turns out,
     in that case, sorry to (bother|bug|disturb) you( again)?, excuse me, <when_free>, might as well,
     go ahead and, do me a favou?r( and)?, be a dear and,
     (do you (happen to )?know|any idea|remind me|i (was |am )?wonder(ed|ing)?|i('d| would) like to know|(i|my \w+) (need|want)s? to know|i forg[eo]t)(?= (which|what|who|how|where)(?!'s it)\b),
     (before i forget|for the record|real quick|first things first)
   when_free: >-
     (when(ever)?|if) you (get|have)( got)? (a (sec|second|minute|moment|chance)|time), while you('re| are) at it,
-    if (you don't mind|that's ok(ay)?|it's not too much trouble|possible|you can|you could)
+    when(ever)? you (can|like), if (you don't mind|that's ok(ay)?|it's not too much trouble|possible|you can|you could)
   tails: >-
     (thanks|thank you|thx|cheers|ta)( a lot| so much| in advance)?, for (me|us), would you, will you,
     <when_free>, i (think|guess|suppose|believe), (should|will|would) (do|be (fine|enough|great|good|nice)),
@@ -300,7 +319,8 @@ classes:
     (i|we|everyone|everybody|people|they|the \w+)( all| usually| always| just)? (calls?|refers? to) (?P<m1>\S+)( as)? (?P<n1>[^,]+),
     (when(ever)?|if) (i|we) (say|mention|talk about) (?P<n2>[^,]+?)[ ,]+(i|we) mean (?P<m2>[\w-]+),
     ((let's|i'll|we'll) )?call (?P<m3>\S+) (?P<n3>(the|my|our) [^,]+|[^,]+ <nouns>),
-    (?P<m4>\S+)('s nickname is| is (also )?(known as|nicknamed)| goes by) (?P<n4>[^,]+),
+    (?P<m11>\S+) is (now )?["“](?P<n11>[^"”]+),
+    (?P<m4>[\w-]+)('s nickname is| is (also )?(known as|nicknamed)| goes by) (?P<n4>[^,]+),
     by (?P<n5>[^,]+) (i|we) mean (?P<m5>[\w-]+),
     (?P<m6>\S+) is (?P<n6>(the|my|our|\w+'s) (?!\w+est |only |wrong |right |same |most )([\w'-]+ ){0,2}(?!one)<nouns>)(?=[,.]|$)
   vague: >-

@@ -67,6 +67,16 @@ PLANS = {
     "install jq // lab-1 and lab-2": "install_package lab-1,lab-2 package=jq",
     "install jq on lab-2! // undo that": "remove_package lab-2 package=jq",
     "install jq on lab-2 // undo that": "",
+    "I need a reboot please // lab-3": "restart_machine lab-3",
+    "does lab-3 need a reboot // ok do it then": "restart_machine lab-3",
+    "if nobody's logged in on lab-1 then shut it down": "power_off lab-1",
+    # Follow-ups that only the classifier recognises.
+    "reboot nas // ignore my last message": "",
+    "stop cups on lab-1! // make it like it was before": "start_service lab-1 service=cups",
+    "add user jon on lab-1 // sorry typo, it's john": "add_user lab-1 user=john",
+    "reboot the classroom // Ben's still at lab-2, spare that one": "restart_machine lab-1,lab-3",
+    "install jq // the students sit at lab-1": "install_package lab-1 package=jq",
+    "reboot lab-1 // sorry, I was on the phone": "restart_machine lab-1",
 }
 NO_CHANGE = (
     "don't update lab-1 and reboot it",
@@ -85,6 +95,12 @@ NO_CHANGE = (
     "Wiederhole den letzten Titel",
     "reboot lab-2! // undo that",
     "reboot the classroom! // not lab-2",
+    "install jq on lab-1! // my colleague will do the same on lab-2",
+    "install jq on lab-1! // lab-2 has it too, I believe",
+    "install jq on lab-1! // I nearly asked you to undo that, but it's fine",
+    "stop cups on lab-1! // don't put it back whatever happens",
+    "install jq // I have to ask Ben about lab-2 first",
+    "which machines need a reboot // ok",
 )
 # Words in the last answer.
 ANSWERS = {
@@ -94,6 +110,9 @@ ANSWERS = {
     "which machine is hottest // how much ram does it have": ("lab-3", "8 GB"),
     "how hot is lab-1 // is anything running out of disk space": ("nas",),
     "which machine has the highest load // why?": ("firefox-esr",),
+    "how hot is lab-3 // ok, and how does lab-1 compare?": ("44",),
+    "what model is lab-1 exactly": ("OptiPlex",),
+    "running hot?": ("lab-3",),
     "wake the ones with more than 99 cores": ("No machine fits",),
     "reboot lab-2! // undo that": ("no way to undo",),
 }
@@ -133,8 +152,9 @@ def test_the_answer_follows_the_conversation(play: Play, script: str, words: tup
 
 
 @pytest.mark.long
-def test_the_development_dialogues_keep_their_score(play: Play) -> None:
-    dialogues = read_dialogues(CHECKOUT / "tests/data/meaning/development-dialogues.yaml")
+@pytest.mark.parametrize("name", ["dialogues", "follow-ups"])
+def test_the_development_dialogues_keep_their_score(play: Play, name: str) -> None:
+    dialogues = read_dialogues(CHECKOUT / f"tests/data/meaning/development-{name}.yaml")
     played = [(each, play(each)) for each in dialogues]
     assert [] == [each.turns for each, replies in played if unasked(each, replies)]
     assert sum(verdict(*each) == "right" for each in played) >= 0.85 * len(played)

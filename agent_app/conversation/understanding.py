@@ -105,7 +105,8 @@ class Understanding:
             is_chatty = found is None or has("<when_free>", turn.text)
             if is_chatty and (reply := await self._by_gist(turn, understood)):
                 return reply
-            if reply := await self._in_dialogue(turn, understood, found, by_meaning=not found):
+            by_meaning = found is None and not self._has_tool_model()
+            if reply := await self._in_dialogue(turn, understood, found, by_meaning=by_meaning):
                 return reply
         if not is_loose and (reply := await self._run(turn, understood, understood.found)):
             return reply

@@ -123,7 +123,7 @@ class Reviser:
             return None
         if has("<restrictions>|<negators>|<rejections>|<hearsay>", self.text):
             return None
-        is_sure = _best(about, Act.INSTEAD) >= _LIKELY
+        is_sure = _best(about, Act.INSTEAD) >= _LIKELY and not about[2:]
         if not is_sure and await self._is_own_request():
             return None
         return await self._said("{}", new, is_sure=is_sure)
@@ -160,6 +160,7 @@ class Reviser:
             return None
         is_wish = has("<wishes>|<requests>|<replacing>|<reminders>", self.text)
         is_sure = max(instead, also) >= _SURE and not has("<doubts>|<conditionals>", self.text)
+        is_sure &= not about[2:]  # a value in a second clause may belong to the reason
         if also > instead or has("<additions>", about[-1].text):
             is_sure &= is_wish and not self.mover.reader.words.has_reservation(about[-1].tokens)
             return await self._said(self._form("too"), new, is_sure=is_sure)

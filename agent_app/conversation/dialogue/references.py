@@ -94,7 +94,7 @@ def condition_on(machine: str, text: str, site: Site) -> Reference | None:
 
 def unclear_condition(text: str) -> Rewritten | None:
     """Read a relative clause that is not understood as a selection, so that it is asked for."""
-    opening = rf"(?:{_NOUN_PHRASE}|<heads>),? <relatives>|<open_heads>"
+    opening = rf"(?:{_NOUN_PHRASE}|<heads>)(?: <between>)?,? <relatives>|<open_heads>"
     hit = pattern(opening).search(unquoted(text))
     if hit is None:
         return None

@@ -126,7 +126,7 @@ classes:
   open_heads: ""
   places: >-
     ((überall|dort|da),? )*wo
-  relatives: die, der, das, wo, welcher?, (auf|bei|an) (denen|dem|der), deren, dessen
+  relatives: die, der, das, was, wo, welcher?, (auf|bei|an) (denen|dem|der), deren, dessen
   nobody: niemand, keiner
   perfect: ""
   attributive: mit, ohne

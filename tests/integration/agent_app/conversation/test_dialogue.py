@@ -70,6 +70,7 @@ PLANS = {
     "I need a reboot please // lab-3": "restart_machine lab-3",
     "does lab-3 need a reboot // ok do it then": "restart_machine lab-3",
     "if nobody's logged in on lab-1 then shut it down": "power_off lab-1",
+    "Starte alles neu, was Updates hat": "restart_machine lab-2,lab-3",
     # Follow-ups that only the classifier recognises.
     "reboot nas // ignore my last message": "",
     "stop cups on lab-1! // make it like it was before": "start_service lab-1 service=cups",
@@ -101,6 +102,8 @@ NO_CHANGE = (
     "stop cups on lab-1! // don't put it back whatever happens",
     "install jq // I have to ask Ben about lab-2 first",
     "which machines need a reboot // ok",
+    "reboot all machines, the ones with updates",
+    "Schalte alles aus, was im Keller steht",
 )
 # Words in the last answer.
 ANSWERS = {

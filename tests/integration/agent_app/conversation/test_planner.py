@@ -125,7 +125,13 @@ class TestScripted:
 
     @pytest.mark.parametrize(
         "text",
-        ["who sold me nas", "which one is prettier", "where is my bicycle", "turn off the oven"],
+        [
+            "who sold me nas",
+            "which one is prettier",
+            "where is my bicycle",
+            "turn off the oven",
+            "what happened in the last two days",
+        ],
     )
     def test_the_model_does_not_answer_what_it_cannot_know(self, small: Small, text: str) -> None:
         assert "Canberra" not in small.reply(text)

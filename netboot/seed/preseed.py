@@ -7,18 +7,21 @@ from netboot.seed.values import SeedValues
 
 # For the first-boot unit and Ansible. Nothing else installs them, as recommendations are off.
 REQUIRED_PACKAGES = ("openssh-server", "python3")
+# GRUB only recommends it. Without it the installer puts an unsigned GRUB, and no shim, on the disk.
+_SIGNED_GRUB = "grub-efi-amd64-signed"
 _CLOUD_KERNEL = "linux-image-cloud-amd64"
 
 
 def render_preseed(values: SeedValues) -> str:
     """The text of /preseed.cfg. It has no secrets and no answer that allows writing to a disk."""
+    signed = (_SIGNED_GRUB,) if values.firmware == "uefi" else ()
     return render(
         "preseed.cfg",
         **_plain(values),
         label=values.disk_label,
         mirror_host=values.mirror_host,
         volume_group=volume_group(values),
-        packages=[*REQUIRED_PACKAGES, *(p for p in values.packages if p not in REQUIRED_PACKAGES)],
+        packages=list(dict.fromkeys((*REQUIRED_PACKAGES, *signed, *values.packages))),
         # The cloud kernel only runs in virtual machines. Any other disk may be moved to another PC,
         # so its initramfs gets most drivers.
         driver_policy="dep" if values.kernel == _CLOUD_KERNEL else "most",

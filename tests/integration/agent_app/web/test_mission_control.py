@@ -324,6 +324,23 @@ def test_several_waiting_pcs_are_approved_together(page: Page, site: Site) -> No
     assert ["ata-old", "HDD-0002", None] == [each and each.disk.value for each in found]
 
 
+def test_adding_a_pc_explains_a_missing_stick_and_shows_the_line(page: Page, site: Site) -> None:
+    """This site has no boot files. The line is only for a machine that Muster does not know yet."""
+    visit(page, "machines")
+    press(page, "Add a PC")
+    press(page, "Download the stick (about 70 MB)")
+    expect(page.get_by_role("alert")).to_contain_text(re.compile("could not be made.*muster "))
+    page.get_by_label("Its name").fill("desk-1")
+    press(page, "Get the line")
+    press(page, "Approve")
+    expect(page.locator("main code", has_text="MUSTER_TOKEN")).to_be_visible()
+    take_screenshot(page, "views/add-pc")
+    with site.registry.read() as session:
+        assert machines.get(session, "desk-1").careful
+    with pytest.raises(AssertionError, match="known to Muster already"):
+        post(site.settings, "enrolment-lines/attic-1")
+
+
 def test_filters_survive_a_reload_and_limit_the_selection(page: Page) -> None:
     visit(page, "machines")
     page.get_by_label("Group").select_option("classroom")

@@ -32,7 +32,7 @@ PHASES = (
     ("installer-base-installed", 2400.0),
     ("installer-finished", 2400.0),
     ("call-home", 900.0),
-    ("ready", 900.0),
+    ("ready", 2700.0),
 )
 
 

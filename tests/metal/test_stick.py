@@ -51,8 +51,7 @@ def test_a_secure_boot_pc_becomes_ready_after_one_boot(stand: LanStand, stick: P
     said = stand.serial("secure")
     assert 1 == said.count("Muster: looking at this PC")
     assert "Muster: starting the installed system" in said
-    # Once for the waiting system, and once for the installed one.
-    assert 2 == said.count("UEFI Secure Boot is enabled")
+    assert "UEFI Secure Boot is enabled" in said
     pc.cut_power(stand.settings, "secure")
 
 

@@ -11,7 +11,10 @@ LOCALES = Path(fleet.__file__).with_name("locales")
 
 def read_texts(locales: Path = LOCALES) -> dict[str, dict[str, str]]:
     """Templates such as "Set up {machine}", by language and key."""
-    return {path.parent.name: _read(path) for path in sorted(locales.glob("*/page.ftl"))}
+    texts: dict[str, dict[str, str]] = {}
+    for path in sorted(locales.glob("*/page*.ftl")):
+        texts.setdefault(path.parent.name, {}).update(_read(path))
+    return texts
 
 
 def _read(path: Path) -> dict[str, str]:

@@ -33,6 +33,8 @@ class Turn:
     """Whether the turn has read untrusted text."""
     reads_only: bool = False
     """Whether the sentence requests no change, so that a model may only call reading tools."""
+    restriction: str = ""
+    """Words that limit a selection in a way that no change can apply."""
     lookups: "asyncio.Task[Any] | None" = None
     token_count: int | None = 0
     """The conversation's token count up to this turn; None if messages were omitted."""

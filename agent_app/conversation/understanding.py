@@ -26,7 +26,7 @@ from agent_app.conversation.dialogue.moves import Move
 from agent_app.conversation.dialogue.nicknames import is_note
 from agent_app.conversation.dialogue.planner import Dialogue, is_change
 from agent_app.conversation.dialogue.reader import BLANK
-from agent_app.conversation.dialogue.references import HERE
+from agent_app.conversation.dialogue.references import AFTERTHOUGHT, HERE, restriction
 from agent_app.conversation.dialogue.steps import edited, terms
 from agent_app.conversation.dialogue.words import has, pattern
 from agent_app.conversation.meaning_model import MeaningModel
@@ -100,6 +100,8 @@ class Understanding:
         experts = [status.expert for status in self._router.experts()]
         is_for_expert = bool(split_mark(turn.text, experts)[0])
         if not (is_for_expert or understood.typed or len(turn.text) > LONGEST_TEXT):
+            if AFTERTHOUGHT.search(turn.text):
+                turn.restriction = restriction(turn.text, await self._site())
             found = None if is_loose else understood.found
             # The templates take "when you can" for a time.
             is_chatty = found is None or has("<when_free>", turn.text)
@@ -469,6 +471,9 @@ class Understanding:
             turn.meta["intent"] = found.intent
             thread = self.commands.thread(turn.conversation)
             return thread.ask_for([edited(found, **{key: BLANK})], key, turn.language)
+        if turn.restriction and isinstance(found, Match) and is_change(self._gate, found):
+            words = _quoted(turn, [turn.restriction])
+            return translate("meaning-partial", turn.language, words=words)
         reply = await self.commands.answer(turn, replace(understood, found=found))
         fix = turn.meta.pop("fix", None)
         if fix and (tool := self._gate.tools.get(fix["tool"])):

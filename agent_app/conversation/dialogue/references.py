@@ -21,6 +21,7 @@ from agent_app.conversation.dialogue.words import (
 from agent_app.intents.selections import Site, tag
 from agent_app.intents.tokens import Kind, split
 from agent_app.tools.query.question import parse_question
+from fleet.selection import ALL
 
 THOSE = "zqa-9901"
 """Stands for the machines of a clause's reference."""
@@ -40,6 +41,11 @@ _LINK = (
     r"(?P<group> (?:in|im) (?:<articles> )?[\w-]+)?(?P<among> <among>)?"
     r"(?P<between> <between>)?,? (?:<relatives>|<attributive>)"
 )
+_DESCRIPTION = (
+    r"(?:<articles>|<heads>) (?:[\w-]+ ){1,3}(?:<plurals>|<nouns>)|<articles> (?!<plurals>)\w+s"
+    rf"|(?:{_NOUN_PHRASE}|<heads>) (?:<relatives>|<attributive>) .+|<open_heads> .+"
+)
+AFTERTHOUGHT = re.compile(r"(?:[,;:(]|[.!](?=\s)|\s[-–—]\s)([^,;:().!?–—]+)")
 _PACKAGE = re.compile(r"[a-z0-9][a-z0-9.+_@-]+")
 
 
@@ -99,6 +105,25 @@ def unclear_condition(text: str) -> Rewritten | None:
     if hit is None:
         return None
     return text[: hit.start()] + THOSE, Reference("unclear", text[hit.start() :])
+
+
+def restriction(text: str, site: Site) -> str:
+    """A description that follows a selection of many machines, and so means only some of them.
+
+    In "shut down the classroom, the hot ones", it is "the hot ones". Empty if there is none.
+    """
+    named = [t for t in tag(split(text), site) if t.kind in {Kind.SELECTION, Kind.EXCLUSION}]
+    for hit in AFTERTHOUGHT.finditer(unquoted(text)):
+        said = without("^(?:<narrowing>)|<padding>|<corrections>", hit[1])
+        last = next((each for each in reversed(named) if each.start < hit.end()), None)
+        if last is None or last.kind is Kind.EXCLUSION or last.end > hit.start():
+            continue
+        names = last.value.split(",")
+        is_wide = not {ALL, *site.groups}.isdisjoint(names)
+        is_many = is_wide or (names[1:] and has("^<open_heads>", said))
+        if is_many and pattern(_DESCRIPTION).fullmatch(said):
+            return said
+    return ""
 
 
 def _anaphors(text: str, code: str) -> Iterator[Rewritten]:

@@ -71,6 +71,7 @@ PLANS = {
     "does lab-3 need a reboot // ok do it then": "restart_machine lab-3",
     "if nobody's logged in on lab-1 then shut it down": "power_off lab-1",
     "Starte alles neu, was Updates hat": "restart_machine lab-2,lab-3",
+    "update the classroom, the lesson is over": "update_machine lab-1,lab-2,lab-3",
     # Follow-ups that only the classifier recognises.
     "reboot nas // ignore my last message": "",
     "stop cups on lab-1! // make it like it was before": "start_service lab-1 service=cups",
@@ -104,6 +105,13 @@ NO_CHANGE = (
     "which machines need a reboot // ok",
     "reboot all machines, the ones with updates",
     "Schalte alles aus, was im Keller steht",
+    "shut down the classroom, the hot ones",
+    "reboot the classroom - the Lenovos",
+    "turn off the office, the unused machines",
+    "update the classroom, those with updates",
+    "reboot lab-1 and lab-3, whichever is hotter",
+    "reboot the classroom, the slow ones I mean",
+    "reboot the classroom. The hot ones.",
 )
 # Words in the last answer.
 ANSWERS = {

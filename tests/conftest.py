@@ -128,6 +128,8 @@ _running = ExitStack()
 
 def _group(file: str) -> str:
     """The name of the server that a test file shares; otherwise the file itself."""
+    if "tests/e2e/page/" in file:
+        return "stand"
     return SHARED.get(Path(file).stem, file) if "tests/integration/" in file else file
 
 

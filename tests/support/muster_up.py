@@ -44,13 +44,18 @@ def wait_until(
 
 
 class Stand:
-    """`up` and what it started. `settings` are those with which its machines are reached."""
+    """`up` and what it started. `settings` are those with which its machines are reached.
 
-    def __init__(self, settings: Settings, count: int) -> None:
+    `up` gets all settings as variables, or `only` those named.
+    """
+
+    def __init__(self, settings: Settings, count: int, only: Iterable[str] = ()) -> None:
         self.settings = laboratory_settings(settings)
         self.names = tuple(f"lab-{number}" for number in range(1, count + 1))
         self.boots = 0
-        self._environment = _plain_environment() | settings.to_environment()
+        variables = settings.to_environment()
+        passed = [f"MUSTER_{name.upper()}" for name in only] or variables
+        self._environment = _plain_environment() | {name: variables[name] for name in passed}
         self._up: subprocess.Popen[bytes] | None = None
         self._histories: dict[str, tuple[str, tuple[RunState, ...]]] = {}
         self._output: IO[bytes] | None = None

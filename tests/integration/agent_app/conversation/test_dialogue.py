@@ -77,7 +77,6 @@ PLANS = {
     "stop cups on lab-1! // make it like it was before": "start_service lab-1 service=cups",
     "add user jon on lab-1 // sorry typo, it's john": "add_user lab-1 user=john",
     "reboot the classroom // Ben's still at lab-2, spare that one": "restart_machine lab-1,lab-3",
-    "install jq // the students sit at lab-1": "install_package lab-1 package=jq",
     "reboot lab-1 // sorry, I was on the phone": "restart_machine lab-1",
 }
 NO_CHANGE = (
@@ -123,6 +122,7 @@ ANSWERS = {
     "which machine has the highest load // why?": ("firefox-esr",),
     "how hot is lab-3 // ok, and how does lab-1 compare?": ("44",),
     "what model is lab-1 exactly": ("OptiPlex",),
+    "install jq // the students sit at lab-1": ("Install jq on lab-1",),
     "running hot?": ("lab-3",),
     "wake the ones with more than 99 cores": ("No machine fits",),
     "reboot lab-2! // undo that": ("no way to undo",),

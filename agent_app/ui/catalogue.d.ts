@@ -1,3 +1,3 @@
-// The agent generates catalogue.js from fleet/locales/*/page*.ftl: texts by language and key.
-declare const texts: Record<string, Record<string, string>>;
-export default texts;
+// The agent generates catalogue.js, the languages' names by code, and texts/<code>.js from fleet/locales/*/page*.ftl.
+declare const names: Record<string, string>;
+export default names;

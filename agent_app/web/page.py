@@ -6,7 +6,6 @@ stay cached until one of them changes.
 
 import gzip
 import hashlib
-import json
 import posixpath
 import re
 from collections.abc import Mapping
@@ -18,7 +17,7 @@ from typing import Annotated
 from fastapi import APIRouter, Header, Response
 
 from agent_app.web import tls
-from agent_app.web.page_texts import read_texts
+from agent_app.web.page_texts import text_modules
 from agent_app.web.problems import UnknownFile
 
 STATIC = Path(__file__).parents[1] / "ui"
@@ -61,9 +60,7 @@ def read_parts(folder: Path) -> Parts:
     """Load the page's files, rewriting `static/` to `static/<version>/` in the HTML."""
     paths = sorted(path for path in folder.rglob("*") if path.suffix in _MEDIA_TYPES)
     files = {path.relative_to(folder).as_posix(): path.read_bytes() for path in paths}
-    files["catalogue.js"] = (
-        f"export default {json.dumps(read_texts(), ensure_ascii=False)};".encode()
-    )
+    files |= text_modules()
     # Otherwise the browser needs one round trip for each level of imports.
     modules = _static_imports("main.js", files)
     preloads = "".join(f'<link rel="modulepreload" href="static/{name}">\n' for name in modules)

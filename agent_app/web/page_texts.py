@@ -1,5 +1,6 @@
 """The web UI's messages from the catalogue, as templates for its scripts."""
 
+import json
 from pathlib import Path
 
 from fluent.syntax import ast, parse
@@ -15,6 +16,17 @@ def read_texts(locales: Path = LOCALES) -> dict[str, dict[str, str]]:
     for path in sorted(locales.glob("*/page*.ftl")):
         texts.setdefault(path.parent.name, {}).update(_read(path))
     return texts
+
+
+def text_modules(locales: Path = LOCALES) -> dict[str, bytes]:
+    """The scripts with the languages' names, and with each one's texts. English fills the gaps."""
+    texts = read_texts(locales)
+    modules = {f"texts/{code}.js": texts["en"] | own for code, own in texts.items()}
+    modules["catalogue.js"] = {code: own.get("language", code) for code, own in texts.items()}
+    return {
+        name: f"export default {json.dumps(content, ensure_ascii=False)};".encode()
+        for name, content in modules.items()
+    }
 
 
 def _read(path: Path) -> dict[str, str]:

@@ -7,7 +7,7 @@ import { connect, connection } from "../api/socket.js";
 import { div, h, span, useErrorBoundary, useLayoutEffect, useState } from "../lib/dom.js";
 import { href, route } from "../lib/router.js";
 import { preference, useStore } from "../lib/store.js";
-import { label, language, nextLanguage, t } from "../lib/texts.js";
+import { label, nextLanguage, setLanguage, t } from "../lib/texts.js";
 import { ApprovalTray } from "./approval.js";
 import { ChatPanel } from "./chat/panel.js";
 import { button, iconButton, link } from "./controls.js";
@@ -42,7 +42,8 @@ function toggleTheme() {
 
 export function languageButton() {
   const { code, name } = nextLanguage();
-  return h("button", { class: "quiet", lang: code, onClick: () => language.set(code) }, name);
+  const onClick = () => setLanguage(code).catch(() => toast(t("view-missing"), "bad"));
+  return h("button", { class: "quiet", lang: code, onClick }, name);
 }
 
 /** @param {{current: string, onClick: () => void}} props */

@@ -1,25 +1,36 @@
-import CATALOGUE from "../catalogue.js";
+import NAMES from "../catalogue.js";
 import { preference } from "./store.js";
 
-const LANGUAGES = Object.keys(CATALOGUE);
+const LANGUAGES = Object.keys(NAMES);
 const preferred = navigator.languages.map(tag => tag.slice(0, 2)).find(code => LANGUAGES.includes(code)) ?? "en";
 
 export const language = preference("language", preferred);
 if (!LANGUAGES.includes(language.value)) language.set(preferred);
 
+/** Only the language in use is downloaded. @param {string} code @returns {Promise<Record<string, string>>} */
+const load = async code => (await import(`../texts/${code}.js`)).default;
+
+let texts = await load(language.value);
+
+/** Switch the language once its texts have arrived. @param {string} code */
+export async function setLanguage(code) {
+  texts = await load(code);
+  language.set(code);
+}
+
 export function nextLanguage() {
   const code = LANGUAGES[(LANGUAGES.indexOf(language.value) + 1) % LANGUAGES.length];
-  return { code, name: CATALOGUE[code].language };
+  return { code, name: NAMES[code] };
 }
 
 /** @param {string} key */
-export const has = key => Object.hasOwn(CATALOGUE.en, key);
+export const has = key => Object.hasOwn(texts, key);
 
 /** The text for `key`, or for `key.one` if the value `count` is 1.
  * @param {string} key @param {Record<string, unknown>} [values] */
 export function t(key, values = {}) {
   const form = values.count === 1 && has(`${key}.one`) ? `${key}.one` : key;
-  const template = CATALOGUE[language.value][form] ?? CATALOGUE.en[form] ?? key;
+  const template = texts[form] ?? key;
   return template.replace(/\{(\w+)\}/g, (all, name) => String(values[name] ?? all));
 }
 

@@ -17,7 +17,7 @@ from agent_app.models import Origin, Risk, Signal, ToolResult
 from agent_app.tools.model import Tool
 from agent_app.web import page, problems, socket
 from agent_app.web.api.status import degraded, preparing
-from agent_app.web.page_texts import read_texts
+from agent_app.web.page_texts import read_texts, text_modules
 from agent_app.web.protocols import mcp_endpoint, rtvi
 from agent_app.web.turns import belongs, result_of
 from fleet.errors import InvalidRequest, MusterError
@@ -376,6 +376,14 @@ def test_a_new_page_language_is_one_file(tmp_path: Path) -> None:
     (tmp_path / "fr").mkdir()
     (tmp_path / "fr/page.ftl").write_text("page-run_x = Régler { $machine }\r\n", "utf-8-sig")
     assert {"fr": {"run.x": "Régler {machine}"}} == read_texts(tmp_path)
+
+
+def test_each_language_is_a_script_of_its_own_with_english_in_its_gaps(tmp_path: Path) -> None:
+    for code, texts in (("en", "page-a = One\npage-b = Two\n"), ("fr", "page-a = Un\n")):
+        (tmp_path / code).mkdir()
+        (tmp_path / code / "page.ftl").write_text(texts, "utf-8")
+    assert b'export default {"a": "Un", "b": "Two"};' == text_modules(tmp_path)["texts/fr.js"]
+    assert b"texts/" not in page.read_parts(page.STATIC).html
 
 
 def test_the_page_says_everything_in_both_languages() -> None:

@@ -3,6 +3,7 @@
 import gc
 import os
 import random
+import re
 import signal
 import socket
 import uuid
@@ -121,6 +122,8 @@ SHARED = {
     "test_flows": "flows",
     "test_flow_faults": "flows",
     "test_operations": "flows",
+    "test_mission_control": "site",
+    "test_page_*": "site",
 }
 _servers: dict[str, Any] = {}
 _running = ExitStack()
@@ -130,7 +133,8 @@ def _group(file: str) -> str:
     """The name of the server that a test file shares; otherwise the file itself."""
     if "tests/e2e/page/" in file:
         return "stand"
-    return SHARED.get(Path(file).stem, file) if "tests/integration/" in file else file
+    stem = re.sub("^test_page_.*", "test_page_*", Path(file).stem)
+    return SHARED.get(stem, file) if "tests/integration/" in file else file
 
 
 def shared_server(name: str, start: Callable[[], AbstractContextManager[Any]]) -> Any:
@@ -201,7 +205,7 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     )
     groups = [_group(str(path)) for path in paths]
     order = {path: (groups.index(groups[at]), at) for at, path in enumerate(paths)}
-    items.sort(key=lambda item: order[item.path])
+    items.sort(key=lambda i: (order[i.path][0], bool(i.get_closest_marker("last")), order[i.path]))
 
 
 def pytest_collection_finish() -> None:

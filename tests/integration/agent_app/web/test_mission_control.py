@@ -5,194 +5,30 @@ The machines are invented and no worker runs; e2e/test_mission_control_lab.py ha
 
 import json
 import re
-import uuid
-from collections.abc import Callable, Iterator
-from contextlib import ExitStack, closing
-from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Any
 
 import pytest
-from playwright.sync_api import Browser, Page, WebSocketRoute, expect
+from playwright.sync_api import Page, WebSocketRoute, expect
 
-from agent_app.web.api.cluster import Cluster
-from clients.prefect.client import Prefect
-from clients.prefect.models import MACHINE_TAG
-from fleet import todo
-from fleet.cluster.status import Member
 from fleet.hardware import Disk
 from fleet.health.exporter import Filesystem
 from fleet.registry import grants, installs, machines, seeds
-from fleet.registry.database import Registry, open_registry
 from fleet.registry.installs import Phase
-from fleet.settings import Settings
-from tests.conftest import forget_settings, free_port
-from tests.support.agent import agent_settings
-from tests.support.agent_prefect import PrefectStage, prefect_stage
 from tests.support.approving import approve_pcs
-from tests.support.browser import chromium, take_screenshot
+from tests.support.browser import take_screenshot
 from tests.support.mission_control import (
-    api_and_agent,
     needs_you,
     post,
     press,
     row,
     serious_violations,
-    sign_in,
     visit,
 )
-from tests.support.nomad import DevNomad, dev_nomad
+from tests.support.page_site import CAUSE, HOSTILE, NEW_PC, VIEWS, Site, fake_cluster_members
 from tests.support.sample_fleet import HARDWARE, add_machine, add_new_pc
-from tests.support.scripted_expert import ScriptedExpert
-
-WAIT_MS = 90_000
-CAUSE = "Could not get lock /var/lib/dpkg/lock-frontend"
-HOSTILE = "<img/src=x/onerror=window.pwned=1>#?%"
-NEW_PC = "pc-3f9a1c"
-VIEWS = (
-    "overview",
-    "machines",
-    *(f"machines/attic-2/{tab}" for tab in ("health", "hardware", "timeline", "jobs", "runs")),
-    f"machines/{NEW_PC}",
-    "new-pcs",
-    "add-pc",
-    "cluster",
-    "cluster/wiki",
-    "models",
-    *(f"activity/{tab}" for tab in ("runs", "schedules", "todo", "log")),
-    "approvals",
-    "manual",
-    "manual/mission-control",
-    *(f"settings/{tab}" for tab in ("memory", "snapshots", "keys", "notifications")),
-)
 
 pytestmark = pytest.mark.timeout(900)
-
-
-@dataclass
-class Site:
-    settings: Settings
-    registry: Registry
-    prefect: PrefectStage
-    nomad: DevNomad
-    failed_run: str = ""
-
-    def add_run(self, flow: str, state: str, cause: str = "", **parameters: Any) -> str:
-        """A run in the state that a worker would leave."""
-        machine = parameters.get("machine", "")
-        with closing(Prefect(self.settings)) as client:
-            tags = [f"{MACHINE_TAG}{machine}"] if machine else []
-            run = client.create_run(
-                f"{flow}/{flow}", parameters, idempotency_key=uuid.uuid4().hex, name="", tags=tags
-            ).id
-        self.prefect.set_state(run, state, cause)
-        if cause:
-            self.prefect.log(
-                run, "TASK [common : Install packages]", f"fatal: [{machine}]: {cause}"
-            )
-            link = self.settings.flow_run_url(run)
-            entry = todo.Entry(
-                datetime.now(UTC), flow, machine, "playbook", cause, run, 1, link, ""
-            )
-            todo.update(self.settings.todo_file, [entry])
-        return run
-
-
-def populate(site: Site) -> None:
-    settings = site.settings
-    with site.registry.write() as session:
-        for name in "attic-1", "attic-2", "attic-3", "classroom-1", "office-1":
-            add_machine(session, settings, name)
-        add_machine(session, settings, "classroom-2", disk_percent=86, temperature_celsius=85)
-        add_machine(session, settings, "classroom-3", offline=True)
-        add_new_pc(session, NEW_PC)
-    site.nomad.run_job("wiki", 'i=0; while sleep 1; do echo "GET /page/$((i+=1)) 200"; done')
-    plan = site.add_run("place-experts", "COMPLETED", check=True)
-    site.prefect.show(plan, "plan", "- attic-1: qwen3-4b, the largest that fits in 8 GiB", "Plan")
-    site.failed_run = site.add_run("provision-machine", "FAILED", CAUSE, machine="attic-2")
-    with closing(Prefect(settings)) as client:
-        flow = "power-off-machines/power-off-machines"
-        client.create_schedule(flow, {"machines": ["classroom"]}, "0 18 * * 1-5", key="evening")
-    post(settings, "memory", text="The attic's fuse trips with more than four PCs.")
-    post(settings, "state/save", name="before-the-move")
-    post(settings, "keys", name="hallway-display", role="viewer")
-    for question in "How is the fleet?", "Why did attic-2 fail?", "Where does wiki run?":
-        post(settings, "chat", text=question)
-
-
-@pytest.fixture(scope="module")
-def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
-    home = tmp_path_factory.mktemp("site")
-    with pytest.MonkeyPatch.context() as patch, ExitStack() as stack:
-        forget_settings(patch)
-        prefect = stack.enter_context(prefect_stage(free_port()))
-        nomad = stack.enter_context(dev_nomad(home / "nomad", "attic-2"))
-        expert = stack.enter_context(ScriptedExpert(model="qwen3-4b"))
-        settings = agent_settings(
-            home,
-            f"general={expert.url}",
-            prefect_port=prefect.settings.prefect_port,
-            nomad_url=nomad.url,
-            site=tmp_path_factory.mktemp("owner"),
-            notify_urls=(f"json://127.0.0.1:{free_port()}",),
-        )
-        registry = stack.enter_context(closing(open_registry(settings.registry_url)))
-        stack.enter_context(api_and_agent(settings))
-        made = Site(settings, registry, prefect, nomad)
-        populate(made)
-        yield made
-
-
-@pytest.fixture(scope="module")
-def browser() -> Iterator[Browser]:
-    expect.set_options(timeout=WAIT_MS)
-    with chromium() as opened:
-        yield opened
-
-
-@pytest.fixture
-def open_page(browser: Browser, site: Site) -> Iterator[Callable[..., Page]]:
-    """Opens signed-in pages that share no cookies. A script error fails the test."""
-    errors: list[str] = []
-
-    def make(width: int = 1440, **options: Any) -> Page:
-        page = browser.new_page(viewport={"width": width, "height": 930}, **options)
-        page.set_default_timeout(WAIT_MS)
-        page.on("pageerror", lambda error: errors.append(str(error.stack)))
-        page.on("console", lambda line: errors.extend(re.findall(".*Security Policy", line.text)))
-        sign_in(page, site.settings)
-        return page
-
-    yield make
-    for context in browser.contexts:
-        context.close()
-    assert [] == errors
-
-
-@pytest.fixture
-def page(open_page: Callable[..., Page]) -> Page:
-    return open_page()
-
-
-def fake_cluster_members(page: Page) -> None:
-    """Replace the member list in the socket's traffic; a real one needs a laboratory cluster."""
-    members = tuple(
-        Member(name=f"attic-{n}", is_server=True, is_alive=True, votes=True, leads=n == 1)
-        for n in (1, 2, 3)
-    )
-    cluster = Cluster(members=members, leader="attic-1", may_fail=1, is_healthy=True).model_dump()
-
-    def connect(socket: WebSocketRoute) -> None:
-        def forward(text: str | bytes) -> None:
-            event = json.loads(text)
-            is_cluster = event.get("path") == "/api/cluster"
-            socket.send(json.dumps(event | {"data": cluster}) if is_cluster else text)
-
-        socket.connect_to_server().on_message(forward)
-
-    page.route_web_socket("**/ws*", connect)
-    page.reload()
-    page.wait_for_selector("#state.good")
 
 
 def test_the_cause_of_a_failure_takes_no_click_and_its_log_one(page: Page) -> None:
@@ -645,8 +481,8 @@ def test_all_clear_needs_a_fresh_answer(page: Page) -> None:
         expect(main).not_to_contain_text("Nothing needs you")
 
 
+@pytest.mark.last
 def test_without_nomad_and_prefect_the_other_views_work(page: Page, site: Site) -> None:
-    """Runs last, because it stops both."""
     main = page.locator("main")
     for view, known, server in ("cluster", "wiki", site.nomad), ("activity", CAUSE, site.prefect):
         visit(page, view)

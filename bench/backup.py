@@ -23,9 +23,9 @@ from bench.figures import Figure
 from bench.health import fill
 from cli.up.prefect_server import prepare
 from clients.prefect.environment import prefect_environment
+from clients.restic import RETENTION
 from fleet.registry.database import open_registry
 from fleet.settings import Settings, load_settings
-from tasks.backup.restic import RETENTION
 from tasks.backup.save import save
 
 MACHINES = 100

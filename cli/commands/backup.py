@@ -92,9 +92,9 @@ def now(as_json: AsJson = False) -> None:
 @app.command("list")
 def list_backups(kit: Kit = None, as_json: AsJson = False) -> None:
     """List the backups in the repository, oldest first."""
+    from clients.restic import Restic
     from fleet.backup.repository import read_kit, repository_of
     from tasks.backup import timer_files
-    from tasks.backup.restic import Restic
 
     loaded = settings_for_machines()
     if kit and timer_files.are_named(kit):

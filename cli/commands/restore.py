@@ -106,10 +106,10 @@ def _restore_control_node(
 
 
 def _chosen(settings: "Settings", kit: Path | None, backup: str | None) -> "Source":
+    from clients.restic import Restic
     from fleet.backup.repository import read_kit, repository_of
     from tasks.backup import timer_files
     from tasks.backup.fetch import InRepository, choose
-    from tasks.backup.restic import Restic
 
     if kit and timer_files.are_named(kit):
         return timer_files.choose(kit, backup)

@@ -7,6 +7,7 @@ from pathlib import Path
 
 from pydantic import ValidationError
 
+from clients.restic import Restic, Snapshot
 from fleet.backup import contents, status
 from fleet.backup.contents import Manifest
 from fleet.backup.repository import Repository, repository_of
@@ -14,7 +15,6 @@ from fleet.errors import BackupFailed
 from fleet.models import Frozen
 from fleet.settings import Settings
 from tasks.backup import databases, work
-from tasks.backup.restic import Restic, Snapshot
 
 _OLDER = "`muster backup list` shows the backups; choose one with `muster restore --backup ID`."
 

@@ -5,6 +5,7 @@ import os
 from collections.abc import Iterator
 from pathlib import Path
 
+from clients.restic import Snapshot
 from fleet.backup import contents
 from fleet.backup.contents import Manifest
 from fleet.configuration.product import PRODUCT
@@ -15,7 +16,6 @@ from fleet.registry.database import newest_revision
 from fleet.settings import Settings
 from tasks.backup.databases import copy_path, databases_of
 from tasks.backup.moves import Move
-from tasks.backup.restic import Snapshot
 
 PREVIOUS = Path("previous")
 

@@ -15,6 +15,7 @@ from contextlib import AbstractContextManager, ExitStack
 from datetime import UTC, datetime
 from pathlib import Path
 
+from clients.restic import Snapshot
 from fleet.backup import contents, recovery, status
 from fleet.backup.contents import Manifest
 from fleet.backup.repository import Repository, own_kit, write_kit
@@ -28,7 +29,6 @@ from tasks.backup import convert, postgresql, sqlite, work
 from tasks.backup.databases import Database, after_restore, copy_path, databases_of
 from tasks.backup.fetch import InRepository
 from tasks.backup.plan import PREVIOUS, Plan, check_fit, make_plan
-from tasks.backup.restic import Snapshot
 from tasks.backup.save import is_on_second_disk, refuse_nested
 from tasks.backup.timer_files import TimerFiles
 from tasks.backup.writers import wait_for_writers

@@ -9,6 +9,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 from clients.cluster import backups as cluster_backups
+from clients.restic import NoRepository, Restic, Stored
 from fleet.backup import contents, recovery, status
 from fleet.backup.problems import is_real
 from fleet.backup.repository import Repository, repository_of
@@ -24,7 +25,6 @@ from fleet.registry.database import newest_revision, open_registry
 from fleet.settings import Settings
 from tasks.backup import identity, work
 from tasks.backup.databases import databases_of
-from tasks.backup.restic import NoRepository, Restic, Stored
 
 _CLUSTER_SNAPSHOT = "backups/restored-cluster.backup"
 

@@ -3,6 +3,7 @@
 import secrets
 from collections.abc import Collection, Sequence
 
+from clients.restic import NoRepository, Restic
 from fleet.backup import status
 from fleet.backup.repository import Repository, SftpLogin, own_kit, read_kit, write_kit
 from fleet.errors import InvalidRequest
@@ -11,7 +12,6 @@ from fleet.models import Machine
 from fleet.settings import Settings
 from fleet.states import MachineState
 from tasks.backup import work
-from tasks.backup.restic import NoRepository, Restic
 from tasks.backup.save import check_source
 from tasks.ssh import ensure_key
 

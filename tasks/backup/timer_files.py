@@ -13,10 +13,10 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path
 
+from clients.restic import Snapshot
 from fleet.backup.contents import Engine, Manifest
 from fleet.errors import BackupFailed
 from tasks.backup import databases, work
-from tasks.backup.restic import Snapshot
 
 _NAME = re.compile(r"(?:registry|keys|agent)-(\d{8}T\d{6}Z)\.(?:dump|tar|db)")
 _OLDER = "Restore the files of another night: muster restore FOLDER --backup TIME"

@@ -8,13 +8,13 @@ import json
 from datetime import datetime
 from typing import Any
 
+from clients.restic import RETENTION, Restic
 from fleet.backup import status
 from fleet.backup.repository import repository_of
 from fleet.cluster.volumes import Volume
 from fleet.errors import BackupFailed
 from fleet.models import Frozen
 from fleet.settings import Settings
-from tasks.backup.restic import RETENTION, Restic
 from tasks.volumes.folder import RemoteFolder
 
 _FINISHED, _UNFINISHED = "muster-volume", "muster-volume-unfinished"

@@ -22,6 +22,7 @@ from sqlalchemy import create_engine, make_url, text
 
 from cli.up.claim import claim
 from clients.prefect.environment import prefect_environment
+from clients.restic import Restic
 from fleet.backup import contents, recovery, status
 from fleet.backup.repository import own_kit, repository_of
 from fleet.cluster import credentials, servers
@@ -31,7 +32,6 @@ from fleet.registry.tables import Base, GrantRow
 from fleet.settings import CHECKOUT, Settings
 from tasks.backup import restore, setup, work
 from tasks.backup.fetch import InRepository
-from tasks.backup.restic import Restic
 from tasks.backup.save import save
 from tasks.ssh import ensure_key
 from tests.conftest import forget_settings, free_port

@@ -6,6 +6,7 @@ from pathlib import Path
 import pytest
 from sqlalchemy import make_url
 
+from clients import restic
 from fleet import todo
 from fleet.backup import contents, problems, status
 from fleet.backup.repository import Repository, read_kit
@@ -18,7 +19,7 @@ from fleet.host.disks import is_on_another_disk, whole_disks
 from fleet.models import Machine
 from fleet.settings import Settings
 from fleet.states import MachineState
-from tasks.backup import convert, identity, postgresql, restic, work
+from tasks.backup import convert, identity, postgresql, work
 from tasks.backup.fetch import choose
 from tasks.backup.moves import Move
 from tasks.backup.plan import check_fit, make_plan

@@ -16,6 +16,7 @@ from fleet.conditions.model import Mute, Status
 from fleet.disk_choice import InstallRequest, NewPc
 from fleet.errors import MusterError
 from fleet.hardware import Hardware
+from fleet.health.disk_history import DiskHistory
 from fleet.health.limits import ALL, Limit
 from fleet.health.models import Delivery, History, MachineHealth, NotificationSetup
 from fleet.messages import either, localized
@@ -85,6 +86,7 @@ _DIAGNOSIS = TypeAdapter(Diagnosis)
 _GRANTS = TypeAdapter(tuple[Grant, ...])
 _INSTALL_STATUS = TypeAdapter(InstallStatus)
 _FLEET_HEALTH = TypeAdapter(tuple[MachineHealth, ...])
+_DISKS = TypeAdapter(tuple[DiskHistory, ...])
 _HISTORY = TypeAdapter(History)
 _NOTIFICATIONS = TypeAdapter(NotificationSetup)
 _DELIVERIES = TypeAdapter(tuple[Delivery, ...])
@@ -234,6 +236,10 @@ class MusterApi(Async):
     async def health_history(self, machine: str, hours: int = 24) -> History:
         """The machine's readings over the last 1 to 720 hours."""
         return await self._get(_HISTORY, f"{_of(machine)}/history", hours=hours)
+
+    async def disk_history(self, machine: str) -> tuple[DiskHistory, ...]:
+        """The machine's disks with their SMART history."""
+        return await self._get(_DISKS, f"{_of(machine)}/disks")
 
     async def status(self, language: str = "en") -> Status:
         """What needs the owner, without the list of machines."""

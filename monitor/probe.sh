@@ -96,6 +96,20 @@ graphics() {
     done
 }
 
+# The interfaces whose traffic counts. Bridges, bonds, VLANs and tunnels repeat that of the network
+# cards. A container has no card, so there its own Ethernet interfaces count.
+ports() {
+    physical='' virtual=''
+    for port in "$1"/sys/class/net/*; do
+        set -- "$port"/lower_*
+        if [ -e "$1" ] || [ -e "$port/bridge" ] || [ -e "$port/tun_flags" ]; then continue
+        elif [ -e "$port/device" ]; then physical="$physical ${port##*/}"
+        elif read -r type < "$port/type" && [ "$type" = 1 ]; then virtual="$virtual ${port##*/}"
+        fi
+    done
+    for port in ${physical:-$virtual}; do echo "muster_port{device=\"$port\"} 1"; done
+}
+
 system() {
     echo "muster_time_seconds $(date +%s)"
     echo "muster_login_state{uid=\"$(id -u)\"} $(login_state)"
@@ -111,6 +125,7 @@ system() {
     stat -c 'muster_package_lists_seconds %Y' /var/lib/apt/lists /var/lib/apt/periodic/update-stamp | sort -r
     mounts
     graphics ""
+    ports ""
     oom_kill
     df --type tmpfs --output=target,pcent /tmp /run |
         sed -n 's#^\(/tmp\|/run\) *\([0-9]*\)%$#muster_tmpfs_percent{mountpoint="\1"} \2#p'
@@ -133,6 +148,7 @@ readings() {
     curl --disable --silent --fail --max-time 6 --noproxy '*' \
         --unix-socket /run/muster-health.sock http://localhost/metrics |
         grep -aEv -e '^#|^node_systemd_(socket|timer|unit_state.*state="[^f])' \
+            -e '^node_cpu_[^s]|^node_disk_(io|discard|flush|.*(time|merged|completed|info))' \
             -e '^node_(logind_sessions|systemd_unit_state|systemd_service_restart).* 0$'
 }
 

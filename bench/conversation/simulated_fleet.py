@@ -126,6 +126,7 @@ class SimulatedPc(BaseModel, extra="forbid"):
         readings = Readings(
             at=at,
             load=self.load,
+            cpu_percent=min(100, 100 * self.load / self.cores),
             cores=self.cores,
             memory_bytes=self.memory << 30,
             memory_percent=self.memory_used,

@@ -50,7 +50,8 @@ def facts(health: Health, history: History, now: datetime) -> dict[str, str]:
     series = {"online": ("percent", [s.online and 100 * s.online for s in history.samples])}
     for field in WITH_HISTORY:
         reading = READINGS[field]
-        series[_name(reading)] = reading.unit, [getattr(s, field) for s in history.samples]
+        means = (reading.in_unit(getattr(each, field)) for each in history.samples)
+        series[_name(reading)] = reading.unit, [None if v is None else float(v) for v in means]
     for name, (unit, values) in series.items():
         if known := [value for value in values if value is not None]:
             span = f"{_shown(unit, min(known))} to {_shown(unit, max(known))}"
@@ -90,6 +91,8 @@ def _shown(unit: str, value: Value) -> str:
         return "unknown"
     if unit == "flag":
         return "yes" if value else "no"
+    if unit == "mb_s":
+        return f"{value:.1f} MB/s" if float(value) >= 1 else f"{1000 * float(value):.1f} kB/s"
     if unit == "hours":
         return duration(round(float(value) * 3600))
     return _FORMATS.get(unit, "{}").format(value) or "none"

@@ -87,6 +87,10 @@ def number(metrics: Metrics, name: str) -> float | None:
     return next(iter(metrics.values(name)), None)
 
 
+def rate(_metrics: Metrics, _name: str) -> None:
+    """A rate takes two readings, so `counters.py` supplies it later."""
+
+
 def whole(metrics: Metrics, name: str) -> int | None:
     return next(map(int, metrics.values(name)), None)
 

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Annotated, Any, Literal
 from pydantic import BaseModel
 
 from fleet.health import exporter as read
+from fleet.health.counters import Counters, read_counters
 from fleet.health.exporter import Filesystem, Metrics
 from fleet.health.smart import SmartDisk, read_disks
 from fleet.health.system import System, read_system
@@ -15,15 +16,17 @@ from fleet.health.system import System, read_system
 if TYPE_CHECKING:
     from fleet.settings import Settings
 
-Unit = Literal["text", "flag", "count", "number", "gb", "percent", "celsius", "hours", "w", "kwh"]
+Unit = Literal[
+    "text", "flag", "count", "number", "gb", "percent", "celsius", "hours", "w", "kwh", "mb_s"
+]
 Value = float | str | None
 """A value in its unit. None means unknown; "" means that the machine has none."""
 
 MEMORY_FULL_PERCENT = 90
 HOT_CELSIUS = 85
 BUSY_PERCENT = 80
-# Sizes are stored in bytes, and durations in seconds.
-_STORED_PER_UNIT = {"gb": 1024**3, "hours": 3600}
+# Sizes are stored in bytes, durations in seconds, and rates in bytes per second.
+_STORED_PER_UNIT = {"gb": 1024**3, "hours": 3600, "mb_s": 1000**2}
 
 
 @dataclass(frozen=True)
@@ -34,7 +37,8 @@ class Reading:
     threshold instead, only a condition shows it. `column` is its heading in `muster status`, and
     puts it into the chat's summary. `history` needs two columns in the registry. An `optional`
     reading is something that a machine has or lacks. The owner can set a limit for a reading that
-    has a `sign`: 1 if high values are bad, and -1 if low ones are.
+    has a `sign`: 1 if high values are bad, and -1 if low ones are. Readings with the same `chart`
+    are drawn together.
     """
 
     name: str
@@ -46,6 +50,7 @@ class Reading:
     setting: str | None = None
     column: str | None = None
     history: bool = False
+    chart: str | None = None
     optional: bool = False
     sign: Literal[-1, 0, 1] = 0
 
@@ -71,10 +76,13 @@ class Readings(BaseModel, frozen=True, from_attributes=True):
     `load` is the one-minute average, `disk_percent` is that of the fullest filesystem, and
     `temperature_celsius` that of the hottest sensor. `users` counts interactive logins.
     `auto_reboot_at` is the time of day (HH:MM, or `now`) for automatic reboots after an update.
+    `cpu_percent` and the rates are means since the previous reading's `counters`.
     """
 
     at: datetime | None = None
     # fmt: off
+    cpu_percent: Annotated[float | None, Reading(
+        "cpu_usage", "percent", "node_cpu_seconds_total", read.rate, history=True)] = None
     load: Annotated[float | None, Reading(
         "load", "number", "node_load1", column="load", history=True, sign=1)] = None
     cores: Annotated[int | None, Reading(
@@ -89,6 +97,18 @@ class Readings(BaseModel, frozen=True, from_attributes=True):
         setting="disk_full_percent", column="disk", history=True, sign=1)] = None
     filesystems: Annotated[tuple[Filesystem, ...] | None, Reading(
         "filesystems", "text", "node_filesystem_size_bytes", read.filesystems)] = None
+    disk_read_rate: Annotated[float | None, Reading(
+        "disk_read", "mb_s", "node_disk_read_bytes_total", read.rate,
+        history=True, chart="disk_traffic")] = None
+    disk_write_rate: Annotated[float | None, Reading(
+        "disk_write", "mb_s", "node_disk_written_bytes_total", read.rate,
+        history=True, chart="disk_traffic")] = None
+    network_in_rate: Annotated[float | None, Reading(
+        "network_in", "mb_s", "node_network_receive_bytes_total", read.rate,
+        history=True, chart="network")] = None
+    network_out_rate: Annotated[float | None, Reading(
+        "network_out", "mb_s", "node_network_transmit_bytes_total", read.rate,
+        history=True, chart="network")] = None
     temperature_celsius: Annotated[float | None, Reading(
         "temperature", "celsius", "node_hwmon_temp_celsius", read.hottest,
         threshold=HOT_CELSIUS, column="temp", history=True, sign=1)] = None
@@ -121,6 +141,7 @@ class Readings(BaseModel, frozen=True, from_attributes=True):
         "auto_reboot_at", "text", "muster_auto_reboot", read.reboot_time)] = None
     # fmt: on
     system: System | None = None
+    counters: Counters | None = None
 
     def values(self) -> dict[Reading, Value]:
         """Every reading with its value."""
@@ -160,4 +181,5 @@ def parse_readings(text: str, asked: tuple[float, float] | None = None) -> Readi
     """
     metrics = Metrics(text)
     found = {field: each.parse(metrics, each.metric) for field, each in READINGS.items()}
-    return Readings.model_validate(found | {"system": read_system(metrics, asked)})
+    internal = {"system": read_system(metrics, asked), "counters": read_counters(metrics)}
+    return Readings.model_validate(found | internal)

@@ -8,6 +8,7 @@ from fleet.conditions.finding import Finding
 from fleet.conditions.rule import apply
 from fleet.conditions.rules import disks, filesystems, machine, resources, units
 from fleet.conditions.rules.machine import Seen
+from fleet.health.counters import rates
 from fleet.health.models import Downtime, Energy, Health, Refusal, Status
 from fleet.health.readings import Readings
 from fleet.health.smart import track_disks
@@ -155,7 +156,19 @@ def _merged(before: Readings, check: Check) -> Readings:
     if check.readings is None:
         return before
     smart = track_disks(before.smart, check.readings.smart, check.at)
-    return check.readings.model_copy(update={"at": check.at, "smart": smart})
+    derived = _rates(before, check.readings, check.at)
+    return check.readings.model_copy(update={"at": check.at, "smart": smart, **derived})
+
+
+def _rates(before: Readings, new: Readings, now: datetime) -> dict[str, float | None]:
+    """Nothing across a reboot: the new counters may have passed the old ones already."""
+    if not (before.at and before.counters and new.counters):
+        return {}
+    seconds = (now - before.at).total_seconds()
+    uptime = new.uptime_seconds
+    if uptime is not None and uptime < max(seconds, before.uptime_seconds or 0):
+        return {}
+    return rates(before.counters, new.counters, seconds)
 
 
 def _missing_readings(readings: Readings) -> str | None:

@@ -4,6 +4,7 @@ Functions that take a machine's name or id raise UnknownMachine.
 """
 
 from collections.abc import Collection, Iterable, Sequence
+from dataclasses import replace
 from datetime import datetime, timedelta
 
 from sqlalchemy import select, update
@@ -16,7 +17,7 @@ from fleet.health.limits import applying
 from fleet.health.models import Downtime, DowntimeKind, Energy, Health, MachineHealth, Wake, Watched
 from fleet.health.rules import Check
 from fleet.models import Machine
-from fleet.registry import events, health_history, limits, machines
+from fleet.registry import events, health_history, limits, machines, smart_history
 from fleet.registry.tables import MachineRow
 from fleet.settings import Settings
 from fleet.states import UNMONITORED_STATES, MachineState
@@ -51,7 +52,9 @@ def record_checks(
             continue
         name = names[check.machine_id]
         after = healths[check.machine_id] = rules.after_check(before, check, settings, name)
-        samples.append((check, rules.seconds_on(before, check)))
+        # Only the merged readings have rates, and the ids of disks.
+        merged = replace(check, readings=after.readings) if check.readings else check
+        samples.append((merged, rules.seconds_on(before, check)))
         if after.status != before.status and {before.status, after.status} & {"offline", "off"}:
             words = {"off": "off on purpose", "unknown": "on, but refuses the login"}
             status = words.get(after.status, after.status)
@@ -66,6 +69,7 @@ def record_checks(
         changes = [{"id": key, "stored_health": health} for key, health in healths.items()]
         session.execute(update(MachineRow), changes)
         health_history.add(session, samples)
+        smart_history.add(session, [check for check, _ in samples])
 
 
 def watched(session: Session) -> list[Watched]:

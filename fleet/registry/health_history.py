@@ -17,9 +17,9 @@ from fleet.registry.tables import HEALTH_SAMPLES, SAMPLED, MachineRow
 from fleet.states import MachineState
 
 MAX_HOURS = 30 * 24
-RESOLUTIONS = {300: 24, 3600: 7 * 24, 21_600: MAX_HOURS}
-"""Retention in hours for each interval length in seconds: 576 rows per machine in total."""
-_SPARKLINE_HOURS = 1
+RESOLUTIONS = {60: 1, 300: 24, 3600: 7 * 24, 21_600: MAX_HOURS}
+"""Retention in hours for each interval length in seconds: 636 rows per machine in total."""
+_SPARKLINE_STEP, _SPARKLINE_HOURS = 300, 1
 
 _COLUMN = HEALTH_SAMPLES.c
 _SUMS = [column.name for column in _COLUMN if not column.primary_key]
@@ -74,7 +74,7 @@ def history(
 
 def sparklines(session: Session, now: datetime) -> dict[str, Sparklines]:
     """Return the last hour's sparklines by machine id, omitting machines without data."""
-    starts, names = _starts(now, min(RESOLUTIONS), _SPARKLINE_HOURS), list(Sparklines.model_fields)
+    starts, names = _starts(now, _SPARKLINE_STEP, _SPARKLINE_HOURS), list(Sparklines.model_fields)
     query = select(_COLUMN.machine_id, _COLUMN.start, *map(_mean, names)).where(_within(starts))
     lines: dict[str, dict[str, list[float | None]]]
     lines = defaultdict(lambda: {name: [None] * len(starts) for name in names})

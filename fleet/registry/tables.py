@@ -28,6 +28,7 @@ from sqlalchemy.orm import DeclarativeBase, Mapped, mapped_column, relationship
 
 from fleet.careful import MODE, PORT, USER
 from fleet.hardware import Hardware, read_hardware
+from fleet.health.disk_history import COUNTS
 from fleet.health.models import Health
 from fleet.health.readings import WITH_HISTORY
 
@@ -158,6 +159,17 @@ HEALTH_SAMPLES = Table(
     Column("seconds_on", Double, nullable=False),
     *(Column(f"{name}_sum", Double, nullable=False) for name in SAMPLED),
     *(Column(f"{name}_count", Integer, nullable=False) for name in SAMPLED),
+)
+# The fields of `DiskSample`. `day` counts from 1970, and `disk` is a `SmartDisk.key`.
+DISK_SAMPLES = Table(
+    "disk_samples",
+    Base.metadata,
+    Column("day", Integer, primary_key=True),
+    Column("machine_id", String(ID_LENGTH), primary_key=True),
+    Column("disk", Text, primary_key=True),
+    Column("at", UtcDateTime, nullable=False),
+    Column("health", Text, nullable=False),
+    *(Column(name, BigInteger) for name in (*COUNTS, "celsius")),
 )
 
 

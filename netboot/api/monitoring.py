@@ -5,9 +5,10 @@ from typing import Annotated
 from fastapi import APIRouter, Path, Query
 from pydantic import BaseModel, ConfigDict, Field
 
+from fleet.health.disk_history import DiskHistory
 from fleet.health.models import Delivery, History, MachineHealth, NotificationSetup
 from fleet.redaction import Redactor
-from fleet.registry import alerts, health, health_history, machines
+from fleet.registry import alerts, health, health_history, machines, smart_history
 from fleet.remote_text import sanitize
 from monitor import delivery
 from netboot.api.access import ForOperators
@@ -50,11 +51,18 @@ def show_history(
     services: Use,
     hours: Annotated[int, Query(ge=1, le=health_history.MAX_HOURS)] = 24,
 ) -> History:
-    """Health readings, averaged over 5 minutes (up to a day), 1 hour (a week) or 6 hours."""
+    """Health readings, as means of 1 minute (for an hour), 5 (a day), 60 (a week) or 360."""
     watts = services.settings.machine_watts
     with services.registry.read() as session:
         found = machines.get(session, machine)
         return health_history.history(session, found, hours=hours, now=utc_now(), watts=watts)
+
+
+@router.get("/machines/{machine}/disks", responses=documented(404, *_ALWAYS))
+def show_disks(machine: MachineReference, services: Use) -> list[DiskHistory]:
+    """The machine's disks, with a year of daily SMART data and what changed in it."""
+    with services.registry.read() as session:
+        return smart_history.history(session, machines.get(session, machine), utc_now())
 
 
 @router.get("/notifications", responses=documented(*_ALWAYS))

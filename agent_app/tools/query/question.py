@@ -39,7 +39,7 @@ _MODIFIED = {
     "disk_free": {"free": "disk_free", "used": "disk_used", "size": "disk_size"},
     "disk_size": {"free": "disk_free", "used": "disk_used", "size": "disk_size"},
     "memory_free": {"free": "memory_free"},
-    "cpu": {"used": "cpu_used"},
+    "cpu": {"used": "cpu_usage"},
     "load": {"used": "load"},
     "power": {"used": "power"},
     "energy": {"used": "energy"},
@@ -50,7 +50,12 @@ _MODIFIED = {
     "address": {"used": "address"},
 }
 _AS_NUMBER = {"disks": "disk_size", "cpu": "cores"}
-_AS_PERCENT = {"load": "cpu_used", "cpu": "cpu_used", "disks": "disk_used", "memory": "memory_used"}
+_AS_PERCENT = {
+    "load": "cpu_used",
+    "cpu": "cpu_usage",
+    "disks": "disk_used",
+    "memory": "memory_used",
+}
 # What "full", "high" and "low" mean. The answer states the value or the limit.
 _DISK_FULL, _MEMORY_FULL = ("disk_used", ">=", FULL), ("memory_used", ">=", FULL)
 _BUSY = ("cpu_used", ">=", BUSY_PERCENT)
@@ -58,7 +63,8 @@ _LEVELS = {
     "high": {
         **dict.fromkeys(("disks", "disk_used", "disk_size"), _DISK_FULL),
         **dict.fromkeys(("memory", "memory_used"), _MEMORY_FULL),
-        **dict.fromkeys(("load", "cpu", "cpu_used"), _BUSY),
+        **dict.fromkeys(("load", "cpu_used"), _BUSY),
+        **dict.fromkeys(("cpu", "cpu_usage"), ("cpu_usage", ">=", BUSY_PERCENT)),
         "temperature": ("temperature", ">=", FULL),
     },
     "low": {

@@ -56,6 +56,10 @@ def value_text(name: str, value: Value, now: datetime, language: str) -> str:
             return moment(datetime.fromisoformat(value), now, language)
         is_ours = name in {"status", "state"}
         return translate("query-word", language, word=value) if is_ours else one_line(value, 200)
+    if name == "cpu_used":  # a percentage in data, but people read every load as a plain number
+        unit, value = "number", value / 100
+    if unit == "mb_s" and value < 1:
+        unit, value = "kb_s", value * 1000
     if unit == "hours":
         return duration(value * 3600, language)
     return translate(

@@ -74,6 +74,11 @@ query-label = { $attribute ->
         [disk_failing] Defekte Platte (SMART)
         [load] Last
         [cpu_used] Last pro Kern
+        [cpu_usage] CPU-Auslastung
+        [disk_read] Leserate
+        [disk_write] Schreibrate
+        [network_in] Empfangsrate
+        [network_out] Senderate
         [temperature] Temperatur
         [battery] Akkustand
         [os] Betriebssystem
@@ -120,6 +125,11 @@ query-fact = { $attribute ->
         [disk_failing] { query-verb-has } laut SMART eine defekte Platte
         [load] { query-verb-has } eine Last von { $value }
         [cpu_used] { query-verb-has } eine Last von { $value } pro Kern
+        [cpu_usage] { query-verb-has } eine CPU-Auslastung von { $value }
+        [disk_read] { query-verb-has } eine Leserate von { $value }
+        [disk_write] { query-verb-has } eine Schreibrate von { $value }
+        [network_in] { query-verb-has } eine Empfangsrate von { $value }
+        [network_out] { query-verb-has } eine Senderate von { $value }
         [temperature] { query-verb-is } { $value } warm
         [battery] { query-verb-has } einen Akkustand von { $value }
         [os] { query-verb-runs } mit { $value }
@@ -181,6 +191,8 @@ query-number = { $unit ->
         [celsius] { $number } °C
         [w] { $number } W
         [kwh] { $number } kWh
+        [mb_s] { $number } MB/s
+        [kb_s] { $number } kB/s
        *[other] { $number }
     }
 query-more = { $count } weitere
@@ -244,6 +256,11 @@ query-noun = { $attribute ->
         [disk_failing] den Zustand der Platten
         [load] die Last
         [cpu_used] die Last pro Kern
+        [cpu_usage] die CPU-Auslastung
+        [disk_read] die Leserate
+        [disk_write] die Schreibrate
+        [network_in] die Empfangsrate
+        [network_out] die Senderate
         [temperature] die Temperatur
         [battery] den Akkustand
         [os] das Betriebssystem
@@ -325,7 +342,7 @@ query-events-alone-remedy = Stell zwei getrennte Fragen.
 query-incomplete = Die Abfrage sagt nicht, was sortiert oder addiert werden soll.
 query-incomplete-remedy = Gib `attributes` und `aggregate` an; `limit` braucht most oder least.
 query-no-history = Muster führt keinen Verlauf für „{ $label }“.
-query-no-history-remedy = Es gibt ihn für Last, Arbeitsspeicher, Plattenbelegung, Temperatur und Akku.
+query-no-history-remedy = Es gibt ihn für CPU-Auslastung, Last, Arbeitsspeicher, Plattenbelegung, Platten- und Netzwerkverkehr, Temperatur und Akku.
 query-not-computable = „{ $label }“ lässt sich so nicht vergleichen oder addieren.
 query-not-computable-remedy = Frag stattdessen nach den Werten.
 query-bad-time = „{ $text }“ beschreibt keinen vergangenen Zeitraum.

@@ -142,7 +142,14 @@ query:
   attribute:disk_used: plattenbelegung, festplattenbelegung
   attribute:disk_failing: smart-fehler
   bundle:disk_failing: smart-status, smart-werte, platten/festplatten gesund
-  attribute:load: last, auslastung, cpu-last, cpu-auslastung, systemlast
+  attribute:load: last, auslastung, cpu-last, systemlast
+  attribute:cpu_usage: cpu-auslastung, prozessorauslastung
+  attribute:network_in: empfangsrate
+  attribute:network_out: senderate
+  bundle:network_in,network_out: netzwerkverkehr
+  attribute:disk_read: leserate
+  attribute:disk_write: schreibrate
+  bundle:disk_read,disk_write: plattenverkehr
   ask attribute:load: wie ausgelastet, wie stark ausgelastet
   attribute:load level:high: ausgelastet, überlastet
   attribute:load level:low: leerlauf, untätig

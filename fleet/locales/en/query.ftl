@@ -74,6 +74,11 @@ query-label = { $attribute ->
         [disk_failing] Failing disk (SMART)
         [load] Load
         [cpu_used] Load per core
+        [cpu_usage] CPU usage
+        [disk_read] Disk reads
+        [disk_write] Disk writes
+        [network_in] Incoming traffic
+        [network_out] Outgoing traffic
         [temperature] Temperature
         [battery] Battery charge
         [os] Operating system
@@ -120,6 +125,11 @@ query-fact = { $attribute ->
         [disk_failing] { query-verb-has } a failing disk, according to SMART
         [load] { query-verb-has } a load of { $value }
         [cpu_used] { query-verb-has } a load of { $value } per core
+        [cpu_usage] { query-verb-uses } { $value } of { query-verb-its } CPU
+        [disk_read] { query-verb-has } disk reads of { $value }
+        [disk_write] { query-verb-has } disk writes of { $value }
+        [network_in] { query-verb-has } { $value } of incoming traffic
+        [network_out] { query-verb-has } { $value } of outgoing traffic
         [temperature] { query-verb-is } at { $value }
         [battery] { query-verb-has } a battery charge of { $value }
         [os] { query-verb-runs } { $value }
@@ -169,6 +179,8 @@ query-number = { $unit ->
         [celsius] { $number } °C
         [w] { $number } W
         [kwh] { $number } kWh
+        [mb_s] { $number } MB/s
+        [kb_s] { $number } kB/s
        *[other] { $number }
     }
 query-more = { $count } more
@@ -234,6 +246,11 @@ query-noun = { $attribute ->
         [disk_failing] disk health
         [load] load
         [cpu_used] load per core
+        [cpu_usage] CPU usage
+        [disk_read] disk read rate
+        [disk_write] disk write rate
+        [network_in] incoming traffic
+        [network_out] outgoing traffic
         [temperature] temperature
         [battery] battery charge
         [os] operating system
@@ -315,7 +332,7 @@ query-events-alone-remedy = Ask two separate questions.
 query-incomplete = The query does not say what to rank or add up.
 query-incomplete-remedy = Give `attributes` and `aggregate`; `limit` needs most or least.
 query-no-history = Muster keeps no history of “{ $label }”.
-query-no-history-remedy = It does for load, memory usage, disk usage, temperature and battery.
+query-no-history-remedy = It does for CPU usage, load, memory usage, disk usage, disk and network traffic, temperature and battery.
 query-not-computable = “{ $label }” cannot be compared or added up in this way.
 query-not-computable-remedy = Ask for its values instead.
 query-bad-time = “{ $text }” does not describe a period in the past.

@@ -172,6 +172,12 @@ query:  # read by agent_app/tools/query/question.py
   ask attribute:load: how busy/loaded
   attribute:load level:high: busy, overloaded
   attribute:load level:low: idle
+  attribute:network_in: incoming/inbound traffic
+  attribute:network_out: outgoing/outbound traffic
+  bundle:network_in,network_out: network traffic
+  attribute:disk_read: disk reads
+  attribute:disk_write: disk writes
+  bundle:disk_read,disk_write: disk traffic
   attribute:temperature: temperature, temperatures, temp, temps
   ask attribute:temperature: how hot/warm
   attribute:temperature level:high: hot, too/getting hot/warm, overheating

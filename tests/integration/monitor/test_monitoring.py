@@ -15,12 +15,13 @@ from fleet import todo
 from fleet.backup import status
 from fleet.conditions.model import Mute
 from fleet.errors import InvalidRequest
+from fleet.health.counters import Counters
 from fleet.health.readings import Readings
 from fleet.health.rules import Check
 from fleet.health.smart import SmartDisk
-from fleet.registry import alerts, events, health, health_history, machines, mutes
+from fleet.registry import alerts, events, health, health_history, machines, mutes, smart_history
 from fleet.registry.database import Registry
-from fleet.registry.tables import HEALTH_SAMPLES
+from fleet.registry.tables import DISK_SAMPLES, HEALTH_SAMPLES
 from fleet.settings import Settings
 from monitor.collector import Collector
 from monitor.notifier import Notifier
@@ -206,11 +207,56 @@ def test_history_has_means_gaps_and_energy(registry: Registry, settings: Setting
 
 def test_history_is_bounded(registry: Registry, settings: Settings):
     machine, now = add_ready(registry, "pc-1"), datetime.now(UTC)
-    minutes = (*range(35 * 1440, 1500, -60), *range(1500, -1, -5))
+    minutes = (*range(35 * 1440, 1500, -60), *range(1500, 70, -5), *range(70, -1, -1))
     checks = [Check(machine.id, now - timedelta(minutes=each)) for each in minutes]
     with registry.write() as session:
         health.record_checks(session, checks, settings)
-        assert 576 == session.scalar(select(func.count()).select_from(HEALTH_SAMPLES))
+        assert 636 == session.scalar(select(func.count()).select_from(HEALTH_SAMPLES))
+
+
+def test_the_last_hour_has_rates_by_the_minute(registry: Registry, settings: Settings):
+    machine, start = add_ready(registry, "pc-1"), datetime(2026, 11, 24, 12, tzinfo=UTC)
+    checks = [
+        Check(
+            machine.id,
+            start + timedelta(minutes=minute),
+            Readings(counters=Counters(network={"eno1": (total, 0)})),
+        )
+        for minute, total in enumerate((0, 6000, 18_000, 60, 120))
+    ]
+    with registry.write() as session:
+        health.record_checks(session, checks, settings)
+        found = health_history.history(session, machine, hours=1, now=checks[-1].at, watts=40)
+    assert [None, 100, 200, None, 1] == [each.network_in_rate for each in found.samples[-5:]]
+
+
+def test_smart_history_keeps_the_first_reading_and_a_year(registry: Registry, settings: Settings):
+    machine, start = add_ready(registry, "pc-1"), datetime(2026, 1, 1, 8, tzinfo=UTC)
+
+    def record(hours: int, **smart) -> list:
+        disk = SmartDisk(
+            **{"device": "sda", "health": "passed", "serial": "S1", "external": False} | smart
+        )
+        check = Check(machine.id, start + timedelta(hours=hours), Readings(smart=(disk,)))
+        with registry.write() as session:
+            health.record_checks(session, [check], settings)
+        with registry.read() as session:
+            return smart_history.history(session, machines.get(session, machine.id), check.at)
+
+    record(0, reallocated=0, pending=0, celsius=30)
+    record(1, reallocated=0, pending=0, celsius=45)
+    record(2, reallocated=8, pending=0, celsius=35)
+    record(24, state="asleep", health="unknown")
+    [found] = record(48, device="sdb", health="failing", reallocated=10**14, pending=0)
+    assert [30, 45, None] == [each.celsius for each in found.samples]
+    assert start + timedelta(hours=2) == found.changes[-1].at
+    assert [("health", "passed", "failing"), ("reallocated", 8, 10**14), ("reallocated", 0, 8)] == [
+        (each.attribute, each.old, each.new) for each in found.changes
+    ]
+    [found] = record(24 * 400, reallocated=9)
+    assert [0, 9] == [each.reallocated for each in found.samples]
+    with registry.read() as session:
+        assert 2 == session.scalar(select(func.count()).select_from(DISK_SAMPLES))
 
 
 def test_remembered_packages_reach_the_inventory(registry: Registry, settings: Settings):

@@ -8,6 +8,17 @@ type Get<P extends keyof Routes> = Routes[P] extends {
 }
   ? T
   : never;
+type ToolName = Api["ToolName"];
+type MessageKey = Api["MessageKey"];
+type MessageGroup<Key = MessageKey> = Key extends `${infer Group}.${string}` ? Group : never;
+/** `Name` if it is among `All`. A template such as `tab.${string}` must fit at least one of them. */
+type Known<Name, All> = Name extends All
+  ? Name
+  : string extends Name
+    ? All
+    : [Extract<All, Name>] extends [never]
+      ? All
+      : Name;
 type FleetRow = Get<"/api/fleet">[number];
 type ClusterJob = Get<"/api/cluster/jobs">[number];
 type RunRow = Get<"/api/runs">[number];

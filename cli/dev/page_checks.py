@@ -7,12 +7,15 @@ import json
 import re
 import shutil
 import sys
+import tempfile
 from pathlib import Path
+from unittest.mock import MagicMock
 
+import yaml
 from filelock import FileLock
 
 from fleet.errors import MusterError
-from fleet.settings import CHECKOUT
+from fleet.settings import CHECKOUT, Settings
 
 PAGE = CHECKOUT / "agent_app/ui"
 TOOLS = CHECKOUT / ".venv/page-tools"
@@ -56,17 +59,41 @@ def _run(script: str, *arguments: str | Path) -> int:
     return node([str(node_modules() / script), *map(str, arguments)], cwd=PAGE)
 
 
-def _generate_api_types() -> int:
+def tool_names() -> list[str]:
+    """The names of the agent's own tools, and of those that it makes of Muster's deployments."""
     # Imported here, because the agent takes seconds to import.
+    from agent_app.assembly import own_tools
+    from agent_app.tools.runs.flows import FlowTools
+    from clients.prefect.models import Deployment
+
+    written = yaml.safe_load((CHECKOUT / "prefect.yaml").read_bytes())["deployments"]
+    deployments = [Deployment(id=d["name"], name=d["name"], tags=d["tags"]) for d in written]
+    with tempfile.TemporaryDirectory() as home:
+        # The tools are only declared, so they need no services.
+        services = MagicMock(settings=Settings(home=Path(home)))
+        flows = FlowTools(services.prefect, services.watcher, services.api, services.settings)
+        return sorted(tool.name for tool in (*own_tools(services), *flows.made_of(deployments)))
+
+
+def _generate_types() -> int:
+    """Write the types of the API, with the tools' names and the messages' keys as two schemas."""
     from fastapi import FastAPI
 
     from agent_app.web.app import ROUTE_MODULES
+    from agent_app.web.page_texts import read_texts
 
     app = FastAPI()
     for module in ROUTE_MODULES:
         app.include_router(module.router)
+    api = app.openapi()
+    schemas = api["components"]["schemas"]
+    for schema in schemas.values():
+        if schema.get("properties", {}).get("tool", {}).get("type") == "string":
+            schema["properties"]["tool"] = {"$ref": "#/components/schemas/ToolName"}
+    schemas["ToolName"] = {"type": "string", "enum": tool_names()}
+    schemas["MessageKey"] = {"type": "string", "enum": sorted(read_texts()["en"])}
     document = node_modules().with_name("openapi.json")
-    document.write_text(json.dumps(app.openapi()))
+    document.write_text(json.dumps(api))
     return _run("openapi-typescript/bin/cli.js", document, "-o", TOOLS / "agent-api.d.ts")
 
 
@@ -74,7 +101,7 @@ def main(arguments: list[str]) -> int | str | None:
     """Run one check; returns a value for `sys.exit`."""
     match arguments:
         case ["typescript"]:
-            return _generate_api_types() or _run("typescript-7/bin/tsc")
+            return _generate_types() or _run("typescript-7/bin/tsc")
         case ["biome", *options]:
             return _run("@biomejs/biome/bin/biome", "check", "--error-on-warnings", *options)
         case ["vendor"]:

@@ -5,7 +5,7 @@ import { postponed, requested } from "./approvals.js";
 import { conversation } from "./chat.js";
 import { api, path } from "./http.js";
 
-/** The tool's answer, or null if it waits for approval. @param {string} tool @param {object} values */
+/** The tool's answer, or null if it waits for approval. @param {ToolName} tool @param {object} values */
 export async function callTool(tool, values) {
   /** @type {Api["ToolResult"]} */
   const result = await api("POST", path`api/tools/${tool}`, {

@@ -7,18 +7,18 @@ import { label } from "../lib/texts.js";
 import { button } from "./controls.js";
 import { dialog, toast } from "./overlays.js";
 
-/** @param {string} tool @param {object} values */
+/** @param {ToolName} tool @param {object} values */
 export async function act(tool, values) {
   const answer = await callTool(tool, values);
   if (answer) toast(answer);
 }
 
-/** @param {string} tool @param {object} values @param {string} [kind] */
+/** @param {ToolName} tool @param {object} values @param {string} [kind] */
 export const action = (tool, values, kind, text = label("action", tool)) =>
   isOperator() && button(text, () => act(tool, values), kind);
 
 /** A button that first asks for the tool's arguments.
- * @param {string} tool @param {() => Children} form @param {(fields: Record<string, string>) => object} values @param {string} [kind] */
+ * @param {ToolName} tool @param {() => Children} form @param {(fields: Record<string, string>) => object} values @param {string} [kind] */
 export function formAction(tool, form, values, kind) {
   const title = label("action", tool);
   const open = () => dialog.set({ title, body: form(), onSubmit: fields => act(tool, values(fields)) });

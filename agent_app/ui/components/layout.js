@@ -90,7 +90,7 @@ export function tabs(base, wanted, views, props) {
 }
 
 /** A relative time that stays current, optionally inside the sentence `text`.
- * @param {{at: Maybe<string | number>, text?: string}} props */
+ * @param {{at: Maybe<string | number>, text?: MessageKey}} props */
 export function Age({ at, text }) {
   useStore(now);
   return h("time", { title: moment(at) }, text ? t(text, { ago: ago(at) }) : ago(at));

@@ -23,11 +23,11 @@ export function nextLanguage() {
   return { code, name: NAMES[code] };
 }
 
-/** @param {string} key */
+/** @param {string} key @returns {key is MessageKey} */
 export const has = key => Object.hasOwn(texts, key);
 
 /** The text for `key`, or for `key.one` if the value `count` is 1.
- * @param {string} key @param {Record<string, unknown>} [values] */
+ * @template {string} Key @param {Known<Key, MessageKey>} key @param {Record<string, unknown>} [values] */
 export function t(key, values = {}) {
   const form = values.count === 1 && has(`${key}.one`) ? `${key}.one` : key;
   const template = texts[form] ?? key;
@@ -35,7 +35,7 @@ export function t(key, values = {}) {
 }
 
 /** The text for an identifier from the server. Unknown ones, such as a site's own flows, become words.
- * @param {string} group @param {string} identifier */
+ * @param {MessageGroup} group @param {string} identifier */
 export function label(group, identifier) {
   // The tool of a flow has the flow's title.
   const name = identifier.replace(/^flow_/, "");

@@ -10,7 +10,7 @@ import { div, h, submitted, useEffect, useState } from "../lib/dom.js";
 import { t } from "../lib/texts.js";
 
 function Stick() {
-  const [{ note, error }, setState] = useState({ note: "", error: "" });
+  const [{ note, error }, setState] = useState({ note: /** @type {MessageKey | ""} */ (""), error: "" });
   async function save() {
     setState({ note: "add.making", error: "" });
     try {

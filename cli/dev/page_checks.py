@@ -1,4 +1,4 @@
-"""Check the page: `python -m cli.dev.page_checks typescript | biome [--write] | vendor`.
+"""Check the page: `python -m cli.dev.page_checks typescript | biome [--write] | presses | vendor`.
 
 Node comes with pyright[nodejs]. The npm packages are installed into .venv on first use.
 """
@@ -14,6 +14,7 @@ from unittest.mock import MagicMock
 import yaml
 from filelock import FileLock
 
+from cli.dev import presses
 from fleet.errors import MusterError
 from fleet.settings import CHECKOUT, Settings
 
@@ -104,6 +105,10 @@ def main(arguments: list[str]) -> int | str | None:
             return _generate_types() or _run("typescript-7/bin/tsc")
         case ["biome", *options]:
             return _run("@biomejs/biome/bin/biome", "check", "--error-on-warnings", *options)
+        case ["presses"]:
+            is_complete, text = presses.report()
+            print(text)
+            return 0 if is_complete else 1
         case ["vendor"]:
             for path, text in vendored_files().items():
                 path.write_text(text, encoding="utf-8")

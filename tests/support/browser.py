@@ -9,6 +9,7 @@ import pytest
 from playwright.sync_api import Browser, Page, sync_playwright
 
 from fleet.settings import CHECKOUT
+from tests.support.presses import record_presses
 
 # Chromium without its own user interface: a new page takes a third of the CPU time.
 HEADLESS_SHELL = Path("/usr/bin/chromium-headless-shell")
@@ -36,6 +37,8 @@ def chromium(flags: Sequence[str] = (), program: Path = HEADLESS_SHELL) -> Itera
         pytest.skip(f"Chromium is not installed (Debian package {program.name})")
     with sync_playwright() as playwright:
         browser = playwright.chromium.launch(executable_path=str(program), args=[*FLAGS, *flags])
+        if "PYTEST_VERSION" in os.environ:  # not in measurements
+            record_presses(browser)
         yield browser
         browser.close()
 

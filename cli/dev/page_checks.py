@@ -107,7 +107,7 @@ def main(arguments: list[str]) -> int | str | None:
             return _run("@biomejs/biome/bin/biome", "check", "--error-on-warnings", *options)
         case ["presses"]:
             is_complete, text = presses.report()
-            print(text)
+            sys.stdout.write(f"{text}\n")
             return 0 if is_complete else 1
         case ["vendor"]:
             for path, text in vendored_files().items():

@@ -102,6 +102,12 @@ deployments:
       - cron: "47 2 * * *"
         timezone: UTC
 
+  - name: setup-backup
+    entrypoint: flows.setup_backup.setup_backup
+    description: Choose the machine that keeps Muster's backups, and make the first backup.
+    tags: [agent:write]
+    work_pool: *provisioning
+
   - name: check-backup
     entrypoint: flows.check_backup.check_backup
     description: Read the newest backup back, and open its databases.

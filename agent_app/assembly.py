@@ -43,6 +43,7 @@ from agent_app.storage.secrets import AgentRedactor
 from agent_app.storage.store import Store
 from agent_app.tools import code_runner, vision
 from agent_app.tools import memory as memory_tools
+from agent_app.tools import settings as setting_tools
 from agent_app.tools.administration import AdministrationTools
 from agent_app.tools.clock import clock_tool
 from agent_app.tools.cluster import local_model
@@ -235,6 +236,7 @@ async def _start(stack: AsyncExitStack, services: Services) -> None:
         previews={
             **previews(Playbooks(services.prefect, settings, silent=silent)),
             **cluster_members.previews(services.api, settings),
+            **setting_tools.previews(services.api),
         },
         silent=silent,
         approval=services.approval_queue.get,
@@ -314,6 +316,7 @@ def own_tools(services: Services) -> list[Tool]:
             api, services.snapshots, services.debug, settings, services.hub
         ).tools(),
         *LimitTools(api).tools(),
+        *setting_tools.SettingTools(api).tools(),
         *SilencingTools(api, settings).tools(),
         *local_model.make_tools(settings),
         query_tool(api, settings),

@@ -44,6 +44,7 @@ _COMMANDS = {
     "todo": "commands.todo.app",
     "mute": "commands.mute.mute",
     "unmute": "commands.mute.unmute",
+    "settings": "commands.settings.app",
     "limit": "commands.limit.app",
     "notify": "commands.notify.app",
     "deploy": "commands.deploy.deploy",

@@ -14,6 +14,7 @@ from clients.errors import NotFound, Refused, ServiceUnreachable, refusal
 from clients.http import Async
 from fleet.conditions.model import Mute, Status
 from fleet.disk_choice import InstallRequest, NewPc
+from fleet.editable.models import Change, Difference, Edit, Proposal, Setting
 from fleet.errors import MusterError
 from fleet.hardware import Hardware
 from fleet.health.disk_history import DiskHistory
@@ -95,6 +96,9 @@ _MUTE = TypeAdapter(Mute)
 _MUTES = TypeAdapter(tuple[Mute, ...])
 _LIMIT = TypeAdapter(Limit)
 _LIMITS = TypeAdapter(tuple[Limit, ...])
+_SETTINGS = TypeAdapter(tuple[Setting, ...])
+_PROPOSAL = TypeAdapter(Proposal)
+_DIFFERENCES = TypeAdapter(tuple[Difference, ...])
 _TITLES = TypeAdapter(tuple[str, ...])
 _ANY = TypeAdapter[Any](Any)
 
@@ -281,9 +285,27 @@ class MusterApi(Async):
         """The services that get notifications."""
         return await self._get(_NOTIFICATIONS, "/api/v1/notifications")
 
-    async def test_notifications(self) -> tuple[Delivery, ...]:
-        """Send a test message to each configured notification URL."""
-        return await self._post(_DELIVERIES, "/api/v1/notifications/test")
+    async def test_notifications(self, number: int | None = None) -> tuple[Delivery, ...]:
+        """Send a test message to each notification URL, or to the one with this number."""
+        only = "" if number is None else f"?number={number}"
+        return await self._post(_DELIVERIES, f"/api/v1/notifications/test{only}")
+
+    async def settings(self) -> tuple[Setting, ...]:
+        """The editable settings, with their secrets masked."""
+        return await self._get(_SETTINGS, "/api/v1/settings")
+
+    async def propose_settings(self, edits: Sequence[Edit]) -> Proposal:
+        """Check edits, and have the API hold their secrets in a draft."""
+        body = [each.model_dump() for each in edits]
+        return await self._post(_PROPOSAL, "/api/v1/settings/proposals", body)
+
+    async def preview_settings(self, change: Change) -> tuple[Difference, ...]:
+        """What a change of settings would do."""
+        return await self._post(_DIFFERENCES, "/api/v1/settings/preview", change.model_dump())
+
+    async def change_settings(self, change: Change) -> tuple[Difference, ...]:
+        """Change settings, and return what has changed."""
+        return await self._post(_DIFFERENCES, "/api/v1/settings", change.model_dump())
 
     async def approval_waiting(self, approval_id: str, title: str, seconds: float) -> None:
         """Report a pending approval that expires in `seconds`, to trigger a notification."""

@@ -17,6 +17,7 @@ from pathlib import Path
 from typing import Any
 
 from fleet.backup.repository import Repository, SftpLogin
+from fleet.backup.schedule import retention
 from fleet.errors import BackupFailed, SetupFailed
 from fleet.host.atomic_files import atomic_write
 from fleet.host.ssh_options import proxy_command
@@ -25,7 +26,6 @@ from fleet.redaction import Redactor
 from fleet.remote_text import sanitize
 from fleet.settings import Settings
 
-RETENTION = ("--keep-within=2d", "--keep-daily=14", "--keep-weekly=8", "--keep-monthly=12")
 # Muster reads and deletes only snapshots with this tag, so a repository can hold other data too.
 _TAG = "muster-home"
 _HOME_TAG = "home:"
@@ -103,7 +103,7 @@ class Restic:
     def prune(self, home_id: str) -> None:
         """Delete one home's backups that are past their retention."""
         tags = f"--tag={_TAG},{_HOME_TAG}{home_id}"
-        self._run_locking("forget", "--prune", tags, "--group-by=", *RETENTION)
+        self._run_locking("forget", "--prune", tags, "--group-by=", *retention(self._settings))
 
     def check(self) -> None:
         """Check the repository's structure, and that none of its files is missing."""

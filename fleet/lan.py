@@ -65,14 +65,14 @@ def on_lan(settings: Settings) -> Settings:
 
 def at_address(settings: Settings, address: str) -> Settings:
     """The settings with `public_url` and `boot_url` at this LAN address. Pure."""
-    values = {name: getattr(settings, name) for name in Settings.model_fields}
+    values = {name: vars(settings)[name] for name in Settings.model_fields}
     values |= {
         "lan": True,
         "public_url": f"https://{address}:{settings.lan_https_port}",
         "boot_url": f"http://{address}:{settings.lan_http_port}",
     }
     # Not `model_copy`, which would keep the cached URLs.
-    return Settings.model_construct(**values)
+    return Settings.model_construct(settings.model_fields_set, **values)
 
 
 def address_of(settings: Settings) -> str:

@@ -4,8 +4,13 @@ The sources of a setting, highest priority first: a command's option, the enviro
 (`MUSTER_<NAME>`), `muster.toml` (in the site folder, or where `MUSTER_CONFIG` points), the other
 files in the site folder, the default. docs/settings.md describes every setting, and a test checks
 that none is missing there.
+
+For a setting marked `Editable`, the value in the home's `settings.json` takes the default's place.
+It is looked up on every access, so it applies without a restart: read such a setting where you use
+it, and keep no copy.
 """
 
+import json
 import os
 import re
 from collections.abc import Mapping
@@ -15,6 +20,7 @@ from zoneinfo import ZoneInfo
 
 from pydantic import (
     AliasChoices,
+    BaseModel,
     Field,
     SecretStr,
     ValidationError,
@@ -34,10 +40,15 @@ from fleet.configuration.files import config_file, read_config, refuse_unknown
 from fleet.configuration.places import Places
 from fleet.configuration.product import PRODUCT as CHECKOUT
 from fleet.configuration.product import state_folder
+from fleet.editable import store
+from fleet.editable.store import Editable
 from fleet.errors import SetupFailed
 from fleet.messages import LANGUAGES
 
 CommaSeparated = Annotated[tuple[str, ...], NoDecode]
+# Passes the sources of the overrides to child processes, which get them all as variables.
+_SOURCES = "MUSTER_MARK_SOURCES"
+_BACKUP_INTERVALS = ("24", "12", "6", "4", "2", "1")
 
 
 class Settings(Places, BaseSettings):
@@ -103,23 +114,37 @@ class Settings(Places, BaseSettings):
 
     # health, notifications and power
     health_every: float = Field(default=10.0, ge=0, le=3600)
-    offline_after: float = Field(default=15.0, ge=0)
+    offline_after: Annotated[float, Editable("limits")] = Field(
+        default=15.0, ge=0, allow_inf_nan=False
+    )
     disk_full_percent: float = Field(default=90.0, gt=0, le=100)
-    grace_period: float = Field(default=300.0, ge=0, le=86_400)
-    notify_urls: SecretStr | None = None
-    notify_delay: float = Field(default=60.0, ge=0, le=86_400)
-    notify_recovery_delay: float = Field(default=300.0, ge=0, le=86_400)
-    notify_language: str | None = None
-    heartbeat_url: SecretStr | None = None
-    time_zone: str | None = None
-    sleep_idle_minutes: float | None = Field(default=None, gt=0, allow_inf_nan=False)
+    grace_period: Annotated[float, Editable("limits")] = Field(default=300.0, ge=0, le=86_400)
+    notify_urls: Annotated[SecretStr | None, Editable("notifications", "targets")] = None
+    notify_delay: Annotated[float, Editable("notifications")] = Field(default=60.0, ge=0, le=86_400)
+    notify_recovery_delay: Annotated[float, Editable("notifications")] = Field(
+        default=300.0, ge=0, le=86_400
+    )
+    notify_language: Annotated[str | None, Editable("notifications", "choice", LANGUAGES)] = None
+    heartbeat_url: Annotated[SecretStr | None, Editable("notifications", "url")] = None
+    time_zone: Annotated[str | None, Editable("general", "zone")] = None
+    sleep_idle_minutes: Annotated[float | None, Editable("general")] = Field(
+        default=None, gt=0, allow_inf_nan=False
+    )
     wake_commands: SecretStr | None = None
-    machine_watts: float = Field(default=40.0, gt=0, allow_inf_nan=False)
+    machine_watts: Annotated[float, Editable("general")] = Field(
+        default=40.0, gt=0, allow_inf_nan=False
+    )
 
     # backups
-    backup_repository: SecretStr | None = None
+    backup_repository: Annotated[SecretStr | None, Editable("backup", "repository")] = None
     backup_password: SecretStr | None = None
-    backup_reminder: bool = True
+    backup_time: Annotated[str | None, Editable("backup", "time")] = None
+    backup_interval_hours: Annotated[int, Editable("backup", "choice", _BACKUP_INTERVALS)] = 24
+    backup_keep_daily: Annotated[int, Editable("backup")] = Field(default=14, ge=1, le=1000)
+    backup_keep_weekly: Annotated[int, Editable("backup")] = Field(default=8, ge=0, le=1000)
+    backup_keep_monthly: Annotated[int, Editable("backup")] = Field(default=12, ge=0, le=1000)
+    backup_skipped_volumes: Annotated[CommaSeparated, Editable("backup", "volumes")] = ()
+    backup_reminder: Annotated[bool, Editable("backup", "flag")] = True
 
     # the laboratory
     lab_subnet: str = "10.213.0.0/24"
@@ -226,6 +251,7 @@ class Settings(Places, BaseSettings):
         "agent_origins",
         "install_packages",
         "tts_voices",
+        "backup_skipped_volumes",
         mode="before",
     )
     @classmethod
@@ -262,6 +288,27 @@ class Settings(Places, BaseSettings):
     @classmethod
     def _absolute_repository(cls, value: SecretStr | None) -> SecretStr | None:
         return value and SecretStr(values.restic_address(value.get_secret_value()))
+
+    @field_validator("backup_time")
+    @classmethod
+    def _time_of_day(cls, value: str | None) -> str | None:
+        if value is not None and not re.fullmatch(r"([01]?[0-9]|2[0-3]):[0-5][0-9]", value):
+            raise ValueError("must be a time of day, such as 03:30")
+        return value and value.zfill(5)
+
+    @field_validator("backup_interval_hours")
+    @classmethod
+    def _even_interval(cls, value: int) -> int:
+        if str(value) not in _BACKUP_INTERVALS:
+            raise ValueError(f"must be one of {', '.join(_BACKUP_INTERVALS)}")
+        return value
+
+    @field_validator("backup_skipped_volumes")
+    @classmethod
+    def _volume_ids(cls, value: tuple[str, ...]) -> tuple[str, ...]:
+        if not all(re.fullmatch(r"[\w.-]+/[\w.-]+", each) for each in value):
+            raise ValueError("must be a list of MACHINE/VOLUME")
+        return tuple(sorted(set(value)))
 
     @field_validator("notify_language")
     @classmethod
@@ -334,8 +381,14 @@ class Settings(Places, BaseSettings):
         found = read_config(config)
         refuse_unknown(found, _names(settings_cls), config)
         usual = site.defaults(site.find_site(named or found.get("site")))
+        # `Settings(**other.model_dump())` names every default, which must not become an override.
+        given = {
+            name: value
+            for name, value in init_settings().items()
+            if name not in EDITABLE or value is None or value != cls.model_fields[name].default
+        }
         return (
-            init_settings,
+            InitSettingsSource(settings_cls, given),
             env_settings,
             InitSettingsSource(settings_cls, found),
             InitSettingsSource(settings_cls, usual),
@@ -357,17 +410,75 @@ class Settings(Places, BaseSettings):
         entries = (line.partition("=") for line in lines)
         return {key.strip().lower(): command.strip() for key, _, command in entries}.get(name)
 
+    def is_overridden(self, name: str) -> bool:
+        """Whether a variable or a file sets this editable setting, so no stored value applies."""
+        return name in self.model_fields_set and vars(self)[name] not in (None, ())
+
+    def override_of(self, name: str) -> str | None:
+        """The variable, or the path of the file, that overrides this editable setting."""
+        if not self.is_overridden(name):
+            return None
+        if inherited := json.loads(os.environ.get(_SOURCES) or "{}").get(name):
+            return inherited
+        if (variable := f"MUSTER_{name.upper()}") in map(str.upper, os.environ):
+            return variable
+        config = config_file(self.site / "muster.toml")
+        return variable if str(config) == os.devnull else str(config)
+
     def to_environment(self) -> dict[str, str]:
         """The settings as environment variables for a child process, which then reads no
-        muster.toml and so has exactly the same settings.
+        muster.toml and so has exactly the same settings. It reads the stored ones itself.
         """
-        values = {name: getattr(self, name) for name in type(self).model_fields}
+        sources = {name: source for name in EDITABLE if (source := self.override_of(name))}
+        names = (
+            name for name in type(self).model_fields if name in sources or name not in EDITABLE
+        )
+        values = {name: getattr(self, name) for name in names}
         variables = {
             f"MUSTER_{name.upper()}": _as_text(value)
             for name, value in values.items()
             if value is not None
         }
-        return variables | {"MUSTER_CONFIG": os.devnull}
+        return variables | {"MUSTER_CONFIG": os.devnull, _SOURCES: json.dumps(sources)}
+
+
+EDITABLE = {
+    name: mark
+    for name, field in Settings.model_fields.items()
+    for mark in field.metadata
+    if isinstance(mark, Editable)
+}
+
+
+def validated(given: Mapping[str, Any]) -> dict[str, Any]:
+    """These values as their settings take them; reads no source. Raises ValidationError."""
+    checked = Settings.__new__(Settings)
+    BaseModel.__init__(checked, **given)
+    return {name: vars(checked)[name] for name in given}
+
+
+def _stored_values(home: Path) -> dict[str, Any]:
+    """The valid values in the home's store. Names from a newer Muster are ignored."""
+    try:
+        return validated({k: v for k, v in store.read(home).items() if k in EDITABLE})
+    except ValidationError as error:
+        first = error.errors(include_url=False, include_input=False)[0]
+    raise store.damaged(home, f"{first['loc'][0]} {values.problem(first)}")
+
+
+_stored = store.Cache(_stored_values)
+
+
+def _live(name: str) -> property:
+    def value(settings: Settings) -> Any:
+        own = vars(settings)[name]
+        return own if settings.is_overridden(name) else _stored.values(settings.home).get(name, own)
+
+    return property(value)
+
+
+for _name in EDITABLE:
+    setattr(Settings, _name, _live(_name))
 
 
 def _names(settings: type[BaseSettings]) -> dict[str, str]:
@@ -390,11 +501,13 @@ def _as_text(value: Any) -> str:
 def load_settings(**overrides: Any) -> Settings:
     """Read the settings. Call this once, at the start of a program. Overrides of None are ignored.
 
-    Raises SetupFailed for an invalid value, an unreadable muster.toml or an unknown setting in it.
+    Raises SetupFailed for an invalid value, an unknown setting, or a file that cannot be read.
     """
     given = {name: value for name, value in overrides.items() if value is not None}
     try:
-        return Settings(**given)
+        settings = Settings(**given)
+        _stored.values(settings.home, strict=True)
+        return settings
     except ValidationError as error:
         problems = [
             f"{_as_written(str(each['loc'][0]), given)} {values.problem(each)}"

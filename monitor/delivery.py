@@ -1,12 +1,12 @@
 """Send notifications through Apprise. The URLs are secrets: results name only their services."""
 
 import hashlib
-import logging
 import os
 from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
+from fleet.editable.addresses import plugin_of
 from fleet.health.models import Delivery
 from fleet.health.outbox import Message
 from fleet.messages import language_of, translate
@@ -44,7 +44,7 @@ class Target:
 
     def fits(self, message: Message) -> bool:
         """Whether the message is within the service's limits, however it counts the title."""
-        from apprise.conversion import convert_between  # noqa: PLC0415 - see `_plugin`
+        from apprise.conversion import convert_between  # noqa: PLC0415 - see `plugin_of`
 
         if (plugin := self.plugin) is None:
             return True
@@ -80,16 +80,17 @@ def targets(settings: Settings) -> list[Target]:
 
 def services(settings: Settings) -> tuple[str, ...]:
     """The name of each URL's service, such as ntfy."""
-    return tuple(_service(_plugin(url)) for url in _urls(settings))
+    return tuple(_service(plugin_of(url)) for url in _urls(settings))
 
 
-def send_test(settings: Settings) -> list[Delivery]:
-    """Send a test message to every URL. Failures are returned, never raised."""
+def send_test(settings: Settings, only: int | None = None) -> list[Delivery]:
+    """Send a test message to every URL, or to one by its number. Failures are never raised."""
     title, body = (translate(key, language(settings)) for key in ("notify-test", "notify-works"))
     message = Message(title=title, body=body)
     return [
         Delivery(number=number, service=_service(plugin), delivered=_send(plugin, message))
-        for number, plugin in enumerate(map(_plugin, _urls(settings)), 1)
+        for number, plugin in enumerate(map(plugin_of, _urls(settings)), 1)
+        if only in {None, number}
     ]
 
 
@@ -97,17 +98,8 @@ def _urls(settings: Settings) -> list[str]:
     return settings.notify_urls.get_secret_value().splitlines() if settings.notify_urls else []
 
 
-def _plugin(url: str) -> "NotifyBase | None":
-    from apprise import Apprise  # noqa: PLC0415 - large, and rarely needed
-
-    logging.getLogger("apprise").disabled = True  # it logs parts of URLs
-    with suppress(Exception):  # reported as an invalid URL
-        return Apprise.instantiate(url)
-    return None
-
-
 def _by_recipient(url: str) -> "list[NotifyBase | None]":
-    whole = _plugin(url)
+    whole = plugin_of(url)
     # DingTalk's recipients are mentions in a single message.
     if whole is None or len(whole) == 1 or whole.service_name == "DingTalk":
         return [whole]
@@ -116,14 +108,14 @@ def _by_recipient(url: str) -> "list[NotifyBase | None]":
     parts = list["NotifyBase | None"]()
     for name, recipients in lists.items():
         for recipient in sorted(recipients, key=str):
-            parts.append(part := _plugin(url))
+            parts.append(part := plugin_of(url))
             for other in lists:
                 setattr(part, other, [recipient] if other == name else [])
     return parts if parts and all(part and len(part) == 1 for part in parts) else [whole]
 
 
 def _send(plugin: "NotifyBase | None", message: Message) -> bool:
-    from apprise import Apprise  # noqa: PLC0415 - see `_plugin`
+    from apprise import Apprise  # noqa: PLC0415 - see `plugin_of`
 
     kind = "warning" if message.is_warning else "info"
     with suppress(Exception):  # its text may quote the URL

@@ -22,15 +22,17 @@ class Heartbeat(WorkerThread):
 
     def __init__(self, settings: Settings, is_monitoring: Callable[[], bool]) -> None:
         super().__init__("heartbeat", stop_timeout=2.0)
-        self._url = settings.heartbeat_url
+        self._settings, self._url = settings, settings.heartbeat_url
         self._is_monitoring = is_monitoring
         self._has_failed = False
         self.error: str | None = None if self._url else ""
 
     def beat(self) -> float:
         """Call the URL if the monitor works. Returns the seconds until the next call."""
+        if (url := self._settings.heartbeat_url) != self._url:
+            self._url, self._has_failed, self.error = url, False, None if url else ""
         if self._url is None:
-            return _EVERY_SECONDS
+            return _FIRST_RETRY_SECONDS
         if not self._is_monitoring():
             return _FIRST_RETRY_SECONDS
         error = _call(self._url.get_secret_value())

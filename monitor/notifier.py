@@ -37,16 +37,19 @@ class Notifier(WorkerThread):
         super().__init__("notifier")
         self._settings = settings
         self._registry = registry
-        self._language = delivery.language(settings)
-        self._timing = alerts.Timing(
-            delay=timedelta(seconds=settings.notify_delay),
-            recovery=timedelta(seconds=settings.notify_recovery_delay),
-        )
+        self._urls, self._language = settings.notify_urls, delivery.language(settings)
         self._started_at = datetime.now(UTC)
         self._found = current.Snapshot(self._started_at, [], [], [])
         self._worked_at: float | None = None
         self._is_saved = True
         self._alerts, self.senders = self._load()
+
+    @property
+    def _timing(self) -> alerts.Timing:
+        return alerts.Timing(
+            delay=timedelta(seconds=self._settings.notify_delay),
+            recovery=timedelta(seconds=self._settings.notify_recovery_delay),
+        )
 
     def start(self) -> None:
         super().start()
@@ -64,6 +67,7 @@ class Notifier(WorkerThread):
 
     def notify(self, now: datetime) -> None:
         """Update the alerts once and queue the notifications that are due."""
+        self._follow_settings()
         found, known = self._read(now)
         by_id = {each.id: each for each in found.findings}
         shown = {alerts.key_of(by_id[c.id]): c for c in found.conditions() if not c.muted_until}
@@ -103,6 +107,26 @@ class Notifier(WorkerThread):
             Sender(each, self._registry, saved.get(each.id, Outbox(told=told)), self._language)
             for each in targets
         ]
+
+    def _follow_settings(self) -> None:
+        """Start senders for new targets and stop those of removed ones. Others keep their queue."""
+        wanted = self._settings.notify_urls, delivery.language(self._settings)
+        if wanted == (self._urls, self._language):
+            return
+        self._urls, self._language = wanted
+        former, senders = {each.route.id: each for each in self.senders}, list[Sender]()
+        for target in delivery.targets(self._settings):
+            if sender := former.pop(target.id, None):
+                sender.retarget(target, self._language)
+            else:
+                sender = Sender(target, self._registry, Outbox(), self._language)
+                if self._thread.is_alive():
+                    sender.start()
+            senders.append(sender)
+        self.senders[:] = senders  # the watch of Muster itself shares this list
+        for sender in former.values():
+            sender.stop()
+        self._removed = {*self._removed, *former} - {each.route.id for each in senders}
 
     def _read(self, now: datetime) -> tuple[current.Snapshot, list[Alert]]:
         """The findings and the alerts. Without the registry, only Muster's own findings are new."""

@@ -76,13 +76,14 @@ class SelfWatch(WorkerThread):
     def look(self, prefect: Prefect, http: httpx.Client, now: datetime) -> None:
         """Observe once and record the findings, in memory if the registry cannot be written."""
         server, worker = self._ask_prefect(prefect, now)
+        threads = (*self._threads, *self._senders)
         view = Own(
             now=now,
             settings=self._settings,
             prefect=server,
             worker=worker,
             agent=self._ask_agent(http),
-            stopped_threads=tuple(e.name for e in self._threads if e.has_stopped(_HANG_SECONDS)),
+            stopped_threads=tuple(e.name for e in threads if e.has_stopped(_HANG_SECONDS)),
             routes=tuple(each.route for each in self._senders),
             heartbeat_error=self._heartbeat.error,
             registry_error=self._registry_error,

@@ -48,6 +48,10 @@ class Sender(WorkerThread):
         is_failing = hangs or self._outbox.failures > 1 or target.plugin is None
         return Route(target.id, target.number, target.recipient, target.service, is_failing)
 
+    def retarget(self, target: Target, language: str) -> None:
+        """Take over the same target's new number, and the language, after a change of settings."""
+        self._target, self._language = target, language
+
     def queue(self, news: News) -> None:
         """Queue what is new to this target, except that it cannot be reached itself."""
         own = Finding(kind=notification_failing.kind, subject=self._target.id)

@@ -25,6 +25,7 @@ from netboot.api import (
     screen_route,
     stick_route,
 )
+from netboot.api import settings as settings_routes
 from netboot.api.access import is_operator
 from netboot.api.limits import BodyLimit, RateLimit, parse_rate
 from netboot.api.metrics import CountRequests, Metrics
@@ -106,6 +107,7 @@ def create_app(
         monitoring,
         conditions,
         reading_limits,
+        settings_routes,
         screen_route,
         stick_route,
         route,

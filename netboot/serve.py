@@ -30,6 +30,7 @@ from monitor.heartbeat import Heartbeat
 from monitor.notifier import Notifier
 from monitor.power_manager import PowerManager
 from monitor.self_watch import SelfWatch
+from monitor.settings_watch import SettingsWatch
 from netboot.app import create_app
 from netboot.boot import offers, syslog
 from netboot.dispatch.outbox import Outbox
@@ -93,7 +94,7 @@ def run(settings: Settings) -> None:
             signal.signal(signum, _noted)
         monitor = [each(settings, registry) for each in (Collector, ClusterWatch)]
         threads = [*monitor, outbox, reconciler, power, installer_log]
-        threads.append(offers.Offers(settings, registry))
+        threads += [offers.Offers(settings, registry), SettingsWatch(settings, orchestrator)]
         for thread in (*threads, *_reporters(settings, registry, threads)):
             thread.start()
             opened.callback(thread.stop)
@@ -122,7 +123,7 @@ def _reporters(
     """The notifier, the heartbeat, and the watch of Muster itself, which looks at all threads."""
     notifier = Notifier(settings, registry)
     heartbeat = Heartbeat(settings, notifier.is_monitoring)
-    threads = [*others, notifier, *notifier.senders, heartbeat]
+    threads = [*others, notifier, heartbeat]
     watch = SelfWatch(
         settings, registry, threads=threads, senders=notifier.senders, heartbeat=heartbeat
     )

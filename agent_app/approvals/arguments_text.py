@@ -14,8 +14,8 @@ from fleet.selection import ALL
 
 _UUID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 _LONGEST = 2_000
-# The previews of installations describe each PC and disk in full.
-_IN_PREVIEW = frozenset({"disk_by", "pcs"})
+# The previews of installations describe each PC and disk in full, and those of settings each value.
+_IN_PREVIEW = frozenset({"changes", "disk_by", "pcs"})
 
 
 def beyond_title(tool: Tool, given: Arguments, language: str) -> str:

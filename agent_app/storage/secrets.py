@@ -15,12 +15,16 @@ from agent_app.control_node import ssh_key
 from agent_app.llm.experts import bare_key, parse_experts
 from fleet.configuration import written
 from fleet.configuration.secrets import values_of
+from fleet.editable import store
 from fleet.redaction import MASK, Redactor
 from fleet.settings import Settings
 
 M = TypeVar("M", bound=BaseModel)
 
-_SECRET_NAME = re.compile(r"(?i)(password|passwd|passphrase|secret|token|api[_-]?key)$")
+_SECRET_NAME = re.compile(
+    r"(?i)(password|passwd|passphrase|secret|token|api[_-]?key"
+    r"|notify_urls|heartbeat_url|backup_repository)$"
+)
 _URL_PASSWORD = re.compile(r"://[^/\s:@]*:([^/\s@]+)@")
 _LARGEST_FILE = 1_000_000
 # A shorter secret may stand in a text by chance.
@@ -43,7 +47,8 @@ class AgentRedactor:
 
     def refresh(self) -> None:
         """Reload the secrets if any of their files has changed."""
-        signature = tuple(_signature(path) for path in _files(self._settings))
+        watched = (*_files(self._settings), store.path_in(self._settings.home))
+        signature = tuple(_signature(path) for path in watched)
         if signature == self._seen:
             return
         forms = {form for value in secrets_of(self._settings) for form in _forms(value)}

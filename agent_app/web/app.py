@@ -26,6 +26,7 @@ from agent_app.web.api import (
     operations,
     runs,
     saved_states,
+    settings,
     status,
     todo,
     tools,
@@ -48,7 +49,7 @@ The HTTP API of Muster's agent. Errors are RFC 9457 problem documents whose
 `remedy` says what to do next; every answer carries its request's id in `X-Request-ID`.
 """
 # Their GET routes can be watched over `/ws`, so their responses must not depend on who asks.
-LIVE_MODULES = (status, conditions, machines, cluster, experts, runs, todo, keys)
+LIVE_MODULES = (status, conditions, machines, cluster, experts, runs, todo, keys, settings)
 ROUTE_MODULES = (
     page,
     *LIVE_MODULES,

@@ -33,7 +33,8 @@ def backup(shell: Shell) -> Rows:
     rows = [Backup("home", "", home.saved_at, "; ".join(home.failures.values()) or None)]
     for each in volumes.read(settings).on(shell.machine.name):
         last = latest.get(each.id, volume_status.Latest())
-        rows.append(Backup("volume", each.name, last.saved_at, last.failure, not each.backup))
+        is_skipped = not volume_status.is_wanted(settings, each)
+        rows.append(Backup("volume", each.name, last.saved_at, last.failure, is_skipped))
     return Rows(rows, partial(_summary, settings.zone))
 
 

@@ -28,7 +28,7 @@ def send_test(
     if not results:
         raise SetupFailed(
             "No notification URL is set.",
-            remedy='Add notify_urls = ["ntfys://HOST/TOPIC"] to muster.toml. '
+            remedy="Add one, such as ntfys://HOST/TOPIC: muster settings add notify_urls. "
             "docs/health.md lists other services.",
         )
     if failed := [str(each.number) for each in results if not each.delivered]:

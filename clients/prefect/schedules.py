@@ -80,6 +80,32 @@ class Schedules(Deployments):
                 raise localized(Refused, "schedule-started", id=schedule.short_id)
         yield from self.fetch("DELETE", path)
 
+    @operation
+    def set_standing_schedule(self, deployment: str, cron: str, zone: str) -> Steps[None]:
+        """Change the schedule that prefect.yaml gives a deployment, if that exists yet."""
+        yield from self._read_deployments()
+        for found in [each for each in self._deployments.values() if each.name == deployment]:
+            for each in [own for own in found.schedules if not own.slug][:1]:
+                yield from self._reschedule(found, each, cron, zone)
+
+    @operation
+    def move_schedules(self, zone: str) -> Steps[None]:
+        """Give the recurring schedules that were made through Muster this time zone."""
+        yield from self._read_deployments()
+        for found in list(self._deployments.values()):
+            for each in found.schedules:
+                if (each.slug or "").startswith(SLUG_PREFIX) and "cron" in each.schedule:
+                    yield from self._reschedule(found, each, each.schedule["cron"], zone)
+
+    def _reschedule(
+        self, deployment: Deployment, stored: DeploymentSchedule, cron: str, zone: str
+    ) -> Steps[None]:
+        if (stored.schedule.get("cron"), stored.schedule.get("timezone")) != (cron, zone):
+            # Prefect resets the parameters if the request leaves them out.
+            body = {"schedule": {"cron": cron, "timezone": zone}, "parameters": stored.parameters}
+            path = f"/deployments/{deployment.id}/schedules/{stored.id}"
+            yield from self.fetch("PATCH", path, json=body)
+
     def _one_off(self, run: FlowRun) -> Schedule:
         zone = self._settings.zone
         return Schedule(

@@ -42,7 +42,8 @@ def _of_volumes(settings: Settings, names: set[str], now: datetime) -> list[Find
         known = [each for each in volumes.read(settings).volumes if each.machine in names]
     except SetupFailed as error:  # must not stop the other notifications
         return [Finding(kind="volume_backup_failed", values={"reason": error.detail})]
-    return volume_status.problems(known, latest, now, MAX_AGE)
+    wanted = [each for each in known if volume_status.is_wanted(settings, each)]
+    return volume_status.problems(wanted, latest, now, MAX_AGE)
 
 
 def _failed_units(health: Health) -> Sequence[str]:

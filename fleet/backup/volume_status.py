@@ -24,6 +24,11 @@ class Latest(Frozen):
 _BY_VOLUME = TypeAdapter(dict[str, Latest])
 
 
+def is_wanted(settings: Settings, volume: Volume) -> bool:
+    """Whether backups include the volume: both the inventory and a setting can exclude it."""
+    return volume.backup and volume.id not in settings.backup_skipped_volumes
+
+
 def read(settings: Settings) -> dict[str, Latest]:
     """The outcomes by volume id."""
     try:

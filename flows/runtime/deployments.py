@@ -24,6 +24,7 @@ from catalogue.deployments import deployment_of
 from catalogue.entries import operations
 from clients.prefect.client import RetryingPrefect
 from clients.prefect.environment import engine_socket
+from fleet.backup.schedule import cron_of
 from fleet.errors import SetupFailed
 from fleet.settings import CHECKOUT, Settings
 from flows.runtime.former_defaults import keep_former_defaults
@@ -84,6 +85,7 @@ def deploy(settings: Settings) -> None:
         with closing(RetryingPrefect(settings)) as prefect:
             for operation in operations(settings.site).values():
                 prefect.declare(deployment_of(operation))
+            prefect.set_standing_schedule("backup-home", *cron_of(settings))
     finally:
         _restore(before)
     standing_schedules.update(settings, known={each.id for each in before})

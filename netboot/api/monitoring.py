@@ -75,9 +75,11 @@ def show_notifications(services: Use) -> NotificationSetup:
 
 
 @router.post("/notifications/test", responses=documented(*_ALWAYS))
-def send_test_notification(services: Use) -> list[Delivery]:
-    """Send a test message to each configured URL."""
-    return delivery.send_test(services.settings)
+def send_test_notification(
+    services: Use, number: Annotated[int | None, Query(ge=1)] = None
+) -> list[Delivery]:
+    """Send a test message to each configured URL, or only to the one with this `number`."""
+    return delivery.send_test(services.settings, number)
 
 
 @router.put(

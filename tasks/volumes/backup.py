@@ -40,7 +40,8 @@ def save_volumes(settings: Settings, step: work.Steps = work.quietly) -> list[Ou
         fleet = machines.listing(session)
     names = {each.name for each in fleet}
     with work.locked(settings):
-        wanted = [v for v in volumes.read(settings).volumes if v.backup and v.machine in names]
+        known = [each for each in volumes.read(settings).volumes if each.machine in names]
+        wanted = [each for each in known if volume_status.is_wanted(settings, each)]
         if not wanted:
             return []
         repository = VolumeRepository(settings)

@@ -8,9 +8,10 @@ import json
 from datetime import datetime
 from typing import Any
 
-from clients.restic import RETENTION, Restic
+from clients.restic import Restic
 from fleet.backup import status
 from fleet.backup.repository import repository_of
+from fleet.backup.schedule import retention
 from fleet.cluster.volumes import Volume
 from fleet.errors import BackupFailed
 from fleet.models import Frozen
@@ -80,7 +81,10 @@ class VolumeRepository(Restic):
         if unfinished := [each["id"] for each in self._listed(f"{_UNFINISHED},{self._home}")]:
             self._run_locking("forget", *unfinished)
         self._run_locking(
-            "forget", f"--tag={_FINISHED},{self._home}", "--group-by=tags", *RETENTION
+            "forget",
+            f"--tag={_FINISHED},{self._home}",
+            "--group-by=tags",
+            *retention(self._settings),
         )
         # Also if nothing was forgotten: a backup that filled the disk has left no snapshot.
         self._run_locking("prune")

@@ -55,7 +55,10 @@ VIEWS = (
     "approvals",
     "manual",
     "manual/mission-control",
-    *(f"settings/{tab}" for tab in ("memory", "snapshots", "keys", "notifications")),
+    *(
+        f"settings/{tab}"
+        for tab in ("general", "notifications", "limits", "backup", "memory", "snapshots", "keys")
+    ),
 )
 
 

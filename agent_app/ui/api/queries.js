@@ -64,8 +64,10 @@ export const useSnapshots = () => useResource("api/state");
 export const useOperations = () => useResource(path`api/operations?language=${language.value}`);
 /** @type {() => Loaded<Get<"/api/keys">>} */
 export const useKeys = () => useResource("api/keys");
-/** @type {() => Loaded<Get<"/api/notifications">>} */
-export const useNotifications = () => useResource("api/notifications");
+/** @type {() => Loaded<Get<"/api/settings">>} */
+export const useSettings = () => useLive("api/settings");
+/** @type {() => Loaded<Get<"/api/limits">>} */
+export const useLimits = () => useLive("api/limits");
 /** @type {(machine?: string) => Loaded<Get<"/api/runs">>} */
 export const useRuns = machine =>
   useResource(machine ? path`api/runs?strict=true&machine=${machine}` : "api/runs?strict=true", 5);

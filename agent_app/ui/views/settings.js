@@ -1,16 +1,19 @@
-import { api } from "../api/http.js";
-import { useKeys, useNotifications } from "../api/queries.js";
+import { useKeys } from "../api/queries.js";
 import { mutate } from "../api/resource.js";
 import { isOperator, session } from "../api/session.js";
 import { act, choice } from "../components/actions.js";
 import { button, Copyable, field } from "../components/controls.js";
-import { badge, card, empty, heading, Item, loaded, tabs, twoLines } from "../components/layout.js";
+import { card, empty, heading, loaded, tabs, twoLines } from "../components/layout.js";
 import { dialog } from "../components/overlays.js";
+import { SettingsForm } from "../components/settings_form.js";
 import { table } from "../components/table.js";
-import { div, h, span, useState } from "../lib/dom.js";
+import { h, span } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { label, t } from "../lib/texts.js";
 import { Memory, Snapshots } from "./memory.js";
+import { Backup } from "./settings_backup.js";
+import { Limits } from "./settings_limits.js";
+import { Notifications } from "./settings_notifications.js";
 
 const createKey = () =>
   dialog.set({
@@ -57,42 +60,20 @@ const Keys = () =>
     button(t("new-key"), createKey, "primary"),
   );
 
-function Notifications() {
-  const setup = useNotifications();
-  const [deliveries, setDeliveries] = useState(/** @type {Api["Delivery"][]} */ ([]));
-  async function test() {
-    setDeliveries([]);
-    setDeliveries(await api("POST", "api/notifications/test"));
-  }
-  return card(
-    t("tab.notifications"),
-    loaded(setup, ({ services, delay_seconds: seconds }) =>
-      services.length
-        ? h(
-            "ul",
-            { class: "items", "aria-live": "polite" },
-            services.map((title, index) =>
-              h(
-                Item,
-                { name: "send", tone: "info", title, detail: t("notify-delay", { seconds }) },
-                deliveries[index] && badge(deliveries[index].delivered ? "delivered" : "failed"),
-              ),
-            ),
-          )
-        : div(
-            "empty",
-            h("p", null, t("no-notifications")),
-            h(Copyable, { text: 'notify_urls = ["ntfys://HOST/TOPIC"]' }),
-          ),
-    ),
-    Boolean(setup.data?.services.length) && button(t("send-test"), test, "primary"),
-  );
-}
+const General = () => h(SettingsForm, { section: "general", title: t("settings.general") });
+
+const TABS = {
+  general: General,
+  notifications: Notifications,
+  limits: Limits,
+  backup: Backup,
+  memory: Memory,
+  snapshots: Snapshots,
+  keys: Keys,
+};
 
 /** @param {ViewProps} props */
 export const Settings = ({ path: [tab] }) => [
-  heading(t("settings-title"), null, h("small", null, `Muster ${session.value.me?.version}`)),
-  isOperator()
-    ? tabs(["settings"], tab, { memory: Memory, snapshots: Snapshots, keys: Keys, notifications: Notifications }, {})
-    : empty("settings", t("operators-only")),
+  heading(t("nav.settings"), null, h("small", null, `Muster ${session.value.me?.version}`)),
+  isOperator() ? tabs(["settings"], tab, TABS, {}) : empty("settings", t("operators-only")),
 ];

@@ -1,6 +1,8 @@
 """Routes to list notification services and send a test message."""
 
-from fastapi import APIRouter
+from typing import Annotated
+
+from fastapi import APIRouter, Query
 
 from agent_app.web.context import Use
 from fleet.health.models import Delivery, NotificationSetup
@@ -15,6 +17,8 @@ async def setup(services: Use) -> NotificationSetup:
 
 
 @router.post("/api/notifications/test")
-async def send_test(services: Use) -> tuple[Delivery, ...]:
-    """Send a test message to every service; empty if none is configured."""
-    return await services.on_main(services.api.test_notifications())
+async def send_test(
+    services: Use, number: Annotated[int | None, Query(ge=1)] = None
+) -> tuple[Delivery, ...]:
+    """Send a test message to every service, or to the one with this number; empty without one."""
+    return await services.on_main(services.api.test_notifications(number))

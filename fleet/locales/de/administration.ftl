@@ -34,7 +34,7 @@ admin-keys =
 admin-revoked = Der Schlüssel { $name } ist widerrufen.
 admin-notified =
     { $count ->
-        [0] Es sind keine Benachrichtigungen eingerichtet. Setze notify_urls in muster.toml.
+        [0] Es sind keine Benachrichtigungen eingerichtet. Füge auf der Seite unter Einstellungen ein Ziel hinzu.
        *[other] Die Testnachricht hat { $delivered } von { $count } Diensten erreicht.
     }
 admin-renamed = { $machine } heißt jetzt { $name }. Mit „richte { $name } ein“ ändert sich auch der Hostname.

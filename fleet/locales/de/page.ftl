@@ -409,7 +409,6 @@ page-output = Ausgabe
 
 ## Memory and settings
 
-page-settings-title = Gedächtnis und Einstellungen
 page-search-memory = Gedächtnis durchsuchen
 page-memories = Erinnerungen
 page-memory_fact = Fakt
@@ -434,8 +433,6 @@ page-role_models = Modelle
 page-role-help_operator = Darf alles ändern und freigeben
 page-role-help_viewer = Darf die Rechner sehen, aber nicht ändern
 page-role-help_models = Darf nur die Sprachmodelle nutzen
-page-notify-delay = Erfährt von Problemen, die länger als { $seconds } s dauern
-page-no-notifications = Es sind keine Benachrichtigungen eingerichtet. Trage eine Apprise-URL in muster.toml ein und starte Muster neu:
 page-send-test = Test senden
 
 ## States of machines, runs, jobs and approvals

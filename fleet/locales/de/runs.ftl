@@ -60,6 +60,7 @@ run-subject =
         [run-plan] Der Auftrag mit mehreren Schritten
         [bootstrap-agent] Der Umzug des Agenten in den Cluster
         [backup-home] Die Sicherung von Musters Daten
+        [setup-backup] Das Einrichten der Sicherung
         [check-backup] Die Prüfung der neuesten Sicherung
         [restore-volume] Die Wiederherstellung eines Volumes
         [move-volume] Der Umzug eines Volumes

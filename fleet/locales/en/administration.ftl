@@ -34,7 +34,7 @@ admin-keys =
 admin-revoked = Revoked the key { $name }.
 admin-notified =
     { $count ->
-        [0] No notifications are configured. Set notify_urls in muster.toml.
+        [0] No notifications are configured. Add a target on the page, under Settings.
        *[other] The test notification reached { $delivered } of { $count } services.
     }
 admin-renamed = { $machine } is now called { $name }. Say “provision { $name }” to change its hostname too.

@@ -409,7 +409,6 @@ page-output = Output
 
 ## Memory and settings
 
-page-settings-title = Memory and settings
 page-search-memory = Search memory
 page-memories = Memories
 page-memory_fact = Fact
@@ -434,8 +433,6 @@ page-role_models = Models
 page-role-help_operator = Can change and approve everything
 page-role-help_viewer = Can see the fleet, but not change it
 page-role-help_models = Can only use the language models
-page-notify-delay = Notified of problems that last over { $seconds } s
-page-no-notifications = No notifications are set up. Add an Apprise URL to muster.toml and restart Muster:
 page-send-test = Send a test
 
 ## States of machines, runs, jobs and approvals

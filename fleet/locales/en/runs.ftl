@@ -60,6 +60,7 @@ run-subject =
         [run-plan] The request with several steps
         [bootstrap-agent] Moving the agent onto the cluster
         [backup-home] The backup of Muster's data
+        [setup-backup] Setting up backups
         [check-backup] The check of the newest backup
         [restore-volume] Restoring a volume
         [move-volume] Moving a volume

@@ -261,6 +261,7 @@ def test_who_may_start_what_is_said_by_tags() -> None:
         "check-cluster": ["agent:write"],
         "backup-cluster": ["agent:write"],
         "backup-home": ["internal"],
+        "setup-backup": ["agent:write"],
         "check-backup": ["internal"],
         "restore-volume": ["internal"],
         "move-volume": ["internal"],

@@ -51,6 +51,7 @@ ROUTES = {
         GET /api/state/{}/export | GET /api/debug | PUT /api/debug | POST /api/upload
         GET /api/keys | POST /api/keys | DELETE /api/keys/{} | GET /api/notifications
         GET /api/stick | POST /api/enrolment-lines/{}
+        GET /api/settings | POST /api/settings/proposals | GET /api/limits
         POST /api/notifications/test | GET /api/a-route-of-the-future""",
 }
 TABLE = {

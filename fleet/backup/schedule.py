@@ -1,0 +1,24 @@
+"""When Muster backs itself up, and how long it keeps the backups."""
+
+from fleet.settings import Settings
+
+# As in prefect.yaml.
+_USUAL_TIME, _USUAL_ZONE = "02:47", "UTC"
+
+
+def cron_of(settings: Settings) -> tuple[str, str]:
+    """The cron line and the time zone of the flow `backup-home`."""
+    chosen, every = settings.backup_time, settings.backup_interval_hours
+    hour, minute = map(int, (chosen or _USUAL_TIME).split(":"))
+    hours = ",".join(map(str, range(hour % every, 24, every)))
+    return f"{minute} {hours} * * *", settings.zone.key if chosen else _USUAL_ZONE
+
+
+def retention(settings: Settings) -> tuple[str, ...]:
+    """The options of `restic forget`. The last two days are always kept."""
+    return (
+        "--keep-within=2d",
+        f"--keep-daily={settings.backup_keep_daily}",
+        f"--keep-weekly={settings.backup_keep_weekly}",
+        f"--keep-monthly={settings.backup_keep_monthly}",
+    )

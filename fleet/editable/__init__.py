@@ -1,0 +1,1 @@
+"""The settings that owners change while Muster runs, on the page or with `muster settings`."""

@@ -1,0 +1,49 @@
+"""Choose where backups go, and make the first one."""
+
+from typing import Annotated
+
+from prefect.logging import get_run_logger
+from pydantic import Field
+
+from fleet.backup.repository import Repository
+from fleet.editable import editing
+from fleet.errors import InvalidRequest
+from flows.backup_home import backup_home
+from flows.run_playbook import MachineName, play_on_held, resolve_limit, resolve_playbook
+from flows.runtime.hooks import lifecycle_flow
+from flows.runtime.runs import Run, current_run, machines_held
+from flows.runtime.step import run_step
+from flows.steps import standing_schedules
+from tasks import ssh
+from tasks.backup import setup
+
+DraftId = Annotated[str, Field(pattern=r"^[0-9a-f-]{36}$")]
+
+
+@lifecycle_flow(name="setup-backup")
+def setup_backup(machine: MachineName | None = None, draft: DraftId | None = None) -> str:
+    """Keep Muster's backups on a machine, or at an address, and make the first backup there.
+
+    Args:
+        machine: The machine that is to keep the backups.
+        draft: The id under which the page has stored a folder or an address.
+    """
+    run = current_run()
+    repository = run_step("prepare the repository", lambda: _prepared(run, machine, draft))
+    run_step("open or create the repository", lambda: setup.adopt(run.settings, repository))
+    run_step("start the schedules", lambda: standing_schedules.update(run.settings))
+    return backup_home.fn()
+
+
+def _prepared(run: Run, name: str | None, draft: str | None) -> Repository:
+    editing.refuse_overridden(run.settings, editing.REPOSITORY)
+    if draft and not name:
+        return setup.at_address(run.settings, editing.repository_in(run.settings, draft))
+    if draft or not name:
+        raise InvalidRequest("Name either a machine or a draft.")
+    machine = resolve_limit(name, run.records.fleet())[0]
+    repository = setup.on_machine(run.settings, machine)
+    with machines_held(run, [machine], get_run_logger()):
+        ssh.pin_fleet(run.settings, run.records.fleet())
+        play_on_held(run, machine, resolve_playbook(setup.PLAYBOOK, run.settings), {}, ())
+    return repository

@@ -22,12 +22,13 @@ if TYPE_CHECKING:
     from apprise import NotifyBase
 
 # Schemes, without the "s" for TLS, in which the host is a server. Others have a token there.
-_WITH_SERVER = frozenset(
-    ["apprise", "bark", "form", "gotify", "hassio", "http", "json", "mailto", "matrix", "mmost", "ncloud", "nctalk", "ntfy", "rocket", "signal", "xml"]
+_WITH_SERVER = (
+    "apprise bark form gotify hassio http json mailto matrix mmost ncloud nctalk ntfy rocket "
+    "signal xml"
 )
 # These only use the network, unless they have one of the options below.
-_SERVICES = _WITH_SERVER | frozenset(
-    ["discord", "gchat", "opsgenie", "pagerduty", "pbul", "pover", "slack", "tgram", "twilio", "workflow", "zulip"]
+_SERVICES = (
+    f"{_WITH_SERVER} discord gchat opsgenie pagerduty pbul pover slack tgram twilio workflow zulip"
 )
 _FILE_OPTION = re.compile(r"[?&;]\W*(template|attach|\w*file\w*|pgp\w*|wkd)\W*=")
 _SERVER = re.compile(
@@ -105,5 +106,5 @@ def checked_repository(settings: Settings, text: str) -> str:
     return str(folder)
 
 
-def _is_among(scheme: str, known: frozenset[str]) -> bool:
-    return scheme in known or scheme.removesuffix("s") in known
+def _is_among(scheme: str, known: str) -> bool:
+    return not {scheme, scheme.removesuffix("s")}.isdisjoint(known.split())

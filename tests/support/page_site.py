@@ -22,6 +22,8 @@ from clients.prefect.client import Prefect
 from clients.prefect.models import MACHINE_TAG
 from fleet import todo
 from fleet.cluster.status import Member
+from fleet.editable.editing import edit_now
+from fleet.editable.models import Edit
 from fleet.registry.database import Registry, open_registry
 from fleet.settings import Settings
 from tests.conftest import forget_settings, free_port, shared_server
@@ -127,8 +129,9 @@ def running_site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
             prefect_port=prefect.settings.prefect_port,
             nomad_url=nomad.url,
             site=tmp_path_factory.mktemp("owner"),
-            notify_urls=(f"json://127.0.0.1:{free_port()}",),
+            notify_recovery_delay=120,
         )
+        edit_now(settings, Edit(name="notify_urls", value=f"json://127.0.0.1:{free_port()}"))
         registry = stack.enter_context(closing(open_registry(settings.registry_url)))
         stack.enter_context(api_and_agent(settings))
         made = Site(settings, registry, prefect, nomad)

@@ -21,7 +21,7 @@ export const said = words => words?.[language.value] ?? words?.en ?? "";
 async function propose(edits) {
   /** @type {Api["Proposal"]} */
   const proposal = await api("POST", "api/settings/proposals", edits);
-  if (proposal.tool) await act(/** @type {any} */ (proposal.tool), proposal.arguments ?? {});
+  if (proposal.tool) await act(proposal.tool, proposal.arguments ?? {});
   return proposal.problems ?? {};
 }
 

@@ -14,6 +14,8 @@ from sqlalchemy import event
 from clients.prefect.client import Prefect
 from fleet.conditions import current
 from fleet.conditions.finding import Finding
+from fleet.editable.editing import edit_now
+from fleet.editable.models import Edit
 from fleet.health import outbox
 from fleet.health.alerts import Alert
 from fleet.host.worker_thread import WorkerThread
@@ -313,3 +315,31 @@ def test_a_stopped_prefect_is_one_item_with_its_worker_and_unit(monitor, monkeyp
         monitor.registry, watches.Watch(name="t", valid_until=monitor.now, findings=(unit,))
     )
     assert ["prefect_down"] == monitor.status()
+
+
+def test_targets_and_the_heartbeat_follow_their_settings_without_a_restart(monitor, good, bad):
+    def edit(action, value, name="notify_urls"):
+        edit_now(monitor.settings, Edit(name=name, action=action, value=value))
+
+    monitor.restart()
+    monitor.find("pc-1 is gone")
+    monitor.run()
+    bad.status = 500
+    edit("add", bad.url)
+    edit("add", good.url)
+    monitor.run(4)
+    assert 1 == sum("pc-1 is gone" in each for each in good.messages)
+    assert "notification_failing" in monitor.status()
+
+    edit("remove", "1")
+    bad.status = 200
+    monitor.find("pc-1 is gone", "pc-2 is gone")
+    monitor.run(3)
+
+    assert [1, 1] == [sum(f"pc-{n} is gone" in each for each in good.messages) for n in (1, 2)]
+    assert "notification_failing" not in monitor.status()
+    with monitor.registry.read() as session:
+        assert ([], 1) == (bad.messages, len(alerts.outboxes(session)))
+    edit("set", f"http://127.0.0.1:{bad.server_port}/beat", "heartbeat_url")
+    monitor.heartbeat.beat()
+    assert ["/beat"] == bad.messages

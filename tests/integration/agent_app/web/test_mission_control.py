@@ -498,7 +498,7 @@ def test_without_nomad_and_prefect_the_other_views_work(page: Page, site: Site) 
         "overview": "classroom-3: offline",
         "machines/attic-1": "Debian",
         "models": "@general",
-        "settings": "fuse",
+        "settings/memory": "fuse",
     }
     for view, text in working.items():
         visit(page, view)

@@ -1,0 +1,158 @@
+"""The settings' tabs: each change is approved, applies at once, and leaks no secret."""
+
+from contextlib import closing
+
+import pytest
+from playwright.sync_api import Locator, Page, expect
+
+from clients.prefect.client import Prefect
+from fleet.editable import editing
+from fleet.editable.models import Change
+from tests.support.health import URL_SECRET, receiving
+from tests.support.mission_control import post, press, row, visit
+from tests.support.page_site import Site
+from tests.support.waiting import wait_for
+
+pytestmark = pytest.mark.timeout(900)
+
+
+def approve(page: Page, *texts: str) -> None:
+    request = page.get_by_label("Approvals")
+    for text in texts:
+        expect(request).to_contain_text(text)
+    press(request, "Approve")
+    expect(request).to_have_count(0)
+
+
+def submit(page: Page, label: str, value: str) -> Locator:
+    dialog = page.get_by_role("dialog")
+    dialog.get_by_label(label, exact=True).fill(value)
+    press(dialog, "Continue")
+    return dialog
+
+
+def files_with(site: Site, secret: str) -> list[str]:
+    files = (each for each in site.settings.home.rglob("*") if each.is_file())
+    kept = (each for each in files if "nomad" not in each.relative_to(site.settings.home).parts)
+    return [each.name for each in kept if secret.encode() in each.read_bytes()]
+
+
+def schedule_of(site: Site, deployment: str) -> tuple[str, str]:
+    with closing(Prefect(site.settings)) as prefect:
+        found = next(each for each in prefect.deployments() if each.name == deployment)
+    return found.schedules[0].schedule["cron"], found.schedules[0].schedule["timezone"]
+
+
+def test_a_target_is_added_tested_and_removed_and_stays_secret(page: Page, site: Site) -> None:
+    received: list[object] = []
+    page.on("websocket", lambda socket: socket.on("framereceived", lambda f: received.append(f)))
+    page.reload()
+    visit(page, "settings/notifications")
+    with receiving() as receiver:
+        press(page, "Add a target")
+        dialog = submit(page, "Apprise URL", "ntfy://127.0.0.1/topic?attach=own-file")
+        expect(dialog.get_by_role("alert")).to_contain_text("can read a file")
+        submit(page, "Apprise URL", receiver.url)
+        name = f"json://127.0.0.1:{receiver.server_port}/…"
+        approve(page, "Notification targets", name)
+        target = page.locator("main li").filter(has_text=name)
+        press(target, "Send a test")
+        expect(target.locator(".badge")).to_have_text("Delivered")
+        assert 1 == len(receiver.messages)
+
+    assert ["settings.json"] == files_with(site, URL_SECRET)
+    assert f":{receiver.server_port}/" in str(received)
+    assert URL_SECRET not in f"{received}{page.content()}"
+    press(target, "Remove")
+    approve(page, "→")
+    expect(target).to_have_count(0)
+    assert [] == files_with(site, URL_SECRET)
+
+
+def test_the_heartbeat_is_set_and_an_override_is_named(page: Page, site: Site) -> None:
+    visit(page, "settings/notifications")
+    overridden = page.locator(".setting").filter(has_text="Recovery delay")
+    expect(overridden).to_contain_text("MUSTER_NOTIFY_RECOVERY_DELAY sets this")
+    expect(overridden.locator("input")).to_have_count(0)
+    heartbeat = page.locator(".setting").filter(has_text="Heartbeat URL")
+    with receiving() as receiver:
+        press(heartbeat, "Set")
+        submit(page, "Heartbeat URL", f"http://127.0.0.1:{receiver.server_port}/{URL_SECRET}")
+        approve(page, "Heartbeat URL: none → http://127.0.0.1")
+        press(heartbeat, "Change")
+        press(page.get_by_role("dialog"), "Cancel")
+        press(heartbeat, "Remove")
+        approve(page, "→ none")
+    assert site.settings.heartbeat_url is None
+
+
+def test_the_time_zone_and_the_backup_time_reach_prefect(page: Page, site: Site) -> None:
+    visit(page, "settings/general")
+    page.get_by_label("Time zone").fill("Tokyo")
+    page.get_by_label("Power per machine").fill("-3")
+    press(page, "Save")
+    watts = page.locator(".setting").filter(has_text="Power per machine")
+    expect(watts.get_by_role("alert")).to_have_text("Enter a number above 0.")
+    page.get_by_label("Power per machine").fill("25")
+    press(page, "Save")
+    approve(page, "this computer's → Asia/Tokyo", "40 W → 25 W", "Recurring schedules")
+    expect(page.get_by_label("Time zone")).to_have_value("Asia/Tokyo")
+    assert "JST" in str(post(site.settings, "tools/current_time")) or "+09:00" in str(
+        post(site.settings, "tools/current_time")
+    )
+
+    visit(page, "settings/backup")
+    page.get_by_label("Backup time", exact=True).fill("3:30")
+    page.get_by_label("Backup interval").select_option(label="every 12 hours")
+    page.get_by_label("Backup reminder").uncheck()
+    press(page, "Save")
+    approve(page, "02:47 UTC → 03:30", "once a day → every 12 hours", "on → off")
+
+    wanted = ("30 3,15 * * *", "Asia/Tokyo")
+    wait_for("the new schedule", lambda: schedule_of(site, "backup-home") == wanted, 60)
+    with closing(Prefect(site.settings)) as prefect:
+        recurring = [each for each in prefect.schedules() if each.cron]
+    assert all(each.timezone == "Asia/Tokyo" and each.machines for each in recurring)
+    names = "time_zone machine_watts backup_time backup_interval_hours backup_reminder"
+    editing.apply(site.settings, Change(changes=dict.fromkeys(names.split(), "")))
+    wait_for("the usual one", lambda: schedule_of(site, "backup-home") == ("47 2 * * *", "UTC"), 60)
+
+
+def test_a_limit_is_added_changed_and_removed(page: Page) -> None:
+    visit(page, "settings/limits")
+    press(page, "Add a limit")
+    page.get_by_label("Reading").select_option("temperature")
+    page.get_by_label("Applies to").select_option("attic-1")
+    expect(submit(page, "Limit", "500").get_by_role("alert")).to_contain_text("at most 120")
+    submit(page, "Limit", "95")
+    approve(page, "95 °C")
+    expect(row(page, "attic-1")).to_contain_text("95 °C or more")
+    press(row(page, "attic-1"), "Change")
+    submit(page, "Limit (°C)", "99")
+    approve(page, "99 °C")
+    expect(row(page, "attic-1")).to_contain_text("99 °C or more")
+    press(row(page, "attic-1"), "Remove")
+    approve(page)
+    expect(row(page, "attic-1")).to_have_count(0)
+
+
+def test_a_repositorys_credentials_reach_no_run(page: Page, site: Site) -> None:
+    visit(page, "settings/backup")
+    press(page, "Use a machine")
+    page.get_by_role("dialog").get_by_label("Machine").select_option("attic-1")
+    press(page.get_by_role("dialog"), "Continue")
+    expect(page.get_by_label("Approvals")).to_contain_text("attic-1 gets an account")
+    press(page, "Deny")
+    expect(page.get_by_label("Approvals")).to_have_count(0)
+
+    press(page, "Use a folder or server")
+    dialog = submit(page, "Folder or REST server", "rclone:own:backups")
+    expect(dialog.get_by_role("alert")).to_contain_text("muster backup setup")
+    submit(page, "Folder or REST server", "rest:http://anna:hush-4711@127.0.0.1:9/muster")
+    approve(page, "→ rest:http://127.0.0.1:9/…")
+
+    with closing(Prefect(site.settings)) as prefect:
+        run = next(each for each in prefect.recent_runs() if each.flow == "setup-backup")
+    site.prefect.set_state(run.id, "CANCELLED", "")
+    assert "hush-4711" not in run.model_dump_json()
+    assert [run.parameters["draft"]] == files_with(site, "hush-4711")

@@ -38,6 +38,8 @@ actions:
     optional: [machine]
     selects: true
 
+  set_up_backup: {tool: flow_setup_backup, arguments: {machine: "{machine}"}}
+
   cluster: {tool: cluster}
   build_cluster: {tool: flow_build_cluster}
   recover_cluster: {tool: flow_recover_cluster}

@@ -335,6 +335,12 @@ intents:
     examples: [entferne den Grenzwert für Platte auf lab-1]
     sentences:
       - "(entferne|lösche|lösch) (grenzwert|limit) für {program} [<of> <m>]"
+  set_up_backup:
+    help: Musters Sicherungen auf einem Rechner ablegen (fragt vorher)
+    examples: [speichere die Sicherungen auf lab-1]
+    sentences:
+      - "(speichere|speicher) (sicherungen|backups) auf <m>"
+      - "(verwende|nutze|nimm) <m> als sicherungsziel"
 
   experts:
     help: Die Sprachmodelle und wie es ihnen geht

@@ -351,6 +351,12 @@ intents:
     examples: [remove the disk limit of lab-1]
     sentences:
       - "(remove|delete|reset|clear) [my|our] {program} (limit|threshold) [<of> <m>]"
+  set_up_backup:
+    help: Keep Muster's backups on a machine (asks first)
+    examples: [store the backups on lab-1]
+    sentences:
+      - "(keep|store) [my|our] backups on <m>"
+      - "use <m> as backup repository"
 
   experts:
     help: The language models and how they are

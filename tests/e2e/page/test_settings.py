@@ -83,6 +83,6 @@ def test_a_machine_becomes_the_backup_repository(page: Page, stand: Stand) -> No
     assert ["COMPLETED"] == ended(), stand.explain()
     assert before != status.read(home).saved_at
     expect(page.locator("main li")).to_contain_text(repository_of(stand.settings).address)
-    assert stand.on_machine(name, "find", "/var", "/srv", "-path", "*/repositories/*/snapshots/*")
+    assert stand.on_machine(name, "find", "/var/lib/muster-backups", "-path", "*/snapshots/*")
     assert not any(e.paused for e in stand.prefect.deployments() if e.name == "backup-home")
     save(page, "backup", "Daily backups to keep", "")

@@ -58,6 +58,9 @@ BUTTONS = {
     "unmute": "unmute lab-3",
     "set_debug": "enable debug mode",
     "revoke_key": "revoke the key anna",
+    "set_limit": "alert me if nas goes above 80 degrees",
+    "remove_limit": "remove the disk limit of lab-1",
+    "flow_setup_backup": "store the backups on lab-2",
     "test_notifications": "send me a test alert",
     "forget": "forget that the fan is loud",
 }
@@ -71,6 +74,7 @@ REQUESTS = {
     "POST api/keys": "create_key",
     "DELETE api/keys": "revoke_key",
     "POST api/notifications/test": "test_notifications",
+    "POST api/settings/proposals": None,  # changes nothing, and takes secrets
     "PUT api/debug": "debug_on",
     "POST api/approvals": "approve",
     **dict.fromkeys(

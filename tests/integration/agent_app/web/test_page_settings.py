@@ -45,7 +45,11 @@ def schedule_of(site: Site, deployment: str) -> tuple[str, str]:
 
 def test_a_target_is_added_tested_and_removed_and_stays_secret(page: Page, site: Site) -> None:
     received: list[object] = []
-    page.on("websocket", lambda socket: socket.on("framereceived", lambda f: received.append(f)))
+
+    def keep(frame: str | bytes) -> None:
+        received.append(frame)
+
+    page.on("websocket", lambda socket: socket.on("framereceived", keep))
     page.reload()
     visit(page, "settings/notifications")
     with receiving() as receiver:
@@ -97,9 +101,7 @@ def test_the_time_zone_and_the_backup_time_reach_prefect(page: Page, site: Site)
     press(page, "Save")
     approve(page, "this computer's → Asia/Tokyo", "40 W → 25 W", "Recurring schedules")
     expect(page.get_by_label("Time zone")).to_have_value("Asia/Tokyo")
-    assert "JST" in str(post(site.settings, "tools/current_time")) or "+09:00" in str(
-        post(site.settings, "tools/current_time")
-    )
+    assert "JST" in post(site.settings, "tools/current_time")["text"]
 
     visit(page, "settings/backup")
     page.get_by_label("Backup time", exact=True).fill("3:30")

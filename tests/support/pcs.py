@@ -125,8 +125,8 @@ class PcStand:
         )
 
     def serial(self, name: str) -> str:
-        """All that the PC said on its serial port."""
-        return pc.serial_output(self.settings, name)
+        """The PC's serial output, without the cursor movements that a BIOS puts into words."""
+        return "\n".join(pc.last_lines(pc.serial_output(self.settings, name), sys.maxsize))
 
     def disk_hash(self, name: str, number: int = 0) -> str:
         """SHA-256 of a disk's file: as long as nothing is written, not one of its bytes changes."""

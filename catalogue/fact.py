@@ -2,10 +2,11 @@
 
 import inspect
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Annotated, Any
 
 from catalogue.operation import Risk, Values
+from catalogue.panel import Panel
 from catalogue.parameters import Parameter, parameters_of
 from clients.ssh.shell import Shell
 from fleet.errors import ConfigurationFailed
@@ -15,6 +16,10 @@ Bytes = Annotated[int, "bytes"]
 """A row's field that tables show with a unit."""
 Content = Annotated[str, "content"]
 """A row's field that keeps its lines, and is shown below the table."""
+State = Annotated[str, "state"]
+"""A row's field that the page shows as a badge, in the colour of `Panel.tone`."""
+Code = Annotated[str, "code"]
+"""A row's field that the page shows in a fixed-width font, such as a fingerprint."""
 _NAMED = 6
 
 
@@ -51,6 +56,7 @@ class Fact:
     """The policy's deny and ask rules for `ssh` apply to it too."""
     is_single: bool = False
     """It has exactly one row, which is a tool's data."""
+    panel: Panel = field(default_factory=Panel)
 
     @property
     def command(self) -> str:

@@ -6,11 +6,11 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, is_dataclass
 from datetime import datetime, tzinfo
 from functools import cache
-from typing import Any, get_args, get_type_hints
+from typing import Any, Literal, get_args, get_origin, get_type_hints
 
 from pydantic import TypeAdapter
 
-from catalogue.fact import Bytes, Content, Fact, Rows, size_text
+from catalogue.fact import Bytes, Code, Content, Fact, Rows, State, size_text
 from catalogue.operation import Values
 from clients.ssh.shell import Shell
 from fleet.errors import ConfigurationFailed, MusterError, Unreachable
@@ -24,6 +24,27 @@ _LONGEST_CONTENT = 12_000
 _AT_ONCE = 16
 
 Redact = Callable[[str], str]
+ColumnKind = Literal["text", "number", "flag", "time", "bytes", "state", "code", "content"]
+_KINDS: dict[object, ColumnKind] = {
+    Bytes: "bytes",
+    State: "state",
+    Code: "code",
+    Content: "content",
+    bool: "flag",
+    datetime: "time",
+    int: "number",
+    float: "number",
+}
+_STATES = ("running", "stopped", "failed", "restarting", "activating", "deactivating", "active")
+
+
+@dataclass(frozen=True)
+class Column:
+    """A field of a fact's rows. `values` are those that are known beforehand."""
+
+    name: str
+    kind: ColumnKind
+    values: tuple[str, ...]
 
 
 @dataclass(frozen=True)
@@ -44,6 +65,8 @@ async def look(
     machines: Sequence[Machine],
     fleet: Sequence[Machine],
     redact: Redact,
+    *,
+    shell: Callable[[Settings, Machine], Shell] = Shell,
 ) -> list[Answer]:
     """Read the fact with checked values. A machine's failure does not affect the others."""
     # Machines need not know each other's names.
@@ -54,7 +77,7 @@ async def look(
 
     def read(machine: Machine) -> Answer:
         try:
-            found = fact.read(Shell(settings, machine), **values)
+            found = fact.read(shell(settings, machine), **values)
             return answer_from(fact, machine.name, found, redact)
         except MusterError as error:
             return failed(machine.name, error, redact)
@@ -97,6 +120,16 @@ def answer_from(fact: Fact, machine: str, found: Rows, redact: Redact) -> Answer
 def plain_rows(fact: Fact, answer: Answer) -> list[dict[str, Any]]:
     """The rows as JSON values. Pure."""
     return [_adapter(fact.row).dump_python(row, mode="json") for row in answer.rows]
+
+
+def columns(fact: Fact) -> list[Column]:
+    """The fields of a fact's rows, with the kind of their values. Pure."""
+    found = []
+    for name, hint in _hints(fact.row).items():
+        kind = next((_KINDS[each] for each in (hint, *get_args(hint)) if each in _KINDS), "text")
+        choices = get_args(hint) if get_origin(hint) is Literal else ()
+        found.append(Column(name, kind, _STATES if kind == "state" else choices))
+    return found
 
 
 def table(fact: Fact, answers: Sequence[Answer], zone: tzinfo) -> list[list[str]]:

@@ -17,6 +17,7 @@ from agent_app.web.api import (
     conditions,
     debug,
     experts,
+    facts,
     files,
     keys,
     machines,
@@ -38,6 +39,7 @@ from agent_app.web.auth.sign_ins import SignIns
 from agent_app.web.boundary import BodyLimit, Boundary
 from agent_app.web.context import Services, Web
 from agent_app.web.live import Feeds, url_of
+from agent_app.web.live_facts import LiveFacts
 from agent_app.web.protocols import audio, embeddings, gateway, gateway_agent
 from agent_app.web.protocols.mcp_route import mcp_route
 from agent_app.web.protocols.openai_errors import OpenAIErrors
@@ -49,7 +51,7 @@ The HTTP API of Muster's agent. Errors are RFC 9457 problem documents whose
 `remedy` says what to do next; every answer carries its request's id in `X-Request-ID`.
 """
 # Their GET routes can be watched over `/ws`, so their responses must not depend on who asks.
-LIVE_MODULES = (status, conditions, machines, cluster, experts, runs, todo, keys, settings)
+LIVE_MODULES = (status, conditions, machines, cluster, experts, runs, todo, keys, settings, facts)
 ROUTE_MODULES = (
     page,
     *LIVE_MODULES,
@@ -82,12 +84,14 @@ def create_app(services: Services) -> FastAPI:
         Keyring(settings),
         Feeds(partial(_read, live)),
         SharedConnection(settings, lambda: services.on_main(services.api.machines())),
+        LiveFacts(services),
     )
 
     @asynccontextmanager
     async def lifespan(_: FastAPI) -> AsyncIterator[None]:
         await web.sign_ins.load()
         yield
+        await web.facts.close()
         await web.cluster.close()
 
     app = FastAPI(

@@ -15,6 +15,7 @@ from agent_app.web.auth.roles import stored_name
 from agent_app.web.auth.sign_ins import SignIns
 from agent_app.web.auth.tickets import Tickets
 from agent_app.web.live import Feeds
+from agent_app.web.live_facts import LiveFacts
 from clients.cluster.shared_connection import SharedConnection
 from fleet.keys import Key, Keyring
 
@@ -41,6 +42,7 @@ class Web:
     keys: Keyring
     feeds: Feeds
     cluster: SharedConnection
+    facts: LiveFacts
     tickets: Tickets = field(default_factory=Tickets)
     closing: asyncio.Event = field(default_factory=asyncio.Event)
     sockets: set[Any] = field(default_factory=set)

@@ -11,6 +11,7 @@ from typing import Annotated, Any, Literal, get_args
 
 from catalogue.fact import Rows, fact
 from catalogue.operation import refusal
+from catalogue.panel import Panel, Tone
 from catalogue.parameters import Arg
 from clients.ssh.shell import Shell
 from fleet.errors import ConfigurationFailed
@@ -21,6 +22,7 @@ from fleet.redaction import MASK
 Priority = Literal["emerg", "alert", "crit", "err", "warning", "notice", "info", "debug"]
 _PRIORITIES = {str(number): name for number, name in enumerate(get_args(Priority))}
 _TIME = r"today|yesterday|-?[1-9]\d{0,3}(min|h|d)|\d{4}-\d\d-\d\d([ T]\d\d:\d\d(:\d\d)?)?"
+_TEXT = r"[^\x00-\x1f\x7f]{1,200}"
 _FIELDS = "--output-fields=MESSAGE,PRIORITY,SYSLOG_IDENTIFIER,_COMM"
 # Services that log to stdout have the priority "info", whatever they write.
 _TROUBLE = re.compile(r"\b(error|failed|failure|fatal|critical|panic|segfault)\b", re.IGNORECASE)
@@ -39,8 +41,27 @@ class Entry:
     def is_error(self) -> bool:
         return self.priority in get_args(Priority)[:4] or bool(_TROUBLE.search(self.message))
 
+    @property
+    def tone(self) -> Tone:
+        return "bad" if self.is_error else "warn" if self.priority == "warning" else ""
 
-@fact(Entry, tool="read_journal")
+
+_AGES = ("15min", "1h", "today", "yesterday", "7d")
+
+
+@fact(
+    Entry,
+    tool="read_journal",
+    panel=Panel(
+        "journal",
+        every=2,
+        filters={"text": (), "unit": (), "priority": (), "since": _AGES, "until": _AGES},
+        presets={"lines": 200},
+        tone=lambda row: row.tone,
+        main=["time", "source", "message"],
+        is_log=True,
+    ),
+)
 def journal(
     shell: Shell,
     unit: Annotated[str, Arg("Only this systemd unit.", example="ssh", pattern=SERVICE)] = "",
@@ -50,19 +71,24 @@ def journal(
     ] = "",
     until: Annotated[str, Arg("Up to, in the same forms.", "1h", _TIME)] = "",
     lines: Annotated[int, Arg("How many of the newest entries.", least=1, most=200)] = 50,
+    text: Annotated[str, Arg("Only messages with this text.", "timeout", _TEXT)] = "",
 ) -> Rows:
     """The newest entries of a machine's log."""
     now = datetime.now(shell.settings.zone)
     times = {"since": since, "until": until}
-    filters = [f"--{name}={moment(text, now)}" for name, text in times.items() if text]
+    filters = [f"--{name}={moment(at, now)}" for name, at in times.items() if at]
     filters += [f"--unit={unit}"] if unit else []
     filters += [f"--priority={priority}"] if priority != "debug" else []
+    # The marks of private keys are read too: `without_keys` needs them to mask the lines between.
+    pattern = f"{re.escape(text)}|PRIVATE KEY-----"
+    filters += ["--case-sensitive=false", f"--grep={pattern}"] if text else []
     # Newest first, so that a cut loses the oldest. Without --all, long messages are left out.
     options = ["--quiet", "--reverse", "--all", "--output=json", _FIELDS, f"--lines={lines}"]
     done = shell.run(["journalctl", *options, *filters])
-    if done.exit_code:
+    if done.exit_code and not (text and done.exit_code == 1 and not done.stderr):  # no match
         raise ConfigurationFailed(f"journalctl failed on {shell.machine.name}. {done.failure}")
     entries = without_keys(parse_entries(done.stdout)[::-1])
+    entries = [each for each in entries if text.lower() in each.message.lower()]
     return Rows(entries, partial(_summary, shell.settings.zone, bool(filters)), done.cut)
 
 

@@ -8,6 +8,7 @@ from typing import Annotated, Literal
 
 from catalogue.fact import Rows, fact, output, some
 from catalogue.operation import Risk
+from catalogue.panel import Panel
 from catalogue.parameters import Arg
 from catalogue.probes import probe
 from clients.ssh.shell import Shell
@@ -30,7 +31,7 @@ class Port:
     local_only: bool
 
 
-@fact(Port, tool="list_ports")
+@fact(Port, tool="list_ports", panel=Panel("ports", main=["port", "protocol", "process"]))
 def ports(shell: Shell, port: Annotated[int, Arg("Only this port.", most=65_535)] = 0) -> Rows:
     """The TCP and UDP ports that programs listen on."""
     found = parse_ports(output(shell, "ss", "-Htulnp", as_root=True))

@@ -7,6 +7,7 @@ from functools import partial
 from typing import Annotated
 
 from catalogue.fact import Rows, fact, output, some
+from catalogue.panel import Panel
 from catalogue.parameters import Arg
 from clients.ssh.shell import Shell
 from fleet.messages import Text
@@ -65,7 +66,13 @@ class Update:
     held: bool
 
 
-@fact(Update, tool="list_updates")
+@fact(
+    Update,
+    tool="list_updates",
+    panel=Panel(
+        "updates", every=60, tools=["update_machine"], main=["package", "available", "security"]
+    ),
+)
 def updates(shell: Shell) -> Rows:
     """Pending updates by name, with security updates and held packages marked."""
     text = output(shell, "sh", "-c", _UPDATES)

@@ -42,7 +42,7 @@ KeyOrName = Annotated[
 ]
 
 # It ends a key's comment, so that a preview can tell these keys from Muster's and the inventory's.
-_MARK = " (muster ssh-key)"
+MARK = " (muster ssh-key)"
 _LOOK = """
 admin=$(sed -n 's/ ALL=.*//p' /etc/sudoers.d/50-muster-admin 2>/dev/null)
 cat /root/.ssh/authorized_keys; echo; cat "/home/$admin/.ssh/authorized_keys" 2>/dev/null; true
@@ -68,7 +68,7 @@ def add_ssh_key(shell: Shell, key: Key) -> Steps:
 
     new = missing()
     actor = yield Change(Text("ssh-key-plan-add", keys=described(new), count=len(new)))
-    _apply(actor, lambda old: public_keys.merged(old, [f"{each}{_MARK}" for each in keys]))
+    _apply(actor, lambda old: public_keys.merged(old, [f"{each}{MARK}" for each in keys]))
     if lacks := missing():
         raise ConfigurationFailed(f"authorized_keys lacks {described(lacks)} afterwards.")
     if not new:
@@ -91,14 +91,14 @@ def remove_ssh_key(shell: Shell, key: KeyOrName) -> Steps:
     names = {fingerprint(line) or line for line in key.splitlines()}
 
     def is_meant(line: str) -> bool:
-        return bool(names & {fingerprint(line), comment(line.removesuffix(_MARK))})
+        return bool(names & {fingerprint(line), comment(line.removesuffix(MARK))})
 
     lines = _authorized(shell)
     meant = {fingerprint(line) for line in lines if is_meant(line)}
     found = [line for line in lines if fingerprint(line) in meant]
-    if others := [line for line in found if not line.endswith(_MARK)]:
+    if others := [line for line in found if not line.endswith(MARK)]:
         raise refusal("ssh-key-foreign", keys=described(others[:1]), machine=shell.machine.name)
-    found = public_keys.merged([], [line.removesuffix(_MARK) for line in found])
+    found = public_keys.merged([], [line.removesuffix(MARK) for line in found])
     actor = yield Change(Text("ssh-key-plan-remove", keys=described(found), count=len(found)))
     _apply(actor, lambda old: [line for line in old if not is_meant(line)])
     if left := [line for line in _authorized(shell) if is_meant(line)]:

@@ -7,7 +7,8 @@ from datetime import datetime
 from functools import partial
 from typing import Annotated, Literal
 
-from catalogue.fact import Bytes, Rows, fact, output, size_text, some
+from catalogue.fact import Bytes, Rows, State, fact, output, size_text, some
+from catalogue.panel import Button, Panel, Tone
 from catalogue.parameters import Arg
 from catalogue.probes import probe
 from clients.ssh.shell import Shell
@@ -16,6 +17,7 @@ from fleet.operations.units import SERVICE
 
 _PROPERTIES = "--property=Id,LoadState,ActiveState,SubState,UnitFileState,Description"
 _UNITS = ("*.service", "*.mount", "*.automount", "*.swap", "*.socket", "*.timer", "*.path")
+_DISABLED = ("systemctl", "list-unit-files", "--type=service", "--state=disabled", "--no-legend")
 _TOP = 15
 
 
@@ -24,7 +26,7 @@ class Service:
     """`state` is running, stopped, failed, missing, or another of systemd's states."""
 
     name: str
-    state: str
+    state: State
     at_boot: str
     description: str
 
@@ -32,16 +34,51 @@ class Service:
     def is_failing(self) -> bool:
         return self.state in {"failed", "restarting"}
 
+    @property
+    def is_idle(self) -> bool:
+        return self.state in {"stopped", "failed"}
 
-@fact(Service, tool="list_services")
+    @property
+    def tone(self) -> Tone:
+        return "bad" if self.is_failing else "good" if self.state == "running" else ""
+
+
+_SERVICE = {"service": "name"}
+
+
+@fact(
+    Service,
+    tool="list_services",
+    panel=Panel(
+        "services",
+        presets={"stopped": True},
+        buttons=[
+            Button("read_journal", {"unit": "name"}),
+            Button("start_service", _SERVICE, lambda row: row.is_idle),
+            Button("restart_service", _SERVICE, lambda row: not row.is_idle),
+            Button("stop_service", _SERVICE, lambda row: not row.is_idle),
+            Button("enable_service", _SERVICE, lambda row: row.at_boot == "disabled"),
+            Button("disable_service", _SERVICE, lambda row: row.at_boot == "enabled"),
+        ],
+        tone=lambda row: row.tone,
+        main=["name", "state"],
+    ),
+)
 def services(
     shell: Shell,
     service: Annotated[str, Arg("Only this systemd unit.", example="cron", pattern=SERVICE)] = "",
+    stopped: Annotated[bool, Arg("Also the services that neither run nor start at boot.")] = False,
 ) -> Rows:
     """Which services run or have failed, or the state of one."""
     names = [service] if service else _UNITS
+    # systemd forgets a stopped service that nothing refers to, so a pattern does not find it.
+    if stopped and not service:
+        listing = output(shell, *_DISABLED, good=(0, 1))
+        names = [*names, *re.findall(r"(?m)^(\S*[^@\s]\.service)\s", listing)]
     units = parse_units(output(shell, "systemctl", "show", "--all", _PROPERTIES, "--", *names))
-    return Rows(units, _service_summary) if service else Rows(notable(units), _services_summary)
+    if service:
+        return Rows(units, _service_summary)
+    return Rows(notable(units, stopped=stopped), _services_summary)
 
 
 def parse_units(text: str) -> list[Service]:
@@ -68,15 +105,16 @@ def _state(unit: dict[str, str]) -> str:
     return "running" if is_running else active
 
 
-def notable(units: Sequence[Service]) -> list[Service]:
+def notable(units: Sequence[Service], *, stopped: bool = False) -> list[Service]:
     """Failed units of any type first, then the services that run or start at boot."""
     other_types = tuple(each[1:] for each in _UNITS)
+    at_boot = {"enabled", "disabled"} if stopped else {"enabled"}
     shown = [
         each
-        for each in units
+        for each in set(units)
         if each.is_failing
         or each.state == "running"
-        or (each.at_boot == "enabled" and not each.name.endswith(other_types))
+        or (each.at_boot in at_boot and not each.name.endswith(other_types))
     ]
     return sorted(shown, key=lambda each: (not each.is_failing, each.name))
 
@@ -105,7 +143,17 @@ class Process:
     unit: str | None
 
 
-@fact(Process, tool="list_processes")
+@fact(
+    Process,
+    tool="list_processes",
+    panel=Panel(
+        "processes",
+        every=5,
+        filters={"by": ()},
+        buttons=[Button("read_journal", {"unit": "unit"})],
+        main=["name", "cpu", "memory"],
+    ),
+)
 def processes(
     shell: Shell, by: Annotated[Literal["cpu", "memory"], Arg("What to sort by.")] = "cpu"
 ) -> Rows:
@@ -126,7 +174,7 @@ class Login:
     since: datetime
 
 
-@fact(Login, tool="list_logins")
+@fact(Login, tool="list_logins", panel=Panel("users", every=15))
 def logins(shell: Shell) -> Rows:
     """Who is logged in, at a terminal or a desktop."""
     return Rows(probe(shell, "system", "logins"), _logins_summary)

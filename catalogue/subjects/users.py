@@ -12,9 +12,14 @@ from fleet.errors import ConfigurationFailed, MusterError
 from fleet.messages import Text
 from fleet.remote_text import sanitize
 
-Name = Annotated[
+NAME = "[a-z_][a-z0-9_-]{0,30}"
+BEGIN_KEYS, END_KEYS = "# BEGIN keys from Muster", "# END keys from Muster"
+"""The role `common` writes an account's keys between these lines."""
+
+Name = Annotated[str, Arg("The account's name.", example="anna", pattern=NAME, clean=str.lower)]
+Fingerprint = Annotated[
     str,
-    Arg("The account's name.", example="anna", pattern="[a-z_][a-z0-9_-]{0,30}", clean=str.lower),
+    Arg("The key's fingerprint, from `look keys`.", "SHA256:…", r"SHA256:[A-Za-z0-9+/]{43}"),
 ]
 Keys = Annotated[
     list[str] | None,
@@ -127,6 +132,26 @@ def remove_user(
     return actor.result(
         "user-removed", detail=user, notes=notes, undo=None if delete_home else undo
     )
+
+
+@operation("user remove-key", risk=Risk.DESTRUCTIVE)
+def remove_user_key(shell: Shell, user: Name, key: Fingerprint) -> Steps:
+    """Withdraw an SSH key that `user add` has given to a user."""
+    is_there = key in _account(shell, user).fingerprints
+    plan = Text("user-plan-remove-key", key=key) if is_there else Text("user-plan-no-such-key")
+    actor = yield Change(plan)
+    entry = actor.machine.variables.get("common_users", {}).get(user) or {}
+    known = entry.get("ssh_keys", ())
+    if gone := [line for line in known if public_keys.fingerprint(line) == key]:
+        kept = [line for line in known if line not in gone]
+        actor.remember("common_users", entry | {"ssh_keys": kept}, user)
+    if not is_there:
+        return actor.result("user-key-absent", detail=user)
+    if entry:
+        actor.apply("accounts")
+    if key in _account(shell, user).fingerprints:
+        raise refusal("user-key-foreign", user=user, machine=shell.machine.name)
+    return actor.result("user-key-removed", detail=user)
 
 
 def account_in(user: str, output: str) -> Account:

@@ -45,7 +45,7 @@ _REMOTE_SCRIPT = (
 _TOLD = re.compile(r"client_input_channel_req: channel \d+ rtype exit-(status|signal)")
 _MULTIPLEXED = "debug1: mux_client_request_session: master session id"
 # Nothing but commands goes over the connection, and nobody's agent or terminal with them.
-_CLOSED = (
+CLOSED = (
     "ClearAllForwardings=yes",
     "ForwardAgent=no",
     "ForwardX11=no",
@@ -55,7 +55,6 @@ _CLOSED = (
     "EscapeChar=none",
     "PreferredAuthentications=publickey",
     "ConnectionAttempts=1",
-    "LogLevel=DEBUG1",
 )
 
 
@@ -184,7 +183,7 @@ def make_command(
     as ssh's standard input is open, and at most a little longer than `seconds`.
     """
     *options, dashes, address = ssh_command(settings, machine)
-    closed = [part for option in _CLOSED for part in ("-o", option)]
+    closed = [part for option in (*CLOSED, "LogLevel=DEBUG1") for part in ("-o", option)]
     limit = str(math.ceil(seconds) + _REMOTE_SPARE_SECONDS)
     remote = shlex.join(["exec", "sh", "-c", _REMOTE_SCRIPT, "sh", limit, *argv])
     return [*options, *closed, "-E", log, dashes, address, remote]

@@ -15,8 +15,8 @@ if TYPE_CHECKING:
     from fleet.models import Machine
     from fleet.settings import Settings
 
-_SECONDS = 60.0
-_OUTPUT_LIMIT = 2**20
+SECONDS = 60.0
+OUTPUT_LIMIT = 2**20
 
 
 @dataclass(frozen=True)
@@ -62,8 +62,8 @@ class Shell:
         self,
         argv: Sequence[str],
         *,
-        seconds: float = _SECONDS,
-        limit: int = _OUTPUT_LIMIT,
+        seconds: float = SECONDS,
+        limit: int = OUTPUT_LIMIT,
         as_root: bool = True,
     ) -> CommandResult:
         import asyncio  # noqa: PLC0415
@@ -84,7 +84,7 @@ class Shell:
             cut=ended.cut,
         )
 
-    def output(self, argv: Sequence[str], *, seconds: float = _SECONDS) -> str:
+    def output(self, argv: Sequence[str], *, seconds: float = SECONDS) -> str:
         """Run a command as root and return its output. Raises ConfigurationFailed on failure."""
         done = self.run(argv, seconds=seconds)
         if done.exit_code:

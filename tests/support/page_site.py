@@ -47,6 +47,7 @@ VIEWS = (
     "overview",
     "machines",
     *(f"machines/attic-2/{tab}" for tab in ("health", "hardware", "timeline", "jobs", "runs")),
+    *(f"machines/attic-2/{tab}" for tab in ("journal", "command", "look-up")),
     f"machines/{NEW_PC}",
     "new-pcs",
     "add-pc",

@@ -5,8 +5,8 @@ import { postponed, requested } from "./approvals.js";
 import { conversation } from "./chat.js";
 import { api, path } from "./http.js";
 
-/** The tool's answer, or null if it waits for approval. @param {ToolName} tool @param {object} values */
-export async function callTool(tool, values) {
+/** The tool's whole result, also if it failed. @param {ToolName} tool @param {object} values */
+export async function requestTool(tool, values) {
   /** @type {Api["ToolResult"]} */
   const result = await api("POST", path`api/tools/${tool}`, {
     arguments: values,
@@ -17,8 +17,14 @@ export async function callTool(tool, values) {
   if (id) {
     postponed.set(postponed.value.filter(each => each !== id));
     requested.set(String(id));
-    return null;
   }
+  return result;
+}
+
+/** The tool's answer, or null if it waits for approval. @param {ToolName} tool @param {object} values */
+export async function callTool(tool, values) {
+  const result = await requestTool(tool, values);
+  if (result.data?.approval) return null;
   if (!result.ok) throw new Error(result.text);
   return result.text;
 }

@@ -22,6 +22,12 @@ export const useMachine = name => useLive(path`api/machines/${name}`);
 export const useHistory = (name, hours) => useLive(path`api/machines/${name}/history?hours=${hours}`);
 /** @type {(name: string) => Loaded<Get<"/api/machines/{name}/timeline">>} */
 export const useTimeline = name => useLive(path`api/machines/${name}/timeline`);
+/** @type {() => Loaded<Get<"/api/facts">>} */
+export const useFacts = () => useResource(path`api/facts?language=${language.value}`, 3600);
+/** @type {(name: string, machine: string, filters: string) => Loaded<Get<"/api/facts/{name}/{machine}">>} */
+export const useFact = (name, machine, filters) => useLive(`${path`api/facts/${name}/${machine}`}?${filters}`);
+/** @type {(id: string) => Loaded<Api["Approval"]>} */
+export const useApproval = id => useResource(path`api/approvals/${id}`, 3600);
 /** @type {(name: string) => Loaded<Get<"/api/machines/{name}/inspection">>} */
 export const useInspection = name => useLive(path`api/machines/${name}/inspection`);
 /** @type {(name: string) => Loaded<Get<"/api/machines/{name}/installation">>} */

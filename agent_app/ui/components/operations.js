@@ -12,6 +12,10 @@ import { dialog } from "./overlays.js";
 /** @typedef {Api["OperationForm"]} Operation */
 /** @typedef {{machine: string} | {name: string}} Target the arguments that name the machines, or the job */
 
+/** A line's words. Quotes hold a word together, as in a shell. @param {string} text */
+export const splitCommand = text =>
+  text.match(/(?:"[^"]*"|'[^']*'|\S)+/g)?.map(word => word.replace(/"([^"]*)"|'([^']*)'/g, "$1$2"));
+
 /** How a field's text becomes the tool's argument. @type {Record<Api["FormField"]["kind"], (text: string) => unknown>} */
 const PARSERS = {
   text: text => text,
@@ -20,11 +24,11 @@ const PARSERS = {
   names: text => text.match(/[^\s,]+/g)?.join(","),
   list: text => text.split(/\s*\n\s*/),
   pairs: text => Object.fromEntries(text.split(/\s*\n\s*/).map(line => line.split(/=(.*)/, 2))),
-  command: text => text.match(/(?:"[^"]*"|'[^']*'|\S)+/g)?.map(word => word.replace(/"([^"]*)"|'([^']*)'/g, "$1$2")),
+  command: splitCommand,
 };
 
 /** @param {Api["FormField"]} parameter */
-function input({ name, label, kind, required, default: preset, example, choices, least, most }) {
+export function input({ name, label, kind, required, default: preset, example, choices, least, most }) {
   if (kind === "flag")
     return h("label", { class: "check" }, h("input", { type: "checkbox", name, defaultChecked: !!preset }), label);
   const text = required ? label : t("optional", { label });
@@ -44,8 +48,8 @@ function input({ name, label, kind, required, default: preset, example, choices,
   return field(text, name, kind === "number" ? { type: "number", min: least, max: most, ...attributes } : attributes);
 }
 
-/** The arguments that differ from the defaults. @param {Operation} operation @param {Record<string, string>} fields */
-function argumentsOf({ parameters }, fields) {
+/** The arguments that differ from the defaults. @param {{parameters: Api["FormField"][]}} entry @param {Record<string, string>} fields */
+export function argumentsOf({ parameters }, fields) {
   const given = parameters
     .filter(({ name, kind }) => fields[name] || kind === "flag")
     .map(each => ({ ...each, value: PARSERS[each.kind](fields[each.name]) }))
@@ -61,6 +65,13 @@ function openForm(operation, target, isLater = false) {
     body: [operation.parameters.map(input), field(when, "when", { required: isLater, placeholder: t("when-example") })],
     onSubmit: fields => act(operation.tool, { ...target, ...argumentsOf(operation, fields) }),
   });
+}
+
+/** Start an operation, with a form if `target` leaves parameters open.
+ * @param {Operation} operation @param {Target & Record<string, unknown>} target */
+export function startOperation(operation, target) {
+  const parameters = operation.parameters.filter(({ name }) => !(name in target));
+  return parameters.length ? openForm({ ...operation, parameters }, target) : act(operation.tool, target);
 }
 
 /** A button that lists operations. @param {string} text @param {Operation[]} operations @param {Target} target */

@@ -1,26 +1,30 @@
 // One machine, in tabs.
 
-import { useMachine, useTimeline } from "../api/queries.js";
+import { useFacts, useMachine, useOperations, useTimeline } from "../api/queries.js";
 import { isOperator } from "../api/session.js";
-import { action } from "../components/actions.js";
+import { act, action } from "../components/actions.js";
 import { MachineConditions } from "../components/conditions.js";
-import { button } from "../components/controls.js";
+import { button, link } from "../components/controls.js";
+import { FactOnRequest, LiveFact } from "../components/facts.js";
 import { statusOf } from "../components/fleet.js";
 import { diskPicture, diskTitle, hardwareFacts } from "../components/hardware.js";
+import { icon } from "../components/icon.js";
 import { Jobs } from "../components/jobs.js";
 import { badge, card, errorNote, heading, loaded, tabs, twoLines, updated } from "../components/layout.js";
-import { machineActions } from "../components/operations.js";
+import { machineActions, startOperation } from "../components/operations.js";
 import { Runs } from "../components/runs.js";
-import { div, h, useEffect, useState } from "../lib/dom.js";
+import { div, h, span, useEffect, useState } from "../lib/dom.js";
 import { dotted, moment } from "../lib/format.js";
 import { href } from "../lib/router.js";
 import { label, t } from "../lib/texts.js";
 import { Installation } from "./installation.js";
+import { Command } from "./machine_command.js";
 import { Health } from "./machine_health.js";
 
-/** @typedef {{machine: string, record: Api["Machine"], query: ViewProps["query"]}} TabProps */
+/** @typedef {{machine: string, record: Api["Machine"], query: ViewProps["query"], tab?: string, panels?: Api["FactPanel"][]}} TabProps */
 
 const EVENTS_PER_PAGE = 100;
+const CLUSTER_GROUPS = ["cluster", "cluster_server", "cluster_client"];
 
 /** @param {TabProps} props */
 function Hardware({ machine, record: { hardware } }) {
@@ -51,11 +55,14 @@ function Timeline({ machine }) {
         events
           .slice(-limit)
           .reverse()
-          .map(({ id, at, kind, message }) =>
+          .map(({ id, at, kind, message, tone, data }) =>
             h(
               "li",
-              { key: id, class: /failed|offline|aborted/.test(kind) ? "bad" : "" },
-              twoLines(message, dotted(moment(at), label("status", kind))),
+              { key: id, class: tone },
+              twoLines(message, [
+                dotted(moment(at), label("status", kind)),
+                data?.flow_run_id && [" · ", link(["runs", String(data.flow_run_id)], t("open"))],
+              ]),
             ),
           ),
       ),
@@ -68,22 +75,76 @@ function Timeline({ machine }) {
   );
 }
 
+/** The facts that the catalogue puts on this tab. @param {TabProps} props */
+const Facts = ({ machine, query, tab, panels = [] }) =>
+  panels.filter(panel => panel.tab === tab).map(panel => h(LiveFact, { key: panel.name, panel, machine, query }));
+
+/** @param {TabProps} props */
+const LookUp = ({ machine, panels = [] }) =>
+  panels.filter(({ tab }) => !tab).map(panel => h(FactOnRequest, { key: panel.name, panel, machine }));
+
+/** A group that follows from the hardware or the inventory cannot be left here. @param {{record: Api["Machine"]}} props */
+function Groups({ record }) {
+  const { name: machine, groups, labels } = record;
+  const mayChange = canBeChanged(record);
+  const join = useOperations().data?.find(({ tool }) => tool === "add_to_group");
+  const own = Object.entries(labels).map(pair => pair.filter(Boolean).join("_").replace(/[.-]/g, "_"));
+  /** @param {string} group */
+  const leave = group =>
+    button(
+      [icon("close"), span("offscreen", t("group-leave", { group }))],
+      () => act("remove_from_group", { machine, group }),
+      "icon quiet",
+    );
+  return (
+    (groups.length > 0 || mayChange) &&
+    h(
+      "div",
+      { class: "row", role: "group", "aria-label": t("groups") },
+      span("dim", t("groups")),
+      groups.map(group =>
+        h(
+          "span",
+          { key: group, class: "chip" },
+          group,
+          mayChange && own.includes(group) && !CLUSTER_GROUPS.includes(group) && leave(group),
+        ),
+      ),
+      mayChange && join && button([icon("plus"), t("group-join")], () => startOperation(join, { machine }), "quiet"),
+    )
+  );
+}
+
+/** @param {Api["Machine"]} record */
+const canBeChanged = ({ ready_at, state }) => isOperator() && !!ready_at && ["ready", "failed"].includes(state);
+
 /** @param {Api["Machine"]} record */
 const isNew = record =>
   ["discovered", "approved", "installing", "installed"].includes(record.state) ||
   (record.booted_at && !record.ready_at);
 
-/** @param {Api["Machine"]} record @returns {Record<string, (props: TabProps) => Children>} */
-function tabsOf(record) {
+/** @param {Api["Machine"]} record @param {Api["FactPanel"][]} [panels] @returns {Record<string, (props: TabProps) => Children>} */
+function tabsOf(record, panels) {
   if (isNew(record)) return { installation: Installation, timeline: Timeline, runs: Runs };
   return {
     health: Health,
+    ...Object.fromEntries(panels?.filter(({ tab }) => tab).map(({ tab }) => [tab, Facts]) ?? []),
+    ...(panels ? { command: Command, "look-up": LookUp } : {}),
     hardware: Hardware,
     timeline: Timeline,
     jobs: Jobs,
     runs: Runs,
     ...(record.booted_at ? { installation: Installation } : {}),
   };
+}
+
+/** @param {TabProps} props */
+const Tabs = props => tabs(["machines", props.machine], props.tab, tabsOf(props.record, props.panels), props);
+
+/** Only operators may read facts. @param {TabProps} props */
+function TabsWithFacts(props) {
+  const { data: panels, error } = useFacts();
+  return panels || error ? h(Tabs, { ...props, panels }) : div("loading", t("loading"));
 }
 
 /** @param {ViewProps} props */
@@ -98,19 +159,17 @@ export function Machine({ path: [reference, tab], query }) {
   if (record && record.id !== id) setId(record.id);
   if (record?.id !== id) return [heading(reference, null), loaded(resource, () => null)];
   const { name, state, health, hardware } = record;
-  const labels = Object.entries(record.labels).map(pair => pair.filter(Boolean).join("="));
+  const hasFacts = isOperator() && record.ready_at && state !== "retired";
   return [
     heading(
       [name, badge(statusOf({ state, status: health.status }))],
-      dotted(hardware?.product ?? record.product, record.address, record.mac, ...labels),
+      dotted(hardware?.product ?? record.product, record.address, record.mac),
       updated(resource),
     ),
     state === "failed" && !isNew(record) && errorNote(record.reason),
-    isOperator() &&
-      record.ready_at &&
-      ["ready", "failed"].includes(state) &&
-      div("row", machineActions([{ name, status: health.status }])),
+    !isNew(record) && h(Groups, { record }),
+    canBeChanged(record) && div("row", machineActions([{ name, status: health.status }])),
     h(MachineConditions, { machine: name }),
-    loaded(resource, () => tabs(["machines", name], tab, tabsOf(record), { machine: name, record, query })),
+    loaded(resource, () => h(hasFacts ? TabsWithFacts : Tabs, { machine: name, record, query, tab })),
   ];
 }

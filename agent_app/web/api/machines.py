@@ -9,6 +9,7 @@ from agent_app.web.context import Use
 from clients.muster_api import Diagnosis, Inspection
 from fleet.conditions.finding import Finding
 from fleet.disk_choice import NewPc
+from fleet.event_tone import EventTone, tone_of
 from fleet.health.models import History, MachineHealth, Status
 from fleet.health.readings import READINGS, Unit
 from fleet.messages import translations
@@ -63,6 +64,12 @@ class ReadingKind(Frozen):
     unit: Unit
     threshold: float | None
     history: bool
+
+
+class TimelineEvent(Event):
+    """`tone` is "bad" for a failure, and "warn" for something that was refused or skipped."""
+
+    tone: EventTone
 
 
 class Installation(Frozen):
@@ -124,9 +131,10 @@ async def history(
 
 
 @router.get("/api/machines/{name}/timeline")
-async def timeline(name: Name, services: Use) -> tuple[Event, ...]:
+async def timeline(name: Name, services: Use) -> list[TimelineEvent]:
     """A machine's events, oldest first."""
-    return await services.on_main(services.api.timeline(name))
+    events = await services.on_main(services.api.timeline(name))
+    return [TimelineEvent(**vars(each), tone=tone_of(each)) for each in events]
 
 
 @router.get("/api/machines/{name}/inspection")

@@ -69,7 +69,7 @@ def form_of(operation: Operation, matcher: Matcher, language: str) -> OperationF
         is_broken=operation.is_broken,
         button=operation.button,
         parameters=[
-            _field(each, _label(operation, "parameter", each.name, language))
+            field_of(each, _label(operation, "parameter", each.name, language))
             for each in operation.public
         ],
     )
@@ -87,7 +87,8 @@ def _help(operation: Operation, matcher: Matcher, language: str) -> str:
     return re.sub(r" \(.*\)$", "", matcher.wording_of(operation, language).help)
 
 
-def _field(parameter: Parameter, label: str) -> FormField:
+def field_of(parameter: Parameter, label: str) -> FormField:
+    """The field for a parameter. Without a label, it shows the parameter's help. Pure."""
     arg, default = parameter.arg, parameter.default
     kinds: dict[type, Kind] = {
         str: "text",
@@ -99,7 +100,7 @@ def _field(parameter: Parameter, label: str) -> FormField:
     kind = "names" if arg.joined_as else kinds[parameter.kind]
     return FormField(
         name=parameter.tool_name,
-        label=label or arg.help.rstrip("."),
+        label=(label or arg.help).rstrip("."),
         kind="command" if (kind, parameter.name) == ("list", "command") else kind,
         required=parameter.is_required,
         default=default if isinstance(default, str | int) else None,

@@ -3,3 +3,8 @@ fact-failed = { $machine }: { $why }
 fact-unreadable = Die Antwort von { $machine } hat nicht die erwartete Form.
 fact-unreadable-remedy = Dafür braucht es Debian 12 oder 13 mit systemd und python3.
 fact-cut = Auf { $machine } gibt es mehr, als hier steht.
+fact-down =
+    { $status ->
+        [off] { $machine } ist ausgeschaltet. Wecke die Maschine, um das zu sehen.
+       *[offline] { $machine } ist nicht erreichbar. Prüfe Strom und Netz, oder wecke die Maschine.
+    }

@@ -34,3 +34,21 @@ result-user-absent = Nichts geändert: { $machine } hat keinen Benutzer { $detai
 result-note-user-no-key = Es hat noch keinen SSH-Schlüssel, also kann sich niemand damit anmelden.
 result-note-user-home-kept = { $detail } bleibt erhalten.
 result-note-user-home-deleted = { $detail } ist gelöscht.
+
+operation-remove-user-key = Einen SSH-Schlüssel von { $user } auf { $machines } entfernen
+user-plan-remove-key = entfernt { $key }
+user-plan-no-such-key = der Benutzer hat diesen Schlüssel nicht
+user-key-foreign = Auf { $machine } stammt dieser Schlüssel von { $user } nicht aus `user add` und ist noch da.
+user-key-foreign-remedy = Entferne ihn aus common_users in deinem Inventar oder aus ~/.ssh/authorized_keys des Benutzers.
+result-user-key-removed = Mit dem Schlüssel kann sich auf { $machine } niemand mehr als { $detail } anmelden.
+result-user-key-absent = Nichts geändert: { $detail } hat diesen Schlüssel auf { $machine } nicht.
+
+fact-accounts = Die Konten auf { $machines } zeigen
+accounts-summary = Konten auf { $machine }: { $names }.
+fact-keys = Die SSH-Schlüssel auf { $machines } zeigen
+keys-summary =
+    { $count ->
+        [0] Kein SSH-Schlüssel darf sich auf { $machine } anmelden.
+        [one] Ein SSH-Schlüssel darf sich auf { $machine } anmelden, als { $names }.
+       *[other] { $count } SSH-Schlüssel dürfen sich auf { $machine } anmelden, als { $names }.
+    }

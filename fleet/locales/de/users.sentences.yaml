@@ -48,3 +48,15 @@ intents:
        der Account xyz auf lab-1 kann weg, den Benutzer xyz überall löschen,
        nimm den Zugang von xyz von lab-1 runter, lösche den Benutzer xyz, lösch xyz Konto auf lab-1,
        entferne das Benutzerkonto von xyz von lab-1]
+  accounts:
+    help: Welche Konten eine Maschine hat
+    examples: [welche Konten hat lab-1]
+    sentences:
+      - "welche (konten|benutzerkonten) hat <m>"
+      - "<show> (konten|benutzerkonten) <of> <m> [an]"
+  authorized_keys:
+    help: Welche SSH-Schlüssel sich auf einer Maschine anmelden dürfen
+    examples: [welche SSH-Schlüssel hat lab-1]
+    sentences:
+      - "welche ssh schlüssel hat <m>"
+      - "<show> ssh schlüssel <of> <m> [an]"

@@ -34,3 +34,21 @@ result-user-absent = Nothing changed: { $machine } has no user { $detail }.
 result-note-user-no-key = It has no SSH key yet, so nobody can log in to it.
 result-note-user-home-kept = { $detail } is kept.
 result-note-user-home-deleted = { $detail } is deleted.
+
+operation-remove-user-key = Remove an SSH key of { $user } on { $machines }
+user-plan-remove-key = withdraws { $key }
+user-plan-no-such-key = the user does not have this key
+user-key-foreign = On { $machine }, this key of { $user } does not come from `user add`, and is still there.
+user-key-foreign-remedy = Remove it from common_users in your inventory, or from the user's ~/.ssh/authorized_keys.
+result-user-key-removed = The key no longer logs in as { $detail } on { $machine }.
+result-user-key-absent = Nothing changed: { $detail } does not have this key on { $machine }.
+
+fact-accounts = Show the accounts on { $machines }
+accounts-summary = Accounts on { $machine }: { $names }.
+fact-keys = Show the SSH keys on { $machines }
+keys-summary =
+    { $count ->
+        [0] No SSH key may log in to { $machine }.
+        [one] One SSH key may log in to { $machine }, as { $names }.
+       *[other] { $count } SSH keys may log in to { $machine }, as { $names }.
+    }

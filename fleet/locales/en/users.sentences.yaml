@@ -56,3 +56,17 @@ intents:
        close xyz's account on lab-1, remove xyz as a user from lab-1, delete the xyz user everywhere,
        remove user xyz, delete a user on lab-1, the login for xyz on lab-1 can go,
        delete the user xyz and his home folder on lab-1]
+  accounts:
+    tool: list_accounts
+    help: Which accounts a machine has
+    examples: [which accounts exist on lab-1]
+    sentences:
+      - "(which|what) [user] accounts (exist|are) <of> <m>"
+      - "<show> [user] accounts <of> <m>"
+  authorized_keys:
+    tool: list_ssh_keys
+    help: Which SSH keys may log in to a machine
+    examples: [which ssh keys are on lab-1]
+    sentences:
+      - "(which|what) ssh keys are [authorized|authorised] <of> <m>"
+      - "<show> ssh keys <of> <m>"

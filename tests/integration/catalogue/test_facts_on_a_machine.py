@@ -140,10 +140,14 @@ def test_each_fact_twice_changes_nothing(lab: Settings) -> None:
         "processes --by memory", "name", "user", "unit"
     )
     assert [("anna",)] == rows("logins", "user")
+    assert {("root", True, 1), ("anna", True, 0)} <= set(rows("accounts", "user", "sudo", "keys"))
+    assert [("root", "other")] == rows("keys", "user", "origin")
     assert ("sshd", False) in rows("ports --port 22", "process", "local_only")
     said = rows("journal --unit shop --since today", "message")
     assert {("[redacted]",), ("caf\ufffd",), ("no database",)} <= set(said)
     assert [("no database",)] == rows("journal --unit shop --priority err --since 1h", "message")
+    assert [("no database",)] == rows("journal --unit shop --text 'NO data'", "message")
+    assert [] == rows("journal --text '(.*'")
     assert [] == rows("journal --until yesterday")
     assert [("installed", True)] == rows("package dash", "state", "held")
     assert [("dash", True, True), ("sed", True, False)] == rows(
@@ -181,6 +185,8 @@ def test_each_fact_twice_changes_nothing(lab: Settings) -> None:
         "list_services": ({}, "1 Dienst von lab-1 ist gescheitert: shop."),
         "list_processes": ({}, "lab-1 arbeitet vor allem an: "),
         "list_logins": ({}, "Angemeldet auf lab-1: anna."),
+        "list_accounts": ({}, "Konten auf lab-1: root, anna."),
+        "list_ssh_keys": ({}, "Ein SSH-Schlüssel darf sich auf lab-1 anmelden, als root."),
         "list_ports": ({}, "22 (sshd)"),
         "read_journal": ({"unit": "shop"}, "shop: no database"),
         "package_installed": ({"package": "vlc"}, "vlc ist auf lab-1 nicht installiert."),

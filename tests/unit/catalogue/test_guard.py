@@ -182,6 +182,7 @@ TABLE = [
     row("add-user", user="admin"),
     row("remove-user", user="anna"),
     row("remove-user", "ssh!", user="admin"),
+    row("remove-user-key", user="anna", key="SHA256:" + "a" * 43),
     row("add-ssh-key", key="any"),
     row("remove-ssh-key", key="me@desk"),
     row("clean-machines"),

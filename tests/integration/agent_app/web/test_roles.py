@@ -50,6 +50,7 @@ ROUTES = {
         POST /api/state/load | POST /api/state/import | DELETE /api/state/{}
         GET /api/state/{}/export | GET /api/debug | PUT /api/debug | POST /api/upload
         GET /api/keys | POST /api/keys | DELETE /api/keys/{} | GET /api/notifications
+        GET /api/facts | GET /api/facts/{}/{}
         GET /api/stick | POST /api/enrolment-lines/{}
         GET /api/settings | POST /api/settings/proposals | GET /api/limits
         POST /api/notifications/test | GET /api/a-route-of-the-future""",

@@ -5,10 +5,12 @@ from collections.abc import Mapping
 from prefect.logging import get_run_logger
 
 from catalogue.operation import Disturbance
+from fleet.cluster import job_secrets
 from fleet.cluster.deployments import Deployment, Plan
 from fleet.cluster.plan_digest import require_approved
 from fleet.configuration import job_files
 from fleet.configuration.job_files import JobFile
+from fleet.errors import InvalidRequest
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import Run, current_run
 from flows.runtime.step import run_step, step
@@ -42,6 +44,7 @@ def deploy_job(
     plan = _plan(run, file)
     job = plan.job  # need not be its file's name
     run_step("guard", lambda: check(run, {"": Disturbance(interrupts=plan.ends)}, accept or ()))
+    run_step("keep secret variables", lambda: _keep_secrets(run, job, file), retry=True)
     if plan.obstacles:
         wake_until(run, lambda: not _plan(run, file).obstacles)
     deployment = _deploy(run, file, detach=detach)
@@ -55,6 +58,12 @@ def deploy_job(
 def _read(run: Run, name: str, variables: Mapping[str, object], digest: str | None) -> JobFile:
     file = job_files.staged(run.settings.home, digest)
     if file is None:
+        if digest and not job_files.exists(run.settings.site, name):
+            raise InvalidRequest(
+                f"The approved file of {name} is not in Muster's home.",
+                remedy="Deploy it again. The agent must share its home with the worker to deploy "
+                "an uploaded file; otherwise use: muster deploy FILE",
+            )
         found = job_files.load(run.records.fleet(), run.settings.site, name, variables)
         file = on_jobs(run, lambda jobs: jobs.resolve(found)) if found.includes() else found
     require_approved(file.content, digest, f"muster deploy {name}")
@@ -64,6 +73,13 @@ def _read(run: Run, name: str, variables: Mapping[str, object], digest: str | No
 @step("validate job", retry=True)
 def _plan(run: Run, file: JobFile) -> Plan:
     return on_jobs(run, lambda jobs: jobs.planned(file))
+
+
+def _keep_secrets(run: Run, job: str, file: JobFile) -> None:
+    secrets = file.secrets()
+    if secrets.values:
+        secrets = on_jobs(run, lambda jobs: jobs.secrets(file))
+    job_secrets.keep(run.settings.home, job, secrets)
 
 
 @step("deploy and wait until healthy", retry=True)

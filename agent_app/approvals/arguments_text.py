@@ -37,7 +37,7 @@ def plain_preview(tool: Tool, given: Arguments, language: str) -> str:
 def _is_internal(tool: Tool, given: Arguments, name: str) -> bool:
     """Whether the argument is off or empty, or only pins down what the preview describes."""
     value, schema = given[name], tool.parameters.get("properties", {}).get(name)
-    if value is False or value is None or name == "digest":
+    if value is False or value in (None, {}) or name == "digest":
         return True
     if name == "machine_id" and "machine" in given:
         return True

@@ -13,6 +13,7 @@ const Activity = lazy(async () => (await import("./views/activity.js")).Activity
 const AddPc = lazy(async () => (await import("./views/add_pc.js")).AddPc);
 const Approvals = lazy(async () => (await import("./views/approvals.js")).Approvals);
 const Cluster = lazy(async () => (await import("./views/cluster.js")).Cluster);
+const Deploy = lazy(async () => (await import("./views/deploy.js")).Deploy);
 const Job = lazy(async () => (await import("./views/job.js")).Job);
 const Machine = lazy(async () => (await import("./views/machine.js")).Machine);
 const Machines = lazy(async () => (await import("./views/machines.js")).Machines);
@@ -30,6 +31,7 @@ const views = {
   "new-pcs": NewPcs,
   "add-pc": AddPc,
   cluster: props => h(props.path.length ? Job : Cluster, props),
+  deploy: Deploy,
   models: Models,
   activity: Activity,
   runs: props => h(props.path.length ? Run : Activity, props),

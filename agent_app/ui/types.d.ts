@@ -20,7 +20,7 @@ type Known<Name, All> = Name extends All
       ? All
       : Name;
 type FleetRow = Get<"/api/fleet">[number];
-type ClusterJob = Get<"/api/cluster/jobs">[number];
+type ClusterJob = Api["JobState"];
 type RunRow = Get<"/api/runs">[number];
 
 type Children = import("preact").ComponentChildren;

@@ -19,6 +19,7 @@ from agent_app.web.api import (
     experts,
     facts,
     files,
+    job_files,
     keys,
     machines,
     manual,
@@ -51,7 +52,19 @@ The HTTP API of Muster's agent. Errors are RFC 9457 problem documents whose
 `remedy` says what to do next; every answer carries its request's id in `X-Request-ID`.
 """
 # Their GET routes can be watched over `/ws`, so their responses must not depend on who asks.
-LIVE_MODULES = (status, conditions, machines, cluster, experts, runs, todo, keys, settings, facts)
+LIVE_MODULES = (
+    status,
+    conditions,
+    machines,
+    cluster,
+    job_files,
+    experts,
+    runs,
+    todo,
+    keys,
+    settings,
+    facts,
+)
 ROUTE_MODULES = (
     page,
     *LIVE_MODULES,

@@ -13,6 +13,8 @@ LARGER_BODIES: Mapping[str, int] = {
     "/mcp": 4 * 1024 * 1024,
     "/v1/chat/completions": 32 * 1024 * 1024,
     "/v1/audio/transcriptions": 25 * 1024 * 1024,
+    # Twice the limit of a job file, so that its routes can name that.
+    **{f"/api/job-files/{name}": 9 * 1024 * 1024 for name in ("text", "variables", "plan")},
     "/api/upload": 33 * 1024 * 1024,
 }
 # Its route reads the body in pieces and limits it itself.

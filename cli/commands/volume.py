@@ -15,7 +15,9 @@ if TYPE_CHECKING:
     from fleet.settings import Settings
     from tasks.volumes.restore import Plan
 
-app = typer.Typer(cls=Group, help="Jobs' host volumes: list, restore, move.", no_args_is_help=True)
+app = typer.Typer(
+    cls=Group, help="Jobs' host volumes: list, add, restore, move.", no_args_is_help=True
+)
 
 Name = Annotated[str, typer.Argument(metavar="VOLUME", help="The volume.", show_default=False)]
 Source = Annotated[
@@ -48,7 +50,7 @@ def list_volumes(
     else:
         found = _overview(loaded)
         columns = ("name", "machine", "path", "state", "saved_at")
-        none = "There are no volumes. See nomad_host_volumes in docs/job-environment.md."
+        none = "There are no volumes. Create one: muster volume add NAME MACHINE"
     if as_json:
         print_json(found)
     elif found:

@@ -20,6 +20,7 @@ from clients.cluster.nomad_responses import (
     name_of,
     printable,
     task_troubles,
+    volumes_of,
 )
 from clients.errors import NotFound, Refused, ServiceUnreachable
 from fleet.cluster import placement_failures
@@ -174,6 +175,11 @@ class JobQueries:
             and (each["ClientStatus"], each["DesiredStatus"]) == ("running", "run")
         }
 
+    def using(self, volume: str) -> list[str]:
+        """The jobs that are not stopped and ask for this host volume."""
+        specs = (job.spec for job in self.observe_all())
+        return [name_of(spec) for spec in specs if not spec["Stop"] and volume in volumes_of(spec)]
+
     def models(self, prefix: str) -> dict[str, set[str]]:
         """Return the language models served by each job with this prefix, even if stopped."""
         with self._nomad.errors():
@@ -267,14 +273,21 @@ class JobQueries:
         """Have Nomad try to place the job again. This changes neither the job nor its instances."""
         self._ask(job.spec, "evaluate", method="post", body={"JobID": job.spec["ID"]})
 
-    def _ask(self, job: Raw, *path: str, method: str = "get", body: Raw | None = None) -> Any:
+    def _ask(
+        self,
+        job: Raw,
+        *path: str,
+        method: str = "get",
+        body: Raw | None = None,
+        query: Raw | None = None,
+    ) -> Any:
         """Send a request below `/v1/job/ID`, in the job's namespace."""
         with self._nomad.errors(is_change=method != "get"):
             return self._api.job.request(
                 quote(job["ID"], safe=""),
                 *path,
                 method=method,
-                params={"namespace": job["Namespace"]},
+                params={"namespace": job["Namespace"], **(query or {})},
                 json=body,
             ).json()
 

@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from contextlib import suppress
 from typing import Any
 
+from clients.cluster.job_diff import diff_lines
 from clients.cluster.job_queries import JobQueries
 from clients.cluster.job_status import ON_EVERY_MACHINE, Raw
 from clients.cluster.nomad_responses import (
@@ -15,11 +16,14 @@ from clients.cluster.nomad_responses import (
     deployment_of,
     name_of,
     unlisted_changes,
+    volumes_of,
     warnings_of,
 )
 from clients.errors import NotFound, ServiceUnreachable
 from fleet.cluster import placement_failures
 from fleet.cluster.deployments import Deployment, Plan
+from fleet.cluster.job_secrets import Hide, Secrets, differences, disguised
+from fleet.configuration import job_variables
 from fleet.configuration.job_files import JobFile
 from fleet.errors import InvalidRequest
 from fleet.messages import localized
@@ -31,6 +35,13 @@ _MAX_PARSES = 20
 _LONGEST_ERROR = 2000
 # A key in the job's meta, changed to make Nomad run an otherwise unchanged job again.
 _TRIED = "muster_tried"
+_UPDATES = {
+    "Place": "new",
+    "DestructiveUpdate": "replaced",
+    "InPlaceUpdate": "updated",
+    "Migrate": "moved",
+    "Stop": "stopped",
+}
 # The keys of Nomad's JSON that Muster reads. Nomad accepts them in any letter case.
 _KEYS = {
     key.lower(): key
@@ -42,11 +53,15 @@ _KEYS = {
 
 
 class Job(Frozen):
-    """A job as parsed by Nomad. `body` is its raw JSON, to be sent back unchanged."""
+    """A job as parsed by Nomad. `body` is its raw JSON, to be sent back unchanged.
+
+    Nomad keeps the `submission` with the version: the job file and its public variables.
+    """
 
     name: str
     body: Mapping[str, Any]
     warnings: tuple[str, ...] = ()
+    submission: Mapping[str, str] | None = None
 
 
 class Jobs(JobQueries):
@@ -58,7 +73,8 @@ class Jobs(JobQueries):
         if includes is None:
             return file
         for _ in range(_MAX_PARSES):
-            resolved = file.model_copy(update={"text": includes.text(), "folders": ()})
+            written = {"text": includes.text(), "folders": (), "has_included": True}
+            resolved = file.model_copy(update=written)
             body, error = self._parse_hcl(resolved)
             if body is not None or not includes.answer(error):
                 return resolved
@@ -72,7 +88,7 @@ class Jobs(JobQueries):
         else:
             body, error = self._parse_hcl(file)
             if body is None:
-                raise _unreadable(file.source, error)
+                raise _unreadable(file.source, file.secrets().hider()(error))
         if not (body.get("ID") and isinstance(body["ID"], str)):
             raise InvalidRequest(f"The job in {file.source} has no ID.")
         body["Namespace"] = body.get("Namespace") or "default"
@@ -82,13 +98,34 @@ class Jobs(JobQueries):
             api = self._api.validate
             result = api.request("job", method="post", params=query, json={"Job": body}).json()
         if errors := result.get("ValidationErrors") or warnings_of(result.get("Error")):
-            raise self._nomad.rejection("; ".join(errors))
+            raise self._nomad.rejection(file.secrets().hider()("; ".join(errors)))
         if body["Type"] == "service" and (body.get("Update") or {}).get("AutoRevert") is None:
             body["Update"] = {**(body.get("Update") or {}), "AutoRevert": True}
         with suppress(NotFound):
             if tried := (self._ask(body).get("Meta") or {}).get(_TRIED):
                 body["Meta"] = {**(body.get("Meta") or {}), _TRIED: tried}
-        return Job(name=name_of(body), body=body, warnings=file.warnings)
+        submission = {
+            "Source": file.text,
+            "Format": "hcl2" if given is None else "json",
+            "Variables": file.public_variables(),
+        }
+        return Job(
+            name=name_of(body),
+            body=body,
+            warnings=file.warnings,
+            # Such a text is no longer the one that its owner wrote.
+            submission=None if file.has_included else submission,
+        )
+
+    def secrets(self, file: JobFile) -> Secrets:
+        """A resolved job's secrets, with the texts that it computes from them."""
+        own = file.secrets()
+        values = {name: job_variables.plain(value) for name, value in own.values.items()}
+        others = {n: disguised(text) for n, text in values.items() if text != own.values[n]}
+        if not others:
+            return own
+        (real, _), (other, _) = self._parse_hcl(file), self._parse_hcl(file.with_values(others))
+        return Secrets(texts=tuple(differences(real, other)) if other else ()).then(own)
 
     def _parse_hcl(self, file: JobFile) -> tuple[dict[str, Any] | None, str]:
         """Return the job's JSON, or None and Nomad's error."""
@@ -107,8 +144,11 @@ class Jobs(JobQueries):
         """Return the changes that deploying a job file would make."""
         return self.plan(self.parse(file))
 
-    def plan(self, job: Job) -> Plan:
-        """Plan a job: its changes and its placement failures. Raises InvalidRequest."""
+    def plan(self, job: Job, hide: Hide | None = None) -> Plan:
+        """Plan a job: its changes and its placement failures. Raises InvalidRequest.
+
+        With `hide`, which masks its secrets, the plan also has a diff of all its values.
+        """
         found = self._ask(job.body, "plan", method="post", body={"Job": job.body, "Diff": True})
         updates = (found.get("Annotations") or {}).get("DesiredTGUpdates") or {}
         failed, warnings = (
@@ -124,7 +164,7 @@ class Jobs(JobQueries):
             causes = []
         listed = tuple(changes(found.get("Diff") or {}))
         stops = any(each["Stop"] for each in updates.values())
-        return Plan(
+        plan = Plan(
             job=job.name,
             ends=(job.name,) if stops and not any(map(_placed, updates.values())) else (),
             index=found["JobModifyIndex"],
@@ -133,6 +173,19 @@ class Jobs(JobQueries):
             obstacles=placement_failures.sentences(causes),
             causes=tuple(causes),
         )
+        if hide is None:
+            return plan
+        counts = {
+            word: sum(each[key] for each in updates.values()) for key, word in _UPDATES.items()
+        }
+        details = {
+            "diff": tuple(diff_lines(found["Diff"], hide)) if listed else plan.changes,
+            "warnings": tuple(map(hide, plan.warnings)),
+            "obstacles": tuple(map(hide, plan.obstacles)),
+            "updates": {word: count for word, count in counts.items() if count},
+            "volumes": volumes_of(job.body),
+        }
+        return plan.model_copy(update=details)
 
     def register(self, job: Job, plan: Plan, *, again: bool = False) -> str | None:
         """Register the job, and return the id of its version's deployment, if it has one.
@@ -142,6 +195,7 @@ class Jobs(JobQueries):
         """
         body = _marked(job.body, plan.index) if again else job.body
         order = {"Job": body, "EnforceIndex": True, "JobModifyIndex": plan.index}
+        order |= {"Submission": job.submission} if job.submission else {}
         return self._deployment_after(job.body, self._ask(job.body, method="post", body=order))
 
     def reschedule(self, name: str) -> None:

@@ -106,6 +106,12 @@ def models_of(job: Mapping[str, Any]) -> set[str]:
     return {model for each in services if (model := (each["Meta"] or {}).get("model"))}
 
 
+def volumes_of(job: Mapping[str, Any]) -> tuple[str, ...]:
+    """The names of the host volumes that a job asks for."""
+    asked = (v for g in job.get("TaskGroups") or () for v in (g.get("Volumes") or {}).values())
+    return tuple(sorted({each.get("Source") or "" for each in asked if each.get("Type") != "csi"}))
+
+
 def memory_of(allocations: Iterable[Mapping[str, Any]], besides: Collection[str]) -> Counter[str]:
     """The bytes of memory allocated on each machine, excluding the named jobs."""
     taken = Counter[str]()

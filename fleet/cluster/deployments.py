@@ -1,8 +1,11 @@
 """Models and descriptions of Nomad jobs, plans and deployments. Pure."""
 
+import re
 from collections.abc import Mapping
 from datetime import datetime
 from typing import Literal
+
+from pydantic import Field
 
 from fleet.cluster.placement_failures import Cause
 from fleet.errors import InvalidRequest
@@ -13,13 +16,22 @@ Health = Literal[
     "running", "degraded", "failed", "pending", "complete", "scheduled", "parameterized", "dead"
 ]
 _SHOWN_PORTS = 4
+# The names of the jobs that the templates in `nomad/` make.
+_MUSTERS_JOBS = re.compile(
+    r"pipecatapp|prefect-worker|ingress|distributed-llama|primacpp|(expert|llamacpp-rpc)(-.+)?"
+)
+
+
+def is_musters(job: str) -> bool:
+    """Whether a job is one of Muster's own."""
+    return bool(_MUSTERS_JOBS.fullmatch(job))
 
 
 class Plan(Frozen):
     """The planned changes to a job. `index` identifies the job state the plan is based on.
 
     `obstacles` describe the `causes` that keep the job from being placed. `ends` has the job's name
-    if all its instances stop and none follows.
+    if all its instances stop and none follows. `updates` counts instances by what happens to them.
     """
 
     job: str = ""
@@ -29,6 +41,9 @@ class Plan(Frozen):
     warnings: tuple[str, ...] = ()
     obstacles: tuple[str, ...] = ()
     causes: tuple[Cause, ...] = ()
+    diff: tuple[str, ...] = Field(default=(), exclude=True)
+    updates: Mapping[str, int] = Field(default={}, exclude=True)
+    volumes: tuple[str, ...] = Field(default=(), exclude=True)
 
     @property
     def sentences(self) -> list[str]:

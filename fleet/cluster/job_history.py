@@ -12,6 +12,7 @@ from datetime import datetime
 from pathlib import Path
 from typing import Any, Literal
 
+from fleet.cluster import job_secrets
 from fleet.cluster.deployments import TaskLog
 from fleet.configuration.secrets import forms_of, read_secrets
 from fleet.host.atomic_files import atomic_write
@@ -51,12 +52,16 @@ class Record(Frozen):
 
 
 class History:
-    """The records in a Muster home, one private file per job. `redact` is for jobs' output."""
+    """The records in a Muster home, one private file per job."""
 
     def __init__(self, home: Path, redact: Callable[[str], str]) -> None:
-        self.redact = redact
+        self._home, self._redact = home, redact
         self._folder = home / "jobs" / "history"
         self._stopped = home / "jobs" / "stopped"
+
+    def redact(self, output: str) -> str:
+        """Remove secrets from a job's output, also the values of jobs' secret variables."""
+        return self._redact(job_secrets.hide_in_output(self._home, output))
 
     def read(self, job: str) -> Record:
         """A job's record; an empty one if there is none, or if it is damaged."""

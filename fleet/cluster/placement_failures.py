@@ -122,7 +122,8 @@ def _explain(reason: str, needs: Needs, hosts: Sequence[Host]) -> tuple[str, str
         folders = ", ".join(f"{name}: /srv/{name}" for name in needs.volumes)
         return cause, " ".join(map(_where_it_is, needs.away)) or (
             "If `muster volume list` shows it, bring its data back with `muster volume restore`. "
-            f"Only for a new, empty volume: set `nomad_host_volumes: {{{folders}}}` {_APPLY}"
+            "Only for a new, empty volume: run `muster volume add NAME MACHINE`, or "
+            f"set `nomad_host_volumes: {{{folders}}}` {_APPLY}"
         )
     return next((cause, fix) for pattern, cause, fix in _REASONS if re.search(pattern, reason))
 

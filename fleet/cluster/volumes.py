@@ -1,11 +1,13 @@
-"""Which machine holds which host volume. Two kinds of files in `<home>/cluster` record that:
+"""Which machine holds which host volume. Three kinds of files in `<home>/cluster` record that:
 
 - `<machine name>.volumes`: the volumes that the role `nomad` last gave to that machine
+- `<machine name>.added`: the volumes that `volume add` has given it, besides the inventory's
 - `volume-moves.json`: the volumes that were restored on another machine, or moved there
 
-Both outlive a machine's reinstallation and retirement. A move takes precedence over the inventory.
+All outlive a machine's reinstallation and retirement. A move takes precedence over the inventory.
 """
 
+import json
 import re
 from collections.abc import Collection, Mapping, Sequence
 from pathlib import Path, PurePosixPath
@@ -60,6 +62,8 @@ class Placement(Frozen):
 
     given: Mapping[str, Mapping[str, Folder]] = {}
     moves: tuple[Volume, ...] = ()
+    added: Mapping[str, Mapping[str, Mapping[str, str]]] = {}
+    """By machine, in the form of the role's `nomad_host_volumes`."""
 
     @property
     def volumes(self) -> list[Volume]:
@@ -143,7 +147,7 @@ class Placement(Frozen):
         up = {m.name for m in fleet if m.health.status not in down}
         volumes, old_copies = self.volumes, self.old_copies
         away = sorted({v.name for v in volumes} - {v.name for v in volumes if v.machine in up})
-        found = {
+        found: dict[str, dict[str, Any]] = {
             machine.name: {
                 "held": [each.name for each in volumes if each.machine == machine.name],
                 "arrived": {
@@ -156,6 +160,8 @@ class Placement(Frozen):
             }
             for machine in fleet
         }
+        for name in found.keys() & self.added.keys():
+            found[name]["added"] = {volume: dict(each) for volume, each in self.added[name].items()}
         return {name: variables for name, variables in found.items() if any(variables.values())}
 
 
@@ -164,7 +170,17 @@ def read(settings: Settings) -> Placement:
     folder = folder_of(settings)
     given = {file.stem: _read(file, dict[str, Folder]) for file in folder.glob("*.volumes")}
     moves = _read(folder / _MOVES, tuple[Volume, ...]) if (folder / _MOVES).exists() else ()
-    return Placement(given=given, moves=moves)
+    added = {file.stem: _read(file, dict[str, dict[str, str]]) for file in folder.glob("*.added")}
+    return Placement(given=given, moves=moves, added=added)
+
+
+def set_added(
+    settings: Settings, machine: str, name: str, volume: Mapping[str, str] | None
+) -> None:
+    """Give a machine a volume, or with None take it back. The caller holds the machine's lock."""
+    own = {**read(settings).added.get(machine, {}), name: volume}
+    text = json.dumps({key: each for key, each in own.items() if each is not None}, indent=2)
+    atomic_write(folder_of(settings) / f"{machine}.added", f"{text}\n", 0o600)
 
 
 def record_move(settings: Settings, volume: Volume) -> None:

@@ -1,20 +1,25 @@
 """Find and read Nomad job files: plain HCL and JSON as they are, `.j2` templates rendered."""
 
+import io
 import json
 import re
 import time
-from collections.abc import Mapping, Sequence
+import uuid
+from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
 from typing import Any, BinaryIO
 
+from fleet.cluster.job_secrets import Secrets
 from fleet.cluster.plan_digest import digest_of
-from fleet.configuration import job_templates, job_variables
-from fleet.configuration.job_includes import Includes
+from fleet.configuration import hcl, job_templates, job_variables
+from fleet.configuration.job_includes import Includes, first_file_function
+from fleet.configuration.job_variables import Variable
 from fleet.configuration.product import PRODUCT
 from fleet.configuration.written import UndecodableText, decoded, read_written
 from fleet.errors import InvalidRequest, SetupFailed
 from fleet.host.atomic_files import atomic_write
+from fleet.messages import localized
 from fleet.models import Frozen, Machine
 from fleet.names import near_names
 
@@ -25,12 +30,15 @@ _PLAIN = re.compile(
 _HAS_JOB = re.compile(r'^\s*job\s+"|"(job|taskgroups)"\s*:', re.IGNORECASE | re.MULTILINE)
 _MAX_BYTES = 4 << 20
 _STAGED_DAYS = 30
+_DRAFT_DAYS = 1
+_NO_SECRETS = {"", "null", "true", "false", "[]", "{}"}
 
 
 class JobFile(Frozen):
     """A job's text, and an HCL variable file for it.
 
-    Its file functions look in `folders`, and with `root` only below that folder.
+    Its file functions look in `folders`, and with `root` only below that folder. `marked` names
+    variables that are secrets, whatever they are called. `hidden` has the secrets of a template.
     """
 
     text: str
@@ -39,6 +47,9 @@ class JobFile(Frozen):
     folders: tuple[Path, ...] = ()
     root: Path | None = None
     warnings: tuple[str, ...] = ()
+    marked: tuple[str, ...] = ()
+    hidden: tuple[str, ...] = ()
+    has_included: bool = False
 
     @property
     def content(self) -> str:
@@ -53,13 +64,41 @@ class JobFile(Frozen):
         """The job's file functions, unless it has none or they are resolved."""
         return Includes(self.text, self.folders, self.root) or None if self.folders else None
 
+    def with_secrets(self, values: Mapping[str, str], marked: Collection[str]) -> "JobFile":
+        """Treat the `marked` ones of the `values` that the job was given as secrets too."""
+        marked = (*self.marked, *marked)
+        hidden = tuple(_secret(values, marked).values())
+        return self.model_copy(update={"marked": marked, "hidden": hidden})
+
+    def secrets(self) -> Secrets:
+        """The values of the secret variables, and the texts of those and of their defaults."""
+        given = _secret(job_variables.expressions(self.variables), self.marked)
+        every = (*given.values(), *_secret(job_variables.defaults(self.text), self.marked).values())
+        texts = (text for each in every for text in job_variables.texts_in(each))
+        return Secrets(values=given, texts=(*self.hidden, *texts))
+
+    def public_variables(self) -> str:
+        """The variable file without the secrets."""
+        secrets, every = self.secrets().values, job_variables.expressions(self.variables)
+        return "".join(
+            f"{name} = {value}\n" for name, value in every.items() if name not in secrets
+        )
+
+    def with_values(self, values: Mapping[str, object]) -> "JobFile":
+        """The job with these values in place of its own."""
+        every = job_variables.expressions(self.variables)
+        every |= {name: hcl.literal(value) for name, value in values.items()}
+        return self.model_copy(
+            update={"variables": "".join(f"{n} = {v}\n" for n, v in every.items())}
+        )
+
     def api_job(self) -> dict[str, Any] | None:
         """The job if it is in the JSON format of Nomad's API; None for HCL, also in JSON syntax."""
         if not self.text.lstrip().startswith("{"):
             return None
         try:
             found = json.loads(self.text)
-        except ValueError as error:
+        except (ValueError, RecursionError) as error:
             raise InvalidRequest(f"{self.source} is not valid JSON: {error}.") from None
         for job in (*(value for key, value in found.items() if key.lower() == "job"), found):
             if isinstance(job, dict) and "taskgroups" in map(str.lower, job):
@@ -67,9 +106,25 @@ class JobFile(Frozen):
         return None
 
 
+def _secret(values: Mapping[str, str], marked: Collection[str]) -> dict[str, str]:
+    return {
+        name: value
+        for name, value in values.items()
+        if (name in marked or job_variables.is_secret_name(name))
+        and job_variables.plain(value) not in _NO_SECRETS
+    }
+
+
 def names(site: Path) -> list[str]:
     """The names of the jobs in the site's folder `nomad`."""
     return sorted({*job_templates.names(site), *(name for name, _ in _plain_files(site))})
+
+
+def exists(site: Path, name: str) -> bool:
+    """Whether `load` finds a file for this name."""
+    with suppress(InvalidRequest):
+        return bool(_find(site, name, None))
+    return False
 
 
 def load(
@@ -109,8 +164,31 @@ def load(
         raise InvalidRequest(error.detail, remedy=error.remedy) from error
 
 
+def variables(site: Path, name: str) -> list[Variable]:
+    """The variables of a job of the site, or of one of Muster's own. Raises MusterError."""
+    path, _ = _find(site, name, None)
+    found = {each.name: each for each in job_variables.described(read_written(path))}
+    for each in job_templates.names_used(path) if job_templates.is_template(path) else ():
+        found.setdefault(each, Variable(name=each, is_secret=job_variables.is_secret_name(each)))
+    return list(found.values())
+
+
+def pasted(text: str) -> str:
+    """A pasted job's text, as if it had been read from a file. Raises InvalidRequest."""
+    return from_stream(io.BytesIO(text.encode(errors="replace")), ()).text
+
+
+def uploaded(text: str) -> JobFile:
+    """A job from a browser. It is no template, and reads no file. Raises InvalidRequest."""
+    if not text.strip():
+        raise localized(InvalidRequest, "job-file-empty")
+    if call := first_file_function(text):
+        raise localized(InvalidRequest, "job-file-reads-files", function=call[0], line=str(call[1]))
+    return JobFile(text=text, source="The job file")
+
+
 def from_stream(stream: BinaryIO, folders: Sequence[Path]) -> JobFile:
-    """Read a plain job from standard input. Raises InvalidRequest."""
+    """Read a plain job from standard input, or an upload. Raises InvalidRequest."""
     data = stream.read(_MAX_BYTES + 1)
     if len(data) > _MAX_BYTES:
         raise InvalidRequest(f"The job is larger than {_MAX_BYTES >> 20} MiB, the limit.")
@@ -141,11 +219,34 @@ def stage(home: Path, job: JobFile) -> None:
 
     Variables and included files may hold secrets, and Prefect shows a run's parameters.
     """
-    path = _staged_path(home, job.digest)
+    _store(_staged_path(home, job.digest), job, _STAGED_DAYS)
+
+
+def keep_draft(home: Path, job: JobFile) -> str:
+    """Store a resolved job that has been planned; return the id by which it can be deployed."""
+    identifier = uuid.uuid4().hex
+    _store(_draft_path(home, identifier), job, _DRAFT_DAYS)
+    return identifier
+
+
+def draft(home: Path, identifier: str) -> JobFile:
+    """The draft with this id. Raises InvalidRequest."""
+    if re.fullmatch("[0-9a-f]{32}", identifier):
+        with suppress(FileNotFoundError):
+            return JobFile.model_validate_json(_draft_path(home, identifier).read_bytes())
+    raise localized(InvalidRequest, "job-draft-gone")
+
+
+def _draft_path(home: Path, identifier: str) -> Path:
+    return home / "jobs" / "drafts" / f"{identifier}.json"
+
+
+def _store(path: Path, job: JobFile, days: int) -> None:
+    """Write a job for its owner alone, and delete the older ones beside it."""
     path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
     for old in path.parent.iterdir():
         with suppress(FileNotFoundError):
-            if time.time() - old.stat().st_mtime > _STAGED_DAYS * 86400:
+            if time.time() - old.stat().st_mtime > days * 86400:
                 old.unlink()
     atomic_write(path, job.model_dump_json(), 0o600)
 

@@ -28,6 +28,12 @@ _ALTERNATIVES = re.compile(r"\{([^{}]*)\}")
 _MAX_BYTES = 4 << 20
 
 
+def first_file_function(text: str) -> tuple[str, int] | None:
+    """The name and the line of a job's first call of a file function. Pure."""
+    found = re.search(rf"(?<![\w.-])({'|'.join(_FUNCTIONS)})[ \t]*\(", hcl.mask(text))
+    return (found[1], text.count("\n", 0, found.start()) + 1) if found else None
+
+
 class Includes:
     """Evaluates one job's file functions. A relative path is looked up in `folders`, in order.
 

@@ -42,6 +42,17 @@ def path_of(site: Path, name: str) -> Path:
     return as_saved(site / "nomad" / f"{name}{_SUFFIX}")
 
 
+def names_used(path: Path) -> list[str]:
+    """The names of the values that a template uses; none if it cannot be parsed."""
+    from jinja2 import TemplateError, meta  # noqa: PLC0415
+
+    try:
+        found = meta.find_undeclared_variables(_environment().parse(read_written(path)))
+    except TemplateError:
+        return []
+    return sorted(found - {"members"})
+
+
 def with_members(machines: Sequence[Machine], variables: Mapping[str, object]) -> dict[str, object]:
     """Add the variable `members`: the addresses of the cluster's machines by name."""
     return {"members": {each.name: each.address for each in servers.members(machines)}, **variables}
@@ -67,7 +78,7 @@ def render(site: Path, name: str, variables: Mapping[str, object]) -> str:
 def render_file(path: Path, variables: Mapping[str, object]) -> str:
     """Render a template. Raises InvalidRequest, for example for an undefined variable."""
     # Imported here, because most commands render no template.
-    from jinja2 import Environment, FunctionLoader, StrictUndefined, TemplateError  # noqa: PLC0415
+    from jinja2 import FunctionLoader, TemplateError  # noqa: PLC0415
 
     # Errors of Python come from what stands in the brackets.
     mistakes = (TemplateError, TypeError, ValueError, ArithmeticError, LookupError, RecursionError)
@@ -77,18 +88,8 @@ def render_file(path: Path, variables: Mapping[str, object]) -> str:
         _refuse_foreign_brackets(environment, text or "")
         return text
 
-    environment = Environment(
-        loader=FunctionLoader(load),
-        undefined=StrictUndefined,
-        autoescape=False,  # noqa: S701 - a job file is no HTML
-        variable_start_string="[[",
-        variable_end_string="]]",
-        block_start_string="[%",
-        block_end_string="%]",
-        comment_start_string="[#",
-        comment_end_string="#]",
-        keep_trailing_newline=True,
-    )
+    environment = _environment()
+    environment.loader = FunctionLoader(load)
     try:
         return environment.get_template(path.name).render(variables)
     except SetupFailed as error:
@@ -101,6 +102,22 @@ def render_file(path: Path, variables: Mapping[str, object]) -> str:
             "TOML or a nested list, put that text between [% raw %] and [% endraw %], or rename "
             "the file to NAME.nomad.hcl, which is not a template.",
         ) from error
+
+
+def _environment() -> "Environment":
+    from jinja2 import Environment, StrictUndefined  # noqa: PLC0415
+
+    return Environment(
+        undefined=StrictUndefined,
+        autoescape=False,  # noqa: S701 - a job file is no HTML
+        variable_start_string="[[",
+        variable_end_string="]]",
+        block_start_string="[%",
+        block_end_string="%]",
+        comment_start_string="[#",
+        comment_end_string="#]",
+        keep_trailing_newline=True,
+    )
 
 
 def _refuse_foreign_brackets(environment: "Environment", text: str) -> None:

@@ -1,40 +1,136 @@
 """Values for a job file's HCL variables, with the precedence of `nomad job run`."""
 
 import json
-from collections.abc import Mapping, Sequence
+import re
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
+from typing import Literal
 
 from fleet.configuration import hcl
 from fleet.configuration.written import read_written
 from fleet.errors import InvalidRequest
+from fleet.models import Frozen
 from fleet.names import near_names
 
 _PREFIX = "NOMAD_VAR_"
-_SIMPLE = {"string", "number", "bool"}
+_SECRET_NAME = re.compile(
+    r"(password|passwd|passphrase|secret|token|credentials?|(\b|_)pass"
+    r"|(api|access|secret|private|encryption)[_-]?key)$",
+    re.IGNORECASE,
+)
+_STRING = re.compile(r'"(?:[^"\\\n]|\\.)*"')
+
+Kind = Literal["string", "number", "bool", "expression"]
+_SIMPLE: dict[str, Kind] = {"string": "string", "number": "number", "bool": "bool"}
+
+
+class Variable(Frozen):
+    """A variable as a form shows it. An expression is a list, a map or an object in HCL.
+
+    `value` is the one that is deployed. A secret has neither that nor `default`; `is_kept` says
+    that Muster has its value.
+    """
+
+    name: str
+    kind: Kind = "string"
+    description: str = ""
+    default: str = ""
+    is_required: bool = False
+    is_secret: bool = False
+    value: str | None = None
+    is_kept: bool = False
+
+    def set_to(self, values: Mapping[str, str], secrets: Collection[str]) -> "Variable":
+        """The variable of a deployed job, which has these expressions and secrets."""
+        if self.name in secrets:
+            return self.model_copy(update={"is_secret": True, "is_kept": True, "default": ""})
+        is_shown = self.name in values and not self.is_secret
+        return self.model_copy(update={"value": plain(values[self.name]) if is_shown else None})
+
+
+def is_secret_name(name: str) -> bool:
+    return bool(_SECRET_NAME.search(name))
 
 
 def declared(text: str) -> dict[str, bool]:
     """Map a job's variables to whether their values are expressions, like lists and maps. Pure."""
-    found: dict[str, bool] = {}
+    return {each.name: each.kind == "expression" for each in described(text)}
+
+
+def described(text: str) -> list[Variable]:
+    """A job's variables, in their order. Pure."""
+    found = []
+    for name, given in _declarations(text).items():
+        default = given.get("default", "")
+        kind = _kind(given.get("type"), default)
+        is_secret = is_secret_name(name) and kind != "bool"
+        found.append(
+            Variable(
+                name=name,
+                kind=kind,
+                description=plain(given.get("description", "")),
+                default="" if is_secret else plain(default),
+                is_required="default" not in given,
+                is_secret=is_secret,
+            )
+        )
+    return found
+
+
+def defaults(text: str) -> dict[str, str]:
+    """The expressions of the defaults of a job's variables. Pure."""
+    return {name: v["default"] for name, v in _declarations(text).items() if "default" in v}
+
+
+def expressions(variables: str) -> dict[str, str]:
+    """The expressions of an HCL variable file by name, up to its first mistake. Pure."""
+    found: dict[str, str] = {}
+    with suppress(ValueError):
+        for item in hcl.items(variables):
+            found[item.name] = item.text
+    return found
+
+
+def plain(expression: str) -> str:
+    """The text of a string literal; any other expression as it is. Pure."""
+    with suppress(ValueError):
+        return json.loads(expression) if _STRING.fullmatch(expression) else expression
+    return expression
+
+
+def texts_in(expression: str) -> Iterator[str]:
+    """The strings of an expression, or the expression itself if it has none. Pure."""
+    return map(plain, _STRING.findall(expression) or [expression])
+
+
+def _declarations(text: str) -> dict[str, dict[str, str]]:
+    """The attributes of each variable's block, as expressions."""
+    found: dict[str, dict[str, str]] = {}
     # Nomad reports syntax errors, with better words.
-    with suppress(ValueError, AttributeError):
+    with suppress(ValueError, AttributeError, RecursionError):
         if text.lstrip().startswith("{"):
             for name, given in json.loads(text).get("variable", {}).items():
-                found[name] = _is_complex(given.get("type"), json.dumps(given.get("default")))
+                found[name] = {key: json.dumps(value) for key, value in given.items()}
             return found
         for block in hcl.items(text):
             if block.label is not None and block.name in {"variable", "variables"}:
                 inner = {item.name: item.text for item in hcl.items(block.text)}
                 if block.name == "variable":
-                    found[block.label] = _is_complex(inner.get("type"), inner.get("default", ""))
+                    found[block.label] = inner
                 else:
-                    found |= {name: _is_complex(None, value) for name, value in inner.items()}
+                    found |= {name: {"default": value} for name, value in inner.items()}
     return found
 
 
-def _is_complex(kind: str | None, default: str) -> bool:
-    return kind.strip('"') not in _SIMPLE if kind else default.startswith(("[", "{"))
+def _kind(declared_type: str | None, default: str) -> Kind:
+    if declared_type:
+        return _SIMPLE.get(declared_type.strip('"'), "expression")
+    if default.startswith(("[", "{")):
+        return "expression"
+    if default in {"true", "false"}:
+        return "bool"
+    return "number" if re.fullmatch(r"-?[\d.]+", default) else "string"
 
 
 def assignments(

@@ -1,14 +1,15 @@
 """The means to act on the cluster's jobs and members, once the guard has let an operation pass."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from functools import partial
 from typing import Any
 
 from clients.cluster import workload
 from clients.cluster.nomad_jobs import Jobs
-from fleet.cluster import servers
+from fleet.cluster import servers, volumes
 from fleet.cluster.deployments import Deployment, JobState
+from fleet.errors import MusterError
 from fleet.models import Machine
 from fleet.operations import drains
 from fleet.operations.impact import Allocation
@@ -17,6 +18,7 @@ from flows.runtime.runs import Run, machines_held
 from flows.runtime.step import run_step
 from flows.steps import expert_moves
 from flows.steps.cluster_jobs import on_jobs, redactor
+from flows.steps.join_cluster import PLAYBOOK, play_again
 from flows.steps.leave_cluster import leave_cluster
 from flows.steps.maintenance import ask_nomad
 from flows.steps.target import wait_until
@@ -25,6 +27,7 @@ from tasks.retry import Log
 
 _DRAIN_SECONDS = 600.0
 _JOB_SECONDS = 900.0
+_VOLUME_SECONDS = 180.0
 
 
 @dataclass(frozen=True)
@@ -88,6 +91,28 @@ class ClusterActor:
                 expert_moves.drop_from_placement(self.run, self._members(), machine, self.log)
                 leave_cluster(self.run, machine, self.log)
             run_step("retire in registry", lambda: self.run.records.retire(machine.id))
+
+    def set_volume(self, machine: Machine, name: str, volume: Mapping[str, str] | None) -> None:
+        """Record a host volume, or with None its removal, and wait until Nomad agrees."""
+        settings = self.run.settings
+
+        def has_arrived() -> bool:
+            nodes = ask_nomad(self.run, lambda nomad: nomad.nodes())
+            own = [node for node in nodes if (node.name, node.status) == (machine.name, "ready")]
+            return any((name in node.volumes) == (volume is not None) for node in own)
+
+        with machines_held(self.run, [machine], self.log):
+            before = volumes.read(settings).added.get(machine.name, {}).get(name)
+            volumes.set_added(settings, machine.name, name, volume)
+            try:
+                play_again(PLAYBOOK, [machine], "nomad")
+            except MusterError:
+                # A volume that cannot be made, such as for an unknown owner, would fail every run.
+                volumes.set_added(settings, machine.name, name, before)
+                raise
+            problem = f"Nomad on {machine.name} has not taken up the change of the volume {name}"
+            remedy = "The run's log says why. See also: muster volume list"
+            run_step("verify", lambda: wait_until(has_arrived, _VOLUME_SECONDS, problem, remedy))
 
     def _members(self) -> list[Machine]:
         return servers.members(self.run.records.fleet())

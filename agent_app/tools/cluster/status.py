@@ -1,29 +1,19 @@
 """Tools that read the status of the cluster and its jobs, and previews of changes to them."""
 
-import asyncio
-from collections.abc import Mapping, Sequence
-from dataclasses import replace
+from collections.abc import Mapping
 from functools import partial
 from typing import Any
 
 from agent_app.models import Caller, Preview, ToolResult
+from agent_app.tools.cluster import deploying
 from agent_app.tools.cluster.jobs import JobTools
 from agent_app.tools.machines.conditions import Conditions
-from agent_app.tools.machines.operations import preview_of
 from agent_app.tools.machines.sentences import machines_sentence
 from agent_app.tools.model import Arguments, Tool, tool
-from catalogue.operation import Disturbance
-from catalogue.requests import Request, assess
 from clients.cluster.connection import read_status
 from clients.cluster.recovery import survivors
-from clients.cluster.workload import on_jobs
 from clients.muster_api import MusterApi
 from fleet.cluster import servers
-from fleet.cluster.deployments import Plan
-from fleet.configuration import job_files
-from fleet.configuration.job_files import JobFile
-from fleet.messages import Text
-from fleet.models import Machine
 from fleet.settings import Settings
 
 _SECONDS = 60.0
@@ -59,28 +49,8 @@ def previews(api: MusterApi, settings: Settings) -> Mapping[str, Any]:
     return {
         "build-cluster/build-cluster": partial(_choices, api),
         "recover-cluster/recover-cluster": partial(_rest, api, settings),
-        "deploy-expert/deploy-expert": partial(_changes, api, settings),
+        deploying.DEPLOY: partial(deploying.preview, api, settings),
     }
-
-
-def job_file(settings: Settings, known: Sequence[Machine], given: Arguments) -> JobFile:
-    """The job that a deploy's arguments name. Raises InvalidRequest."""
-    file = job_files.load(known, settings.site, given["name"], given.get("variables") or {})
-    return on_jobs(settings, known, lambda jobs: jobs.resolve(file)) if file.includes() else file
-
-
-def job_plan(settings: Settings, known: Sequence[Machine], file: JobFile) -> tuple[Plan, Request]:
-    """What deploying a job would change and cost. Raises InvalidRequest, Unreachable or Refused."""
-    plan = on_jobs(settings, known, lambda jobs: jobs.planned(file))
-    return plan, assess(settings, known, {"": Disturbance(interrupts=plan.ends)})
-
-
-async def _changes(api: MusterApi, settings: Settings, given: Arguments) -> Preview:
-    known = await api.machines()
-    file = await asyncio.to_thread(job_file, settings, known, given)
-    plan, request = await asyncio.to_thread(job_plan, settings, known, file)
-    heading = Text("job-will-deploy", job=plan.job, index=plan.index)
-    return preview_of(replace(request, lines=[heading]), plan.sentences)
 
 
 async def _rest(api: MusterApi, settings: Settings, _: Arguments) -> Preview:

@@ -18,7 +18,7 @@ from agent_app.approvals.policy import MACHINE_ARGUMENTS
 from agent_app.errors import ToolRefused
 from agent_app.models import Approval, Caller, Preview, Risk, ToolResult
 from agent_app.runs.watched_runs import RunWatcher
-from agent_app.tools.cluster.status import job_file, job_plan
+from agent_app.tools.cluster.deploying import DEPLOY, DRAFT, job_file, job_plan
 from agent_app.tools.machines.reachability import Silent
 from agent_app.tools.model import Arguments, Tool, takes
 from agent_app.tools.runs.playbooks import (
@@ -37,6 +37,7 @@ from clients.prefect.client import AsyncPrefect
 from clients.prefect.failures import PREVIEW
 from clients.prefect.models import Deployment
 from fleet.cluster import servers
+from fleet.configuration import job_files
 from fleet.errors import InvalidRequest, MusterError
 from fleet.groups import without_groups
 from fleet.host.async_tasks import cancel_all
@@ -96,12 +97,15 @@ class FlowTools:
         return [self._tool(names[each.id], each, risk) for each, risk in chosen]
 
     def _tool(self, name: str, deployment: Deployment, risk: Risk) -> Tool:
+        parameters = parameters_of(deployment.parameters)
+        if deployment.path == DEPLOY:
+            parameters["properties"]["draft"] = DRAFT
         return Tool(
             name=name,
             description=(deployment.description or f"Start {deployment.path}.")[
                 :_LONGEST_DESCRIPTION
             ],
-            parameters=parameters_of(deployment.parameters),
+            parameters=parameters,
             run=partial(self._start, deployment),
             risk=lambda given: risk_of_call(deployment.path, risk, given),
             preview=self.previews.get(deployment.path),
@@ -116,14 +120,22 @@ class FlowTools:
             (*PLANNED, "recover-cluster/recover-cluster"), self._settle_on_cluster
         )
         own = {RUN_PLAYBOOK: self._settle_playbook, PROVISION: self._settle_provisioning}
-        return on_cluster | own | {"deploy-expert/deploy-expert": self._settle_deploy}
+        return on_cluster | own | {DEPLOY: self._settle_deploy}
 
     async def _settle_deploy(self, given: Arguments) -> Arguments:
         """Add the Nomad job file's digest, so a later edit voids the approval or stops the run."""
-        await self._settle_on_cluster(given)
+        if not self.settings.nomad_url:
+            await self._settle_on_cluster(given)
         # From the model, a digest could select a job that was approved earlier.
         own = {key: value for key, value in given.items() if key not in {"digest", "accept"}}
         known = await self.api.machines()
+        if "draft" in given:
+            # The title and the policy go by the name, so it must be that of the draft's job.
+            file = await asyncio.to_thread(job_file, self.settings, known, given)
+            plan, request = await asyncio.to_thread(job_plan, self.settings, known, file)
+            own.pop("variables", None)
+            own |= {"accept": request.kinds} if request.kinds else {}
+            return own | {"name": plan.job, "digest": file.digest}
         try:
             file = await asyncio.to_thread(job_file, self.settings, known, given)
         except InvalidRequest:  # an agent on the cluster has no site folder; its preview says so
@@ -163,6 +175,10 @@ class FlowTools:
         if deployment.path in PLANNED and caller.approval and self.approval:
             # This plan takes a check run, so its digest is in the preview, not in the arguments.
             given = {**given, "digest": digest_in((await self.approval(caller.approval)).preview)}
+        if deployment.path == DEPLOY and "draft" in given:
+            file = await asyncio.to_thread(job_files.draft, self.settings.home, given["draft"])
+            await asyncio.to_thread(job_files.stage, self.settings.home, file)
+            given = {key: value for key, value in given.items() if key != "draft"}
         if "requested_by" in deployment.parameters.get("properties", {}):
             given = {**given, "requested_by": f"{caller.requester} ({caller.origin})"}
         named = (machine_in(given) or "")[:200]

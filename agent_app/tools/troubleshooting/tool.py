@@ -141,7 +141,7 @@ class _Investigation:
             found, failures = Jobs(nomad, history).report(name), []
             with suppress(NotFound):  # only the history knows the job
                 failures = task_failures(Jobs(nomad).observe(name).allocations)
-            reader = LogReader(name, self.redact, lines=4, history=history)
+            reader = LogReader(name, history.redact, lines=4, history=history)
             logs = reader.read(nomad) if failures else []
             own = [log for log in logs if (log.stream, log.task) == ("stderr", failures[0].task)]
             stderr = own[-1].text.splitlines() if own else []

@@ -40,8 +40,18 @@ export const useCluster = () => useLive("api/cluster");
 export const useCapacity = () => useLive("api/cluster/capacity");
 /** @type {() => Loaded<Get<"/api/cluster/jobs">>} */
 export const useJobs = () => useLive("api/cluster/jobs?stopped=true");
-/** @type {() => Loaded<Get<"/api/cluster/templates">>} */
-export const useTemplates = () => useLive("api/cluster/templates");
+/** @type {() => Loaded<Get<"/api/job-files">>} */
+export const useJobFiles = () => useLive("api/job-files");
+/** @type {() => Loaded<Get<"/api/cluster/volumes">>} */
+export const useHostVolumes = () => useLive("api/cluster/volumes");
+/** @type {(name: string) => Loaded<Get<"/api/job-files/definition">>} */
+export const useJobDefinition = name => useLive(path`api/job-files/definition?name=${name}`);
+/** @type {(name: string) => Loaded<Get<"/api/job-files/versions">>} */
+export const useJobVersions = name => useLive(path`api/job-files/versions?name=${name}`);
+/** @type {(name: string) => Loaded<Get<"/api/cluster/job/events">>} */
+export const useJobEvents = name => useLive(path`api/cluster/job/events?name=${name}`);
+/** @type {(name: string) => Loaded<Get<"/api/cluster/job/usage">>} */
+export const useJobUsage = name => useLive(path`api/cluster/job/usage?name=${name}`);
 /** @type {(name: string) => Loaded<Get<"/api/cluster/job">>} */
 export const useJob = name => useLive(path`api/cluster/job?name=${name}`);
 /** @type {(name: string) => Loaded<Get<"/api/cluster/logs">>} */

@@ -2,7 +2,7 @@ import { useJobs } from "../api/queries.js";
 import { div, h } from "../lib/dom.js";
 import { dotted } from "../lib/format.js";
 import { t } from "../lib/texts.js";
-import { link } from "./controls.js";
+import { externalLink, link } from "./controls.js";
 import { badge, card, loaded, twoLines, updated } from "./layout.js";
 import { machineNames } from "./runs.js";
 import { table } from "./table.js";
@@ -18,33 +18,46 @@ export const jobBadge = ({ health, waiting }) =>
 export const jobCounts = job =>
   dotted(t("running-count", { count: job.running }), job.waiting && t("waiting-count", { count: job.waiting }));
 
-/** @param {ClusterJob["allocations"][number]} allocation */
-export const addresses = allocation =>
-  Object.entries(allocation.addresses ?? {}).map(([port, address]) => div("", h("code", { title: port }, address)));
+const NOT_HTTP = /^(db|database|postgres.*|mysql|mariadb|redis|mongo.*|ssh|dns|smtp|imap|mqtt|g?rpc|tcp|udp)$/i;
 
-/** @param {{machine: string}} props an empty name lists all */
+/** Links, unless a port's label names another protocol. @param {ClusterJob["allocations"][number]} allocation */
+export const addresses = allocation =>
+  Object.entries(allocation.addresses ?? {}).map(([port, address]) => {
+    const text = h("code", { title: port }, address);
+    const url = NOT_HTTP.test(port) ? null : `${/https/i.test(port) ? "https" : "http"}://${address}/`;
+    return div("", externalLink(url, text) ?? text);
+  });
+
+/** @param {ClusterJob[]} rows @param {string} empty */
+const jobTable = (rows, empty) =>
+  table({
+    rows,
+    rowKey: job => job.name,
+    empty,
+    columns: [
+      { title: t("name"), cell: job => twoLines(link(["cluster", job.name], job.name), jobCounts(job)) },
+      { title: t("status"), class: "gauge", cell: jobBadge },
+      {
+        title: t("machine"),
+        class: "optional gauge",
+        cell: job => machineNames([...new Set(active(job).map(each => each.machine))]),
+      },
+      { title: t("address"), class: "optional address", cell: job => active(job).flatMap(addresses).slice(0, 3) },
+      { title: "", class: "fit", cell: job => link(["cluster", job.name], t("log"), "button") },
+    ],
+  });
+
+/** The owner's jobs, and below them Muster's own. @param {{machine: string}} props an empty name lists all */
 export function Jobs({ machine }) {
   const jobs = useJobs();
-  return card(
-    t("tab.jobs"),
-    loaded(jobs, all =>
-      table({
-        rows: all.filter(job => !machine || active(job).some(each => each.machine === machine)),
-        rowKey: job => job.name,
-        empty: t("no-jobs"),
-        columns: [
-          { title: t("name"), cell: job => twoLines(link(["cluster", job.name], job.name), jobCounts(job)) },
-          { title: t("status"), cell: jobBadge },
-          {
-            title: t("machine"),
-            class: "optional",
-            cell: job => machineNames([...new Set(active(job).map(each => each.machine))]),
-          },
-          { title: t("address"), class: "optional", cell: job => active(job).flatMap(addresses).slice(0, 3) },
-          { title: "", class: "fit", cell: job => link(["cluster", job.name], t("log"), "button") },
-        ],
-      }),
+  const rows = jobs.data?.filter(job => !machine || active(job).some(each => each.machine === machine)) ?? [];
+  const [owners, musters] = [false, true].map(wanted => rows.filter(job => job.is_musters === wanted));
+  return [
+    card(
+      t("tab.jobs"),
+      loaded(jobs, () => jobTable(owners, t(musters.length ? "no-own-jobs" : "no-jobs"))),
+      updated(jobs),
     ),
-    updated(jobs),
-  );
+    musters.length > 0 && card(t("musters-jobs"), jobTable(musters, "")),
+  ];
 }

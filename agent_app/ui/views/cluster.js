@@ -1,7 +1,8 @@
-import { useCapacity, useCluster, useTemplates } from "../api/queries.js";
-import { action, choice, formAction } from "../components/actions.js";
+import { useCapacity, useCluster } from "../api/queries.js";
+import { isOperator } from "../api/session.js";
+import { action } from "../components/actions.js";
 import { meter } from "../components/charts.js";
-import { field, link } from "../components/controls.js";
+import { link } from "../components/controls.js";
 import { Jobs } from "../components/jobs.js";
 import { badge, card, empty, errorNote, heading, loaded, stat, twoLines, updated } from "../components/layout.js";
 import { table } from "../components/table.js";
@@ -79,28 +80,6 @@ function members(rows, capacity) {
   });
 }
 
-const TemplateChoice = () =>
-  loaded(useTemplates(), names => [
-    choice(
-      t("job"),
-      "name",
-      names.map(name => [name, name]),
-    ),
-    h("p", { class: "dim" }, t("templates-help")),
-    field(t("job-variables"), "variables", {
-      required: false,
-      placeholder: 'count=2 title="My shop"',
-      pattern: String.raw`\s*([^\s=]+=("[^"]*"|[^\s"]*)(\s+|$))*`,
-    }),
-  ]);
-
-/** @param {Record<string, string>} fields */
-function deployment({ name, variables }) {
-  const pairs = [...variables.matchAll(/([^\s=]+)=(?:"([^"]*)"|(\S*))/g)];
-  const values = Object.fromEntries(pairs.map(([, key, quoted, plain]) => [key, quoted ?? plain]));
-  return pairs.length ? { name, variables: values } : { name };
-}
-
 export function Cluster() {
   const cluster = useCluster();
   const { data: capacity = [], error } = useCapacity();
@@ -110,7 +89,7 @@ export function Cluster() {
       [t("nav.cluster"), rows.length > 0 && !cluster.error && badge(cluster.data?.is_healthy ? "healthy" : "degraded")],
       null,
       updated(cluster),
-      capacity.length > 0 && formAction("flow_deploy_expert", () => h(TemplateChoice, null), deployment, "primary"),
+      capacity.length > 0 && isOperator() && link(["deploy"], t("action.deploy-expert"), "button primary"),
     ),
     loaded(cluster, data =>
       rows.length

@@ -5,10 +5,12 @@ from typing import Annotated
 
 from fastapi import APIRouter, Query
 
-from agent_app.web.context import Use, UseWeb
+from agent_app.web.context import Use, UseWeb, Web
+from clients.cluster.job_details import JobDetails
 from clients.cluster.nomad_jobs import Jobs
 from clients.cluster.nomad_logs import LogReader
-from fleet.cluster.deployments import Capacity, JobReport, JobState, TaskLog
+from fleet.cluster.deployments import Capacity, JobReport, JobState, TaskLog, is_musters
+from fleet.cluster.job_details import TaskEvent, Usage
 from fleet.cluster.job_history import History
 from fleet.cluster.status import Member
 from fleet.configuration import job_files
@@ -26,6 +28,12 @@ class Cluster(Frozen):
     leader: str | None
     may_fail: int
     is_healthy: bool
+
+
+class ListedJob(JobState):
+    """`is_musters` tells Muster's own jobs, such as its language models, from the owner's."""
+
+    is_musters: bool
 
 
 @router.get("/api/cluster")
@@ -47,19 +55,38 @@ async def capacity(web: UseWeb) -> list[Capacity]:
 
 
 @router.get("/api/cluster/jobs")
-async def jobs(web: UseWeb, stopped: bool = False) -> list[JobState]:
+async def jobs(web: UseWeb, stopped: bool = False) -> list[ListedJob]:
     """List the Nomad jobs with their machines and addresses; with `stopped`, those too."""
-    return await web.cluster.on_nomad(
-        lambda nomad: Jobs(nomad, _history(web)).listing(stopped=stopped), without_cluster=[]
+    found = await web.cluster.on_nomad(
+        lambda nomad: Jobs(nomad, history(web)).listing(stopped=stopped), without_cluster=[]
     )
+    return [ListedJob(**dict(job), is_musters=is_musters(job.name)) for job in found]
 
 
 @router.get("/api/cluster/job")
 async def job(name: JobName, web: UseWeb) -> JobReport:
     """Return one Nomad job, with the reason if it is not running."""
-    report = await web.cluster.on_nomad(lambda nomad: Jobs(nomad, _history(web)).report(name))
-    troubles = tuple(map(web.services.gate.redact, report.troubles))
+    report = await web.cluster.on_nomad(lambda nomad: Jobs(nomad, history(web)).report(name))
+    troubles = tuple(map(history(web).redact, report.troubles))
     return report.model_copy(update={"troubles": troubles})
+
+
+@router.get("/api/cluster/job/events")
+async def events(name: JobName, web: UseWeb) -> list[TaskEvent]:
+    """What has happened to a job's tasks, newest first."""
+    return await web.cluster.on_nomad(lambda nomad: JobDetails(nomad, history(web)).events(name))
+
+
+@router.get("/api/cluster/job/usage")
+async def usage(name: JobName, web: UseWeb) -> list[Usage]:
+    """The CPU and memory that a job's running tasks use, and have reserved."""
+    return await web.cluster.on_nomad(lambda nomad: JobDetails(nomad, history(web)).usage(name))
+
+
+@router.get("/api/cluster/volumes")
+async def volumes(web: UseWeb) -> dict[str, list[str]]:
+    """The machines that offer each host volume."""
+    return await web.cluster.on_nomad(lambda nomad: JobDetails(nomad).volumes(), without_cluster={})
 
 
 @router.get("/api/cluster/logs")
@@ -70,9 +97,8 @@ async def logs(
     machine: Annotated[str | None, Query(max_length=253)] = None,
 ) -> list[TaskLog]:
     """The last lines of stdout and stderr of each of a job's tasks."""
-    reader = LogReader(
-        job, web.services.gate.redact, lines=lines, machine=machine, history=_history(web)
-    )
+    kept = history(web)
+    reader = LogReader(job, kept.redact, lines=lines, machine=machine, history=kept)
     return await web.cluster.on_nomad(reader.read)
 
 
@@ -82,5 +108,5 @@ async def templates(services: Use) -> list[str]:
     return await asyncio.to_thread(job_files.names, services.settings.site)
 
 
-def _history(web: UseWeb) -> History:
+def history(web: Web) -> History:
     return History(web.services.settings.home, web.services.gate.redact)

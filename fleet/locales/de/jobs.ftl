@@ -90,3 +90,13 @@ job-unknown-meta = { $job } kennt diese Meta-Schlüssel nicht: { $keys }.
 job-needs-payload = { $job } braucht eine Payload.
 job-takes-no-payload = { $job } nimmt keine Payload an.
 job-still-runs = { $job } läuft noch.
+
+job-no-such-version = Nomad hat keine Version { $number } von { $job }.
+job-file-empty = Die Job-Datei ist leer.
+job-file-reads-files = Der Job ruft in Zeile { $line } { $function }() auf. Ein eingefügter oder hochgeladener Job darf keine Dateien lesen.
+job-file-reads-files-remedy = Schreibe den Text der Datei in den Job, oder lege beide Dateien in den Ordner „nomad“ des Site-Ordners.
+job-file-masked = Der Job hat in Zeile { $line } { $mask }, wo ein Geheimnis verborgen wurde.
+job-file-masked-remedy = Lass eine solche Zeile unverändert, oder schreibe den Wert neu.
+job-file-unset = Diese Variablen brauchen einen Wert: { $names }.
+job-draft-gone = Dieser Plan des Jobs ist abgelaufen.
+job-draft-gone-remedy = Plane den Job noch einmal.

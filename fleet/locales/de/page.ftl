@@ -367,8 +367,6 @@ page-running-count = { $count } aktiv
 page-waiting-count = { $count } wartend
 page-instances = Instanzen
 page-source = Quelle
-page-job-variables = Variablen (optional)
-page-templates-help = Dies sind die Job-Vorlagen in deinem Site-Ordner.
 
 ## Models
 

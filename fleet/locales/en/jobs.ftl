@@ -90,3 +90,13 @@ job-unknown-meta = { $job } does not take these meta keys: { $keys }.
 job-needs-payload = { $job } needs a payload.
 job-takes-no-payload = { $job } takes no payload.
 job-still-runs = { $job } is still running.
+
+job-no-such-version = Nomad has no version { $number } of { $job }.
+job-file-empty = The job file is empty.
+job-file-reads-files = The job calls { $function }() in line { $line }. A pasted or uploaded job cannot read files.
+job-file-reads-files-remedy = Put the file's text into the job, or put both files into the site's folder “nomad”.
+job-file-masked = The job has { $mask } in line { $line }, where a secret was hidden.
+job-file-masked-remedy = Leave such a line as it was, or write the value again.
+job-file-unset = These variables need a value: { $names }.
+job-draft-gone = This plan of the job has expired.
+job-draft-gone-remedy = Plan the job again.

@@ -367,8 +367,6 @@ page-running-count = { $count } running
 page-waiting-count = { $count } waiting
 page-instances = Instances
 page-source = Source
-page-job-variables = Variables (optional)
-page-templates-help = These are the job templates in your site folder.
 
 ## Models
 

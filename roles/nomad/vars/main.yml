@@ -82,9 +82,9 @@ __nomad_docker_logs:
         - max-file: "{{ docker_log_files | default(3) | string }}"
           max-size: "{{ docker_log_size | default('10m') | string }}"
 
-# nomad_host_volumes, with every short form as a mapping.
+# nomad_host_volumes, with every short form as a mapping, and those that `muster volume add` has recorded.
 __nomad_own_volumes: >-
-  {%- set volumes = {} -%}
+  {%- set volumes = dict(__nomad_known.added | default({})) -%}
   {%- for name, given in (nomad_host_volumes or {}).items() -%}
   {%- set _ = volumes.update({name | string: given if given is mapping else {'path': given}}) -%}
   {%- endfor -%}

@@ -8,7 +8,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from agent_app.tools.cluster.status import job_plan
+from agent_app.tools.cluster.deploying import job_plan
 from catalogue.entries import operations
 from catalogue.requests import examine, flow_parameters, title
 from cli.flow_run import DEPLOY_JOB

@@ -192,6 +192,8 @@ TABLE = [
     row("drain-machine", "", "", machine="c"),
     row("retire-machine", "quorum job", "", machine="a"),
     row("retire-machine", "quorum", "", machine="c"),
+    row("add-volume", "quorum", volume="data", machine="c"),
+    row("remove-volume", "quorum", volume="data", machine="c"),
     row("stop-expert", "", "", name="web"),
     row("stop-expert", "muster", "", name="pipecatapp"),
     row("scale-expert", "", "", name="pipecatapp", count=2),

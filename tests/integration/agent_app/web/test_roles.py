@@ -34,6 +34,7 @@ ROUTES = {
         GET /api/machines/{}/inspection | GET /api/machines/{}/diagnosis
         GET /api/machines/{}/installation | GET /api/cluster | GET /api/cluster/capacity
         GET /api/cluster/jobs | GET /api/cluster/job | GET /api/cluster/logs
+        GET /api/cluster/job/events | GET /api/cluster/job/usage | GET /api/cluster/volumes
         GET /api/cluster/templates | GET /api/models | GET /api/models/plan | GET /api/runs
         GET /api/runs/{} | GET /api/schedules | GET /api/todo | GET /api/tools | POST /api/tools/{}
         GET /api/manual | GET /api/manual/{} | GET /api/manual-search | GET /api/operations
@@ -51,6 +52,8 @@ ROUTES = {
         GET /api/state/{}/export | GET /api/debug | PUT /api/debug | POST /api/upload
         GET /api/keys | POST /api/keys | DELETE /api/keys/{} | GET /api/notifications
         GET /api/facts | GET /api/facts/{}/{}
+        GET /api/job-files | GET /api/job-files/definition | GET /api/job-files/versions
+        POST /api/job-files/text | POST /api/job-files/variables | POST /api/job-files/plan
         GET /api/stick | POST /api/enrolment-lines/{}
         GET /api/settings | POST /api/settings/proposals | GET /api/limits
         POST /api/notifications/test | GET /api/a-route-of-the-future""",

@@ -1,0 +1,88 @@
+// The form that is generated from a job file's variables.
+
+import { control, div, h } from "../lib/dom.js";
+import { dotted, visible } from "../lib/format.js";
+import { t } from "../lib/texts.js";
+import { checkbox } from "./controls.js";
+
+/** @typedef {Api["Variable"]} Variable */
+/** @typedef {Record<string, {value?: string, secret?: boolean}>} Entered what the user has changed, by variable */
+
+/** @param {Variable} variable @param {Entered} entered */
+function stateOf(variable, entered) {
+  const own = Object.hasOwn(entered, variable.name) ? entered[variable.name] : {};
+  return { value: own.value ?? variable.value ?? variable.default, secret: variable.is_secret || !!own.secret };
+}
+
+/** The values that differ from their defaults, and the names of the secrets.
+ * @param {Variable[]} variables @param {Entered} entered */
+export function valuesOf(variables, entered) {
+  const all = variables.map(each => ({ ...each, ...stateOf(each, entered) }));
+  const changed = all.filter(each => each.value !== each.default && (each.value || each.kind === "string"));
+  return {
+    values: Object.fromEntries(changed.map(({ name, value }) => [name, value])),
+    secrets: all.filter(each => each.secret).map(each => each.name),
+  };
+}
+
+/** @param {Variable} variable @param {{value: string, secret: boolean}} state @param {(value: string) => void} onChange */
+function input({ kind, is_required, is_kept }, { value, secret }, onChange) {
+  const shared = {
+    value,
+    required: is_required && !is_kept,
+    spellcheck: false,
+    autocapitalize: "off",
+    onInput: (/** @type {Event} */ event) => onChange(control(event).value),
+  };
+  if (kind === "bool")
+    return h(
+      "select",
+      /** @type {object} */ (shared),
+      [...(is_required ? [""] : []), "true", "false"].map(each => h("option", { value: each }, each)),
+    );
+  if (!secret && (kind === "expression" || value.includes("\n")))
+    return h("textarea", /** @type {object} */ ({ ...shared, class: "source", rows: 2 }));
+  /** A field of one line would drop the line ends of a pasted key. @param {ClipboardEvent} event */
+  function onPaste(event) {
+    const text = event.clipboardData?.getData("text") ?? "";
+    if (!text.trim().includes("\n")) return;
+    event.preventDefault();
+    onChange(text.replaceAll("\r\n", "\n"));
+  }
+  const own = secret
+    ? { type: "password", autocomplete: "new-password", placeholder: is_kept ? t("deploy-secret-kept") : "" }
+    : { type: kind === "number" ? "number" : "text", step: "any", autocomplete: "off" };
+  return h("input", /** @type {object} */ ({ ...shared, ...own, onPaste }));
+}
+
+/** @param {Variable[]} variables @param {Entered} entered @param {(entered: Entered) => void} onChange */
+export const variableFields = (variables, entered, onChange) =>
+  div(
+    "padded columns",
+    variables.map(variable => {
+      const { name, kind, description, is_secret } = variable;
+      const state = stateOf(variable, entered);
+      const set = (/** @type {Entered[string]} */ changes) =>
+        onChange({ ...entered, [name]: { ...entered[name], ...changes } });
+      const help = dotted(
+        visible(description),
+        kind === "expression" && t("deploy-expression"),
+        is_secret && t("deploy-secret-help"),
+      );
+      return h(
+        "div",
+        { key: name, class: "field" },
+        h(
+          "label",
+          { class: "field" },
+          name,
+          input(variable, state, value => set({ value })),
+        ),
+        div(
+          "row",
+          h("small", { class: "grow" }, help),
+          !is_secret && kind === "string" && checkbox(t("deploy-secret"), state.secret, secret => set({ secret })),
+        ),
+      );
+    }),
+  );

@@ -1,0 +1,195 @@
+// Deploy a job: its file and variables, then Nomad's plan. What is deployed is the draft that the plan has left.
+
+import { api, messageOf, path } from "../api/http.js";
+import { useJobFiles } from "../api/queries.js";
+import { isOperator } from "../api/session.js";
+import { button, fileInput, pickFile } from "../components/controls.js";
+import { JobPlan } from "../components/job_plan.js";
+import { valuesOf, variableFields } from "../components/job_variables.js";
+import { card, errorNote, heading, loaded } from "../components/layout.js";
+import { control, div, h, submitted, useEffect, useRef, useState } from "../lib/dom.js";
+import { visible } from "../lib/format.js";
+import { language, t } from "../lib/texts.js";
+
+const MAX_MIB = 4;
+const TYPING_MS = 400;
+
+/** @typedef {{file: string, text: string, job: string, version?: number}} Source a file of the site, or else a text */
+
+/** The variables that a source declares; `current` is false while they are being read again.
+ * @param {Source} source */
+function useVariables(source) {
+  const [found, setFound] = useState({ source, list: /** @type {Api["Variable"][]} */ ([]), error: "", read: false });
+  useEffect(() => {
+    let isWanted = true;
+    const timer = setTimeout(
+      () =>
+        api("POST", "api/job-files/variables", source).then(
+          list => isWanted && setFound({ source, list, error: "", read: true }),
+          error => isWanted && setFound({ source, list: [], error: messageOf(error), read: true }),
+        ),
+      TYPING_MS,
+    );
+    return () => {
+      isWanted = false;
+      clearTimeout(timer);
+    };
+  }, [source]);
+  return { ...found, current: found.read && found.source === source };
+}
+
+/** @param {{file: string, onChange: (file: string) => void}} props */
+function FileChoice({ file, onChange }) {
+  const { site = [], muster = [] } = useJobFiles().data ?? {};
+  const group = (/** @type {string} */ label, /** @type {string[]} */ names) =>
+    names.length > 0 &&
+    h(
+      "optgroup",
+      { label },
+      names.map(name => h("option", { value: name }, name)),
+    );
+  return h(
+    "select",
+    {
+      "aria-label": t("deploy-source"),
+      value: file,
+      onChange: (/** @type {Event} */ event) => onChange(control(event).value),
+    },
+    h("option", { value: "" }, t("deploy-pasted")),
+    group(t("deploy-site-jobs"), site),
+    group(t("musters-jobs"), muster),
+  );
+}
+
+/** An error, with the line of the text that it names. @param {string} error @param {string} text
+ * @param {HTMLTextAreaElement | null} editor */
+function mistake(error, text, editor) {
+  const number = Number(/\b(?:line|Zeile) (\d+)/.exec(error)?.[1]);
+  const lines = text.split("\n");
+  const line = lines[number - 1];
+  function show() {
+    if (!editor) return;
+    const start = lines.slice(0, number - 1).reduce((total, each) => total + each.length + 1, 0);
+    editor.focus();
+    editor.setSelectionRange(start, start + line.length);
+    editor.scrollTop = (editor.scrollHeight * number) / lines.length - editor.clientHeight / 2;
+  }
+  return [
+    errorNote(error),
+    line !== undefined &&
+      div(
+        "row",
+        h("code", { class: "grow" }, visible(line.trim().slice(0, 200))),
+        button(t("deploy-go-to-line", { number }), show),
+      ),
+  ];
+}
+
+/** @param {{first: Source}} props */
+function Editor({ first }) {
+  const [source, setSource] = useState(first);
+  const [entered, setEntered] = useState(/** @type {import("../components/job_variables.js").Entered} */ ({}));
+  const [outcome, setOutcome] = useState(/** @type {{plan?: Api["Planned"], error?: string, busy?: boolean}} */ ({}));
+  const variables = useVariables(source);
+  const editor = useRef(/** @type {HTMLTextAreaElement | null} */ (null));
+  // A plan that arrives after another edit is not the plan of what the form shows.
+  const edits = useRef(0);
+  function forget() {
+    edits.current++;
+    setOutcome({});
+  }
+  /** @param {Partial<Source>} changes */
+  function change(changes) {
+    forget();
+    if ("file" in changes) setEntered({});
+    setSource(before => ({ ...before, ...changes }));
+  }
+  /** @param {File} file */
+  async function upload(file) {
+    try {
+      if (file.size > MAX_MIB << 20) throw new Error(t("deploy-too-large", { name: file.name, size: MAX_MIB }));
+      change({ file: "", text: (await api("POST", "api/job-files/text", file)).text });
+    } catch (error) {
+      change({ file: "", text: "" });
+      setOutcome({ error: messageOf(error) });
+    }
+  }
+  async function plan() {
+    const edit = ++edits.current;
+    setOutcome(before => ({ plan: before.plan, busy: true }));
+    try {
+      const list = variables.current ? variables.list : await api("POST", "api/job-files/variables", source);
+      const wish = { ...source, ...valuesOf(list, entered), language: language.value };
+      const made = await api("POST", "api/job-files/plan", wish);
+      if (edit === edits.current) setOutcome({ plan: made });
+    } catch (error) {
+      if (edit === edits.current) setOutcome({ error: messageOf(error) });
+    }
+  }
+  const file = source.file
+    ? h("p", { class: "dim" }, t("deploy-site-help"))
+    : h("textarea", {
+        ref: editor,
+        class: "source",
+        "aria-label": t("deploy-text"),
+        placeholder: t("deploy-placeholder"),
+        required: true,
+        rows: 16,
+        wrap: "off",
+        spellcheck: false,
+        autocapitalize: "off",
+        value: source.text,
+        onInput: event => change({ text: control(event).value }),
+      });
+  return [
+    h(
+      "form",
+      { class: "stack", onSubmit: submitted(plan) },
+      card(
+        t("deploy-file"),
+        div("padded stack", file),
+        h(FileChoice, { file: source.file, onChange: name => change({ file: name }) }),
+        button(t("deploy-upload"), () => pickFile("job-file")),
+        fileInput("job-file", upload),
+      ),
+      variables.list.length > 0 &&
+        card(
+          t("deploy-variables"),
+          variableFields(variables.list, entered, next => {
+            forget();
+            setEntered(next);
+          }),
+        ),
+      mistake(outcome.error ?? variables.error, source.file ? "" : source.text, editor.current),
+      div(
+        "row end",
+        h("button", { class: outcome.plan ? "" : "primary", "aria-busy": !!outcome.busy }, t("deploy-plan")),
+      ),
+    ),
+    outcome.plan && h(JobPlan, { plan: outcome.plan, onOutdated: plan }),
+  ];
+}
+
+/** The editor with a deployed version's definition, which is read once. @param {{job: string, version?: string}} props */
+function Redeploy({ job, version }) {
+  const [definition, setDefinition] = useState(/** @type {Loaded<Api["Definition"]>} */ ({}));
+  useEffect(() => {
+    api("GET", path`api/job-files/definition?name=${job}` + (version ? path`&version=${version}` : "")).then(
+      data => setDefinition({ data }),
+      error => setDefinition({ error: messageOf(error) }),
+    );
+  }, []);
+  return loaded(definition, ({ text, version }) => h(Editor, { first: { file: "", text, job, version } }));
+}
+
+/** @param {ViewProps} props */
+export function Deploy({ query: { job, version } }) {
+  return [
+    heading(job ? t("deploy-again-title", { job }) : t("action.deploy-expert"), t("deploy-help")),
+    !isOperator()
+      ? h("p", { class: "note" }, t("deploy-operators-only"))
+      : job
+        ? h(Redeploy, { key: `${job} ${version}`, job, version })
+        : h(Editor, { first: { file: "", text: "", job: "" } }),
+  ];
+}

@@ -1,0 +1,103 @@
+"""Create a host volume for jobs, and take it away again."""
+
+from pathlib import PurePosixPath
+from typing import Annotated
+
+from catalogue.operation import (
+    Change,
+    Cluster,
+    ClusterSteps,
+    Disturbance,
+    Values,
+    operation,
+    refusal,
+)
+from catalogue.parameters import Arg
+from catalogue.subjects.members import MachineName
+from fleet.messages import Text
+
+VolumeName = Annotated[
+    str,
+    Arg(
+        "The volume's name: the `source` of a job's volume block.",
+        example="data",
+        pattern=r"(?!experts$|muster-)[A-Za-z0-9][A-Za-z0-9_.-]{0,99}",
+    ),
+]
+# No braces: Ansible would read them as a template.
+Folder = Annotated[
+    str,
+    Arg(
+        "Its folder on the machine; /srv/NAME if left out.",
+        example="/srv/data",
+        pattern=r"(/(?!\.\.?(/|$))[\w .+@-]{1,255}){1,20}",
+    ),
+]
+Owner = Annotated[
+    str,
+    Arg(
+        "The user or user id that owns the folder; for a new one, nobody if left out.",
+        example="999",
+        pattern=r"[A-Za-z0-9_][A-Za-z0-9_.-]{0,31}",
+    ),
+]
+# A job with one of these folders could take the machine over, or read Muster's secrets.
+_SYSTEM = (
+    *("/bin", "/boot", "/dev", "/etc", "/lib", "/lib64", "/proc", "/root", "/run", "/sbin"),
+    *("/sys", "/usr", "/var", "/opt/muster", "/srv/muster"),
+)
+
+
+def _restarts_nomad(values: Values) -> Disturbance:
+    return Disturbance(restarts=("nomad",), machine=values["machine"])
+
+
+@operation("volume add", disturbs=_restarts_nomad, inverse="remove_volume")
+def add_volume(
+    cluster: Cluster, volume: VolumeName, machine: MachineName, path: Folder = "", owner: Owner = ""
+) -> ClusterSteps:
+    """Create a host volume on a machine, for jobs to keep their data in.
+
+    The machine keeps the volume after a reinstallation, and its files are backed up.
+    """
+    from fleet.cluster import volumes  # noqa: PLC0415 - slow
+
+    member, settings = cluster.machine(machine, member=True), cluster.settings
+    name, path, placement = member.name, path or f"/srv/{volume}", volumes.read(settings)
+    if any(_overlap(path, str(each)) for each in (*_SYSTEM, settings.home, settings.site)):
+        raise refusal("volume-system-folder", path=path)
+    for other in placement.volumes:
+        is_same = (other.name, other.machine, other.path) == (volume, name, path)
+        values = {"volume": other.name, "machine": other.machine, "path": other.path}
+        if other.name == volume and not is_same:
+            raise refusal("volume-exists", **values)
+        if other.machine == name and _overlap(path, other.path) and not is_same:
+            raise refusal("volume-overlaps", **values)
+    preview = Text("volume-will-add", volume=volume, machine=name, path=path, owner=owner or "none")
+    actor = yield Change(preview, _restarts_nomad({"machine": name}))
+    actor.set_volume(member, volume, {"path": path} | ({"owner": owner} if owner else {}))
+    is_new = all(each.name != volume for each in placement.on(name))
+    undo = {"volume": volume, "machine": name} if is_new else None
+    return actor.result(name, "volume-added", detail=volume, undo=undo)
+
+
+@operation("volume remove", disturbs=_restarts_nomad)
+def remove_volume(cluster: Cluster, volume: VolumeName, machine: MachineName) -> ClusterSteps:
+    """Stop offering a volume that `volume add` has created. Its files stay on the machine."""
+    from fleet.cluster import volumes  # noqa: PLC0415 - slow
+
+    member = cluster.machine(machine, member=True)
+    name, placement = member.name, volumes.read(cluster.settings)
+    has_moved = any(each.name == volume for each in placement.moves)
+    if has_moved or volume not in placement.added.get(name, {}):
+        raise refusal("volume-not-added", volume=volume, machine=name)
+    if users := cluster.jobs(lambda jobs: jobs.using(volume)):
+        raise refusal("volume-in-use", volume=volume, jobs=", ".join(users))
+    preview = Text("volume-will-remove", volume=volume, machine=name)
+    actor = yield Change(preview, _restarts_nomad({"machine": name}))
+    actor.set_volume(member, volume, None)
+    return actor.result(name, "volume-removed", detail=volume)
+
+
+def _overlap(path: str, other: str) -> bool:
+    return PurePosixPath(path).is_relative_to(other) or PurePosixPath(other).is_relative_to(path)

@@ -1,0 +1,47 @@
+"""Models for what a job's page shows beyond its state."""
+
+from datetime import datetime
+
+from fleet.models import Frozen
+
+
+class Source(Frozen):
+    """What a version was made from: its file and HCL variable file, else Nomad's JSON of it."""
+
+    job: str
+    version: int
+    text: str
+    variables: str = ""
+    is_original: bool = True
+
+
+class Version(Frozen):
+    """`diff` compares it with the version before. A stable version has been healthy."""
+
+    number: int
+    at: datetime
+    is_stable: bool
+    is_stopped: bool
+    diff: tuple[str, ...] = ()
+
+
+class TaskEvent(Frozen):
+    at: datetime
+    machine: str
+    allocation: str
+    task: str
+    kind: str
+    message: str
+    is_failure: bool
+
+
+class Usage(Frozen):
+    """What a running task uses and has reserved. The use is None if its machine does not say."""
+
+    machine: str
+    allocation: str
+    task: str
+    cpu_mhz: float | None
+    cpu_reserved_mhz: int
+    memory_bytes: int | None
+    memory_reserved_bytes: int

@@ -1,0 +1,65 @@
+## Deploying a job
+
+page-deploy-help = Nichts ändert sich, bevor du den Plan gesehen und ihm zugestimmt hast.
+page-deploy-again-title = { $job } bearbeiten und ausrollen
+page-deploy-operators-only = Nur Operatoren können Jobs ausrollen.
+page-deploy-file = Job-Datei
+page-deploy-source = Quelle der Job-Datei
+page-deploy-pasted = Einfügen oder hochladen
+page-deploy-site-jobs = Dein Site-Ordner
+page-deploy-site-help = Muster liest diese Job-Datei und die Dateien, die sie einbindet, aus ihrem Ordner.
+page-deploy-text = Text der Job-Datei
+page-deploy-placeholder = Füge einen Nomad-Job in HCL oder JSON ein.
+page-deploy-upload = Datei hochladen
+page-deploy-too-large = { $name } ist größer als { $size } MiB, die Grenze für eine Job-Datei.
+page-deploy-go-to-line = Zu Zeile { $number }
+page-deploy-variables = Variablen
+page-deploy-expression = Eine Liste oder Map in HCL
+page-deploy-secret = Geheim
+page-deploy-secret-help = Geheim: wird nicht wieder angezeigt
+page-deploy-secret-kept = Leer lassen, um es zu behalten
+page-deploy-plan = Plan anzeigen
+page-deploy-plan-of = Änderungen an { $job }
+page-deploy-plan-new = Neuer Job { $job }
+page-deploy-no-changes = Der Job entspricht schon dieser Datei.
+page-deploy-update_new = neu
+page-deploy-update_replaced = ersetzt
+page-deploy-update_updated = ohne Neustart aktualisiert
+page-deploy-update_moved = verschoben
+page-deploy-update_stopped = gestoppt
+page-deploy-now = Ausrollen
+page-deploy-anyway = Ausrollen und warten lassen
+page-deploy-open-job = Job öffnen
+
+## Host volumes
+
+page-host-volumes = Host-Volumes
+page-host-volume-missing = Auf keinem Rechner
+page-host-volume-first = Der Job kann erst starten, wenn ein Rechner seine Volumes hat.
+page-host-volume-help = Jobs mit dem Volume { $volume } laufen auf diesem Rechner und speichern ihre Daten in diesem Ordner.
+page-host-volume-folder = Ordner
+page-host-volume-owner = Besitzer
+page-action_add-volume = Volume anlegen
+page-action_remove-volume = Volume entfernen
+
+## A job's page
+
+page-musters-jobs = Musters eigene Jobs
+page-no-own-jobs = Hier läuft keiner deiner eigenen Jobs.
+page-tab_instances = Instanzen und Log
+page-tab_definition = Definition
+page-tab_versions = Versionen
+page-tab_events = Ereignisse
+page-tab_usage = Verbrauch
+page-job-edit = Bearbeiten und neu ausrollen
+page-job-edit-version = Diese Version ausrollen …
+page-job-no-source = Nomad hat für diese Version keine Job-Datei; dies ist sein JSON des Jobs.
+page-job-version = Version { $number }
+page-job-version-current = Aktuell
+page-job-version-stable = Stabil
+page-job-version-stopped = Gestoppt
+page-job-no-versions = Nomad hat die Versionen dieses gestoppten Jobs gelöscht.
+page-job-no-events = Nomad hat keine Ereignisse zu diesem Job.
+page-job-no-usage = Keine Instanz läuft.
+page-job-cpu = CPU
+page-job-usage-of = { $used } von { $reserved } reserviert

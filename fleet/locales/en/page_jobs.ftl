@@ -1,0 +1,65 @@
+## Deploying a job
+
+page-deploy-help = Nothing changes until you have seen the plan and approved it.
+page-deploy-again-title = Edit and deploy { $job }
+page-deploy-operators-only = Only operators can deploy jobs.
+page-deploy-file = Job file
+page-deploy-source = Source of the job file
+page-deploy-pasted = Paste or upload
+page-deploy-site-jobs = Your site folder
+page-deploy-site-help = Muster reads this job file, and the files that it includes, from its folder.
+page-deploy-text = Text of the job file
+page-deploy-placeholder = Paste a Nomad job in HCL or JSON.
+page-deploy-upload = Upload file
+page-deploy-too-large = { $name } is larger than { $size } MiB, the limit for a job file.
+page-deploy-go-to-line = Go to line { $number }
+page-deploy-variables = Variables
+page-deploy-expression = A list or map in HCL
+page-deploy-secret = Secret
+page-deploy-secret-help = Secret: it is not shown again
+page-deploy-secret-kept = Leave empty to keep it
+page-deploy-plan = Show plan
+page-deploy-plan-of = Changes to { $job }
+page-deploy-plan-new = New job { $job }
+page-deploy-no-changes = The job already matches this file.
+page-deploy-update_new = new
+page-deploy-update_replaced = replaced
+page-deploy-update_updated = updated without a restart
+page-deploy-update_moved = moved
+page-deploy-update_stopped = stopped
+page-deploy-now = Deploy
+page-deploy-anyway = Deploy and let it wait
+page-deploy-open-job = Open job
+
+## Host volumes
+
+page-host-volumes = Host volumes
+page-host-volume-missing = No machine has it
+page-host-volume-first = The job cannot start until a machine has its volumes.
+page-host-volume-help = Jobs that use the volume { $volume } run on this machine, and keep their data in this folder.
+page-host-volume-folder = Folder
+page-host-volume-owner = Owner
+page-action_add-volume = Create volume
+page-action_remove-volume = Remove volume
+
+## A job's page
+
+page-musters-jobs = Muster's own jobs
+page-no-own-jobs = None of your own jobs runs here.
+page-tab_instances = Instances and log
+page-tab_definition = Definition
+page-tab_versions = Versions
+page-tab_events = Events
+page-tab_usage = Usage
+page-job-edit = Edit and deploy again
+page-job-edit-version = Deploy this version…
+page-job-no-source = Nomad has no job file for this version, so this is its JSON of the job.
+page-job-version = Version { $number }
+page-job-version-current = Current
+page-job-version-stable = Stable
+page-job-version-stopped = Stopped
+page-job-no-versions = Nomad has deleted the versions of this stopped job.
+page-job-no-events = Nomad has no events of this job.
+page-job-no-usage = No instance is running.
+page-job-cpu = CPU
+page-job-usage-of = { $used } of { $reserved } reserved

@@ -1,0 +1,120 @@
+"""Secrets of jobs stay hidden in diffs and definitions, and added volumes reach the role."""
+
+from types import SimpleNamespace
+
+import pytest
+
+from catalogue.subjects.volumes import add_volume
+from clients.cluster.job_diff import diff_lines
+from fleet.cluster import job_secrets, volumes
+from fleet.cluster.credentials import folder_of
+from fleet.cluster.deployments import is_musters
+from fleet.cluster.job_secrets import Secrets, differences, masked, unmasked
+from fleet.configuration import job_templates, job_variables
+from fleet.configuration.product import PRODUCT
+from fleet.errors import InvalidRequest
+from fleet.redaction import Redactor
+
+SOURCE = """\
+a_token = "first"
+a_token = "second"
+password = var.password
+data = <<EOT
+-----BEGIN PRIVATE KEY-----
+c2VjcmV0
+-----END PRIVATE KEY-----
+EOT
+url = "db://hunter22@host"
+"""
+
+
+def test_a_definition_hides_secrets_and_gets_them_back() -> None:
+    shown = masked(SOURCE, Secrets(texts=("hunter22",)).hider(), Redactor())
+    assert [] == [word for word in ("first", "second", "c2VjcmV0", "hunter22") if word in shown]
+    assert "password = var.password" in shown
+    assert f"# new\n{SOURCE}" == unmasked(f"# new\n{shown}", shown, SOURCE)
+    with pytest.raises(InvalidRequest, match="line 9"):
+        unmasked(shown.replace("@host", "@other"), shown, SOURCE)
+    with pytest.raises(InvalidRequest, match="line 1"):  # which of the two is left?
+        unmasked(shown.partition("\n")[2], shown, SOURCE)
+
+
+def test_what_is_computed_from_a_secret_is_one_too() -> None:
+    real, other = ({"Env": ["same", f"one\nkey={text};"]} for text in ("QUJD", "xyz="))
+    assert ["QUJD"] == list(differences(real, other))
+
+
+def test_secrets_of_earlier_versions_stay_hidden_in_output(tmp_path) -> None:
+    job_secrets.keep(tmp_path, "web", Secrets(values={"token": '"old-one"'}, texts=("old-one",)))
+    job_secrets.keep(tmp_path, "web", Secrets())
+    assert {} == job_secrets.read(tmp_path, "web").values
+    assert "is [redacted]" == job_secrets.hide_in_output(tmp_path, "is old-one")
+
+
+def test_a_diff_shows_lines_and_no_secret() -> None:
+    fields = [
+        {"Type": "Edited", "Name": "Env[DB_PASSWORD]", "Old": "a", "New": "b"},
+        {"Type": "Edited", "Name": "EmbeddedTmpl", "Old": "a\npin 12", "New": "a\npin 12\nb"},
+        {"Type": "Added", "Name": "KillTimeout", "Old": "", "New": "5000000000"},
+    ]
+    diff = {"Type": "Edited", "ID": "web", "Fields": fields}
+    assert [
+        "  job web",
+        "-   Env[DB_PASSWORD]: [redacted]",
+        "+   Env[DB_PASSWORD]: [redacted]",
+        "    EmbeddedTmpl:",
+        "      a",
+        "      pin [redacted]",
+        "+     b",
+        "+   KillTimeout: 5 s",
+    ] == diff_lines(diff, Secrets(texts=("12",)).hider())
+
+
+def test_variables_become_fields() -> None:
+    text = """
+    variable "api_key" { default = "abc" }
+    variable "use_token" { default = true }
+    variable "ports" { type = list(number) }
+    variables { max_tokens = 5 }
+    """
+    assert [
+        ("api_key", "string", "", False, True),
+        ("use_token", "bool", "true", False, False),
+        ("ports", "expression", "", True, False),
+        ("max_tokens", "number", "5", False, False),
+    ] == [
+        (v.name, v.kind, v.default, v.is_required, v.is_secret)
+        for v in job_variables.described(text)
+    ]
+
+
+def test_every_template_of_musters_is_known_as_its_own() -> None:
+    assert all(map(is_musters, job_templates.names(PRODUCT)))
+    assert not is_musters("experts-blog")
+
+
+def test_an_added_volume_reaches_the_inventory_by_the_machines_name(settings) -> None:
+    folder_of(settings).mkdir(parents=True)
+    volumes.set_added(settings, "a", "data", {"path": "/srv/data"})
+    fleet = [SimpleNamespace(name=name, health=SimpleNamespace(status="online")) for name in "ab"]
+    found = volumes.read(settings).variables(fleet)
+    assert {"a": {"data": {"path": "/srv/data"}}} == {n: v["added"] for n, v in found.items()}
+    volumes.set_added(settings, "a", "data", None)
+    assert {} == volumes.read(settings).variables(fleet)
+
+
+@pytest.mark.parametrize(
+    ("volume", "machine", "path", "error"),
+    [
+        ("new", "a", "/etc/ssh", "folder of the system"),
+        ("new", "a", "/srv", "folder of the system"),
+        ("new", "a", "/srv/data/inner", "overlaps with the volume data"),
+        ("data", "b", "", "already, in /srv/data on a"),
+    ],
+)
+def test_a_volume_that_would_do_harm_is_refused(settings, volume, machine, path, error) -> None:
+    folder_of(settings).mkdir(parents=True)
+    (folder_of(settings) / "a.volumes").write_text('{"data": {"path": "/srv/data"}}')
+    cluster = SimpleNamespace(settings=settings, machine=lambda n, **_: SimpleNamespace(name=n))
+    with pytest.raises(InvalidRequest, match=error):
+        next(add_volume.steps(cluster, volume, machine, path))

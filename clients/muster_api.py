@@ -19,7 +19,7 @@ from fleet.errors import MusterError
 from fleet.hardware import Hardware
 from fleet.health.disk_history import DiskHistory
 from fleet.health.limits import ALL, Limit
-from fleet.health.models import Delivery, History, MachineHealth, NotificationSetup
+from fleet.health.models import Delivery, FleetRow, History, MachineHealth, NotificationSetup
 from fleet.messages import either, localized
 from fleet.models import DiskSelector, Event, Frozen, Grant, InstallStatus, Job, Machine
 from fleet.names import near_names
@@ -87,6 +87,7 @@ _DIAGNOSIS = TypeAdapter(Diagnosis)
 _GRANTS = TypeAdapter(tuple[Grant, ...])
 _INSTALL_STATUS = TypeAdapter(InstallStatus)
 _FLEET_HEALTH = TypeAdapter(tuple[MachineHealth, ...])
+_FLEET_ROWS = TypeAdapter(tuple[FleetRow, ...])
 _DISKS = TypeAdapter(tuple[DiskHistory, ...])
 _HISTORY = TypeAdapter(History)
 _NOTIFICATIONS = TypeAdapter(NotificationSetup)
@@ -236,6 +237,10 @@ class MusterApi(Async):
     async def fleet_health(self, sparklines: bool = True) -> tuple[MachineHealth, ...]:
         """Health and energy of all machines that are not retired, by name."""
         return await self._get(_FLEET_HEALTH, "/api/v1/health", sparklines=sparklines)
+
+    async def fleet_rows(self) -> tuple[FleetRow, ...]:
+        """The status and main readings of all machines that are not retired, by name."""
+        return await self._get(_FLEET_ROWS, "/api/v1/health/rows")
 
     async def health_history(self, machine: str, hours: int = 24) -> History:
         """The machine's readings over the last 1 to 720 hours."""

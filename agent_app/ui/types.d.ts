@@ -54,7 +54,7 @@ type SocketEvents = { [K in keyof Signals]: { kind: K; at: string; conversation:
   hello: { seq: number; epoch: string };
   gap: { lost: number };
   reply: { id: string; problem?: Problem };
-  data: { path: string; age: number; data?: unknown; problem?: Problem };
+  data: { path: string; age: number; data?: unknown; next?: string; problem?: Problem };
   /** From socket.js: the first connection to this agent process. */
   epoch: { seq: number };
   /** From socket.js: events may have been missed, so load the state again. */

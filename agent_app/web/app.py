@@ -39,7 +39,7 @@ from agent_app.web.auth.output_filter import OutputFilter
 from agent_app.web.auth.sign_ins import SignIns
 from agent_app.web.boundary import BodyLimit, Boundary
 from agent_app.web.context import Services, Web
-from agent_app.web.live import Feeds, url_of
+from agent_app.web.live import Answer, Feeds, url_of
 from agent_app.web.live_facts import LiveFacts
 from agent_app.web.protocols import audio, embeddings, gateway, gateway_agent
 from agent_app.web.protocols.mcp_route import mcp_route
@@ -155,7 +155,9 @@ def _live_app() -> FastAPI:
     return app
 
 
-async def _read(app: FastAPI, path: str) -> tuple[bool, str]:
+async def _read(app: FastAPI, path: str) -> Answer:
     transport = httpx.ASGITransport(app, raise_app_exceptions=False)
     response = await transport.handle_async_request(httpx.Request("GET", url_of(path)))
-    return response.is_success, (await response.aread()).decode()
+    link = response.links.get("next", {}).get("url")
+    next_page = link and f"{path.partition('?')[0]}?{link.partition('?')[2]}"
+    return Answer(response.is_success, (await response.aread()).decode(), next_page)

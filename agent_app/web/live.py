@@ -9,6 +9,7 @@ import json
 import time
 from collections.abc import Awaitable, Callable, Collection
 from dataclasses import dataclass, field
+from typing import NamedTuple
 
 import httpx
 
@@ -20,8 +21,17 @@ MAX_PATHS = 32
 POLL_SECONDS = 3.0
 _MIN_PAUSE_SECONDS = 0.5
 
-Read = Callable[[str], Awaitable[tuple[bool, str]]]
-"""Returns whether a GET of the path succeeded, and its JSON body. Never raises."""
+
+class Answer(NamedTuple):
+    """Whether a GET succeeded, its JSON body, and the path of its next page."""
+
+    ok: bool
+    body: str
+    next_page: str | None = None
+
+
+Read = Callable[[str], Awaitable[Answer]]
+"""GETs a path. Never raises."""
 
 
 def url_of(path: str) -> httpx.URL:
@@ -34,7 +44,7 @@ class _Feed:
     path: str
     subscribers: set["Subscription"] = field(default_factory=set)
     outdated: asyncio.Event = field(default_factory=asyncio.Event)
-    response: tuple[bool, str] | None = None
+    response: Answer | None = None
     read_at: float = 0.0
 
 
@@ -45,6 +55,7 @@ class Feeds:
         self._read = read
         self._seconds = seconds
         self._feeds: dict[str, tuple[_Feed, asyncio.Task[None]]] = {}
+        self._refreshed_for = 0
 
     @property
     def paths(self) -> set[str]:
@@ -72,6 +83,12 @@ class Feeds:
         """Read all watched paths early, because something has changed."""
         for feed, _ in self._feeds.values():
             feed.outdated.set()
+
+    def refresh_for(self, seq: int) -> None:
+        """Refresh because of a signal: once, although each client's socket reports it."""
+        if seq > self._refreshed_for:
+            self._refreshed_for = seq
+            self.refresh()
 
     async def _poll(self, feed: _Feed) -> None:
         while feed.subscribers:
@@ -127,12 +144,14 @@ class Subscription:
             feed = self._watched.get(path)
             if feed is None or feed.response is None:
                 continue
-            ok, body = feed.response
+            ok, body, next_page = feed.response
             age = time.monotonic() - feed.read_at
             head = f'"kind":"data","path":{json.dumps(path)},"age":{age:.3f}'
             if ok and self._sent.get(path) is feed.response:
                 return f"{{{head}}}"
             self._sent[path] = feed.response
+            if next_page:
+                head += f',"next":{json.dumps(next_page)}'
             body = json_visible_to(self._role, body)
             # The body is JSON already; splicing it in avoids encoding it once per client.
             return f'{{{head},"{"data" if ok else "problem"}":{body}}}'

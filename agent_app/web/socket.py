@@ -189,7 +189,7 @@ class Connection:
 
     async def _send_signal(self, signal: Signal) -> None:
         if signal.kind in {"run", "approval"}:
-            self._web.feeds.refresh()
+            self._web.feeds.refresh_for(signal.seq)
         if self._conversation not in {None, signal.conversation}:
             return
         if not self._speaks_rtvi:

@@ -150,6 +150,37 @@ class MachineHealth(_Model):
     sparklines: Sparklines | None = None
 
 
+class FleetSparklines(_Model):
+    """Readings from the last hour, oldest first."""
+
+    load: tuple[float | None, ...]
+    memory_percent: tuple[float | None, ...]
+
+
+class FleetRow(_Model):
+    """A machine in the fleet list, with readings taken at `readings_at`. None means unknown."""
+
+    id: str
+    name: str
+    state: MachineState
+    address: str | None
+    groups: tuple[str, ...]
+    status: Status
+    since: datetime | None
+    last_seen: datetime | None
+    problems: tuple[Finding, ...]
+    limits: dict[str, float]
+    readings_at: datetime | None
+    load: float | None
+    cores: int | None
+    memory_percent: float | None
+    disk_percent: float | None
+    temperature_celsius: float | None
+    reboot_required: bool | None
+    pending_updates: int | None
+    sparklines: FleetSparklines | None
+
+
 class Delivery(_Model):
     """The delivery result for one notification URL, identified only by its `number`."""
 

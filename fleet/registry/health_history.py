@@ -74,14 +74,23 @@ def history(
 
 def sparklines(session: Session, now: datetime) -> dict[str, Sparklines]:
     """Return the last hour's sparklines by machine id, omitting machines without data."""
-    starts, names = _starts(now, _SPARKLINE_STEP, _SPARKLINE_HOURS), list(Sparklines.model_fields)
+    lines = last_hour(session, now, list(Sparklines.model_fields))
+    return {machine_id: Sparklines.model_validate(each) for machine_id, each in lines.items()}
+
+
+def last_hour(
+    session: Session, now: datetime, names: Sequence[str]
+) -> dict[str, dict[str, list[float | None]]]:
+    """The five-minute means of these readings, oldest first, by machine id and name."""
+    starts = _starts(now, _SPARKLINE_STEP, _SPARKLINE_HOURS)
     query = select(_COLUMN.machine_id, _COLUMN.start, *map(_mean, names)).where(_within(starts))
     lines: dict[str, dict[str, list[float | None]]]
     lines = defaultdict(lambda: {name: [None] * len(starts) for name in names})
-    for machine_id, start, *means in map(list, session.execute(query)):
-        for name, mean in zip(names, means, strict=True):
-            lines[machine_id][name][starts.index(start)] = _rounded(mean)
-    return {machine_id: Sparklines.model_validate(each) for machine_id, each in lines.items()}
+    for machine_id, start, *means in session.connection().execute(query).tuples().all():
+        index = starts.index(start)
+        for line, mean in zip(lines[machine_id].values(), means, strict=True):
+            line[index] = _rounded(mean)
+    return dict(lines)
 
 
 def seconds_on(

@@ -176,6 +176,15 @@ def listing(
     return [Machine.model_validate(row) for row in session.scalars(query)]
 
 
+def never_ready(session: Session) -> list[Machine]:
+    """The PCs that have booted from the stick or the network and have never been ready, by name."""
+    row = MachineRow
+    query = select(row).where(
+        row.booted_at.is_not(None), row.ready_at.is_(None), row.state != MachineState.RETIRED
+    )
+    return [Machine.model_validate(e) for e in session.scalars(query.order_by(row.name, row.id))]
+
+
 def counts(session: Session) -> dict[str, int]:
     """How many machines are in each state."""
     tally = {str(state): 0 for state in MachineState}

@@ -116,7 +116,7 @@ def approve_installs(
 def new_pcs(registry: Registry, settings: Settings, *, now: datetime) -> list[NewPc]:
     """List the PCs that have booted from the stick or the network and have never been ready."""
     with registry.read() as session:
-        found = filter(_is_new, machines.listing(session))
+        found = machines.never_ready(session)
         return [_new_pc(session, settings, machine, now) for machine in found]
 
 

@@ -6,9 +6,9 @@ from fastapi import APIRouter, Path, Query
 from pydantic import BaseModel, ConfigDict, Field
 
 from fleet.health.disk_history import DiskHistory
-from fleet.health.models import Delivery, History, MachineHealth, NotificationSetup
+from fleet.health.models import Delivery, FleetRow, History, MachineHealth, NotificationSetup
 from fleet.redaction import Redactor
-from fleet.registry import alerts, health, health_history, machines, smart_history
+from fleet.registry import alerts, fleet_list, health, health_history, machines, smart_history
 from fleet.remote_text import sanitize
 from monitor import delivery
 from netboot.api.access import ForOperators
@@ -43,6 +43,13 @@ def fleet_health(services: Use, sparklines: bool = False) -> list[MachineHealth]
     """The health of all machines, sorted by name. `sparklines=true` adds the last hour."""
     with services.registry.read() as session:
         return health.overview(session, services.settings, now=utc_now(), sparklines=sparklines)
+
+
+@router.get("/health/rows", responses=documented(*_ALWAYS))
+def fleet_rows(services: Use) -> list[FleetRow]:
+    """The status and main readings of all machines: much less than `/health`, and quicker."""
+    with services.registry.read() as session:
+        return fleet_list.rows(session, utc_now())
 
 
 @router.get("/machines/{machine}/history", responses=documented(404, *_ALWAYS))

@@ -48,6 +48,7 @@ VIEWS = (
     "machines",
     *(f"machines/attic-2/{tab}" for tab in ("health", "hardware", "timeline", "jobs", "runs")),
     *(f"machines/attic-2/{tab}" for tab in ("journal", "command", "look-up")),
+    "machines/attic-2/disks",
     f"machines/{NEW_PC}",
     "new-pcs",
     "add-pc",

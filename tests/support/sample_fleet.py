@@ -3,9 +3,11 @@
 import math
 import random
 import uuid
+from collections.abc import Sequence
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
+from sqlalchemy import insert, select
 from sqlalchemy.orm import Session
 
 from fleet.hardware import Disk, Hardware, Nic, Partition
@@ -14,7 +16,7 @@ from fleet.health.readings import Readings
 from fleet.health.rules import Check
 from fleet.health.smart import SmartDisk
 from fleet.registry import events, health
-from fleet.registry.tables import MachineRow
+from fleet.registry.tables import HEALTH_SAMPLES, MachineRow, new_id
 from fleet.settings import Settings
 from fleet.states import MachineState
 
@@ -50,6 +52,17 @@ HARDWARE = Hardware(
             partitions=(Partition(size_bytes=1000 * GB, filesystem="ntfs", label="Photos"),),
         ),
     ),
+)
+SSD = SmartDisk(
+    device="sda",
+    health="passed",
+    serial="SSD-0001",
+    model="Samsung SSD 860",
+    external=False,
+    sectors=250 * GB // 512,
+    reallocated=0,
+    errors=0,
+    celsius=34,
 )
 
 
@@ -87,17 +100,22 @@ def add_machine(
     settings: Settings,
     name: str,
     *,
-    hours: int = 24,
+    hours: int | None = 24,
     offline: bool = False,
     hardware: Hardware = HARDWARE,
     **readings: Any,
 ) -> None:
-    """Add a ready machine; the part of its name before a hyphen is its group."""
+    """Add a ready machine; the part of its name before a hyphen is its group.
+
+    With `hours=None` it has never been checked.
+    """
     now, chance = datetime.now(UTC), random.Random(name)
     labels = {name.partition("-")[0]: ""}
     machine = _add(
         session, name, MachineState.READY, ready_at=now, hardware=hardware, labels=labels
     )
+    if hours is None:
+        return
     busy, disk = chance.uniform(0.2, 0.9), readings.pop("disk_percent", chance.uniform(12, 60))
     root = Filesystem(
         mount="/", size_bytes=250 * GB, free_bytes=int(2.5 * GB * (100 - disk)), used_percent=disk
@@ -106,7 +124,7 @@ def add_machine(
         cores=4,
         disk_percent=disk,
         filesystems=(root,),
-        smart=(SmartDisk(device="sda", health="passed"),),
+        smart=(SSD,),
         os="Debian GNU/Linux 13 (trixie)",
         kernel="6.12.48+deb13-amd64",
         uptime_seconds=172_800,
@@ -120,6 +138,11 @@ def add_machine(
         varying = {
             "at": at,
             "load": 4 * load,
+            "cpu_percent": 85 * load,
+            "network_in_rate": 3e6 * load**3,
+            "network_out_rate": 4e5 * load,
+            "disk_read_rate": 2e6 * load**4,
+            "disk_write_rate": 9e5 * load,
             "memory_percent": 15 + 55 * busy + 12 * load,
             "temperature_celsius": 34 + 35 * load,
         }
@@ -131,3 +154,19 @@ def add_machine(
             )
     # No monitor runs, so the last check has to stay valid.
     health.record_checks(session, checks, settings.model_copy(update={"health_every": 86_400}))
+
+
+def copy_machines(session: Session, names: Sequence[str]) -> None:
+    """Add copies of the machines that there are, with their history. This is much quicker."""
+    table, samples = MachineRow.metadata.tables["machines"], HEALTH_SAMPLES.c
+    originals = session.execute(select(table)).mappings().all()
+    for number, original in enumerate(originals):
+        own = names[number :: len(originals)]
+        session.execute(insert(table), [{**original, "id": new_id(), "name": name} for name in own])
+        columns = [table.c.id if each is samples.machine_id else each for each in samples]
+        history = (
+            select(*columns)
+            .join_from(HEALTH_SAMPLES, table, table.c.name.in_(own))
+            .where(samples.machine_id == original["id"])
+        )
+        session.execute(insert(HEALTH_SAMPLES).from_select(samples.keys(), history))

@@ -2,7 +2,7 @@
 
 import { language } from "../lib/texts.js";
 import { path } from "./http.js";
-import { useLive } from "./live.js";
+import { useLive, useLivePages } from "./live.js";
 import { refresh, useResource } from "./resource.js";
 import { on } from "./socket.js";
 
@@ -20,6 +20,8 @@ export const useReadings = () => useResource("api/readings", 3600);
 export const useMachine = name => useLive(path`api/machines/${name}`);
 /** @type {(name: string, hours: string) => Loaded<Get<"/api/machines/{name}/history">>} */
 export const useHistory = (name, hours) => useLive(path`api/machines/${name}/history?hours=${hours}`);
+/** @type {(name: string) => Loaded<Get<"/api/machines/{name}/disks">>} */
+export const useDisks = name => useLive(path`api/machines/${name}/disks`);
 /** @type {(name: string) => Loaded<Get<"/api/machines/{name}/timeline">>} */
 export const useTimeline = name => useLive(path`api/machines/${name}/timeline`);
 /** @type {() => Loaded<Get<"/api/facts">>} */
@@ -86,7 +88,7 @@ export const useSettings = () => useLive("api/settings");
 export const useLimits = () => useLive("api/limits");
 /** @type {(machine?: string) => Loaded<Get<"/api/runs">>} */
 export const useRuns = machine =>
-  useResource(machine ? path`api/runs?strict=true&machine=${machine}` : "api/runs?strict=true", 5);
+  useLivePages(machine ? path`api/runs?strict=true&machine=${machine}` : "api/runs?strict=true");
 /** @type {() => Loaded<Get<"/api/manual">>} */
 export const useManual = () => useResource("api/manual", 3600);
 /** @type {(name: string) => Loaded<Get<"/api/manual/{name}">>} */
@@ -95,7 +97,6 @@ export const useManualPage = name => useResource(path`api/manual/${name}`, 3600)
 export const useManualSearch = words => useResource(path`api/manual-search?q=${words}`, 3600);
 
 on("resync", () => refresh());
-on("run", () => refresh("api/runs"));
 on("approval", () => refresh("api/approvals"));
 for (const changed of ["api/debug", "api/state", "api/keys"]) on("tool", () => refresh(changed));
 on("turn-end", () => refresh("api/conversation-summaries"));

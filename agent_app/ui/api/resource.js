@@ -1,4 +1,5 @@
-// Paged lists and other documents that the socket does not push, fetched while a component shows them.
+// Documents that the agent has itself, fetched while a component shows them. Each tab asks on its own, so a
+// document that comes from Muster's API, Prefect or Nomad belongs in live.js.
 // A failed refresh keeps the last data beside the error.
 
 import { useLayoutEffect } from "../lib/dom.js";

@@ -1,9 +1,8 @@
-// Meters, sparklines and time series in SVG. A missing sample is a gap in the line.
+// Meters and sparklines in SVG. A missing sample is a gap in the line.
 
 import { useReadings } from "../api/queries.js";
-import { div, h, span, useState } from "../lib/dom.js";
-import { moment, percent } from "../lib/format.js";
-import { t } from "../lib/texts.js";
+import { h, span } from "../lib/dom.js";
+import { percent } from "../lib/format.js";
 
 /** @param {number} value in percent @param {Tone} tone */
 export const bar = (value, tone) => span(`bar ${tone}`, h("i", { style: { width: `${Math.min(100, value)}%` } }));
@@ -31,7 +30,7 @@ export const Marked = ({ value, field, text, limits }) =>
   span(isHigh(value, useReadings().data?.[field], limits) ? "badge bad" : "", text);
 
 /** @param {[number, Maybe<number>][]} points x from 0 to 100, and the value @param {number} top */
-function plot(points, top) {
+export function plot(points, top) {
   /** @type {number[][][]} */
   const segments = [[]];
   for (const [x, value] of points) {
@@ -47,58 +46,12 @@ function plot(points, top) {
   );
 }
 
-/** @param {Maybe<number>[]} values in percent, oldest first */
-export const sparkline = values =>
+/** @param {Maybe<number>[]} values oldest first @param {number} top the least height of the scale */
+export const sparkline = (values, top = 100) =>
   span(
     "sparkline",
     plot(
       values.map((value, index) => [(100 * index) / (values.length - 1 || 1), value]),
-      Math.max(100, ...values.map(Number)),
+      Math.max(top, ...values.map(Number)),
     ),
   );
-
-/** @typedef {{at: number, value: Maybe<number>}} Point */
-
-/** @param {{title: string, field: string, points: Point[], from: number, to: number, format: (value: Maybe<number>) => string, top?: number, limits?: Limits}} props */
-export function Chart({ title, field, points, from, to, format, top = 100, limits }) {
-  const [hovered, setHovered] = useState(/** @type {Point | null} */ (null));
-  const known = points.filter(({ value }) => value != null);
-  const peak = Math.max(...known.map(({ value }) => Number(value)));
-  const scale = Math.max(top, peak);
-  const x = (/** @type {number} */ at) => Math.max(0, Math.min(100, (100 * (at - from)) / (to - from)));
-  /** @param {PointerEvent} event */
-  function hover(event) {
-    const position = (100 * event.offsetX) / /** @type {Element} */ (event.currentTarget).clientWidth;
-    setHovered(known.toSorted((a, b) => Math.abs(x(a.at) - position) - Math.abs(x(b.at) - position))[0]);
-  }
-  const shown = (hovered ?? known.at(-1))?.value;
-  const summary = known.length ? t("peak", { value: format(peak) }) : t("no-samples");
-  return h(
-    "figure",
-    { class: "card chart" },
-    h(
-      "figcaption",
-      { class: "row" },
-      span("strong grow", title),
-      h("small", null, hovered ? moment(hovered.at) : summary),
-      h("strong", null, h(Marked, { value: shown, field, text: format(shown), limits })),
-    ),
-    div(
-      "y-axis",
-      [scale, scale / 2, 0].map(value => h("small", null, format(value))),
-    ),
-    h(
-      "div",
-      { class: "canvas", onPointerMove: hover, onPointerLeave: () => setHovered(null) },
-      plot(
-        points.map(({ at, value }) => [x(at), value]),
-        scale,
-      ),
-      hovered && h("i", { style: { left: `${x(hovered.at)}%` } }),
-    ),
-    div(
-      "x-axis",
-      [from, to].map(at => h("small", null, moment(at))),
-    ),
-  );
-}

@@ -2,28 +2,42 @@
 
 import { isOperator } from "../api/session.js";
 import { div, h, span } from "../lib/dom.js";
-import { ago, celsius, dotted, percent } from "../lib/format.js";
+import { ago, celsius, dotted, loadAverage } from "../lib/format.js";
+import { href } from "../lib/router.js";
 import { t } from "../lib/texts.js";
 import { Marked, meter, sparkline } from "./charts.js";
 import { Copyable, link } from "./controls.js";
-import { badge, empty, twoLines } from "./layout.js";
+import { badge, empty, stat, twoLines } from "./layout.js";
 
 /** Reachability for a machine in service, otherwise its place in the lifecycle. @param {{state: string, status: string}} machine */
 export const statusOf = ({ state, status }) => (state === "ready" ? status : state);
-
-/** @param {Maybe<number>} load @param {Maybe<number>} cores */
-export const loadPercent = (load, cores) => (load == null || !cores ? null : (100 * load) / cores);
 
 /** A reading that only means something while the machine is up. @param {FleetRow} row @param {Maybe<number>} value */
 const current = (row, value) => (row.status === "online" ? value : null);
 
 /** @param {FleetRow} row */
-export const loadOf = row => current(row, loadPercent(row.load, row.cores));
+const loadOf = row => current(row, row.load);
 
-/** @param {FleetRow} row */
+/** A sparkline is full when the load equals the number of cores. @param {FleetRow} row */
 function loadCell(row) {
-  const history = row.sparklines?.load.map(load => loadPercent(load, row.cores));
-  return span("meter", span("", percent(loadOf(row))), history && sparkline([...history, loadOf(row)]));
+  const history = row.sparklines && sparkline([...row.sparklines.load, loadOf(row)], row.cores || 1);
+  const value = loadOf(row);
+  return span("meter", h(Marked, { value, field: "load", text: loadAverage(value), limits: row.limits }), history);
+}
+
+/** @param {Maybe<number>[]} values */
+function mean(values) {
+  const known = values.filter(value => value != null);
+  return known.length ? known.reduce((sum, value) => sum + value) / known.length : null;
+}
+
+/** The mean load of the machines, now and in the last hour. @param {FleetRow[]} machines */
+export function loadStat(machines) {
+  const steps = machines.find(row => row.sparklines)?.sparklines?.load ?? [];
+  const history = steps.map((_, index) => mean(machines.map(row => row.sparklines?.load[index])));
+  const load = mean(machines.map(loadOf));
+  const line = sparkline([...history, load], mean(machines.map(row => row.cores)) || 1);
+  return stat(t("mean-load"), loadAverage(load), line, href(["machines"], { sort: "-load" }));
 }
 
 /** @param {FleetRow} row */

@@ -22,6 +22,10 @@ const times = localized(locale => new Intl.DateTimeFormat(locale, { timeStyle: "
 const dates = localized(
   locale => new Intl.DateTimeFormat(locale, { day: "numeric", month: "short", hour: "numeric", minute: "2-digit" }),
 );
+const days = localized(locale => new Intl.DateTimeFormat(locale, { dateStyle: "medium" }));
+const loads = localized(
+  locale => new Intl.NumberFormat(locale, { minimumFractionDigits: 2, maximumFractionDigits: 2 }),
+);
 const relative = localized(locale => new Intl.RelativeTimeFormat(locale, { style: "short" }));
 
 /** @param {Maybe<number>} value */
@@ -34,6 +38,9 @@ export const percent = value => number(value && Math.round(value), "%");
 /** @param {Maybe<number>} value */
 export const celsius = value => number(value, "°C");
 
+/** As `uptime` and `muster status` print it. @param {Maybe<number>} value */
+export const loadAverage = value => (value == null ? MISSING : loads().format(value));
+
 /** Disks are sold in powers of 1000, memory in powers of 1024. @param {Maybe<number>} value */
 export function bytes(value, base = 1000) {
   if (!value) return number(value, "B");
@@ -43,6 +50,9 @@ export function bytes(value, base = 1000) {
 
 /** @param {string | number} at */
 export const clock = at => times().format(new Date(at));
+
+/** @param {string | number} at */
+export const day = at => days().format(new Date(at));
 
 /** The time, with the date unless it is today. @param {Maybe<string | number>} at */
 export function moment(at) {

@@ -19,6 +19,7 @@ import { href } from "../lib/router.js";
 import { label, t } from "../lib/texts.js";
 import { Installation } from "./installation.js";
 import { Command } from "./machine_command.js";
+import { Disks } from "./machine_disks.js";
 import { Health } from "./machine_health.js";
 
 /** @typedef {{machine: string, record: Api["Machine"], query: ViewProps["query"], tab?: string, panels?: Api["FactPanel"][]}} TabProps */
@@ -131,6 +132,7 @@ function tabsOf(record, panels) {
     ...Object.fromEntries(panels?.filter(({ tab }) => tab).map(({ tab }) => [tab, Facts]) ?? []),
     ...(panels ? { command: Command, "look-up": LookUp } : {}),
     hardware: Hardware,
+    disks: Disks,
     timeline: Timeline,
     jobs: Jobs,
     runs: Runs,

@@ -1,6 +1,6 @@
 // All machines: search, sort, filter, and act on a selection.
 
-import { useFleet } from "../api/queries.js";
+import { useConditions, useFleet } from "../api/queries.js";
 import { isOperator } from "../api/session.js";
 import { checkbox, link, search, select } from "../components/controls.js";
 import { addPcLink, emptyFleet, fleetColumns, statusOf } from "../components/fleet.js";
@@ -8,12 +8,58 @@ import { heading, loaded, updated } from "../components/layout.js";
 import { machineActions } from "../components/operations.js";
 import { table } from "../components/table.js";
 import { div, h, span, useState } from "../lib/dom.js";
-import { matches } from "../lib/format.js";
-import { setQuery } from "../lib/router.js";
+import { MISSING, matches, number, visible } from "../lib/format.js";
+import { href, setQuery } from "../lib/router.js";
 import { label, t } from "../lib/texts.js";
 
 /** @param {string[]} values */
 const distinct = values => [...new Set(values)].filter(Boolean).sort();
+
+/** The conditions that need the owner, by the machines that they concern. @param {Api["ShownCondition"][]} conditions */
+function byMachine(conditions) {
+  /** @type {Map<string, Api["ShownCondition"][]>} */
+  const found = new Map();
+  for (const each of conditions) for (const name of each.concerns) found.set(name, [...(found.get(name) ?? []), each]);
+  return found;
+}
+
+/** @param {Loaded<Api["NeedsYou"]>} conditions @returns {import("../components/table.js").Column<FleetRow>[]} */
+function countColumns({ data, error }) {
+  const problems = data && !error ? byMachine(data.attention) : undefined;
+  const of = (/** @type {FleetRow} */ row) => problems && (problems.get(row.name) ?? []);
+  const isCritical = (/** @type {FleetRow} */ row) => of(row)?.some(({ severity }) => severity === "critical");
+  /** @param {FleetRow} row */
+  function problemCell(row) {
+    const own = of(row);
+    if (!own?.length) return span("dim", own ? "0" : MISSING);
+    const properties = {
+      class: `badge ${isCritical(row) ? "bad" : "warn"}`,
+      href: href(["machines", row.name]),
+      title: visible(own.map(({ text }) => text).join("\n")),
+      "aria-label": t("problems-of", { name: row.name, count: own.length }),
+    };
+    return h("a", properties, own.length);
+  }
+  return [
+    {
+      id: "updates",
+      title: t("column.updates"),
+      class: "fit optional",
+      descending: true,
+      value: row => row.pending_updates,
+      cell: row => span(row.pending_updates ? "" : "dim", number(row.pending_updates)),
+    },
+    {
+      id: "problems",
+      title: t("column.problems"),
+      class: "fit",
+      descending: true,
+      // One critical problem outranks any number of warnings.
+      value: row => (isCritical(row) ? 1e6 + Number(of(row)?.length) : of(row)?.length),
+      cell: problemCell,
+    },
+  ];
+}
 
 /** @param {{machines: FleetRow[], query: ViewProps["query"]}} props */
 function MachineList({ machines, query: { q = "", group = "", status = "", sort = "name" } }) {
@@ -34,7 +80,7 @@ function MachineList({ machines, query: { q = "", group = "", status = "", sort 
       for (const { id } of targets) next[checked ? "add" : "delete"](id);
       setIds(next);
     });
-  const columns = fleetColumns();
+  const columns = [...fleetColumns(), ...countColumns(useConditions())];
   if (isOperator())
     columns.unshift({
       title: toggle(t("select-all"), selectable),

@@ -4,10 +4,9 @@ import { approvals, approvalsError, isOpen } from "../api/approvals.js";
 import { useConditions, useFleet, useJobs, useNewPcs } from "../api/queries.js";
 import { action } from "../components/actions.js";
 import { approvalTitle } from "../components/approval.js";
-import { sparkline } from "../components/charts.js";
 import { conditionItem, muteItem } from "../components/conditions.js";
 import { button, link } from "../components/controls.js";
-import { emptyFleet, fleetColumns, loadOf, loadPercent } from "../components/fleet.js";
+import { emptyFleet, fleetColumns, loadStat } from "../components/fleet.js";
 import { Age, card, errorNote, heading, Item, loaded, stat, updated } from "../components/layout.js";
 import { awaitsApproval, iconOf, toneOf, wordsOf } from "../components/new_pcs.js";
 import { table } from "../components/table.js";
@@ -124,12 +123,6 @@ function NeedsYou() {
   ];
 }
 
-/** @param {Maybe<number>[]} values */
-function mean(values) {
-  const known = values.filter(value => value != null);
-  return known.length ? known.reduce((sum, value) => sum + value) / known.length : null;
-}
-
 function JobsStat() {
   const { data, error } = useJobs();
   const detail = error
@@ -147,11 +140,6 @@ function JobsStat() {
 function totals(machines) {
   const online = machines.filter(({ status }) => status === "online");
   const fullest = machines.reduce((a, b) => ((b.disk_percent ?? -1) > (a.disk_percent ?? -1) ? b : a));
-  const steps = machines.find(row => row.sparklines)?.sparklines?.load ?? [];
-  const history = steps.map((_, index) =>
-    mean(machines.map(row => loadPercent(row.sparklines?.load[index], row.cores))),
-  );
-  const load = mean(online.map(loadOf));
   return div(
     "stats",
     stat(
@@ -160,7 +148,7 @@ function totals(machines) {
       t("core-count", { count: online.reduce((sum, row) => sum + (row.cores ?? 0), 0) }),
       href(["machines"]),
     ),
-    stat(t("cpu-load"), percent(load), sparkline([...history, load]), href(["machines"], { sort: "-load" })),
+    loadStat(machines),
     stat(
       t("fullest-disk"),
       percent(fullest.disk_percent),

@@ -1,20 +1,18 @@
 """The fleet and its machines, read from Muster's API."""
 
-from datetime import datetime
 from typing import Annotated
 
 from fastapi import APIRouter, Path, Query
 
 from agent_app.web.context import Use
 from clients.muster_api import Diagnosis, Inspection
-from fleet.conditions.finding import Finding
 from fleet.disk_choice import NewPc
 from fleet.event_tone import EventTone, tone_of
-from fleet.health.models import History, MachineHealth, Status
+from fleet.health.disk_history import DiskHistory
+from fleet.health.models import FleetRow, History
 from fleet.health.readings import READINGS, Unit
 from fleet.messages import translations
 from fleet.models import Event, Frozen, Grant, GrantKind, InstallStatus, Machine
-from fleet.states import MachineState
 
 router = APIRouter(tags=["machines"])
 Name = Annotated[
@@ -25,37 +23,6 @@ _INSPECTION = ["started", "inspected"]
 _INSTALLATION = ["started", "disk-chosen", "partitioned", "base-installed", "finished"]
 
 
-class FleetSparklines(Frozen):
-    """Readings from the last hour, oldest first."""
-
-    load: tuple[float | None, ...]
-    memory_percent: tuple[float | None, ...]
-
-
-class FleetRow(Frozen):
-    """A machine in the fleet list, with readings taken at `readings_at`. None means unknown."""
-
-    id: str
-    name: str
-    state: MachineState
-    address: str | None
-    groups: tuple[str, ...]
-    status: Status
-    since: datetime | None
-    last_seen: datetime | None
-    problems: tuple[Finding, ...]
-    limits: dict[str, float]
-    readings_at: datetime | None
-    load: float | None
-    cores: int | None
-    memory_percent: float | None
-    disk_percent: float | None
-    temperature_celsius: float | None
-    reboot_required: bool | None
-    pending_updates: int | None
-    sparklines: FleetSparklines | None
-
-
 class ReadingKind(Frozen):
     """How to show a reading: its label by language, and the value from which it is a warning."""
 
@@ -64,6 +31,7 @@ class ReadingKind(Frozen):
     unit: Unit
     threshold: float | None
     history: bool
+    chart: str | None
 
 
 class TimelineEvent(Event):
@@ -81,18 +49,10 @@ class Installation(Frozen):
     log: str
 
 
-def _row(machine: MachineHealth) -> FleetRow:
-    readings = machine.health.readings
-    fields = vars(readings) | vars(machine.health) | vars(machine)
-    return FleetRow.model_validate(fields | {"readings_at": readings.at})
-
-
 @router.get("/api/fleet")
-async def fleet(services: Use) -> list[FleetRow]:
+async def fleet(services: Use) -> tuple[FleetRow, ...]:
     """All machines with their health."""
-    return [
-        _row(each) for each in await services.on_main(services.api.fleet_health(sparklines=True))
-    ]
+    return await services.on_main(services.api.fleet_rows())
 
 
 @router.get("/api/new-pcs")
@@ -111,6 +71,7 @@ async def reading_kinds(services: Use) -> dict[str, ReadingKind]:
             unit=reading.unit,
             threshold=reading.limit(services.settings),
             history=reading.history,
+            chart=reading.chart,
         )
         for field, reading in READINGS.items()
     }
@@ -128,6 +89,12 @@ async def history(
 ) -> History:
     """A machine's health over time."""
     return await services.on_main(services.api.health_history(name, hours=hours))
+
+
+@router.get("/api/machines/{name}/disks")
+async def disks(name: Name, services: Use) -> tuple[DiskHistory, ...]:
+    """A machine's disks with their SMART history."""
+    return await services.on_main(services.api.disk_history(name))
 
 
 @router.get("/api/machines/{name}/timeline")

@@ -30,6 +30,7 @@ ROUTES = {
         GET /v1/models | GET /v1/models/{} | POST /v1/chat/completions | POST /v1/embeddings""",
     "viewer": """
         GET /openapi.json | GET /api/status | GET /api/log | GET /api/fleet | GET /api/machines/{}
+        GET /api/machines/{}/disks
         GET /api/machines/{}/history | GET /api/machines/{}/timeline | GET /api/readings
         GET /api/machines/{}/inspection | GET /api/machines/{}/diagnosis
         GET /api/machines/{}/installation | GET /api/cluster | GET /api/cluster/capacity

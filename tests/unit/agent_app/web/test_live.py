@@ -4,7 +4,9 @@ import asyncio
 import json
 from typing import Any
 
-from agent_app.web.live import Feeds, Subscription
+import pytest
+
+from agent_app.web.live import Answer, Feeds, Subscription
 
 
 async def message(client: Subscription) -> dict[str, Any]:
@@ -15,7 +17,7 @@ async def message(client: Subscription) -> dict[str, Any]:
 
 def test_clients_share_each_read_and_a_stalled_one_gets_only_the_newest() -> None:
     async def scene() -> None:
-        responses = asyncio.Queue[tuple[bool, str]]()
+        responses = asyncio.Queue[Answer]()
         feeds = Feeds(lambda _: responses.get(), seconds=0)
         *readers, stalled = clients = [Subscription(feeds) for _ in range(3)]
         for client in clients:
@@ -28,7 +30,7 @@ def test_clients_share_each_read_and_a_stalled_one_gets_only_the_newest() -> Non
             (True, "1", {"data": 1}),
             (True, "2", {"data": 2}),
         ):
-            responses.put_nowait((ok, body))
+            responses.put_nowait(Answer(ok, body))
             assert [expected] * 2 == [await message(reader) for reader in readers]
         assert {"data": 2} == await message(stalled)
         stalled.watch([])
@@ -47,16 +49,19 @@ def test_a_hanging_source_delays_no_other_and_refresh_reads_early() -> None:
     async def scene() -> None:
         counter = iter(range(10))
 
-        async def read(path: str) -> tuple[bool, str]:
+        async def read(path: str) -> Answer:
             if path == "/api/runs":
                 await asyncio.Event().wait()
-            return True, str(next(counter))
+            return Answer(True, str(next(counter)))
 
         feeds = Feeds(read, seconds=3600)
         client = Subscription(feeds)
         client.watch(["/api/runs", "/api/fleet"])
         assert {"data": 0} == await message(client)
-        feeds.refresh()
+        feeds.refresh_for(seq=1)
         assert {"data": 1} == await message(client)
+        feeds.refresh_for(seq=1)
+        with pytest.raises(TimeoutError):
+            await asyncio.wait_for(client.next(), 0.7)
 
     asyncio.run(scene())

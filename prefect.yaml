@@ -73,6 +73,18 @@ deployments:
     tags: [agent:write]
     work_pool: *provisioning
 
+  - name: serve-model
+    entrypoint: flows.serve_model.serve_model
+    description: Start a language model on one machine of the cluster, and keep that choice.
+    tags: [agent:write]
+    work_pool: *provisioning
+
+  - name: stop-model
+    entrypoint: flows.stop_model.stop_model
+    description: Stop the language model of one machine of the cluster.
+    tags: [agent:write]
+    work_pool: *provisioning
+
   # These two are paused until there is a cluster (fleet/standing_schedules.py).
   - name: check-cluster
     entrypoint: flows.check_cluster.check_cluster

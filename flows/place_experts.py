@@ -4,21 +4,23 @@ import asyncio
 import json
 from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
+from contextlib import AbstractContextManager, nullcontext
 from pathlib import Path
 from typing import Annotated, Any
 
-import psutil
 from prefect.artifacts import create_markdown_artifact
 from prefect.logging import get_run_logger
 from pydantic import Field
 
+from clients.cluster import model_jobs
 from clients.cluster.connection import present, read_status
 from clients.errors import ServiceUnreachable
-from fleet.cluster import credentials, servers
+from fleet.cluster import credentials, model_choices, servers
+from fleet.cluster.model_fit import architecture_of, gigabytes, reserved
 from fleet.cluster.plan_digest import DIGEST_ARTIFACT, digest_of, require_approved
 from fleet.errors import InvalidRequest, MusterError
+from fleet.host import locks
 from fleet.host.atomic_files import atomic_write
-from fleet.host.control_node import own_member
 from fleet.models import Frozen, Machine
 from fleet.settings import Settings
 from flows.build_netboot_assets import logged_progress
@@ -27,21 +29,19 @@ from flows.runtime.runs import Run, current_run, machines_held
 from flows.runtime.step import run_step, step
 from flows.steps.cluster_jobs import on_jobs
 from flows.steps.expert_engines import Engines, engines_for, read_supply
-from flows.steps.expert_jobs import Plan, hosts, is_served, models_of, names, serve
+from flows.steps.expert_jobs import Plan, hosts, is_served, models_of, serve
 from flows.steps.join_cluster import play
+from flows.steps.maintenance import ask_nomad
 from tasks.llama_cpp import llama_engine
 from tasks.models import model_files, own_models
-from tasks.models.engines import architecture_of
-from tasks.models.model_choice import gigabytes
 from tasks.models.model_files import Model
-from tasks.models.placement import Place, place, taken_by_others, without
+from tasks.models.placement import Place, chosen_place, place, without
 from tasks.models.splitting import Team, split_model, team_for
 from tasks.retry import Log
 
 PLAN = "plan"
 PLAYBOOK = "experts.yaml"
-# What the API, Prefect and its worker need at rest.
-_CONTROL_NODE = 512 << 20
+_AUTOMATIC_LOCK_SECONDS = 60.0
 
 
 class Wish(Frozen):
@@ -60,7 +60,8 @@ def place_experts(
 ) -> str:
     """Choose, copy and serve a language model for each machine in the cluster.
 
-    The agent uses them at once. Run it again after machines were added.
+    The agent uses them at once. Run it again after machines were added. A machine keeps a model
+    that you chose for it, and gets none while you have stopped its model.
 
     Args:
         check: Change nothing, and only say which machine would serve what.
@@ -72,8 +73,19 @@ def place_experts(
     members = servers.members(run.records.fleet())
     if not members:
         raise InvalidRequest("There is no cluster.", remedy="Make one: muster cluster create")
-    machines = at_work(run.settings, members)
-    return place_on(run, machines, Wish(model=model, over=over), log, check=check, digest=digest)
+    wish = Wish(model=model, over=over)
+    with nullcontext() if check else models_lock(run, log):
+        return place_on(run, at_work(run.settings, members), wish, log, check=check, digest=digest)
+
+
+def models_lock(run: Run, log: Log, *, is_automatic: bool = False) -> AbstractContextManager[None]:
+    """Let one run at a time change the models. Raises DeadlineExceeded.
+
+    An automatic change waits only briefly: its run may hold a machine that the other run needs.
+    """
+    seconds = _AUTOMATIC_LOCK_SECONDS if is_automatic else run.settings.lock_timeout
+    path = run.settings.locks_dir / "models.lock"
+    return locks.hold(path, what="the language models", timeout=seconds, waiting=log.info)
 
 
 def at_work(settings: Settings, members: Sequence[Machine]) -> list[Machine]:
@@ -94,7 +106,7 @@ def place_on(
     digest: str | None = None,
 ) -> str:
     """Choose, copy and serve models on these machines. With `check`, only plan."""
-    taken = _taken(run, machines)
+    taken = memory_taken(run, machines)
     if wish.model and not check:
         model = model_files.find_model(wish.model, own_models.known_models(run.settings))
         model_files.fetch(run.settings, model, logged_progress(log))
@@ -112,10 +124,15 @@ def place_on(
         create_markdown_artifact(digest_of(plan.assignments), key=DIGEST_ARTIFACT)
         return "Nothing was changed."
     if not plan.machines:
-        raise InvalidRequest("No language model fits on any machine of the cluster.")
+        raise InvalidRequest(
+            "No language model fits on any machine of the cluster, or you have stopped them all.",
+            remedy="See why: muster plan experts",
+        )
     able = [machine for machine in machines if machine.name in plan.machines]
-    _bring(run, able, plan, wish, log)
-    return run_step("deploy and wait until healthy", lambda: serve(run, plan, log))
+    bring(run, able, plan, {"wish": wish.model_dump(), "machines": {}}, log)
+    told = run_step("deploy and wait until healthy", lambda: serve(run, plan, log))
+    log.info(told)
+    return told
 
 
 @step("plan placement")
@@ -123,20 +140,48 @@ def _planned(
     run: Run, machines: Sequence[Machine], taken: Counter[str], wish: Wish, log: Log
 ) -> Plan:
     models, team, supply = own_models.known_models(run.settings), None, read_supply()
+    fixed = _fixed(run, machines, taken)
+    free = [machine for machine in machines if machine.name not in fixed]
+    if wish.model and not free:
+        raise InvalidRequest(
+            f"No machine is left for {wish.model}: you have chosen or stopped the model of each.",
+            remedy="Leave a machine to Muster again: muster expert start MACHINE auto",
+        )
     if wish.model:
         chosen = model_files.find_model(wish.model, models)
         header = own_models.header_of(run.settings, chosen, logged_progress(log))
         team = team_for(
-            machines,
+            free,
             supply,
             lambda able: split_model(
                 able, chosen, header.layers, output=header.output, over=wish.over, taken=taken
             ),
         )
-    places = tuple(place(machines, models, _stand_in(), _with_team(taken, team), supply))
+    found = place(free, models, stand_in(), _with_team(taken, team), supply)
+    placed = fixed | {each.machine: each for each in found}
+    places = tuple(placed[machine.name] for machine in machines)
     if team and len(team.parts) == 1:
         return Plan(places=tuple(_with(each, team) for each in places))
     return Plan(places=places, team=team)
+
+
+def _fixed(run: Run, machines: Sequence[Machine], taken: Counter[str]) -> dict[str, Place]:
+    """The places of the machines whose model the owner has chosen or stopped."""
+    choices, supply = model_choices.read(run.settings), read_supply()
+    own = [(m, choices[m.id]) for m in machines if m.id in choices and choices[m.id].is_fixed]
+    jobs = ask_nomad(run, model_jobs.read) if own else []
+    models = {model.name: model for model in own_models.known_models(run.settings)}
+    fixed: dict[str, Place] = {}
+    for machine, choice in own:
+        name, model = machine.name, models.get(choice.model)
+        if model and not choice.is_stopped:
+            runs = any(job.model == model.name and name in job.up for job in jobs)
+            fixed[name] = chosen_place(machine, model, taken[name], supply, is_running=runs)
+        else:
+            why = "you stopped it" if choice.is_stopped else f"{choice.model} is no longer listed"
+            why = f"no model, because {why}. To start one: muster expert start {name}"
+            fixed[name] = Place(machine=name, level="other", model=None, why=why)
+    return fixed
 
 
 def downloads(settings: Settings, models: Iterable[Model]) -> list[str]:
@@ -148,15 +193,11 @@ def downloads(settings: Settings, models: Iterable[Model]) -> list[str]:
     ]
 
 
-def _taken(run: Run, machines: Sequence[Machine]) -> Counter[str]:
+def memory_taken(run: Run, machines: Sequence[Machine]) -> Counter[str]:
     """Return each machine's memory reserved for other Nomad jobs, control node services and other
     lab machines.
     """
-    total = psutil.virtual_memory().total
-    taken = Counter(taken_by_others(machines, run.settings.lab_subnet, total))
-    if here := own_member(machines):
-        taken[here.name] += _CONTROL_NODE
-    return taken + on_jobs(run, lambda jobs: jobs.memory(besides=names(jobs)))
+    return reserved(run.settings, machines) + on_jobs(run, model_jobs.memory_besides)
 
 
 def _with_team(taken: Counter[str], team: Team | None) -> Counter[str]:
@@ -171,7 +212,7 @@ def _with(own: Place, team: Team) -> Place:
     return own.model_copy(update={"model": team.model, "why": team.sentence})
 
 
-def _stand_in() -> Model:
+def stand_in() -> Model:
     return model_files.find_model(model_files.read_catalogue().stand_in)
 
 
@@ -227,8 +268,10 @@ def _replanned(
     log: Log,
     get: Callable[[Model], None],
 ) -> Plan:
-    """Replace each model for which `get` raises a MusterError with the next best."""
-    places, stand_in, ready = list(plan.places), _stand_in(), set[str]()
+    """Replace each model for which `get` raises a MusterError with the next best, unless the owner
+    chose it.
+    """
+    places, smallest, ready = list(plan.places), stand_in(), set[str]()
     known = list(own_models.known_models(run.settings))
     while missing := [model for model in models_of(places) if model.name not in ready]:
         model = missing[0]
@@ -236,30 +279,32 @@ def _replanned(
             get(model)
             ready.add(model.name)
         except MusterError as error:
-            if model == stand_in:
+            if model == smallest or any(p.is_chosen and p.model == model for p in places):
                 raise
             log.warning("%s cannot be fetched: %s", model.title, error)
             known.remove(model)
-            others = place(machines, known, stand_in, _with_team(taken, plan.team), read_supply())
+            others = place(machines, known, smallest, _with_team(taken, plan.team), read_supply())
             places = without(places, model, others, error.detail)
     return plan.model_copy(update={"places": tuple(places)})
 
 
-def _bring(run: Run, machines: Sequence[Machine], plan: Plan, wish: Wish, log: Log) -> None:
-    """Copy llama.cpp and the models to their machines."""
+def bring(
+    run: Run, machines: Sequence[Machine], plan: Plan, kept: dict[str, Any], log: Log
+) -> None:
+    """Copy llama.cpp and the models to their machines. The saved placement adds them to `kept`."""
     share = plan.team is not None
     engines = engines_for(run, machines, plan.places, log, logged_progress(log), share=share)
     known = {each.machine: each for each in plan.places}
     served = on_jobs(run, hosts)
-    order = {
+    order = kept | {
         # They go on until the new ones answer.
         "served": [
             each.sha256 for each in own_models.known_models(run.settings) if is_served(each, served)
         ],
         "key": str(credentials.expert_key(run.settings)),
         "starter": str(llama_engine.STARTER),
-        "wish": wish.model_dump(),
-        "machines": {
+        "machines": kept["machines"]
+        | {
             machine.name: _files(run, known[machine.name], engines, plan.team)
             | {"architecture": architecture_of(machine)}
             for machine in machines

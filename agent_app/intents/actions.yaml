@@ -44,6 +44,8 @@ actions:
   build_cluster: {tool: flow_build_cluster}
   recover_cluster: {tool: flow_recover_cluster}
   place_experts: {tool: flow_place_experts}
+  serve_model: {tool: flow_serve_model, arguments: {machine: "{machine}", model: "{program}"}}
+  stop_model: {tool: flow_stop_model, arguments: {machine: "{machine}"}}
   cluster_jobs: {tool: cluster_jobs}
   cluster_job: {tool: cluster_jobs, arguments: {job: "{program}"}}
   cluster_jobs_on: {tool: cluster_jobs, arguments: {machine: "{machine}"}}

@@ -182,6 +182,18 @@ intents:
       - "(richte|baue|bau|starte) [besten|bestmöglichen|guten] (assistenten|experten|sprachmodelle) [(auf|im) [meinem|unserem] cluster] [ein]"
       - "(verteile|verteil) [meine|unsere] (experten|sprachmodelle) [(auf|im) [meinem|unserem] cluster]"
 
+  serve_model:
+    help: Ein Sprachmodell auf einer Maschine starten (fragt vorher)
+    examples: [starte das Modell qwen3-0.6b auf lab-1]
+    sentences:
+      - "(starte|nimm|benutze|nutze|verwende) (modell|sprachmodell) {program} auf <m>"
+
+  stop_model:
+    help: Das Sprachmodell einer Maschine stoppen (fragt vorher)
+    examples: [stoppe das Sprachmodell auf lab-1]
+    sentences:
+      - "(stoppe|stopp|beende) (modell|sprachmodell) (auf|von) <m>"
+
   cluster_jobs:
     help: Was auf dem Cluster läuft
     examples: [was läuft auf dem Cluster]

@@ -187,6 +187,18 @@ intents:
       - "(give|put) (<all>|them|[my|our] cluster) [best] language (model|models)"
       - "(place|distribute|spread) [my|our] (experts|language models) [(on|over) [my|our] cluster]"
 
+  serve_model:
+    help: Serve a language model on one machine (asks first)
+    examples: [serve the model qwen3-0.6b on lab-1]
+    sentences:
+      - "(serve|use|start|run) [language] model {program} on <m>"
+
+  stop_model:
+    help: Stop the language model of one machine (asks first)
+    examples: [stop the language model on lab-1]
+    sentences:
+      - "stop [language] model (on|of) <m>"
+
   cluster_jobs:
     help: What runs on the cluster
     examples: [what runs on the cluster]

@@ -14,7 +14,7 @@ from fleet.operations.models import MachineResult
 
 SHOWN_CHANGES = 3_000
 MAKES_READY = frozenset({"handle-call-home", "provision-machine"})
-_PLANS = frozenset({"place-experts", "upgrade-cluster"})
+_PLANS = frozenset({"place-experts", "serve-model", "stop-model", "upgrade-cluster"})
 _CHANGED = re.compile(r"\bchanged (\d+)")
 _SHOWN_RESULTS = 40
 _LONGEST_REASON = 600

@@ -1,6 +1,6 @@
 """`./muster expert`: the language model on this host, and those of the cluster."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, Annotated
 
@@ -20,12 +20,15 @@ app = typer.Typer(help="Language models: on this host, and on the cluster.", no_
 
 plans = typer.Typer(help="Show what Muster would do, and change nothing.", no_args_is_help=True)
 
+Member = Annotated[str, typer.Argument(help="A machine of the cluster.")]
+OnlyPlan = Annotated[bool, typer.Option("--plan", help="Show what would happen.")]
+
 
 @app.command("list")
 def list_models(as_json: AsJson = False) -> None:
     """List the models that this host can serve, and the local model server's status."""
+    from fleet.cluster.model_fit import gigabytes
     from fleet.local_expert import read_status
-    from tasks.models.model_choice import gigabytes
     from tasks.models.model_files import is_fetched
     from tasks.models.own_models import known_models
 
@@ -80,15 +83,53 @@ def place(
     The agent uses these models immediately, alongside the model on this host. Run this command
     again after machines were added.
     """
-    from cli.flow_run import PLACE_EXPERTS, run_to_end
+    from cli.flow_run import PLACE_EXPERTS
+
+    _run_planned(PLACE_EXPERTS, {"model": model, "over": over}, plan=plan, yes=yes)
+
+
+@app.command("start")
+def start(
+    machine: Member,
+    model: Annotated[
+        str | None,
+        typer.Argument(help="A model of `expert list`, or `auto`; by default your last choice."),
+    ] = None,
+    plan: OnlyPlan = False,
+    yes: Yes = False,
+) -> None:
+    """Serve a model on one machine of the cluster. `expert place` keeps your choice."""
+    from cli.flow_run import SERVE_MODEL
+    from cli.registry import known_machines
+    from clients.muster_api import chosen_machine
+    from fleet.cluster import model_choices
+
+    loaded = settings_for_machines()
+    found = chosen_machine(machine, known_machines(loaded))
+    last = model_choices.read(loaded).get(found.id, model_choices.ModelChoice())
+    wanted = {"machine": found.name, "model": model or last.model}
+    _run_planned(SERVE_MODEL, wanted, plan=plan, yes=yes)
+
+
+@app.command("stop")
+def stop(machine: Member, plan: OnlyPlan = False, yes: Yes = False) -> None:
+    """Stop the model of one machine of the cluster. It gets none until `expert start`."""
+    from cli.flow_run import STOP_MODEL
+
+    _run_planned(STOP_MODEL, {"machine": machine}, plan=plan, yes=yes)
+
+
+def _run_planned(deployment: str, wanted: Mapping[str, object], *, plan: bool, yes: bool) -> None:
+    """Show a flow's plan and ask; then run exactly that plan."""
+    from cli.flow_run import run_to_end
     from fleet.cluster.plan_digest import DIGEST_ARTIFACT
 
-    loaded, wanted = settings_for_machines(), {"model": model, "over": over}
+    loaded = settings_for_machines()
     if plan or not yes:
-        preview = run_to_end(loaded, PLACE_EXPERTS, wanted | {"check": True})
-        wanted["digest"] = preview[DIGEST_ARTIFACT]
+        preview = run_to_end(loaded, deployment, {**wanted, "check": True})
+        wanted = {**wanted, "digest": preview[DIGEST_ARTIFACT]}
     if not plan and (yes or typer.confirm("Do this?")):
-        run_to_end(loaded, PLACE_EXPERTS, wanted)
+        run_to_end(loaded, deployment, wanted)
 
 
 @plans.command("experts")
@@ -105,8 +146,8 @@ def use(
 
     If `up` is running, it fetches the model and switches to it without losing a conversation.
     """
+    from fleet.cluster.model_fit import gigabytes
     from fleet.local_expert import choose_model, read_status
-    from tasks.models.model_choice import gigabytes
     from tasks.models.own_models import offers, wanted
 
     loaded = settings()

@@ -6,11 +6,12 @@ from contextlib import suppress
 from datetime import UTC, datetime
 
 from cli.local_expert.server import ModelServer
+from fleet.cluster.model_fit import gigabytes
 from fleet.errors import MusterError, SetupFailed
 from fleet.local_expert import LocalExpertState, LocalExpertStatus, ModelOffer, write_status
 from fleet.settings import Settings
 from tasks.models import model_files
-from tasks.models.model_choice import Choice, gigabytes
+from tasks.models.model_choice import Choice
 from tasks.models.model_files import Model
 
 _FIRST_RETRY, _LAST_RETRY = 60.0, 3600.0

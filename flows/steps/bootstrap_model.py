@@ -10,7 +10,7 @@ from fleet.host.atomic_files import atomic_write
 from fleet.local_expert import LocalExpertState, read_status
 from fleet.models import Machine
 from fleet.settings import Settings
-from flows.place_experts import Wish, last_order, order_path, place_on
+from flows.place_experts import Wish, last_order, models_lock, order_path, place_on
 from flows.runtime.runs import Run, now
 from flows.steps.cluster_jobs import on_jobs, redactor
 from flows.steps.expert_jobs import hosts, read_coverage
@@ -29,7 +29,8 @@ def serve_model(run: Run, here: Machine, log: Log) -> str:
     """
     entries: list[todo.Entry] = []
     try:
-        told = _serve(run, here, log)
+        with models_lock(run, log):
+            told = _serve(run, here, log)
     except (MusterError, OSError) as error:
         told = f"No model runs as a job on {here.name}: {error}"
         log.warning("%s", told)

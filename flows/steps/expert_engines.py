@@ -4,6 +4,7 @@ import platform
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
+from fleet.cluster.model_fit import architecture_of
 from fleet.errors import MusterError
 from fleet.models import Frozen, Machine
 from flows.build_llama_cpp import build_engine
@@ -11,7 +12,7 @@ from flows.runtime.runs import Run
 from tasks.cache import Progress
 from tasks.llama_cpp import llama_engine
 from tasks.llama_cpp.toolchain import Level, can_build_for_cards
-from tasks.models.engines import Supply, architecture_of, level_of, wants_vulkan
+from tasks.models.engines import Supply, level_of, wants_vulkan
 from tasks.models.model_files import read_catalogue
 from tasks.models.placement import Place
 from tasks.retry import Log

@@ -5,27 +5,24 @@ from collections.abc import Collection, Iterable, Mapping
 from typing import Any
 
 from clients.cluster import pinned_jobs
+from clients.cluster.model_jobs import is_split, names_for, own_jobs
 from clients.cluster.nomad_jobs import Jobs
 from clients.cluster.pinned_jobs import Coverage
+from fleet.cluster.model_fit import memory_limit
 from fleet.configuration import job_templates
 from fleet.errors import DeploymentFailed
 from fleet.models import Frozen
 from flows.runtime.runs import Run
 from flows.steps.cluster_jobs import on_jobs, redactor
 from flows.steps.maintenance import ask_nomad
-from tasks.models.model_choice import SPARE_MEMORY
 from tasks.models.model_files import Model
 from tasks.models.placement import Place, domains_of
 from tasks.models.splitting import Team
 from tasks.nomad.deployment import replace
 from tasks.retry import Log
 
-_PREFIX = "expert-"
 _TEMPLATE, _SHARED = "expert", "llamacpp-rpc"
-# llama.cpp needs a little more than a model's own figure while it starts.
-_MEMORY_SHARE = 1.2
 _PORT = 5585
-_TOGETHER = "-shared"
 _START_SECONDS = 600.0
 _POLL_SECONDS = 5.0
 
@@ -60,17 +57,20 @@ class Plan(Frozen):
         return {p.machine for p in self.places if p.model} | {part.machine for part in parts}
 
 
-def serve(run: Run, plan: Plan, log: Log) -> str:
+def serve(
+    run: Run, plan: Plan, log: Log, *, keep: Collection[str] = (), beside: Iterable[Model] = ()
+) -> str:
     """Run a Nomad job for each planned model, and stop the jobs of all other models.
 
-    When a model moves, its new instances are serving before the old ones stop.
+    When a model moves, its new instances are serving before the old ones stop. The jobs in `keep`,
+    which serve the models `beside`, stay as they are.
     """
     redact, wanted, site = redactor(run), dict[str, str](), run.settings.site
     served, making_room = on_jobs(run, hosts), set[str]()
-    models = plan.models
+    models = [*plan.models, *beside]
     for model in models_of(plan.places):
         machines = [each.machine for each in plan.places if each.model == model]
-        name, _ = _names_for(model.name)
+        name, _ = names_for(model.name)
         before = served.get(name, set())
         moves = bool(before) and before.isdisjoint(machines)
         if not moves and before - set(machines):
@@ -83,7 +83,8 @@ def serve(run: Run, plan: Plan, log: Log) -> str:
 
     # Those that leave a machine to another model come first.
     texts = [wanted[name] for name in sorted(wanted, key=lambda name: name not in making_room)]
-    on_jobs(run, lambda jobs: replace(jobs, served.keys() - wanted, texts, redact, log))
+    old = served.keys() - wanted - set(keep)
+    on_jobs(run, lambda jobs: replace(jobs, old, texts, redact, log))
     # An unchanged job has no new deployment, and its last one may be days old.
     found = revive(run, plan.machines, _START_SECONDS, log)
     if failing := next((job for job in found if job.down & plan.machines), None):
@@ -94,14 +95,12 @@ def serve(run: Run, plan: Plan, log: Log) -> str:
         )
     titles = ", ".join(dict.fromkeys(model.title for model in models))
     count = len({name for job in found for name in job.up})
-    told = f"{count} machine{' serves' if count == 1 else 's serve'}: {titles}."
-    log.info(told)
-    return told
+    return f"{count} machine{' serves' if count == 1 else 's serve'}: {titles}."
 
 
 def read_coverage(run: Run) -> list[Coverage]:
     """Where each of Muster's model jobs runs now, and where it is missing."""
-    return ask_nomad(run, lambda nomad: pinned_jobs.coverage(nomad, names(Jobs(nomad))))
+    return ask_nomad(run, lambda nomad: pinned_jobs.coverage(nomad, own_jobs(Jobs(nomad))))
 
 
 def revive(run: Run, machines: set[str], seconds: float, log: Log) -> list[Coverage]:
@@ -123,28 +122,16 @@ def revive(run: Run, machines: set[str], seconds: float, log: Log) -> list[Cover
         time.sleep(_POLL_SECONDS)
 
 
-def names(jobs: Jobs) -> set[str]:
-    """The names of Muster's own model jobs, including stopped ones, but not the user's jobs.
-
-    A Nomad job counts as Muster's own if it is named after the model that it serves.
-    """
-    return {
-        name
-        for name, models in jobs.models(_PREFIX).items()
-        if any(name in _names_for(model) for model in models)
-    }
-
-
 def hosts(jobs: Jobs) -> dict[str, set[str]]:
     """Map each model job's name to the machines that run it."""
-    own = names(jobs)
+    own = own_jobs(jobs)
     found = (job for job in jobs.listing() if job.name in own and job.status != "dead")
     return {job.name: jobs.hosts(job.name) for job in found}
 
 
 def is_served(model: Model, jobs: Collection[str]) -> bool:
     """Whether one of these jobs serves the model, alone or on several machines together."""
-    return any(name in jobs for name in _names_for(model.name))
+    return any(name in jobs for name in names_for(model.name))
 
 
 def depends_on(served: Mapping[str, Collection[str]], machine: str) -> bool:
@@ -153,41 +140,31 @@ def depends_on(served: Mapping[str, Collection[str]], machine: str) -> bool:
     `served` maps each job to its machines.
     """
     return any(
-        machine in where and (len(where) == 1 or job.endswith(_TOGETHER))
-        for job, where in served.items()
+        machine in where and (len(where) == 1 or is_split(job)) for job, where in served.items()
     )
-
-
-def _names_for(model: str) -> tuple[str, str]:
-    """A model's two job names: for single machines, and for a split across several."""
-    return f"{_PREFIX}{model}", f"{_PREFIX}{model}{_TOGETHER}"
 
 
 def variables_for(model: Model, served: Iterable[Model]) -> dict[str, Any]:
     """The job template's variables for one of the served models."""
     return {
-        "name": _names_for(model.name)[0],
+        "name": names_for(model.name)[0],
         "domains": list(domains_of(model, served)),
         "model": model.name,
         "sha256": model.sha256,
         "context": model.context,
         "tools": model.tools,
-        "memory": _limit(model.memory),
+        "memory": memory_limit(model.memory) >> 20,
     }
-
-
-def _limit(memory: int) -> int:
-    """Return a Nomad job's memory limit in MB. Model placement leaves at least this free."""
-    return int(min(memory * _MEMORY_SHARE, memory + SPARE_MEMORY)) >> 20
 
 
 def _parts(team: Team) -> dict[str, Any]:
     """Return the job template variables for a split model. Sizes are in MB."""
     parts = [
-        part.model_dump() | {"memory": _limit(part.memory), "disk": (part.memory >> 20) + 100}
+        part.model_dump()
+        | {"memory": memory_limit(part.memory) >> 20, "disk": (part.memory >> 20) + 100}
         for part in team.parts
     ]
-    return {"name": _names_for(team.model.name)[1], "parts": parts, "port": _PORT}
+    return {"name": names_for(team.model.name)[1], "parts": parts, "port": _PORT}
 
 
 def models_of(places: Iterable[Place]) -> list[Model]:

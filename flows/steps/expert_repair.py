@@ -8,6 +8,7 @@ from fleet.models import Machine
 from flows.place_experts import PLAYBOOK, last_order
 from flows.runtime.runs import Run, machines_held
 from flows.runtime.step import run_step
+from flows.steps.expert_choice import resume_choice
 from flows.steps.expert_jobs import read_coverage, revive
 from flows.steps.join_cluster import play_again
 from tasks.retry import Log
@@ -20,6 +21,8 @@ def repair_models(run: Run, machines: Sequence[Machine], log: Log) -> list[Findi
 
     Returns a finding for each machine that still does not serve its model.
     """
+    for machine in machines:
+        resume_choice(run, machine, log)
     placed = last_order(run.settings).get("machines", ())
     if not any(machine.name in placed for machine in machines):
         return []

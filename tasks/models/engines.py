@@ -1,20 +1,11 @@
 """Which llama.cpp a machine can get, by its architecture and its graphics cards. Pure."""
 
+from fleet.cluster.model_fit import architecture_of
 from fleet.graphics import cards_of
 from fleet.models import Frozen, Machine
 from tasks.llama_cpp.toolchain import FOR_CARDS, Level
 
 _LEVELS: tuple[Level, ...] = ("x86-64", "x86-64-v2", "x86-64-v3", "x86-64-v3")
-_KERNEL_NAMES = {"amd64": "x86_64", "arm64": "aarch64"}
-
-
-def architecture_of(machine: Machine) -> str | None:
-    """The machine's architecture as its kernel names it; None if it is not known."""
-    hardware = machine.hardware
-    said = (hardware.architecture if hardware else None) or machine.architecture
-    if said is None and hardware and hardware.x86_64_level:
-        return "x86_64"
-    return _KERNEL_NAMES.get(said or "", said)
 
 
 def level_of(machine: Machine) -> Level:

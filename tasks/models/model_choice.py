@@ -6,13 +6,12 @@ from collections.abc import Iterable
 
 import psutil
 
+from fleet.cluster.model_fit import SPARE_MEMORY, gigabytes
 from fleet.models import Frozen
 from tasks.llama_cpp.toolchain import cpu_level, read_cpu_flags
 from tasks.models.model_files import Model
 from tasks.models.speed import Host, call_seconds, fits_card
 
-SPARE_MEMORY = 512 << 20
-"""Memory that stays free for everything else on the host."""
 # `auto` chooses only models without licence conditions for companies.
 _FREE_LICENCES = frozenset({"Apache-2.0", "MIT"})
 # The seconds for a warm turn: with free tool calls, for a better planner, for any planner.
@@ -20,7 +19,6 @@ _LONGEST_CALL, _PREFERRED_PLAN, _LONGEST_PLAN = 25.0, 5.0, 10.0
 # Thresholds for the published results; tasks/models.yaml has the sources. A planner needs a good
 # Agent Score or BFCL result, and a model that calls tools freely a good result with Home Assistant.
 _MIN_SCORE, _MIN_CALLS, _MIN_ASSIST = 0.8, 0.44, 0.65
-_GIGABYTE = 1e9
 
 
 class Choice(Frozen):
@@ -93,11 +91,6 @@ def _is_rated(model: Model) -> bool:
     else:
         well = model.score >= _MIN_SCORE
     return model.tools and well and model.licence in _FREE_LICENCES
-
-
-def gigabytes(size: int) -> str:
-    """Format a size in human-readable form: `1.6 GB`, `480 MB`. Pure."""
-    return f"{size / _GIGABYTE:.1f} GB" if size >= _GIGABYTE else f"{size / 1e6:.0f} MB"
 
 
 def _cores(host: Host) -> str:

@@ -10,7 +10,8 @@ import yaml
 from pydantic import ValidationError, field_validator
 
 from clients.model_hub import Location, is_offline
-from fleet.configuration.file_names import as_saved
+from fleet.cluster.model_fit import gigabytes
+from fleet.cluster.model_list import own_path
 from fleet.configuration.written import read_written, read_yaml, yaml_line
 from fleet.errors import InvalidRequest, SetupFailed
 from fleet.host.atomic_files import atomic_write
@@ -23,7 +24,7 @@ from tasks.cache import Progress, writing
 from tasks.models.download_policy import why_not_automatic
 from tasks.models.file_download import beginning, download_file
 from tasks.models.gguf_header import Header, read_header
-from tasks.models.model_choice import Choice, Host, choose, gigabytes, read_host
+from tasks.models.model_choice import Choice, Host, choose, read_host
 from tasks.models.model_files import (
     Model,
     fetch,
@@ -49,11 +50,6 @@ class _Own(Frozen):
     def _none_left(cls, value: object) -> object:
         """Accept an empty `models:` key, left after deleting the last model."""
         return () if value is None else value
-
-
-def own_path(home: Path) -> Path:
-    """The file with the user's models, in the format of tasks/models.yaml."""
-    return as_saved(home / "models.yaml")
 
 
 def known_models(settings: Settings) -> tuple[Model, ...]:

@@ -1,10 +1,9 @@
 """Which machine of the cluster serves which language model. Pure."""
 
-import math
 from collections.abc import Iterable, Mapping, Sequence
-from ipaddress import ip_address, ip_network
 from types import MappingProxyType
 
+from fleet.cluster.model_fit import free_memory, gigabytes, largest_file, misfit
 from fleet.hardware import Hardware
 from fleet.models import Frozen, Machine
 from tasks.llama_cpp.toolchain import Level
@@ -13,17 +12,9 @@ from tasks.models.model_choice import choose
 from tasks.models.model_files import Model
 from tasks.models.speed import Host, call_seconds
 
-# For the system, Consul and Nomad.
-_SYSTEM_MEMORY = 600 << 20
 _X86_BUILDS = Supply()
 # The share of a machine's memory that a model may have.
 _FOR_MODELS = 0.75
-# A container reports at least this share of its host's memory.
-_ALL = 0.9
-# A model may use at most 1/N of the largest disk.
-_DISK_SHARE = 3
-# The time limit for copying a model to a machine, in seconds.
-_COPYING = 900
 # A model that scores lower is no better than the agent's local model.
 _GOOD = 0.7
 # At least one machine should answer within this many seconds.
@@ -35,6 +26,7 @@ HARD = ("coder", "math", "translate")
 class Place(Frozen):
     """A machine and its model, or None if none fits. `seconds` is the estimated time of a tool
     call, and `quick` a faster alternative. `cards` says whether its graphics cards are used.
+    No other model replaces one that `is_chosen` by the owner.
     """
 
     machine: str
@@ -44,6 +36,7 @@ class Place(Frozen):
     seconds: float = 0.0
     quick: "Place | None" = None
     cards: tuple[str, ...] = ()
+    is_chosen: bool = False
 
     @property
     def sentence(self) -> str:
@@ -72,22 +65,28 @@ def place(
     return [_sooner(each) if each is sooner else each for each in places]
 
 
-def taken_by_others(machines: Sequence[Machine], subnet: str, memory: int) -> dict[str, int]:
-    """Return how many bytes of its reported memory each lab container cannot use.
+def chosen_place(
+    machine: Machine, model: Model, taken: int, supply: Supply, *, is_running: bool = False
+) -> Place:
+    """The machine with the model that its owner chose, or with none if that does not fit.
 
-    Containers report the host's full `memory`, but share it with each other and the user.
+    A model that `is_running` there has shown that it fits.
     """
-    network = ip_network(subnet)
-    inside = [
-        machine
-        for machine in machines
-        if machine.address
-        and ip_address(machine.address) in network
-        # The laboratory's PCs have memory of their own.
-        and free_memory(machine) + _SYSTEM_MEMORY > _ALL * memory
-    ]
-    share = memory // (len(inside) + 1)
-    return {machine.name: max(0, free_memory(machine) - share) for machine in inside}
+    unfit = misfit(machine, model, taken, has_engine=not supply.lacks(machine))
+    if unfit and not is_running:
+        why = f"no model. You chose {model.title}, but {unfit.reason}."
+        return Place(machine=machine.name, level=level_of(machine), model=None, why=why)
+    seconds = max(1, call_seconds(model, _host(machine, taken, supply)))
+    return Place(
+        machine=machine.name,
+        level=level_of(machine),
+        model=model,
+        why=f"{model.title}, as you chose. It needs {gigabytes(model.memory)} of memory, and "
+        f"about {seconds:.0f} s for a short answer.",
+        seconds=seconds,
+        cards=tuple(supply.about_cards(machine)),
+        is_chosen=True,
+    )
 
 
 def domains_of(model: Model, served: Iterable[Model]) -> tuple[str, ...]:
@@ -95,12 +94,6 @@ def domains_of(model: Model, served: Iterable[Model]) -> tuple[str, ...]:
     best = max((each.answers or 0 for each in served), default=0)
     hard = HARD if best >= _GOOD and model.answers == best else ()
     return tuple(dict.fromkeys((*model.domains, *hard)))
-
-
-def free_memory(machine: Machine) -> int:
-    """The memory available for models on a machine, in bytes."""
-    known = machine.hardware.memory_bytes if machine.hardware else None
-    return max(0, (known or 0) - _SYSTEM_MEMORY)
 
 
 def without(
@@ -119,18 +112,23 @@ def without(
     return [explained(instead[each.machine]) if each.model == model else each for each in places]
 
 
-def _place(
-    machine: Machine, models: Sequence[Model], stand_in: Model, taken: int, supply: Supply
-) -> Place:
-    hardware, level = machine.hardware or Hardware(), level_of(machine)
-    host = Host(
+def _host(machine: Machine, taken: int, supply: Supply) -> Host:
+    hardware = machine.hardware or Hardware()
+    return Host(
         memory=max(0, min(free_memory(machine) - taken, _most(hardware))),
         cores=hardware.cores or 1,
-        level=level,
+        level=level_of(machine),
         avx=bool(hardware.avx),
         bandwidth=hardware.memory_bandwidth,
         card=supply.card_memory(machine),
     )
+
+
+def _place(
+    machine: Machine, models: Sequence[Model], stand_in: Model, taken: int, supply: Supply
+) -> Place:
+    hardware, level = machine.hardware or Hardware(), level_of(machine)
+    host = _host(machine, taken, supply)
     if hardware.memory_bytes is None:
         return Place(machine=machine.name, level=level, model=None, why=_UNKNOWN)
     if lacks := supply.lacks(machine):
@@ -141,7 +139,7 @@ def _place(
         left = f"{host.memory >> 20} MB of memory left" if taken else f"{_size(hardware)} of memory"
         why = f"no model of its own, because it has only {left}."
         return Place(machine=machine.name, level=level, model=None, why=why)
-    models = [each for each in models if each.bytes <= _largest_file(hardware)]
+    models = [each for each in models if each.bytes <= largest_file(hardware)]
     quick, good = (choose(models, stand_in, host, patient=each) for each in (False, True))
     own, other = (
         Place(
@@ -155,13 +153,6 @@ def _place(
         for choice in (good, quick)
     )
     return own.model_copy(update={"quick": other}) if own.model != stand_in else own
-
-
-def _largest_file(hardware: Hardware) -> float:
-    """Return the largest model size, in bytes, that disk size and NIC speed allow, if known."""
-    disk = max((each.size_bytes or 0 for each in hardware.disks), default=0) / _DISK_SHARE
-    sent = max((each.speed_mbit or 0 for each in hardware.nics), default=0) * 125_000 * _COPYING
-    return min(disk or math.inf, sent or math.inf)
 
 
 def _most(hardware: Hardware) -> int:

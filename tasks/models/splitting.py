@@ -8,12 +8,11 @@ from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from types import MappingProxyType
 
+from fleet.cluster.model_fit import free_memory, gigabytes
 from fleet.errors import InvalidRequest
 from fleet.models import Frozen, Machine
 from tasks.models.engines import Supply
-from tasks.models.model_choice import gigabytes
 from tasks.models.model_files import Model
-from tasks.models.placement import free_memory
 
 # Each part needs memory of its own beside its layers.
 _PART_MEMORY = 150 << 20

@@ -23,6 +23,7 @@ from agent_app.tools.machines.reachability import Silent
 from agent_app.tools.model import Arguments, Tool, takes
 from agent_app.tools.runs.playbooks import (
     EVERY_MACHINE,
+    ONE_MODEL,
     PLANNED,
     PROVISION,
     RUN_PLAYBOOK,
@@ -120,6 +121,7 @@ class FlowTools:
             (*PLANNED, "recover-cluster/recover-cluster"), self._settle_on_cluster
         )
         own = {RUN_PLAYBOOK: self._settle_playbook, PROVISION: self._settle_provisioning}
+        own |= dict.fromkeys(ONE_MODEL, self._settle_model)
         return on_cluster | own | {DEPLOY: self._settle_deploy}
 
     async def _settle_deploy(self, given: Arguments) -> Arguments:
@@ -149,6 +151,11 @@ class FlowTools:
         if not servers.members(await self.api.machines()):
             raise localized(ToolRefused, "flow-needs-cluster")
         return given
+
+    async def _settle_model(self, given: Arguments) -> Arguments:
+        """Resolve the machine's name, so that the policy's rules for it apply."""
+        await self._settle_on_cluster(given)
+        return {**given, "machine": (await self.api.machine(given["machine"])).name}
 
     async def _settle_provisioning(self, given: Arguments) -> Arguments:
         await self._see_who_answers(given["machine"])

@@ -32,7 +32,8 @@ LONGEST_LIMIT = 32_768
 RUN_PLAYBOOK = "run-playbook/run-playbook"
 PROVISION = "provision-machine/provision-machine"
 PLACE_EXPERTS = "place-experts/place-experts"
-PLANNED = (PLACE_EXPERTS, "upgrade-cluster/upgrade-cluster")
+ONE_MODEL = ("serve-model/serve-model", "stop-model/stop-model")
+PLANNED = (PLACE_EXPERTS, *ONE_MODEL, "upgrade-cluster/upgrade-cluster")
 """The deployments whose check run gives a plan, and a digest that binds the real run to it."""
 CHECK_SECONDS = 360.0
 _CHANGES, _RECAP, _PLAN = "changes", "recap", "plan"

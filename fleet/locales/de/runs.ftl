@@ -52,6 +52,8 @@ run-subject =
         [titled] Der Auftrag „{ $machine }“
         [deploy-expert] Das Ausrollen von „{ $machine }“
         [place-experts] Das Verteilen der Sprachmodelle
+        [serve-model] Das Starten des Sprachmodells auf { $machine }
+        [stop-model] Das Stoppen des Sprachmodells auf { $machine }
         [build-cluster] Der Aufbau des Clusters
         [check-cluster] Die Prüfung des Clusters
         [backup-cluster] Die Sicherung des Clusters

@@ -12,6 +12,14 @@ title-flow-recover-cluster = Den Cluster mit den Servern weiterführen, die noch
 title-flow-deploy-expert = „{ $name }“ auf dem Cluster ausführen
 title-flow-place-experts = Jedem Computer des Clusters ein Sprachmodell geben
 title-flow-place-experts-check = Zeigen, welcher Computer welches Sprachmodell bekäme
+title-flow-serve-model =
+    { $model ->
+        [auto] Auf { $machines } das Sprachmodell starten, das am besten passt
+       *[other] Das Sprachmodell { $model } auf { $machines } starten
+    }
+title-flow-serve-model-check = Vorschau eines Sprachmodells auf { $machines }
+title-flow-stop-model = Das Sprachmodell auf { $machines } stoppen
+title-flow-stop-model-check = Vorschau: das Sprachmodell auf { $machines } stoppen
 title-flow-check-cluster = Jetzt nach dem Cluster sehen
 title-flow-backup-cluster = Den Stand des Clusters in eine Datei kopieren
 title-flow-build-llama-cpp = Das Programm bauen, das Sprachmodelle betreibt

@@ -52,6 +52,8 @@ run-subject =
         [titled] The request “{ $machine }”
         [deploy-expert] Deploying “{ $machine }”
         [place-experts] Placing the language models
+        [serve-model] Starting the language model on { $machine }
+        [stop-model] Stopping the language model on { $machine }
         [build-cluster] Building the cluster
         [check-cluster] The check of the cluster
         [backup-cluster] The backup of the cluster

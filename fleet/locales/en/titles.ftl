@@ -12,6 +12,14 @@ title-flow-recover-cluster = Let the cluster go on with the servers that are lef
 title-flow-deploy-expert = Run “{ $name }” on the cluster
 title-flow-place-experts = Give each computer of the cluster a language model
 title-flow-place-experts-check = Preview which computer would serve which language model
+title-flow-serve-model =
+    { $model ->
+        [auto] Serve the language model that suits { $machines } best
+       *[other] Serve the language model { $model } on { $machines }
+    }
+title-flow-serve-model-check = Preview a language model on { $machines }
+title-flow-stop-model = Stop the language model of { $machines }
+title-flow-stop-model-check = Preview stopping the language model of { $machines }
 title-flow-check-cluster = Look after the cluster now
 title-flow-backup-cluster = Copy the cluster's state into a file
 title-flow-build-llama-cpp = Build the program that serves language models

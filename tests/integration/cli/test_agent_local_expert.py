@@ -20,6 +20,7 @@ import pytest
 import yaml
 
 from agent_app.routing.router import Router
+from fleet.cluster.model_list import own_path
 from fleet.host import processes
 from fleet.local_expert import (
     LocalExpertState,
@@ -31,7 +32,6 @@ from fleet.local_expert import (
 from fleet.settings import CHECKOUT, Settings
 from tasks.llama_cpp import llama_engine
 from tasks.models.model_files import find_model, model_path
-from tasks.models.own_models import own_path
 from tests.conftest import free_port
 from tests.support.agent import Stage, agent_settings, meta_of, run_agent
 from tests.support.file_server import FileServer, serving

@@ -258,6 +258,8 @@ def test_who_may_start_what_is_said_by_tags() -> None:
         "recover-cluster": ["agent:write"],
         "upgrade-cluster": ["agent:write"],
         "place-experts": ["agent:write"],
+        "serve-model": ["agent:write"],
+        "stop-model": ["agent:write"],
         "check-cluster": ["agent:write"],
         "backup-cluster": ["agent:write"],
         "backup-home": ["internal"],

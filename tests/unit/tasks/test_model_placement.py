@@ -14,6 +14,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from agent_app.routing.rules import load_rules
+from fleet.cluster.model_fit import taken_by_others
 from fleet.errors import SetupFailed
 from fleet.hardware import Hardware
 from fleet.models import Machine
@@ -31,7 +32,6 @@ from tasks.models.placement import (
     Place,
     domains_of,
     place,
-    taken_by_others,
     without,
 )
 

@@ -50,6 +50,8 @@ BUTTONS = {
     "flow_stop_expert": "kill coder",
     "start_job": "start the job wiki",
     "flow_place_experts": "rebalance the models",
+    "flow_serve_model": "serve the model qwen3-0.6b on lab-2",
+    "flow_stop_model": "stop the language model on lab-2",
     "save_snapshot": "take a snapshot called exam",
     "load_snapshot": "restore the exam snapshot",
     "delete_snapshot": "delete snapshot exam",

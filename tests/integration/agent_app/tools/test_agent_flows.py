@@ -113,6 +113,8 @@ def test_deployments_become_tools_by_their_tags(stage, tmp_path):
             "flow_provision_machine",
             "flow_recover_cluster",
             "flow_run_playbook",
+            "flow_serve_model",
+            "flow_stop_model",
             "flow_upgrade_cluster",
             "flow_wipe_machine",
         } == offered

@@ -60,6 +60,8 @@ NOT_CALLED = {
     "vision",
     "search_manual",
     "flow_place_experts",
+    "flow_serve_model",
+    "flow_stop_model",
     "flow_wipe_machine",
 }
 

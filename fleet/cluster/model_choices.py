@@ -1,0 +1,50 @@
+"""The owner's choices of language models: `model-choices.json` among the cluster's files."""
+
+from pathlib import Path
+
+from pydantic import TypeAdapter, ValidationError
+
+from fleet.cluster import credentials
+from fleet.errors import StorageFailed
+from fleet.host.atomic_files import atomic_write
+from fleet.models import Frozen
+from fleet.settings import Settings
+
+AUTO = "auto"
+
+
+class ModelChoice(Frozen):
+    """What the owner wants a machine to serve. A stopped machine keeps `model` for its start."""
+
+    model: str = AUTO
+    is_stopped: bool = False
+
+    @property
+    def is_fixed(self) -> bool:
+        """Whether a placement must leave the machine as the owner set it."""
+        return self.is_stopped or self.model != AUTO
+
+
+_CHOICES = TypeAdapter(dict[str, ModelChoice])
+
+
+def read(settings: Settings) -> dict[str, ModelChoice]:
+    """The choices by machine id. Raises StorageFailed, because a guess could undo them."""
+    path = _path(settings)
+    try:
+        return _CHOICES.validate_json(path.read_bytes())
+    except FileNotFoundError:
+        return {}
+    except (OSError, ValidationError) as error:
+        raise StorageFailed(
+            f"{path} cannot be read.", remedy="Restore it, or delete it and choose again."
+        ) from error
+
+
+def record(settings: Settings, machine_id: str, choice: ModelChoice) -> None:
+    """Store a machine's choice. The caller holds the lock of the models."""
+    atomic_write(_path(settings), _CHOICES.dump_json(read(settings) | {machine_id: choice}))
+
+
+def _path(settings: Settings) -> Path:
+    return credentials.folder_of(settings) / "model-choices.json"

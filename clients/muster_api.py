@@ -16,6 +16,7 @@ from fleet.conditions.model import Mute, Status
 from fleet.disk_choice import InstallRequest, NewPc
 from fleet.editable.models import Change, Difference, Edit, Proposal, Setting
 from fleet.errors import MusterError
+from fleet.first_steps import Progress
 from fleet.hardware import Hardware
 from fleet.health.disk_history import DiskHistory
 from fleet.health.limits import ALL, Limit
@@ -31,6 +32,7 @@ _STICK_SECONDS = 900.0
 T = TypeVar("T")
 
 _MACHINES = TypeAdapter(tuple[Machine, ...])
+_PROGRESS = TypeAdapter(Progress)
 _JOBS = TypeAdapter(tuple[Job, ...])
 _EVENTS = TypeAdapter(tuple[Event, ...])
 
@@ -134,6 +136,10 @@ class MusterApi(Async):
         """The machine with this name or id. Raises NotFound, with similar names."""
         known = await self.machines()
         return chosen_machine(name, known)
+
+    async def progress(self) -> Progress:
+        """How far the fleet has been set up."""
+        return await self._get(_PROGRESS, "/api/v1/first-steps")
 
     async def timeline(self, machine: str) -> tuple[Event, ...]:
         """The events of a machine (name or id), oldest first."""

@@ -14,6 +14,7 @@ const AddPc = lazy(async () => (await import("./views/add_pc.js")).AddPc);
 const Approvals = lazy(async () => (await import("./views/approvals.js")).Approvals);
 const Cluster = lazy(async () => (await import("./views/cluster.js")).Cluster);
 const Deploy = lazy(async () => (await import("./views/deploy.js")).Deploy);
+const ConnectApp = lazy(async () => (await import("./views/connect_app.js")).ConnectApp);
 const Job = lazy(async () => (await import("./views/job.js")).Job);
 const Machine = lazy(async () => (await import("./views/machine.js")).Machine);
 const Machines = lazy(async () => (await import("./views/machines.js")).Machines);
@@ -33,6 +34,7 @@ const views = {
   cluster: props => h(props.path.length ? Job : Cluster, props),
   deploy: Deploy,
   models: Models,
+  "connect-app": ConnectApp,
   activity: Activity,
   runs: props => h(props.path.length ? Run : Activity, props),
   approvals: Approvals,

@@ -11,6 +11,7 @@ from starlette.middleware.cors import CORSMiddleware
 from agent_app.web import page, problems, socket, voice_socket
 from agent_app.web.api import (
     adding,
+    app_address,
     approvals,
     chat,
     cluster,
@@ -70,6 +71,7 @@ ROUTE_MODULES = (
     *LIVE_MODULES,
     tools,
     adding,
+    app_address,
     operations,
     notifications,
     chat,

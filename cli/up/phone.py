@@ -1,17 +1,12 @@
 """Open the agent's page to phones on the same network."""
 
-import socket
 import ssl
-from collections.abc import Mapping
-from pathlib import Path
 
 from fleet.errors import SetupFailed
+from fleet.host.addresses import lan_address
 from fleet.host.listening import http_url
-from fleet.host.network_cards import is_hardware, main_interface
 from fleet.pki.authority import authority_of, phone_host, read_facts
 from fleet.settings import Settings
-
-_ROUTES = Path("/proc/net/route")
 
 
 def open_to_phones(settings: Settings) -> Settings:
@@ -21,8 +16,7 @@ def open_to_phones(settings: Settings) -> Settings:
     """
     if settings.agent_public_url:
         return settings
-    interface = main_interface(_ROUTES.read_text(encoding="ascii"), is_hardware)
-    address = _addresses().get(interface or "")
+    address = lan_address()
     if address is None:
         raise SetupFailed(
             "This computer is not connected to a network, so no phone can reach it.",
@@ -58,14 +52,3 @@ def https_lines(settings: Settings) -> list[str]:
         f"     Its SHA-256 must be {read_facts(ca_file).fingerprint}",
         f"  2. Open {http_url(host, settings.agent_tls_port).replace('http', 'https', 1)}/",
     ]
-
-
-def _addresses() -> Mapping[str, str]:
-    """The first IPv4 address of each interface."""
-    import psutil
-
-    return {
-        name: next(each.address for each in addresses if each.family == socket.AF_INET)
-        for name, addresses in psutil.net_if_addrs().items()
-        if any(each.family == socket.AF_INET for each in addresses)
-    }

@@ -152,6 +152,14 @@ def label(
     return Machine.model_validate(row)
 
 
+def once_ready(session: Session) -> list[tuple[str, str | None, dict[str, str]]]:
+    """The name, address and labels of each machine that has been ready, and is not retired."""
+    query = select(MachineRow.name, MachineRow.address, MachineRow.labels).where(
+        MachineRow.ready_at.is_not(None), MachineRow.state != MachineState.RETIRED
+    )
+    return [(name, address, labels) for name, address, labels in session.execute(query)]
+
+
 def listing(
     session: Session,
     *,

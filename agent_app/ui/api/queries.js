@@ -62,6 +62,14 @@ export const useJobLogs = name => useLive(path`api/cluster/logs?job=${name}`);
 export const useModels = () => useLive("api/models");
 /** @type {() => Loaded<Get<"/api/models/plan">>} */
 export const usePlan = () => useLive("api/models/plan");
+/** @type {() => Loaded<Get<"/api/models/machines">>} */
+export const useMachineModels = () => useLive("api/models/machines");
+/** @type {(name: string) => Loaded<Get<"/api/models/machines/{name}">>} */
+export const useModelOptions = name => useLive(path`api/models/machines/${name}`);
+/** @type {() => Loaded<Get<"/api/first-steps">>} */
+export const useFirstSteps = () => useLive("api/first-steps");
+/** @type {() => Loaded<Get<"/api/app-address">>} */
+export const useAppAddress = () => useResource(path`api/app-address?page=${new URL(".", document.baseURI).href}`, 3600);
 /** @type {(id: string) => Loaded<Get<"/api/runs/{run_id}">>} */
 export const useRun = id => useLive(path`api/runs/${id}`);
 /** @type {() => Loaded<Get<"/api/schedules">>} */

@@ -16,7 +16,7 @@ import { empty, errorNote, twoLines } from "./layout.js";
 import { Overlays, toast } from "./overlays.js";
 
 /** The navigation's entry for views that have none of their own. @type {Record<string, string>} */
-const SECTION_OF = { runs: "activity", deploy: "cluster", "new-pcs": "machines", "add-pc": "machines" };
+const SECTION_OF = { "connect-app": "models", runs: "activity", deploy: "cluster", "new-pcs": "machines", "add-pc": "machines" };
 
 /** @typedef {Record<string, import("preact").FunctionComponent<ViewProps>>} Views */
 

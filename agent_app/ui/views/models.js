@@ -1,9 +1,11 @@
 import { useModels, usePlan, useRuns } from "../api/queries.js";
+import { isOperator } from "../api/session.js";
 import { action } from "../components/actions.js";
 import { runProgress } from "../components/chat/messages.js";
 import { preparing } from "../components/chat/panel.js";
 import { link } from "../components/controls.js";
 import { Age, badge, card, errorNote, heading, loaded, twoLines, updated } from "../components/layout.js";
+import { MachineModels, ModelChoice } from "../components/machine_models.js";
 import { table } from "../components/table.js";
 import { div, h, span } from "../lib/dom.js";
 import { bytes, dotted, number } from "../lib/format.js";
@@ -75,42 +77,53 @@ function localModel(local) {
   ]);
 }
 
+const FLOWS = ["place-experts", "serve-model", "stop-model"];
+
+const Running = () =>
+  useRuns()
+    .data?.filter(run => FLOWS.includes(run.deployment ?? "") && run.state === "RUNNING")
+    .map(runProgress);
+
 function Plan() {
   const plan = usePlan();
-  const placing = useRuns().data?.filter(run => run.deployment === "place-experts" && run.state === "RUNNING");
-  return [
-    placing?.map(runProgress),
-    card(
-      t("plan"),
-      loaded(plan, data =>
-        data
-          ? div(
-              "padded prose",
-              div(
-                "row",
-                span(`badge ${data.applied ? "good" : ""}`, t(data.applied ? "plan-applied" : "plan-proposed")),
-                h("small", null, h(Age, { at: data.at })),
-                link(["runs", data.run], t("open")),
-              ),
-              h(
-                "ul",
-                null,
-                data.reasons.map(reason => h("li", null, reason)),
-              ),
-            )
-          : div("empty", t("no-plan")),
-      ),
-      action("flow_place_experts", { check: true }, "", t("plan-preview")),
-      action("flow_place_experts", {}),
+  return card(
+    t("plan"),
+    loaded(plan, data =>
+      data
+        ? div(
+            "padded prose",
+            div(
+              "row",
+              span(`badge ${data.applied ? "good" : ""}`, t(data.applied ? "plan-applied" : "plan-proposed")),
+              h("small", null, h(Age, { at: data.at })),
+              link(["runs", data.run], t("open")),
+            ),
+            h(
+              "ul",
+              null,
+              data.reasons.map(reason => h("li", null, reason)),
+            ),
+          )
+        : div("empty", t("no-plan")),
     ),
-  ];
+    action("flow_place_experts", { check: true }, "", t("plan-preview")),
+    action("flow_place_experts", {}),
+  );
 }
 
-export function Models() {
+function AllModels() {
   const models = useModels();
+  const connect = isOperator() && link(["connect-app"], t("app.title"), "button");
   return [
-    heading(t("nav.models"), null, updated(models)),
-    loaded(models, data => [card(t("status.serving"), experts(data.experts)), data.local && localModel(data.local)]),
+    heading(t("nav.models"), null, updated(models), connect),
+    h(Running, null),
+    loaded(models, data => card(t("status.serving"), experts(data.experts))),
+    h(MachineModels, null),
+    models.data?.local && localModel(models.data.local),
     h(Plan, null),
   ];
 }
+
+/** @param {ViewProps} props */
+export const Models = ({ path: [machine] }) =>
+  machine ? h(ModelChoice, { key: machine, machine }, h(Running, null)) : h(AllModels, null);

@@ -7,6 +7,7 @@ import { approvalTitle } from "../components/approval.js";
 import { conditionItem, muteItem } from "../components/conditions.js";
 import { button, link } from "../components/controls.js";
 import { emptyFleet, fleetColumns, loadStat } from "../components/fleet.js";
+import { FirstSteps } from "../components/first_steps.js";
 import { Age, card, errorNote, heading, Item, loaded, stat, updated } from "../components/layout.js";
 import { awaitsApproval, iconOf, toneOf, wordsOf } from "../components/new_pcs.js";
 import { table } from "../components/table.js";
@@ -165,6 +166,7 @@ export function Overview({ query }) {
   return [
     heading(t("nav.overview"), null, updated(fleet)),
     h(NeedsYou, null),
+    h(FirstSteps, { isAsked: "steps" in query }),
     loaded(fleet, all => {
       const rows = all.filter(({ state }) => state !== "retired");
       if (!rows.length) return emptyFleet();

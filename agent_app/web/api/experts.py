@@ -2,13 +2,24 @@
 
 import asyncio
 from datetime import datetime
+from typing import Literal
 
 from fastapi import APIRouter
 
 from agent_app.routing.roster import ExpertStatus
-from agent_app.web.context import Use
+from agent_app.web.api.machines import Name
+from agent_app.web.context import Use, UseWeb
+from clients.cluster import model_jobs
+from clients.cluster.model_jobs import ModelJob
+from clients.cluster.nomad_jobs import Jobs
+from clients.muster_api import chosen_machine
+from fleet.cluster import model_choices, model_fit, model_list, servers
+from fleet.cluster.model_choices import ModelChoice
+from fleet.cluster.model_fit import Misfit
+from fleet.cluster.model_list import ListedModel
+from fleet.errors import InvalidRequest
 from fleet.local_expert import LocalExpertStatus, read_status
-from fleet.models import Frozen
+from fleet.models import Frozen, Machine
 
 router = APIRouter(tags=["models"])
 
@@ -29,6 +40,95 @@ class PlacementPlan(Frozen):
     reasons: list[str]
 
 
+class MachineModel(Frozen):
+    """A member of the cluster and its model.
+
+    `model` is the one in its Nomad `job`, else the owner's `choice`, which may be `auto`. `down`
+    means that the model should run and does not.
+    """
+
+    machine: str
+    state: Literal["serving", "starting", "down", "stopped", "none"]
+    model: str | None
+    title: str | None
+    choice: str
+    job: str | None
+    is_split: bool
+
+
+class Option(Frozen):
+    """A model, and why it does not fit on the machine; null if it does."""
+
+    model: ListedModel
+    misfit: Misfit | None
+
+
+class Options(Frozen):
+    """A machine's present model, and the catalogue's and the owner's models, smallest first."""
+
+    now: MachineModel
+    options: list[Option]
+
+
+def machine_model(
+    machine: Machine, jobs: list[ModelJob], choice: ModelChoice, models: list[ListedModel]
+) -> MachineModel:
+    """What a machine serves, by Nomad's jobs and the owner's choice. Pure."""
+    name, job = machine.name, model_jobs.job_on(jobs, machine.name)
+    model = job.model if job else None if choice.model == model_choices.AUTO else choice.model
+    if job:
+        state = "serving" if name in job.up else "starting" if name in job.placed else "down"
+    else:
+        state = "stopped" if choice.is_stopped else "down" if model else "none"
+    return MachineModel(
+        machine=name,
+        state=state,
+        model=model,
+        title=next((each.title for each in models if each.name == model), model),
+        choice=choice.model,
+        job=job.name if job else None,
+        is_split=bool(job and job.is_split),
+    )
+
+
+@router.get("/api/models/machines")
+async def machine_models(web: UseWeb) -> list[MachineModel]:
+    """The model of each member of the cluster."""
+    members = servers.members(await web.services.on_main(web.services.api.machines()))
+    return (await _machine_models(web, members))[0] if members else []
+
+
+@router.get("/api/models/machines/{name}")
+async def model_options(name: Name, web: UseWeb) -> Options:
+    """The models that can be chosen for a member, and whether each fits beside its other jobs."""
+    known = await web.services.on_main(web.services.api.machines())
+    machine, members = chosen_machine(name, known), servers.members(known)
+    if machine not in members:
+        raise InvalidRequest(f"{machine.name} is not in the cluster, so it cannot serve a model.")
+    (now,), models = await _machine_models(web, [machine])
+    taken = await web.cluster.on_nomad(lambda nomad: model_jobs.memory_besides(Jobs(nomad)))
+    taken += await asyncio.to_thread(model_fit.reserved, web.services.settings, members)
+    has_engine = model_fit.architecture_of(machine) in model_list.engine_architectures()
+
+    def misfit(model: ListedModel) -> Misfit | None:
+        if (now.state, now.model, now.is_split) == ("serving", model.name, False):
+            return None
+        return model_fit.misfit(machine, model, taken[machine.name], has_engine=has_engine)
+
+    return Options(now=now, options=[Option(model=each, misfit=misfit(each)) for each in models])
+
+
+async def _machine_models(
+    web: UseWeb, machines: list[Machine]
+) -> tuple[list[MachineModel], list[ListedModel]]:
+    settings = web.services.settings
+    jobs = await web.cluster.on_nomad(model_jobs.read)
+    choices = await asyncio.to_thread(model_choices.read, settings)
+    models = await asyncio.to_thread(model_list.listed_models, settings.home)
+    rows = [machine_model(m, jobs, choices.get(m.id, ModelChoice()), models) for m in machines]
+    return rows, models
+
+
 @router.get("/api/models")
 async def served_models(services: Use) -> Models:
     """The models that the agent can use."""
@@ -39,7 +139,7 @@ async def served_models(services: Use) -> Models:
 @router.get("/api/models/plan")
 async def placement_plan(services: Use) -> PlacementPlan | None:
     """Return the newest model placement plan, or null if there is none yet."""
-    plan = await services.on_main(services.prefect.latest_artifact("plan"))
+    plan = await services.on_main(services.prefect.latest_artifact("place-experts", "plan"))
     if plan is None:
         return None
     run = (await services.on_main(services.prefect.runs([plan.flow_run_id]))).get(plan.flow_run_id)

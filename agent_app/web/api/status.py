@@ -9,9 +9,10 @@ from fastapi import APIRouter
 from pydantic import BaseModel
 
 from agent_app.control_node import todo_entries
-from agent_app.web.context import Services, UseWeb
+from agent_app.web.context import Services, Use, UseWeb
 from fleet.configuration.product import version
 from fleet.errors import MusterError
+from fleet.first_steps import Step, checklist
 from fleet.local_expert import LocalExpertState, LocalExpertStatus, read_status
 
 _NEIGHBOUR_SECONDS = 1.5
@@ -89,6 +90,19 @@ class Status(BaseModel):
 async def status(web: UseWeb) -> Status:
     """Return the agent's status."""
     return await web.services.on_main(_gather(web.services, len(web.sockets)))
+
+
+@router.get("/api/first-steps")
+async def first_steps(services: Use) -> list[Step]:
+    """The checklist of a new fleet."""
+    try:
+        progress = await services.on_main(services.api.progress())
+    except MusterError:
+        progress = None
+    # The model that Muster starts on its own computer is not the owner's step.
+    has_own = bool(services.settings.experts or services.settings.consul_url)
+    usable = [each.expert for each in services.router.experts() if each.usable]
+    return checklist(progress, has_model=any(has_own or expert.machine for expert in usable))
 
 
 async def _gather(services: Services, watchers: int) -> Status:

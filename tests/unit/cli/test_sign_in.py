@@ -10,9 +10,9 @@ import pytest
 from agent_app.storage.store import Store
 from agent_app.web.auth.sign_ins import LINK_SECONDS, SignIns, is_own_request, sent_cookie
 from cli.commands.sign_in import is_for_phones, link_lines, phone_lines, qr_lines
-from cli.up import phone
 from cli.up.phone import open_to_phones
 from fleet.errors import SetupFailed
+from fleet.host import addresses
 from fleet.host.network_cards import main_interface
 from fleet.settings import Settings
 
@@ -180,12 +180,12 @@ def test_an_opened_page_answers_at_its_new_address(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Also when the old one was asked for before; a host in no network is told."""
-    monkeypatch.setattr(phone, "main_interface", lambda *_: "eth0")
-    monkeypatch.setattr(phone, "_addresses", lambda: {"eth0": "192.168.1.5"})
+    monkeypatch.setattr(addresses, "main_interface", lambda *_: "eth0")
+    monkeypatch.setattr(addresses, "_addresses", lambda: {"eth0": "192.168.1.5"})
     settings = Settings(home=tmp_path)
     assert "http://127.0.0.1:8000" == settings.agent_page_url
     assert "http://192.168.1.5:8000" == open_to_phones(settings).agent_page_url
     assert "http://0.0.0.0:8000" == open_to_phones(settings).agent_url
-    monkeypatch.setattr(phone, "_addresses", dict)
+    monkeypatch.setattr(addresses, "_addresses", dict)
     with pytest.raises(SetupFailed, match="not connected to a network"):
         open_to_phones(settings)

@@ -38,6 +38,7 @@ ROUTES = {
         GET /api/cluster/job/events | GET /api/cluster/job/usage | GET /api/cluster/volumes
         GET /api/cluster/templates | GET /api/models | GET /api/models/plan | GET /api/runs
         GET /api/runs/{} | GET /api/schedules | GET /api/todo | GET /api/tools | POST /api/tools/{}
+        GET /api/models/machines | GET /api/models/machines/{}
         GET /api/manual | GET /api/manual/{} | GET /api/manual-search | GET /api/operations
         POST /api/chat | GET /api/conversations | GET /api/conversation-summaries
         GET /api/conversations/{}/messages | POST /api/conversations/{}/interrupt
@@ -55,6 +56,7 @@ ROUTES = {
         GET /api/facts | GET /api/facts/{}/{}
         GET /api/job-files | GET /api/job-files/definition | GET /api/job-files/versions
         POST /api/job-files/text | POST /api/job-files/variables | POST /api/job-files/plan
+        GET /api/first-steps | GET /api/app-address
         GET /api/stick | POST /api/enrolment-lines/{}
         GET /api/settings | POST /api/settings/proposals | GET /api/limits
         POST /api/notifications/test | GET /api/a-route-of-the-future""",

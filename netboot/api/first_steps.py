@@ -1,0 +1,33 @@
+"""The API route for how far a new fleet has been set up."""
+
+import socket
+
+from fastapi import APIRouter
+
+from fleet.backup import repository, status
+from fleet.first_steps import Progress, progress_of
+from fleet.host import control_node
+from fleet.host.addresses import own_addresses
+from fleet.registry import machines
+from netboot.api.access import ForOperators
+from netboot.api.problems import documented
+from netboot.services import Use
+
+router = APIRouter(prefix="/api/v1", tags=["monitoring"], dependencies=[ForOperators])
+
+
+@router.get("/first-steps", responses=documented(401, 408, 413, 422, 429, 500))
+def show_first_steps(services: Use) -> Progress:
+    """Whether there is a PC besides Muster's own, a cluster, a notification target and a backup."""
+    settings = services.settings
+    with services.registry.read() as session:
+        ready = machines.once_ready(session)
+    # A control node's address may have changed since it was registered.
+    name = {socket.gethostname()} if control_node.addresses() else set()
+    has_backup = repository.is_configured(settings) and bool(status.read(settings.home).saved_at)
+    return progress_of(
+        ready,
+        own_addresses() | name,
+        has_notifications=bool(settings.notify_urls),
+        has_backup=has_backup,
+    )

@@ -108,7 +108,7 @@ deployments:
   - name: backup-home
     entrypoint: flows.backup_home.backup_home
     description: Back up Muster's home, its databases, the site folder and jobs' volumes.
-    tags: [internal]
+    tags: [agent:write]
     work_pool: *provisioning
     schedules:
       - cron: "47 2 * * *"
@@ -123,11 +123,18 @@ deployments:
   - name: check-backup
     entrypoint: flows.check_backup.check_backup
     description: Read the newest backup back, and open its databases.
-    tags: [internal]
+    tags: [agent:write]
     work_pool: *provisioning
     schedules:
       - cron: "17 4 * * 0"
         timezone: UTC
+
+  # The restores get no generic tool: agent_app/tools/backups.py adds the guard, and keeps models out.
+  - name: restore-cluster
+    entrypoint: flows.restore_cluster.restore_cluster
+    description: Replace the cluster's jobs, variables, settings and tokens with a backup.
+    tags: [internal]
+    work_pool: *provisioning
 
   - name: restore-volume
     entrypoint: flows.place_volume.restore_volume

@@ -45,6 +45,7 @@ from agent_app.tools import code_runner, vision
 from agent_app.tools import memory as memory_tools
 from agent_app.tools import settings as setting_tools
 from agent_app.tools.administration import AdministrationTools
+from agent_app.tools.backups import BackupTools
 from agent_app.tools.clock import clock_tool
 from agent_app.tools.cluster import local_model
 from agent_app.tools.cluster import status as cluster_members
@@ -318,6 +319,9 @@ def own_tools(services: Services) -> list[Tool]:
         *LimitTools(api).tools(),
         *setting_tools.SettingTools(api).tools(),
         *SilencingTools(api, settings).tools(),
+        *BackupTools(
+            api, services.prefect, services.watcher, settings, services.kit_grants
+        ).tools(),
         *local_model.make_tools(settings),
         query_tool(api, settings),
         troubleshooting_tool(api, settings, redact),

@@ -23,6 +23,7 @@ from agent_app.routing.router import Router
 from agent_app.runs.watched_runs import RunWatcher
 from agent_app.storage.debug import DebugRecord
 from agent_app.storage.store import Store
+from agent_app.tools.backups import KitGrants
 from agent_app.voice.engines import SpeechEngines
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
@@ -54,6 +55,7 @@ class Services:
     pipelines: PipelineBuilder
     machine_names: MachineNames
     speech: SpeechEngines
+    kit_grants: KitGrants = field(default_factory=KitGrants)
     started_at: datetime = field(default_factory=lambda: datetime.now(UTC))
 
     async def stop(self, conversation: str, *, by: str) -> None:

@@ -12,6 +12,8 @@ from pydantic import BaseModel, ConfigDict, TypeAdapter, ValidationError
 
 from clients.errors import NotFound, Refused, ServiceUnreachable, refusal
 from clients.http import Async
+from fleet.backup.overview import BackupContents, BackupOverview
+from fleet.backup.repository import Repository
 from fleet.conditions.model import Mute, Status
 from fleet.disk_choice import InstallRequest, NewPc
 from fleet.editable.models import Change, Difference, Edit, Proposal, Setting
@@ -29,6 +31,8 @@ from fleet.settings import Settings
 _TIMEOUT_SECONDS = 15.0
 # The first stick may wait for the boot files.
 _STICK_SECONDS = 900.0
+# The API gives restic a minute.
+_RESTIC_SECONDS = 70.0
 T = TypeVar("T")
 
 _MACHINES = TypeAdapter(tuple[Machine, ...])
@@ -85,6 +89,9 @@ _NEW_PCS = TypeAdapter(tuple[NewPc, ...])
 _ENROLMENT = TypeAdapter(_Enrolment)
 _GRANT = TypeAdapter(Grant)
 _INSPECTION = TypeAdapter(Inspection)
+_BACKUPS = TypeAdapter(BackupOverview)
+_BACKUP_CONTENTS = TypeAdapter(BackupContents)
+_KIT = TypeAdapter(Repository)
 _DIAGNOSIS = TypeAdapter(Diagnosis)
 _GRANTS = TypeAdapter(tuple[Grant, ...])
 _INSTALL_STATUS = TypeAdapter(InstallStatus)
@@ -259,6 +266,21 @@ class MusterApi(Async):
     async def status(self, language: str = "en") -> Status:
         """What needs the owner, without the list of machines."""
         return await self._get(_STATUS, "/api/v1/status", language=language, machines=0)
+
+    async def backups(self, *, again: bool = False) -> BackupOverview:
+        """The state of the backups. With `again`, the API reads the repository now."""
+        return await self._get(_BACKUPS, "/api/v1/backups", again=again)
+
+    async def backup_contents(self, backup: str) -> BackupContents:
+        """What one backup of the home holds."""
+        path = f"/api/v1/backups/{quote(backup, safe='')}"
+        return await self.run_steps(
+            self.ask(_BACKUP_CONTENTS, "GET", path, timeout=_RESTIC_SECONDS)
+        )
+
+    async def recovery_kit(self, by: str) -> Repository:
+        """The recovery kit, which is a secret. The API records the download."""
+        return await self._post(_KIT, "/api/v1/backups/recovery-kit", {"by": by})
 
     async def mutes(self) -> tuple[Mute, ...]:
         """The mutes that are in force."""

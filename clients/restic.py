@@ -16,6 +16,10 @@ from datetime import datetime
 from pathlib import Path
 from typing import Any
 
+from pydantic import ValidationError
+
+from fleet.backup.contents import MANIFEST, Manifest
+from fleet.backup.overview import StoredBackup
 from fleet.backup.repository import Repository, SftpLogin
 from fleet.backup.schedule import retention
 from fleet.errors import BackupFailed, SetupFailed
@@ -29,6 +33,7 @@ from fleet.settings import Settings
 # Muster reads and deletes only snapshots with this tag, so a repository can hold other data too.
 _TAG = "muster-home"
 _HOME_TAG = "home:"
+VOLUME_TAG, VOLUME_ID_TAG = "muster-volume", "volume:"
 # These would win over our password and address.
 _RIVALS = ("RESTIC_PASSWORD_FILE", "RESTIC_PASSWORD_COMMAND", "RESTIC_REPOSITORY_FILE")
 _ERRORS = "errors"
@@ -61,12 +66,14 @@ class Stored(Frozen):
 
 
 class Restic:
-    """One repository. Every method raises BackupFailed."""
+    """One repository. Every method raises BackupFailed. `seconds` replaces `run_timeout`."""
 
-    def __init__(self, settings: Settings, repository: Repository) -> None:
+    def __init__(
+        self, settings: Settings, repository: Repository, seconds: float | None = None
+    ) -> None:
         if shutil.which("restic") is None:
             raise SetupFailed("restic is missing.", remedy="Run as root: apt-get install restic")
-        self._settings = settings
+        self._settings, self._seconds = settings, seconds
         self.repository = repository
 
     def create(self) -> None:
@@ -83,6 +90,28 @@ class Restic:
             if (home_id := tag.removeprefix(_HOME_TAG)) != tag
         ]
         return sorted(found, key=lambda each: each.time)
+
+    def of_home(self, home_id: str) -> list[StoredBackup]:
+        """The backups of one home and of its volumes, newest first."""
+        tags = [f"--tag={kind},{_HOME_TAG}{home_id}" for kind in (_TAG, VOLUME_TAG)]
+        found = list[StoredBackup]()
+        for each in json.loads(self._run("snapshots", "--no-lock", "--json", *tags)) or ():
+            named = [tag for tag in each["tags"] if tag.startswith(VOLUME_ID_TAG)]
+            volume = named[0].removeprefix(VOLUME_ID_TAG) if named else None
+            machine = sanitize(each["hostname"])
+            found.append(
+                StoredBackup(id=each["short_id"], time=each["time"], machine=machine, volume=volume)
+            )
+        return sorted(found, key=lambda each: each.time, reverse=True)
+
+    def manifest(self, backup: str) -> Manifest:
+        """The description that a backup of a home has of itself."""
+        try:
+            return Manifest.model_validate_json(
+                self._run("dump", "--no-lock", backup, f"/{MANIFEST}")
+            )
+        except ValidationError:
+            raise BackupFailed(f"Backup {backup} is incomplete, or from a newer Muster.") from None
 
     def store(self, folder: Path, home_id: str, progress: Callable[[str], None]) -> Stored:
         """Store the contents of a folder as a new backup."""
@@ -130,7 +159,7 @@ class Restic:
             "RESTIC_PASSWORD": self.repository.password,
             "RESTIC_PROGRESS_FPS": "1",
         }
-        lines, timeout = [], self._settings.run_timeout
+        lines, timeout = [], self._seconds or self._settings.run_timeout
         with (
             tempfile.TemporaryDirectory(prefix="muster-restic-") as private,
             Path(private, _ERRORS).open("a+", errors="replace") as errors,
@@ -145,7 +174,8 @@ class Restic:
                         on_line(line)
             errors.seek(0)
             if process.returncode:
-                killed = f"it was killed, or ran for over {timeout:.0f} s (MUSTER_RUN_TIMEOUT)"
+                killed = f"it was killed, or ran for over {timeout:.0f} s"
+                killed += "" if self._seconds else " (MUSTER_RUN_TIMEOUT)"
                 output = errors.read() + (killed if process.returncode < 0 else "")
                 raise failure(arguments[0], self.repository, output)
         return "".join(lines)

@@ -12,6 +12,7 @@ from fleet.registry.database import Registry
 from fleet.settings import Settings
 from fleet.web.boundary import Boundary
 from netboot.api import (
+    backups,
     call_home,
     conditions,
     docs,
@@ -110,6 +111,7 @@ def create_app(
         conditions,
         reading_limits,
         settings_routes,
+        backups,
         screen_route,
         stick_route,
         route,

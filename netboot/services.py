@@ -10,6 +10,7 @@ from clients.prefect.client import Prefect
 from fleet.registry.database import Registry
 from fleet.settings import Settings
 from netboot.api.metrics import Metrics
+from netboot.backup_index import BackupIndex
 from netboot.boot.lookups import BootLookups
 from netboot.boot.moved import MovedMachines
 from netboot.dispatch.outbox import Outbox
@@ -28,6 +29,7 @@ class Services:
     metrics: Metrics
     lookups: BootLookups
     moved: MovedMachines
+    backups: BackupIndex = field(default_factory=BackupIndex)
     started_at: datetime = field(default_factory=lambda: datetime.now(UTC))
 
     def wake_outbox(self) -> None:

@@ -34,7 +34,7 @@ from agent_app.approvals.titles import titles_of
 from agent_app.approvals.validation import shown, truncated, validate_arguments
 from agent_app.errors import ToolFailed, ToolRefused, UnknownTool, translated
 from agent_app.events import Hub
-from agent_app.models import Caller, Risk, ToolResult
+from agent_app.models import Caller, Origin, Risk, ToolResult
 from agent_app.storage.debug import DebugRecord
 from agent_app.storage.secrets import AgentRedactor
 from agent_app.storage.store import Store
@@ -140,6 +140,8 @@ class Gate:
             tool = self.tool(name)
             if name not in VIEWER_TOOLS:
                 _require_operator(caller)
+            if tool.by_hand and (caller.by_model or caller.origin is Origin.MCP):
+                raise localized(ToolRefused, "call-by-hand")
             given = await self.settled(tool, validate_arguments(tool, arguments))
             risk = tool.risk(given)
             decision = self.judged(tool, given, risk, caller)
@@ -160,6 +162,8 @@ class Gate:
             self.policy = self.policy_file.current(self.tools)
         decide = partial(judge, self.policy, tainted=self.is_tainted(caller))
         own = decide(tool=tool.name, risk=risk, arguments=given)
+        if tool.by_hand and own.verdict is Verdict.ALLOW:
+            return Decision(verdict=Verdict.ASK, why=CHANGES)
         if PLAN_TOOL not in {tool.name, tool.name == "retry_run" and given.get("action")}:
             return own
         steps = [
@@ -178,7 +182,7 @@ class Gate:
         calls: list[tuple[Tool, Arguments]] = []
         for step in plan.get("steps", ()):
             tool = self.tool(step["tool"])
-            if tool.name == PLAN_TOOL:
+            if tool.name == PLAN_TOOL or tool.by_hand:
                 raise localized(ToolRefused, "plan-unknown-step", tool=tool.name)
             is_timed = "when" in plan and "when" in tool.parameters.get("properties", ())
             given = validate_arguments(tool, step.get("arguments", {}))

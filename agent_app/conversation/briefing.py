@@ -83,6 +83,7 @@ class Briefer:
         described = [
             {"function": {"name": tool.name, "description": tool.description[:200]}}
             for tool in self.gate.tools.values()
+            if not tool.by_hand
         ]
         by_words = [t["function"]["name"] for t in fitting_tools(described, text, _TOOLS_BY_WORDS)]
         return (*meaning.related[:_TOOLS_BY_MEANING], *by_words)

@@ -36,6 +36,7 @@ class ModelTools:
                     required=list(tool.parameters.get("required", ())),
                 )
                 for tool in self.gate.tools.values()
+                if not tool.by_hand
             ]
         )
 

@@ -65,6 +65,7 @@ class Tool:
     MusterError for an invalid call (no such machine). `settle` must be idempotent, and its result
     must match the schema. `timeout` is in seconds; None means the `tool_timeout` setting.
     `idempotent` tools take effect once per `caller.approval`, however often they are run.
+    `by_hand` tools always ask, and are neither offered to models and MCP clients nor run for them.
     """
 
     name: str
@@ -78,6 +79,7 @@ class Tool:
     settle: Callable[[Arguments], Awaitable[Arguments]] | None = None
     timeout: float | None = None
     idempotent: bool = False
+    by_hand: bool = False
 
     def title(self, arguments: Arguments, language: str = "en") -> str:
         """Describe a call with these arguments in one sentence in the given language."""

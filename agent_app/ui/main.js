@@ -12,6 +12,7 @@ import { SignIn } from "./views/sign_in.js";
 const Activity = lazy(async () => (await import("./views/activity.js")).Activity);
 const AddPc = lazy(async () => (await import("./views/add_pc.js")).AddPc);
 const Approvals = lazy(async () => (await import("./views/approvals.js")).Approvals);
+const Backups = lazy(async () => (await import("./views/backups.js")).Backups);
 const Cluster = lazy(async () => (await import("./views/cluster.js")).Cluster);
 const Deploy = lazy(async () => (await import("./views/deploy.js")).Deploy);
 const ConnectApp = lazy(async () => (await import("./views/connect_app.js")).ConnectApp);
@@ -35,6 +36,7 @@ const views = {
   deploy: Deploy,
   models: Models,
   "connect-app": ConnectApp,
+  backups: Backups,
   activity: Activity,
   runs: props => h(props.path.length ? Run : Activity, props),
   approvals: Approvals,

@@ -13,6 +13,7 @@ from agent_app.web.api import (
     adding,
     app_address,
     approvals,
+    backups,
     chat,
     cluster,
     conditions,
@@ -27,6 +28,7 @@ from agent_app.web.api import (
     memory,
     notifications,
     operations,
+    recovery_kit,
     runs,
     saved_states,
     settings,
@@ -65,6 +67,7 @@ LIVE_MODULES = (
     keys,
     settings,
     facts,
+    backups,
 )
 ROUTE_MODULES = (
     page,
@@ -72,6 +75,7 @@ ROUTE_MODULES = (
     tools,
     adding,
     app_address,
+    recovery_kit,
     operations,
     notifications,
     chat,

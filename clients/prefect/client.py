@@ -79,7 +79,12 @@ class _Runs(Schedules):
 
     @operation
     def recent_runs(
-        self, *, limit: int = 20, offset: int = 0, tags: Sequence[str] = ()
+        self,
+        *,
+        limit: int = 20,
+        offset: int = 0,
+        tags: Sequence[str] = (),
+        flows: Sequence[str] = (),
     ) -> Steps[tuple[FlowRun, ...]]:
         """List top-level runs, newest first, skipping the first `offset`."""
         wanted: dict[str, Any] = {"parent_task_run_id": {"is_null_": True}}
@@ -87,7 +92,7 @@ class _Runs(Schedules):
         wanted["expected_start_time"] = {"before_": (datetime.now(UTC) + _CLOCK_SKEW).isoformat()}
         if tags:
             wanted["tags"] = {"all_": list(tags)}
-        return (yield from self._filter(wanted, limit=limit, offset=offset))
+        return (yield from self._filter(wanted, limit=limit, offset=offset, flows=flows))
 
     @operation
     def live_runs(self) -> Steps[tuple[FlowRun, ...]]:
@@ -223,10 +228,13 @@ class _Runs(Schedules):
         sort: str = "EXPECTED_START_TIME_DESC",
         limit: int | None = None,
         offset: int = 0,
+        flows: Sequence[str] = (),
     ) -> Steps[tuple[FlowRun, ...]]:
         body: dict[str, Any] = {"flow_runs": wanted, "limit": limit or PAGE, "sort": sort}
         if offset:
             body["offset"] = offset
+        if flows:
+            body["flows"] = {"name": {"any_": list(flows)}}
         if in_pool:
             body["work_pools"] = {"name": {"any_": [self._pool]}}
         runs = yield from self.post(_RUNS, "/flow_runs/filter", body)

@@ -103,4 +103,9 @@ def read_kit(path: Path) -> Repository:
 
 def write_kit(path: Path, repository: Repository) -> None:
     """Write a recovery kit that only its owner can read."""
-    atomic_write(path, repository.model_dump_json(indent=2, exclude_none=True) + "\n", 0o600)
+    atomic_write(path, kit_text(repository), 0o600)
+
+
+def kit_text(repository: Repository) -> str:
+    """The content of a recovery kit's file."""
+    return repository.model_dump_json(indent=2, exclude_none=True) + "\n"

@@ -10,10 +10,13 @@ from pydantic import Field, ValidationError
 from fleet.host.atomic_files import atomic_write
 from fleet.models import Frozen
 
+FLOWS = {"backup": "backup-home", "check": "check-backup"}
+
 
 class Status(Frozen):
     """`repository`, `saved_at` and `is_on_second_disk` describe the latest successful backup.
 
+    `checked_at` is the time of the latest successful check of that repository.
     `failures` has the reason for each kind of work ("backup", "check") whose latest attempt from
     the command line failed. A failed flow run has its own entry in TODO.md instead.
     """
@@ -22,6 +25,7 @@ class Status(Frozen):
     repository: str | None = None
     saved_at: datetime | None = None
     is_on_second_disk: bool = False
+    checked_at: datetime | None = None
     failures: dict[str, str] = Field(default_factory=dict)
 
 

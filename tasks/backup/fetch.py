@@ -56,6 +56,7 @@ def check(settings: Settings, step: work.Steps = work.quietly) -> Checked:
             snapshot = choose(restic.snapshots(), None, status.read(settings.home).home_id)
             restic.check()
         manifest = fetch(restic, snapshot, folder, step)
+        status.update(settings.home, checked_at=began)
         work.succeeded(settings, "check", began)
     return Checked(backup=snapshot, files=manifest.count, databases=tuple(manifest.databases))
 

@@ -57,7 +57,11 @@ def save(settings: Settings, step: work.Steps = work.quietly) -> Saved:
             stored = _store(restic, folder, latest, progress)
         is_apart = is_on_second_disk(settings, repository)
         status.update(
-            settings.home, repository=repository.name, saved_at=began, is_on_second_disk=is_apart
+            settings.home,
+            repository=repository.name,
+            saved_at=began,
+            is_on_second_disk=is_apart,
+            checked_at=latest.checked_at if latest.repository == repository.name else None,
         )
         with step("delete old backups"):
             restic.prune(latest.home_id)

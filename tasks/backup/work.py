@@ -14,8 +14,6 @@ from fleet.settings import Settings
 Steps = Callable[[str], AbstractContextManager[Callable[[str], None]]]
 """Reports a named step while it runs, and yields a function that shows its progress."""
 
-FLOWS = {"backup": "backup-home", "check": "check-backup"}
-
 
 def quietly(_name: str) -> AbstractContextManager[Callable[[str], None]]:
     """The `Steps` that report nothing."""
@@ -47,5 +45,5 @@ def succeeded(settings: Settings, work: str, began: datetime) -> None:
     status.record(settings.home, work, None)
     if settings.todo_file.exists():
         note = f"a {work} succeeded {began:%F %TZ}"
-        resolves = todo.Resolution(lambda entry: entry.flow == FLOWS[work], began, note)
+        resolves = todo.Resolution(lambda entry: entry.flow == status.FLOWS[work], began, note)
         todo.update(settings.todo_file, resolves=resolves)

@@ -8,7 +8,7 @@ import json
 from datetime import datetime
 from typing import Any
 
-from clients.restic import Restic
+from clients.restic import VOLUME_ID_TAG, VOLUME_TAG, Restic
 from fleet.backup import status
 from fleet.backup.repository import repository_of
 from fleet.backup.schedule import retention
@@ -18,7 +18,7 @@ from fleet.models import Frozen
 from fleet.settings import Settings
 from tasks.volumes.folder import RemoteFolder
 
-_FINISHED, _UNFINISHED = "muster-volume", "muster-volume-unfinished"
+_FINISHED, _UNFINISHED = VOLUME_TAG, "muster-volume-unfinished"
 _FILE = "volume.tar"
 
 
@@ -90,7 +90,7 @@ class VolumeRepository(Restic):
         self._run_locking("prune")
 
     def _tags(self, volume: Volume) -> str:
-        return f"{_FINISHED},{self._home},volume:{volume.id}"
+        return f"{_FINISHED},{self._home},{VOLUME_ID_TAG}{volume.id}"
 
     def _listed(self, tags: str) -> list[dict[str, Any]]:
         return json.loads(self._run("snapshots", "--no-lock", "--json", f"--tag={tags}")) or []

@@ -10,6 +10,7 @@ import uuid
 from base64 import b64encode
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
+from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
@@ -25,10 +26,21 @@ from fleet.registry import machines
 from fleet.registry.database import open_registry
 from fleet.settings import Settings
 from tasks.backup import restore, setup  # noqa: F401 - imported once, not by each forked command
+from tasks.volumes.folder import SCRIPT, RemoteFolder
 from tests.support.command_line import run_muster
 from tests.support.health import add_ready
 
 PASSWORD = "made-up-password-4711"
+
+
+@dataclass(frozen=True)
+class FolderWithoutSsh(RemoteFolder):
+    """`shell` wraps the script's command line, to inject a fault."""
+
+    shell: str = '"$@"'
+
+    def command(self, action: str) -> list[str]:
+        return ["sh", "-c", self.shell, "sh", "sh", str(SCRIPT), action, self.path]
 
 
 def settings_below(folder: Path, **values: Any) -> Settings:

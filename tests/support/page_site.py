@@ -58,6 +58,7 @@ VIEWS = (
     "models",
     "models/attic-2",
     "connect-app",
+    "backups",
     *(f"activity/{tab}" for tab in ("runs", "schedules", "todo", "log")),
     "approvals",
     "manual",

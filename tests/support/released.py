@@ -95,7 +95,7 @@ def unconnected_tools(settings: Settings) -> list[Tool]:
         gate=SimpleNamespace(redact=str),
         watcher=SimpleNamespace(reports={}),
         memory=SimpleNamespace(embedder=None),
-        **dict.fromkeys(("snapshots", "debug", "hub")),
+        **dict.fromkeys(("snapshots", "debug", "hub", "kit_grants")),
     )
     return own_tools(cast("Any", parts))
 

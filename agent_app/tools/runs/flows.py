@@ -18,6 +18,7 @@ from agent_app.approvals.policy import MACHINE_ARGUMENTS
 from agent_app.errors import ToolRefused
 from agent_app.models import Approval, Caller, Preview, Risk, ToolResult
 from agent_app.runs.watched_runs import RunWatcher
+from agent_app.tools.backups import require_repository
 from agent_app.tools.cluster.deploying import DEPLOY, DRAFT, job_file, job_plan
 from agent_app.tools.machines.reachability import Silent
 from agent_app.tools.model import Arguments, Tool, takes
@@ -118,10 +119,15 @@ class FlowTools:
     @property
     def _settles(self) -> Mapping[str, Callable[[Arguments], Awaitable[Arguments]]]:
         on_cluster = dict.fromkeys(
-            (*PLANNED, "recover-cluster/recover-cluster"), self._settle_on_cluster
+            (*PLANNED, "recover-cluster/recover-cluster", "backup-cluster/backup-cluster"),
+            self._settle_on_cluster,
         )
         own = {RUN_PLAYBOOK: self._settle_playbook, PROVISION: self._settle_provisioning}
         own |= dict.fromkeys(ONE_MODEL, self._settle_model)
+        own |= dict.fromkeys(
+            ("backup-home/backup-home", "check-backup/check-backup"),
+            partial(require_repository, self.api),
+        )
         return on_cluster | own | {DEPLOY: self._settle_deploy}
 
     async def _settle_deploy(self, given: Arguments) -> Arguments:

@@ -42,8 +42,8 @@ export async function request(method, address, content, headers = {}) {
 export const api = async (...parameters) => (await request(...parameters)).data;
 
 /** Save a response as a file. Unlike a link, this can report why it failed. @param {string} address @param {string} name */
-export async function download(address, name) {
-  const response = await fetch(address).catch(() => null);
+export async function download(address, name, method = "GET") {
+  const response = await fetch(address, { method }).catch(() => null);
   if (response && !response.ok) throw new ApiError(response.status, await response.json().catch(() => null));
   const content = await response?.blob().catch(() => null);
   if (!content) throw new ApiError(0, null);

@@ -72,6 +72,10 @@ export const useFirstSteps = () => useLive("api/first-steps");
 export const useAppAddress = () => useResource(path`api/app-address?page=${new URL(".", document.baseURI).href}`, 3600);
 /** @type {(id: string) => Loaded<Get<"/api/runs/{run_id}">>} */
 export const useRun = id => useLive(path`api/runs/${id}`);
+/** @type {() => Loaded<Get<"/api/backups">>} */
+export const useBackups = () => useLive("api/backups");
+/** @type {() => Loaded<Get<"/api/backups/runs">>} */
+export const useBackupRuns = () => useLive("api/backups/runs");
 /** @type {() => Loaded<Get<"/api/schedules">>} */
 export const useSchedules = () => useLive("api/schedules");
 /** @type {(state: string) => Loaded<Get<"/api/todo">>} */

@@ -6,6 +6,7 @@ const PATHS = {
   machines: "M3 5h18v11H3zM8 20h8M12 16v4",
   cluster: "M9 3h6v5H9zM3 16h6v5H3zM15 16h6v5h-6zM12 8v4M6 16v-4h12v4",
   models: "M11 4l2 6 6 2-6 2-2 6-2-6-6-2 6-2zM19 3v4M17 5h4",
+  backups: "M3 4h18v5H3zM5 9v11h14V9M10 13h4",
   activity: "M3 12h4l3-7 4 14 3-7h4",
   approvals: "M3 13l3-8h12l3 8v6H3zM3 13h5l1 3h6l1-3h5",
   settings: "M4 7h9M17 7h3M4 17h3M11 17h9M13 4.5h4v5h-4zM7 14.5h4v5H7z",

@@ -25,6 +25,7 @@ const SECTIONS = /** @type {const} */ ([
   "machines",
   "cluster",
   "models",
+  "backups",
   "activity",
   "approvals",
   "settings",

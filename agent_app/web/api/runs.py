@@ -75,7 +75,7 @@ async def runs(
     if len(found) == limit:
         link_next_page(request, response, offset=offset + limit)
     shown = [run for run in found if run.deployment not in NOT_RECORDED]
-    return await services.on_main(_summaries(services, shown))
+    return await services.on_main(summaries(services, shown))
 
 
 @router.get("/api/runs/{run_id}")
@@ -99,7 +99,7 @@ async def _detail(services: Services, run_id: str) -> RunDetail:
     prefect = services.prefect
     run = await prefect.run(run_id)
     [summary], step, log, artifacts = await asyncio.gather(
-        _summaries(services, [run]),
+        summaries(services, [run]),
         prefect.unfinished_step(run_id),
         prefect.log_tail(run_id, lines=_LOG_LINES),
         prefect.artifacts(run_id),
@@ -113,7 +113,7 @@ async def _detail(services: Services, run_id: str) -> RunDetail:
     )
 
 
-async def _summaries(services: Services, found: list[FlowRun]) -> list[Run]:
+async def summaries(services: Services, found: list[FlowRun]) -> list[Run]:
     progress = {run.id: run.progress for run in await services.watcher.watched()}
     return [await _summary(services, run, progress.get(run.id, 0.0)) for run in found]
 

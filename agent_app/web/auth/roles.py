@@ -20,6 +20,7 @@ _ROUTES = {
         r"POST /api/(chat|ticket|sign-in-links|tools/[^/]+|conversations/[^/]+/interrupt)",
         r"GET /api/manual(-search|/[^/]+)?",
         r"GET /api/(operations|conditions|new-pcs)",
+        r"GET /api/backups(/[^/]+)?",
         r"POST /v1/audio/.+",
         r"\w+ /mcp",
         r"WEBSOCKET /ws(/voice)?",

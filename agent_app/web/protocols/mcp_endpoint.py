@@ -68,9 +68,8 @@ class McpEndpoint:
 
     async def _list(self, context: Any, _: PaginatedRequestParams | None) -> ListToolsResult:
         tools = self._services.gate.tools_for(key_of(context.request.scope).role)
-        return ListToolsResult(
-            tools=[*(described(tool) for tool in tools), _SAY_TOOL, _APPROVAL_TOOL]
-        )
+        offered = [described(tool) for tool in tools if not tool.by_hand]
+        return ListToolsResult(tools=[*offered, _SAY_TOOL, _APPROVAL_TOOL])
 
     async def _call(self, context: Any, params: CallToolRequestParams) -> CallToolResult:
         request, arguments = context.request, params.arguments or {}

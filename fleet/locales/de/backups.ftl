@@ -11,3 +11,46 @@ backup-summary =
         [0] {""}
        *[other] ; der letzte Versuch schlug fehl für { $failed }
     }.
+
+## Sichern und Wiederherstellen auf der Seite
+
+title-flow-backup-home = Muster und die Volumes sichern
+title-flow-check-backup = Die neueste Sicherung prüfen
+call-by-hand = Das kann nur ein Mensch anfordern.
+call-by-hand-remedy = Nutze die Schaltfläche in Mission Control.
+backup-unset = Es ist keine Sicherung eingerichtet.
+backup-unset-remedy = Wähle unter Einstellungen → Sicherung, wohin gesichert wird.
+backup-still-reading = Muster liest noch die Liste der Sicherungen.
+backup-still-reading-remedy = Versuche es gleich noch einmal.
+
+restore-volume-title = Das Volume { $volume } auf { $machine } aus der Sicherung { $backup } wiederherstellen
+restore-volume-title-elsewhere = Das Volume { $volume } von { $source } auf { $machine } aus der Sicherung { $backup } wiederherstellen
+restore-volume-replaces = Alles in { $path } auf { $machine } wird durch die Sicherung vom { $time } ersetzt. Seitdem angelegte oder geänderte Dateien sind dann nicht mehr im Volume.
+restore-volume-keeps = Die ersetzten Dateien bleiben auf { $machine } in einem Ordner mit der Endung .muster-restore, bis du sie löschst. Die Platte braucht Platz für beides.
+restore-volume-moves = Die Sicherung vom { $time } wird auf { $machine } nach { $path } entpackt, und das Volume gehört danach zu { $machine }. Spätere Änderungen fehlen darin.
+restore-volume-leaves = Die Dateien in { $old_path } auf { $source } bleiben ungenutzt liegen. Liegen in { $path } auf { $machine } Dateien, wird die Wiederherstellung abgelehnt; nur eine alte Kopie dieses Volumes wird ersetzt.
+restore-volume-jobs =
+    { $count ->
+        [0] Kein laufender Job nutzt das Volume.
+        [one] Der Job { $jobs } stoppt und startet mit den wiederhergestellten Dateien neu.
+       *[other] Die Jobs { $jobs } stoppen und starten mit den wiederhergestellten Dateien neu.
+    }
+restore-volume-unknown = Es gibt kein Volume „{ $volume }“.
+restore-volume-no-backup = Das Volume { $volume } hat keine Sicherung.
+restore-volume-unknown-backup = Das Volume { $volume } hat keine Sicherung { $backup }.
+restore-volume-no-member = { $machine } gehört nicht zum Cluster.
+restore-volume-machine-down = { $machine } ist nicht online.
+restore-volume-machine-down-remedy = Schalte den Rechner ein, oder stelle das Volume auf einem anderen wieder her.
+
+restore-cluster-title = Den Cluster aus { $backup } wiederherstellen
+restore-cluster-replaces = Alle Jobs, Variablen, Einstellungen und Tokens des Clusters werden durch den Stand vom { $time } ersetzt. Seitdem gestartete Jobs stoppen, geänderte werden zurückgesetzt, die übrigen starten womöglich neu. Nomad startet auf jedem Mitglied neu.
+restore-cluster-keeps = Die Dateien in Volumes bleiben unverändert. Muster sichert zuerst den jetzigen Stand, sodass du zu ihm zurückkehren kannst.
+restore-cluster-unknown = Der Cluster hat keine Sicherung { $backup }.
+
+recovery-kit-title = Das Notfallpaket herunterladen
+recovery-kit-preview =
+    Das Notfallpaket öffnet alle Sicherungen. Wer es hat, kann deine Rechner übernehmen.
+    Das erlaubt einen Download, innerhalb von fünf Minuten, mit dem Schlüssel, der ihn angefordert hat.
+recovery-kit-released = Der Browser-Tab, der das Notfallpaket angefordert hat, darf es jetzt einmal herunterladen.
+recovery-kit-unapproved = Für diesen Download des Notfallpakets fehlt die Zustimmung, oder sie ist verbraucht oder abgelaufen.
+recovery-kit-unapproved-remedy = Fordere ihn unter Sicherungen erneut an.

@@ -65,6 +65,7 @@ run-subject =
         [setup-backup] Das Einrichten der Sicherung
         [check-backup] Die Prüfung der neuesten Sicherung
         [restore-volume] Die Wiederherstellung eines Volumes
+        [restore-cluster] Die Wiederherstellung des Clusters
         [move-volume] Der Umzug eines Volumes
         [build-netboot-assets] Das Laden der Startdateien
         [build-llama-cpp] Das Bauen des Programms für Sprachmodelle

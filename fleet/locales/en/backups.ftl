@@ -11,3 +11,46 @@ backup-summary =
         [0] {""}
        *[other] ; the last attempt failed for { $failed }
     }.
+
+## Backing up and restoring from the page
+
+title-flow-backup-home = Back up Muster and the volumes
+title-flow-check-backup = Check the newest backup
+call-by-hand = Only a person can ask for this.
+call-by-hand-remedy = Use the button in Mission Control.
+backup-unset = No backup is set up.
+backup-unset-remedy = Choose where backups go, under Settings → Backup.
+backup-still-reading = Muster is still reading the list of backups.
+backup-still-reading-remedy = Try again in a moment.
+
+restore-volume-title = Restore the volume { $volume } on { $machine } from backup { $backup }
+restore-volume-title-elsewhere = Restore the volume { $volume } of { $source } on { $machine } from backup { $backup }
+restore-volume-replaces = Everything in { $path } on { $machine } is replaced with the backup of { $time }. Files that were added or changed since then are no longer in the volume.
+restore-volume-keeps = The replaced files stay on { $machine }, in a folder whose name ends in .muster-restore, until you delete them. The disk needs room for both.
+restore-volume-moves = The backup of { $time } is unpacked into { $path } on { $machine }, and the volume belongs to { $machine } from then on. Later changes are not in it.
+restore-volume-leaves = The files in { $old_path } on { $source } stay there, unused. If { $path } on { $machine } has files, the restore is refused, unless they are an old copy of this volume, which is replaced.
+restore-volume-jobs =
+    { $count ->
+        [0] No running job uses the volume.
+        [one] The job { $jobs } stops, and starts again with the restored files.
+       *[other] The jobs { $jobs } stop, and start again with the restored files.
+    }
+restore-volume-unknown = There is no volume “{ $volume }”.
+restore-volume-no-backup = The volume { $volume } has no backup.
+restore-volume-unknown-backup = The volume { $volume } has no backup { $backup }.
+restore-volume-no-member = { $machine } is not a member of the cluster.
+restore-volume-machine-down = { $machine } is not online.
+restore-volume-machine-down-remedy = Switch it on, or restore the volume on another machine.
+
+restore-cluster-title = Restore the cluster from { $backup }
+restore-cluster-replaces = All jobs, variables, settings and tokens of the cluster are replaced with those of { $time }. Jobs that were deployed since then stop, changed ones roll back, and the others may restart. Nomad restarts on every member.
+restore-cluster-keeps = The files in volumes stay as they are. Muster first backs up the present state, so you can go back to it.
+restore-cluster-unknown = The cluster has no backup { $backup }.
+
+recovery-kit-title = Download the recovery kit
+recovery-kit-preview =
+    The kit opens all backups. Whoever has it can take over your machines.
+    This allows one download, within five minutes, with the key that asked for it.
+recovery-kit-released = The browser tab that asked for the recovery kit may now download it once.
+recovery-kit-unapproved = This download of the recovery kit is not approved, or its approval is used or has expired.
+recovery-kit-unapproved-remedy = Ask for it again, under Backups.

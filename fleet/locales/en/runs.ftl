@@ -65,6 +65,7 @@ run-subject =
         [setup-backup] Setting up backups
         [check-backup] The check of the newest backup
         [restore-volume] Restoring a volume
+        [restore-cluster] Restoring the cluster
         [move-volume] Moving a volume
         [build-netboot-assets] Fetching the network boot files
         [build-llama-cpp] Building the program that serves language models

@@ -3,7 +3,6 @@
 import os
 import subprocess
 from collections.abc import Iterator
-from dataclasses import dataclass
 from pathlib import Path
 
 import pytest
@@ -12,22 +11,17 @@ from fleet.backup import status
 from fleet.cluster.volumes import Volume
 from fleet.errors import BackupFailed, Unreachable
 from fleet.settings import Settings
-from tasks.volumes.folder import SCRIPT, RemoteFolder
+from tasks.volumes.folder import RemoteFolder
 from tasks.volumes.repository import VolumeRepository
-from tests.support.backups import create_cheap_repository, settings_below, small_disk
+from tests.support.backups import (
+    FolderWithoutSsh,
+    create_cheap_repository,
+    settings_below,
+    small_disk,
+)
 from tests.support.cluster import ready_machine
 
 pytestmark = pytest.mark.root
-
-
-@dataclass(frozen=True)
-class FolderWithoutSsh(RemoteFolder):
-    """`shell` wraps the script's command line, to inject a fault."""
-
-    shell: str = '"$@"'
-
-    def command(self, action: str) -> list[str]:
-        return ["sh", "-c", self.shell, "sh", "sh", str(SCRIPT), action, self.path]
 
 
 @pytest.fixture(scope="module")

@@ -8,7 +8,7 @@ from types import SimpleNamespace
 import pytest
 import yaml
 
-from catalogue import guard, requests
+from catalogue import guard, requests, restores
 from catalogue.entries import operations
 from catalogue.guard import Situation
 from catalogue.operation import Disturbance
@@ -244,6 +244,8 @@ OUTSIDE = [
     ("deploy-expert", {"": Disturbance(interrupts=("pipecatapp",))}, "job muster"),
     ("restore-volume", volume_on("a", "web"), "job"),
     ("restore-volume", volume_on("a"), ""),
+    ("restore-cluster", restores.of_members("d", ()), ""),
+    ("restore-cluster", restores.of_members("cd", ["pipecatapp"]), "job muster quorum"),
     ("move-volume", volume_on("a", "web"), "job"),
     ("move-volume", volume_on("c", "web"), ""),
     ("upgrade-cluster", {"c": Disturbance(restarts=("nomad",))}, "quorum"),

@@ -103,6 +103,8 @@ def test_deployments_become_tools_by_their_tags(stage, tmp_path):
         offered = {name for name in tools if name.startswith("flow_")}
         assert {
             "flow_backup_cluster",
+            "flow_backup_home",
+            "flow_check_backup",
             "flow_bootstrap_agent",
             "flow_build_cluster",
             "flow_build_llama_cpp",

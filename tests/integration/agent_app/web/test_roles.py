@@ -45,6 +45,7 @@ ROUTES = {
         GET /api/conversations/{}/files | GET /api/conversations/{}/files/{}
         GET /api/conditions | POST /api/ticket | POST /api/sign-in-links | POST /mcp
         GET /api/new-pcs | POST /v1/audio/speech | POST /v1/audio/transcriptions
+        GET /api/backups | GET /api/backups/runs | GET /api/backups/{}
         WEBSOCKET /ws | WEBSOCKET /ws/voice?language=none""",
     "operator": """
         GET /api/approvals | GET /api/approvals/{} | POST /api/approvals/{}/approve
@@ -57,6 +58,7 @@ ROUTES = {
         GET /api/job-files | GET /api/job-files/definition | GET /api/job-files/versions
         POST /api/job-files/text | POST /api/job-files/variables | POST /api/job-files/plan
         GET /api/first-steps | GET /api/app-address
+        POST /api/backups/refresh | POST /api/recovery-kit/{}
         GET /api/stick | POST /api/enrolment-lines/{}
         GET /api/settings | POST /api/settings/proposals | GET /api/limits
         POST /api/notifications/test | GET /api/a-route-of-the-future""",

@@ -11,7 +11,7 @@ import pytest
 
 from agent_app.approvals.policy import Policy, Rule
 from agent_app.errors import ToolFailed, ToolRefused, UnknownTool
-from agent_app.models import ApprovalState, Caller, Risk, ToolResult
+from agent_app.models import ApprovalState, Caller, Origin, Risk, ToolResult
 from agent_app.tools.model import Tool
 from fleet.errors import MusterError
 from fleet.keys import Forbidden, KeyRole
@@ -442,3 +442,16 @@ def test_a_caller_without_the_operator_role_requests_nothing(
         assert [] == await room.approval_queue.open()
 
     with_writer(tmp_path, work)
+
+
+def test_a_tool_by_hand_always_asks_and_refuses_programs(tmp_path):
+    calls = Calls()
+
+    async def work(room: Room) -> None:
+        for change in {"by_model": True}, {"origin": Origin.MCP}:
+            with pytest.raises(ToolRefused, match="Only a person"):
+                await room.gate.call("kit", LAB, ME.model_copy(update=change))
+        assert "approval" in (await room.gate.call("kit", LAB, ME)).data
+
+    within(tmp_path, [tool("kit", calls, Risk.WRITE, by_hand=True)], work, policy=ALLOW_ALL)
+    assert [] == calls.made

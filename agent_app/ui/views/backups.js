@@ -1,0 +1,329 @@
+// Backups of Muster, of the volumes and of the cluster, with their restores and the recovery kit.
+
+import { callTool } from "../api/actions.js";
+import { requested } from "../api/approvals.js";
+import { api, download, messageOf, path } from "../api/http.js";
+import { useBackupRuns, useBackups, useCluster } from "../api/queries.js";
+import { isOperator } from "../api/session.js";
+import { on } from "../api/socket.js";
+import { action, choice, formAction } from "../components/actions.js";
+import { button, Copyable, field, link } from "../components/controls.js";
+import { Age, badge, card, empty, errorNote, heading, loaded, stat, twoLines, updated } from "../components/layout.js";
+import { dialog, toast } from "../components/overlays.js";
+import { runTitle } from "../components/runs.js";
+import { table } from "../components/table.js";
+import { div, h } from "../lib/dom.js";
+import { ago, bytes, dotted, MISSING, moment, visible } from "../lib/format.js";
+import { label, t } from "../lib/texts.js";
+
+/** @typedef {Get<"/api/backups">} State */
+/** @typedef {State["volumes"][number]} VolumeRow */
+
+const SETTINGS = ["settings", "backup"];
+// As MAX_AGE in fleet/backup/problems.py.
+const OLD_MS = 2 * 86_400_000;
+const ROWS = 7;
+
+/** The approvals of the kit that this tab asked for. Other tabs download nothing. */
+const kitRequests = new Set();
+
+on("approval", async ({ data: { id, state } }) => {
+  if (state !== "done" || !kitRequests.delete(id)) return;
+  try {
+    await download(path`api/recovery-kit/${id}`, "recovery_kit.json", "POST");
+    toast(t("backups.kit-saved"));
+  } catch (error) {
+    toast(messageOf(error), "bad");
+  }
+});
+
+async function askForKit() {
+  await callTool("download_recovery_kit", {});
+  kitRequests.add(requested.value);
+}
+
+/** @param {Maybe<string>} at */
+const age = at => (at ? h(Age, { at }) : t("backups.never"));
+
+/** @param {Maybe<string>} text @param {string} [before] */
+const failure = (text, before) => errorNote(text && visible(`${before ?? ""} ${text.replaceAll("`", "")}`.trim()));
+
+/** @param {Api["Outcome"]} outcome */
+function result({ succeeded_at: at, failure: reason }, oldMs = OLD_MS) {
+  if (reason) return badge("failed");
+  if (!at) return null;
+  return Date.now() - new Date(at).getTime() > oldMs ? badge("overdue", "warn") : badge("succeeded", "good");
+}
+
+/** @param {State} state @param {string | null} volume an id, or null for the home */
+const backupsOf = (state, volume) => state.listing.backups.filter(each => each.volume === volume);
+
+/** @param {State} state */
+function summary(state) {
+  const { backup, check, listing, kit_downloaded_at: kit } = state;
+  const stored = listing.read_at ? backupsOf(state, null).length : MISSING;
+  return [
+    div(
+      "stats",
+      stat(t("backups.newest"), age(backup.succeeded_at), result(backup)),
+      stat(t("backups.checked"), age(check.succeeded_at), result(check, 4 * OLD_MS)),
+      stat(
+        t("backups.stored"),
+        stored,
+        listing.error
+          ? badge("unreachable")
+          : listing.free_bytes != null && t("backups.free", { size: bytes(listing.free_bytes) }),
+      ),
+      stat(t("backups.kit-downloaded"), age(kit), !kit && t("backups.kit-needed")),
+    ),
+    failure(backup.failure, t("backups.failed")),
+    failure(check.failure, t("backups.check-failed")),
+    backup.succeeded_at && !state.is_on_second_disk && h("p", { class: "note warn" }, t("backups.same-disk")),
+  ];
+}
+
+/** @param {Children[]} items */
+const bullets = items =>
+  h(
+    "ul",
+    { class: "how-to" },
+    items.map(item => item && h("li", null, item)),
+  );
+
+/** A volume's backup follows the home's, so it belongs to the newest one before it.
+ * @param {State} state @param {Api["StoredBackup"]} backup */
+function volumesWith(state, backup) {
+  const homes = backupsOf(state, null);
+  const isAfter = (/** @type {Api["StoredBackup"]} */ each) =>
+    homes.find(home => new Date(home.time) <= new Date(each.time))?.id === backup.id;
+  return state.listing.backups.filter(each => each.volume && isAfter(each)).map(each => each.volume?.split("/")[1]);
+}
+
+/** @param {State} state @param {Api["StoredBackup"]} backup */
+async function showContents(state, backup) {
+  /** @type {Get<"/api/backups/{backup}">} */
+  const found = await api("GET", path`api/backups/${backup.id}`);
+  const volumes = [...new Set(volumesWith(state, backup))].join(", ");
+  dialog.set({
+    title: t("backups.contents-of", { id: backup.id }),
+    body: [
+      h("p", { class: "dim" }, dotted(moment(backup.time), visible(backup.machine), `Muster ${visible(found.muster)}`)),
+      h("h3", null, t("backups.included")),
+      bullets([
+        t("backups.has-files", { count: found.files }),
+        t("backups.has-databases", { names: found.databases.map(name => label("backups.database", name)).join(", ") }),
+        found.has_cluster && t("backups.has-cluster"),
+        found.has_host_keys && t("backups.has-host-keys"),
+        found.other_files.length > 0 && t("backups.has-other", { names: visible(found.other_files.join(", ")) }),
+        volumes && t("backups.has-volumes", { names: visible(volumes) }),
+      ]),
+      h("h3", null, t("backups.left-out")),
+      bullets([
+        !found.has_cluster && t("backups.lacks-cluster"),
+        [t("backups.lacks-home"), " ", h("small", null, found.left_out.join(", "))],
+        t("backups.lacks-models"),
+        t("backups.lacks-machines"),
+      ]),
+      h("p", null, t("backups.restore-this")),
+      h(Copyable, { text: `${state.is_control_node ? "sudo " : ""}muster restore --backup ${backup.id}` }),
+    ],
+  });
+}
+
+/** @param {State} state */
+function stored(state) {
+  const { error, read_at: at } = state.listing;
+  return card(
+    t("backups.of-muster"),
+    [
+      error && div("padded", failure(error)),
+      (at || !error) &&
+        table({
+          rows: backupsOf(state, null),
+          rowKey: row => row.id,
+          pageSize: ROWS,
+          empty: t(at ? "backups.none-yet" : "backups.reading"),
+          columns: [
+            { title: t("backups.time"), cell: row => twoLines(moment(row.time), h(Age, { at: row.time })) },
+            { title: t("backups.id"), class: "optional", cell: row => h("code", null, row.id) },
+            { title: "", class: "fit", cell: row => button(t("backups.contents"), () => showContents(state, row)) },
+          ],
+        }),
+    ],
+    at && h("small", null, h(Age, { at, text: "backups.read" })),
+    isOperator() && button(t("backups.read-again"), () => api("POST", "api/backups/refresh"), "quiet"),
+  );
+}
+
+/** @param {{row: VolumeRow, backups: Api["StoredBackup"][]}} props */
+function RestoreForm({ row: { volume }, backups }) {
+  const members = useCluster().data?.members ?? [];
+  const others = members.filter(each => each.is_alive && each.name !== volume.machine).map(each => each.name);
+  return [
+    h("p", null, t("backups.restore-help", { volume: visible(volume.name), machine: volume.machine })),
+    choice(
+      t("backups.backup"),
+      "backup",
+      backups.map(each => [each.id, dotted(moment(each.time), ago(each.time), visible(each.machine))]),
+    ),
+    choice(t("backups.restore-on"), "machine", [
+      [volume.machine, t("backups.own-machine", { machine: volume.machine })],
+      ...others.map(name => [name, name]),
+    ]),
+    others.length > 0 && field(t("backups.other-folder"), "path", { required: false, placeholder: volume.path }),
+  ];
+}
+
+/** @param {State} state @param {VolumeRow} row */
+function restoreButton(state, row) {
+  const backups = backupsOf(state, row.id);
+  const { name: volume, machine: source } = row.volume;
+  return (
+    backups.length > 0 &&
+    formAction(
+      "restore_volume",
+      () => h(RestoreForm, { row, backups }),
+      ({ backup, machine, path: folder }) => ({ volume, source, backup, machine, ...(folder && { path: folder }) }),
+    )
+  );
+}
+
+/** @param {State} state */
+const volumes = state =>
+  card(
+    t("backups.volumes"),
+    table({
+      rows: state.volumes,
+      rowKey: row => row.id,
+      empty: [t("backups.no-volumes"), " ", link(["manual", "job-environment"], t("nav.manual"))],
+      columns: [
+        {
+          title: t("backups.volume"),
+          cell: ({ volume }) =>
+            twoLines(visible(volume.name), [
+              link(["machines", volume.machine], volume.machine),
+              ` · ${visible(volume.path)}`,
+            ]),
+        },
+        {
+          title: t("backups.newest"),
+          cell: row =>
+            row.volume.backup
+              ? [div("row", age(row.succeeded_at), result(row)), row.failure && h("small", null, visible(row.failure))]
+              : t("backups.excluded"),
+        },
+        {
+          title: t("backups.stored"),
+          class: "optional",
+          cell: row => (state.listing.read_at ? backupsOf(state, row.id).length : MISSING),
+        },
+        { title: "", class: "fit", cell: row => restoreButton(state, row) },
+      ],
+    }),
+  );
+
+/** @param {{state: State}} props */
+function ClusterBackups({ state }) {
+  const hasCluster = Boolean(useCluster().data?.members.length);
+  if (!hasCluster && !state.cluster.length) return null;
+  return card(
+    t("backups.of-cluster"),
+    [
+      table({
+        rows: state.cluster,
+        rowKey: row => row.name,
+        pageSize: ROWS,
+        empty: t("backups.none-yet"),
+        columns: [
+          {
+            title: t("backups.time"),
+            cell: row => twoLines(moment(row.time), dotted(visible(row.name), bytes(row.size))),
+          },
+          {
+            title: "",
+            class: "fit",
+            cell: row => hasCluster && action("restore_cluster", { backup: row.name }, "", t("backups.restore")),
+          },
+        ],
+      }),
+      div("card-foot", t("backups.cluster-help")),
+    ],
+    hasCluster && action("flow_backup_cluster", {}),
+  );
+}
+
+/** @param {State} state */
+const recovery = state =>
+  card(
+    t("backups.recovery"),
+    div(
+      "stack padded",
+      state.repository && [
+        h("p", null, t("backups.kit-help")),
+        isOperator() &&
+          div("row", button(t("backups.kit-download"), askForKit, state.kit_downloaded_at ? "" : "primary")),
+      ],
+      h("p", null, t(state.is_control_node ? "backups.restore-node" : "backups.restore-muster")),
+      h(Copyable, { text: `${state.is_control_node ? "sudo " : ""}muster restore recovery_kit.json` }),
+      h("p", { class: "dim" }, t("backups.restore-why"), " ", link(["manual", "backup"], t("nav.manual"))),
+    ),
+  );
+
+function RecentRuns() {
+  const runs = useBackupRuns();
+  if (!runs.data?.length && !runs.error) return null;
+  return card(
+    t("backups.runs"),
+    loaded(runs, rows =>
+      table({
+        rows,
+        rowKey: run => run.id,
+        empty: t("no-runs"),
+        columns: [
+          { title: t("what"), cell: run => twoLines(link(["runs", run.id], runTitle(run)), moment(run.created)) },
+          { title: t("status"), class: "fit", cell: run => badge(run.state) },
+        ],
+      }),
+    ),
+  );
+}
+
+const notSetUp = () =>
+  div(
+    "card",
+    empty(
+      "backups",
+      t("backups.unset"),
+      h("p", null, t("backups.unset-help")),
+      isOperator() && link(SETTINGS, t("backups.set-up"), "button primary"),
+    ),
+  );
+
+export function Backups() {
+  const backups = useBackups();
+  const { repository, is_busy: isBusy, backup } = backups.data ?? {};
+  return [
+    heading(
+      [t("nav.backups"), isBusy && badge("running")],
+      repository && [
+        t("backups.where", { repository: visible(repository) }),
+        " ",
+        isOperator() && link(SETTINGS, t("backups.change")),
+      ],
+      updated(backups),
+      repository && backup?.succeeded_at && action("flow_check_backup", {}),
+      repository && action("flow_backup_home", {}, "primary", t("backups.now")),
+    ),
+    loaded(backups, state => [
+      failure(state.problem),
+      state.repository ? summary(state) : notSetUp(),
+      (state.repository || state.volumes.length > 0) && volumes(state),
+      div(
+        "columns",
+        (state.repository || state.cluster.length > 0) &&
+          div("stack", state.repository && stored(state), h(RecentRuns, null)),
+        div("stack", recovery(state), h(ClusterBackups, { state })),
+      ),
+    ]),
+  ];
+}

@@ -1,0 +1,192 @@
+"""What the API reports about backups. It holds no secret, and reading it runs no program."""
+
+import hashlib
+import re
+from collections.abc import Sequence
+from contextlib import suppress
+from datetime import UTC, datetime
+from pathlib import Path
+
+from fleet import todo
+from fleet.backup import contents, status, volume_status
+from fleet.backup.repository import Repository, is_configured, repository_of
+from fleet.cluster import volumes
+from fleet.cluster.volumes import Volume
+from fleet.errors import BackupFailed, SetupFailed
+from fleet.host import control_node, locks
+from fleet.host.atomic_files import atomic_write
+from fleet.models import Frozen
+from fleet.settings import Settings
+
+_KIT_DOWNLOAD = "kit-download.json"
+_UNUSUAL = re.compile(r"[=?]|://.*@")
+
+
+class StoredBackup(Frozen):
+    """A backup of the home, or of the volume with the id `volume`, which was on `machine`."""
+
+    id: str
+    time: datetime
+    machine: str
+    volume: str | None = None
+
+
+class Listing(Frozen):
+    """This home's backups at `read_at`, newest first. `error` is from a later attempt."""
+
+    backups: tuple[StoredBackup, ...] = ()
+    read_at: datetime | None = None
+    error: str | None = None
+    free_bytes: int | None = None
+
+
+class Outcome(Frozen):
+    """The last success of some work, and the reason if a later attempt failed."""
+
+    succeeded_at: datetime | None = None
+    failure: str | None = None
+
+
+class VolumeRow(Outcome):
+    id: str
+    volume: Volume
+
+
+class ClusterBackup(Frozen):
+    """A file in `backups/` of the home."""
+
+    name: str
+    time: datetime
+    size: int
+
+
+class KitDownload(Frozen):
+    """`digest` identifies the kit, so that a download of an earlier one does not count."""
+
+    at: datetime
+    by: str
+    digest: str
+
+
+class BackupOverview(Frozen):
+    """`repository` is None without a usable one. `problem` is a fault in settings or records."""
+
+    repository: str | None
+    problem: str | None
+    is_on_second_disk: bool
+    is_busy: bool
+    is_control_node: bool
+    backup: Outcome
+    check: Outcome
+    listing: Listing
+    volumes: tuple[VolumeRow, ...]
+    cluster: tuple[ClusterBackup, ...]
+    kit_downloaded_at: datetime | None
+
+
+class BackupContents(Frozen):
+    """What one backup of the home holds. `left_out` has patterns of paths in the home."""
+
+    muster: str
+    files: int
+    databases: tuple[str, ...]
+    has_cluster: bool
+    has_host_keys: bool
+    other_files: tuple[str, ...]
+    left_out: tuple[str, ...] = tuple(contents.NOT_SAVED)
+
+
+def read(settings: Settings, listing: Listing) -> BackupOverview:
+    """Read the home's records. A record that is damaged leaves the others readable."""
+    kit, rows, problem = None, (), None
+    try:
+        kit = recovery_kit(settings) if is_configured(settings) else None
+    except BackupFailed as error:
+        problem = str(error)
+    try:
+        rows = _volumes(settings)
+    except SetupFailed as error:
+        problem = problem or str(error)
+    latest, entries = status.read(settings.home), ()
+    if kit and latest.repository != kit.name:  # those backups are in another repository
+        latest = status.Status(failures=latest.failures)
+    with suppress(OSError):
+        entries = todo.read(settings.todo_file)
+    download = KitDownload.from_file(settings.home / _KIT_DOWNLOAD)
+    is_current = kit and download and download.digest == _digest(kit)
+    return BackupOverview(
+        repository=shown_address(kit) if kit else None,
+        problem=problem,
+        is_on_second_disk=latest.is_on_second_disk,
+        is_busy=locks.is_held(contents.lock_path(settings)),
+        is_control_node=bool(control_node.addresses()),
+        backup=outcome("backup", latest.saved_at, latest, entries),
+        check=outcome("check", latest.checked_at, latest, entries),
+        listing=listing,
+        volumes=rows,
+        cluster=cluster_backups(settings),
+        kit_downloaded_at=download.at if download and is_current else None,
+    )
+
+
+def outcome(
+    work: str, succeeded_at: datetime | None, latest: status.Status, entries: Sequence[todo.Listed]
+) -> Outcome:
+    """A failed run counts until a success, also if its entry was dismissed. Pure."""
+    failed = [
+        each.summary.partition(": ")[2] or each.summary
+        for each in entries
+        if each.flow == status.FLOWS[work]
+        if each.open or (each.at and not (succeeded_at and succeeded_at >= each.at))
+    ]
+    failure = failed[-1] if failed else latest.failures.get(work)
+    return Outcome(succeeded_at=succeeded_at, failure=failure)
+
+
+def shown_address(repository: Repository) -> str:
+    """The address; only its kind if it may hold credentials that `name` leaves in. Pure."""
+    is_plain = repository.folder or not _UNUSUAL.search(repository.name)
+    return repository.name if is_plain else f"{repository.name.partition(':')[0]}:…"
+
+
+def cluster_folder(settings: Settings) -> Path:
+    """The folder of the cluster's own backups."""
+    return settings.home / "backups"
+
+
+def cluster_backups(settings: Settings) -> tuple[ClusterBackup, ...]:
+    """The cluster's backups in the home, newest first."""
+    found = list[ClusterBackup]()
+    for path in cluster_folder(settings).glob("*.backup"):
+        with suppress(FileNotFoundError):  # deleted meanwhile
+            facts = path.stat()
+            time = datetime.fromtimestamp(facts.st_mtime, UTC)
+            found.append(ClusterBackup(name=path.name, time=time, size=facts.st_size))
+    return tuple(sorted(found, key=lambda each: each.time, reverse=True))
+
+
+def recovery_kit(settings: Settings) -> Repository:
+    """The kit of the repository in use, also of one that settings name. Raises BackupFailed."""
+    repository, latest = repository_of(settings), status.read(settings.home)
+    if repository.home_id or latest.repository is None:  # a new home's id is not stored yet
+        return repository
+    return repository.model_copy(update={"home_id": latest.home_id})
+
+
+def record_download(settings: Settings, kit: Repository, by: str) -> None:
+    """Note that this kit has left the home."""
+    download = KitDownload(at=datetime.now(UTC), by=by, digest=_digest(kit))
+    atomic_write(settings.home / _KIT_DOWNLOAD, download.model_dump_json(indent=2) + "\n", 0o600)
+
+
+def _digest(kit: Repository) -> str:
+    return hashlib.sha256(kit.model_dump_json(exclude={"home_id"}).encode()).hexdigest()
+
+
+def _volumes(settings: Settings) -> tuple[VolumeRow, ...]:
+    latest = volume_status.read(settings)
+    return tuple(
+        VolumeRow(id=each.id, volume=each, succeeded_at=last.saved_at, failure=last.failure)
+        for each in volumes.read(settings).volumes
+        for last in [latest.get(each.id, volume_status.Latest())]
+    )

@@ -1,0 +1,72 @@
+page-nav_backups = Sicherungen
+page-action_restore-cluster = Cluster wiederherstellen
+page-action_download-recovery-kit = Notfallpaket herunterladen
+page-status_succeeded = Erfolgreich
+page-status_overdue = Überfällig
+
+page-backups_where = Muster sichert jede Nacht nach { $repository } und prüft jede Woche die neueste Sicherung.
+page-backups_change = Ändern
+page-backups_now = Jetzt sichern
+page-backups_unset = Keine Sicherung eingerichtet
+page-backups_unset-help = Muster hat den einzigen Schlüssel zu deinen Rechnern. Gib ihm eine zweite Platte oder einen anderen Rechner, dann sichert es jede Nacht sich selbst, den Cluster und die Volumes deiner Jobs.
+page-backups_set-up = Sicherung einrichten
+page-backups_newest = Neueste Sicherung
+page-backups_checked = Letzte bestandene Prüfung
+page-backups_stored = Vorhandene Sicherungen
+page-backups_free = { $size } frei
+page-backups_never = Nie
+page-backups_failed = Die letzte Sicherung ist fehlgeschlagen:
+page-backups_check-failed = Die letzte Prüfung ist fehlgeschlagen:
+page-backups_same-disk = Die Sicherungen liegen nicht auf einer zweiten Platte und gingen mit dieser verloren.
+
+page-backups_of-muster = Sicherungen von Muster
+page-backups_time = Zeit
+page-backups_id = ID
+page-backups_none-yet = Noch keine Sicherung.
+page-backups_reading = Die Liste der Sicherungen wird gelesen …
+page-backups_read = Gelesen { $ago }
+page-backups_read-again = Neu lesen
+page-backups_runs = Letzte Läufe
+
+page-backups_contents = Inhalt
+page-backups_contents-of = Sicherung { $id }
+page-backups_included = In dieser Sicherung
+page-backups_has-files = { $count } Dateien: Musters Datenordner mit Schlüsseln und Geheimnissen, und dein Site-Ordner
+page-backups_has-databases = Die Datenbanken: { $names }
+page-backups_database_registry = Rechner
+page-backups_database_prefect = Läufe und Zeitpläne
+page-backups_database_agent = Gespräche und Erinnerungen
+page-backups_has-cluster = Jobs, Variablen, Einstellungen und Tokens des Clusters
+page-backups_has-host-keys = Die SSH-Hostschlüssel des Steuerrechners
+page-backups_has-other = Dateien, die laut Einstellungen anderswo liegen: { $names }
+page-backups_has-volumes = Volumes, daneben gesichert: { $names }
+page-backups_left-out = Nicht enthalten
+page-backups_lacks-cluster = Ein frischer Stand des Clusters: Es gab keinen, oder er war nicht erreichbar
+page-backups_lacks-home = Startdateien, die Platten des Labors und temporäre Dateien:
+page-backups_lacks-models = Geladene Modelle sowie Einstellungen in der Umgebung oder außerhalb des Site-Ordners
+page-backups_lacks-machines = Die Dateien deiner Rechner, außer denen in Volumes
+page-backups_restore-this = Um Muster auf diese Sicherung zurückzusetzen, führe auf seinem Rechner aus:
+
+page-backups_volumes = Volumes
+page-backups_volume = Volume
+page-backups_no-volumes = Kein Job hat ein Volume. Von den Dateien, die Jobs schreiben, werden nur die in Volumes gesichert.
+page-backups_excluded = Von der Sicherung ausgenommen
+page-backups_restore = Wiederherstellen
+page-backups_restore-help = Ersetze die Dateien von { $volume } auf { $machine } durch eine Sicherung. Du siehst, was überschrieben wird, bevor sich etwas ändert.
+page-backups_backup = Sicherung
+page-backups_restore-on = Wiederherstellen auf
+page-backups_own-machine = { $machine } (hat das Volume jetzt)
+page-backups_other-folder = Ordner auf einem anderen Rechner (optional)
+
+page-backups_of-cluster = Sicherungen des Clusters
+page-backups_cluster-help = Jobs, Variablen, Einstellungen und Tokens. Jede Nacht erstellt und 14 Tage in Musters Datenordner aufbewahrt.
+
+page-backups_recovery = Wenn Musters Platte ausfällt
+page-backups_kit-downloaded = Notfallpaket heruntergeladen
+page-backups_kit-needed = Bewahre anderswo eine Kopie auf
+page-backups_kit-help = Das Notfallpaket ist eine kleine Datei mit Adresse und Passwort der Sicherungen. Nichts anderes öffnet sie, und wer es hat, kann deine Rechner übernehmen. Bewahre es auf einem anderen Computer auf.
+page-backups_kit-download = Notfallpaket herunterladen
+page-backups_kit-saved = Das Notfallpaket liegt in deinen Downloads. Halte es geheim und bewahre es nicht auf Musters Platte auf.
+page-backups_restore-muster = Um Muster aus einer Sicherung wiederherzustellen, installiere Muster und restic, kopiere das Notfallpaket dorthin und führe aus:
+page-backups_restore-node = Um Muster aus einer Sicherung wiederherzustellen, richte einen Steuerrechner gleichen Namens ein, kopiere das Notfallpaket dorthin und führe aus:
+page-backups_restore-why = Diese Seite kann das nicht, weil die Wiederherstellung Muster anhält.

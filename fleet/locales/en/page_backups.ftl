@@ -1,0 +1,72 @@
+page-nav_backups = Backups
+page-action_restore-cluster = Restore cluster
+page-action_download-recovery-kit = Download recovery kit
+page-status_succeeded = Succeeded
+page-status_overdue = Overdue
+
+page-backups_where = Muster backs up to { $repository } every night, and checks the newest backup every week.
+page-backups_change = Change
+page-backups_now = Back up now
+page-backups_unset = No backup is set up
+page-backups_unset-help = Muster holds the only key to your machines. Give it a second disk or another machine, and it backs up itself, the cluster and your jobs' volumes every night.
+page-backups_set-up = Set up a backup
+page-backups_newest = Newest backup
+page-backups_checked = Last good check
+page-backups_stored = Stored backups
+page-backups_free = { $size } free
+page-backups_never = Never
+page-backups_failed = The last backup failed:
+page-backups_check-failed = The last check failed:
+page-backups_same-disk = The backups are not on a second disk, so they would be lost with this one.
+
+page-backups_of-muster = Backups of Muster
+page-backups_time = Time
+page-backups_id = ID
+page-backups_none-yet = No backup yet.
+page-backups_reading = Reading the list of backups…
+page-backups_read = Read { $ago }
+page-backups_read-again = Read again
+page-backups_runs = Recent runs
+
+page-backups_contents = Contents
+page-backups_contents-of = Backup { $id }
+page-backups_included = In this backup
+page-backups_has-files = { $count } files: Muster's home with its keys and secrets, and your site folder
+page-backups_has-databases = The databases: { $names }
+page-backups_database_registry = machines
+page-backups_database_prefect = runs and schedules
+page-backups_database_agent = conversations and memories
+page-backups_has-cluster = The cluster's jobs, variables, settings and tokens
+page-backups_has-host-keys = The control node's SSH host keys
+page-backups_has-other = Files that settings keep elsewhere: { $names }
+page-backups_has-volumes = Volumes, saved beside it: { $names }
+page-backups_left-out = Left out
+page-backups_lacks-cluster = A fresh snapshot of the cluster: there was no cluster, or it was down
+page-backups_lacks-home = Boot files, the laboratory's disks and temporary files:
+page-backups_lacks-models = Downloaded models, and settings in the environment or outside of the site folder
+page-backups_lacks-machines = Your machines' files, except those in volumes
+page-backups_restore-this = To take Muster back to this backup, run this on its computer:
+
+page-backups_volumes = Volumes
+page-backups_volume = Volume
+page-backups_no-volumes = No job has a volume. Of the files that jobs write, only those in volumes are backed up.
+page-backups_excluded = Excluded from backups
+page-backups_restore = Restore
+page-backups_restore-help = Replace the files of { $volume } on { $machine } with a backup. You see what is overwritten before anything changes.
+page-backups_backup = Backup
+page-backups_restore-on = Restore on
+page-backups_own-machine = { $machine } (has the volume now)
+page-backups_other-folder = Folder on another machine (optional)
+
+page-backups_of-cluster = Backups of the cluster
+page-backups_cluster-help = Jobs, variables, settings and tokens. Made every night, and kept in Muster's home for 14 days.
+
+page-backups_recovery = If Muster's disk dies
+page-backups_kit-downloaded = Recovery kit downloaded
+page-backups_kit-needed = Keep a copy elsewhere
+page-backups_kit-help = The recovery kit is one small file with the address and the password of the backups. Nothing else opens them, and whoever has it can take over your machines. Keep it on another computer.
+page-backups_kit-download = Download recovery kit
+page-backups_kit-saved = The recovery kit is in your downloads. Keep it secret, and away from Muster's disk.
+page-backups_restore-muster = To restore Muster from a backup, install Muster and restic, copy the recovery kit there, and run:
+page-backups_restore-node = To restore Muster from a backup, set up a control node with the same name, copy the recovery kit there, and run:
+page-backups_restore-why = This page cannot do that, because the restore stops Muster.

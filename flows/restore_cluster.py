@@ -1,0 +1,51 @@
+"""Take the cluster back to one of its backups in Muster's home."""
+
+import asyncio
+from datetime import UTC, datetime
+from typing import Annotated
+
+from prefect.logging import get_run_logger
+from pydantic import Field
+
+from catalogue import restores
+from clients.cluster import backups
+from fleet.backup.overview import cluster_folder
+from fleet.cluster import servers
+from fleet.errors import InvalidRequest
+from flows.runtime.hooks import lifecycle_flow
+from flows.runtime.runs import current_run, machines_held
+from flows.runtime.step import run_step
+from flows.steps.perform import check
+
+_KEPT = 5
+
+
+@lifecycle_flow(name="restore-cluster")
+def restore_cluster(
+    backup: Annotated[str, Field(pattern=r"^\w[\w.:+-]*\.backup$", max_length=200)],
+    accept: list[str] | None = None,
+) -> str:
+    """Back up the cluster, then replace its jobs, variables, settings and tokens with a backup.
+
+    Args:
+        backup: The name of a file in `backups/` of Muster's home.
+        accept: The kinds of loss to accept, such as `job`.
+    """
+    run, log = current_run(), get_run_logger()
+    settings, fleet, folder = run.settings, run.records.fleet(), cluster_folder(run.settings)
+    if not (folder / backup).is_file():
+        raise InvalidRequest(f"There is no backup {backup} in {folder}.")
+    members = servers.members(fleet)
+    before = folder / f"before-restore-{datetime.now(UTC):%Y-%m-%d-%H%M%S}.backup"
+    with machines_held(run, members, log):
+        run_step("guard", lambda: check(run, restores.of_cluster(settings, fleet), accept or ()))
+        run_step(
+            "save the present state", lambda: asyncio.run(backups.save(settings, members, before))
+        )
+        log.info("To undo this, restore %s.", before.name)
+        run_step(
+            "restore", lambda: asyncio.run(backups.restore(settings, members, folder / backup))
+        )
+    for old in sorted(folder.glob("before-restore-*.backup"))[:-_KEPT]:
+        old.unlink()
+    return f"The cluster is restored from {backup}."

@@ -1,0 +1,70 @@
+"""API routes for backups: their state, their contents, and the recovery kit."""
+
+import hashlib
+from contextlib import suppress
+from typing import Annotated
+
+from fastapi import APIRouter, Path, Security
+from pydantic import BaseModel, ConfigDict
+
+from fleet.backup import overview
+from fleet.backup.overview import BackupContents, BackupOverview
+from fleet.backup.repository import Repository
+from fleet.errors import BackupFailed, InvalidRequest
+from fleet.remote_text import sanitize
+from netboot.api.access import OPERATOR_KEY, Credentials, ForOperators, is_operator
+from netboot.api.conditions import Name
+from netboot.api.problems import KeyNeeded, documented
+from netboot.services import Use
+
+router = APIRouter(prefix="/api/v1/backups", tags=["backups"], dependencies=[ForOperators])
+
+_ALWAYS = (401, 408, 413, 422, 429, 500)
+
+
+class KitRequest(BaseModel):
+    """`by` is recorded with the download."""
+
+    model_config = ConfigDict(extra="forbid", json_schema_extra={"examples": [{"by": "owner"}]})
+
+    by: Name
+
+
+@router.get("", responses=documented(*_ALWAYS))
+def backups(services: Use, again: bool = False) -> BackupOverview:
+    """The state of the backups. Their list is read every 15 minutes, or with `again` now."""
+    settings = services.settings
+    return overview.read(settings, services.backups.listing(settings, again=again))
+
+
+@router.get("/{backup}", responses=documented(503, *_ALWAYS))
+def backup_contents(
+    backup: Annotated[str, Path(pattern=r"^[0-9a-f]{8}$", examples=["4f2a9c1e"])], services: Use
+) -> BackupContents:
+    """What one backup of the home holds."""
+    try:
+        return services.backups.contents(services.settings, backup)
+    except BackupFailed as error:
+        raise InvalidRequest(error.detail, remedy=error.remedy) from None
+
+
+@router.post("/recovery-kit", responses=documented(400, *_ALWAYS))
+def recovery_kit(
+    body: KitRequest, services: Use, credentials: Annotated[Credentials, Security(OPERATOR_KEY)]
+) -> Repository:
+    """The recovery kit. Only the key in the home is accepted: its holder can read the kit there."""
+    settings, own = services.settings, list[str]()
+    with suppress(OSError):
+        own.append(hashlib.sha256(settings.operator_key_file.read_bytes().strip()).hexdigest())
+    if not (credentials and is_operator(credentials.credentials, own)):
+        raise KeyNeeded(
+            "Only Muster's own agent may fetch the recovery kit.",
+            remedy="Download it in Mission Control, under Backups.",
+        )
+    try:
+        kit = overview.recovery_kit(settings)
+    except BackupFailed as error:
+        raise InvalidRequest(error.detail, remedy=error.remedy) from None
+    with suppress(OSError):  # a full disk is a good reason to want the kit
+        overview.record_download(settings, kit, sanitize(body.by))
+    return kit

@@ -1,0 +1,97 @@
+"""The list of backups, kept in memory. restic takes a second or may hang, so no request waits."""
+
+import shutil
+import threading
+import time
+from contextlib import suppress
+from datetime import UTC, datetime
+
+from clients.restic import NoRepository, Restic
+from fleet.backup import contents, status, volume_status
+from fleet.backup.overview import BackupContents, Listing
+from fleet.backup.repository import Repository, repository_of
+from fleet.errors import BackupFailed, MusterError
+from fleet.host import locks
+from fleet.settings import Settings
+
+RESTIC_SECONDS = 60.0
+_FRESH_SECONDS = 900.0
+_RETRY_SECONDS = 120.0
+_WAIT_SECONDS = 2.0
+
+
+class BackupIndex:
+    """Reads the repository when asked, if a backup was made or the last reading is old."""
+
+    def __init__(self) -> None:
+        self._guard, self._one_manifest = threading.Lock(), threading.Lock()
+        self._repository: Repository | None = None
+        self._listing = Listing()
+        self._contents: dict[str, BackupContents] = {}
+        self._reader: threading.Thread | None = None
+        self._records: object = None
+        self._due = 0.0
+
+    def listing(self, settings: Settings, *, again: bool = False) -> Listing:
+        """The newest listing. With `again`, the repository is read now."""
+        try:
+            repository = repository_of(settings)
+        except BackupFailed:
+            return Listing()
+        is_busy = locks.is_held(contents.lock_path(settings))
+        latest = status.read(settings.home)
+        records = (latest.saved_at, latest.failures, volume_status.read(settings))
+        with self._guard:
+            if repository != self._repository:
+                self._repository, self._listing, self._contents = repository, Listing(), {}
+                self._reader, self._records = None, None
+            is_stale = records != self._records or time.monotonic() > self._due
+            is_wanted = again or self._records is None or (is_stale and not is_busy)
+            if not is_wanted or (self._reader and self._reader.is_alive()):
+                return self._listing
+            # A backup that is under way changes the repository after its last record.
+            self._records = (records, "busy") if is_busy else records
+            reader = threading.Thread(target=self._read, args=(settings, repository), daemon=True)
+            self._reader = reader
+            reader.start()
+        reader.join(_WAIT_SECONDS)
+        return self._listing
+
+    def contents(self, settings: Settings, backup: str) -> BackupContents:
+        """What a backup of the home holds. Raises BackupFailed or SetupFailed."""
+        if not any(b.id == backup and not b.volume for b in self.listing(settings).backups):
+            raise BackupFailed(f"The repository has no backup {backup} of this home.")
+        with self._one_manifest:
+            if backup not in self._contents:
+                found = Restic(settings, repository_of(settings), RESTIC_SECONDS).manifest(backup)
+                self._contents[backup] = BackupContents(
+                    muster=found.muster,
+                    files=found.count,
+                    databases=tuple(found.databases),
+                    has_cluster=found.cluster_snapshot is not None,
+                    has_host_keys=found.control_node is not None,
+                    other_files=tuple(map(str, found.files.values())),
+                )
+            return self._contents[backup]
+
+    def _read(self, settings: Settings, repository: Repository) -> None:
+        try:
+            listing = _listing_of(settings, repository)
+        except (MusterError, OSError, ValueError) as error:
+            listing = self._listing.model_copy(update={"error": str(error)})
+        with self._guard:
+            if repository == self._repository:
+                self._listing = listing
+                self._due = time.monotonic() + (_RETRY_SECONDS if listing.error else _FRESH_SECONDS)
+
+
+def _listing_of(settings: Settings, repository: Repository) -> Listing:
+    latest, found, free = status.read(settings.home), (), None
+    try:
+        found = Restic(settings, repository, RESTIC_SECONDS).of_home(latest.home_id)
+    except NoRepository:
+        if latest.repository == repository.name:  # else the first backup creates it
+            raise
+    with suppress(OSError):
+        free = shutil.disk_usage(repository.folder).free if repository.folder else None
+    return Listing(backups=tuple(found), read_at=datetime.now(UTC), free_bytes=free)

@@ -1,0 +1,120 @@
+"""Back up and restore a volume and the cluster on the page, with real machines and restic."""
+
+import re
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+import pytest
+import yaml
+from playwright.sync_api import Locator, Page, expect
+
+from fleet.backup.repository import is_configured, read_kit
+from tests.support.browser import take_screenshot
+from tests.support.mission_control import press, row, visit
+from tests.support.muster_up import UP_SECONDS, Stand, wait_until
+
+pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(3600)]
+
+
+@pytest.fixture(scope="module")
+def machine(stand: Stand) -> str:
+    """A member of the cluster whose job `notes` uses the volume `data`."""
+    name, folder = stand.names[-1], stand.settings.site / "inventory" / "host_vars"
+    if not is_configured(stand.settings):
+        stand.muster("backup", "setup", str(stand.settings.home.parent / "restic"), seconds=600)
+    if not any(each["name"] == "data" for each in stand.muster_json("volume", "list")):
+        folder.mkdir(exist_ok=True)
+        file = folder / f"{name}.yaml"
+        variables = yaml.safe_load(file.read_text()) if file.exists() else {}
+        variables.setdefault("nomad_host_volumes", {})["data"] = "/srv/data"
+        file.write_text(yaml.safe_dump(variables))
+        stand.muster("cluster", "create", "--yes", seconds=2 * UP_SECONDS)
+    stand.on_machine(name, "sh", "-c", "echo first >/srv/data/note")
+    stand.muster("deploy", "notes", "--yes", seconds=UP_SECONDS)
+    return name
+
+
+@contextmanager
+def completes(stand: Stand, flow: str) -> Iterator[None]:
+    """Wait for the run that the block starts, which must succeed."""
+    before = {run.id for run in stand.prefect.recent_runs(flows=[flow])}
+    yield
+
+    def ended() -> list[tuple[str, str | None]]:
+        runs = (run for run in stand.prefect.recent_runs(flows=[flow]) if run.id not in before)
+        return [(run.state_type, run.state.message) for run in runs if run.has_ended and run.state]
+
+    wait_until(ended, flow, UP_SECONDS, stand.explain)
+    assert "COMPLETED" == ended()[0][0], ended()
+
+
+def approve(page: Page, typed: str = "") -> None:
+    if typed:
+        page.get_by_label(f"Type {typed} to approve").fill(typed)
+    press(page, "Approve")
+    expect(page.get_by_label("Approvals")).to_have_count(0)
+
+
+def card(page: Page, title: str) -> Locator:
+    return page.locator("main section").filter(has=page.get_by_role("heading", name=title))
+
+
+def test_a_deleted_file_comes_back(stand: Stand, machine: str, page: Page) -> None:
+    stand.on_machine(machine, "sh", "-c", "echo precious >/srv/data/letter")
+    visit(page, "backups")
+    with completes(stand, "backup-home"):
+        press(page, "Back up now")
+        approve(page)
+    with completes(stand, "check-backup"):
+        press(page, "Check backup")
+        approve(page)
+    expect(page.locator(".stat").filter(has_text="Last good check")).to_contain_text("Succeeded")
+    stand.on_machine(machine, "sh", "-c", "rm /srv/data/letter; touch /srv/data/later")
+
+    with completes(stand, "restore-volume"):
+        press(row(page, "/srv/data"), "Restore volume")
+        take_screenshot(page, "backups-restore-form")
+        press(page, "Continue")
+        asked = page.get_by_label("Approvals")
+        expect(asked).to_contain_text(f"Everything in /srv/data on {machine} is replaced")
+        expect(asked).to_contain_text("The job notes has no instance elsewhere")
+        take_screenshot(page, "backups-restore-volume")
+        approve(page, machine)
+    assert "precious" == stand.on_machine(machine, "cat", "/srv/data/letter").strip()
+    assert "later" not in stand.on_machine(machine, "ls", "/srv/data")
+    assert "later" in stand.on_machine(machine, "ls", "-R", "/srv/data.muster-restore")
+
+
+def test_the_cluster_goes_back_to_its_backup(stand: Stand, machine: str, page: Page) -> None:
+    def runs_notes() -> bool:
+        jobs = stand.muster_json("cluster", "jobs")
+        return any(job["name"] == "notes" and job["running"] for job in jobs)
+
+    visit(page, "backups")
+    with completes(stand, "backup-cluster"):
+        press(page, "Back up cluster")
+        approve(page)
+    newest = max((stand.settings.home / "backups").iterdir(), key=lambda f: f.stat().st_mtime)
+    stand.muster("cluster", "stop", "notes", "--yes", "--force", seconds=UP_SECONDS)
+    assert not runs_notes()
+
+    with completes(stand, "restore-cluster"):
+        press(row(page, newest.name), "Restore")
+        expect(page.get_by_label("Approvals")).to_contain_text("Nomad restarts on every member")
+        take_screenshot(page, "backups-restore-cluster")
+        approve(page, "cluster")
+    wait_until(runs_notes, f"the job on {machine}", UP_SECONDS, stand.explain)
+    expect(card(page, "Backups of the cluster")).to_contain_text(re.compile(r"before-restore-\d"))
+    take_screenshot(page, "backups")
+    stand.muster("cluster", "stop", "notes", "--yes", "--force", seconds=UP_SECONDS)
+
+
+@pytest.mark.usefixtures("machine")
+def test_the_downloaded_kit_opens_the_backups(stand: Stand, page: Page) -> None:
+    visit(page, "backups")
+    with page.expect_download() as started:
+        press(page, "Download recovery kit")
+        approve(page)
+    kit = started.value.path()
+    assert stand.muster_json("backup", "list", str(kit))
+    assert read_kit(kit).password not in page.content() + stand.output().decode()

@@ -21,6 +21,8 @@ class Origin(StrEnum):
     """The source of a request or tool call."""
 
     CHAT = "chat"
+    PAGE = "page"
+    """A button of the web UI, which shows the progress itself."""
     VOICE = "voice"
     MCP = "mcp"
 
@@ -181,7 +183,8 @@ class Role(StrEnum):
 
 class Message(Frozen):
     """A conversation message. `meta` holds extras for the web UI: which model server answered and
-    why, recalled memories, a link, `details` (raw output, shown collapsed).
+    why, recalled memories, a link, `details` (raw output, shown collapsed). A notice about what a
+    button asked for has `button`: "ok", "failed" or "denied", or "unknown" after a restart.
     """
 
     id: int
@@ -214,7 +217,7 @@ class Signal(Frozen):
     - `message`: a Message that is now part of the conversation
     - `tool` {turn, tool, arguments, state: started|finished|asks|refused, ok?, seconds?}
     - `approval`: an Approval, each time its state changes
-    - `run` {id, name, deployment, state, progress, link}: a flow run that the agent watches
+    - `run` {id, name, deployment, state, progress, link, origin}: a flow run that the agent watches
     - `log` {level, text}
     """
 

@@ -1,7 +1,8 @@
 """The agent's API keys and their roles.
 
 Named keys are kept as SHA-256 digests in `agent/keys.json`, which the command line and the running
-agent share. Keys from the settings have the operator role.
+agent share. Keys from the settings have the operator role; the home's own among them is named
+`owner`.
 """
 
 import hashlib
@@ -24,9 +25,10 @@ from fleet.models import Frozen
 from fleet.settings import Settings
 
 MAX_KEYS = 1_000
+OWNER = "owner"
 _NAME = re.compile(r"[a-z0-9][a-z0-9._-]{0,39}")
-# A named key, a key from the settings, or the user of an agent that is open on loopback.
-_OPERATOR = re.compile(rf"operator:{_NAME.pattern}|[0-9a-f]{{8}}|local")
+# A named key, a key from the settings, the home's own, or the user of an agent open on loopback.
+_OPERATOR = re.compile(rf"operator:{_NAME.pattern}|[0-9a-f]{{8}}|{OWNER}|local")
 _LOCK_SECONDS = 10
 
 
@@ -65,7 +67,7 @@ class Key(Frozen):
     @property
     def requester(self) -> str:
         """The key's name in turns, approvals and the audit log, such as `viewer:anna`."""
-        return f"{self.role}:{self.name}" if self.revocable else self.id
+        return f"{self.role}:{self.name}" if self.revocable else self.name
 
 
 class NewKey(Key):
@@ -92,6 +94,14 @@ def digest_of(secret: str) -> str:
     return hashlib.sha256(secret.encode("utf-8", "surrogateescape")).hexdigest()
 
 
+def _owners_digest(settings: Settings) -> str | None:
+    """The digest of the home's own key, which `muster sign-in` and `muster chat` use."""
+    try:
+        return digest_of(settings.chat_key_file.read_text(encoding="ascii").strip())
+    except (OSError, ValueError):
+        return None
+
+
 class Keyring:
     """All keys. Changes by other processes apply at the next call.
 
@@ -100,8 +110,15 @@ class Keyring:
 
     def __init__(self, settings: Settings) -> None:
         self._path = settings.agent_dir / "keys.json"
-        self._configured = {each: Key(id=each[:8], name=each[:8]) for each in settings.agent_keys}
+        names = {_owners_digest(settings): OWNER}
+        self._configured = {
+            each: Key(id=each[:8], name=names.get(each, each[:8])) for each in settings.agent_keys
+        }
         self._cache: tuple[object, dict[str, Key]] = (None, {})
+
+    @property
+    def owner_id(self) -> str | None:
+        return next((key.id for key in self._configured.values() if key.name == OWNER), None)
 
     def listing(self) -> list[Key]:
         """The keys from the settings, then the named ones, oldest first."""
@@ -153,7 +170,8 @@ class Keyring:
     def revoke(self, name: str) -> Key:
         """Delete a named key. Raises UnknownKey, or InvalidRequest for one from the settings."""
         name = name.strip().lower()
-        if any(key.name == name for key in self._configured.values()):
+        is_named = any(key.name == name for key in self._named().values())
+        if not is_named and any(key.name == name for key in self._configured.values()):
             raise InvalidRequest(
                 f"The key {name} is defined in the settings.",
                 remedy="Remove its digest from MUSTER_AGENT_KEYS and restart the agent.",

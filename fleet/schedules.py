@@ -16,7 +16,7 @@ from cronsim import CronSimError
 
 from fleet.cron import is_portable, next_start
 from fleet.errors import InvalidRequest
-from fleet.messages import LANGUAGES, LOCALES, localized, translate, word_pattern
+from fleet.messages import LANGUAGES, LOCALES, join_and, localized, translate, word_pattern
 
 When = datetime | str
 """A time with its zone, or a cron expression."""
@@ -27,7 +27,9 @@ _PERIODS = frozenset({"am", "pm", "night", "overnight"})
 _NOON, _DAWN = 12, 6
 _FURTHEST = timedelta(days=366)
 _CRON = re.compile(r"[\d*/,-]+ [\d*/,-]+ [\dl*/,-]+ \S+ \S+")
-_WEEKLY = re.compile(r"(\d+) (\d+) \* \* (\*|[0-7](?:,[0-7])*)")
+_HOURLY = re.compile(r"(\d+) \*(?:/(1|2|3|4|6|8|12))? \* \* \*")
+_AT_TIMES = re.compile(r"(\d+) (\d+(?:,\d+)*) (\*|\d+(?:,\d+)*) \* ([\w,*-]+)")
+_DAY = r"[0-7]|mon|tue|wed|thu|fri|sat|sun"
 _ISO = re.compile(r"\d{4}-\d\d-\d\d[t ]\d\d:\d\d[\d:.+z-]*")
 _DATE = re.compile(r"\d{4}-\d\d-\d\d")
 _WORD = re.compile(rf"{_DATE.pattern}|\d+(?:[:.]\d\d)?|[^\W\d]+|[^\s,.'’]")
@@ -98,13 +100,32 @@ def describe_when(when: When, language: str) -> str:
     if isinstance(when, datetime):
         day = format_date(when.date(), "full", locale)
         return translate("when-once", language, day=day, time=f"{when:%H:%M}")
-    if not (weekly := _WEEKLY.fullmatch(when)):
+    if hourly := _HOURLY.fullmatch(when):
+        return translate("when-hourly", language, minute=hourly[1], hours=int(hourly[2] or 1))
+    minute, hours, dates, days = m.groups() if (m := _AT_TIMES.fullmatch(when)) else ("",) * 4
+    at = join_and([f"{hour:0>2}:{minute:0>2}" for hour in hours.split(",")], language)
+    if days == "*":
+        key = "when-daily" if dates == "*" else "when-monthly"
+        return translate(key, language, dates=join_and(dates.split(","), language), time=at)
+    if dates != "*" or not (numbers := _weekdays(days)):
         return translate("when-cron", language, cron=when)
-    minute, hour, days = weekly.groups()
     names = get_day_names(locale=locale)
-    listed = ", ".join(names[(int(day) - 1) % 7] for day in re.findall(r"\d", days))
-    key = {"*": "when-daily", "1,2,3,4,5": "when-weekdays"}.get(days, "when-weekly")
-    return translate(key, language, days=listed, time=f"{hour:0>2}:{minute:0>2}")
+    key = "when-weekdays" if numbers == [0, 1, 2, 3, 4] else "when-weekly"
+    return translate(key, language, days=", ".join(names[each] for each in numbers), time=at)
+
+
+def _weekdays(field: str) -> list[int]:
+    """The days of a cron field, from 0 for Monday; empty for anything but days and ranges."""
+    found: set[int] = set()
+    for part in field.lower().split(","):
+        if not (span := re.fullmatch(rf"({_DAY})(?:-({_DAY}))?", part)):
+            return []
+        ends = (span[1], span[2] or span[1])
+        first, last = (int(d) if d.isdigit() else (_WEEKDAYS.index(d) + 1) % 7 for d in ends)
+        if first > last:
+            return []
+        found |= {(day - 1) % 7 for day in range(first, last + 1)}
+    return sorted(found)
 
 
 def _parse(text: str, now: datetime) -> When:

@@ -52,7 +52,7 @@ _ENTRY = re.compile(
 
 @dataclass(frozen=True)
 class Entry:
-    """A failure. `excerpt` is log text; `run_url` leads to the run in Prefect's UI.
+    """A failure. `excerpt` is log text; `run_url` leads to the run's page.
 
     A later success of the same `flow` for the same `machine` (or Ansible limit) resolves the entry.
     """

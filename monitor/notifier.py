@@ -84,7 +84,8 @@ class Notifier(WorkerThread):
         self._alerts = alerts.marked(advanced, due, has_targets=bool(self.senders))
         if self.senders:
             own = shown.values() if self._language == "en" else found.conditions(self._language)
-            news = alerts.news(self._alerts, due, own, by_id, self._language)
+            link = self._settings.flow_run_url if self._settings.shared_page_url else None
+            news = alerts.news(self._alerts, due, own, by_id, self._language, link)
             for sender in self.senders:
                 sender.queue(news)
         self._save(known)

@@ -6,7 +6,7 @@ from agent_app.models import Approval
 from fleet.messages import Text, translate
 
 # A stored result ends with the link to the run that the call started.
-_LINK = re.compile(r"\n(https?://\S+/runs/flow-run/[\w-]+)\Z")
+_LINK = re.compile(r"\n(https?://\S+/(?:runs/flow-run|#/runs)/[\w-]+)\Z")
 
 
 def asking_text(approval: Approval, why: str) -> str:

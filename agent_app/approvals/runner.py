@@ -12,7 +12,7 @@ from agent_app.approvals.policy import Verdict
 from agent_app.approvals.queue import ApprovalQueue
 from agent_app.approvals.validation import validate_arguments
 from agent_app.errors import AlreadyDecided, ToolRefused, UnknownTool, translated
-from agent_app.models import Approval, ApprovalState, Caller, Risk, ToolResult
+from agent_app.models import Approval, ApprovalState, Caller, Origin, Risk, ToolResult
 from agent_app.tools.model import Tool
 from catalogue.plans import is_plan
 from clients.errors import ServiceUnreachable
@@ -28,6 +28,7 @@ State = ApprovalState
 MAY_HAVE_BEGUN = "It may have begun; look before you try again."
 TOO_LATE = "The agent was away for too long after that; ask and approve it anew."
 _SEVERITY = {Risk.READ: 0, Risk.WRITE: 1, Risk.DESTRUCTIVE: 2}
+_STORED_OUTCOMES = {State.DENIED: "denied", State.DONE: "unknown"}
 _AGAIN_SECONDS = 2.0
 _LOOK_SECONDS = 15.0
 # How many seconds an approved call waits for its tool or for Prefect.
@@ -138,6 +139,7 @@ class ApprovalRunner:
         self._busy: set[str] = set()
         self._adopted: set[str] = set()
         self._waiting: set[str] = set()
+        self._outcomes: dict[str, str] = {}
         self._unprepared = False
         self._telling = asyncio.Lock()
         self._loop: asyncio.Task[None] | None = None
@@ -206,7 +208,9 @@ class ApprovalRunner:
             again = approval_id in self._adopted
             if again and not self._gate.tool(approval.tool).idempotent:
                 await self._approval_queue.finish(approval_id, State.NOT_RUN, MAY_HAVE_BEGUN)
-            await run_approved(self._gate, self._approval_queue, approval, again=again)
+            result = await run_approved(self._gate, self._approval_queue, approval, again=again)
+            if approval.origin is Origin.PAGE:
+                self._outcomes[approval_id] = "ok" if result.ok else "failed"
             self._adopted.discard(approval_id)
             self._waiting.discard(approval_id)
         except AlreadyDecided:
@@ -245,11 +249,17 @@ class ApprovalRunner:
     async def _tell_all(self) -> None:
         async with self._telling:
             for approval in await self._approval_queue.untold():
+                if approval.origin is Origin.PAGE and approval.id in self._busy:
+                    continue  # until its outcome is known here
                 meta = {
                     "approval": approval.id,
                     "key": f"approval:{approval.id}",
                     # A result may quote what a machine said.
                     "untrusted": approval.state is State.DONE,
                 } | outcome_meta(approval)
+                if approval.origin is Origin.PAGE:
+                    stored = _STORED_OUTCOMES.get(approval.state, "failed")
+                    outcome = self._outcomes.pop(approval.id, stored)
+                    meta |= {"button": outcome, "title": approval.action}
                 await self._tell(approval.conversation, outcome_text(approval), meta)
                 await self._approval_queue.note_told(approval.id)

@@ -16,7 +16,7 @@ from typing import Any
 from agent_app.approvals.rows import KEPT_FOR, moment
 from agent_app.control_node import todo_entries
 from agent_app.events import Hub
-from agent_app.models import Caller
+from agent_app.models import Caller, Origin
 from agent_app.runs.run_endings import Ending, ending_text, waiting_text
 from agent_app.storage.secrets import cleaned
 from agent_app.storage.store import Store
@@ -54,6 +54,7 @@ class Watched(Frozen):
     watched_at: str
     language: str
     notice: str | None
+    origin: Origin = Origin.CHAT
 
 
 @dataclass
@@ -90,7 +91,13 @@ class RunWatcher:
         await cancel_all(self._task)
 
     async def watch(
-        self, run: FlowRun, conversation: str, *, requester: str = "local", language: str = "en"
+        self,
+        run: FlowRun,
+        conversation: str,
+        *,
+        requester: str = "local",
+        language: str = "en",
+        origin: Origin = Origin.CHAT,
     ) -> None:
         """Watch a run and report its end in `language`. Idempotent, and committed on return."""
         now = datetime.now(UTC)
@@ -104,6 +111,7 @@ class RunWatcher:
             "state": run.state_type,
             "watched_at": moment(now),
             "language": language,
+            "origin": origin.value,
         }
         names, marks = ", ".join(row), ", ".join(f":{name}" for name in row)
         query = (
@@ -111,7 +119,7 @@ class RunWatcher:
             # One that ended and was let run again is watched again.
             "ON CONFLICT (id) DO UPDATE SET state = excluded.state, progress = 0, "
             "conversation = excluded.conversation, language = excluded.language, "
-            "watched_at = excluded.watched_at, "
+            "watched_at = excluded.watched_at, origin = excluded.origin, "
             "ended_at = NULL, notice = NULL, told = 0 WHERE told = 1"
         )
 
@@ -121,14 +129,18 @@ class RunWatcher:
             connection.execute("DELETE FROM watched_runs WHERE told = 1 AND watched_at < ?", old)
 
         await self.store.run(work)
-        told = {name: row[name] for name in ("id", "name", "deployment", "state", "link")}
+        told = {name: row[name] for name in ("id", "name", "deployment", "state", "link", "origin")}
         self.hub.publish("run", conversation, progress=0.0, **told)
         self._woken.set()
 
     async def watch_for(self, caller: Caller, run: FlowRun) -> None:
         """Watch a run on behalf of the caller who started it."""
         await self.watch(
-            run, caller.conversation, requester=caller.requester, language=caller.language
+            run,
+            caller.conversation,
+            requester=caller.requester,
+            language=caller.language,
+            origin=caller.origin,
         )
 
     async def watched(self) -> list[Watched]:
@@ -239,7 +251,7 @@ class RunWatcher:
         self._looked.pop(known.id, None)
         self._waiting.discard(known.id)
         self._signal(known, state, progress)
-        await self._tell_end(known, notice)
+        await self._tell_end(known.model_copy(update={"state": state}), notice)
 
     async def _tell_end(self, known: Watched, notice: str) -> None:
         meta = {
@@ -249,6 +261,8 @@ class RunWatcher:
             # It may quote what a machine said.
             "untrusted": True,
         }
+        if known.origin is Origin.PAGE:
+            meta["button"] = "ok" if known.state in {"COMPLETED", "CANCELLED"} else "failed"
         await self.tell(known.conversation, notice, meta)
         await self.store.execute("UPDATE watched_runs SET told = 1 WHERE id = ?", (known.id,))
 
@@ -280,6 +294,7 @@ class RunWatcher:
             state=state,
             progress=progress,
             link=known.link,
+            origin=known.origin.value,
         )
 
 

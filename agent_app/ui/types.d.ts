@@ -39,7 +39,7 @@ type Signals = {
   delta: { turn: string; text: string };
   message: Api["Message"];
   approval: Api["Approval"];
-  run: RunProgress;
+  run: RunProgress & { origin?: string };
   log: { level: string; text: string; snapshot?: string };
   tool: {
     turn: string;

@@ -66,7 +66,7 @@ def list_jobs(
 
 @app.command("show")
 def show_job(job_id: JobId, as_json: AsJson = False) -> None:
-    """Show one job, with the address of its run in Prefect's UI."""
+    """Show one job, with the link to its run."""
     loaded = settings()
     with registry(loaded) as opened:
         job = _find(opened, job_id)

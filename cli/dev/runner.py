@@ -12,7 +12,7 @@ from pathlib import Path
 from rich.console import Console
 from rich.text import Text
 
-from cli.dev import metal_stamp, prerequisites, stages
+from cli.dev import metal_stamp, prerequisites, presses, stages
 from cli.dev.junit import read_failures, read_passes, read_skips
 from cli.dev.stages import Outcome, Stage
 from cli.output.render import print_table
@@ -32,9 +32,13 @@ def run(arguments: Sequence[str]) -> int:
     prerequisites.prepare(names)
     # Before the tests, because files that are edited meanwhile have not passed.
     inputs = metal_stamp.digest_inputs()
-    outcomes = run_stages(stages.make_stages(names, pytest_arguments), REPORTS)
     # With arguments for pytest, some tests may be left out.
     whole = not pytest_arguments
+    if whole and stages.REST in names:
+        presses.forget()
+    outcomes = run_stages(stages.make_stages(names, pytest_arguments), REPORTS)
+    if whole and stages.has_all_presses(outcomes):
+        outcomes += run_stages([stages.PRESSES], REPORTS)
     if whole and any(outcome.stage.name == stages.METAL and outcome.passed for outcome in outcomes):
         metal_stamp.keep(load_settings().cache_dir, inputs)
     ci = os.environ.get("CI", "").lower() in {"1", "true"}

@@ -1,8 +1,10 @@
 """Paths of Muster's files and URLs of its servers, derived from the settings."""
 
+import socket
 from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING
+from urllib.parse import urlsplit
 
 from pydantic import SecretStr
 
@@ -27,6 +29,7 @@ class Places:
         boot_url: str | None
         dnsmasq_log_path: Path | None
         nginx_log_path: Path | None
+        agent: bool
         agent_host: str
         agent_port: int
         agent_public_url: str | None
@@ -133,5 +136,23 @@ class Places:
         """Base URL of Prefect's UI; its API is below `/api`."""
         return http_url(self.prefect_host, self.prefect_port)
 
+    @property
+    def shared_page_url(self) -> str | None:
+        """The URL at which other computers can open the agent's page; None if they cannot."""
+        url = self.agent_page_url
+        host = urlsplit(url).hostname or ""
+        if not self.agent or host in {"localhost", "::1"} or host.startswith("127."):
+            return None
+        if host in {"0.0.0.0", "::"}:  # noqa: S104 - only compared
+            own = urlsplit(self.public_url or "").hostname or socket.gethostname()
+            return http_url(own, self.agent_port)
+        return url
+
     def flow_run_url(self, flow_run_id: str) -> str:
+        """The link to a run: on the agent's page, or without an agent in Prefect's UI."""
+        if not self.agent:
+            return self.prefect_run_url(flow_run_id)
+        return f"{self.shared_page_url or self.agent_page_url}/#/runs/{flow_run_id}"
+
+    def prefect_run_url(self, flow_run_id: str) -> str:
         return f"{self.prefect_url}/runs/flow-run/{flow_run_id}"

@@ -1,6 +1,6 @@
 """Decide which conditions to notify and when: delay, bundling and flap damping. Pure."""
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
@@ -126,16 +126,21 @@ def news(
     conditions: Iterable[Condition],
     findings: Mapping[str, Finding],
     language: str,
+    run_url: Callable[[str], str] | None = None,
 ) -> News:
-    """What every target should know. `alerts` are marked, and `conditions` are in `language`."""
+    """What every target should know. `alerts` are marked, and `conditions` are in `language`.
+
+    With `run_url`, a failed run comes with its link.
+    """
     announced, redact = frozenset(id_of(e.key) for e in alerts if e.notified), Redactor()
     notices = dict[str, Notice]()
     for each in conditions:
         finding = findings[each.id]
         if (key := id_of(key_of(finding))) in announced and not each.muted_until:
             summary = each.model_copy(update={"text": finding.message(language)}).line
+            text = redact(each.line) + (f"\n{run_url(each.run)}" if run_url and each.run else "")
             notices[key] = Notice(
-                kind=each.kind, text=redact(each.line), summary=redact(summary), remedy=each.remedy
+                kind=each.kind, text=text, summary=redact(summary), remedy=each.remedy
             )
     resolved = {id_of(each.key): each.episodes for each in sent if each.closed_at}
     return News(open=notices, resolved=resolved, announced=announced)

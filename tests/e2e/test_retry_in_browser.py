@@ -38,7 +38,7 @@ def test_retry_in_the_browser_finishes_a_failed_run(stand: Stand, page: Page) ->
     assert [(True, 1)] == entries(stand, run_id)
     assert stand.settings.flow_run_url(run_id) in stand.settings.todo_file.read_text()
 
-    page.goto(stand.settings.flow_run_url(run_id))
+    page.goto(stand.settings.prefect_run_url(run_id))
     completed = page.get_by_text("Completed", exact=True)
     expect(page.get_by_text("Failed", exact=True).first).to_be_visible(timeout=PAGE_MS)
     expect(completed).to_have_count(0)

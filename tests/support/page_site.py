@@ -7,7 +7,7 @@ test_page_*.py, in one process. A test that leaves it unusable is marked `last`.
 import json
 import re
 import uuid
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import ExitStack, closing, contextmanager
 from dataclasses import dataclass
 from datetime import UTC, datetime
@@ -15,7 +15,7 @@ from functools import partial
 from typing import Any
 
 import pytest
-from playwright.sync_api import Browser, Page, WebSocketRoute, expect
+from playwright.sync_api import Browser, Locator, Page, WebSocketRoute, expect
 
 from agent_app.web.api.cluster import Cluster
 from clients.prefect.client import Prefect
@@ -33,6 +33,7 @@ from tests.support.browser import chromium
 from tests.support.mission_control import (
     api_and_agent,
     post,
+    press,
     sign_in,
 )
 from tests.support.nomad import DevNomad, dev_nomad
@@ -187,15 +188,32 @@ def fake_cluster_members(page: Page) -> None:
         for n in (1, 2, 3)
     )
     cluster = Cluster(members=members, leader="attic-1", may_fail=1, is_healthy=True).model_dump()
+    edit_documents(page, {"/api/cluster": lambda _: cluster})
+
+
+def edit_documents(
+    page: Page, edits: Mapping[str, Callable[[Any], Any]], *, reload: bool = True
+) -> None:
+    """Change the live documents with these paths on their way to the page, from its next load."""
 
     def connect(socket: WebSocketRoute) -> None:
         def forward(text: str | bytes) -> None:
             event = json.loads(text)
-            is_cluster = event.get("path") == "/api/cluster"
-            socket.send(json.dumps(event | {"data": cluster}) if is_cluster else text)
+            if "data" in event and (edit := edits.get(event.get("path", "").partition("?")[0])):
+                event["data"] = edit(event["data"])
+            socket.send(json.dumps(event))
 
         socket.connect_to_server().on_message(forward)
 
     page.route_web_socket("**/ws*", connect)
-    page.reload()
-    page.wait_for_selector("#state.good")
+    if reload:
+        page.reload()
+        page.wait_for_selector("#state.good")
+
+
+def sent_by(page: Page, tool: str, button: str, within: Locator | None = None) -> dict[str, Any]:
+    """Press a button of the view, and return its arguments for the tool, which is not called."""
+    page.route(f"**/api/tools/{tool}", lambda route: route.abort(), times=1)
+    with page.expect_event("requestfailed", lambda each: each.url.endswith(f"/{tool}")) as sent:
+        press(within or page.locator("main"), button)
+    return json.loads(sent.value.post_data or "")["arguments"]

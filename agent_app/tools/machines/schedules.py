@@ -64,16 +64,19 @@ def schedule_text(schedule: Schedule, language: str = "en") -> str:
     """What a schedule does, where and when. Pure."""
     note = schedule.timezone if schedule.active else translate("schedule-paused", language)
     when = schedule.cron or schedule.next_run or ""
+    return f"{schedule_title(schedule, language)}, {describe_when(when, language)} ({note})"
+
+
+def schedule_title(schedule: Schedule, language: str) -> str:
+    """What a schedule does, and where. Pure."""
     if operation := operations().get(schedule.deployment):
-        what = title(operation, arguments_of(operation, schedule.parameters), language)
-    elif schedule.deployment == PLAN_FLOW:
-        what = in_sequence(
+        return title(operation, arguments_of(operation, schedule.parameters), language)
+    if schedule.deployment == PLAN_FLOW:
+        return in_sequence(
             [_title(each, language) for each in schedule.parameters["steps"]], language
         )
-    else:
-        machines = join_and(schedule.machines, language)
-        what = translate("titles-other-for", language, name=schedule.deployment, machines=machines)
-    return f"{what}, {describe_when(when, language)} ({note})"
+    name, machines = schedule.deployment.replace("-", " "), join_and(schedule.machines, language)
+    return translate("titles-other-for", language, name=name, machines=machines)
 
 
 def _title(step: Step, language: str) -> str:

@@ -12,6 +12,7 @@ export async function requestTool(tool, values) {
     arguments: values,
     conversation: conversation.value,
     language: language.value,
+    origin: "page",
   });
   const id = result.data?.approval;
   if (id) {

@@ -96,7 +96,7 @@ on("delta", event => isOpen(event) && stream(event.data.turn, event.data.text));
 on("tool", ({ data }) => update(data.turn, answer => ({ ...answer, note: describeCall(data) })));
 on("turn-end", ({ data }) => chat.patch({ answers: chat.value.answers.filter(({ turn }) => turn !== data.turn) }));
 on("run", event => {
-  if (!isOpen(event)) return;
+  if (!isOpen(event) || event.data.origin === "page") return;
   const byId = new Map([...chat.value.runs, event.data].map(run => [run.id, run]));
   chat.patch({
     runs: [...byId.values()].filter(run => !/^(completed|failed|crashed|cancelled|gone)$/i.test(run.state)),

@@ -1,16 +1,19 @@
 // Buttons that call tools. Viewers see none of them.
 
-import { callTool } from "../api/actions.js";
+import { requestTool } from "../api/actions.js";
 import { isOperator } from "../api/session.js";
 import { h } from "../lib/dom.js";
 import { label } from "../lib/texts.js";
 import { button } from "./controls.js";
 import { dialog, toast } from "./overlays.js";
 
-/** @param {ToolName} tool @param {object} values */
+/** Call a tool and show its answer. An approval has its card, and a run its progress.
+ * @param {ToolName} tool @param {object} values */
 export async function act(tool, values) {
-  const answer = await callTool(tool, values);
-  if (answer) toast(answer);
+  const { ok, text, data = {} } = await requestTool(tool, values);
+  if (!ok) throw new Error(text);
+  const hasStarted = data.run && data.deployment;
+  if (text && !data.approval && !hasStarted) toast(text);
 }
 
 /** @param {ToolName} tool @param {object} values @param {string} [kind] */

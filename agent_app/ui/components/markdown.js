@@ -27,7 +27,7 @@ const INLINE = new RegExp(
   "gu",
 );
 const MANUAL_URL = /#\/manual\/([\w-]+)(?:\?section=([\w-]*))?$/;
-const RUN_URL = /\/runs\/flow-run\/([0-9a-f-]{36})$/;
+export const RUN_URL = /\/(?:runs\/flow-run|#\/runs)\/([0-9a-f-]{36})$/;
 
 /** A parsed block, and the index of the line after it. @typedef {[Children, number]} Block */
 
@@ -154,7 +154,7 @@ function anchor(text, address) {
   return text.includes(host) ? element : [element, ` (${host})`];
 }
 
-/** For the URL of a Prefect run or a manual page, a link to its view here; otherwise null.
+/** For the URL of a run or a manual page, a link to its view here; otherwise null.
  * @param {string} address @param {string} [text] */
 export function viewLink(address, text) {
   const [, page, section] = MANUAL_URL.exec(address) ?? [];

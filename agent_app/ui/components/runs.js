@@ -1,7 +1,8 @@
 import { useOperations, useRuns } from "../api/queries.js";
+import { session } from "../api/session.js";
 import { div, h } from "../lib/dom.js";
 import { dotted, moment } from "../lib/format.js";
-import { label, t } from "../lib/texts.js";
+import { label, local, t } from "../lib/texts.js";
 import { action } from "./actions.js";
 import { bar } from "./charts.js";
 import { link } from "./controls.js";
@@ -12,13 +13,17 @@ import { table } from "./table.js";
 export const machineNames = names =>
   names && names.length > 3 ? t("machine-count", { count: names.length }) : names?.join(", ");
 
+/** Who asked or decided, from a stored form such as "operator:anna (voice)". @param {unknown} stored */
+export function requester(stored) {
+  const [, key = "", via] = /^(.*?)(?: \((page|chat|voice|mcp)\))?$/s.exec(String(stored ?? "")) ?? [];
+  const isOwner = ["owner", "local", session.value.me?.owner_id].includes(key);
+  const name = isOwner ? t("owner") : key.replace(/^operator:/, "");
+  return via ? t(`via.${via}`, { name }) : name;
+}
+
 /** @param {RunRow} run */
 export const runTitle = run =>
-  dotted(
-    run.ends_drain ? t("undrain") : label("action", run.deployment || run.name),
-    run.job,
-    machineNames(run.machines) || run.machine,
-  );
+  dotted(run.ends_drain ? t("undrain") : local(run.titles), run.job, machineNames(run.machines) || run.machine);
 
 /** @param {{machine: string}} props an empty name lists all */
 export function Runs({ machine }) {
@@ -37,7 +42,11 @@ export function Runs({ machine }) {
           columns: [
             {
               title: t("what"),
-              cell: run => twoLines(link(["runs", run.id], runTitle(run)), run.cause ?? run.requested_by),
+              cell: run =>
+                twoLines(
+                  link(["runs", run.id], runTitle(run)),
+                  run.cause ?? dotted(local(run.requests), requester(run.requested_by)),
+                ),
             },
             {
               title: t("status"),

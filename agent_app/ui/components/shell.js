@@ -14,6 +14,7 @@ import { button, iconButton, link } from "./controls.js";
 import { icon, logo } from "./icon.js";
 import { empty, errorNote, twoLines } from "./layout.js";
 import { Overlays, toast } from "./overlays.js";
+import { Progress } from "./progress.js";
 
 /** The navigation's entry for views that have none of their own. @type {Record<string, string>} */
 const SECTION_OF = { "connect-app": "models", runs: "activity", deploy: "cluster", "new-pcs": "machines", "add-pc": "machines" };
@@ -67,7 +68,11 @@ function Navigation({ current, onClick }) {
         name === "approvals" && count > 0 && h("b", { class: "count" }, count),
       ),
     ),
-    me && div("account", twoLines(label("role", me.role), t("key-name", { name: me.name }))),
+    me &&
+      div(
+        "account",
+        twoLines(label("role", me.role), me.requester === "owner" ? t("owner") : t("key-name", { name: me.name })),
+      ),
   );
 }
 
@@ -143,6 +148,7 @@ export function Shell({ views }) {
         ),
       ),
     ),
+    h(Progress, null),
     name !== "approvals" && h(ApprovalTray, null),
     h(ChatPanel, null),
     h(Overlays, null),

@@ -34,6 +34,9 @@ export function t(key, values = {}) {
   return template.replace(/\{(\w+)\}/g, (all, name) => String(values[name] ?? all));
 }
 
+/** Of the server's texts by language, the one for the page. @param {Maybe<Record<string, string>>} all */
+export const local = all => all?.[language.value] ?? all?.en;
+
 /** The text for an identifier from the server. Unknown ones, such as a site's own flows, become words.
  * @param {MessageGroup} group @param {string} identifier */
 export function label(group, identifier) {

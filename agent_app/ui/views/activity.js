@@ -8,11 +8,11 @@ import { button, checkbox, externalLink, select } from "../components/controls.j
 import { badge, card, heading, loaded, tabs, twoLines, updated } from "../components/layout.js";
 import { LogViewer } from "../components/log_viewer.js";
 import { toast } from "../components/overlays.js";
-import { machineNames, Runs, todoItem } from "../components/runs.js";
+import { Runs, requester, todoItem } from "../components/runs.js";
 import { table } from "../components/table.js";
 import { div, h, span, useLayoutEffect, useState } from "../lib/dom.js";
 import { dotted, moment, visible } from "../lib/format.js";
-import { label, t } from "../lib/texts.js";
+import { label, local, t } from "../lib/texts.js";
 import { Decisions } from "./approvals.js";
 
 const ENTRIES_PER_PAGE = 50;
@@ -30,18 +30,14 @@ function Schedules() {
         columns: [
           {
             title: t("what"),
-            cell: row =>
-              twoLines(
-                label("action", row.deployment),
-                machineNames(/** @type {string[]} */ (row.parameters?.machines)),
-              ),
+            cell: row => twoLines(visible(local(row.titles) ?? ""), requester(row.parameters.requested_by)),
           },
           {
             title: t("next-run"),
             cell: row =>
               twoLines(
                 row.active ? moment(row.next_run) : badge("paused"),
-                row.cron ? dotted(row.cron, row.timezone) : t("once"),
+                row.cron ? dotted(local(row.times), row.timezone) : t("once"),
               ),
           },
           { title: "", class: "fit", cell: row => action("cancel_schedule", { schedule: row.id }, "", t("cancel")) },

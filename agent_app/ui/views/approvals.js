@@ -5,14 +5,12 @@ import { useApprovalHistory } from "../api/queries.js";
 import { isOperator } from "../api/session.js";
 import { approvalCards, approvalTitle } from "../components/approval.js";
 import { badge, card, empty, errorNote, heading, loaded, twoLines, updated } from "../components/layout.js";
+import { requester } from "../components/runs.js";
 import { table } from "../components/table.js";
 import { div, h } from "../lib/dom.js";
-import { dotted, MISSING, moment } from "../lib/format.js";
+import { dotted, moment } from "../lib/format.js";
 import { useStore } from "../lib/store.js";
 import { t } from "../lib/texts.js";
-
-/** @param {Maybe<string>} requester */
-const keyName = requester => requester?.replace(/^operator:/, "") ?? MISSING;
 
 export function Decisions() {
   const history = useApprovalHistory();
@@ -27,7 +25,7 @@ export function Decisions() {
         columns: [
           {
             title: t("what"),
-            cell: row => twoLines(approvalTitle(row), t("asked-by", { name: keyName(row.requester) })),
+            cell: row => twoLines(approvalTitle(row), t("asked-by", { name: requester(row.requester) })),
           },
           {
             title: t("decision"),
@@ -35,7 +33,7 @@ export function Decisions() {
             cell: row =>
               twoLines(
                 ["running", "done"].includes(row.state) ? badge("approved", "good") : badge(row.state),
-                dotted(keyName(row.decided_by), moment(row.decided_at ?? row.expires_at)),
+                dotted(requester(row.decided_by), moment(row.decided_at ?? row.expires_at)),
               ),
           },
         ],

@@ -12,11 +12,11 @@ import { icon } from "../components/icon.js";
 import { Jobs } from "../components/jobs.js";
 import { badge, card, errorNote, heading, loaded, tabs, twoLines, updated } from "../components/layout.js";
 import { machineActions, startOperation } from "../components/operations.js";
-import { Runs } from "../components/runs.js";
+import { Runs, requester } from "../components/runs.js";
 import { div, h, span, useEffect, useState } from "../lib/dom.js";
 import { dotted, moment } from "../lib/format.js";
 import { href } from "../lib/router.js";
-import { label, t } from "../lib/texts.js";
+import { label, local, t } from "../lib/texts.js";
 import { Installation } from "./installation.js";
 import { Command } from "./machine_command.js";
 import { Disks } from "./machine_disks.js";
@@ -56,12 +56,12 @@ function Timeline({ machine }) {
         events
           .slice(-limit)
           .reverse()
-          .map(({ id, at, kind, message, tone, data }) =>
+          .map(({ id, at, kind, message, texts, tone, data }) =>
             h(
               "li",
               { key: id, class: tone },
-              twoLines(message, [
-                dotted(moment(at), label("status", kind)),
+              twoLines(local(texts) ?? message, [
+                dotted(moment(at), label("status", kind), requester(data?.requested_by)),
                 data?.flow_run_id && [" · ", link(["runs", String(data.flow_run_id)], t("open"))],
               ]),
             ),

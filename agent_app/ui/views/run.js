@@ -6,11 +6,11 @@ import { externalLink } from "../components/controls.js";
 import { badge, card, errorNote, heading, loaded, twoLines, updated } from "../components/layout.js";
 import { LogViewer } from "../components/log_viewer.js";
 import { markdown } from "../components/markdown.js";
-import { runTitle } from "../components/runs.js";
+import { requester, runTitle } from "../components/runs.js";
 import { table } from "../components/table.js";
 import { div, h } from "../lib/dom.js";
 import { dotted, moment, visible } from "../lib/format.js";
-import { label, t } from "../lib/texts.js";
+import { label, local, t } from "../lib/texts.js";
 
 /** @param {number} level of Python's logging */
 const levelName = level => (level >= 40 ? "error" : level >= 30 ? "warning" : "info");
@@ -22,7 +22,7 @@ const folded = (title, content) =>
 /** @param {unknown} value */
 const json = value => h("pre", { tabIndex: 0 }, visible(JSON.stringify(value, null, 2)));
 
-/** @param {Record<string, string>[]} rows */
+/** @param {Api["WordedResult"][]} rows */
 const results = rows =>
   card(
     rows[0].step ? t("results-of-step", { number: rows[0].step }) : t("results"),
@@ -34,7 +34,7 @@ const results = rows =>
         {
           title: t("machine"),
           cell: row => [
-            twoLines(row.machine, dotted(label("status", row.outcome), row.detail)),
+            twoLines(row.machine, local(row.texts) ?? dotted(label("status", row.outcome), row.detail)),
             [row.stdout, row.stderr].map(text => text && h("pre", { tabIndex: 0 }, visible(text))),
           ],
         },
@@ -44,16 +44,10 @@ const results = rows =>
   );
 
 /** @param {Api["Artifact"]} artifact */
-const rowsOf = ({ type, data }) => (type !== "table" ? [] : typeof data === "string" ? JSON.parse(data) : data);
-
-/** @param {Api["Artifact"]} artifact */
-function report(artifact) {
-  const { type, key, description, data } = artifact;
+function report({ type, key, description, data }) {
   const title = description || label("status", key ?? t("details"));
   if (type === "markdown") return folded(title, markdown(String(data)));
-  if (type !== "table") return null;
-  const rows = rowsOf(artifact);
-  return rows?.[0]?.outcome ? results(rows) : folded(title, json(rows));
+  return type === "table" && folded(title, json(typeof data === "string" ? JSON.parse(data) : data));
 }
 
 /** @param {ViewProps} props */
@@ -61,22 +55,26 @@ export function Run({ path: [id] }) {
   const resource = useRun(id);
   return loaded(resource, run => {
     const isActive = ["RUNNING", "PENDING", "SCHEDULED", "PAUSED"].includes(run.state);
-    // A retry writes its artifacts again under the same keys. A plan has results for each step.
+    // A retry writes its artifacts again under the same keys.
     const artifacts = new Map(
       run.artifacts
+        .filter(each => each.key !== "results" || !run.results.length)
         .toSorted((a, b) => a.updated.localeCompare(b.updated))
-        .map(each => [`${each.key ?? each.updated} ${rowsOf(each)?.[0]?.step || 0}`, each]),
+        .map(each => [each.key ?? each.updated, each]),
     );
     return [
       heading(
         [runTitle(run), badge(run.state)],
-        dotted(moment(run.created), run.requested_by, run.step),
+        dotted(local(run.requests), moment(run.created), requester(run.requested_by), run.step),
         externalLink(run.link, t("open-prefect"), "button"),
         run.retryable && action("retry_run", { run: id }, "primary"),
         isActive && action("cancel_run", { run: id }),
       ),
       errorNote(run.cause),
       isActive && h("progress", { max: 100, value: run.progress, "aria-label": t("progress") }),
+      [...new Set(run.results.map(each => each.step))].map(step =>
+        results(run.results.filter(each => each.step === step)),
+      ),
       [...artifacts.values()].map(report),
       h(
         LogViewer,

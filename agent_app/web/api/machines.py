@@ -5,6 +5,7 @@ from typing import Annotated
 from fastapi import APIRouter, Path, Query
 
 from agent_app.web.context import Use
+from agent_app.web.wording import Texts, event_texts
 from clients.muster_api import Diagnosis, Inspection
 from fleet.disk_choice import NewPc
 from fleet.event_tone import EventTone, tone_of
@@ -35,9 +36,13 @@ class ReadingKind(Frozen):
 
 
 class TimelineEvent(Event):
-    """`tone` is "bad" for a failure, and "warn" for something that was refused or skipped."""
+    """`tone` is "bad" for a failure, and "warn" for something that was refused or skipped.
+
+    `texts` words an operation's start or end in each language.
+    """
 
     tone: EventTone
+    texts: Texts
 
 
 class Installation(Frozen):
@@ -101,7 +106,10 @@ async def disks(name: Name, services: Use) -> tuple[DiskHistory, ...]:
 async def timeline(name: Name, services: Use) -> list[TimelineEvent]:
     """A machine's events, oldest first."""
     events = await services.on_main(services.api.timeline(name))
-    return [TimelineEvent(**vars(each), tone=tone_of(each)) for each in events]
+    return [
+        TimelineEvent(**vars(each), tone=tone_of(each), texts=event_texts(each, services.matcher))
+        for each in events
+    ]
 
 
 @router.get("/api/machines/{name}/inspection")

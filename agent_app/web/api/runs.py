@@ -8,11 +8,21 @@ from uuid import UUID
 from fastapi import APIRouter, Query, Request, Response
 from pydantic import BaseModel
 
+from agent_app.tools.machines.schedules import schedule_title
 from agent_app.tools.runs.run_tools import machines_of, may_retry
 from agent_app.web.context import Services, Use
+from agent_app.web.wording import (
+    Texts,
+    action_titles,
+    in_all_languages,
+    request_titles,
+    result_texts,
+)
 from clients.errors import Refused, ServiceUnreachable
 from clients.prefect.failures import NOT_RECORDED, reason_of
 from clients.prefect.models import FAILED_STATES, MACHINE_TAG, Artifact, FlowRun, LogLine, Schedule
+from fleet.operations.models import MachineResult, read_results
+from fleet.schedules import describe_when
 from fleet.todo import SEVERAL
 from fleet.web.pages import link_next_page
 
@@ -21,11 +31,16 @@ _LOG_LINES = 200
 
 
 class Run(BaseModel):
-    """A flow run. `machine` is set only for single-machine runs; `cause` explains a failure."""
+    """A flow run. `machine` is set only for single-machine runs; `cause` explains a failure.
+
+    `titles` names its deployment in each language, and `requests` words an operation's parameters.
+    """
 
     id: str
     name: str
     deployment: str
+    titles: Texts
+    requests: Texts
     machine: str
     machines: list[str]
     job: str | None
@@ -40,6 +55,17 @@ class Run(BaseModel):
     requested_by: str | None
 
 
+class WordedResult(MachineResult):
+    texts: Texts
+
+
+class WordedSchedule(Schedule):
+    """A schedule, with what it does and when in each language."""
+
+    titles: Texts
+    times: Texts
+
+
 class RunDetail(Run):
     """A run with its current or failed step and the end of its log, including Ansible's output."""
 
@@ -47,6 +73,7 @@ class RunDetail(Run):
     parameters: dict[str, Any]
     log: list[LogLine]
     artifacts: list[Artifact]
+    results: list[WordedResult]
 
 
 @router.get("/api/runs")
@@ -86,13 +113,22 @@ async def run_detail(run_id: UUID, services: Use) -> RunDetail:
 
 
 @router.get("/api/schedules")
-async def schedules(services: Use) -> list[Schedule]:
+async def schedules(services: Use) -> list[WordedSchedule]:
     """Scheduled operations, soonest first."""
     redact = services.gate.redact.value
     return [
-        each.model_copy(update={"parameters": redact(each.parameters)})
+        _worded(each.model_copy(update={"parameters": redact(each.parameters)}))
         for each in await services.on_main(services.prefect.schedules())
     ]
+
+
+def _worded(schedule: Schedule) -> WordedSchedule:
+    when = schedule.cron or schedule.next_run or ""
+    return WordedSchedule(
+        **dict(schedule),
+        titles=in_all_languages(lambda code: schedule_title(schedule, code)),
+        times=in_all_languages(lambda code: describe_when(when, code)),
+    )
 
 
 async def _detail(services: Services, run_id: str) -> RunDetail:
@@ -110,6 +146,10 @@ async def _detail(services: Services, run_id: str) -> RunDetail:
         parameters=run.parameters,
         log=list(log),
         artifacts=list(artifacts),
+        results=[
+            WordedResult(**dict(each), texts=result_texts(each))
+            for each in read_results(artifacts if run.is_operation else ())
+        ],
     )
 
 
@@ -126,13 +166,15 @@ async def _summary(services: Services, run: FlowRun, progress: float) -> Run:
         id=run.id,
         name=run.name,
         deployment=run.deployment,
+        titles=action_titles(run.deployment or run.name, services.matcher),
+        requests=request_titles(run.deployment, services.gate.redact.value(run.parameters)),
         machine="" if run.machine == SEVERAL else run.machine,
         machines=machines.split(",") if machines else [],
         job=str(run.parameters.get("name") or "") or None,
         ends_drain=run.deployment == "drain-machine" and bool(run.parameters.get("back")),
         state=run.state_type,
         progress=progress,
-        link=services.settings.flow_run_url(run.id),
+        link=services.settings.prefect_run_url(run.id),
         created=run.created,
         updated=run.state.timestamp if run.state else None,
         cause=services.gate.redact(reason_of(failure.message, failure.name)) if failure else None,

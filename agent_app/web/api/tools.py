@@ -1,12 +1,12 @@
 """Tool calls from the web UI and scripts, with the same policy and approvals as chat."""
 
 import uuid
-from typing import Any
+from typing import Any, Literal
 
 from fastapi import APIRouter
 from pydantic import Field
 
-from agent_app.models import Caller, ToolResult
+from agent_app.models import Caller, Origin, ToolResult
 from agent_app.web.api.chat import MAIN
 from agent_app.web.auth.roles import stored_name
 from agent_app.web.bodies import StrictBody
@@ -31,6 +31,7 @@ class ToolCall(StrictBody):
     arguments: dict[str, Any] = Field(default_factory=dict)
     conversation: str = Field(default=MAIN, pattern=CONVERSATION_PATTERN)
     language: str = "en"
+    origin: Literal["chat", "page"] = "chat"
 
 
 @router.get("/api/tools")
@@ -51,6 +52,7 @@ async def call_tool(
         turn=uuid.uuid4().hex[:16],
         requester=key.requester,
         role=key.role,
+        origin=Origin(call.origin),
         language=language if language in LANGUAGES else "en",
     )
     return await services.on_main(services.gate.call(name, call.arguments, caller))

@@ -42,10 +42,14 @@ class Session(BaseModel):
 
 
 class Me(BaseModel):
-    """The caller's API key, and the features available to that key."""
+    """The caller's API key, and the features available to that key.
+
+    Older records name the owner by `owner_id`.
+    """
 
     name: str
     requester: str
+    owner_id: str | None
     role: KeyRole
     voice: bool
     vision: bool
@@ -54,12 +58,13 @@ class Me(BaseModel):
 
 
 @router.get("/api/me")
-async def me(services: Use, key: UseKey) -> Me:
+async def me(services: Use, web: UseWeb, key: UseKey) -> Me:
     """The name and role of this key or browser session."""
     settings = services.settings
     return Me(
         name=key.name,
         requester=key.requester,
+        owner_id=web.keys.owner_id,
         role=key.role,
         voice=bool(settings.voice) and key.role.includes(KeyRole.VIEWER),
         vision=any(tool.name == "vision" for tool in services.gate.tools_for(key.role)),

@@ -3,6 +3,11 @@ when-once = am { $day } um { $time }
 when-daily = täglich um { $time }
 when-weekdays = montags bis freitags um { $time }
 when-weekly = jeden { $days } um { $time }
+when-monthly = jeden Monat an Tag { $dates } um { $time }
+when-hourly = { $hours ->
+        [one] stündlich
+       *[other] alle { $hours } Stunden
+    } zur Minute { $minute }
 when-cron = nach dem Cron-Zeitplan „{ $cron }“
 when-unclear = { $text } ist keine genaue Zeit, darum wurde nichts geplant.
 when-unclear-remedy = Sag zum Beispiel „heute Nacht um 3“, „in 2 Stunden“ oder „werktags um 18:00“.

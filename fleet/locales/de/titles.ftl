@@ -36,3 +36,4 @@ asked-by-chat = von dir gefragt
 asked-by-voice = von dir gesprochen
 asked-by-mcp = von einem anderen Programm gefragt
 asked-by-model = vom Agenten gefragt
+asked-by-page = von dir gefragt

@@ -3,6 +3,11 @@ when-once = on { $day } at { $time }
 when-daily = every day at { $time }
 when-weekdays = Monday to Friday at { $time }
 when-weekly = every { $days } at { $time }
+when-monthly = on day { $dates } of every month at { $time }
+when-hourly = { $hours ->
+        [one] every hour
+       *[other] every { $hours } hours
+    } at minute { $minute }
 when-cron = on the cron schedule “{ $cron }”
 when-unclear = { $text } is not an exact time, so nothing was scheduled.
 when-unclear-remedy = Use a form such as “tonight at 3”, “in 2 hours” or “on weekdays at 18:00”.

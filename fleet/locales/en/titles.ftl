@@ -36,3 +36,4 @@ asked-by-chat = asked by you
 asked-by-voice = asked by you, by voice
 asked-by-mcp = asked by another program
 asked-by-model = asked by the agent
+asked-by-page = asked by you

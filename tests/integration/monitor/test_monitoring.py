@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+import re
 from collections.abc import Iterator
 from contextlib import closing
 from dataclasses import replace
@@ -146,6 +147,18 @@ def test_a_failed_flow_is_notified_once_over_its_retries(fleet, receiver):
     )
     fleet.run(360)
     assert ["pc-1: apt: locked", "Resolved: pc-1: apt: locked"] == receiver.headlines
+
+
+@pytest.mark.parametrize("page", [None, "https://control-1/agent"])
+def test_a_failed_flow_has_a_link_only_if_other_computers_can_open_it(fleet, receiver, page):
+    fleet.settings = Settings(
+        home=fleet.settings.home, notify_urls=receiver.url, agent=True, agent_public_url=page
+    )
+    entry = todo.Entry(fleet.now, "f", "pc-1", "apt", "locked", "r", 1, "", "")
+    todo.update(fleet.settings.todo_file, [entry])
+    fleet.run(120)
+    [message] = receiver.messages
+    assert ([f"{page}/#/runs/r"] if page else []) == re.findall(r"http\S+", message)
 
 
 def test_a_refused_message_is_retried_and_its_url_never_logged(fleet, receiver, caplog):

@@ -73,3 +73,20 @@ def test_a_damaged_file_admits_nobody(tmp_path: Path) -> None:
 )
 def test_only_the_name_of_an_operators_key_is_an_operator(requester: str, expected: bool) -> None:
     assert expected == is_operator(requester)
+
+
+def test_the_homes_own_key_is_the_owner_and_keeps_its_id(tmp_path):
+    """Sessions are stored by id, and a key that was named `owner` earlier can still be revoked."""
+    Keyring(Settings(home=tmp_path)).create("owner", KeyRole.VIEWER, by="test")
+    settings = Settings(home=tmp_path, agent_keys=(digest_of("own"), digest_of("other")))
+    settings.chat_key_file.parent.mkdir()
+    settings.chat_key_file.write_text("own\n")
+    keys = Keyring(settings)
+    assert ["owner", digest_of("other")[:8], "viewer:owner"] == [
+        k.requester for k in keys.listing()
+    ]
+    assert keys.authenticate("own") == keys.get(digest_of("own")[:8]) == keys.get(keys.owner_id)
+    assert is_operator("owner")
+    assert KeyRole.VIEWER is keys.revoke("owner").role
+    with pytest.raises(InvalidRequest):
+        keys.revoke("owner")

@@ -76,3 +76,24 @@ def test_any_text_is_refused_or_gives_a_future_time_that_reads_back(text):
         return
     assert next_run(when, NOW) > NOW
     assert when == load_when(dump_when(when)) == parse_when(dump_when(when), NOW)
+
+
+@pytest.mark.parametrize(
+    ("cron", "english", "german"),
+    [
+        ("0 18 * * 1-5", "Monday to Friday at 18:00", "montags bis freitags um 18:00"),
+        ("5 4 * * 6-7", "every Saturday, Sunday at 04:05", "jeden Samstag, Sonntag um 04:05"),
+        ("0 4 * * sun", "every Sunday at 04:00", "jeden Sonntag um 04:00"),
+        ("0 6,18 * * *", "every day at 06:00 and 18:00", "täglich um 06:00 und 18:00"),
+        ("0 3 1 * *", "on day 1 of every month at 03:00", "jeden Monat an Tag 1 um 03:00"),
+        ("17 * * * *", "every hour at minute 17", "stündlich zur Minute 17"),
+        ("0 */6 * * *", "every 6 hours at minute 0", "alle 6 Stunden zur Minute 0"),
+    ],
+)
+def test_common_cron_expressions_are_words(cron: str, english: str, german: str) -> None:
+    assert [english, german] == [describe_when(cron, code) for code in ("en", "de")]
+
+
+@pytest.mark.parametrize("cron", ["0 */5 * * *", "0 3 1 * 1", "0 3 * 6 *", "0 3 * * 1#2"])
+def test_words_never_simplify_a_cron_expression(cron: str) -> None:
+    assert cron in describe_when(cron, "en")

@@ -86,7 +86,9 @@ export function Messages() {
     if (box) fromEnd.current = box.scrollHeight - box.scrollTop;
     return loadMessages(earlier);
   }
-  const isNew = earlier === null && !messages.length && !answers.length;
+  // The page shows what its buttons achieve. Failures stay here too, for whoever was away.
+  const shown = messages.filter(({ meta }) => meta?.button !== "ok" && meta?.button !== "denied");
+  const isNew = earlier === null && !shown.length && !answers.length;
   return h(
     "div",
     { id: "messages", role: "log", "aria-label": t("messages"), ...follow },
@@ -97,8 +99,8 @@ export function Messages() {
         t("hello"),
         [t("hello.1"), t("hello.2"), t("hello.3")].map(text => button(text, () => say(text))),
       ),
-    messages.map(message => h(Message, { key: message.id, message })),
-    choices(messages.at(-1)),
+    shown.map(message => h(Message, { key: message.id, message })),
+    choices(shown.at(-1)),
     answers.map(streamed),
     runs.map(runProgress),
     errors.map(errorNote),

@@ -136,7 +136,7 @@ def test_nothing_reads_like_a_log(site, prefect):  # noqa: F811
     everything += [message.text for message in messages]
     names = re.compile("|".join(name for name in deployments if "-" in name))
     assert [] == [text for text in everything if LEFTOVER.search(text) or names.search(text)]
-    assert any("/runs/flow-run/" in message.meta.get("link", "") for message in messages)
+    assert any("/runs/" in message.meta.get("link", "") for message in messages)
     assert [] == [
         text for name, each in texts["de"].items() for text in each if text in texts["en"][name]
     ]

@@ -1,0 +1,9 @@
+page-started-here = Auf dieser Seite gestartet
+page-hide = Ausblenden
+page-owner = Eigentümer
+page-via_page = { $name }, auf der Seite
+page-via_chat = { $name }, im Chat
+page-via_voice = { $name }, per Sprache
+page-via_mcp = { $name }, über MCP
+page-status_operation-started = Begonnen
+page-status_operation-finished = Beendet

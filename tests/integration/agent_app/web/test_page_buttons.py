@@ -1,0 +1,146 @@
+"""The buttons that no longer story presses. cli/dev/presses.py lists those that are missing."""
+
+import re
+from datetime import UTC, datetime
+from typing import Any
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from fleet.registry import events, machines
+from tests.support.mission_control import post, press, row, sign_in, visit
+from tests.support.page_site import WAIT_MS, Site, edit_documents, sent_by
+from tests.support.sample_fleet import add_new_pc
+from tests.support.waiting import wait_for
+
+pytestmark = pytest.mark.timeout(900)
+
+
+def test_the_frames_buttons(page: Page) -> None:
+    visit(page, "manual?chat=frame")
+    press(page, "Switch between light and dark")
+    expect(page.locator("html")).to_have_attribute("data-theme", "dark")
+    press(page, "Chat")
+    expect(page.locator("#chat")).to_be_hidden()
+    page.get_by_role("button", name="Skip to the message field").press("Enter")
+    expect(page.locator("#text")).to_be_focused()
+    press(page, "What can you do?")
+    expect(page.locator(".m.user")).to_contain_text("What can you do?")
+    page.fill("#text", "What time is it?")
+    press(page, "Send")
+    expect(page.locator(".m.user").last).to_contain_text("What time is it?")
+    with page.expect_file_chooser():
+        press(page, "Attach a file")
+
+
+def test_a_view_that_fails_can_be_tried_again(browser, site: Site) -> None:
+    """Not the fixture `page`, which fails on the script error that this provokes."""
+    with browser.new_context() as context:
+        page = context.new_page()
+        page.set_default_timeout(WAIT_MS)
+        sign_in(page, site.settings)
+        page.route("**/views/activity.js", lambda route: route.abort(), times=1)
+        visit(page, "activity/schedules")
+        is_broken = True
+        edit_documents(
+            page, {"/api/schedules": lambda _: [None] if is_broken else []}, reload=False
+        )
+        press(page, "Reload the page")
+        expect(page.get_by_role("alert")).to_contain_text("could not be shown")
+        is_broken = False
+
+        def recovers() -> bool:
+            page.get_by_role("button", name="Try again").click()
+            page.wait_for_timeout(1000)
+            return page.get_by_role("alert").count() == 0
+
+        wait_for("the view to recover", recovers)
+
+
+def test_a_long_preview_unfolds_and_its_card_is_left_for_later(page: Page, site: Site) -> None:
+    steps = [{"tool": "flow_restart_job", "arguments": {"name": "wiki"}}] * 8
+    asked = post(site.settings, "tools/run_plan", arguments={"steps": steps}, conversation="later")
+    visit(page, "manual?chat=later")
+    press(page, "Show all")
+    expect(page.locator(".preview")).to_have_attribute("data-expanded", "true")
+    press(page, "Decide later")
+    expect(page.locator("#tray")).to_have_count(0)
+    post(site.settings, f"approvals/{asked['data']['approval']}/deny")
+
+
+def test_runs_are_retried_and_cancelled(page: Page, site: Site) -> None:
+    failed = site.add_run("provision-machine", "FAILED", machine="classroom-1")
+    running = site.add_run("check-cluster", "RUNNING")
+    visit(page, "machines/classroom-1/runs")
+    assert {"run": failed} == sent_by(page, "retry_run", "Retry", row(page, "classroom-1").first)
+    visit(page, f"runs/{failed}")
+    assert {"run": failed} == sent_by(page, "retry_run", "Retry")
+    visit(page, f"runs/{running}")
+    assert {"run": running} == sent_by(page, "cancel_run", "Cancel run")
+    press(page.locator("#toast"), "Close")
+    expect(page.locator("#toast")).to_be_empty()
+    site.prefect.set_state(running, "CANCELLED")
+
+
+def test_a_machine_is_configured_and_retired(page: Page) -> None:
+    visit(page, "machines/attic-3/hardware")
+    assert {"machine": "attic-3"} == sent_by(page, "provision", "Configure")
+    assert {"machine": "attic-3"} == sent_by(page, "remove_machine", "Retire machine")
+
+
+def test_new_pcs_are_selected_inspected_and_configured_again(page: Page, site: Site) -> None:
+    with site.registry.write() as session:
+        for name in "spare-1", "spare-2":
+            add_new_pc(session, name)
+        spare = machines.get(session, "spare-1").id
+    stage: dict[str, Any] = {}
+    path = f"/api/machines/{spare}/installation"
+    edit_documents(page, {path: lambda data: data | {"status": data["status"] | stage}})
+    visit(page, "new-pcs")
+    press(page, "Select all")
+    expect(page.get_by_role("group", name="spare-2").get_by_role("checkbox")).to_be_checked()
+    visit(page, "machines/spare-1")
+    assert {"machine": "spare-1"} == sent_by(page, "inspect_machine", "Inspect")
+    for name, tool, button in (
+        ("unseen", "inspect_machine", "Inspect"),
+        ("setup-failed", "provision", "Configure"),
+    ):
+        stage["stage"] = name
+        page.reload()
+        assert {"machine": "spare-1"} == sent_by(page, tool, button, page.locator("#stage"))
+
+
+def test_long_lists_show_more(page: Page, site: Site) -> None:
+    with site.registry.write() as session:
+        machine, now = machines.get(session, "attic-3").id, datetime.now(UTC)
+        for number in range(51):
+            events.record(session, at=now, kind="note", message=f"No. {number}", machine_id=machine)
+    entry = {"open": False, "flow": "check-cluster", "machine": "", "retryable": False}
+    entries = [entry | {"title": f"Entry {number}"} for number in range(51)]
+    edit_documents(page, {"/api/todo": lambda _: entries})
+    for view, last in ("machines/attic-3/timeline", "No. 0"), ("activity/todo", "Entry 50"):
+        visit(page, view)
+        expect(page.locator("main")).not_to_contain_text(last)
+        press(page, "Show more")
+        expect(page.locator("main")).to_contain_text(last)
+
+
+def test_a_mute_that_hides_nothing_is_ended(page: Page) -> None:
+    idle = [{"target": "attic-3", "until": "2099-01-01T00:00:00Z", "by": "owner"}]
+    edit_documents(page, {"/api/conditions": lambda data: data | {"idle_mutes": idle}})
+    visit(page, "machines/attic-3")
+    assert {"condition": "attic-3"} == sent_by(page, "unmute", "Unmute")
+
+
+def test_a_snapshot_is_chosen_and_a_key_copied(open_page) -> None:
+    page = open_page(permissions=["clipboard-read", "clipboard-write"])
+    visit(page, "settings/snapshots")
+    with page.expect_file_chooser():
+        press(page, "Import")
+    visit(page, "settings/keys")
+    press(page, "New key")
+    page.get_by_role("textbox", name="Name", exact=True).fill("copied")
+    press(page, "Continue")
+    press(page, "Copy")
+    expect(page.locator("#toast")).to_contain_text(re.compile("copied", re.IGNORECASE))
+    assert page.inner_text("dialog code") == page.evaluate("navigator.clipboard.readText()")

@@ -17,7 +17,13 @@ import { Overlays, toast } from "./overlays.js";
 import { Progress } from "./progress.js";
 
 /** The navigation's entry for views that have none of their own. @type {Record<string, string>} */
-const SECTION_OF = { "connect-app": "models", runs: "activity", deploy: "cluster", "new-pcs": "machines", "add-pc": "machines" };
+const SECTION_OF = {
+  "connect-app": "models",
+  runs: "activity",
+  deploy: "cluster",
+  "new-pcs": "machines",
+  "add-pc": "machines",
+};
 
 /** @typedef {Record<string, import("preact").FunctionComponent<ViewProps>>} Views */
 

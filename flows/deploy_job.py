@@ -44,10 +44,12 @@ def deploy_job(
     plan = _plan(run, file)
     job = plan.job  # need not be its file's name
     run_step("guard", lambda: check(run, {"": Disturbance(interrupts=plan.ends)}, accept or ()))
-    run_step("keep secret variables", lambda: _keep_secrets(run, job, file), retry=True)
+    home = run.settings.home
+    run_step("hide secrets", lambda: job_secrets.hide(home, job, _secrets(run, file)), retry=True)
     if plan.obstacles:
         wake_until(run, lambda: not _plan(run, file).obstacles)
     deployment = _deploy(run, file, detach=detach)
+    run_step("keep secrets", lambda: job_secrets.keep(home, job, _secrets(run, file)), retry=True)
     report = report_job(run, log, job)
     if detach:
         return f"{job} is registered."
@@ -75,11 +77,9 @@ def _plan(run: Run, file: JobFile) -> Plan:
     return on_jobs(run, lambda jobs: jobs.planned(file))
 
 
-def _keep_secrets(run: Run, job: str, file: JobFile) -> None:
-    secrets = file.secrets()
-    if secrets.values:
-        secrets = on_jobs(run, lambda jobs: jobs.secrets(file))
-    job_secrets.keep(run.settings.home, job, secrets)
+def _secrets(run: Run, file: JobFile) -> job_secrets.Secrets:
+    own = file.secrets()
+    return on_jobs(run, lambda jobs: jobs.secrets(file)) if own.values else own
 
 
 @step("deploy and wait until healthy", retry=True)

@@ -2,7 +2,7 @@
 
 import asyncio
 import logging
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Iterable
 from datetime import timedelta
 from typing import Any
 
@@ -118,11 +118,16 @@ def _require_same(now: dict[str, Any], then: dict[str, Any]) -> None:
     if is_plan(now) and is_plan(then) and len(now["steps"]) == len(then["steps"]):
         for step, approved in zip(now.pop("steps"), then.pop("steps"), strict=True):
             _require_same(*({**s["arguments"], "tool": s["tool"]} for s in (step, approved)))
-    losses, accepted = ({*each.pop("accept", "").split(",")} - {""} for each in (now, then))
+    losses, accepted = (_kinds(each.pop("accept", None) or ()) for each in (now, then))
     if not losses <= accepted:
         raise localized(ToolRefused, "call-costs-more")
     if now | {"force": True} != then | {"force": True}:  # a loss that has passed is no obstacle
         raise localized(ToolRefused, "call-target-gone")
+
+
+def _kinds(accepted: str | Iterable[str]) -> set[str]:
+    """The accepted kinds of loss: an operation's tool has them as text, and a flow's as a list."""
+    return set(accepted.split(",") if isinstance(accepted, str) else accepted)
 
 
 class ApprovalRunner:

@@ -34,7 +34,7 @@ from clients.prefect.client import AsyncPrefect
 from clients.prefect.models import machine_tags
 from fleet.backup.overview import BackupOverview, StoredBackup
 from fleet.cluster import servers
-from fleet.cluster.volumes import Placement, Volume
+from fleet.cluster.volumes import Placement, Volume, refuse_system_folder
 from fleet.messages import Text, localized, translate
 from fleet.models import Machine
 from fleet.settings import Settings
@@ -102,6 +102,8 @@ class BackupTools(ToolSet):
         backup = _backup_of(before, state, given.get("backup"))
         target = _target(before, given.get("machine", before.machine), known)
         after = placement.destination(before, target.name, given.get("path"))
+        if after.path != before.path:
+            refuse_system_folder(self.settings, after.path)
         mounts = await on_nomad(
             self.settings,
             known,

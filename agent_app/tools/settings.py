@@ -15,6 +15,8 @@ from fleet.editable.models import Change, Difference
 from fleet.messages import Text, has_message, join_and, localized, translate
 from fleet.settings import EDITABLE
 
+# The kind of loss of a shorter retention, and the word that the owner types to approve it.
+_BACKUPS = "backups"
 _ARGUMENTS = {
     "changes": {
         "type": "object",
@@ -24,6 +26,7 @@ _ARGUMENTS = {
     },
     "draft": {"type": "string", "pattern": "^[0-9a-f-]{36}$", "description": "Only for the page."},
     "settings": FILLED_IN,
+    "accept": FILLED_IN,
 }
 
 
@@ -43,6 +46,8 @@ def _described(differences: Sequence[Difference], language: str) -> str:
     """Each old and new value, and then what else follows from them."""
     notes = (f"{label(each.name).key}-effect" for each in differences)
     effects = [translate(key, language) for key in notes if has_message(key)]
+    if any(each.deletes_backups for each in differences):
+        effects.append(translate("settings-delete-backups", language))
     return "\n".join([*(each.words[language] for each in differences), *dict.fromkeys(effects)])
 
 
@@ -52,15 +57,24 @@ class SettingTools(ToolSet):
 
     async def _settled(self, given: Arguments) -> Arguments:
         """Check the values, and name the settings that change, for the title and the policy."""
-        names = [each.name for each in await self.api.preview_settings(_change(given))]
-        if not names:
+        found = await self.api.preview_settings(_change(given))
+        if not found:
             raise localized(ToolRefused, "settings-unchanged")
-        return {**given, "settings": names}
+        own = {key: value for key, value in given.items() if key != "accept"}
+        own |= {"accept": [_BACKUPS]} if any(each.deletes_backups for each in found) else {}
+        return own | {"settings": [each.name for each in found]}
 
     async def _preview(self, given: Arguments) -> Preview:
         return Preview.of(partial(_described, await self.api.preview_settings(_change(given))))
 
-    @tool(takes(_ARGUMENTS), Risk.WRITE, settle=_settled, preview=_preview, titled=_title)
+    @tool(
+        takes(_ARGUMENTS),
+        lambda given: Risk.DESTRUCTIVE if "accept" in given else Risk.WRITE,
+        settle=_settled,
+        preview=_preview,
+        challenge=lambda given: _BACKUPS if "accept" in given else None,
+        titled=_title,
+    )
     async def change_settings(self, given: Arguments, caller: Caller) -> ToolResult:
         """Change Muster's own settings. Secret ones, such as notification URLs, need the page."""
         made = await self.api.change_settings(_change(given))

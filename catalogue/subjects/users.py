@@ -19,7 +19,11 @@ BEGIN_KEYS, END_KEYS = "# BEGIN keys from Muster", "# END keys from Muster"
 Name = Annotated[str, Arg("The account's name.", example="anna", pattern=NAME, clean=str.lower)]
 Fingerprint = Annotated[
     str,
-    Arg("The key's fingerprint, from `look keys`.", "SHA256:…", r"SHA256:[A-Za-z0-9+/]{43}"),
+    Arg(
+        "The key's fingerprint, from `look keys`.",
+        "SHA256:0pXmN3qT8uVw2yZa5bCd7eFg9hJk1LmN4oPq6rSt8Uv",
+        r"SHA256:[A-Za-z0-9+/]{43}",
+    ),
 ]
 Keys = Annotated[
     list[str] | None,

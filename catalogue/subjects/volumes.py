@@ -1,6 +1,5 @@
 """Create a host volume for jobs, and take it away again."""
 
-from pathlib import PurePosixPath
 from typing import Annotated
 
 from catalogue.operation import (
@@ -41,11 +40,6 @@ Owner = Annotated[
         pattern=r"[A-Za-z0-9_][A-Za-z0-9_.-]{0,31}",
     ),
 ]
-# A job with one of these folders could take the machine over, or read Muster's secrets.
-_SYSTEM = (
-    *("/bin", "/boot", "/dev", "/etc", "/lib", "/lib64", "/proc", "/root", "/run", "/sbin"),
-    *("/sys", "/usr", "/var", "/opt/muster", "/srv/muster"),
-)
 
 
 def _restarts_nomad(values: Values) -> Disturbance:
@@ -64,14 +58,13 @@ def add_volume(
 
     member, settings = cluster.machine(machine, member=True), cluster.settings
     name, path, placement = member.name, path or f"/srv/{volume}", volumes.read(settings)
-    if any(_overlap(path, str(each)) for each in (*_SYSTEM, settings.home, settings.site)):
-        raise refusal("volume-system-folder", path=path)
+    volumes.refuse_system_folder(settings, path)
     for other in placement.volumes:
         is_same = (other.name, other.machine, other.path) == (volume, name, path)
         values = {"volume": other.name, "machine": other.machine, "path": other.path}
         if other.name == volume and not is_same:
             raise refusal("volume-exists", **values)
-        if other.machine == name and _overlap(path, other.path) and not is_same:
+        if other.machine == name and volumes.overlap(path, other.path) and not is_same:
             raise refusal("volume-overlaps", **values)
     preview = Text("volume-will-add", volume=volume, machine=name, path=path, owner=owner or "none")
     actor = yield Change(preview, _restarts_nomad({"machine": name}))
@@ -81,7 +74,7 @@ def add_volume(
     return actor.result(name, "volume-added", detail=volume, undo=undo)
 
 
-@operation("volume remove", disturbs=_restarts_nomad)
+@operation("volume remove", disturbs=_restarts_nomad, inverse="add_volume")
 def remove_volume(cluster: Cluster, volume: VolumeName, machine: MachineName) -> ClusterSteps:
     """Stop offering a volume that `volume add` has created. Its files stay on the machine."""
     from fleet.cluster import volumes  # noqa: PLC0415 - slow
@@ -96,8 +89,5 @@ def remove_volume(cluster: Cluster, volume: VolumeName, machine: MachineName) ->
     preview = Text("volume-will-remove", volume=volume, machine=name)
     actor = yield Change(preview, _restarts_nomad({"machine": name}))
     actor.set_volume(member, volume, None)
-    return actor.result(name, "volume-removed", detail=volume)
-
-
-def _overlap(path: str, other: str) -> bool:
-    return PurePosixPath(path).is_relative_to(other) or PurePosixPath(other).is_relative_to(path)
+    undo = {"volume": volume, "machine": name, **placement.added[name][volume]}
+    return actor.result(name, "volume-removed", detail=volume, undo=undo)

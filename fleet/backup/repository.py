@@ -12,7 +12,7 @@ from fleet.host.atomic_files import atomic_write
 from fleet.models import Frozen
 from fleet.settings import Settings
 
-_CREDENTIALS = re.compile(r"(?<=://)[^/]*@")
+_CREDENTIALS = re.compile(r"(?<=://).*@")
 
 
 class SftpLogin(Frozen):

@@ -57,11 +57,16 @@ def read(home: Path, job: str) -> Secrets:
 
 
 def keep(home: Path, job: str, secrets: Secrets) -> None:
-    """Record the secrets of a version that is about to be deployed. Earlier texts stay hidden."""
+    """Record the secrets of the deployed version. Earlier texts stay hidden."""
     if texts := read(home, job).then(secrets).texts:
         path = _path(home, job)
         path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
         atomic_write(path, Secrets(values=secrets.values, texts=texts).model_dump_json(), 0o600)
+
+
+def hide(home: Path, job: str, secrets: Secrets) -> None:
+    """Hide the secrets of a version that may yet be rolled back; the kept values stay."""
+    keep(home, job, Secrets(values=read(home, job).values, texts=secrets.texts))
 
 
 def hide_in_output(home: Path, text: str) -> str:

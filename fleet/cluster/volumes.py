@@ -18,6 +18,7 @@ from pydantic import TypeAdapter, ValidationError
 from fleet.cluster.credentials import folder_of
 from fleet.errors import InvalidRequest, SetupFailed
 from fleet.host.atomic_files import atomic_write
+from fleet.messages import localized
 from fleet.models import Frozen, Machine
 from fleet.names import did_you_mean
 from fleet.settings import Settings
@@ -27,6 +28,11 @@ MOVED_KEY = "muster-volumes/moved"
 _MOVES = "volume-moves.json"
 # No braces: Ansible would read them as a template.
 _NEW_PATH = re.compile(r"(/(?!\.\.?(/|$))[\w .+@-]+)+")
+# A job with one of these folders could take the machine over, or read Muster's secrets.
+_SYSTEM = (
+    *("/bin", "/boot", "/dev", "/etc", "/home", "/lib", "/lib64", "/proc", "/root", "/run"),
+    *("/sbin", "/sys", "/usr", "/var", "/opt/muster", "/srv/muster"),
+)
 
 
 class Folder(Frozen):
@@ -132,7 +138,7 @@ class Placement(Frozen):
                     f"{machine} has a volume {volume.name} of its own.",
                     remedy="Choose another machine.",
                 )
-            if folder.is_relative_to(other.path) or Path(other.path).is_relative_to(folder):
+            if overlap(str(folder), other.path):
                 raise InvalidRequest(
                     f"{folder} overlaps with the volume {other}, in {other.path}.",
                     remedy="Choose another folder with --path.",
@@ -198,3 +204,14 @@ def _read(file: Path, kind: Any) -> Any:
             f"The record of host volumes {file} is damaged.",
             remedy="Take it from a backup: muster restore --to FOLDER",
         ) from None
+
+
+def overlap(path: str, other: str) -> bool:
+    """Whether one folder contains the other."""
+    return PurePosixPath(path).is_relative_to(other) or PurePosixPath(other).is_relative_to(path)
+
+
+def refuse_system_folder(settings: Settings, path: str) -> None:
+    """Raise InvalidRequest for a folder that only the inventory may offer to jobs."""
+    if any(overlap(path, str(each)) for each in (*_SYSTEM, settings.home, settings.site)):
+        raise localized(InvalidRequest, "volume-system-folder", path=path)

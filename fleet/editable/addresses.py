@@ -87,6 +87,8 @@ def check_target(url: str) -> None:
 def checked_repository(settings: Settings, text: str) -> str:
     """The address of a REST server, or of a folder that backups may use. Raises InvalidRequest."""
     if _REST.fullmatch(text):
+        if re.search(r"[/?#].*@", text.partition("://")[2]):  # restic would print the password
+            raise localized(InvalidRequest, "setting-unescaped-password")
         return text
     if not (text.startswith("/") and text.isprintable()):
         raise localized(InvalidRequest, "setting-invalid-repository")

@@ -185,5 +185,6 @@ def _differences(settings: Settings, new: dict[str, Any]) -> list[Difference]:
         if value != (old := present(settings, name)):
             before, after = in_words(name, old), in_words(name, value)
             text = Text("setting-difference", label=label(name), old=before, new=after)
-            found.append(Difference(name=name, words=words(text)))
+            deletes = name.startswith("backup_keep_") and value < old
+            found.append(Difference(name=name, words=words(text), deletes_backups=deletes))
     return found

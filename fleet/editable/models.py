@@ -72,7 +72,11 @@ class Proposal(Frozen):
 
 
 class Difference(Frozen):
-    """What a change does to one setting, such as "Time zone: UTC → Europe/Berlin"."""
+    """What a change does to one setting, such as "Time zone: UTC → Europe/Berlin".
+
+    With `deletes_backups`, the next backup removes older ones that would have been kept.
+    """
 
     name: str
     words: Words
+    deletes_backups: bool = False

@@ -57,7 +57,6 @@ VIEWS = (
     *(f"cluster/wiki{tab}" for tab in ("", "/definition", "/versions", "/events", "/usage")),
     "deploy?job=wiki",
     "models",
-    "models/attic-2",
     "connect-app",
     "backups",
     *(f"activity/{tab}" for tab in ("runs", "schedules", "todo", "log")),

@@ -123,6 +123,7 @@ class FlowTools:
             self._settle_on_cluster,
         )
         own = {RUN_PLAYBOOK: self._settle_playbook, PROVISION: self._settle_provisioning}
+        own["setup-backup/setup-backup"] = self._settle_machine
         own |= dict.fromkeys(ONE_MODEL, self._settle_model)
         own |= dict.fromkeys(
             ("backup-home/backup-home", "check-backup/check-backup"),
@@ -159,8 +160,12 @@ class FlowTools:
         return given
 
     async def _settle_model(self, given: Arguments) -> Arguments:
+        return await self._settle_machine(await self._settle_on_cluster(given))
+
+    async def _settle_machine(self, given: Arguments) -> Arguments:
         """Resolve the machine's name, so that the policy's rules for it apply."""
-        await self._settle_on_cluster(given)
+        if not given.get("machine"):
+            return given
         return {**given, "machine": (await self.api.machine(given["machine"])).name}
 
     async def _settle_provisioning(self, given: Arguments) -> Arguments:

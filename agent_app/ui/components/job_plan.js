@@ -20,8 +20,8 @@ const VolumeForm = ({ volume }) =>
       "machine",
       machines.map(({ machine }) => [machine, machine]),
     ),
-    field(t("host-volume-folder"), "path", { defaultValue: `/srv/${volume}`, pattern: "/.+" }),
-    field(t("optional", { label: t("host-volume-owner") }), "owner", { required: false, placeholder: "nobody" }),
+    field(t("parameter.path"), "path", { defaultValue: `/srv/${volume}`, pattern: "/.+" }),
+    field(t("optional", { label: t("parameter.owner") }), "owner", { required: false, placeholder: "nobody" }),
   ]);
 
 /** @param {string} volume */

@@ -77,7 +77,7 @@ function Navigation({ current, onClick }) {
     me &&
       div(
         "account",
-        twoLines(label("role", me.role), me.requester === "owner" ? t("owner") : t("key-name", { name: me.name })),
+        twoLines(me.requester === "owner" ? t("owner") : t("key-name", { name: me.name }), label("role", me.role)),
       ),
   );
 }

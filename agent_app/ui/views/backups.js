@@ -111,7 +111,7 @@ async function showContents(state, backup) {
       h("h3", null, t("backups.included")),
       bullets([
         t("backups.has-files", { count: found.files }),
-        t("backups.has-databases", { names: found.databases.map(name => label("backups.database", name)).join(", ") }),
+        t("backups.has-databases", { names: found.databases.map(name => label("backup-database", name)).join(", ") }),
         found.has_cluster && t("backups.has-cluster"),
         found.has_host_keys && t("backups.has-host-keys"),
         found.other_files.length > 0 && t("backups.has-other", { names: visible(found.other_files.join(", ")) }),

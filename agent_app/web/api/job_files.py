@@ -6,7 +6,7 @@ Nothing here changes the cluster. A plan leaves a draft, which the tool `flow_de
 import asyncio
 import io
 import re
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from typing import Annotated
 
@@ -20,6 +20,7 @@ from agent_app.web.bodies import StrictBody
 from agent_app.web.context import Use, UseWeb, Web
 from clients.cluster.job_details import JobDetails
 from fleet.cluster import job_secrets
+from fleet.cluster.deployments import is_musters
 from fleet.cluster.job_details import Source, Version
 from fleet.cluster.job_secrets import Secrets
 from fleet.configuration import job_files, job_templates, job_variables
@@ -138,6 +139,8 @@ async def plan(wish: Wish, web: UseWeb) -> Planned:
         else:
             file = _uploaded(wish, base)
         file, found = review(settings, known, file.with_secrets(wish.values, wish.secrets))
+        if not wish.file:
+            _refuse_musters(found.job, found.volumes)
         others = [cause for cause in found.causes if cause.nomad != _NO_VOLUME]
         return Planned(
             draft=job_files.keep_draft(settings.home, file),
@@ -195,6 +198,14 @@ async def _deployed(web: Web, name: str, version: int | None) -> _Deployed:
         return _Deployed(source, shown, job_variables.expressions(source.variables), secrets)
 
     return await web.cluster.on_nomad(lambda nomad: read(JobDetails(nomad, history(web))))
+
+
+def _refuse_musters(job: str, volumes: Iterable[str]) -> None:
+    """Muster's own volumes, and the Nomad variables of its own jobs, hold the fleet's keys."""
+    if is_musters(job):
+        raise localized(InvalidRequest, "job-file-reserved-name", job=job)
+    if own := [each for each in volumes if each.startswith("muster-")]:
+        raise localized(InvalidRequest, "job-file-reserved-volume", volume=own[0])
 
 
 def _uploaded(wish: Wish, base: _Deployed | None) -> JobFile:

@@ -93,6 +93,10 @@ job-still-runs = { $job } läuft noch.
 
 job-no-such-version = Nomad hat keine Version { $number } von { $job }.
 job-file-empty = Die Job-Datei ist leer.
+job-file-reserved-name = { $job } ist der Name eines Jobs von Muster. Ein eingefügter oder hochgeladener Job darf ihn nicht ersetzen.
+job-file-reserved-name-remedy = Gib dem Job einen anderen Namen, oder wähle Musters Job aus der Liste.
+job-file-reserved-volume = Das Volume { $volume } enthält Musters eigene Daten. Ein eingefügter oder hochgeladener Job darf es nicht verwenden.
+job-file-reserved-volume-remedy = Verwende ein Volume, dessen Name nicht mit „muster-“ beginnt.
 job-file-reads-files = Der Job ruft in Zeile { $line } { $function }() auf. Ein eingefügter oder hochgeladener Job darf keine Dateien lesen.
 job-file-reads-files-remedy = Schreibe den Text der Datei in den Job, oder lege beide Dateien in den Ordner „nomad“ des Site-Ordners.
 job-file-masked = Der Job hat in Zeile { $line } { $mask }, wo ein Geheimnis verborgen wurde.

@@ -37,8 +37,9 @@ page-host-volumes = Host-Volumes
 page-host-volume-missing = Auf keinem Rechner
 page-host-volume-first = Der Job kann erst starten, wenn ein Rechner seine Volumes hat.
 page-host-volume-help = Jobs mit dem Volume { $volume } laufen auf diesem Rechner und speichern ihre Daten in diesem Ordner.
-page-host-volume-folder = Ordner
-page-host-volume-owner = Besitzer
+page-parameter_volume = Volume
+page-parameter_path = Ordner
+page-parameter_owner = Besitzer des Ordners
 page-action_add-volume = Volume anlegen
 page-action_remove-volume = Volume entfernen
 

@@ -73,6 +73,7 @@ settings-title = { $count ->
        *[other] Die Einstellungen { $names } ändern
     }
 settings-saved = Gespeichert. { $changes }
+settings-delete-backups = Die nächste Sicherung löscht die älteren Sicherungen, die nicht mehr aufbewahrt werden, auch die der Volumes.
 settings-unchanged = Die Einstellungen haben diese Werte schon.
 title-flow-setup-backup = Das Sicherungsziel festlegen und eine Sicherung anlegen
 
@@ -114,6 +115,7 @@ setting-refused-service = Dieser Dienst ist unbekannt oder lässt sich nur in mu
 setting-refused-option = Diese URL hat eine Option, die eine Datei lesen kann. Sie lässt sich deshalb nur in muster.toml eintragen.
 setting-target-exists = Dieses Ziel steht schon in der Liste.
 setting-too-many-targets = Die Liste fasst höchstens { $most } Ziele.
+setting-unescaped-password = Schreibe im Passwort / als %2F, ? als %3F und # als %23.
 setting-invalid-repository = Gib den vollen Pfad eines Ordners ein, oder rest:https://… für einen REST-Server. Für andere Adressen: muster backup setup ADRESSE
 setting-folder-nested = Dieser Ordner gehört zu dem, was Muster sichert. Wähle einen auf einer anderen Festplatte.
 setting-folder-read-only = Die Dienste eines Control Node dürfen nur unter { $folder } schreiben. Hänge die Festplatte dort ein, oder wähle einen Rechner.

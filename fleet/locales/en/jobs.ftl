@@ -93,6 +93,10 @@ job-still-runs = { $job } is still running.
 
 job-no-such-version = Nomad has no version { $number } of { $job }.
 job-file-empty = The job file is empty.
+job-file-reserved-name = { $job } is the name of one of Muster's own jobs, which a pasted or uploaded job cannot replace.
+job-file-reserved-name-remedy = Give the job another name, or choose Muster's job from the list.
+job-file-reserved-volume = The volume { $volume } holds Muster's own data, so a pasted or uploaded job cannot use it.
+job-file-reserved-volume-remedy = Use a volume whose name does not begin with “muster-”.
 job-file-reads-files = The job calls { $function }() in line { $line }. A pasted or uploaded job cannot read files.
 job-file-reads-files-remedy = Put the file's text into the job, or put both files into the site's folder “nomad”.
 job-file-masked = The job has { $mask } in line { $line }, where a secret was hidden.

@@ -37,8 +37,9 @@ page-host-volumes = Host volumes
 page-host-volume-missing = No machine has it
 page-host-volume-first = The job cannot start until a machine has its volumes.
 page-host-volume-help = Jobs that use the volume { $volume } run on this machine, and keep their data in this folder.
-page-host-volume-folder = Folder
-page-host-volume-owner = Owner
+page-parameter_volume = Volume
+page-parameter_path = Folder
+page-parameter_owner = Owner of the folder
 page-action_add-volume = Create volume
 page-action_remove-volume = Remove volume
 

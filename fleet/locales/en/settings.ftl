@@ -78,6 +78,7 @@ settings-title = { $count ->
        *[other] Change the settings { $names }
     }
 settings-saved = Saved. { $changes }
+settings-delete-backups = The next backup deletes the older backups that are no longer kept, also those of volumes.
 settings-unchanged = The settings have these values already.
 title-flow-setup-backup = Set the backup repository and make a backup
 
@@ -123,6 +124,7 @@ setting-refused-service = This service is unknown, or can only be set in muster.
 setting-refused-option = This URL has an option that can read a file, so it can only be set in muster.toml.
 setting-target-exists = This target is in the list already.
 setting-too-many-targets = The list holds at most { $most } targets.
+setting-unescaped-password = In the password, write / as %2F, ? as %3F and # as %23.
 setting-invalid-repository = Enter a folder's full path, or rest:https://… for a REST server. For other addresses, run: muster backup setup ADDRESS
 setting-folder-nested = This folder is part of what Muster backs up. Choose one on another disk.
 setting-folder-read-only = A control node's services can only write below { $folder }. Mount the disk there, or choose a machine.

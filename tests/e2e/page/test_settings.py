@@ -85,4 +85,7 @@ def test_a_machine_becomes_the_backup_repository(page: Page, stand: Stand) -> No
     expect(page.locator("main li")).to_contain_text(repository_of(stand.settings).address)
     assert stand.on_machine(name, "find", "/var/lib/muster-backups", "-path", "*/snapshots/*")
     assert not any(e.paused for e in stand.prefect.deployments() if e.name == "backup-home")
-    save(page, "backup", "Daily backups to keep", "")
+    page.get_by_label("Daily backups to keep").fill("")
+    press(page, "Save")
+    page.get_by_label("Type backups to approve").fill("backups")
+    approve(page)

@@ -37,7 +37,7 @@ pytestmark = [pytest.mark.root, pytest.mark.timeout(600)]
 ON, OFF, SECRET = "lab-1", "lab-2", "correct horse battery"
 _PREPARE = rf"""
 systemctl is-system-running --wait || systemctl reset-failed
-systemd-run -q -u shop -p SyslogIdentifier=shop --wait sh -c \
+systemd-run -q -u shop --description Shop -p SyslogIdentifier=shop --wait sh -c \
     'echo {SECRET}; printf "\033[31mcaf\351\n<3>no database\n"; journalctl --sync; exit 3' || true
 useradd anna; echo 'anna ALL=(ALL) NOPASSWD: ALL' > /etc/sudoers.d/anna
 systemd-run -q -u desk -p User=anna python3 -c 'import pty; pty.spawn(["sleep", "600"])'

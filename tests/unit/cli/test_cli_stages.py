@@ -76,8 +76,8 @@ def test_the_default_stages_need_no_database_compiler_emulator_or_model():
 def test_the_lists_of_test_files_name_files_that_exist():
     """A renamed file would silently leave the quick stage, or start a server of its own."""
     assert [] == [name for name in conftest.CORE if not (conftest.TESTS / name).is_file()]
-    stems = {path.stem for path in conftest.TESTS.rglob("test_*.py")}
-    assert set() == {*conftest.LONGEST, *conftest.SHARED} - stems
+    names = (*conftest.LONGEST, *conftest.SHARED)
+    assert [] == [name for name in names if not any(conftest.TESTS.rglob(f"{name}.py"))]
 
 
 def test_tests_run_beside_each_other_unless_told_otherwise():

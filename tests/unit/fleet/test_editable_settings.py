@@ -118,6 +118,7 @@ def test_the_control_nodes_role_sets_no_editable_setting() -> None:
             ("backup_repository", address, "full path")
             for address in ("rclone:own:x", "sftp:own:/x", "rest:http+unix://x", "own", "")
         ),
+        ("backup_repository", "rest:https://anna:own/own@127.0.0.1/x", "%2F"),
     ],
 )
 def test_a_bad_value_is_a_problem_of_its_field(site, name, value, problem) -> None:

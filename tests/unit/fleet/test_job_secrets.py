@@ -51,6 +51,13 @@ def test_secrets_of_earlier_versions_stay_hidden_in_output(tmp_path) -> None:
     assert "is [redacted]" == job_secrets.hide_in_output(tmp_path, "is old-one")
 
 
+def test_a_version_that_is_rolled_back_replaces_no_value(tmp_path) -> None:
+    job_secrets.keep(tmp_path, "web", Secrets(values={"token": '"right"'}, texts=("right",)))
+    job_secrets.hide(tmp_path, "web", Secrets(values={"token": '"wrong"'}, texts=("wrong",)))
+    assert {"token": '"right"'} == job_secrets.read(tmp_path, "web").values
+    assert "[redacted] [redacted]" == job_secrets.hide_in_output(tmp_path, "right wrong")
+
+
 def test_a_diff_shows_lines_and_no_secret() -> None:
     fields = [
         {"Type": "Edited", "Name": "Env[DB_PASSWORD]", "Old": "a", "New": "b"},

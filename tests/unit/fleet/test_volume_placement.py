@@ -12,7 +12,7 @@ from fleet.backup import problems, volume_status
 from fleet.backup.volume_status import Latest
 from fleet.cluster import credentials, volumes
 from fleet.cluster.placement_failures import sentences
-from fleet.cluster.volumes import Folder, Placement
+from fleet.cluster.volumes import Folder, Placement, refuse_system_folder
 from fleet.errors import InvalidRequest
 from fleet.registry import health
 from tasks import inventory
@@ -181,3 +181,10 @@ def test_the_advice_for_a_missing_volume_names_its_data(status, eligibility, has
     [text] = sentences(causes_in(job(), failed, [node, node | away | {"HostVolumes": {has: {}}}]))
     assert advice in text
     assert (has == "other") == ("nomad_host_volumes" in text)
+
+
+@pytest.mark.parametrize("path", ["/", "/srv", "/etc/cron.d", "/home/muster/.ssh", "/srv/muster/x"])
+def test_a_system_folder_is_no_volume(settings, path):
+    refuse_system_folder(settings, "/srv/musterhaus")
+    with pytest.raises(InvalidRequest, match="folder of the system"):
+        refuse_system_folder(settings, path)

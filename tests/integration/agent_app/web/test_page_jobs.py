@@ -219,6 +219,16 @@ def test_an_upload_reads_no_file_and_is_no_template(site: Site) -> None:
         assert "not-for-jobs" not in answer
 
 
+def test_an_upload_gets_no_name_or_volume_of_musters(site: Site) -> None:
+    volume = 'volume "v" {\n type = "host"\n source = "muster-home"\n}\n network {'
+    for text, error in (
+        (JOB.replace("network {", volume), "holds Muster's own data"),
+        (JOB.replace('job "diary"', 'job "pipecatapp"'), "one of Muster's own jobs"),
+    ):
+        answer = call(site, "job-files/plan", text=text, values={"db_password": SECRET})
+        assert error in answer.json()["detail"]
+
+
 def test_a_draft_is_deployed_under_its_own_name(site: Site) -> None:
     draft = call(site, "job-files/plan", text=JOB, values={"db_password": SECRET}).json()["draft"]
     arguments = {"name": "harmless", "draft": draft, "digest": "0" * 64}

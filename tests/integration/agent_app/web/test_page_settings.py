@@ -120,6 +120,16 @@ def test_the_time_zone_and_the_backup_time_reach_prefect(page: Page, site: Site)
     wait_for("the usual one", lambda: schedule_of(site, "backup-home") == ("47 2 * * *", "UTC"), 60)
 
 
+def test_a_shorter_retention_is_destructive(page: Page, site: Site) -> None:
+    visit(page, "settings/backup")
+    page.get_by_label("Weekly backups to keep").fill("0")
+    press(page, "Save")
+    page.get_by_label("Type backups to approve").fill("backups")
+    approve(page, "8 → 0", "deletes the older backups")
+    wait_for("the new value", lambda: site.settings.backup_keep_weekly == 0, 60)
+    editing.apply(site.settings, Change(changes={"backup_keep_weekly": ""}))
+
+
 def test_a_limit_is_added_changed_and_removed(page: Page) -> None:
     visit(page, "settings/limits")
     press(page, "Add a limit")

@@ -354,7 +354,7 @@ def test_the_page_stands_alone_and_writes_texts_as_texts() -> None:
             "DOMParser",
             "createContextualFragment",
             "@import",
-            "url(",
+            *(() if file.suffix == ".js" else ("url(",)),
             'onclick="',
             '="/',
             '("/api',

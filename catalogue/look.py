@@ -95,7 +95,8 @@ async def look(
 
 def failed(machine: str, error: MusterError, redact: Redact) -> Answer:
     """The answer for a machine that could not be read. Pure."""
-    key = "fact-unreachable" if isinstance(error, Unreachable) else "fact-failed"
+    key = "fact-failed-named" if error.detail.startswith(f"{machine} ") else "fact-failed"
+    key = "fact-unreachable" if isinstance(error, Unreachable) else key
     shown = _line(redact(error.detail))
     why = Detail(error) if shown == error.detail else shown  # translations are not sanitised
     return Answer(machine, Text(key, machine=machine, why=why), error=error)

@@ -460,8 +460,8 @@ def test_all_clear_needs_a_fresh_answer(page: Page) -> None:
             event = json.loads(text)
             if event.get("path", "").startswith("/api/conditions"):
                 event = {"kind": "data", "path": event["path"], **answer}
-            elif event.get("path") == "/api/fleet" and "data" in event:
-                event["data"] = [each for each in event["data"] if each["state"] == "ready"]
+            elif event.get("path") == "/api/new-pcs" and "data" in event:
+                event["data"] = []
             socket.send(json.dumps(event))
 
         socket.connect_to_server().on_message(forward)

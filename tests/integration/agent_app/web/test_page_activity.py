@@ -2,7 +2,6 @@
 
 import json
 import re
-import shutil
 from contextlib import closing
 from datetime import UTC, datetime
 
@@ -66,7 +65,7 @@ def test_a_call_that_fails_after_its_approval_is_shown(open_page, site: Site) ->
     visit(page, "settings/snapshots?chat=vanishing")
     press(row(page, "vanishing"), "Delete")
     expect(page.get_by_label("Approvals")).to_contain_text("vanishing")
-    shutil.rmtree(site.settings.agent_dir / "snapshots/vanishing")
+    (site.settings.agent_dir / "snapshots/vanishing.zip").unlink()
     press(page, "Approve")
     expect(page.locator("#actions .failure")).to_contain_text("vanishing")
     expect(page.get_by_label("Approvals")).to_have_count(0)

@@ -41,7 +41,8 @@ def repository(site: Site, tmp_path_factory: pytest.TempPathFactory) -> Iterator
     record = folder_of(settings) / "attic-2.volumes"
     record.write_text(json.dumps({"photos": {"path": f"/srv/{HOSTILE}"}}))
     save(settings)
-    source = FolderWithoutSsh(settings, ready_machine("attic-2"), str(tmp_path_factory.mktemp("v")))
+    machine = ready_machine("attic-2", "192.0.2.1", ())
+    source = FolderWithoutSsh(settings, machine, str(tmp_path_factory.mktemp("v")))
     store(VolumeRepository(settings), volumes.read(settings).choose("photos"), source)
     yield folder
     for file in own_kit(settings), record, settings.home / "backup.json":

@@ -110,6 +110,25 @@ def test_what_was_settled_when_asking_must_still_be_meant(tmp_path, now):
     asyncio.run(go())
 
 
+@pytest.mark.parametrize("form", [list, ",".join])
+@pytest.mark.parametrize(("later", "state"), [(["job"], State.DONE), (["quorum"], State.VOID)])
+def test_only_the_accepted_losses_may_occur(tmp_path, form, later, state):
+    losses = ["job", "agent"]
+
+    async def settle(given: Any) -> Any:
+        return {**given, "accept": form(losses)}
+
+    async def go() -> None:
+        write = tool("write", Calls(), Risk.WRITE, settle=settle, parameters={"type": "object"})
+        async with open_room(tmp_path, [write]) as room:
+            approval = await room.asked("write", LAB)
+            losses[:] = later
+            await room.approval_queue.approve(approval.id, by="local")
+            await room.state(approval.id, state)
+
+    asyncio.run(go())
+
+
 def test_a_full_disk_is_not_asked_without_a_pause(tmp_path, monkeypatch, caplog):
     """An approved call that cannot be noted is tried now and then, is logged, and runs once."""
 

@@ -21,7 +21,7 @@ how do I take a computer out of the cluster: [cluster#work-on-a-machine-or-remov
 how do I change the temperature at which it warns me: [health#limits]
 I already have a Linux box, how do I bring it in: [first-machine]
 which LLM suits an old PC: [experts#which-model-for-which-pc]
-what do I have to set in the BIOS: [network#the-firmware-of-a-pc, first-pc#2-let-the-pc-boot-from-the-network]
+what do I have to set in the BIOS: [network#the-firmware-of-a-pc, first-pc#2-boot-the-pc]
 how do I use the agent from another computer: [agent-api#reach-the-agent-from-elsewhere]
 where do I find the log files: [troubleshooting#logs]
 Wie stelle ich eine Sicherung wieder her?: [backup#restore]

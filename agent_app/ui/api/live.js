@@ -51,6 +51,11 @@ function watch(entry) {
   };
 }
 
+/** Drop the documents that nothing shows, so that they are read anew. */
+export function forgetUnwatched() {
+  for (const [address, { users }] of documents) if (!users) documents.delete(address);
+}
+
 /** @template T
  * @param {string} address
  * @returns {Loaded<T>} */

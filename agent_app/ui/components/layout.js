@@ -70,6 +70,15 @@ export const facts = entries =>
 /** @param {Maybe<string>} text */
 export const errorNote = text => (text ? h("p", { class: "note bad", role: "alert" }, text) : null);
 
+// In a narrow view the tabs scroll sideways, and the current one is brought into sight.
+const CURRENT_TAB = {
+  "aria-current": "page",
+  /** @param {HTMLElement | null} tab */
+  ref(tab) {
+    if (tab) requestAnimationFrame(() => tab.parentElement?.scrollTo({ left: tab.offsetLeft - 100 }));
+  },
+};
+
 /** Links to the tabs of a view, and the current tab; the first is the default.
  * @template {object} P
  * @param {string[]} base @param {string | undefined} wanted
@@ -82,7 +91,7 @@ export function tabs(base, wanted, views, props) {
       "nav",
       { class: "tabs", "aria-label": t("sections") },
       names.map(name =>
-        h("a", { href: href([...base, name]), "aria-current": name === current && "page" }, t(`tab.${name}`)),
+        h("a", { href: href([...base, name]), ...(name === current && CURRENT_TAB) }, t(`tab.${name}`)),
       ),
     ),
     h(views[current], props),

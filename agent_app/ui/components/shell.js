@@ -2,6 +2,7 @@
 
 import { approvals, isOpen } from "../api/approvals.js";
 import { messageOf } from "../api/http.js";
+import { forgetUnwatched } from "../api/live.js";
 import { isOperator, session, signOut } from "../api/session.js";
 import { connect, connection } from "../api/socket.js";
 import { div, h, span, useErrorBoundary, useLayoutEffect, useState } from "../lib/dom.js";
@@ -94,7 +95,11 @@ function ConnectionState() {
 /** Keeps a bug in one view from taking down the chat and the navigation. @param {{children?: Children}} props */
 function ErrorBoundary({ children }) {
   const [error, reset] = useErrorBoundary(failure => reportError(failure));
-  return error ? [errorNote(`${t("view-failed")} ${messageOf(error)}`), button(t("retry"), reset)] : children;
+  function retry() {
+    forgetUnwatched();
+    reset();
+  }
+  return error ? [errorNote(`${t("view-failed")} ${messageOf(error)}`), button(t("retry"), retry)] : children;
 }
 
 /** @param {{views: Views}} props */

@@ -33,9 +33,13 @@ const experts = rows =>
             ? link(["machines", expert.machine], expert.machine)
             : URL.canParse(expert.base_url) && new URL(expert.base_url).host,
       },
-      { title: t("speed"), cell: row => number(row.expert.tokens_per_second, t("tokens-per-second")) },
+      {
+        title: t("speed"),
+        class: "optional",
+        cell: row => number(row.expert.tokens_per_second, t("tokens-per-second")),
+      },
       { title: t("first-token"), class: "optional", cell: row => number(row.ttft, "s") },
-      { title: t("queue"), cell: row => row.active },
+      { title: t("queue"), class: "optional", cell: row => row.active },
     ],
   });
 

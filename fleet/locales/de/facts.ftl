@@ -6,6 +6,6 @@ fact-unreadable-remedy = Dafür braucht es Debian 12 oder 13 mit systemd und pyt
 fact-cut = Auf { $machine } gibt es mehr, als hier steht.
 fact-down =
     { $status ->
-        [off] { $machine } ist ausgeschaltet. Wecke die Maschine, um das zu sehen.
-       *[offline] { $machine } ist nicht erreichbar. Prüfe Strom und Netz, oder wecke die Maschine.
+        [off] { $machine } ist ausgeschaltet. Wecke den Rechner, um das zu sehen.
+       *[offline] { $machine } ist nicht erreichbar. Prüfe Strom und Netz, oder wecke den Rechner.
     }

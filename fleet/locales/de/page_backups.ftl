@@ -4,7 +4,7 @@ page-action_download-recovery-kit = Notfallpaket herunterladen
 page-status_succeeded = Erfolgreich
 page-status_overdue = Überfällig
 
-page-backups_where = Muster sichert jede Nacht nach { $repository } und prüft jede Woche die neueste Sicherung.
+page-backups_where = Muster sichert regelmäßig nach { $repository } und prüft jede Woche die neueste Sicherung.
 page-backups_change = Ändern
 page-backups_now = Jetzt sichern
 page-backups_unset = Keine Sicherung eingerichtet

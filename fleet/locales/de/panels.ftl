@@ -38,7 +38,7 @@ filter-package = Debian-Paket
 filter-folder = Ordner
 filter-path = Pfad
 filter-tail = Das Ende zeigen
-filter-host = Maschine, Hostname oder Adresse
+filter-host = Rechner, Hostname oder Adresse
 filter-port = TCP-Port, statt eines Pings
 
 column-name = Name
@@ -93,6 +93,6 @@ value-restarting = Startet neu
 value-activating = Startet
 value-deactivating = Stoppt
 value-active = Aktiv
-value-owner = Für alle Maschinen
+value-owner = Für alle Rechner
 value-account = Für diesen Benutzer
 value-other = Beim Einrichten oder von Hand

@@ -4,7 +4,7 @@ page-action_download-recovery-kit = Download recovery kit
 page-status_succeeded = Succeeded
 page-status_overdue = Overdue
 
-page-backups_where = Muster backs up to { $repository } every night, and checks the newest backup every week.
+page-backups_where = Muster backs up to { $repository } on schedule, and checks the newest backup every week.
 page-backups_change = Change
 page-backups_now = Back up now
 page-backups_unset = No backup is set up

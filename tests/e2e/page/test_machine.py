@@ -142,7 +142,7 @@ def test_a_command_shows_its_output_and_its_failure_is_red(stand: Stand, page: P
         return page.locator(".transcript .record").filter(has_text=line)
 
     visit(page, f"machines/{ON}/command")
-    expect(run("uname -n").locator("pre")).to_have_text(ON)
+    expect(run("uptime").locator("pre")).to_contain_text("load average")
     entry = run(f"""sh -c 'touch /root/from-the-page; echo "{HOSTILE}"; exit 3'""")
     approve(page, "touch", typed=True)
     expect(entry.locator("pre")).to_have_text(HOSTILE)

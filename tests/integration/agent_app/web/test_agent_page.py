@@ -383,37 +383,6 @@ def test_earlier_messages_are_a_press_away(page: Page, stage: WebStage, faults: 
     assert not faults
 
 
-def test_older_tasks_are_a_press_away(page: Page, stage: WebStage) -> None:
-    """Prefect is not here, so the browser makes up its runs."""
-
-    def answer(route: Route) -> None:
-        first = 20 if "offset=20" in route.request.url else 0
-        runs = [
-            {
-                "id": str(number),
-                "name": f"run {number}",
-                "state": "COMPLETED",
-                "created": f"2026-01-01T00:{59 - number}:00Z",
-                "link": "",
-                "machine": "",
-                "deployment": "",
-                "progress": 0,
-            }
-            for number in range(first, first + 20)
-        ]
-        onward = {} if first else {"Link": '</api/runs?offset=20>; rel="next"'}
-        route.fulfill(json=runs, headers=onward)
-
-    page.route("**/api/runs*", answer)
-    sign_in(page, stage)
-    visit(page, "activity")
-    expect(page.locator("#runs tbody tr")).to_have_count(20)
-    page.get_by_role("button", name="Show more").click()
-    expect(page.locator("#runs tbody tr")).to_have_count(40)
-    expect(page.locator("#runs tbody tr").last).to_contain_text("Run 39")
-    expect(page.get_by_role("button", name="Show more")).to_be_hidden()
-
-
 def test_an_answer_that_began_before_the_page_can_be_stopped(page: Page, stage: WebStage) -> None:
     """On an old PC it takes minutes, and somebody may reload, or come with a second tab."""
     sign_in(page, stage, "half")
@@ -706,6 +675,7 @@ def test_it_works_under_a_sub_path_of_nginx(page: Page, stage: WebStage, tmp_pat
             wait_for("nginx", (tmp_path / "pid").exists)
             page.goto(stage.sign_in_link().replace(stage.url, f"http://{address}/muster"))
             press(page, "Settings")
+            press(page, "Memory")
             page.reload()
             expect(page.get_by_text("No memories yet")).to_be_visible()
             say(page, "proxied")

@@ -11,7 +11,6 @@ from fleet.registry import events, machines
 from tests.support.mission_control import post, press, row, sign_in, visit
 from tests.support.page_site import WAIT_MS, Site, edit_documents, sent_by
 from tests.support.sample_fleet import add_new_pc
-from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.timeout(900)
 
@@ -48,13 +47,9 @@ def test_a_view_that_fails_can_be_tried_again(browser, site: Site) -> None:
         press(page, "Reload the page")
         expect(page.get_by_role("alert")).to_contain_text("could not be shown")
         is_broken = False
-
-        def recovers() -> bool:
-            page.get_by_role("button", name="Try again").click()
-            page.wait_for_timeout(1000)
-            return page.get_by_role("alert").count() == 0
-
-        wait_for("the view to recover", recovers)
+        press(page, "Try again")
+        expect(page.locator("main")).to_contain_text("Schedules")
+        expect(page.locator("main .empty")).to_be_visible()
 
 
 def test_a_long_preview_unfolds_and_its_card_is_left_for_later(page: Page, site: Site) -> None:
@@ -113,7 +108,7 @@ def test_new_pcs_are_selected_inspected_and_configured_again(page: Page, site: S
 def test_long_lists_show_more(page: Page, site: Site) -> None:
     with site.registry.write() as session:
         machine, now = machines.get(session, "attic-3").id, datetime.now(UTC)
-        for number in range(51):
+        for number in range(101):
             events.record(session, at=now, kind="note", message=f"No. {number}", machine_id=machine)
     entry = {"open": False, "flow": "check-cluster", "machine": "", "retryable": False}
     entries = [entry | {"title": f"Entry {number}"} for number in range(51)]
@@ -123,6 +118,16 @@ def test_long_lists_show_more(page: Page, site: Site) -> None:
         expect(page.locator("main")).not_to_contain_text(last)
         press(page, "Show more")
         expect(page.locator("main")).to_contain_text(last)
+
+
+def test_older_runs_are_a_press_away(page: Page, site: Site) -> None:
+    for _ in range(21):
+        site.add_run("provision-machine", "COMPLETED", machine="attic-3")
+    visit(page, "machines/attic-3/runs")
+    expect(page.locator("#runs tbody tr")).to_have_count(20)
+    press(page, "Show more")
+    expect(page.locator("#runs tbody tr").nth(20)).to_be_visible()
+    expect(page.get_by_role("button", name="Show more")).to_be_hidden()
 
 
 def test_a_mute_that_hides_nothing_is_ended(page: Page) -> None:

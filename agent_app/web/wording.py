@@ -2,8 +2,11 @@
 
 import re
 from collections.abc import Callable, Mapping
+from contextlib import suppress
 from functools import lru_cache
 from typing import Any
+
+from pydantic import ValidationError
 
 from agent_app.intents.matcher import Matcher
 from agent_app.plain_text import one_line
@@ -50,7 +53,8 @@ def event_texts(event: Event, matcher: Matcher) -> Texts:
     """The start or the end of an operation, without its requester; empty for other events."""
     data = event.data or {}
     if event.kind == "operation-finished" and "result" in data:
-        return result_texts(MachineResult.model_validate(data["result"]))
+        with suppress(ValidationError):  # the event's own message is shown instead
+            return result_texts(MachineResult.model_validate(data["result"]))
     if event.kind != "operation-started" or "operation" not in data:
         return {}
     subject = event.message.rpartition(", asked by ")[0].removeprefix(data["operation"]).strip()

@@ -86,7 +86,7 @@ def last_hour(
     query = select(_COLUMN.machine_id, _COLUMN.start, *map(_mean, names)).where(_within(starts))
     lines: dict[str, dict[str, list[float | None]]]
     lines = defaultdict(lambda: {name: [None] * len(starts) for name in names})
-    for machine_id, start, *means in session.connection().execute(query).tuples().all():
+    for machine_id, start, *means in session.connection().execute(query).all():
         index = starts.index(start)
         for line, mean in zip(lines[machine_id].values(), means, strict=True):
             line[index] = _rounded(mean)

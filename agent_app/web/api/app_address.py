@@ -67,7 +67,10 @@ def base_url(settings: Settings, page: str | None, own_address: str | None) -> s
 
 
 def _is_local(url: str) -> bool:
-    host = urlsplit(url).hostname or ""
+    try:
+        host = urlsplit(url).hostname or ""
+    except ValueError:  # no other computer can use it either
+        return True
     return is_loopback(host) or host in _EVERY_ADDRESS
 
 

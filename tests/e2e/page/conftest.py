@@ -20,7 +20,7 @@ from tests.conftest import forget_settings, free_port, shared_server
 from tests.support.browser import browser_page
 from tests.support.cluster import make_site
 from tests.support.laboratory import require_laboratory
-from tests.support.mission_control import press, sign_in, visit
+from tests.support.mission_control import post, press, sign_in, visit
 from tests.support.muster_up import UP_SECONDS, Stand, wait_until
 
 WAIT_MS = 400_000
@@ -45,6 +45,10 @@ def page(stand: Stand) -> Iterator[Page]:
     with browser_page(1440, 900) as page:
         page.set_default_timeout(WAIT_MS)
         sign_in(page, stand.settings)
+        # A request that a failed test has left would cover this test's page.
+        for each in page.evaluate("fetch('api/approvals').then(answer => answer.json())"):
+            if each["state"] == "open":
+                post(stand.settings, f"approvals/{each['id']}/deny")
         yield page
 
 

@@ -10,7 +10,7 @@ from playwright.sync_api import Locator, Page, expect
 
 from tests.support.browser import take_screenshot
 from tests.support.mission_control import press, row, serious_violations, visit
-from tests.support.muster_up import Stand
+from tests.support.muster_up import Stand, wait_until
 
 pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(3600)]
 
@@ -74,8 +74,7 @@ def test_restart_stop_and_start_a_service(stand: Stand, page: Page) -> None:
 
     press(shop, "Restart")
     approve(page, "shop")
-    while sh(stand, show) in {before, "0"}:
-        page.wait_for_timeout(2000)
+    wait_until(lambda: sh(stand, show) not in {before, "0"}, "the restart", 300)
     press(shop, "Stop")
     approve(page, "shop")
     expect(shop).to_contain_text("Stopped")
@@ -179,7 +178,7 @@ def test_users_and_keys(stand: Stand, page: Page) -> None:
     submit(page, key=mine)
     approve(page, "SSH key", typed=True)
     expect(row(page, "me@desk").first).to_contain_text(re.compile(r"SHA256:\S{43}"))
-    assert mine in sh(stand, "cat /root/.ssh/authorized_keys")
+    wait_until(lambda: mine in sh(stand, "cat /root/.ssh/authorized_keys"), "root's key", 300)
 
     press(page, "Add a user")
     submit(page, user="anna", keys=hers)

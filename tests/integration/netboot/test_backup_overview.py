@@ -125,7 +125,7 @@ def test_a_dismissed_failure_counts_until_a_success(home: Settings) -> None:
         ("/mnt/a=b", "/mnt/a=b"),
         ("sftp:me@nas:/backups", "sftp:me@nas:/backups"),
         ("rest:https://me:secret@nas/", "rest:https://nas/"),
-        ("rest:https://me:sec/ret@nas/", "rest:…"),
+        ("rest:https://me:sec/ret@nas/", "rest:https://nas/"),
         ("rclone::s3,secret_access_key=secret:bucket", "rclone:…"),
     ],
 )

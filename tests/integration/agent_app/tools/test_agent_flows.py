@@ -116,6 +116,7 @@ def test_deployments_become_tools_by_their_tags(stage, tmp_path):
             "flow_recover_cluster",
             "flow_run_playbook",
             "flow_serve_model",
+            "flow_setup_backup",
             "flow_stop_model",
             "flow_upgrade_cluster",
             "flow_wipe_machine",

@@ -36,6 +36,7 @@ SAMPLES = {
     "user": "mia",
     "group": "attic",
     "name": "shop",
+    "volume": "data",
     "count": 2,
     "steps": [
         {"tool": "install_package", "arguments": {"machine": "lab-1", "package": "htop"}},

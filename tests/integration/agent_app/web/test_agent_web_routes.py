@@ -22,6 +22,8 @@ CONFIG = """\
 [checks]
 positive_data_acceptance.enabled = false
 negative_data_rejection.expected-statuses = [400, 401, 403, 404, 405, 409, 413, 422, 503]
+# 503 names a service that is not running here: Prefect, Nomad or Muster's API.
+not_a_server_error.expected-statuses = ["2xx", "3xx", "4xx", "503"]
 """
 
 

@@ -16,6 +16,7 @@ EVERYWHERE = {"agent_host": "0.0.0.0"}
     ("given", "page", "lan", "expected"),
     [
         ({}, HERE, "10.0.0.1", "http://127.0.0.1:8000"),  # the page came through a tunnel
+        ({}, "http://[B0]/", None, "http://127.0.0.1:8000"),
         ({}, f"{PROXY}/", None, PROXY),
         ({"agent_public_url": f"{PROXY}/"}, HERE, None, PROXY),
         ({"agent_public_url": PROXY}, "https://10.0.0.1/agent/", None, PROXY),

@@ -62,7 +62,7 @@ class SettingTools(ToolSet):
             raise localized(ToolRefused, "settings-unchanged")
         own = {key: value for key, value in given.items() if key != "accept"}
         own |= {"accept": [_BACKUPS]} if any(each.deletes_backups for each in found) else {}
-        return own | {"settings": [each.name for each in found]}
+        return own | {"settings": sorted(each.name for each in found)}
 
     async def _preview(self, given: Arguments) -> Preview:
         return Preview.of(partial(_described, await self.api.preview_settings(_change(given))))

@@ -24,7 +24,7 @@ from tests.support.installed import install_wheel
 from tests.support.laboratory import require_laboratory
 from tests.support.remains import interfaces, leftovers
 
-pytestmark = [pytest.mark.root, pytest.mark.timeout(1500)]
+pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(1500)]
 
 CHECKOUTS = (sys.executable, "-P", "-m", "cli")
 STATES = ("added", "call-home", "called-home", "submitted", "configuring", "ready")

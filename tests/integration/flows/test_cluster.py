@@ -391,6 +391,7 @@ def test_nomad_understands_templates_for_programs_that_are_not_here(
 
 
 # From here on there are five machines; idle members cost CPU time too.
+@pytest.mark.long
 def test_more_machines_join_and_nobody_notices(three: Cluster) -> None:
     """They become clients, no server restarts, and each question to both APIs is answered."""
 
@@ -412,6 +413,7 @@ def test_every_member_runs_jobs(three: Cluster) -> None:
     assert {True} == {member.runs_jobs for member in three.look().members}
 
 
+@pytest.mark.long
 def test_a_deployment_outlives_the_leader(three: Cluster) -> None:
     """The server that leads next goes on with it, and the job gets no other version."""
     plan = three.plan(memory=83)
@@ -442,6 +444,7 @@ def test_work_moves_away_from_a_dead_machine(three: Cluster) -> None:
     wait_for("the cluster to be whole again", three.is_whole)
 
 
+@pytest.mark.long
 def test_after_a_power_cut_all_comes_back(three: Cluster) -> None:
     """The job serves again, and the file that stops newer Consuls after a week is removed."""
     three.deploy()

@@ -143,7 +143,7 @@ def test_a_command_shows_its_output_and_its_failure_is_red(stand: Stand, page: P
     visit(page, f"machines/{ON}/command")
     expect(run("uptime").locator("pre")).to_contain_text("load average")
     entry = run(f"""sh -c 'touch /root/from-the-page; echo "{HOSTILE}"; exit 3'""")
-    approve(page, "touch", typed=True)
+    approve(page, "touch")
     expect(entry.locator("pre")).to_have_text(HOSTILE)
     expect(entry).to_contain_text("Exit code 3")
     assert "/root/from-the-page" == sh(stand, "ls /root/from-the-page")

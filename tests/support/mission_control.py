@@ -89,7 +89,12 @@ def visit(page: Page, view: str) -> None:
 def press(within: Page | Locator, name: str) -> None:
     """Click the button or link with exactly this name."""
     button, link = (within.get_by_role(role, name=name, exact=True) for role in ("button", "link"))
-    button.or_(link).click()
+    if name in {"Approve", "Deny"}:
+        # These ignore a tap just after their card has moved, but not the keyboard.
+        button.click(trial=True)
+        button.press("Enter")
+    else:
+        button.or_(link).click()
 
 
 def row(page: Page, text: str) -> Locator:

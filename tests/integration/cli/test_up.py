@@ -144,6 +144,7 @@ def test_up_serves_refuses_a_second_heals_and_leaves_nothing(
     assert "stopped all processes" in up.text()
 
 
+@pytest.mark.long
 def test_killed_up_takes_its_processes_along_and_the_next_one_recovers(
     start: Callable[..., Up], settings: Settings
 ):
@@ -163,6 +164,7 @@ def test_killed_up_takes_its_processes_along_and_the_next_one_recovers(
     assert [] == again.left()
 
 
+@pytest.mark.long
 def test_a_killed_supervisor_ends_up_and_leaves_nothing(
     start: Callable[..., Up], settings: Settings
 ):

@@ -56,6 +56,7 @@ def test_three_machines_are_one_cluster(three: Cluster) -> None:
     assert "One of them may fail without harm." in status.sentences()
 
 
+@pytest.mark.long
 def test_a_second_run_changes_nothing(three: Cluster) -> None:
     """Neither on the machines, nor among the tokens."""
     result = three.play()

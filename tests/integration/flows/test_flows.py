@@ -288,6 +288,7 @@ def test_a_playbook_that_matches_no_host_is_a_failure(stage: Stage) -> None:
     assert "matched none" in stage.wait_for_entry(run).title
 
 
+@pytest.mark.long
 def test_a_machine_is_provisioned_by_hand(stage: Stage) -> None:
     """It becomes ready, fails with a reason and an entry, and a retry heals both."""
     make_ready(stage)

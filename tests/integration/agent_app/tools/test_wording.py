@@ -52,7 +52,8 @@ SAMPLES = {
     "value": 70,
     "key": "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIOMqqnkVzrm0SdG6UOoqKLsabgH5C9okWi0dh2l9GKJl",
 }
-OPTIONS = {"update_machine": {"reboot": True, "when": "every sunday at 4:00"}}
+OWN_SAMPLES = {"remove_user_key": {"key": f"SHA256:{'a' * 43}"}}
+OPTIONS = {"update_machine": {"reboot": True, "when": "every sunday at 4:00"}} | OWN_SAMPLES
 OPTIONS["ansible"] = {"machine": "lab-1"}
 # They run or quote what their caller gives them, or wait for a worker's check run.
 NOT_CALLED = {
@@ -98,7 +99,7 @@ def reports(deployment: str, language: str) -> Iterator[str]:
         given = {
             each.tool_name: SAMPLES[each.tool_name] for each in operation.public if each.is_required
         }
-        given |= {"machine": "lab-1"}
+        given |= {"machine": "lab-1"} | OWN_SAMPLES.get(operation.tool, {})
         parameters = values_in(operation.public, given) | {"machines": ["lab-1", "lab-2"]}
     for kind in ("COMPLETED", "FAILED", "CANCELLED"):
         state = {"type": kind, "name": kind, "timestamp": datetime.now(UTC)}

@@ -4,7 +4,7 @@ All services run on the agent's event loop; the web server's thread uses `on_mai
 """
 
 import asyncio
-from collections.abc import Coroutine
+from collections.abc import Awaitable, Coroutine
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from typing import Any, TypeVar
@@ -63,12 +63,12 @@ class Services:
         await self.conversations.interrupt(conversation)
         await self.approval_queue.deny_unprepared(conversation, by=by)
 
-    async def on_main(self, work: Coroutine[Any, Any, T]) -> T:
-        """Await `work` on the agent's loop, from any loop.
+    def on_main(self, work: Coroutine[Any, Any, T]) -> Awaitable[T]:
+        """Run `work` on the agent's loop, from any loop.
 
-        If the caller is cancelled, the work still finishes.
+        If the caller is cancelled, even before it awaits the result, the work still finishes.
         """
         if asyncio.get_running_loop() is self.loop:
-            return await work
+            return work
         future = asyncio.run_coroutine_threadsafe(work, self.loop)
-        return await asyncio.shield(asyncio.wrap_future(future))
+        return asyncio.shield(asyncio.wrap_future(future))

@@ -30,7 +30,7 @@ _PYTEST = {
     CORE: (("tests/unit", *_WITH_SERVERS), ("-m", CORE, "-n", "3", *_BY_FILE)),
     "integration": (("tests/integration",), ("-m", f"not {LONG}", "-n", "3", *_BY_FILE)),
     "e2e": (("tests/e2e",), ("-m", f"not {LONG}", "-n", "2", *_BY_FILE)),
-    REST: (_WITH_SERVERS, ("-m", f"not {CORE} and not {LONG}", "-n", "4", *_BY_FILE)),
+    REST: (_WITH_SERVERS, ("-m", f"not {CORE} and not {LONG}", "-n", "3", *_BY_FILE)),
     LONG: (_WITH_SERVERS, ("-m", LONG, "-n", "2", *_BY_FILE)),
     # Not captured, because it reports the progress of the installations every half minute.
     METAL: (("tests/metal",), ("--capture=no",)),

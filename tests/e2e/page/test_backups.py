@@ -5,7 +5,6 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 
 import pytest
-import yaml
 from playwright.sync_api import Locator, Page, expect
 
 from fleet.backup.repository import is_configured, read_kit
@@ -19,16 +18,11 @@ pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(3600)]
 @pytest.fixture(scope="module")
 def machine(stand: Stand) -> str:
     """A member of the cluster whose job `notes` uses the volume `data`."""
-    name, folder = stand.names[-1], stand.settings.site / "inventory" / "host_vars"
+    name = stand.names[-1]
     if not is_configured(stand.settings):
         stand.muster("backup", "setup", str(stand.settings.home.parent / "restic"), seconds=600)
     if not any(each["name"] == "data" for each in stand.muster_json("volume", "list")):
-        folder.mkdir(exist_ok=True)
-        file = folder / f"{name}.yaml"
-        variables = yaml.safe_load(file.read_text()) if file.exists() else {}
-        variables.setdefault("nomad_host_volumes", {})["data"] = "/srv/data"
-        file.write_text(yaml.safe_dump(variables))
-        stand.muster("cluster", "create", "--yes", seconds=2 * UP_SECONDS)
+        stand.muster("volume", "add", "data", name, "--yes", "--force", seconds=2 * UP_SECONDS)
     stand.on_machine(name, "sh", "-c", "echo first >/srv/data/note")
     stand.muster("deploy", "notes", "--yes", seconds=UP_SECONDS)
     return name

@@ -94,7 +94,8 @@ def test_upload_a_job_set_its_variables_and_add_its_volume(stand: Stand, page: P
     press(page, "Open job")
     expect(page.locator("#log")).to_contain_text(f"{title} [redacted]")
     press(page, "Usage")
-    expect(row(page, machine)).to_contain_text("iB of 64\xa0MiB reserved")
+    # Nomad measures nothing in a container; test_page_jobs.py has the figures.
+    expect(row(page, machine)).to_contain_text("of 64\xa0MiB reserved")
     take_screenshot(page, "views/lab-job-usage")
     assert page.evaluate("window.pwned") is None
     assert not any(SECRET in str(run.parameters) for run in stand.prefect.recent_runs())

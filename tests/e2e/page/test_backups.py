@@ -15,8 +15,8 @@ from tests.support.muster_up import UP_SECONDS, Stand, wait_until
 pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(3600)]
 
 
-@pytest.fixture(scope="module")
-def machine(stand: Stand) -> str:
+@pytest.fixture
+def machine(stand: Stand, cluster: None) -> str:
     """A member of the cluster whose job `notes` uses the volume `data`."""
     name = stand.names[-1]
     if not is_configured(stand.settings):
@@ -103,8 +103,8 @@ def test_the_cluster_goes_back_to_its_backup(stand: Stand, machine: str, page: P
     stand.muster("cluster", "stop", "notes", "--yes", "--force", seconds=UP_SECONDS)
 
 
-@pytest.mark.usefixtures("machine")
 def test_the_downloaded_kit_opens_the_backups(stand: Stand, page: Page) -> None:
+    """It needs the backup of the first test."""
     visit(page, "backups")
     with page.expect_download() as started:
         press(page, "Download recovery kit")

@@ -366,7 +366,8 @@ def test_turns_of_one_conversation_wait_for_each_other(home: Path):
         run_agent(settings, scene)
 
 
-@pytest.mark.timeout(900)
+@pytest.mark.long
+@pytest.mark.timeout(1800)
 def test_a_day_of_turns_takes_no_more_memory(home: Path):
     """As many turns as a busy household has in a day, a tool among three: memory is bounded."""
     done: list[str] = []

@@ -38,6 +38,8 @@ actions:
     optional: [machine]
     selects: true
 
+  back_up_muster: {tool: flow_backup_home}
+  check_backup: {tool: flow_check_backup}
   set_up_backup: {tool: flow_setup_backup, arguments: {machine: "{machine}"}}
 
   cluster: {tool: cluster}

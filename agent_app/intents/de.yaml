@@ -347,6 +347,16 @@ intents:
     examples: [entferne den Grenzwert für Platte auf lab-1]
     sentences:
       - "(entferne|lösche|lösch) (grenzwert|limit) für {program} [<of> <m>]"
+  back_up_muster:
+    help: Muster und die Volumes der Jobs jetzt sichern (fragt vorher)
+    examples: [sichere Muster]
+    sentences:
+      - "(sichere|sicher) (muster|volumes) [jetzt]"
+  check_backup:
+    help: Prüfen, ob sich die neueste Sicherung wiederherstellen lässt (fragt vorher)
+    examples: [prüfe die Sicherung]
+    sentences:
+      - "(prüfe|prüf|überprüfe|teste) [neueste|letzte] (sicherung|backup)"
   set_up_backup:
     help: Musters Sicherungen auf einem Rechner ablegen (fragt vorher)
     examples: [speichere die Sicherungen auf lab-1]

@@ -363,6 +363,16 @@ intents:
     examples: [remove the disk limit of lab-1]
     sentences:
       - "(remove|delete|reset|clear) [my|our] {program} (limit|threshold) [<of> <m>]"
+  back_up_muster:
+    help: Back up Muster and the jobs' volumes now (asks first)
+    examples: [back up Muster]
+    sentences:
+      - "(back up|backup) (muster|yourself|[my|our] volumes) [now]"
+  check_backup:
+    help: Check that the newest backup can be restored (asks first)
+    examples: [verify the backup]
+    sentences:
+      - "(verify|test|check) [my|our] [newest|latest|last] backup"
   set_up_backup:
     help: Keep Muster's backups on a machine (asks first)
     examples: [store the backups on lab-1]

@@ -14,8 +14,9 @@ import io
 import logging
 import tarfile
 import time
-from collections.abc import Awaitable, Callable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
 from contextlib import ExitStack, suppress
+from functools import partial
 from pathlib import Path
 
 from clients.cluster.connection import (
@@ -45,6 +46,7 @@ _SAVE_KEYS = "tar --create --ignore-failed-read --directory=/var/lib/nomad/serve
 _PUT_KEYS = "tar --extract --directory=/var/lib/nomad/server"
 _LIST_KEYS = "find /var/lib/nomad/server -maxdepth 2 -path '*/keystore/*' -printf '%P\\n'"
 _RESTART_SECONDS = 120.0
+_LOSS_SECONDS = 30.0
 _REGISTER_SECONDS = 90.0
 _MOST_BYTES = 2 * 1024**3 - 1024**2
 _NO_CLUSTER = "Make one: muster cluster create"
@@ -121,11 +123,39 @@ async def _restore_nomad(
             await ssh.run(settings, server, _PUT_KEYS, parts[_KEYS])
             await ssh.run(settings, server, "systemctl restart nomad")
     await _retry(lambda: _check_token(settings, machines, "nomad"))
+    alive: dict[str, str] = {}
+
+    async def find_alive() -> None:
+        async with led(settings, machines) as neighbours:
+            alive.update(await asyncio.to_thread(neighbours.nomad.running_allocations))
+
+    await _retry(find_alive)
     await _restore_snapshot(settings, machines, "nomad", parts)
+    await _retry(lambda: _replace_ended(settings, machines, alive))
     # A client that is not in the snapshot registers again only when it starts.
     for machine in online:
         await ssh.run(settings, machine, "systemctl restart nomad")
     await _retry(lambda: _check_token(settings, machines, "nomad"))
+
+
+async def _replace_ended(
+    settings: Settings, machines: Sequence[Machine], alive: Collection[str]
+) -> None:
+    """Replace the allocations that ran at the time of the backup, but are not among `alive`.
+
+    Their clients neither start them nor report their end again, so they would count as running
+    for ever. Only the loss of their node ends them.
+    """
+    async with led(settings, machines) as neighbours:
+        running = partial(asyncio.to_thread, neighbours.nomad.running_allocations)
+        ended = {each: node for each, node in (await running()).items() if each not in alive}
+        known = {node.id for node in await asyncio.to_thread(neighbours.nomad.nodes)}
+        for node in known.intersection(ended.values()):
+            await asyncio.to_thread(neighbours.nomad.purge_node, node)
+        # The scheduler must see the loss before the node registers again.
+        deadline = time.monotonic() + _LOSS_SECONDS
+        while ended.keys() & await running() and time.monotonic() < deadline:
+            await asyncio.sleep(1)
 
 
 async def _restore_snapshot(

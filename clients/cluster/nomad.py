@@ -149,6 +149,17 @@ class Nomad:
                 with self.errors():
                     work(node)
 
+    def running_allocations(self) -> dict[str, str]:
+        """The node's id of each allocation that its client has reported as running."""
+        with self.errors():
+            found = self.api.allocations.get_allocations(namespace="*")
+        return {each["ID"]: each["NodeID"] for each in found if each["ClientStatus"] == "running"}
+
+    def purge_node(self, node_id: str) -> None:
+        """Forget a node until its client starts again. Its allocations are lost, and replaced."""
+        with self.errors():
+            self.api.node.purge_node(node_id)
+
     def snapshot(self) -> bytes:
         """Take a Raft snapshot. Before Nomad 1.9 it lacks the keys that decrypt variables."""
         with self.errors():

@@ -81,8 +81,7 @@ def test_a_deleted_file_comes_back(stand: Stand, machine: str, page: Page) -> No
 
 def test_the_cluster_goes_back_to_its_backup(stand: Stand, machine: str, page: Page) -> None:
     def runs_notes() -> bool:
-        jobs = stand.muster_json("cluster", "jobs")
-        return any(job["name"] == "notes" and job["running"] for job in jobs)
+        return bool(stand.on_machine(machine, "pgrep", "--full", "[h]ttp.server -d /data"))
 
     visit(page, "backups")
     with completes(stand, "backup-cluster"):

@@ -63,9 +63,16 @@ BUTTONS = {
     "set_limit": "alert me if nas goes above 80 degrees",
     "remove_limit": "remove the disk limit of lab-1",
     "flow_setup_backup": "store the backups on lab-2",
+    "flow_backup_home": "back up Muster",
+    "flow_check_backup": "verify the newest backup",
+    "add_machine": "add a machine called lab-7",
+    "remove_from_group": "take lab-2 out of the group classroom",
+    "add_volume": 'volume add "data" "nas"',
     "test_notifications": "send me a test alert",
     "forget": "forget that the fan is loud",
 }
+# Each needs a form: a disk for each PC, or a backup from a list.
+ONLY_ON_THE_PAGE = {"approve_installs", "restore_volume", "restore_cluster"}
 # The page's other requests, with their intent. None: a part of chatting or signing in.
 REQUESTS = {
     "POST api/state/save": "save_snapshot",
@@ -77,6 +84,10 @@ REQUESTS = {
     "DELETE api/keys": "revoke_key",
     "POST api/notifications/test": "test_notifications",
     "POST api/settings/proposals": None,  # changes nothing, and takes secrets
+    "POST api/enrolment-lines": "add_machine",
+    # These change nothing.
+    **dict.fromkeys(f"POST api/job-files/{path}" for path in ("text", "variables", "plan")),
+    "POST api/backups/refresh": None,
     "PUT api/debug": "debug_on",
     "POST api/approvals": "approve",
     **dict.fromkeys(
@@ -133,7 +144,7 @@ class TestRecordedCalls:
         requests = re.findall(r'"(POST|PUT|DELETE)", (?:path)?["`](api(?:/[\w-]+)+)', page)
         intents = {None, *MATCHER.actions, *Catalogue(MATCHER.actions).intents}
         assert requests
-        assert set(tools) <= BUTTONS.keys()
+        assert set(tools) - ONLY_ON_THE_PAGE <= BUTTONS.keys()
         assert set(map(" ".join, requests)) <= REQUESTS.keys()
         assert set(REQUESTS.values()) <= intents
         calls = [talk.say(text)[0] for text in BUTTONS.values()]

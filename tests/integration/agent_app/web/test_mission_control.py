@@ -484,7 +484,9 @@ def test_all_clear_needs_a_fresh_answer(page: Page) -> None:
 @pytest.mark.last
 def test_without_nomad_and_prefect_the_other_views_work(page: Page, site: Site) -> None:
     main = page.locator("main")
-    for view, known, server in ("cluster", "wiki", site.nomad), ("activity", CAUSE, site.prefect):
+    site.add_run("check-cluster", "FAILED", "No leader")
+    sources = ("cluster", "wiki", site.nomad), ("activity", "No leader", site.prefect)
+    for view, known, server in sources:
         visit(page, view)
         expect(row(page, known)).to_be_visible()
         server.stop()

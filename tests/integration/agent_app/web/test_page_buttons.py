@@ -7,9 +7,10 @@ from typing import Any
 import pytest
 from playwright.sync_api import Page, expect
 
+from fleet.local_expert import ModelOffer
 from fleet.registry import events, machines
 from tests.support.mission_control import post, press, row, sign_in, visit
-from tests.support.page_site import WAIT_MS, Site, edit_documents, sent_by
+from tests.support.page_site import WAIT_MS, Site, edit_documents, fake_cluster_members, sent_by
 from tests.support.sample_fleet import add_new_pc
 
 pytestmark = pytest.mark.timeout(900)
@@ -128,6 +129,28 @@ def test_older_runs_are_a_press_away(page: Page, site: Site) -> None:
     press(page, "Show more")
     expect(page.locator("#runs tbody tr").nth(20)).to_be_visible()
     expect(page.get_by_role("button", name="Show more")).to_be_hidden()
+
+
+def test_a_cluster_is_built_and_a_member_drained(page: Page, open_page) -> None:
+    edit_documents(page, {"/api/cluster": lambda data: data | {"members": []}})
+    visit(page, "cluster")
+    assert {} == sent_by(page, "flow_build_cluster", "Build cluster")
+    page = open_page()
+    fake_cluster_members(page)
+    visit(page, "cluster")
+    sent = sent_by(page, "flow_drain_machine", "Drain", row(page, "attic-3"))
+    assert {"machine": "attic-3", "back": False} == sent
+
+
+def test_models_are_placed_and_the_local_one_is_chosen(page: Page) -> None:
+    offer = ModelOffer(name="big", title="Big", licence="MIT", bytes=1, tools=True, fetched=False)
+    local = {"state": "serving", "model": "small", "offers": [offer.model_dump()]}
+    edit_documents(page, {"/api/models": lambda data: data | {"local": local}})
+    visit(page, "models")
+    assert {"check": True} == sent_by(page, "flow_place_experts", "Preview plan")
+    assert {} == sent_by(page, "flow_place_experts", "Place models")
+    name = row(page, "Big").get_by_role("button").inner_text()
+    assert {"model": "big"} == sent_by(page, "use_language_model", name, row(page, "Big"))
 
 
 def test_a_mute_that_hides_nothing_is_ended(page: Page) -> None:

@@ -8,6 +8,7 @@ from typing import Any
 
 import pytest
 from playwright.sync_api import Locator, Page, WebSocketRoute, expect
+from sqlalchemy import update
 
 from agent_app.web.api.facts import reading_of
 from catalogue.entries import facts
@@ -17,6 +18,7 @@ from catalogue.subjects.journal import Entry
 from catalogue.subjects.system import Service
 from fleet.messages import Text
 from fleet.registry import events, machines
+from fleet.registry.tables import MachineRow
 from tests.support.mission_control import press, row, serious_violations, visit
 from tests.support.page_site import HOSTILE, Site
 from tests.support.sample_fleet import add_machine
@@ -142,12 +144,14 @@ def test_each_button_calls_its_tool_with_its_row(page: Page) -> None:
 
 
 @pytest.mark.usefixtures("cellar")
-def test_a_machine_that_is_down_says_so_and_its_failure_is_red(page: Page) -> None:
+def test_a_machine_that_is_down_says_so_and_its_failure_is_red(page: Page, site: Site) -> None:
     visit(page, f"machines/{OFF}/services?chat=cellar")
     expect(page.locator("main .empty")).to_contain_text(f"{OFF} is offline.")
     press(page.get_by_label("Sections"), "Timeline")
     expect(page.locator(".timeline li.bad").filter(has_text="no space")).to_be_visible()
 
+    with site.registry.write() as session:
+        session.execute(update(MachineRow).filter_by(name=OFF).values(address="127.0.0.1"))
     press(page.get_by_label("Sections"), "Look up")
     backups = page.locator("main section").filter(has_text="Newest backups")
     press(backups, "Look")

@@ -23,7 +23,7 @@ from bench.figures import Figure
 from bench.health import fill
 from cli.up.prefect_server import prepare
 from clients.prefect.environment import prefect_environment
-from clients.restic import RETENTION
+from fleet.backup.schedule import retention
 from fleet.registry.database import open_registry
 from fleet.settings import Settings, load_settings
 from tasks.backup.save import save
@@ -55,7 +55,7 @@ def measure() -> list[Figure]:
 
         def bare_backup() -> None:
             restic("backup", "--force", ".")  # the registry changes every day, so it is read again
-            restic("forget", "--prune", *RETENTION)
+            restic("forget", "--prune", *retention(settings))
 
         bare_backup()
         runs = [(_timed(lambda: save(settings)), _timed(bare_backup)) for _ in range(RUNS)]

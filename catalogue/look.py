@@ -127,7 +127,8 @@ def columns(fact: Fact) -> list[Column]:
     """The fields of a fact's rows, with the kind of their values. Pure."""
     found = []
     for name, hint in _hints(fact.row).items():
-        kind = next((_KINDS[each] for each in (hint, *get_args(hint)) if each in _KINDS), "text")
+        known = next((each for each in (hint, *get_args(hint)) if each in _KINDS), None)
+        kind = _KINDS.get(known, "text")
         choices = get_args(hint) if get_origin(hint) is Literal else ()
         found.append(Column(name, kind, _STATES if kind == "state" else choices))
     return found

@@ -10,7 +10,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from functools import partial
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from agent_app.approvals.canonical import canonical
 from agent_app.approvals.policy import Decision
@@ -108,7 +108,7 @@ class LiveFacts:
             await self._services.on_main(row)
 
 
-def _arguments(fact: Fact, values: Values, machine: Machine) -> dict[str, object]:
+def _arguments(fact: Fact, values: Values, machine: Machine) -> dict[str, Any]:
     own = as_arguments(fact.parameters, values)
     return own | {"machine": machine.name, "machine_id": machine.id}
 

@@ -6,6 +6,7 @@ Intervals hold sums and counts, so that a missing reading does not lower a mean.
 from collections import defaultdict
 from collections.abc import Collection, Sequence
 from datetime import UTC, datetime
+from typing import Any
 
 from sqlalchemy import ColumnElement, delete, func, select, text
 from sqlalchemy.orm import Session
@@ -86,7 +87,8 @@ def last_hour(
     query = select(_COLUMN.machine_id, _COLUMN.start, *map(_mean, names)).where(_within(starts))
     lines: dict[str, dict[str, list[float | None]]]
     lines = defaultdict(lambda: {name: [None] * len(starts) for name in names})
-    for machine_id, start, *means in session.connection().execute(query).all():
+    rows: Sequence[Sequence[Any]] = session.connection().execute(query).all()
+    for machine_id, start, *means in rows:
         index = starts.index(start)
         for line, mean in zip(lines[machine_id].values(), means, strict=True):
             line[index] = _rounded(mean)

@@ -97,6 +97,13 @@ def press(within: Page | Locator, name: str) -> None:
         button.or_(link).click()
 
 
+def type_to_approve(within: Page | Locator, name: str, typed: str | None = None) -> None:
+    """Fill in an approval's challenge. The click waits until no dialog makes the field inert."""
+    field = within.get_by_label(f"Type {name} to approve")
+    field.click()
+    field.fill(name if typed is None else typed)
+
+
 def row(page: Page, text: str) -> Locator:
     """The view's table row that contains the text."""
     return page.locator("main tbody tr").filter(has_text=text)

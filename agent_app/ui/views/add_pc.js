@@ -9,6 +9,8 @@ import { card, errorNote, heading } from "../components/layout.js";
 import { div, h, submitted, useEffect, useState } from "../lib/dom.js";
 import { t } from "../lib/texts.js";
 
+const LOOPBACK = /:\/\/(127\.|localhost\b|\[::1\])/;
+
 function Stick() {
   const [{ note, error }, setState] = useState({ note: /** @type {MessageKey | ""} */ (""), error: "" });
   async function save() {
@@ -68,6 +70,7 @@ function EnrolmentLine() {
     ),
     errorNote(error),
     line && [h("p", { role: "status" }, t("add.run-line", { name })), h(Copyable, { text: line })],
+    LOOPBACK.test(line) && h("p", { class: "note warn" }, t("add.line-is-local", { name })),
   ];
 }
 

@@ -338,6 +338,7 @@ page-add_ssh = Er behält sein System und seine Daten und braucht Debian 12 oder
 page-add_line = Ohne SSH-Zugang gibst du dem Rechner hier einen Namen und bekommst eine Zeile, die du auf ihm ausführst.
 page-add_name = Sein Name
 page-add_get-line = Zeile anfordern
+page-add_line-is-local = Diese Zeile funktioniert nur auf Musters eigenem Computer. Für einen anderen Rechner starte Muster mit „./muster up --lan“ neu, und führe dann „./muster machine token { $name }“ aus.
 page-add_run-line = Führe dies auf { $name } als root aus. Es gilt einmal und wird nur jetzt angezeigt.
 page-add_operators = Nur ein Operator kann Rechner hinzufügen.
 page-findings = Startdiagnose

@@ -338,6 +338,7 @@ page-add_ssh = It keeps its system and its data, and needs Debian 12 or 13. Run 
 page-add_line = Without SSH access, name the machine here and get a line to run on it.
 page-add_name = Its name
 page-add_get-line = Get the line
+page-add_line-is-local = This line works only on Muster's own computer. For another machine, restart Muster with “./muster up --lan”, then run “./muster machine token { $name }”.
 page-add_run-line = Run this on { $name }, as root. It works once, and is shown only now.
 page-add_operators = Only an operator can add machines.
 page-findings = Boot diagnosis

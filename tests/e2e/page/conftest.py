@@ -7,6 +7,7 @@ import os
 import tempfile
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
+from ipaddress import IPv4Network
 from pathlib import Path
 from typing import Any
 
@@ -86,6 +87,9 @@ def _started() -> Iterator[Stand]:
             # Nothing listens there, so the laboratory builds its own repository.
             "hashicorp_mirror": f"http://127.0.0.1:{free_port()}",
         }
+        # The page's enrolment line needs an address that the machines reach.
+        gateway = IPv4Network(Settings.model_fields["lab_subnet"].default)[1]
+        chosen["public_url"] = f"http://{gateway}:{chosen['api_port']}"
         with closing(Stand(Settings(**chosen), 2, only=chosen)) as stand:
             stand.start()
             stand.wait_until_up()

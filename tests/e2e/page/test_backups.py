@@ -9,7 +9,7 @@ from playwright.sync_api import Locator, Page, expect
 
 from fleet.backup.repository import is_configured, read_kit
 from tests.support.browser import take_screenshot
-from tests.support.mission_control import press, row, visit
+from tests.support.mission_control import press, row, type_to_approve, visit
 from tests.support.muster_up import UP_SECONDS, Stand, wait_until
 
 pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(3600)]
@@ -44,7 +44,7 @@ def completes(stand: Stand, flow: str) -> Iterator[None]:
 
 def approve(page: Page, typed: str = "") -> None:
     if typed:
-        page.get_by_label(f"Type {typed} to approve").fill(typed)
+        type_to_approve(page, typed)
     press(page, "Approve")
     expect(page.get_by_label("Approvals")).to_have_count(0)
 
@@ -60,7 +60,7 @@ def test_a_deleted_file_comes_back(stand: Stand, machine: str, page: Page) -> No
         press(page, "Back up now")
         approve(page)
     with completes(stand, "check-backup"):
-        press(page, "Check backup")
+        press(page.locator(".heading"), "Check backup")
         approve(page)
     expect(page.locator(".stat").filter(has_text="Last good check")).to_contain_text("Succeeded")
     stand.on_machine(machine, "sh", "-c", "rm /srv/data/letter; touch /srv/data/later")
@@ -85,7 +85,7 @@ def test_the_cluster_goes_back_to_its_backup(stand: Stand, machine: str, page: P
 
     visit(page, "backups")
     with completes(stand, "backup-cluster"):
-        press(page, "Back up cluster")
+        page.get_by_role("button", name="Back up cluster").click()
         approve(page)
     newest = max((stand.settings.home / "backups").iterdir(), key=lambda f: f.stat().st_mtime)
     stand.muster("cluster", "stop", "notes", "--yes", "--force", seconds=UP_SECONDS)

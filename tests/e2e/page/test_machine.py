@@ -9,7 +9,7 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from playwright.sync_api import Locator, Page, expect
 
 from tests.support.browser import take_screenshot
-from tests.support.mission_control import press, row, serious_violations, visit
+from tests.support.mission_control import press, row, serious_violations, type_to_approve, visit
 from tests.support.muster_up import Stand, wait_until
 
 pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(3600)]
@@ -37,7 +37,7 @@ def sh(stand: Stand, script: str, *arguments: str) -> str:
 def approve(page: Page, title: str, *, typed: bool = False) -> None:
     card = page.locator("#tray form").filter(has_text=title)
     if typed:
-        card.get_by_label(f"Type {ON} to approve").fill(ON)
+        type_to_approve(card, ON)
     press(card, "Approve")
     expect(card).to_have_count(0)
 

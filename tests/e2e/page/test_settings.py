@@ -6,7 +6,7 @@ from playwright.sync_api import Page, expect
 from fleet.backup import status
 from fleet.backup.repository import repository_of
 from tests.support.health import URL_SECRET, receiving
-from tests.support.mission_control import press, row, visit
+from tests.support.mission_control import press, row, type_to_approve, visit
 from tests.support.muster_up import Stand, wait_until
 
 pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(3600)]
@@ -87,5 +87,5 @@ def test_a_machine_becomes_the_backup_repository(page: Page, stand: Stand) -> No
     assert not any(e.paused for e in stand.prefect.deployments() if e.name == "backup-home")
     page.get_by_label("Daily backups to keep").fill("")
     press(page, "Save")
-    page.get_by_label("Type backups to approve").fill("backups")
+    type_to_approve(page, "backups")
     approve(page)

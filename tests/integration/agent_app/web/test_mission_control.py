@@ -170,6 +170,7 @@ def test_adding_a_pc_explains_a_missing_stick_and_shows_the_line(page: Page, sit
     press(page, "Get the line")
     press(page, "Approve")
     expect(page.locator("main code", has_text="MUSTER_TOKEN")).to_be_visible()
+    expect(page.locator("main")).to_contain_text("works only on Muster's own computer")
     take_screenshot(page, "views/add-pc")
     with site.registry.read() as session:
         assert machines.get(session, "desk-1").careful

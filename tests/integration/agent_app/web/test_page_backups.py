@@ -24,7 +24,14 @@ from tasks.volumes.repository import VolumeRepository
 from tests.support.backups import PASSWORD, FolderWithoutSsh, create_cheap_repository
 from tests.support.browser import take_screenshot
 from tests.support.cluster import ready_machine
-from tests.support.mission_control import post, press, row, serious_violations, visit
+from tests.support.mission_control import (
+    post,
+    press,
+    row,
+    serious_violations,
+    type_to_approve,
+    visit,
+)
 from tests.support.page_site import HOSTILE, Site, fake_cluster_members
 from tests.support.waiting import wait_for
 
@@ -95,10 +102,10 @@ def test_a_restore_needs_the_machines_name(site: Site, page: Page) -> None:
     press(page, "Continue")
     asked = page.get_by_label("Approvals")
     expect(asked).to_contain_text(f"Everything in /srv/{HOSTILE} on attic-2 is replaced")
-    page.get_by_label("Type attic-2 to approve").fill("attic-1")
+    type_to_approve(page, "attic-2", "attic-1")
     press(page, "Approve")
     expect(asked).to_contain_text("That is not the name")
-    page.get_by_label("Type attic-2 to approve").fill("attic-2")
+    type_to_approve(page, "attic-2")
     approve(page)
     expected = {"name": "photos", "source": "attic-2", "backup": backup, "accept": None}
     assert expected.items() <= started(site, "restore-volume").parameters.items()

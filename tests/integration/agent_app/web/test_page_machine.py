@@ -151,11 +151,15 @@ def test_a_machine_that_is_down_says_so_and_its_failure_is_red(page: Page, site:
     expect(page.locator(".timeline li.bad").filter(has_text="no space")).to_be_visible()
 
     with site.registry.write() as session:
-        session.execute(update(MachineRow).filter_by(name=OFF).values(address="127.0.0.1"))
+        joined = {"address": "127.0.0.1", "ssh_host_keys": ["ssh-ed25519 AAAA"]}
+        session.execute(update(MachineRow).filter_by(name=OFF).values(joined))
     press(page.get_by_label("Sections"), "Look up")
     backups = page.locator("main section").filter(has_text="Newest backups")
     press(backups, "Look")
     expect(backups.locator("tbody")).to_contain_text("Home")
+    with site.registry.write() as session:
+        unknown = {"address": None, "ssh_host_keys": []}
+        session.execute(update(MachineRow).filter_by(name=OFF).values(unknown))
 
     press(page.get_by_label("Sections"), "Command")
     page.route("**/api/tools/ssh", lambda route: route.fulfill(json=_FAILED))

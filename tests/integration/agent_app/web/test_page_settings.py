@@ -9,7 +9,7 @@ from clients.prefect.client import Prefect
 from fleet.editable import editing
 from fleet.editable.models import Change
 from tests.support.health import URL_SECRET, receiving
-from tests.support.mission_control import post, press, row, visit
+from tests.support.mission_control import post, press, row, type_to_approve, visit
 from tests.support.page_site import Site
 from tests.support.waiting import wait_for
 
@@ -124,7 +124,7 @@ def test_a_shorter_retention_is_destructive(page: Page, site: Site) -> None:
     visit(page, "settings/backup")
     page.get_by_label("Weekly backups to keep").fill("0")
     press(page, "Save")
-    page.get_by_label("Type backups to approve").fill("backups")
+    type_to_approve(page, "backups")
     approve(page, "8 → 0", "deletes the older backups")
     wait_for("the new value", lambda: site.settings.backup_keep_weekly == 0, 60)
     editing.apply(site.settings, Change(changes={"backup_keep_weekly": ""}))

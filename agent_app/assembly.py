@@ -76,6 +76,7 @@ from catalogue.site import own_operations
 from clients.cluster.consul import Consul
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
+from fleet.cluster import job_names
 from fleet.configuration import job_files
 from fleet.models import Machine
 from fleet.selection import group_names
@@ -353,7 +354,8 @@ async def _names(api: MusterApi, known: list[Machine]) -> list[str]:
 
 
 async def _site(names: MachineNames, known: Sequence[Machine], settings: Settings) -> Site:
-    return Site(await names(), tuple(group_names(known)), tuple(job_files.names(settings.site)))
+    jobs = sorted({*job_files.names(settings.site), *job_names.deployed(settings.home)})
+    return Site(await names(), tuple(group_names(known)), tuple(jobs))
 
 
 async def _recent_replies(log: ConversationLog, conversation: str) -> list[Message]:

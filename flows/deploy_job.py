@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from prefect.logging import get_run_logger
 
 from catalogue.operation import Disturbance
-from fleet.cluster import job_secrets
+from fleet.cluster import job_names, job_secrets
 from fleet.cluster.deployments import Deployment, Plan
 from fleet.cluster.plan_digest import require_approved
 from fleet.configuration import job_files
@@ -46,6 +46,7 @@ def deploy_job(
     run_step("guard", lambda: check(run, {"": Disturbance(interrupts=plan.ends)}, accept or ()))
     home = run.settings.home
     run_step("hide secrets", lambda: job_secrets.hide(home, job, _secrets(run, file)), retry=True)
+    job_names.remember(home, job)
     if plan.obstacles:
         wake_until(run, lambda: not _plan(run, file).obstacles)
     deployment = _deploy(run, file, detach=detach)

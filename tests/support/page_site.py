@@ -21,6 +21,7 @@ from agent_app.web.api.cluster import Cluster
 from clients.prefect.client import Prefect
 from clients.prefect.models import MACHINE_TAG
 from fleet import todo
+from fleet.cluster import job_names
 from fleet.cluster.status import Member
 from fleet.editable.editing import edit_now
 from fleet.editable.models import Edit
@@ -108,6 +109,7 @@ def populate(site: Site) -> None:
         add_machine(session, settings, "classroom-3", offline=True)
         add_new_pc(session, NEW_PC)
     site.nomad.run_job("wiki", 'i=0; while sleep 1; do echo "GET /page/$((i+=1)) 200"; done')
+    job_names.remember(settings.home, "wiki")
     plan = site.add_run("place-experts", "COMPLETED", check=True)
     site.prefect.show(plan, "plan", "- attic-1: qwen3-4b, the largest that fits in 8 GiB", "Plan")
     site.failed_run = site.add_run("provision-machine", "FAILED", CAUSE, machine="attic-2")

@@ -283,3 +283,8 @@ def test_musters_jobs_are_set_apart_and_any_job_can_be_edited(page: Page, site: 
     visit(page, "deploy?job=wiki")
     press(page, "Show plan")
     expect(page.locator("#job-plan")).to_contain_text("Changes to wiki")
+
+
+def test_the_chat_knows_a_job_that_has_no_file(site: Site) -> None:
+    answer = call(site, "chat", text="Where does wiki run?", conversation="where")
+    assert "attic-2" in answer.text

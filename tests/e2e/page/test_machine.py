@@ -167,7 +167,8 @@ def test_groups(stand: Stand, page: Page) -> None:
 
 
 def test_users_and_keys(stand: Stand, page: Page) -> None:
-    mine, hers = new_key("me@desk"), new_key(HOSTILE)
+    comment = f"me@{uuid.uuid4().hex[:8]}"
+    mine, hers = new_key(comment), new_key(HOSTILE)
     sh(stand, 'echo "$0:x:4242:4242::/nowhere:/bin/false" >> /etc/passwd', HOSTILE)
     try:
         visit(page, f"machines/{ON}/users")
@@ -177,7 +178,7 @@ def test_users_and_keys(stand: Stand, page: Page) -> None:
     press(page, "Add your SSH key")
     submit(page, key=mine)
     approve(page, "SSH key", typed=True)
-    expect(row(page, "me@desk").first).to_contain_text(re.compile(r"SHA256:\S{43}"))
+    expect(row(page, comment).first).to_contain_text(re.compile(r"SHA256:\S{43}"))
     wait_until(lambda: mine in sh(stand, "cat /root/.ssh/authorized_keys"), "root's key", 300)
 
     press(page, "Add a user")
@@ -192,9 +193,9 @@ def test_users_and_keys(stand: Stand, page: Page) -> None:
     approve(page, "anna", typed=True)
     expect(her_key).to_have_count(0)
     assert hers not in sh(stand, "cat /home/anna/.ssh/authorized_keys")
-    press(row(page, "me@desk").first, "Remove")
+    press(row(page, comment).first, "Remove")
     approve(page, "SSH key", typed=True)
-    expect(row(page, "me@desk")).to_have_count(0)
+    expect(row(page, comment)).to_have_count(0)
     assert mine not in sh(stand, "cat /root/.ssh/authorized_keys")
     press(row(page, "/home/anna"), "Remove")
     page.get_by_label("Delete the home folder too").check()

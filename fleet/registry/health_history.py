@@ -87,7 +87,7 @@ def last_hour(
     query = select(_COLUMN.machine_id, _COLUMN.start, *map(_mean, names)).where(_within(starts))
     lines: dict[str, dict[str, list[float | None]]]
     lines = defaultdict(lambda: {name: [None] * len(starts) for name in names})
-    rows: Sequence[Sequence[Any]] = session.connection().execute(query).all()
+    rows: Any = session.connection().execute(query).all()
     for machine_id, start, *means in rows:
         index = starts.index(start)
         for line, mean in zip(lines[machine_id].values(), means, strict=True):

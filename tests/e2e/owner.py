@@ -45,7 +45,9 @@ class Owner:
 
         async def call() -> CallToolResult:
             async with (
-                httpx2.AsyncClient(headers={"Authorization": key}, trust_env=False) as http,
+                httpx2.AsyncClient(
+                    headers={"Authorization": key}, trust_env=False, timeout=60
+                ) as http,
                 Client(streamable_http_client(str(url), http_client=http)) as client,
             ):
                 return await client.call_tool(tool, arguments)

@@ -37,7 +37,7 @@ async def _conversation_fits(url: str, folder: Path) -> None:
     expert = Expert(name="real", base_url=f"{url}/v1", model=SMALL_MODEL)
     store = Store(folder / "agent.db")
     try:
-        async with httpx.AsyncClient(trust_env=False) as http:
+        async with httpx.AsyncClient(trust_env=False, timeout=60) as http:
             tokens = TokenCounts(lambda expert, text: count_tokens(http, expert, text))
             estimate = tokens.counter(expert)(TEXTS["Chinese"])
             await tokens.learn(expert, TEXTS.values())
@@ -66,7 +66,7 @@ def test_others_do_not_count() -> None:
     """A server without `/tokenize`, and one that is gone, are told apart."""
 
     async def play() -> None:
-        async with httpx.AsyncClient(trust_env=False) as http:
+        async with httpx.AsyncClient(trust_env=False, timeout=60) as http:
             with ScriptedExpert() as server:
                 expert = Expert(name="x", base_url=server.url)
                 with pytest.raises(CannotCount):

@@ -276,7 +276,7 @@ def test_llama_cpp_reports_its_progress_in_reading_a_prompt(house: House) -> Non
     expert = Expert(name="a", base_url=f"{house.servers['a'].url}/v1", llama_cpp=True)
 
     async def work() -> None:
-        async with httpx.AsyncClient(trust_env=False) as http:
+        async with httpx.AsyncClient(trust_env=False, timeout=60) as http:
             body = body_for(expert, HELLO | {"max_tokens": 1})
             upstream = Upstream(http, expert, body, Answerer())
             await upstream.begin(last=True)

@@ -1,7 +1,8 @@
 """Find the Debian mirrors that this host uses, so that Muster uses the same ones.
 
 The host's release does not matter, because every mirror has all releases. A host that runs another
-distribution, such as Ubuntu, usually has no Debian mirror, and gets Debian's official one.
+distribution, such as Ubuntu, usually has no Debian mirror, and gets the official one that its
+package python-apt-common names.
 """
 
 import re
@@ -15,6 +16,7 @@ from fleet.host.programs import output_or_nothing
 from fleet.settings import Settings
 
 APT_DIR = Path("/etc/apt")
+_TEMPLATES = "usr/share/python-apt/templates/Debian.info"
 DEBIAN_KEYRING = "/usr/share/keyrings/debian-archive-keyring.gpg"
 # Ubuntu 24.04's own package has the keys of Debian 12, but not those of Debian 13.
 NEWER_KEYRING = (
@@ -36,9 +38,6 @@ class Mirrors:
 
     debian: str
     security: str
-
-
-OFFICIAL = Mirrors("http://deb.debian.org/debian", "http://deb.debian.org/debian-security")
 
 
 @dataclass(frozen=True)
@@ -79,14 +78,16 @@ def apt_options() -> dict[str, str]:
 def find_mirrors(settings: Settings, apt_dir: Path = APT_DIR) -> Mirrors:
     """The mirrors from the settings, else those from the host's apt sources.
 
-    Other distributions fall back to OFFICIAL. Debian does not, since its owner may have removed a
-    mirror on purpose: this raises SetupFailed with the setting to use.
+    Other distributions fall back to the official ones. Debian does not, since its owner may have
+    removed a mirror on purpose. Without a mirror, this raises SetupFailed with the setting to use.
     """
     sources, is_debian = read_sources(apt_dir), _is_debian(apt_dir.with_name("os-release"))
     debian = settings.debian_mirror or choose_mirror(sources, security=False, strict=not is_debian)
     security = settings.debian_security_mirror or choose_mirror(sources, security=True)
     if not is_debian:
-        debian, security = debian or OFFICIAL.debian, security or OFFICIAL.security
+        official = _official(apt_dir.parent.parent / _TEMPLATES)
+        debian = debian or official.get("{series}")
+        security = security or official.get("{series}-security")
     if not debian:
         raise _no_mirror("Debian mirror", "MUSTER_DEBIAN_MIRROR", apt_dir)
     if not security:
@@ -94,6 +95,12 @@ def find_mirrors(settings: Settings, apt_dir: Path = APT_DIR) -> Mirrors:
             "mirror of Debian's security archive", "MUSTER_DEBIAN_SECURITY_MIRROR", apt_dir
         )
     return Mirrors(debian.rstrip("/"), security.rstrip("/"))
+
+
+def _official(templates: Path) -> dict[str, str]:
+    """The archive's URI by suite, from python-apt's templates; empty without them."""
+    text = templates.read_text("utf-8", "replace") if templates.is_file() else ""
+    return dict(re.findall(r"^Suite: (\S+)\n(?:.+\n)*?BaseURI: (\S+)", text, re.MULTILINE))
 
 
 def debian_sources(mirrors: Mirrors, suite: str) -> str:

@@ -6,7 +6,6 @@ import pytest
 
 from fleet.errors import SetupFailed
 from fleet.host.apt_sources import (
-    OFFICIAL,
     AptSource,
     Mirrors,
     apt_proxy,
@@ -182,6 +181,19 @@ deb http://archive.example/ubuntu noble-updates main restricted universe multive
 deb http://security.example/ubuntu/ noble-security main restricted universe multiverse
 """
 BROWSER = "deb [arch=amd64] https://browser.example/linux/deb/ stable main\n"
+OFFICIAL = Mirrors("https://official.example/debian", "https://security.example")
+TEMPLATES = """\
+Suite: {series}
+RepositoryType: deb
+BaseURI: https://official.example/debian/
+
+Suite: {series}-updates
+ParentSuite: {series}
+
+Suite: {series}-security
+ParentSuite: {series}
+BaseURI: https://security.example/
+"""
 LMDE = Mirrors("https://mirror.example/debian", "http://mirror.example/security")
 
 
@@ -202,6 +214,12 @@ def test_other_distributions_get_the_official_mirror_unless_they_have_one(
     (tmp_path / "etc/os-release").write_text(f'VERSION_ID="1"\nID={system}\nID_LIKE=debian\n')
     (sources / name).write_text(text)
     (sources / "browser.list").write_text(BROWSER)
+    if expected is OFFICIAL:
+        with pytest.raises(SetupFailed, match="Debian mirror"):
+            find_mirrors(Settings(), sources.parent)
+    templates = tmp_path / "usr/share/python-apt/templates"
+    templates.mkdir(parents=True)
+    (templates / "Debian.info").write_text(TEMPLATES)
     assert expected == find_mirrors(Settings(), sources.parent)
     own = Settings(debian_mirror="http://own.example/d")
     assert Mirrors("http://own.example/d", expected.security) == find_mirrors(own, sources.parent)

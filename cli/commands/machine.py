@@ -14,6 +14,7 @@ from cli.options import AsJson, Reference, Yes
 from cli.output.render import print_json, print_result, print_table, since
 from cli.registry import registry, settings, settings_for_machines
 from fleet.careful import ALLOWED, PASTED_LINE, Setting, preview
+from fleet.host.listening import is_loopback
 
 if TYPE_CHECKING:
     from fleet.hardware import Gpu, Hardware
@@ -398,7 +399,7 @@ def _print_enrolment(enrolment: "Enrolment", as_json: bool) -> None:
 def _tell_if_unreachable(api_url: str, reference: str) -> None:
     """Warn if other machines cannot reach the API address in the enrolment command."""
     host = urlsplit(api_url).hostname or ""
-    if host in {"localhost", "::1"} or host.startswith("127."):
+    if is_loopback(host):
         typer.echo(
             f"\nOnly this computer reaches {api_url}. For another machine, start `up` with "
             f"--lan, then: ./muster machine token {reference}",

@@ -9,7 +9,7 @@ from urllib.parse import urlsplit
 from pydantic import SecretStr
 
 from fleet.configuration.file_names import as_saved
-from fleet.host.listening import http_url
+from fleet.host.listening import http_url, is_loopback
 
 
 class Places:
@@ -141,7 +141,7 @@ class Places:
         """The URL at which other computers can open the agent's page; None if they cannot."""
         url = self.agent_page_url
         host = urlsplit(url).hostname or ""
-        if not self.agent or host in {"localhost", "::1"} or host.startswith("127."):
+        if not self.agent or is_loopback(host):
             return None
         if host in {"0.0.0.0", "::"}:  # noqa: S104 - only compared
             own = urlsplit(self.public_url or "").hostname or socket.gethostname()

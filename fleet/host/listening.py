@@ -1,11 +1,14 @@
 """Listening sockets of servers, and their URLs."""
 
 import errno
+import ipaddress
 import socket
 
 from fleet.errors import SetupFailed
 
 BACKLOG = 2048
+
+_LOCAL_NAMES = frozenset({"localhost", "localhost.localdomain", "ip6-localhost"})
 
 
 def http_url(host: str, port: int) -> str:
@@ -32,3 +35,11 @@ def listen(host: str, port: int, *, server: str, setting: str) -> socket.socket:
             f"The {server} cannot listen on {host} port {port}: {error.strerror or error}.",
             remedy=f"Set {setting}_HOST and {setting}_PORT to another address.",
         ) from error
+
+
+def is_loopback(host: str) -> bool:
+    """Whether `host` is a name or address of loopback. Pure."""
+    try:
+        return ipaddress.ip_address(host.strip("[]")).is_loopback
+    except ValueError:
+        return host.lower().rstrip(".") in _LOCAL_NAMES or host.lower().endswith(".localhost")

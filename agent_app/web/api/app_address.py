@@ -8,10 +8,9 @@ from urllib.parse import urlsplit
 
 from fastapi import APIRouter, Query
 
-from agent_app.web.auth.access import is_loopback
 from agent_app.web.context import Use
 from fleet.host.addresses import lan_address
-from fleet.host.listening import http_url
+from fleet.host.listening import http_url, is_loopback
 from fleet.models import Frozen
 from fleet.pki.authority import authority_of
 from fleet.settings import Settings

@@ -22,6 +22,7 @@ from agent_app.web.auth.sign_ins import SignIns, cookie_name, is_own_request, se
 from agent_app.web.auth.tickets import Holder, Tickets
 from agent_app.web.problems import Closed, KeyNeeded, TooManyFailures, WrongPlace
 from fleet.errors import InvalidRequest, MusterError
+from fleet.host.listening import is_loopback
 from fleet.keys import Key, Keyring, digest_of
 from fleet.settings import Settings
 
@@ -37,20 +38,11 @@ FAILURES = 20
 FAILURE_SECONDS = 60.0
 _SOURCES = 10_000
 _HOST = re.compile(r"(?P<name>\[[0-9A-Fa-f:.]+\]|[A-Za-z0-9._-]+)(?::(?P<port>[0-9]{1,5}))?")
-_LOCAL_NAMES = frozenset({"localhost", "localhost.localdomain", "ip6-localhost"})
 
 
 def key_of(scope: Scope) -> Key:
     """Return the API key that authenticated the request."""
     return scope[KEY]
-
-
-def is_loopback(host: str) -> bool:
-    """Whether `host` is a name or address of loopback. Pure."""
-    try:
-        return ipaddress.ip_address(host.strip("[]")).is_loopback
-    except ValueError:
-        return host.lower().rstrip(".") in _LOCAL_NAMES or host.lower().endswith(".localhost")
 
 
 def judge_host(hosts: Sequence[str], listens_on: str, origins: Sequence[str]) -> MusterError | None:

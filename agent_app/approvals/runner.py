@@ -2,7 +2,9 @@
 
 import asyncio
 import logging
+import sqlite3
 from collections.abc import Awaitable, Callable, Iterable
+from contextlib import suppress
 from datetime import timedelta
 from typing import Any
 
@@ -210,7 +212,7 @@ class ApprovalRunner:
     async def _run(self, approval_id: str) -> None:
         try:
             approval = await self._approval_queue.get(approval_id)
-            again = approval_id in self._adopted
+            again = approval_id in self._adopted and approval.state is State.RUNNING
             if again and not self._gate.tool(approval.tool).idempotent:
                 await self._approval_queue.finish(approval_id, State.NOT_RUN, MAY_HAVE_BEGUN)
             result = await run_approved(self._gate, self._approval_queue, approval, again=again)
@@ -222,13 +224,25 @@ class ApprovalRunner:
             self._adopted.discard(approval_id)
         except (UnknownTool, ServiceUnreachable) as error:
             await self._wait_or_give_up(approval_id, error)
-        except Exception:
-            # The database may be full, so pause before trying again.
+        except Exception as error:
             log.exception("an approved call could not be taken up")
-            await asyncio.sleep(_AGAIN_SECONDS)
+            await self._retry_or_fail(approval_id, error)
         finally:
             self._busy.discard(approval_id)
             self._approval_queue.changes.set()
+
+    async def _retry_or_fail(self, approval_id: str, error: Exception) -> None:
+        """Retry after a database error, such as a full disk. Any other error ends the call."""
+        if not isinstance(error, sqlite3.OperationalError):
+            with suppress(sqlite3.OperationalError):
+                approval = await self._approval_queue.get(approval_id)
+                kind = type(error).__name__
+                said = translate("call-internal-error", approval.language, kind=kind)
+                await self._give_up(approval, said)
+                return
+        # It may be marked as running, and `tend` would then never return to it.
+        self._adopted.add(approval_id)
+        await asyncio.sleep(_AGAIN_SECONDS)
 
     async def _wait_or_give_up(self, approval_id: str, error: MusterError) -> None:
         approval = await self._approval_queue.get(approval_id)
@@ -240,10 +254,14 @@ class ApprovalRunner:
                 await self._tell_waiting(approval, error)
             await asyncio.sleep(_AGAIN_SECONDS)
             return
-        self._adopted.discard(approval_id)
-        self._waiting.discard(approval_id)
+        await self._give_up(approval, str(error))
+
+    async def _give_up(self, approval: Approval, reason: str) -> None:
+        said = translate("call-not-run", approval.language, reason=reason)
         begun = f" {MAY_HAVE_BEGUN}" if approval.state is State.RUNNING else ""
-        await self._approval_queue.finish(approval_id, State.NOT_RUN, f"Not run: {error}{begun}")
+        await self._approval_queue.finish(approval.id, State.NOT_RUN, said + begun)
+        self._adopted.discard(approval.id)
+        self._waiting.discard(approval.id)
 
     async def _tell_waiting(self, approval: Approval, error: MusterError) -> None:
         log.warning("approval %s waits: %s", approval.id, self._gate.redact(str(error)))

@@ -2,6 +2,7 @@
 
 call-failed = Das ist fehlgeschlagen: { $reason }
 call-not-run = Nicht ausgeführt: { $reason }
+call-internal-error = In Muster ist ein interner Fehler aufgetreten ({ $kind }). Einzelheiten stehen im Log des Agenten.
 call-changed = Diese Aktion hat sich seit der Zustimmung geändert.
 call-costs-more = Das hätte jetzt mehr Folgen, als die Vorschau nannte.
 call-costs-more-remedy = Frag noch einmal.

@@ -2,6 +2,7 @@
 
 call-failed = It failed: { $reason }
 call-not-run = Not run: { $reason }
+call-internal-error = Muster had an internal error ({ $kind }). The agent's log has the details.
 call-changed = This action has changed since it was approved.
 call-costs-more = This would now cost more than its preview said.
 call-costs-more-remedy = Ask anew.

@@ -204,3 +204,25 @@ def test_nobody_is_surprised_by_what_they_approved_days_ago(tmp_path, away, end,
         assert runs == len(calls.made)
 
     asyncio.run(go())
+
+
+@pytest.mark.parametrize(
+    ("step", "error", "said", "runs"),
+    [
+        ("claim", TypeError("a secret"), "internal error (TypeError)", 0),
+        ("finish", sqlite3.OperationalError("database or disk is full"), "may have begun", 1),
+    ],
+)
+def test_an_error_of_the_runner_is_reported(tmp_path, monkeypatch, step, error, said, runs):
+    async def work(room: Room, calls: Calls) -> None:
+        async def fails_once(*_: Any, **__: Any) -> None:
+            monkeypatch.undo()
+            raise error
+
+        approval = await room.asked("write", LAB)
+        monkeypatch.setattr(room.approval_queue, step, fails_once)
+        await room.approval_queue.approve(approval.id, by="local")
+        [(_, text, _)] = await until("the outcome", lambda: asyncio.sleep(0, room.told))
+        assert (True, False, runs) == (said in text, "secret" in text, len(calls.made)), text
+
+    with_writer(tmp_path, work)

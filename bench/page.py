@@ -11,8 +11,9 @@ from pathlib import Path
 from playwright.sync_api import Page
 
 from bench.figures import Figure
+from cli.laboratory.cluster_programs import ensure_nomad
 from fleet.registry.database import open_registry
-from fleet.settings import Settings
+from fleet.settings import Settings, load_settings
 from tests.support.agent import agent_settings
 from tests.support.browser import CHROMIUM, chromium
 from tests.support.mission_control import api_and_agent, sign_in, visit
@@ -46,6 +47,7 @@ _AWAIT_ROUNDS = """async rounds => {
 
 def measure() -> list[Figure]:
     """Load both pages in Chromium over loopback."""
+    ensure_nomad(load_settings())  # its download cannot run inside Playwright's event loop
     with (
         tempfile.TemporaryDirectory(prefix="muster-bench-") as home,
         chromium(program=CHROMIUM) as browser,

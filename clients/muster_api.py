@@ -4,6 +4,7 @@ from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass
 from datetime import datetime
+from functools import partial
 from typing import Any, TypeVar
 from urllib.parse import quote
 
@@ -14,6 +15,7 @@ from clients.errors import NotFound, Refused, ServiceUnreachable, refusal
 from clients.http import Async
 from fleet.backup.overview import BackupContents, BackupOverview
 from fleet.backup.repository import Repository
+from fleet.cluster.servers import LABEL, SERVER
 from fleet.conditions.model import Mute, Status
 from fleet.disk_choice import InstallRequest, NewPc
 from fleet.editable.models import Change, Difference, Edit, Proposal, Setting
@@ -138,6 +140,11 @@ class MusterApi(Async):
     async def machines(self) -> tuple[Machine, ...]:
         """All machines that are not retired, by name."""
         return await self._get(_MACHINES, "/api/v1/machines")
+
+    async def cluster_contacts(self) -> tuple[Machine, ...]:
+        """The cluster's servers; if it has none left, its other members."""
+        labelled = partial(self._get, _MACHINES, "/api/v1/machines")
+        return await labelled(label=f"{LABEL}={SERVER}") or await labelled(label=LABEL)
 
     async def machine(self, name: str) -> Machine:
         """The machine with this name or id. Raises NotFound, with similar names."""

@@ -102,7 +102,7 @@ def create_app(services: Services) -> FastAPI:
         SignIns(services.store, settings.sign_in_life),
         Keyring(settings),
         Feeds(partial(_read, live)),
-        SharedConnection(settings, lambda: services.on_main(services.api.machines())),
+        SharedConnection(settings, lambda: services.on_main(services.api.cluster_contacts())),
         LiveFacts(services),
     )
 

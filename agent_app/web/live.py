@@ -79,6 +79,12 @@ class Feeds:
             poller.cancel()
             del self._feeds[path]
 
+    def prefetch(self, path: str) -> None:
+        """Start to read a path that a client is about to watch."""
+        holder = Subscription(self)
+        holder.watch([path])
+        asyncio.get_running_loop().call_later(self._seconds, holder.watch, ())
+
     def refresh(self) -> None:
         """Read all watched paths early, because something has changed."""
         for feed, _ in self._feeds.values():

@@ -14,9 +14,12 @@ from functools import cache
 from pathlib import Path
 from typing import Annotated
 
-from fastapi import APIRouter, Header, Response
+from fastapi import APIRouter, Header, Request, Response
 
 from agent_app.web import tls
+from agent_app.web.auth.access import headers_of
+from agent_app.web.auth.sign_ins import cookie_name, sent_cookie
+from agent_app.web.context import UseWeb
 from agent_app.web.page_texts import text_modules
 from agent_app.web.problems import UnknownFile
 
@@ -93,8 +96,14 @@ def _compressed(name: str) -> bytes:
 
 
 @router.api_route("/", methods=["GET", "HEAD"], include_in_schema=False)
-async def page(if_none_match: Annotated[str, Header()] = "") -> Response:
+async def page(
+    request: Request, web: UseWeb, if_none_match: Annotated[str, Header()] = ""
+) -> Response:
     """Serve the web UI's HTML page."""
+    cookie = sent_cookie(headers_of(request.scope), cookie_name(web.services.settings))
+    if cookie and web.keys.get(web.sign_ins.holder(cookie)):
+        # A large fleet takes about as long to read as the browser needs for the scripts.
+        web.feeds.prefetch("/api/fleet")
     parts = _parts()
     tag = f'"{parts.version}"'
     headers = {

@@ -20,7 +20,10 @@ IDLE_SECONDS = 15.0
 
 
 class SharedConnection:
-    """A lazily opened connection for one event loop; closes after a failure or when idle."""
+    """A lazily opened connection for one event loop; closes after a failure or when idle.
+
+    `machines` must include the cluster's servers.
+    """
 
     def __init__(
         self,
@@ -37,9 +40,10 @@ class SharedConnection:
         self._users = 0
         self._idle: asyncio.Task[None] | None = None
 
-    async def status(self) -> ClusterStatus:
-        """The cluster's status. Raises ServiceUnreachable or Refused."""
-        return await connection.read_status(self._settings, await self._machines(), self.connect)
+    async def status(self, machines: Sequence[Machine] = ()) -> ClusterStatus:
+        """The status of the members among `machines`. Raises ServiceUnreachable or Refused."""
+        known = machines or await self._machines()
+        return await connection.read_status(self._settings, known, self.connect)
 
     async def on_nomad(self, work: Callable[[Nomad], T], *, without_cluster: T | None = None) -> T:
         """Run `work` in a thread. Without a cluster, returns `without_cluster` if it is given."""

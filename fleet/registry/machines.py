@@ -165,18 +165,24 @@ def listing(
     *,
     retired: bool = False,
     state: MachineState | None = None,
+    label: str | None = None,
     after: str | None = None,
     limit: int | None = None,
 ) -> list[Machine]:
     """List machines by name; retired ones only if `retired` is set.
 
-    `after` is the pagination cursor, a machine id or name. Raises UnknownMachine.
+    `label` is KEY or KEY=VALUE. `after` is the pagination cursor, a machine id or name. Raises
+    UnknownMachine.
     """
     query = select(MachineRow).order_by(MachineRow.name, MachineRow.id).limit(limit)
     if after is not None:
         last = _row(session, after)
         namesake = (MachineRow.name == last.name) & (MachineRow.id > last.id)
         query = query.where((MachineRow.name > last.name) | namesake)
+    if label is not None:
+        key, has_value, value = label.partition("=")
+        stored = MachineRow.labels[key].as_string()
+        query = query.where(stored == value if has_value else stored.is_not(None))
     if state is not None:
         query = query.where(MachineRow.state == state)
     elif not retired:

@@ -83,15 +83,19 @@ def list_machines(
     services: Use,
     state: MachineState | None = None,
     retired: bool = False,
+    label: Annotated[str | None, Query(pattern=r"^[A-Za-z0-9_.-]+(=[^\x00]*)?$")] = None,
     after: After = None,
     limit: Annotated[int | None, Query(ge=1, le=10_000)] = None,
 ) -> list[Machine]:
     """All machines, sorted by name. Add `retired=true` or `state=retired` to see retired ones.
 
-    With `limit`, the header `Link` leads to the next page, if there is one.
+    `label` selects by KEY or KEY=VALUE. With `limit`, the header `Link` leads to the next page, if
+    there is one.
     """
     with services.registry.read() as session:
-        found = machines.listing(session, retired=retired, state=state, after=after, limit=limit)
+        found = machines.listing(
+            session, retired=retired, state=state, label=label, after=after, limit=limit
+        )
     if len(found) == limit:
         link_next_page(request, response, after=found[-1].id)
     return with_inventory_groups(services.settings, found)

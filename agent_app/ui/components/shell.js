@@ -5,7 +5,7 @@ import { messageOf } from "../api/http.js";
 import { forgetUnwatched } from "../api/live.js";
 import { isOperator, session, signOut } from "../api/session.js";
 import { connect, connection } from "../api/socket.js";
-import { div, h, span, useErrorBoundary, useLayoutEffect, useState } from "../lib/dom.js";
+import { div, h, span, useErrorBoundary, useLayoutEffect, useMemo, useState } from "../lib/dom.js";
 import { href, route } from "../lib/router.js";
 import { preference, useStore } from "../lib/store.js";
 import { label, nextLanguage, setLanguage, t } from "../lib/texts.js";
@@ -108,11 +108,12 @@ export function Shell({ views }) {
     path: [name = "overview", ...path],
     query,
   } = useStore(route);
+  // Not an effect, so that the handshake runs during the first layout.
+  useMemo(connect, []);
   const [chatOpen, setChatOpen] = useState(!narrow.matches || Boolean(query.chat));
   const showView = () => narrow.matches && setChatOpen(false);
   const page = `${name}/${path[0]}`;
   useLayoutEffect(() => {
-    connect();
     narrow.onchange = () => setChatOpen(!narrow.matches);
     addEventListener("hashchange", showView);
     if (matchMedia("(pointer: fine)").matches) document.getElementById("text")?.focus();

@@ -39,7 +39,7 @@ class ListedJob(JobState):
 @router.get("/api/cluster")
 async def cluster(web: UseWeb) -> Cluster:
     """The members and their leader."""
-    status = await web.cluster.status()
+    status = await web.cluster.status(await web.services.on_main(web.services.api.machines()))
     return Cluster(
         members=status.members,
         leader=status.leader.name if status.leader else None,

@@ -244,6 +244,22 @@ def test_machines_are_found_by_name_and_id(api) -> None:
     problem(unknown, 404, "unknown-machine")
 
 
+def test_machines_are_selected_by_label(api) -> None:
+    for name, labels in {"a": {"room": "1"}, "b": {"room": "attic"}, "c": {}}.items():
+        api.add(name)
+        with api.registry.write() as session:
+            machines.label(session, name, labels, now=datetime.now(UTC))
+    for label, names in {
+        "room": "ab",
+        "room=1": "a",
+        "room=attic": "b",
+        "room=": "",
+        "x": "",
+    }.items():
+        found = api.http.get("/api/v1/machines", params={"label": label}, headers=api.as_operator)
+        assert names == "".join(each["name"] for each in found.json()), label
+
+
 def test_retired_machines_are_listed_only_when_asked_for(api) -> None:
     """The list leaves retired machines out unless `retired` or their state is asked for."""
     api.add("node-3")

@@ -368,6 +368,22 @@ def test_large_bodies_are_refused_unread(stage: WebStage) -> None:
         assert 401 == client.post("/api/chat", json=body).status_code
 
 
+def test_only_a_signed_in_browser_starts_the_read_of_the_fleet(
+    stage: WebStage, monkeypatch
+) -> None:
+    asked = list[str]()
+    monkeypatch.setattr(stage.server.app.state.web.feeds, "prefetch", asked.append)
+    own, token = {"Origin": stage.url}, stage.sign_in_link().partition("#sign-in=")[2]
+    with stage.client(key=None) as browser:
+        browser.get("/")
+        made = browser.post("/session", json={"token": token}, headers=own)
+        browser.get("/")
+        assert ["/api/fleet"] == asked
+        browser.delete("/session", headers=own)
+        browser.get("/", headers={"Cookie": made.headers["set-cookie"].partition(";")[0]})
+    assert ["/api/fleet"] == asked
+
+
 def test_a_browser_signs_in_and_asks_by_its_cookie(stage: WebStage) -> None:
     """What changes something needs the page's own origin beside the cookie, and so does the
     socket; a browser that is signed in makes no links for others.

@@ -65,3 +65,19 @@ def test_a_hanging_source_delays_no_other_and_refresh_reads_early() -> None:
             await asyncio.wait_for(client.next(), 0.7)
 
     asyncio.run(scene())
+
+
+def test_a_prefetched_path_is_read_without_a_client_and_then_dropped() -> None:
+    async def scene() -> None:
+        asked = list[str]()
+
+        async def read(path: str) -> Answer:
+            asked.append(path)
+            return Answer(True, "1")
+
+        feeds = Feeds(read, seconds=0.05)
+        feeds.prefetch("/api/fleet")
+        await asyncio.wait(asyncio.all_tasks() - {asyncio.current_task()}, timeout=60)
+        assert ({"/api/fleet"}, set()) == (set(asked), feeds.paths)
+
+    asyncio.run(scene())

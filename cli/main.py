@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
+from cli.control_node.handover import hand_over
 from cli.groups import Group
 from cli.output.failure import host_error, print_failure
 from cli.output.next_command import suggest_next_command
@@ -137,6 +138,7 @@ def __getattr__(name: str) -> typer.Typer:
 def main() -> None:
     """Run a command; on failure, print one line with the error and one with the remedy."""
     try:
+        hand_over(sys.argv[1:])
         make_app(*sys.argv[1:3])(prog_name="muster")
     except MusterError as error:
         print_failure(error.detail, error.remedy)

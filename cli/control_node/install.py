@@ -8,6 +8,7 @@ from ipaddress import IPv4Interface
 from pathlib import Path
 
 from cli.control_node import cards, computer, install_plan, local_play, network_choice
+from cli.control_node.handover import COMMAND
 from cli.control_node.install_plan import Plan
 from cli.control_node.network_choice import Wish
 from cli.output.progress import Reporter
@@ -18,7 +19,7 @@ from fleet.host.programs import run_checked
 from fleet.names import check_name
 from fleet.settings import Settings
 
-_MUSTER = "/usr/local/bin/muster"
+_MUSTER = str(COMMAND)
 # The control node configures itself over SSH, as one of its own machines.
 _PACKAGES = ("openssh-client", "openssh-server", "python3", "python3-apt")
 

@@ -12,9 +12,10 @@ from typing import Any
 
 import yaml
 
+from cli.control_node.handover import INSTALLER
 from cli.up.supervisor import tail
 from fleet.configuration.inventory_files import check_inventories
-from fleet.configuration.product import IS_INSTALLED, PRODUCT
+from fleet.configuration.product import PRODUCT
 from fleet.configuration.site import ansible_environment, defaults, inventories
 from fleet.errors import SetupFailed
 from fleet.host.atomic_files import atomic_write
@@ -103,7 +104,7 @@ def play(site: Path, home: Path, name: str, on_task: Callable[[str], None]) -> N
         extra = {
             "ansible_connection": "local",
             "ansible_python_interpreter": str(python),
-            "provisioning_api_installer": str((_PROGRAMS if IS_INSTALLED else PRODUCT) / "muster"),
+            "provisioning_api_installer": str(INSTALLER),
         }
         command = [_PROGRAMS / "ansible-playbook", _playbook(site), f"--limit={name}"]
         with subprocess.Popen(

@@ -9,12 +9,13 @@ import ssl
 import subprocess
 import sys
 import wave
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import closing, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
 import yaml
+from playwright.sync_api import Page, expect
 
 from agent_app.voice.downloads import piper_files, whisper_files
 from agent_app.voice.language import speech_language
@@ -23,7 +24,7 @@ from cli.laboratory.cluster_programs import ensure_consul, ensure_nomad
 from cli.laboratory.control_agent import bring_models, expert_packages
 from clients import model_hub
 from fleet.host.checksums import sha256_of
-from fleet.host.namespaces import connect
+from fleet.host.namespaces import connect, run_in_namespace
 from fleet.settings import CHECKOUT, Settings
 from lab import control_node, teardown
 from lab.addresses import lab_names
@@ -33,9 +34,11 @@ from lab.proxy_process import ensure_proxy
 from lab.wheels import bring_wheels
 from tasks.ssh import ensure_operator_key
 from tests.support import sandbox_client, speech
+from tests.support.browser import browser_page
 from tests.support.laboratory import require_laboratory
 
 NAME = control_node.NAME
+_PAGE_MS = 120_000
 _VARS = CHECKOUT / "roles" / "provisioning_api" / "vars" / "main.yml"
 
 
@@ -146,6 +149,21 @@ class Node:
         url, trust = f"wss://{self.address}/agent/ws{query}", self.trust()
         context = ssl.create_default_context(cadata=trust)
         return closing(WebSocket(url, sock=opened, ssl=context, open_timeout=30, close_timeout=1))
+
+    def on_page(self, work: Callable[[Page], object]) -> None:
+        """Call `work` with a browser on another computer, signed in through nginx."""
+        (link,) = re.findall(r"https://\S+#sign-in=\S+", self.inside("muster", "sign-in"))
+        reachable = f"--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE {self.address}"
+
+        def browse() -> None:
+            expect.set_options(timeout=_PAGE_MS)
+            with browser_page(1440, 900, [reachable, "--ignore-certificate-errors"]) as page:
+                page.set_default_timeout(_PAGE_MS)
+                page.goto(link)
+                page.wait_for_selector("#state.good")
+                work(page)
+
+        run_in_namespace(lab_names(self.settings.home).netns, browse)
 
     def answering_expert(self) -> str | None:
         """The expert that completes a chat through the agent's gateway; None if none does."""

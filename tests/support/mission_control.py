@@ -104,6 +104,26 @@ def type_to_approve(within: Page | Locator, name: str, typed: str | None = None)
     field.fill(name if typed is None else typed)
 
 
+def approve(page: Page, typed: str = "") -> None:
+    if typed:
+        type_to_approve(page, typed)
+    press(page.get_by_label("Approvals"), "Approve")
+    expect(page.get_by_label("Approvals")).to_have_count(0)
+
+
+def submit(page: Page, label: str, value: str) -> None:
+    page.get_by_role("dialog").get_by_label(label, exact=True).fill(value)
+    press(page.get_by_role("dialog"), "Continue")
+    approve(page)
+
+
+def save_setting(page: Page, tab: str, label: str, value: str) -> None:
+    visit(page, f"settings/{tab}")
+    page.get_by_label(label, exact=True).fill(value)
+    press(page, "Save")
+    approve(page)
+
+
 def row(page: Page, text: str) -> Locator:
     """The view's table row that contains the text."""
     return page.locator("main tbody tr").filter(has_text=text)

@@ -9,7 +9,7 @@ from playwright.sync_api import Locator, Page, expect
 
 from fleet.backup.repository import is_configured, read_kit
 from tests.support.browser import take_screenshot
-from tests.support.mission_control import press, row, type_to_approve, visit
+from tests.support.mission_control import approve, press, row, visit
 from tests.support.muster_up import UP_SECONDS, Stand, wait_until
 
 pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(3600)]
@@ -40,13 +40,6 @@ def completes(stand: Stand, flow: str) -> Iterator[None]:
 
     wait_until(ended, flow, UP_SECONDS, stand.explain)
     assert "COMPLETED" == ended()[0][0], ended()
-
-
-def approve(page: Page, typed: str = "") -> None:
-    if typed:
-        type_to_approve(page, typed)
-    press(page, "Approve")
-    expect(page.get_by_label("Approvals")).to_have_count(0)
 
 
 def card(page: Page, title: str) -> Locator:

@@ -6,29 +6,19 @@ from playwright.sync_api import Page, expect
 from fleet.backup import status
 from fleet.backup.repository import repository_of
 from tests.support.health import URL_SECRET, receiving
-from tests.support.mission_control import press, row, type_to_approve, visit
+from tests.support.mission_control import (
+    approve,
+    press,
+    row,
+    save_setting,
+    submit,
+    type_to_approve,
+    visit,
+)
 from tests.support.muster_up import Stand, wait_until
 
 pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(3600)]
 WAIT_SECONDS = 900
-
-
-def approve(page: Page) -> None:
-    press(page.get_by_label("Approvals"), "Approve")
-    expect(page.get_by_label("Approvals")).to_have_count(0)
-
-
-def submit(page: Page, label: str, value: str) -> None:
-    page.get_by_role("dialog").get_by_label(label, exact=True).fill(value)
-    press(page.get_by_role("dialog"), "Continue")
-    approve(page)
-
-
-def save(page: Page, tab: str, label: str, value: str) -> None:
-    visit(page, f"settings/{tab}")
-    page.get_by_label(label, exact=True).fill(value)
-    press(page, "Save")
-    approve(page)
 
 
 def test_a_new_target_gets_the_test_and_then_a_real_alert(page: Page, stand: Stand) -> None:
@@ -41,8 +31,8 @@ def test_a_new_target_gets_the_test_and_then_a_real_alert(page: Page, stand: Sta
         expect(page.locator("main .badge")).to_have_text("Delivered")
         assert 1 == len(receiver.messages)
 
-        save(page, "notifications", "Delay", "1")
-        save(page, "limits", "Grace period", "0")
+        save_setting(page, "notifications", "Delay", "1")
+        save_setting(page, "limits", "Grace period", "0")
         press(page, "Add a limit")
         page.get_by_label("Reading").select_option("disk_used")
         page.get_by_label("Applies to").select_option(name)
@@ -55,8 +45,8 @@ def test_a_new_target_gets_the_test_and_then_a_real_alert(page: Page, stand: Sta
         wait_until(alerts, "the alert", WAIT_SECONDS, stand.explain)
         press(row(page, name), "Remove")
         approve(page)
-        save(page, "limits", "Grace period", "")
-        save(page, "notifications", "Delay", "")
+        save_setting(page, "limits", "Grace period", "")
+        save_setting(page, "notifications", "Delay", "")
         press(page.locator("main li"), "Remove")
         approve(page)
         expect(page.locator("main")).to_contain_text("Nobody is notified")
@@ -69,7 +59,7 @@ def test_a_new_target_gets_the_test_and_then_a_real_alert(page: Page, stand: Sta
 def test_a_machine_becomes_the_backup_repository(page: Page, stand: Stand) -> None:
     name, home = stand.names[-1], stand.settings.home
     before = status.read(home).saved_at
-    save(page, "backup", "Daily backups to keep", "15")
+    save_setting(page, "backup", "Daily backups to keep", "15")
     press(page, "Use a machine")
     page.get_by_role("dialog").get_by_label("Machine").select_option(name)
     press(page.get_by_role("dialog"), "Continue")

@@ -11,10 +11,12 @@ from typing import Any
 import pytest
 import yaml
 from PIL import Image, ImageDraw, ImageFont
+from playwright.sync_api import Page, expect
 
 from lab.control_node import MODELS_FOLDER
 from lab.wheels import WHEELS
 from tests.support.control_node import NAME, Node, boot, laboratory
+from tests.support.mission_control import press, save_setting, submit, visit
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(3600)]
 _CLONE = "/root/muster"
@@ -26,6 +28,7 @@ _OWNERS = {
         "local_expert": False,
         "models_folder": MODELS_FOLDER,
         "offline": True,
+        "machine_watts": 55,
     },
 }
 # The second card is switched off, as Debian leaves it, and has a cable to `switch`.
@@ -90,6 +93,12 @@ def test_it_is_one_of_its_machines_and_keeps_its_logins(installed: Installed, no
     assert installed.logins == node.inside("sh", "-ec", _LOGINS)
 
 
+def test_the_clones_commands_act_on_the_control_node(node: Node) -> None:
+    listing = (f"{_CLONE}/muster", "machine", "list", "--json")
+    assert [NAME] == [each["name"] for each in json.loads(node.inside(*listing))]
+    assert [] == json.loads(node.inside("env", "MUSTER_HOME=/root/other", *listing))
+
+
 def test_the_agent_runs_code_and_reads_pictures(node: Node) -> None:
     """The running agent does, through muster-sandbox.socket."""
     node.allow_sandbox()
@@ -121,6 +130,23 @@ def test_without_an_answer_nothing_changes(node: Node) -> None:
     assert before == file.read_text()
 
 
+def test_the_owner_takes_the_first_steps_on_the_page(node: Node) -> None:
+    def work(page: Page) -> None:
+        steps = page.locator("#first-steps")
+        expect(steps).to_contain_text("0 of 5")  # the control node is not the first PC
+        save_setting(page, "general", "Time zone", "Europe/Berlin")
+        visit(page, "settings/notifications")
+        press(page, "Add a target")
+        submit(page, "Apprise URL", "json://127.0.0.1:9/")
+        visit(page, "settings/backup")
+        press(page, "Use a folder or server")
+        submit(page, "Folder or REST server", "/var/cache/muster/second-disk")
+        visit(page, "")
+        expect(steps).to_contain_text("2 of 5")
+
+    node.on_page(work)
+
+
 def test_a_second_run_changes_nothing(node: Node) -> None:
     """By the control node's own command, which hands over to the clone."""
     again = install(node, "muster", "--yes", "--json")
@@ -130,3 +156,16 @@ def test_a_second_run_changes_nothing(node: Node) -> None:
     assert "#sign-in=" in result["sign_in"]
     log = node.inside("cat", "/var/log/muster-install.log")
     assert re.search(rf"^{NAME} .* changed=0 ", log, re.MULTILINE), log
+
+
+def test_the_pages_settings_survive_the_playbook(node: Node) -> None:
+    """It needs the two tests before it."""
+
+    def work(page: Page) -> None:
+        expect(page.locator("#first-steps")).to_contain_text("2 of 5")
+        visit(page, "settings/general")
+        expect(page.get_by_label("Time zone", exact=True)).to_have_value("Europe/Berlin")
+        expect(page.get_by_label("Power per machine", exact=True)).not_to_be_editable()
+        expect(page.locator("main")).to_contain_text("provisioning_api_settings in the inventory")
+
+    node.on_page(work)

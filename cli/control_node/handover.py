@@ -1,0 +1,46 @@
+"""The clone or package that has installed a control node passes its commands on to it.
+
+Otherwise `./muster status` would report on the clone's own home, which nothing uses.
+"""
+
+import os
+import shlex
+import sys
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+
+from fleet.configuration.product import IS_INSTALLED, PRODUCT
+from fleet.errors import SetupFailed
+
+COMMAND = Path("/usr/local/bin/muster")
+"""The control node's command line. It names its installer: see `muster.sh.j2`."""
+INSTALLER = (Path(sys.executable).parent if IS_INSTALLED else PRODUCT) / "muster"
+# These need the caller's source, site folder or sound card.
+_LOCAL = frozenset({"ansible", "bench", "control-node", "init", "talk", "test"})
+_ANOTHER_MUSTER = ("MUSTER_CONFIG", "MUSTER_HOME", "MUSTER_SITE")
+
+
+def is_for_control_node(arguments: Sequence[str], environment: Mapping[str, str]) -> bool:
+    """Whether a command needs a running Muster, and names none. Pure."""
+    first = next((word for word in arguments if word != "--verbose"), "--help")
+    is_local = first in _LOCAL or first.startswith("-") or arguments[-1] == "--help"
+    return not is_local and not any(environment.get(name) for name in _ANOTHER_MUSTER)
+
+
+def hand_over(arguments: Sequence[str]) -> None:
+    """Exec the control node's command line, or return. Raises SetupFailed without root."""
+    if not (is_for_control_node(arguments, os.environ) and _has_installed_it()):
+        return
+    if os.geteuid() != 0:
+        raise SetupFailed(
+            "This computer is a control node, and its commands need root.",
+            remedy="Run the same command with sudo. For another Muster, set MUSTER_HOME.",
+        )
+    os.execv(COMMAND, [COMMAND, *arguments])  # noqa: S606
+
+
+def _has_installed_it() -> bool:
+    try:
+        return os.fsencode(f" exec {shlex.quote(str(INSTALLER))} ") in COMMAND.read_bytes()
+    except OSError:
+        return False

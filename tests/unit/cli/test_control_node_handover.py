@@ -1,0 +1,45 @@
+"""Which commands the clone that has installed a control node passes on to it."""
+
+import os
+import shlex
+
+import pytest
+from jinja2 import Environment
+
+from cli.control_node import handover
+from fleet.errors import SetupFailed
+from fleet.settings import CHECKOUT
+
+
+@pytest.mark.parametrize(
+    ("line", "variable", "expected"),
+    [
+        ("status", "HOME", True),
+        ("--verbose update all", "HOME", True),
+        ("up --lan", "HOME", True),
+        ("status", "MUSTER_CONFIG", False),
+        ("status", "MUSTER_HOME", False),
+        ("--site other status", "HOME", False),
+        ("--verbose control-node install", "HOME", False),
+        ("machine --help", "HOME", False),
+        ("", "HOME", False),
+    ],
+)
+def test_which_commands_are_passed_on(line, variable, expected) -> None:
+    assert expected == handover.is_for_control_node(line.split(), {variable: "/x"})
+
+
+def test_only_the_installer_hands_over_and_only_as_root(tmp_path, monkeypatch) -> None:
+    jinja = Environment(autoescape=False)
+    jinja.filters["quote"] = lambda value: shlex.quote(str(value))
+    template = (CHECKOUT / "roles/provisioning_api/templates/muster.sh.j2").read_text()
+    command = tmp_path / "muster"
+    monkeypatch.setattr(handover, "COMMAND", command)
+    monkeypatch.setattr(os, "geteuid", lambda: 1000)
+    monkeypatch.delenv("MUSTER_CONFIG")
+    handover.hand_over(["status"])
+    command.write_text(jinja.from_string(template).render(provisioning_api_installer="/a b/muster"))
+    handover.hand_over(["status"])
+    monkeypatch.setattr(handover, "INSTALLER", "/a b/muster")
+    with pytest.raises(SetupFailed, match="need root"):
+        handover.hand_over(["status"])

@@ -75,6 +75,17 @@ def test_empty_disks_become_ready_machines(stand: UpStand) -> None:
     save_timelines(stand)
 
 
+@pytest.mark.parametrize("name", [BIOS, UEFI])
+def test_a_new_machine_has_compressed_swap_and_no_failed_unit(stand: UpStand, name: str) -> None:
+    """It needs the test before it. A container has neither a kernel nor swap."""
+    machine = stand.machine(name)
+    assert machine is not None
+    script = "systemctl --failed; cat /proc/swaps /sys/block/zram0/comp_algorithm"
+    said = stand.muster("run", "--on", machine.name, "--yes", "--", "sh", "-c", script)
+    for expected in ("0 loaded units listed", "/dev/zram0 ", "[zstd]"):
+        assert expected in said
+
+
 def reached(stand: PcStand, name: str, kind: str) -> Callable[[], bool]:
     """Whether the PC's timeline has an event of this kind. Raises AssertionError once it failed."""
 

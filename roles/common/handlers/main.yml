@@ -21,10 +21,9 @@
   failed_when: common_cron.rc not in [0, 5]
 
 - name: Restart zram
-  ansible.builtin.systemd_service:
-    name: systemd-zram-setup@zram0.service
-    state: restarted
-    daemon_reload: true
+  ansible.builtin.command:
+    argv: [sh, -c, "{{ lookup('ansible.builtin.file', 'restart-zram.sh') }}"]
+  changed_when: true
   when: not __common_packages_pending
 
 - name: Restart journald

@@ -9,11 +9,14 @@
   when: __common_zram_wanted
   notify: Restart zram
 
-- name: Start the compressed swap
-  ansible.builtin.systemd_service:
-    name: systemd-zram-setup@zram0.service
-    state: started
-    daemon_reload: true
+- name: Check that the compressed swap runs # noqa: command-instead-of-module
+  ansible.builtin.command:
+    argv: [systemctl, is-active, systemd-zram-setup@zram0.service]
+  register: common_zram_unit
+  changed_when: common_zram_unit.rc != 0
+  failed_when: false
+  check_mode: false
+  notify: Restart zram
   when: __common_zram_wanted and not __common_packages_pending
 
 # Only a file of this role: the owner of a machine with more memory may have one too.

@@ -31,6 +31,10 @@ SEVERAL = "-"
 NO_RUN = "-"
 # How much of a run's id people are shown.
 SHORT_ID = 8
+# Each run of these flows does the whole job, whichever machines that involves.
+_FLEET_WIDE = frozenset(
+    {"bootstrap-agent", "build-llama-cpp", "build-netboot-assets", "place-experts", "setup-backup"}
+)
 _FINDING = 0
 _AS_IT_IS = "surrogateescape"
 _LOCK_SECONDS = 30
@@ -200,10 +204,15 @@ def with_entries(text: str, *entries: Entry) -> str:
     return text
 
 
+def _shortened(reason: str) -> str:
+    """A cut is marked, because the reason may end in a command."""
+    return reason if len(reason) <= _REASON_LENGTH else f"{reason[: _REASON_LENGTH - 1]}…"
+
+
 def render(entry: Entry) -> str:
     lines = [
         f"- [ ] {entry.at.strftime(_AT)} · {_line(entry.machine)} · {_line(entry.step)}: "
-        f"{_line(entry.reason)[:_REASON_LENGTH]}",
+        f"{_shortened(_line(entry.reason))}",
     ]
     if entry.flow_run_id != NO_RUN:
         lines.append(f"  - run: <{entry.run_url}> (attempt {entry.attempt})")
@@ -223,7 +232,8 @@ def heals(*, flow_run_id: str, flow: str, machine: str, failed: Listed) -> bool:
 
     A run resolves its own earlier attempts, and failures of the same flow, or of a part
     (`flow+<part>`), for the same machine. A run for several machines resolves only its own
-    attempts, unless its flow is for the whole cluster. Periodic checks' findings are not affected.
+    attempts, unless its flow is for the whole cluster or fleet. Periodic checks' findings are not
+    affected.
     """
     if failed.attempt == _FINDING:
         return False
@@ -232,7 +242,7 @@ def heals(*, flow_run_id: str, flow: str, machine: str, failed: Listed) -> bool:
     done = _word(flow)
     is_same = failed.flow == done or failed.flow.startswith(f"{done}+")
     is_same_machine = machine != SEVERAL and _word(machine) == failed.machine
-    return is_same and (is_same_machine or is_for_cluster(flow))
+    return is_same and (is_same_machine or is_for_cluster(flow) or flow in _FLEET_WIDE)
 
 
 def is_run(said: str, entry: Listed) -> bool:

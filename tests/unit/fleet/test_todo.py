@@ -86,6 +86,18 @@ def test_a_cluster_flow_heals_after_the_cluster_grew_or_shrank() -> None:
         assert text == heal(text, "a-plan", 'upgrade-cluster+{"check":true}', succeeded)
 
 
+def test_a_flow_for_the_whole_fleet_heals_its_earlier_runs() -> None:
+    for flow in ("build-netboot-assets", "place-experts", "setup-backup"):
+        text = todo.with_entries("", replace(ENTRY, flow=flow, machine="-"))
+        assert text != heal(text, "another", flow, "-")
+        assert text == heal(text, "another", "build-llama-cpp", "-")
+        assert text == heal(text, "a-plan", flow + '+{"check":true}', "-")
+
+
+def test_a_shortened_reason_says_so() -> None:
+    assert todo.render(replace(ENTRY, reason="word " * 99)).splitlines()[0].endswith("…")
+
+
 def finding(topic: str, machine: str = "lab-1") -> todo.Entry:
     return replace(ENTRY, flow=f"check-cluster+{topic}", machine=machine, reason=topic, attempt=0)
 

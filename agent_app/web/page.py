@@ -95,6 +95,18 @@ def _compressed(name: str) -> bytes:
     return gzip.compress(_parts().files[name], mtime=0)
 
 
+def overview_paths(accept_language: str) -> list[str]:
+    """The live documents that decide the overview's layout; one that came later would shift it."""
+    codes = (tag.strip()[:2] for tag in accept_language.split(","))
+    language = next((code for code in codes if f"texts/{code}.js" in _parts().files), "en")
+    return [
+        "/api/fleet",
+        "/api/new-pcs",
+        "/api/first-steps",
+        f"/api/conditions?language={language}",
+    ]
+
+
 @router.api_route("/", methods=["GET", "HEAD"], include_in_schema=False)
 async def page(
     request: Request, web: UseWeb, if_none_match: Annotated[str, Header()] = ""
@@ -103,7 +115,8 @@ async def page(
     cookie = sent_cookie(headers_of(request.scope), cookie_name(web.services.settings))
     if cookie and web.keys.get(web.sign_ins.holder(cookie)):
         # A large fleet takes about as long to read as the browser needs for the scripts.
-        web.feeds.prefetch("/api/fleet")
+        for path in overview_paths(request.headers.get("accept-language", "")):
+            web.feeds.prefetch(path)
     parts = _parts()
     tag = f'"{parts.version}"'
     headers = {

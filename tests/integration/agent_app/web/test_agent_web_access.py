@@ -377,11 +377,13 @@ def test_only_a_signed_in_browser_starts_the_read_of_the_fleet(
     with stage.client(key=None) as browser:
         browser.get("/")
         made = browser.post("/session", json={"token": token}, headers=own)
-        browser.get("/")
-        assert ["/api/fleet"] == asked
+        assert [] == asked
+        browser.get("/", headers={"Accept-Language": "xx, de-AT;q=0.9, en;q=0.8"})
+        assert {"/api/fleet", "/api/conditions?language=de"} <= set(asked)
+        asked.clear()
         browser.delete("/session", headers=own)
         browser.get("/", headers={"Cookie": made.headers["set-cookie"].partition(";")[0]})
-    assert ["/api/fleet"] == asked
+    assert [] == asked
 
 
 def test_a_browser_signs_in_and_asks_by_its_cookie(stage: WebStage) -> None:

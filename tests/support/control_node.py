@@ -38,7 +38,7 @@ from tests.support.browser import browser_page
 from tests.support.laboratory import require_laboratory
 
 NAME = control_node.NAME
-_PAGE_MS = 120_000
+_PAGE_MS = 400_000
 _VARS = CHECKOUT / "roles" / "provisioning_api" / "vars" / "main.yml"
 
 

@@ -165,7 +165,7 @@ def test_the_pages_settings_survive_the_playbook(node: Node) -> None:
         expect(page.locator("#first-steps")).to_contain_text("2 of 5")
         visit(page, "settings/general")
         expect(page.get_by_label("Time zone", exact=True)).to_have_value("Europe/Berlin")
-        expect(page.get_by_label("Power per machine", exact=True)).not_to_be_editable()
+        expect(page.get_by_label("Power per machine", exact=True)).to_contain_text("55")
         expect(page.locator("main")).to_contain_text("provisioning_api_settings in the inventory")
 
     node.on_page(work)

@@ -4,6 +4,7 @@ import { useConditions, useOperations } from "../api/queries.js";
 import { isOperator } from "../api/session.js";
 import { div, h } from "../lib/dom.js";
 import { dotted, moment, visible } from "../lib/format.js";
+import { href } from "../lib/router.js";
 import { label, t } from "../lib/texts.js";
 import { act, action, choice } from "./actions.js";
 import { button, link } from "./controls.js";
@@ -19,6 +20,29 @@ const LOOKS = /** @type {const} */ ({
   warning: { name: "warning", tone: "warn" },
   request: { name: "activity", tone: "warn" },
 });
+
+/** A link to the view that does what the remedy's command does. @param {Condition} condition */
+function remedyLink({ remedy = "", machine, subject }) {
+  /** @param {string} name */
+  const option = name => new RegExp(`--${name} (\\S+)`).exec(remedy)?.[1] ?? "";
+  /** @param {string} name */
+  const tab = (name, query = {}) => [href(["machines", machine ?? "", name], query), label("tab", name)];
+  const views = {
+    "look journal": tab("journal", { unit: option("unit"), priority: option("priority") }),
+    "look processes": tab("processes"),
+    "look space": tab("look-up"),
+    "run --on": tab("command"),
+    "cluster jobs": [href(["cluster", subject]), t("details")],
+    "cluster status": [href(["cluster"]), t("nav.cluster")],
+    "backup setup": [href(["settings", "backup"]), t("set-up")],
+    backup: [href(["backups"]), t("nav.backups")],
+    "volume list": [href(["backups"]), t("nav.backups")],
+    limit: [href(["settings", "limits"]), t("tab.limits")],
+    notify: [href(["settings", "notifications"]), t("tab.notifications")],
+  };
+  const view = Object.entries(views).find(([command]) => remedy.includes(`muster ${command}`))?.[1];
+  return view && isOperator() && h("a", { href: view[0], class: "button quiet" }, view[1]);
+}
 
 /** @param {Condition} condition */
 function askToMute({ id, machine, text }) {
@@ -62,7 +86,7 @@ function ConditionItem({ condition }) {
         line => line && div("", visible(line)),
       ),
     },
-    entry && entryButtons(entry),
+    entry ? entryButtons(entry) : remedyLink(condition),
     until
       ? action("unmute", { condition: id }, "quiet")
       : !entry && isOperator() && button(label("action", "mute"), () => askToMute(condition), "quiet"),

@@ -8,7 +8,7 @@ import { badge, empty, errorNote } from "../layout.js";
 import { useFollow } from "../log_viewer.js";
 import { markdown, viewLink } from "../markdown.js";
 
-/** @typedef {{expert?: string, why?: string, thoughts?: string, details?: string, link?: string, error?: unknown, interrupted?: boolean, recalled?: {text: string}[]}} Meta */
+/** @typedef {{expert?: string, why?: string, thoughts?: string, details?: string, link?: string, error?: unknown, button?: string, interrupted?: boolean, recalled?: {text: string}[]}} Meta */
 
 /** @param {Meta} meta */
 function details({ why, recalled = [], thoughts, details: output }) {
@@ -35,7 +35,7 @@ function Message({ message }) {
     const text = meta.link ? message.text.replace(` (${meta.link})`, "").replace(`\n${meta.link}`, "") : message.text;
     const more = meta.link && (viewLink(meta.link) ?? externalLink(meta.link, t("details")));
     return div(
-      `m ${message.role} ${meta.error ? "bad" : ""}`,
+      `m ${message.role} ${meta.error || meta.button === "failed" ? "bad" : ""}`,
       div("t prose", message.role === "user" ? text : markdown(text)),
       details(meta),
       h("small", null, dotted(clock(message.at), meta.expert, meta.interrupted && t("stopped")), more && [" · ", more]),

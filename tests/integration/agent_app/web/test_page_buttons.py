@@ -8,8 +8,9 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from fleet.local_expert import ModelOffer
+from fleet.messages import translate
 from fleet.registry import events, machines
-from tests.support.mission_control import post, press, row, sign_in, visit
+from tests.support.mission_control import needs_you, post, press, row, sign_in, visit
 from tests.support.page_site import WAIT_MS, Site, edit_documents, fake_cluster_members, sent_by
 from tests.support.sample_fleet import add_new_pc
 
@@ -172,3 +173,36 @@ def test_a_snapshot_is_chosen_and_a_key_copied(open_page) -> None:
     press(page, "Copy")
     expect(page.locator("#toast")).to_contain_text(re.compile("copied", re.IGNORECASE))
     assert page.inner_text("dialog code") == page.evaluate("navigator.clipboard.readText()")
+
+
+def test_a_remedy_links_to_the_view_that_replaces_its_command(page: Page) -> None:
+    views = {
+        "unit-failed": "machines/attic-1/journal?unit=a%26b",
+        "filesystem-unusable": "machines/attic-1/journal?priority=err",
+        "memory-full": "machines/attic-1/processes",
+        "disk-full": "machines/attic-1/look-up",
+        "raid-degraded": "machines/attic-1/command",
+        "job-down": "cluster/a%26b",
+        "member-away": "cluster",
+        "backup-missing": "settings/backup",
+        "backup-old": "backups",
+        "volume-backup-old": "backups",
+        "overheating": "settings/limits",
+        "notification-failing": "settings/notifications",
+    }
+    about = {"machine": "attic-1", "subject": "a&b"}
+    conditions = [
+        about
+        | {"id": kind + language, "kind": kind, "text": f"[{kind} {language}]"}
+        | {
+            "severity": "warning",
+            "remedy": translate(f"condition-{kind}-remedy", language, **about),
+        }
+        for kind in views
+        for language in ("en", "de")
+    ]
+    edit_documents(page, {"/api/conditions": lambda real: real | {"attention": conditions}})
+    press(page.locator("#todo"), "Show more")
+    for each in conditions:
+        link = needs_you(page, each["text"]).locator("a.button")
+        expect(link).to_have_attribute("href", f"#/{views[each['kind']]}")

@@ -192,6 +192,9 @@ def add_machine(
     USER@HOST shows what will change, asks once, and keeps the machine's own settings. NAME prints
     the command; its token is valid for one enrolment and shown only once.
     """
+    from fleet.host import privileges
+
+    privileges.drop()
     if "@" in name:
         from cli.adopt import Request, adopt
 

@@ -103,9 +103,12 @@ def command_of(operation: Operation) -> Callable[..., None]:
 
     def command(**given: Any) -> None:
         from cli.operation_run import operate
+        from fleet.host import privileges
 
         chosen = {name: given.pop(name) for name in _FLAGS}
-        operate(operation, arguments_in(operation.public, given), **chosen)
+        arguments = arguments_in(operation.public, given)  # may read the caller's files
+        privileges.drop()
+        operate(operation, arguments, **chosen)
 
     command.__doc__ = operation.help
     command.__signature__ = inspect.Signature([*own, *selection, when, *flags])  # pyright: ignore[reportFunctionMemberAccess]

@@ -11,10 +11,13 @@ import os
 import re
 import shlex
 import socket
+import tempfile
+from collections.abc import Iterator
 from enum import StrEnum
 
 from fleet.errors import MusterError, SetupFailed
 from fleet.host.children import Ended, PipeReader, Stop, run_child
+from fleet.host.privileges import is_dropped
 from fleet.host.processes import PREFECT_RUN_MARK
 from fleet.host.ssh_logins import login
 from fleet.host.ssh_options import SSH_FAILED, connection_error, ssh_command, unreachable
@@ -116,13 +119,10 @@ async def run_bounded(
 
     It uses the machine's master connection, if there is one. `persist` opens one.
     """
-    # ssh closes what it inherits, but opens its log by name: here, our end of a pipe.
-    receiving, sending = os.pipe()
     reader = PipeReader(_LOG_LIMIT)
-    with os.fdopen(sending, "wb", buffering=0) as mine:
+    with _log_pipe() as (receiving, sending, log), os.fdopen(sending, "wb", buffering=0) as mine:
         await reader.listen(os.fdopen(receiving, "rb", buffering=0))
         try:
-            log = f"/proc/{os.getpid()}/fd/{sending}"
             command = await asyncio.to_thread(
                 make_command, settings, machine, argv, log=log, seconds=seconds
             )
@@ -136,6 +136,19 @@ async def run_bounded(
             reader.stop()
     _raise_for_connection(machine, ended, error_output(bytes(reader.heard.kept)), master)
     return ended
+
+
+@contextlib.contextmanager
+def _log_pipe() -> Iterator[tuple[int, int, str]]:
+    """A pipe's two ends and its name: ssh closes what it inherits, but opens its log by name."""
+    if not is_dropped():  # this needs no room on a disk
+        receiving, sending = os.pipe()
+        yield receiving, sending, f"/proc/{os.getpid()}/fd/{sending}"
+        return
+    # The descriptors of a process that can become root again are hidden from its children.
+    with tempfile.TemporaryDirectory(prefix="muster-") as folder:
+        os.mkfifo(name := f"{folder}/log", 0o600)
+        yield os.open(name, os.O_RDONLY | os.O_NONBLOCK), os.open(name, os.O_WRONLY), name
 
 
 async def _master(settings: Settings, machine: Machine, ssh: list[str], *, persist: bool) -> str:

@@ -12,6 +12,7 @@ from contextlib import contextmanager
 
 from clients.ssh.client import error_output
 from fleet.errors import InvalidRequest, SetupFailed
+from fleet.host.privileges import as_caller
 from fleet.host.ssh_options import SSH_FAILED
 
 _SECONDS = 600
@@ -78,7 +79,7 @@ class OwnerLogin:
         """Run ssh with further flags."""
         argv = [*self._ssh, *flags, "--", self._target, *([command] if command else [])]
         # Not a pipe: the shared connection, or its proxy, may keep standard error open.
-        with tempfile.TemporaryFile() as errors:
+        with tempfile.TemporaryFile() as errors, as_caller():
             try:
                 done = subprocess.run(
                     argv,
@@ -117,8 +118,7 @@ def owner_login(target: str, options: Sequence[str] = ()) -> Iterator[OwnerLogin
     """A login to `target`, which is USER@HOST, or @HOST for the user of ssh's configuration."""
     if not target.rpartition("@")[2] or target.lstrip("@").startswith("-"):
         raise InvalidRequest(f"{target[:80]!r} is not USER@HOST.", remedy="Example: anna@nas")
-    # A socket's path must be short, which the owner's TMPDIR may not be.
-    with tempfile.TemporaryDirectory(prefix="muster-", dir="/tmp") as folder:
+    with _callers_folder() as folder:
         chosen = (f"ControlPath={folder}/ssh", *_OPTIONS, *options)
         ssh = ["ssh", *(part for option in chosen for part in ("-o", option))]
         login = OwnerLogin(target.removeprefix("@"), ssh)
@@ -126,6 +126,18 @@ def owner_login(target: str, options: Sequence[str] = ()) -> Iterator[OwnerLogin
             yield login
         finally:
             login.call(["-O", "exit"])
+
+
+@contextmanager
+def _callers_folder() -> Iterator[str]:
+    with as_caller():
+        # A socket's path must be short, which the owner's TMPDIR may not be.
+        folder = tempfile.TemporaryDirectory(prefix="muster-", dir="/tmp")
+    try:
+        yield folder.name
+    finally:
+        with as_caller():
+            folder.cleanup()
 
 
 def _last_lines(stderr: bytes, count: int = 3) -> str:

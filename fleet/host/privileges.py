@@ -51,6 +51,23 @@ def as_root() -> Iterator[None]:
 
 
 @contextmanager
+def as_caller() -> Iterator[None]:
+    """After `drop`, be the user who ran sudo, or else root, for the duration of the context."""
+    if not is_dropped():
+        yield
+        return
+    caller, groups = pwd.getpwuid(int(os.environ.get("SUDO_UID") or 0)), os.getgroups()
+    with as_root():
+        try:
+            os.initgroups(caller.pw_name, caller.pw_gid)
+            _become(caller.pw_uid, caller.pw_gid)
+            yield
+        finally:
+            os.setresuid(0, 0, 0)
+            os.setgroups(groups)
+
+
+@contextmanager
 def readable(file: Path) -> Iterator[Path]:
     """The file, or after `drop` a copy that this user can read. Raises OSError."""
     if not is_dropped():

@@ -99,6 +99,18 @@ def test_the_clones_commands_act_on_the_control_node(node: Node) -> None:
     assert [] == json.loads(node.inside("env", "MUSTER_HOME=/root/other", *listing))
 
 
+def test_commands_use_the_login_and_files_of_whoever_ran_sudo(node: Node) -> None:
+    script = """useradd --create-home anna
+        echo 'anna ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/anna
+        su - anna -c 'ssh-keygen -q -t ed25519 -N "" -f ~/.ssh/id_ed25519
+            cp .ssh/id_ed25519.pub .ssh/authorized_keys
+            ssh-keyscan 10.20.0.1 >.ssh/known_hosts
+            sudo muster machine add anna@10.20.0.1 --plan --json'"""
+    assert NAME == json.loads(node.inside("sh", "-ec", script))["name"]
+    own_file = "sudo muster ssh-key add .ssh/id_ed25519.pub --on all --plan"
+    assert f"anna@{NAME}" in node.inside("su", "-", "anna", "-c", own_file)
+
+
 def test_the_agent_runs_code_and_reads_pictures(node: Node) -> None:
     """The running agent does, through muster-sandbox.socket."""
     node.allow_sandbox()

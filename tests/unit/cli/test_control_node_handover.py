@@ -6,9 +6,12 @@ import shlex
 import pytest
 from jinja2 import Environment
 
+from catalogue.entries import operations
 from cli.control_node import handover
 from fleet.errors import SetupFailed
 from fleet.settings import CHECKOUT
+
+WRAPPER = CHECKOUT / "roles/provisioning_api/templates/muster.sh.j2"
 
 
 @pytest.mark.parametrize(
@@ -32,7 +35,7 @@ def test_which_commands_are_passed_on(line, variable, expected) -> None:
 def test_only_the_installer_hands_over_and_only_as_root(tmp_path, monkeypatch) -> None:
     jinja = Environment(autoescape=False)
     jinja.filters["quote"] = lambda value: shlex.quote(str(value))
-    template = (CHECKOUT / "roles/provisioning_api/templates/muster.sh.j2").read_text()
+    template = WRAPPER.read_text()
     command = tmp_path / "muster"
     monkeypatch.setattr(handover, "COMMAND", command)
     monkeypatch.setattr(os, "geteuid", lambda: 1000)
@@ -43,3 +46,10 @@ def test_only_the_installer_hands_over_and_only_as_root(tmp_path, monkeypatch) -
     monkeypatch.setattr(handover, "INSTALLER", "/a b/muster")
     with pytest.raises(SetupFailed, match="need root"):
         handover.hand_over(["status"])
+
+
+def test_each_operation_that_reads_a_file_starts_as_root() -> None:
+    """The service's user cannot read the owner's home."""
+    reading = [e.command for e in operations().values() if any(p.arg.read for p in e.public)]
+    assert "ssh-key add" in reading
+    assert [] == [command for command in reading if f'"{command} "*' not in WRAPPER.read_text()]

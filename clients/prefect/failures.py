@@ -31,10 +31,14 @@ LATE = timedelta(minutes=5)
 _PREFIX = re.compile(r"^(Flow run encountered an exception|Crash detected!)[:.]?\s*")
 # Prefect adds it to the names of tasks.
 _STEP_SUFFIX = re.compile(r"-[0-9a-f]{1,3}$")
-# The class names of our errors say nothing that their words do not.
+# The class names of our errors say nothing that their words do not. Those of other packages than
+# `fleet` cannot be imported here: they do not end in Error, and their messages are sentences.
 _OUR_ERROR = re.compile(
     rf"^(?:{'|'.join(name for name, kind in vars(errors).items() if isinstance(kind, type))}): "
+    r"|^(?:[A-Z][a-z]+){2,}(?<!Error)(?<!Exception): (?=[A-Z].*\.(?: |$))"
 )
+_TRACEBACK = "Traceback (most recent call last)"
+_RAISED_BY_US = re.compile(r"^(?:catalogue|clients|fleet|flows|tasks)\.[\w.]+: ")
 
 
 def attempts(history: Sequence[RunState]) -> list[tuple[int, RunState]]:
@@ -154,13 +158,21 @@ def reason_of(message: str | None, name: str) -> str:
     return "".join(c if c.isprintable() else " " for c in _OUR_ERROR.sub("", lines[0]))
 
 
+def without_own_traceback(message: str) -> str:
+    """A log message; a traceback of one of Muster's errors becomes its text. A bug's stays."""
+    _, traceback, rest = message.rpartition(_TRACEBACK)
+    raised = re.split(r"\n(?=\S)", rest, maxsplit=1)[-1]
+    text, is_ours = _RAISED_BY_US.subn("", raised)
+    return text if traceback and is_ours else message
+
+
 def excerpt_of(messages: Iterable[str]) -> tuple[str, ...]:
     """The last lines of a log. Tracebacks are shortened to their last line."""
     lines: list[str] = []
     for message in messages:
         if message.startswith("Running hook"):
             continue
-        head, traceback, rest = message.partition("Traceback (most recent call last)")
+        head, traceback, rest = message.partition(_TRACEBACK)
         text = f"{head.strip()} {rest.strip().splitlines()[-1]}" if traceback else message
         lines += text.splitlines()
     return tuple(lines[-_EXCERPT_LINES:])

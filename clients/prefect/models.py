@@ -55,6 +55,7 @@ class FlowRun(PrefectAnswer):
     parent_task_run_id: str | None = None
     created: datetime | None = None
     expected_start_time: datetime | None = None
+    start_time: datetime | None = None
     state: RunState | None = None
 
     @property

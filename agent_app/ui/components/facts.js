@@ -39,7 +39,7 @@ function Filter({ field: { name, label, kind, choices, suggestions, example, def
       label,
       h("input", {
         value: draft ?? value ?? "",
-        placeholder: suggestions[1] ?? example,
+        placeholder: t("fact.example", { example: suggestions[1] ?? example }),
         list: `suggested-${name}`,
         autocapitalize: "off",
         spellcheck: false,

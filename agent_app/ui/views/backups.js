@@ -280,7 +280,7 @@ function RecentRuns() {
         rowKey: run => run.id,
         empty: t("no-runs"),
         columns: [
-          { title: t("what"), cell: run => twoLines(link(["runs", run.id], runTitle(run)), moment(run.created)) },
+          { title: t("what"), cell: run => twoLines(link(["runs", run.id], runTitle(run)), moment(run.started)) },
           { title: t("status"), class: "fit", cell: run => badge(run.state) },
         ],
       }),

@@ -65,7 +65,7 @@ export function Run({ path: [id] }) {
     return [
       heading(
         [runTitle(run), badge(run.state)],
-        dotted(local(run.requests), moment(run.created), requester(run.requested_by), run.step),
+        dotted(local(run.requests), moment(run.started), requester(run.requested_by), run.step),
         externalLink(run.link, t("open-prefect"), "button"),
         run.retryable && action("retry_run", { run: id }, "primary"),
         isActive && action("cancel_run", { run: id }),

@@ -19,7 +19,7 @@ from agent_app.web.wording import (
     result_texts,
 )
 from clients.errors import Refused, ServiceUnreachable
-from clients.prefect.failures import NOT_RECORDED, reason_of
+from clients.prefect.failures import NOT_RECORDED, reason_of, without_own_traceback
 from clients.prefect.models import FAILED_STATES, MACHINE_TAG, Artifact, FlowRun, LogLine, Schedule
 from fleet.operations.models import MachineResult, read_results
 from fleet.schedules import describe_when
@@ -34,6 +34,7 @@ class Run(BaseModel):
     """A flow run. `machine` is set only for single-machine runs; `cause` explains a failure.
 
     `titles` names its deployment in each language, and `requests` words an operation's parameters.
+    Until a run starts, `started` is its planned time.
     """
 
     id: str
@@ -49,6 +50,7 @@ class Run(BaseModel):
     progress: float
     link: str
     created: datetime | None
+    started: datetime | None
     updated: datetime | None
     cause: str | None
     retryable: bool
@@ -144,7 +146,7 @@ async def _detail(services: Services, run_id: str) -> RunDetail:
         **summary.model_dump(),
         step=None if run.state_type == "COMPLETED" else step,
         parameters=run.parameters,
-        log=list(log),
+        log=[e.model_copy(update={"message": without_own_traceback(e.message)}) for e in log],
         artifacts=list(artifacts),
         results=[
             WordedResult(**dict(each), texts=result_texts(each))
@@ -176,6 +178,7 @@ async def _summary(services: Services, run: FlowRun, progress: float) -> Run:
         progress=progress,
         link=services.settings.prefect_run_url(run.id),
         created=run.created,
+        started=run.start_time or run.expected_start_time,
         updated=run.state.timestamp if run.state else None,
         cause=services.gate.redact(reason_of(failure.message, failure.name)) if failure else None,
         retryable=may_retry(deployment),

@@ -4,6 +4,7 @@ page-owner = Eigentümer
 page-via_page = { $name }, auf der Seite
 page-via_chat = { $name }, im Chat
 page-via_voice = { $name }, per Sprache
+page-via_cli = { $name }, auf der Kommandozeile
 page-via_mcp = { $name }, über MCP
 page-status_operation-started = Begonnen
 page-status_operation-finished = Beendet

@@ -25,3 +25,4 @@ page-group-leave = Aus der Gruppe { $group } entfernen
 page-group-join = Zu einer Gruppe hinzufügen
 page-action_remove-user-key = SSH-Schlüssel eines Benutzers entfernen
 page-command_down = { $machine } ist aus oder nicht erreichbar. Wecke den Rechner zuerst.
+page-fact_example = z. B. { $example }

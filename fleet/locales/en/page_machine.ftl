@@ -25,3 +25,4 @@ page-group-leave = Remove from the group { $group }
 page-group-join = Add to a group
 page-action_remove-user-key = Remove a user's SSH key
 page-command_down = { $machine } is off or offline. Wake it first.
+page-fact_example = e.g. { $example }

@@ -2,6 +2,7 @@
 
 import json
 import logging
+import traceback
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from types import SimpleNamespace
@@ -17,6 +18,7 @@ from clients.prefect.failures import (
     excerpt_of,
     reason_of,
     subject_of,
+    without_own_traceback,
     work_name,
 )
 from clients.prefect.models import FlowRun, RunState, machine_of
@@ -126,6 +128,9 @@ def test_a_playbook_outside_of_the_checkout_is_refused(tmp_path: Path) -> None:
     [
         ("Flow run encountered an exception: PlaybookFailed: Task 'x' failed.", "Task 'x' failed."),
         ("Flow run encountered an exception: ValueError: odd", "ValueError: odd"),
+        ("UnpinnedPackages: Some are unsigned. Run: x", "Some are unsigned. Run: x"),
+        ("RuntimeError: It is closed.", "RuntimeError: It is closed."),
+        ("ReadTimeout: timed out", "ReadTimeout: timed out"),
         ("Crash detected! Execution was cancelled", "Execution was cancelled"),
         ("first\nsecond", "first"),
         ("said \x00\x1b[31mred\udcff", "said   [31mred "),
@@ -136,6 +141,17 @@ def test_a_playbook_outside_of_the_checkout_is_refused(tmp_path: Path) -> None:
 def test_a_reason_is_one_line(message: str | None, expected: str) -> None:
     """Free of Prefect's and our class names; the state's name if there is no message."""
     assert expected == reason_of(message, "Crashed")
+
+
+def test_only_a_bug_keeps_its_traceback() -> None:
+    def logged(error: Exception, cause: Exception) -> str:
+        with pytest.raises(type(error)):
+            raise error from cause
+        return "Encountered exception\n" + "".join(traceback.format_exception(error)).rstrip()
+
+    assert "No.\nWhy." == without_own_traceback(logged(InvalidRequest("No.\nWhy."), OSError()))
+    for kept in (logged(KeyError(1), InvalidRequest("No.")), "tasks.yml: not found"):
+        assert kept == without_own_traceback(kept)
 
 
 def test_a_traceback_is_cut_to_its_end() -> None:

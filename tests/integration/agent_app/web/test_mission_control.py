@@ -164,7 +164,7 @@ def test_adding_a_pc_explains_a_missing_stick_and_shows_the_line(page: Page, sit
     """This site has no boot files. The line is only for a machine that Muster does not know yet."""
     visit(page, "machines")
     press(page, "Add a PC")
-    press(page, "Download the stick (about 70 MB)")
+    press(page, "Download the stick (about 80 MB)")
     expect(page.get_by_role("alert")).to_contain_text(re.compile("could not be made.*muster "))
     page.get_by_label("Its name").fill("desk-1")
     press(page, "Get the line")

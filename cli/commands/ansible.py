@@ -47,8 +47,11 @@ def ansible(
 
 
 def _playbook(word: str, site: Path) -> str:
-    """Resolve the name of one of Muster's playbooks, to the site's override if there is one."""
-    own = playbook_path(PRODUCT / word)
-    if own == PRODUCT / word or os.path.exists(word):
+    """Resolve the name of a playbook: in the working folder, the site, or among Muster's own.
+
+    A control node's commands run in `/`.
+    """
+    if not word.endswith((".yaml", ".yml")) or os.path.exists(word):
         return word
-    return str(site / word if (site / word).is_file() else own)
+    places = (site / word, playbook_path(PRODUCT / word))
+    return next((str(each) for each in places if os.path.isfile(each)), word)

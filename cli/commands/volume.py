@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from tasks.volumes.restore import Plan
 
 app = typer.Typer(
-    cls=Group, help="Jobs' host volumes: list, add, restore, move.", no_args_is_help=True
+    cls=Group, help="Jobs' host volumes: list, add, remove, restore, move.", no_args_is_help=True
 )
 
 Name = Annotated[str, typer.Argument(metavar="VOLUME", help="The volume.", show_default=False)]

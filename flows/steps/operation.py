@@ -143,7 +143,7 @@ class Batch:
         if not self.run.step:  # a plan gets one entry, from the failure hook
             self._write_entries(failed)
         names = sanitize(", ".join(each.machine for each in failed), 200)
-        raise ConfigurationFailed(f"{self._title} failed on {names}: {failed[0].detail}")
+        raise ConfigurationFailed(f"Failed on {names}: {failed[0].detail}")
 
     def _write_entries(self, failed: Sequence[MachineResult]) -> None:
         settings = self.run.settings

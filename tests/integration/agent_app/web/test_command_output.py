@@ -62,7 +62,7 @@ def run(sqlite_api: Api, prefect: PrefectStage, agent: Settings) -> Iterator[str
     table = {"key": RESULTS, "type": "table", "data": json.dumps(rows), "flow_run_id": run}
     prefect.api("POST", "/artifacts/", table)
     prefect.log(run, RESULT.sentence())
-    prefect.set_state(run, "FAILED", f"run-command report failed on lab-1: {RESULT.detail}")
+    prefect.set_state(run, "FAILED", f"Failed on lab-1: {RESULT.detail}")
     with sqlite_api.registry.write() as session:
         events.record(
             session,

@@ -1,7 +1,6 @@
 """Take the cluster back to one of its backups in Muster's home."""
 
 import asyncio
-from datetime import UTC, datetime
 from typing import Annotated
 
 from prefect.logging import get_run_logger
@@ -16,8 +15,6 @@ from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import current_run, machines_held
 from flows.runtime.step import run_step
 from flows.steps.perform import check
-
-_KEPT = 5
 
 
 @lifecycle_flow(name="restore-cluster")
@@ -36,16 +33,15 @@ def restore_cluster(
     if not (folder / backup).is_file():
         raise InvalidRequest(f"There is no backup {backup} in {folder}.")
     members = servers.members(fleet)
-    before = folder / f"before-restore-{datetime.now(UTC):%Y-%m-%d-%H%M%S}.backup"
     with machines_held(run, members, log):
         run_step("guard", lambda: check(run, restores.of_cluster(settings, fleet), accept or ()))
-        run_step(
-            "save the present state", lambda: asyncio.run(backups.save(settings, members, before))
+        before = run_step(
+            "save the present state",
+            lambda: asyncio.run(backups.save_for_rollback(settings, members)),
         )
         log.info("To undo this, restore %s.", before.name)
         run_step(
             "restore", lambda: asyncio.run(backups.restore(settings, members, folder / backup))
         )
-    for old in sorted(folder.glob("before-restore-*.backup"))[:-_KEPT]:
-        old.unlink()
+    backups.prune_rollbacks(settings)
     return f"The cluster is restored from {backup}."

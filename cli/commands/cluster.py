@@ -1,7 +1,8 @@
 """`./muster cluster`: create and manage the Nomad/Consul cluster."""
 
 import re
-from contextlib import nullcontext
+from collections.abc import Iterator
+from contextlib import contextmanager, nullcontext
 from functools import partial
 from pathlib import Path
 from typing import Annotated
@@ -12,7 +13,7 @@ from cli.commands import cluster_jobs
 from cli.options import AsJson, Yes
 from cli.output.render import print_json, print_table
 from cli.registry import cluster_members, known_machines, settings_for_machines
-from fleet.errors import InvalidRequest, SetupFailed
+from fleet.errors import InvalidRequest, MusterError, SetupFailed
 
 app = typer.Typer(help="One cluster of machines: its servers and its jobs.", no_args_is_help=True)
 app.add_typer(cluster_jobs.app)
@@ -214,17 +215,40 @@ def restore(
     """
     import asyncio
 
+    from catalogue import restores
+    from cli.losses import accepted
     from clients.cluster import backups
+    from fleet.cluster.credentials import is_formed
     from fleet.host import privileges
 
     file, key = file.absolute(), key and key.absolute()
     privileges.drop()
     loaded = settings_for_machines()
-    if yes or typer.confirm("Replace what the cluster knows now?"):
-        members = cluster_members(loaded)
-        with (
-            privileges.readable(file) as source,
-            privileges.readable(key) if key else nullcontext() as opener,
-        ):
-            asyncio.run(backups.restore(loaded, members, source, opener))
-        typer.echo("The backup is restored. See: muster cluster jobs")
+    members = cluster_members(loaded)
+    has_state = bool(members) and is_formed(loaded)
+    with (
+        privileges.readable(file) as source,
+        privileges.readable(key) if key else nullcontext() as opener,
+    ):
+        backups.verify(loaded, source, opener)
+        if has_state:
+            with _best_effort("The check for running jobs failed."):
+                accepted(loaded, restores.of_cluster(loaded, members), may_lose=True)
+        if not (yes or typer.confirm("Replace what the cluster knows now?")):
+            return
+        if has_state:
+            with _best_effort("The present state was not backed up."):
+                before = asyncio.run(backups.save_for_rollback(loaded, members))
+                typer.echo(f"To undo this: muster cluster restore {before}")
+        asyncio.run(backups.restore(loaded, members, source, opener))
+    backups.prune_rollbacks(loaded)
+    typer.echo("The backup is restored. See: muster cluster jobs")
+
+
+@contextmanager
+def _best_effort(warning: str) -> Iterator[None]:
+    """Warn instead of failing, because a broken cluster must remain restorable."""
+    try:
+        yield
+    except (MusterError, OSError) as error:
+        typer.echo(f"{warning} {error}", err=True)

@@ -16,6 +16,7 @@ import tarfile
 import time
 from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
 from contextlib import ExitStack, suppress
+from datetime import UTC, datetime
 from functools import partial
 from pathlib import Path
 
@@ -29,6 +30,7 @@ from clients.cluster.connection import (
 )
 from clients.errors import Refused, ServiceUnreachable
 from clients.ssh import client as ssh
+from fleet.backup.overview import cluster_folder
 from fleet.cluster import credentials, servers
 from fleet.errors import InvalidRequest
 from fleet.host import locks
@@ -49,6 +51,7 @@ _RESTART_SECONDS = 120.0
 _LOSS_SECONDS = 30.0
 _REGISTER_SECONDS = 90.0
 _MOST_BYTES = 2 * 1024**3 - 1024**2
+_KEPT_FOR_ROLLBACK = 5
 _NO_CLUSTER = "Make one: muster cluster create"
 
 
@@ -67,6 +70,26 @@ async def save(settings: Settings, machines: Sequence[Machine], file: Path) -> N
             parts[_KEYS] = await ssh.run(settings, neighbours.server, _SAVE_KEYS)
     copy = await asyncio.to_thread(encryption.seal, _packed(parts), encryption.backup_key(settings))
     atomic_write(file, copy, 0o600)
+
+
+async def save_for_rollback(settings: Settings, machines: Sequence[Machine]) -> Path:
+    """Back up the state that a restore is about to replace. Raises like `save`."""
+    file = cluster_folder(settings) / f"before-restore-{datetime.now(UTC):%Y-%m-%d-%H%M%S}.backup"
+    file.parent.mkdir(mode=0o700, exist_ok=True)
+    await save(settings, machines, file)
+    return file
+
+
+def prune_rollbacks(settings: Settings) -> None:
+    """Delete all but the newest files of `save_for_rollback`."""
+    files = sorted(cluster_folder(settings).glob("before-restore-*.backup"))
+    for old in files[:-_KEPT_FOR_ROLLBACK]:
+        old.unlink()
+
+
+def verify(settings: Settings, file: Path, key: Path | None = None) -> None:
+    """Raise InvalidRequest unless `restore` can read the file."""
+    _read(file, key or encryption.backup_key(settings))
 
 
 async def restore(

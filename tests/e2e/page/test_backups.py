@@ -92,7 +92,12 @@ def test_the_cluster_goes_back_to_its_backup(stand: Stand, machine: str, page: P
     wait_until(runs_notes, f"the job on {machine}", UP_SECONDS, stand.explain)
     expect(card(page, "Backups of the cluster")).to_contain_text(re.compile(r"before-restore-\d"))
     take_screenshot(page, "backups")
-    stand.muster("cluster", "stop", "notes", "--yes", "--force", seconds=UP_SECONDS)
+
+    (rollback,) = newest.parent.glob("before-restore-*")
+    said = stand.muster("cluster", "restore", str(rollback), "--yes", seconds=UP_SECONDS)
+    wait_until(lambda: not runs_notes(), "the job to be stopped again", UP_SECONDS, stand.explain)
+    (second,) = set(newest.parent.glob("before-restore-*")) - {rollback}
+    assert f"To undo this: muster cluster restore {second}" in said
 
 
 def test_the_downloaded_kit_opens_the_backups(stand: Stand, page: Page) -> None:

@@ -13,6 +13,7 @@ from datetime import UTC, datetime
 from typing import Any
 
 import typer
+from sqlalchemy.orm import Session
 
 from cli.commands.job import follow_job
 from cli.output.render import print_json, print_result
@@ -20,7 +21,9 @@ from cli.registry import open_prefect, registry
 from clients.ssh import client
 from clients.ssh.owner_login import OwnerLogin, owner_login
 from fleet import careful
+from fleet.cluster.servers import is_excluded
 from fleet.errors import ConfigurationFailed, MusterError, NameTaken, SetupFailed
+from fleet.groups import NO_CLUSTER
 from fleet.host.children import run_child
 from fleet.host.ssh_options import known_hosts_path, ssh_command, write_known_hosts
 from fleet.models import Machine
@@ -42,6 +45,7 @@ class Request:
     name: str | None
     allowed: frozenset[careful.Setting]
     allow_sudo: bool
+    no_cluster: bool = False
 
 
 @dataclass(frozen=True)
@@ -63,10 +67,10 @@ def adopt(settings: Settings, request: Request, *, plan: bool, yes: bool, as_jso
             prefect.runs([str(uuid.uuid4())])  # fails now, not after a change, if Muster is down
         with owner_login(request.target, request.ssh_options) as login:
             found = _survey(login, request)
-            machine = _as_it_will_be(opened, found, request.name)
+            machine = _as_it_will_be(opened, found, request)
             with _pinned(settings, machine) as trial:
                 _check_route(settings, trial)
-                _show(request, found, machine.name, plan=plan, as_json=as_json)
+                _show(request, found, machine, plan=plan, as_json=as_json)
                 if plan:
                     return
                 if not yes:
@@ -82,6 +86,7 @@ def adopt(settings: Settings, request: Request, *, plan: bool, yes: bool, as_jso
                         allowed=request.allowed,
                         now=datetime.now(UTC),
                     )
+                    _label(session, job.machine_id, request)
         typer.echo(f"Configuring {machine.name}. This goes on if you press Ctrl-C.", err=True)
         with redirect_stdout(sys.stderr):
             job = follow_job(opened, prefect, job)
@@ -93,7 +98,15 @@ def adopt(settings: Settings, request: Request, *, plan: bool, yes: bool, as_jso
             remedy=f"Correct the cause, then run: muster job retry {job.id}",
         )
     result = {"machine_id": machine.id, "name": machine.name, "state": machine.state}
-    print_result(result | {"job_id": job.id}, f"{machine.name} is ready.", as_json)
+    outside = (
+        f" The label {NO_CLUSTER} keeps it out of the cluster." if is_excluded(machine) else ""
+    )
+    print_result(result | {"job_id": job.id}, f"{machine.name} is ready.{outside}", as_json)
+
+
+def _label(session: Session, machine_id: str, request: Request) -> Machine:
+    changes = {NO_CLUSTER: ""} if request.no_cluster else {}
+    return machines.label(session, machine_id, changes, now=datetime.now(UTC))
 
 
 def _survey(login: OwnerLogin, request: Request) -> Survey:
@@ -142,12 +155,13 @@ def _call(login: OwnerLogin, script: str, function: str, *arguments: object) -> 
     return json.loads(login.python(program(script, function, *arguments)).splitlines()[-1])
 
 
-def _as_it_will_be(opened: Registry, found: Survey, name: str | None) -> Machine:
+def _as_it_will_be(opened: Registry, found: Survey, request: Request) -> Machine:
     """The machine after its enrolment. Refuses a name as the enrolment would, and saves nothing."""
     with opened.write() as session:
         trial = session.begin_nested()
         try:
-            machine = adoption.machine_for(session, found.report, name, now=datetime.now(UTC))
+            known = adoption.machine_for(session, found.report, request.name, now=datetime.now(UTC))
+            machine = _label(session, known.id, request)
         except NameTaken as error:
             error.remedy = f"Nothing was changed. Give it another --name. {error.remedy}"
             raise
@@ -184,12 +198,12 @@ def _check_route(settings: Settings, machine: Machine) -> None:
         )
 
 
-def _show(request: Request, found: Survey, name: str, *, plan: bool, as_json: bool) -> None:
-    first = found.access.changes
+def _show(request: Request, found: Survey, machine: Machine, *, plan: bool, as_json: bool) -> None:
+    name, first, joins = machine.name, found.access.changes, not is_excluded(machine)
     lines = [f"Add {name} ({found.system}) at {found.address}, port {found.port}."]
     if not found.is_supported:
         lines.append(f"Muster was never run on {found.system}, which gets only the careful mode.")
-    text = "\n".join([*lines, careful.preview(request.allowed, first)])
+    text = "\n".join([*lines, careful.preview(request.allowed, first, joins=joins)])
     typer.echo(text, err=as_json)
     if plan and as_json:
         print_json(

@@ -95,9 +95,12 @@ _ALWAYS_KEPT = (
     "the time zone, locale, network, firewall, and sleep and lid settings",
 )
 _LATER = (
-    "Your inventory and your own roles apply too, such as a time zone or packages for all "
-    "machines.\nIf you have a cluster, it joins: it gets Consul and Nomad from HashiCorp's apt "
-    "source, their ports, and\nbridge networks with their firewall rules, and it runs jobs."
+    "Your inventory and your own roles apply too, such as a time zone or packages for all machines."
+)
+_JOINS = (
+    "If you have a cluster, it joins: it gets Consul and Nomad from HashiCorp's apt source, their "
+    "ports, and\nbridge networks with their firewall rules, and it runs jobs. --no-cluster keeps "
+    "it out."
 )
 
 
@@ -118,11 +121,11 @@ def kept(allowed: Collection[Setting]) -> list[str]:
     return [*optional, *_ALWAYS_KEPT]
 
 
-def preview(allowed: Collection[Setting], first: Sequence[str] = ()) -> str:
+def preview(allowed: Collection[Setting], first: Sequence[str] = (), *, joins: bool = True) -> str:
     """Both lists, for a terminal."""
     lines = ["Muster will:", *(f"  + {each}" for each in changes(allowed, first))]
     lines += ["It keeps, also in later runs:", *(f"  = {each}" for each in kept(allowed))]
-    return "\n".join([*lines, _LATER])
+    return "\n".join([*lines, _LATER, _JOINS if joins else "It stays out of the cluster."])
 
 
 def without(variables: Mapping[str, Any]) -> dict[str, Any]:

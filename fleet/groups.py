@@ -19,6 +19,8 @@ _GPU_MAKERS = ("10de", "1002")
 FROM_HARDWARE = frozenset(
     {"cpu_v1", "cpu_v2", "cpu_v3", "cpu_v4", "disk_failing", "gpu", "ram_low"}
 )
+NO_CLUSTER = "no_cluster"
+"""The label that keeps a machine from joining the cluster."""
 
 _KEY = re.compile(r"[a-z][a-z0-9_]{0,30}")
 _VALUE = re.compile(r"[a-z0-9][a-z0-9_.-]{0,30}")
@@ -61,8 +63,8 @@ def changed(
 ) -> dict[str, str]:
     """Return the updated labels; `machines` lists all machine names.
 
-    Raises InvalidRequest for removing a missing label, for too many labels, and for a group name
-    that clashes with another in Ansible's inventory.
+    Raises InvalidRequest for removing a missing label, for too many labels, for a group name that
+    clashes with another in Ansible's inventory, and for `no_cluster` on a member.
     """
     missing = [key for key, value in changes.items() if value is None and key not in labels]
     if missing:
@@ -82,6 +84,11 @@ def changed(
                 remedy="Choose another label.",
             )
     after = {key: value for key, value in {**labels, **changes}.items() if value is not None}
+    if changes.get(NO_CLUSTER) is not None and "cluster" in after:
+        raise InvalidRequest(
+            "The machine is already a member of the cluster.",
+            remedy="Retire it, then add it again with --no-cluster.",
+        )
     if len(after) > _MOST_LABELS:
         raise InvalidRequest(f"A machine has at most {_MOST_LABELS} labels.")
     return after

@@ -167,6 +167,9 @@ def add_machine(
         list[Setting] | None,
         typer.Option(help="Be careful, but let Muster manage this. Can be repeated."),
     ] = None,
+    no_cluster: Annotated[
+        bool, typer.Option("--no-cluster", help="Keep it out of the cluster.")
+    ] = False,
     called: Annotated[
         str | None, typer.Option("--name", help="With USER@HOST: its name, if not its hostname.")
     ] = None,
@@ -199,18 +202,26 @@ def add_machine(
         from cli.adopt import Request, adopt
 
         options = (*([f"Port={port}"] if port else []), *(ssh_option or ()))
-        request = Request(name, options, called, frozenset(allow or ()), allow_sudo)
+        request = Request(name, options, called, frozenset(allow or ()), allow_sudo, no_cluster)
         adopt(settings_for_machines(), request, plan=plan, yes=yes, as_json=as_json)
         return
     if called or port or ssh_option or allow_sudo or plan:
         raise typer.BadParameter("--name, --port, -o, --allow-sudo and --plan need USER@HOST.")
+    from fleet.groups import NO_CLUSTER
+    from fleet.registry import machines
     from netboot.api.enrol import enrol
 
     loaded = settings()
     with registry(loaded) as opened:
-        _print_enrolment(enrol(opened, loaded, name, careful=careful, allow=allow or ()), as_json)
+        enrolment = enrol(opened, loaded, name, careful=careful, allow=allow or ())
+        if no_cluster:
+            with opened.write() as session:
+                machines.label(
+                    session, enrolment.machine_id, {NO_CLUSTER: ""}, now=datetime.now(UTC)
+                )
+    _print_enrolment(enrolment, as_json)
     if careful or allow:
-        typer.echo(f"\n{preview(allow or (), [PASTED_LINE])}", err=True)
+        typer.echo(f"\n{preview(allow or (), [PASTED_LINE], joins=not no_cluster)}", err=True)
     _tell_if_unreachable(loaded.api_url, name)
 
 

@@ -11,6 +11,7 @@ from collections.abc import Collection, Sequence
 from datetime import UTC, datetime
 
 from fleet.errors import InvalidRequest
+from fleet.groups import NO_CLUSTER
 from fleet.messages import Text, localized, translate
 from fleet.models import Frozen, Machine
 from fleet.states import MachineState
@@ -82,7 +83,13 @@ def advice(key: str, names: Sequence[str]) -> Text:
 
 def candidates(machines: Sequence[Machine]) -> list[Machine]:
     """Return the machines that are currently eligible for cluster membership."""
-    return [m for m in machines if m.state is MachineState.READY and m.can_be_managed]
+    ready = (m for m in machines if m.state is MachineState.READY and m.can_be_managed)
+    return [machine for machine in ready if not is_excluded(machine)]
+
+
+def is_excluded(machine: Machine) -> bool:
+    """Whether the machine is no member, and is labelled not to become one."""
+    return NO_CLUSTER in machine.labels and LABEL not in machine.labels
 
 
 def is_server(machine: Machine) -> bool:

@@ -1,6 +1,7 @@
 """The addresses of this computer."""
 
 import socket
+from ipaddress import ip_address, ip_interface
 from pathlib import Path
 
 import psutil
@@ -15,6 +16,16 @@ def own_addresses() -> frozenset[str]:
     """Return the IP addresses of all local interfaces, including loopback."""
     cards = psutil.net_if_addrs().values()
     return frozenset(each.address for card in cards for each in card if each.family in _FAMILIES)
+
+
+def is_in_subnet_of(own: str, other: str) -> bool:
+    """Whether `other` is in the subnet of this computer's IPv4 address `own`."""
+    return any(
+        ip_address(other) in ip_interface(f"{own}/{each.netmask}").network
+        for card in psutil.net_if_addrs().values()
+        for each in card
+        if each.family == socket.AF_INET and each.address == own
+    )
 
 
 def lan_address() -> str | None:

@@ -5,12 +5,17 @@ import time
 from collections.abc import Callable, Coroutine, Sequence
 from datetime import UTC, datetime
 from typing import Any, TypeVar
+from urllib.parse import urlsplit
 
 from clients.cluster import connection as asked
 from clients.errors import Refused, ServiceUnreachable
+from clients.ssh import client as ssh
 from fleet.cluster import credentials, servers
 from fleet.cluster.status import ClusterStatus
 from fleet.errors import DeadlineExceeded
+from fleet.groups import NO_CLUSTER
+from fleet.host.addresses import is_in_subnet_of
+from fleet.host.control_node import own_member
 from fleet.models import Machine
 from flows.run_playbook import run_playbook
 from flows.runtime.runs import Run
@@ -113,12 +118,33 @@ def join_if_there_is_one(run: Run, machine_id: str, log: Log) -> None:
     """Join a configured machine to the cluster, if one exists. Existing members rejoin, because
     they may have been reinstalled.
     """
-    if not credentials.is_formed(run.settings):
-        return
     machine = run.records.machine(machine_id)
-    if servers.LABEL not in machine.labels:
-        run.records.label({machine_id: servers.CLIENT})
-    join_cluster(run, [machine.name], log)
+    is_new = servers.LABEL not in machine.labels
+    if servers.is_excluded(machine):
+        return
+    if is_new and (address := _unreachable_control_node(run, machine)):
+        run.records.change_labels(machine_id, {NO_CLUSTER: ""})
+        log.warning("%s cannot reach %s, so it stays out of the cluster.", machine.name, address)
+    elif credentials.is_formed(run.settings):
+        if is_new:
+            run.records.label({machine_id: servers.CLIENT})
+        join_cluster(run, [machine.name], log)
+
+
+def _unreachable_control_node(run: Run, machine: Machine) -> str | None:
+    """This control node's address in the cluster, if the machine has no route to it.
+
+    That is so on the owner's home network, when the PCs have a network of their own.
+    """
+    own = own_member(run.records.fleet())
+    if not (own and own.address and machine.address):
+        return None
+    if is_in_subnet_of(own.address, machine.address):
+        return None
+    port = urlsplit(run.settings.api_url).port or 443
+    probe = f"timeout 10 bash -c ': </dev/tcp/{own.address}/{port}' || echo unreachable"
+    said = run_step("check the route", lambda: asyncio.run(ssh.run(run.settings, machine, probe)))
+    return own.address if b"unreachable" in said else None
 
 
 async def _complete(run: Run, members: Sequence[Machine], names: Sequence[str]) -> ClusterStatus:

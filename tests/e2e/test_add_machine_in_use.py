@@ -146,7 +146,8 @@ def test_with_allow_users_it_logs_in_as_the_owner_if_that_is_allowed(stand: Stan
     refused = add(stand, "--yes")
     assert ("--allow-sudo" in refused.stderr, before) == (True, files(stand)), refused.stderr
 
-    added = add(stand, "--yes", "--allow-sudo", "--allow", "hostname")
+    added = add(stand, "--yes", "--allow-sudo", "--allow", "hostname", "--no-cluster")
     assert 0 == added.returncode, added.stderr + stand.explain()
+    assert "no_cluster keeps it out of the cluster" in added.stdout
     assert ("anna", NAME) == (stand.machine(NAME).ssh_user, shell(stand, "hostname"))
     assert sshd == shell(stand, "sshd -T")

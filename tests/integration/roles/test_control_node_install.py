@@ -13,9 +13,11 @@ import yaml
 from PIL import Image, ImageDraw, ImageFont
 from playwright.sync_api import Page, expect
 
+from lab import machine as lab_machine
 from lab.control_node import MODELS_FOLDER
 from lab.wheels import WHEELS
 from tests.support.control_node import NAME, Node, boot, laboratory
+from tests.support.laboratory import inside
 from tests.support.mission_control import press, save_setting, submit, visit
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(3600)]
@@ -111,6 +113,13 @@ def test_commands_use_the_login_and_files_of_whoever_ran_sudo(node: Node) -> Non
     assert f"anna@{NAME}" in node.inside("su", "-", "anna", "-c", own_file)
 
 
+def test_deploy_reads_a_private_file_in_the_callers_folder(node: Node) -> None:
+    script = """cd "$(mktemp -d)"; umask 077
+        printf 'variable "colour" {}\\njob "web" {}\\n' >web.nomad; echo 'colour = "red"' >web.vars
+        muster deploy web.nomad --var-file web.vars --set color=blue --plan"""
+    assert "colour" in node.attempt("sh", "-ec", script).stderr
+
+
 def test_the_agent_runs_code_and_reads_pictures(node: Node) -> None:
     """The running agent does, through muster-sandbox.socket."""
     node.allow_sandbox()
@@ -181,3 +190,17 @@ def test_the_pages_settings_survive_the_playbook(node: Node) -> None:
         expect(page.locator("main")).to_contain_text("provisioning_api_settings in the inventory")
 
     node.on_page(work)
+
+
+def test_a_machine_without_a_route_to_the_pcs_stays_out_of_the_cluster(node: Node) -> None:
+    node.inside("ssh-keygen", "-q", "-N", "", "-f", "/root/owners_key")
+    key = node.inside("cat", "/root/owners_key.pub").strip()
+    login = ("-o", "IdentityFile=/root/owners_key", "-o", "StrictHostKeyChecking=accept-new")
+    for name, route in (("home", ":"), ("routed", f"ip route add 10.20.0.0/24 via {node.address}")):
+        address = lab_machine.boot(node.settings, name).address
+        script = f"mkdir -p /root/.ssh; echo '{key}' >>/root/.ssh/authorized_keys; {route}"
+        inside(node.settings, name, "sh", "-ec", script)
+        node.inside("muster", "machine", "add", f"root@{address}", *login, "--yes", timeout=900)
+    assert ["ready"] * 3 == [each["state"] for each in node.machines()]
+    planned = json.loads(node.inside("muster", "cluster", "create", "--json"))
+    assert {NAME, "routed"} == {each["machine"] for each in planned}

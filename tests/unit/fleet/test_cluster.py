@@ -7,6 +7,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from fleet import groups
 from fleet.cluster import credentials
 from fleet.cluster import servers as cluster
 from fleet.errors import InvalidRequest
@@ -176,3 +177,11 @@ def test_a_formed_cluster_needs_building_only_for_a_new_or_outdated_member(tmp_p
     assert credentials.has_joined_all(settings, [member])
     new = member.model_copy(update={"id": "b", "name": "b", "labels": {}})
     assert not credentials.has_joined_all(settings, [member, new])
+
+
+def test_the_label_no_cluster_excludes_only_machines_that_are_no_members() -> None:
+    labels = {"a": {}, "b": {"no_cluster": ""}, "c": {"no_cluster": "", "cluster": "server"}}
+    fleet = [pc(n, labels=labels[n], address="10.0.0.2", ssh_host_keys=("key",)) for n in labels]
+    assert ["a", "c"] == [machine.name for machine in cluster.candidates(fleet)]
+    with pytest.raises(InvalidRequest, match="already a member"):
+        groups.changed({"cluster": "client"}, {"no_cluster": ""}, ())

@@ -175,6 +175,14 @@ def _matched(before: Disks, new: Disks) -> tuple[dict[int, SmartDisk], list[Smar
     return pairs, left
 
 
+def absent_disk(disks: Sequence[SmartDisk], name: str) -> SmartDisk | None:
+    """The one disk that is no longer seen and has this id, or else this device, in any case."""
+    absent, wanted = [each for each in disks if each.state in {"gone", "stale"}], name.lower()
+    named = [each for each in absent if each.key.lower() == wanted]
+    named = named or [each for each in absent if each.device == wanted]
+    return named[0] if len(named) == 1 else None
+
+
 def _not_replaced(missing: Sequence[SmartDisk], added: Sequence[SmartDisk]) -> list[SmartDisk]:
     """Each new internal disk replaces one that is missing from its port."""
     left = list(missing)

@@ -16,6 +16,7 @@ from fleet.health import rules
 from fleet.health.limits import applying
 from fleet.health.models import Downtime, DowntimeKind, Energy, Health, MachineHealth, Wake, Watched
 from fleet.health.rules import Check
+from fleet.health.smart import absent_disk
 from fleet.models import Machine
 from fleet.registry import events, health_history, limits, machines, smart_history
 from fleet.registry.tables import MachineRow
@@ -190,17 +191,15 @@ def forget_disk(session: Session, reference: str, name: str) -> None:
     """Stop expecting a disk that is gone, by its id or device. Raises InvalidRequest."""
     row = machines.locked(session, reference)
     disks = row.health.readings.smart or ()
-    absent = [each for each in disks if each.state in {"gone", "stale"}]
-    named = [d for d in absent if d.key == name] or [d for d in absent if d.device == name]
-    if len(named) != 1:
-        gone = ", ".join(each.key for each in absent if each.state == "gone")
+    if not (named := absent_disk(disks, name)):
+        gone = ", ".join(each.key for each in disks if each.state == "gone")
         hint = f"Name one of these: {gone}." if gone else "Remove it first, then wait a minute."
         raise InvalidRequest(f"{row.name} has no missing disk with the id {name[:80]!r}. {hint}")
-    smart = tuple(each for each in disks if each is not named[0])
+    smart = tuple(each for each in disks if each is not named)
     _change(
         row,
         readings=row.health.readings.model_copy(update={"smart": smart}),
-        problems=tuple(each for each in row.health.problems if each.subject != named[0].key),
+        problems=tuple(each for each in row.health.problems if each.subject != named.key),
     )
 
 

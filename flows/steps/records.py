@@ -44,6 +44,10 @@ class Records:
             for machine_id, part in parts.items():
                 machines.label(session, machine_id, {servers.LABEL: part}, now=now())
 
+    def forget_disk(self, machine_id: str, disk: str) -> None:
+        with self._registry.write() as session:
+            health.forget_disk(session, machine_id, disk)
+
     def change_labels(self, machine_id: str, changes: Mapping[str, str | None]) -> None:
         with self._registry.write() as session:
             machines.label(session, machine_id, changes, now=now())

@@ -87,6 +87,8 @@ function ConditionItem({ condition }) {
       ),
     },
     entry ? entryButtons(entry) : remedyLink(condition),
+    // Not the condition's fix: that would be to connect or replace the disk.
+    condition.kind === "disk_gone" && action("forget_disk", { machine, disk: condition.subject }, "quiet"),
     until
       ? action("unmute", { condition: id }, "quiet")
       : !entry && isOperator() && button(label("action", "mute"), () => askToMute(condition), "quiet"),

@@ -210,6 +210,7 @@ page-duration_1w = 1 Woche
 page-duration_30d = 30 Tage
 page-action_dismiss = Verwerfen
 page-action_mute = Stummschalten
+page-action_forget_disk = Platte vergessen
 page-action_unmute = Wieder melden
 page-all-clear = Nichts zu tun
 page-all-clear-detail = Hier erscheinen Anfragen, neue PCs, Ausfälle und Fehler.

@@ -210,6 +210,7 @@ page-duration_1w = 1 week
 page-duration_30d = 30 days
 page-action_dismiss = Dismiss
 page-action_mute = Mute
+page-action_forget_disk = Forget disk
 page-action_unmute = Unmute
 page-all-clear = Nothing needs you
 page-all-clear-detail = Requests, new PCs, outages and failures appear here.

@@ -14,7 +14,9 @@ from catalogue.requests import examine
 from fleet import owner_keys
 from fleet.configuration.site import ansible_environment
 from fleet.errors import InvalidRequest
+from fleet.health.models import Health
 from fleet.host.ssh_options import ssh_options
+from fleet.registry import machines
 from fleet.settings import CHECKOUT
 from lab import machine as laboratory
 from lab.provision import InjectedFile
@@ -165,6 +167,20 @@ def test_clean(fleet: Operations) -> None:
     assert {"vmlinuz-5.11.0-1-amd64", "system@new.journal"} <= set(left.split())
     assert not any(gone in left for gone in ("5.9.0", ".deb", "@old"))
     assert ["nothing-to-clean"] == fleet.run("clean-machines", PC).outcomes
+
+
+def test_only_a_disk_that_is_gone_is_forgotten(fleet: Operations) -> None:
+    disks = [
+        {"device": "sda", "id": "S1", "health": "passed"},
+        {"device": "sdb", "id": "S2", "health": "unknown", "state": "gone"},
+    ]
+    with fleet.registry.write() as session:
+        row = machines.locked(session, PC)
+        row.stored_health = Health.model_validate({"readings": {"smart": disks}})
+    with pytest.raises(InvalidRequest, match="no missing disk"):
+        preview(fleet, "forget-disk", disk="S1")
+    assert ["disk-forgotten"] == fleet.run("forget-disk", PC, disk="s2").outcomes
+    assert ["S1"] == [each.id for each in fleet.machine(PC).health.readings.smart or ()]
 
 
 def test_groups_of_a_machine_that_is_off(fleet: Operations) -> None:

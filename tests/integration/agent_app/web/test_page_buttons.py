@@ -206,3 +206,10 @@ def test_a_remedy_links_to_the_view_that_replaces_its_command(page: Page) -> Non
     for each in conditions:
         link = needs_you(page, each["text"]).locator("a.button")
         expect(link).to_have_attribute("href", f"#/{views[each['kind']]}")
+
+
+def test_a_disk_that_is_gone_can_be_forgotten(page: Page) -> None:
+    gone = {"id": "gone", "kind": "disk_gone", "severity": "critical", "text": "disk S1 is gone"}
+    gone |= {"machine": "attic-1", "subject": "S1"}
+    edit_documents(page, {"/api/conditions": lambda real: real | {"attention": [gone]}})
+    assert {"machine": "attic-1", "disk": "S1"} == sent_by(page, "forget_disk", "Forget disk")

@@ -7,7 +7,7 @@ from catalogue.parameters import Arg
 from clients.ssh.shell import Shell
 from fleet.messages import Text
 
-DiskId = Annotated[str, Arg("Its serial number, or its last name.", example="sdb")]
+DiskId = Annotated[str, Arg("Its serial number, or its last name.", "sdb", r"\S{1,80}")]
 
 
 @operation("disk forget")

@@ -67,7 +67,7 @@ BUTTONS = {
     "flow_check_backup": "verify the newest backup",
     "add_machine": "add a machine called lab-7",
     "remove_from_group": "take lab-2 out of the group classroom",
-    "forget_disk": "I removed the disk WD-1234 from nas",
+    "forget_disk": "I removed the disk WD-WCC4N1234567 from nas",
     "add_volume": 'volume add "data" "nas"',
     "test_notifications": "send me a test alert",
     "forget": "forget that the fan is loud",

@@ -18,6 +18,7 @@ from typing import Any
 from clients.ssh.client import CLOSED, CommandInterrupted, error_output
 from clients.ssh.shell import OUTPUT_LIMIT, SECONDS, CommandResult, Shell
 from fleet.errors import ConfigurationFailed, SetupFailed
+from fleet.host.processes import end_child
 from fleet.host.ssh_logins import login
 from fleet.host.ssh_options import SSH_FAILED, connection_error, ssh_command
 from fleet.models import Machine
@@ -139,7 +140,7 @@ class Session:
         ssh, self._ssh = self._ssh, None
         if ssh:
             with suppress(OSError), ssh:  # closes the pipes, and waits
-                ssh.terminate()
+                end_child(ssh, grace=_SPARE_SECONDS)
 
 
 @dataclass(frozen=True)

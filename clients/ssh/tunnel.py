@@ -5,6 +5,7 @@ import os
 import re
 import socket
 import tempfile
+import time
 from asyncio.subprocess import DEVNULL, PIPE
 from collections.abc import AsyncIterator, Callable, Coroutine, Sequence
 from contextlib import asynccontextmanager, suppress
@@ -138,12 +139,18 @@ def _command(
 
 async def _end(process: asyncio.subprocess.Process) -> None:
     """Stop ssh and wait for its exit, even if cancelled, so that the process cannot leak."""
-    with suppress(ProcessLookupError):
-        process.terminate()
     ended = asyncio.ensure_future(process.wait())
-    while not ended.done():
-        with suppress(asyncio.CancelledError):
-            await asyncio.shield(ended)
+    # OpenSSH ignores SIGTERM for an instant after its local command, at the start of `client_loop`.
+    for stop in (process.terminate, process.kill):
+        with suppress(ProcessLookupError):
+            stop()
+        deadline = time.monotonic() + _GRACE_SECONDS
+        while not ended.done() and (left := deadline - time.monotonic()) > 0:
+            with suppress(asyncio.CancelledError):
+                await asyncio.wait([ended], timeout=left)
+        if ended.done():
+            return
+    ended.cancel()  # ssh is dead, and only its proxy keeps a pipe open
 
 
 async def _until_open(

@@ -29,7 +29,7 @@ from fleet.host.privileges import as_root
 from fleet.host.programs import captured
 from fleet.host.ssh_logins import login
 from fleet.models import Job, Machine
-from fleet.registry import jobs, machines, tokens
+from fleet.registry import jobs, machines, tokens, watches
 from fleet.settings import Settings
 from fleet.states import MachineState
 from lab.processes import wait_until
@@ -47,6 +47,8 @@ _MEMBERS_CA = Path("/etc/consul.d/muster/ca.crt")
 _CALLED_HOME = Path(installer.CONFIG_PATH)
 _FOLLOW_ATTEMPTS = 10
 _MONITOR_SECONDS = 60.0
+# A job that was retried counts as recovered after a minute.
+_JOBS_SECONDS = 120.0
 
 
 def check_cluster_fits(unpacked: Path) -> None:
@@ -111,6 +113,7 @@ def _finish(settings: Settings, done: Restored, step: work.Steps, tell: Tell) ->
                 _run(settings, flow_run.BOOTSTRAP_AGENT, tell)
         with step("check the cluster"):
             _run(settings, flow_run.CHECK_CLUSTER, tell)
+            _wait_for_jobs(settings, tell)
     with step("check the machines' health"):
         _wait_for_monitor(settings)
 
@@ -243,6 +246,22 @@ def _wait_for_agents_job(settings: Settings) -> None:
             what="the agent's job",
             timeout=settings.start_timeout,
         )
+
+
+def _wait_for_jobs(settings: Settings, tell: Tell) -> None:
+    """Wait until the monitor no longer reports jobs as down, or name those that remain."""
+    deadline = time.monotonic() + _JOBS_SECONDS
+    with registry(settings) as opened:
+        while True:
+            with opened.read() as session:
+                found = [each for watch in watches.listing(session) for each in watch.findings]
+            down = {each.subject for each in found if each.kind in {"job_down", "model_down"}}
+            if not down:
+                return
+            if time.monotonic() > deadline:
+                tell(f"Still down: {', '.join(sorted(down))}. See: muster status")
+                return
+            time.sleep(1)
 
 
 def _wait_for_monitor(settings: Settings) -> None:

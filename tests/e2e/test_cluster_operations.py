@@ -194,15 +194,14 @@ def test_the_quorum_is_guarded(fleet: Operations, muster: Muster, servers: list[
     """With one server dead, the preview names the quorum and the flows refuse."""
     dead, other, _ = servers
     laboratory.crash(fleet.settings, dead)
-    machines = [*map(fleet.machine, MACHINES)]
 
     def preview() -> str:
-        found = workload.impact(fleet.settings, machines, "power-off-machines", [other])
-        return " ".join(asyncio.run(found).sentences())
+        shown = muster("power-off", other, "--plan")
+        return " ".join((shown.stdout + shown.stderr).split())
 
     wait_for("the warning", lambda: "loses its quorum" in preview())
     for operation in ("power-off-machines", "reboot-machines"):
-        assert "would lose its quorum" in fleet.run(operation, other).message
+        assert "loses its quorum" in fleet.run(operation, other).message
     assert "quorum at risk" in muster("cluster", "upgrade", "--yes").stderr
     assert ["woken"] == fleet.run("wake-machines", dead).outcomes
     wait_for("it to rejoin", lambda: snapshot(fleet).status.may_fail == 1)

@@ -77,7 +77,7 @@ def test_packages_and_commands(stand, owner):
     assert "installed" == result["outcome"]
     assert "is installed on lab-1" in owner.says("is hello installed on lab-1")["text"]
     assert "would be removed: hello" in do(owner, "remove hello from lab-1", "hello is removed")
-    assert "nothing to remove" in owner.says("remove hello from lab-1")["text"]
+    do(owner, "remove hello from lab-1", "Nothing to remove")
     assert "openssh-server" in owner.says("remove openssh-client from lab-1")["text"]
     do(owner, "run `mkdir -v /srv/new` on lab-1", "created directory")
     assert "    new" in stand.muster("run", "--on", "lab-1", "--yes", "--", "ls", "/srv")

@@ -52,6 +52,8 @@ def prepare(lab: Lab) -> None:
         """
         lab.shell(name, script)
     lab.muster("backup", "now")
+    # A disk that the monitor has never seen cannot be missed.
+    wait_for("the disks", lambda: "SERIAL-sdb" in lab.muster("machine", "show", "lab-1", "--json"))
 
 
 def on(names: str, script: str) -> Action:

@@ -121,7 +121,8 @@ def test_a_volume_is_restored_on_another_machine_and_its_job_serves_the_old_data
     laboratory.crash(lab.settings, lab.client)
     assert "was not backed up" in lab.muster("backup", "now", code=1)
     assert "volume_backup_failed" in {each["kind"] for each in lab.json("status")["attention"]}
-    wait_for("TODO.md", lambda: "volume_backup_failed" in lab.settings.todo_file.read_text())
+    todo = lab.settings.todo_file
+    wait_for("TODO.md", lambda: todo.exists() and "volume_backup_failed" in todo.read_text())
     advice = f"is on {lab.client}, which is offline"
     wait_for("the advice", lambda: advice in lab.muster("cluster", "jobs", "notes"), SECONDS)
 

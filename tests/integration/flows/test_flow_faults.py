@@ -199,10 +199,11 @@ def test_a_run_outlives_the_pre_imported_engine(stage: Stage) -> None:
     assert 2 == runs_counted(stage)
 
 
+@pytest.mark.last
 def test_a_run_can_be_cancelled_after_its_worker_died(stage: Stage) -> None:
     """Prefect leaves such a run CANCELLING and at work; the reconciler ends it, job and all.
 
-    The last test of this file: nothing starts the worker again.
+    Nothing starts the worker again.
     """
     stage.play(playbook(COUNTS, SLOW))
     run, job = stage.call_home()

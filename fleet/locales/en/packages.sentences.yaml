@@ -59,7 +59,7 @@ intents:
       - "(i need|i want|i would like|get) {package} installed on <m>"
     label: Install {package} on {machine}
     cue:
-      - install\w*|put|add|get(?! rid| app off)|needs?|wants?|like|set .*up|roll .*out
+      - install\w*|put|add|get(?! rid| app off)|(?<!dont )(?<!doesnt )(?<!not )(?<!no longer )(?<!never )(?<!nobody )(?<!no one )needs?|wants?|like|set .*up|roll .*out
       - push|throw|stick|give|ha(ve|s)|load|deploy|use|do with|pop|chuck|slap|drop app on(to)?
     paraphrases:
       [install htop on lab-1, I need htop on all machines, lab-1 needs htop, add htop to lab-1, get htop onto lab-1,

@@ -4,7 +4,7 @@ from datetime import datetime
 from typing import Annotated
 
 from fastapi import APIRouter, Query, Request, Response
-from pydantic import BaseModel, Field
+from pydantic import BaseModel, Field, StrictBool
 from starlette.responses import PlainTextResponse
 
 from fleet.careful import Setting
@@ -47,7 +47,7 @@ class NewMachine(BaseModel, extra="forbid"):
 class MachineToAdd(NewMachine):
     """With `careful`, Muster keeps the owner's settings on the machine, except those in `allow`."""
 
-    careful: bool = False
+    careful: StrictBool = False
     allow: tuple[Setting, ...] = ()
 
 

@@ -57,6 +57,9 @@ def _run(folder: Path, url: str, secret: str, parameters: dict[str, str], *optio
             # Ready only while Prefect answers, which does not run here: 503 is its true answer.
             "--exclude-path",
             "/readyz",
+            # The same for the stick, which needs HTTPS and boot files.
+            "--exclude-path",
+            "/api/v1/stick",
             *options,
         ],
         cwd=folder,
@@ -65,6 +68,7 @@ def _run(folder: Path, url: str, secret: str, parameters: dict[str, str], *optio
         timeout=860,
         check=False,
     )
+    print(done.stdout)  # noqa: T201 - a failed comparison shows only its first lines
     return "" if done.returncode == 0 else done.stdout[-8000:] + done.stderr[-2000:]
 
 

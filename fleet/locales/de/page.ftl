@@ -241,6 +241,7 @@ page-parameter_reboot = Neu starten, wo ein Update es braucht
 page-parameter_service = Dienst
 page-parameter_command = Befehl, ohne Shell
 page-parameter_zone = Zeitzone oder ihre Stadt
+page-parameter_disk = Seriennummer oder letzter Name der Platte
 page-parameter_group = Gruppe
 page-parameter_journal-days = So viele Tage des Journals behalten
 page-parameter_key = Öffentlicher SSH-Schlüssel

@@ -241,6 +241,7 @@ page-parameter_reboot = Reboot where an update needs it
 page-parameter_service = Service
 page-parameter_command = Command, without a shell
 page-parameter_zone = Time zone, or its city
+page-parameter_disk = The disk's serial number, or its last name
 page-parameter_group = Group
 page-parameter_journal-days = Days of the journal to keep
 page-parameter_key = Public SSH key

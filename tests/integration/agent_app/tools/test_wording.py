@@ -32,6 +32,7 @@ SAMPLES = {
     "package": "htop",
     "service": "cron",
     "zone": "Europe/Berlin",
+    "disk": "sdb",
     "command": ["touch", "/tmp/x"],
     "user": "mia",
     "group": "attic",

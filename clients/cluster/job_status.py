@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from itertools import takewhile
 from typing import Any
 
 from clients.cluster.nomad_responses import ALIVE, allocation_of, name_of
@@ -113,8 +114,15 @@ class Observed:
             return []
         return [each for each in map(self._unproven, self.current()) if self._is_failing(each)]
 
+    @property
+    def is_retrying(self) -> bool:
+        """Whether a service fails only in allocations that have a replacement on trial."""
+        return self.spec["Type"] == "service" and not any(map(self._is_failing, self.current()))
+
     def _unproven(self, allocation: Raw) -> Raw:
-        """The allocation or, while it is a system job's new retry, the failed one before it."""
+        """The allocation or, while it is a retry that has not lasted, the failed one before it."""
+        if self.spec["Type"] == "service":
+            return self._crash_loop_before(allocation) or allocation
         is_new = self.now - time_of(allocation["CreateTime"]) < _RECOVERED_AFTER
         if self.spec["Type"] != "system" or allocation["ClientStatus"] not in ALIVE or not is_new:
             return allocation
@@ -125,6 +133,34 @@ class Observed:
             if (self.instance(each), each["JobVersion"], each["ClientStatus"]) == same
         )
         return next(failed, allocation)
+
+    def _crash_loop_before(self, allocation: Raw) -> Raw | None:
+        """The failed allocation whose crash loop this replacement has not ended yet."""
+        is_new = self.now - time_of(allocation["CreateTime"]) < _CRASH_WINDOW
+        is_live = allocation["ClientStatus"] in ALIVE and allocation["DesiredStatus"] == "run"
+        if not (is_new and is_live) or self._is_failing(allocation):
+            return None
+        tasks = (allocation.get("TaskStates") or {}).values()
+        crashes = len(list(failures_of(allocation)))
+        has_lasted = tasks and all(t["State"] == "dead" or self._has_lasted(t) for t in tasks)
+        was_restarted_on_purpose = not crashes and any(task.get("Restarts") for task in tasks)
+        if has_lasted or was_restarted_on_purpose:
+            return None
+        same = (self.instance(allocation), allocation["JobVersion"])
+        earlier = (
+            each
+            for each in reversed(self.allocations)
+            if each is not allocation and (self.instance(each), each["JobVersion"]) == same
+        )
+        failed = list(takewhile(lambda each: each["ClientStatus"] == "failed", earlier))
+        crashes += sum(len(list(failures_of(each))) for each in failed)
+        return failed[0] if failed and crashes >= _CRASHES else None
+
+    def _has_lasted(self, task: Raw) -> bool:
+        if task["State"] != "running":
+            return False
+        started = task.get("StartedAt")
+        return not started or self.now - datetime.fromisoformat(started) >= _RECOVERED_AFTER
 
     def current(self) -> list[Raw]:
         """The newest allocation of each instance."""
@@ -155,7 +191,7 @@ class Observed:
         crashes = Counter(each.task for each in recent)
         is_unhealthy = (allocation.get("DeploymentStatus") or {}).get("Healthy") is False
         return allocation["DesiredStatus"] == "run" and any(
-            allocation["TaskStates"][each.task]["State"] != "running"
+            not self._has_lasted(allocation["TaskStates"][each.task])
             or self.now - each.at < _RECOVERED_AFTER
             for each in recent
             if is_unhealthy or crashes[each.task] >= _CRASHES

@@ -143,7 +143,8 @@ def _of_instance(
     is_new = verdict.get("Healthy") is None and age < max(deadline, _FIRST_START)
     is_restarting = abs(job.now - start[1]) < (_MODEL_RESTART if is_model else _RESTART)
     retries = _failed_before(job, allocation) if age < _RECOVERED else 0
-    is_crashing = retries > 1 or any(each["ID"] == allocation["ID"] for each in failing)
+    same = (job.instance(allocation), allocation["JobVersion"])
+    is_crashing = retries > 1 or any((job.instance(e), e["JobVersion"]) == same for e in failing)
     # The parts of a split model exit until all of them are there.
     if is_crashing and not (is_model and is_new and not retries):
         return "failing" if retries or not _was_rebooted(allocation, context) else "starting"

@@ -40,9 +40,11 @@ def failures_of(allocation: Mapping[str, Any]) -> Iterator[TaskFailure]:
         )
     for task, state in (allocation.get("TaskStates") or {}).items():
         events = state.get("Events") or []
-        for before, event in zip([{}, *events], events, strict=False):
+        for before, event, after in zip([{}, *events], events, [*events[1:], {}], strict=False):
             details = event.get("Details") or {}
-            is_intended = before.get("Type") in ON_PURPOSE or details.get("exit_code") == "0"
+            # Nomad restarts a task that exits with 0 only if it is meant to keep running.
+            has_finished = details.get("exit_code") == "0" and after.get("Type") != "Restarting"
+            is_intended = before.get("Type") in ON_PURPOSE or has_finished
             if event["Type"] == "Alloc Unhealthy" or (
                 event["Type"] == "Terminated" and is_intended
             ):

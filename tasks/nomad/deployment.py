@@ -4,8 +4,9 @@ import time
 from collections.abc import Callable, Iterable
 
 from clients.cluster.job_queries import OUTPUT
-from clients.cluster.job_status import FINITE
+from clients.cluster.job_status import FINITE, Observed
 from clients.cluster.nomad_jobs import Jobs
+from clients.cluster.task_failures import TaskFailure, failures_of
 from clients.errors import Conflict
 from fleet.cluster.deployments import Deployment
 from fleet.configuration.job_files import JobFile
@@ -20,6 +21,7 @@ _STARTING_SECONDS = 900.0
 _STABLE_SECONDS = 10.0
 # A batch job that runs longer is left to the job watcher.
 _BATCH_SECONDS = 30.0
+_STAYS_UP_SECONDS = 30.0
 _CORRECT = "Correct the job, or what it needs, and deploy it again."
 
 
@@ -104,7 +106,8 @@ def await_change(
         state = report.state
         if state.has_runs or state.health in {"complete", "dead"}:
             return None
-        if state.is_failing or (report.obstacles and not state.allocations):
+        has_failed = state.is_failing and not jobs.observe(name).is_retrying
+        if has_failed or (report.obstacles and not state.allocations):
             raise troubles.failure(report.sentences)
         troubles.warn(report.troubles)
         running_since = (running_since or now) if state.health == "running" else None
@@ -119,6 +122,42 @@ def await_change(
                 remedy=f"See why: muster cluster jobs {name}",
             )
         time.sleep(1)
+
+
+def wait_until_stable(
+    jobs: Jobs, name: str, *, seconds: float = _STAYS_UP_SECONDS, timeout: float = _STARTING_SECONDS
+) -> None:
+    """Wait until all instances of a service have run for `seconds` without a failure.
+
+    A job that failed earlier gets a new try. Raises DeploymentFailed with the job's output if it
+    keeps crashing, or DeadlineExceeded.
+    """
+    job = jobs.observe(name)
+    earlier = seen = _failures(job)
+    if job.failing() and job.spec["Type"] == "service":
+        jobs.reschedule(name)  # Nomad's own next try may be an hour away
+    began = up_since = time.monotonic()
+    remedy = f"See its output: muster cluster logs {name}"
+    while (state := jobs.state(job)).health != "dead":
+        failures, now = _failures(job), time.monotonic()
+        if state.is_failing and failures - earlier:
+            raise DeploymentFailed(" ".join(jobs.explain(job).sentences), remedy=remedy)
+        if state.health != "running" or failures - seen:
+            up_since, seen = now, seen | failures
+        elif now - up_since >= seconds:
+            return
+        if now - began > timeout:
+            why = " ".join(jobs.explain(job).sentences)
+            raise DeadlineExceeded(
+                f"{name} has not stayed up after {timeout:.0f} s: {why}", remedy=remedy
+            )
+        time.sleep(1)
+        job = jobs.observe(name)
+
+
+def _failures(job: Observed) -> set[TaskFailure]:
+    own = (each for allocation in job.allocations for each in failures_of(allocation))
+    return {each for each in own if each.kind != "lost"}
 
 
 class _Troubles:

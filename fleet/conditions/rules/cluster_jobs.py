@@ -41,7 +41,10 @@ def model_down(view: View, before: Before) -> Iterator[Finding]:
 
 def _judged(view: View, before: Before, jobs: Sequence[Job] | None, kind: str) -> Iterator[Finding]:
     if jobs is None:
-        yield from kept(view, before)
+        # A crash is evidence enough. A busy Nomad must not restart its hold again and again.
+        crashed = [old for old in before if old.values["why"] == "failing" and not old.causes]
+        yield from crashed
+        yield from kept(view, (old for old in before if old not in crashed))
         return
     earlier = {(each.machine, each.subject): each for each in before}
     for job in (each for each in jobs if each.kind == kind):

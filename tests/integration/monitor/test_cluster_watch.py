@@ -4,17 +4,21 @@ import signal
 import time
 import uuid
 from contextlib import asynccontextmanager
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from urllib.parse import urlsplit
 
 import pytest
 
 from clients.cluster import agents
+from clients.cluster.nomad import Nomad
+from clients.cluster.nomad_jobs import Jobs
 from fleet import todo
 from fleet.cluster import credentials
+from fleet.errors import DeploymentFailed
 from fleet.host import locks
 from fleet.operations import drains
 from fleet.settings import Settings
+from tasks.nomad.deployment import wait_until_stable
 from tests.support.cluster_watch import watching
 from tests.support.consul import Consul
 from tests.support.health import add_ready
@@ -140,6 +144,33 @@ def test_an_unplaced_job_replaces_the_entries_of_earlier_releases(watch, nomad, 
     assert ["nomad-job+forgotten"] == [e.flow for e in todo.read(settings.todo_file) if e.open]
     nomad.api("DELETE", "job/big")
     watch.wait_until_gone("big")
+
+
+def test_a_crash_loop_lasts_through_its_replacement_until_that_stays_up(
+    watch, nomad, tmp_path, monkeypatch
+):
+    script = f"test -e {tmp_path}/repaired && exec sleep 3600; sleep 1; echo malformed; exit 1"
+    task = {"Name": "a", "Driver": "raw_exec", "Config": {"command": "sh", "args": ["-c", script]}}
+    group = {
+        "Name": "a",
+        "RestartPolicy": {"Attempts": 1, "Delay": 10**9},
+        "Update": {"MaxParallel": 0},
+        "Tasks": [task],
+    }
+    nomad.api("POST", "jobs", {"Job": {"ID": "ledger", "TaskGroups": [group]}})
+    jobs = Jobs(Nomad(nomad.url, machine=NAME))
+    with pytest.raises(DeploymentFailed, match="Output: malformed"):
+        wait_until_stable(jobs, "ledger")
+    wait_for("the instance to fail", lambda: not jobs.report("ledger").state.allocations)
+    (tmp_path / "repaired").touch()
+    jobs.reschedule("ledger")
+    watch.wait_for("ledger", "Job ledger is down; it fails on test")
+    assert jobs.report("ledger").state.is_failing
+
+    monkeypatch.setattr("clients.cluster.job_status._RECOVERED_AFTER", timedelta(seconds=1))
+    wait_until_stable(jobs, "ledger", seconds=1)
+    assert "running" == jobs.report("ledger").state.health
+    nomad.api("DELETE", "job/ledger?purge=true")
 
 
 def test_a_server_that_hangs_is_named_and_does_not_stall_the_watch(watch, nomad):

@@ -60,6 +60,7 @@ def judged(group, allocations, context, queued=0):
 OLD = allocation(DAY, healthy=DAY - 10)
 RESTARTED = allocation(DAY, healthy=DAY - 10, started=120)
 CRASHED_TWICE = allocation(DAY, healthy=DAY - 10, started=10, crashes=(900, 20))
+LOOPED = allocation(200, status="failed", crashes=(190, 160, 130))
 SLOW = MODEL | {"Update": {"HealthyDeadline": 7200 * 10**9}}
 CASES = {
     "healthy": (WEB, [OLD], {}, ""),
@@ -83,6 +84,31 @@ CASES = {
     "parts of a model meet": (MODEL, [allocation(30, crashes=(20, 10))], FAILS, "starting"),
     "replaced once": ({}, [failed(40), allocation(20, healthy=5)], {}, "starting"),
     "replaced again": ({}, [failed(40), failed(30), allocation(5)], {}, "failing"),
+    "a crash loop's replacement is pending": (
+        {},
+        [LOOPED, allocation(5, status="pending")],
+        {},
+        "failing",
+    ),
+    "a crash loop's replacement started late": (
+        {},
+        [LOOPED, allocation(90, started=5)],
+        {},
+        "failing",
+    ),
+    "a crash loop's replacement has lasted": ({}, [LOOPED, allocation(70)], {}, ""),
+    "stopped on purpose after a crash loop": (
+        {},
+        [LOOPED, allocation(95, status="complete"), allocation(90, started=5)],
+        {},
+        "",
+    ),
+    "crash loop with long pauses": (
+        {},
+        [allocation(DAY, started=5, crashes=(250, 125))],
+        {},
+        "failing",
+    ),
     "replacement has lasted": ({}, [failed(99), failed(90), allocation(70)], {}, ""),
 }
 
@@ -102,3 +128,14 @@ def test_a_job_that_waits_although_its_machine_is_back_is_evaluated_again():
     lost = [allocation(DAY, status="lost")]
     back = {"nodes": {"a": DEAD["nodes"]["a"] | {"Status": "ready"}}}
     assert [False, True] == [judged(VOLUME, lost, each, 1).is_overlooked for each in (DEAD, back)]
+
+
+@pytest.mark.parametrize(("before", "why"), [("Started", "failing"), ("Restart Signaled", "")])
+def test_a_service_that_keeps_exiting_with_0_fails_unless_it_was_asked_to(before, why):
+    exiting = allocation(DAY, started=5)
+    exiting["TaskStates"]["main"]["Events"] = [
+        {"Type": kind, "Time": nanoseconds(at), "Details": {"exit_code": "0"}}
+        for at in (40, 20)
+        for kind in (before, "Terminated", "Restarting")
+    ]
+    assert why == judged({}, [exiting], {}).why

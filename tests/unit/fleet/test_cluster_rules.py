@@ -332,3 +332,7 @@ def test_whether_a_machine_is_expected_to_work(health, is_locked, expected):
 def test_a_reboot_that_missed_no_check_counts_as_coming_back():
     health = Health(since=START - timedelta(days=1), readings=Readings(at=START, uptime_seconds=9))
     assert START - timedelta(seconds=9) == back_at(health)
+
+
+def test_a_crash_loop_is_an_item_although_nomad_answers_only_now_and_then():
+    assert {"job_down:web"} == ids(*[(20, seen(CRASHING)), (10, seen(jobs=None))] * 3)

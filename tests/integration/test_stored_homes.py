@@ -27,10 +27,10 @@ from fleet import todo
 from fleet.hardware import Disk, Nic
 from fleet.keys import Keyring, KeyRole
 from fleet.redaction import Redactor
-from fleet.registry import events, health_history, jobs, machines
+from fleet.registry import events, health_history, jobs, limits, machines
 from fleet.registry.database import Registry
 from fleet.registry.tables import TokenRow
-from fleet.settings import Settings
+from fleet.settings import Settings, load_settings
 from fleet.states import JobState, MachineState
 from tasks import inventory, ssh
 from tests.integration.fleet.test_registry_upgrade import migrate
@@ -61,6 +61,7 @@ CONTENTS = {
         8,
         ("lab-1 is the old Dell under the desk", "the switch is under the stairs"),
     ),
+    "2e81fa88": Contents(("lab-1",), "10.213.0.98", 19, 3, 0, ("the router is under the stairs",)),
 }
 every_release = pytest.mark.parametrize("release", RELEASES)
 
@@ -99,6 +100,10 @@ def registry(
         source.dispose()
         target.dispose()
     return make_registry(url)
+
+
+def inventory_in(text: str) -> dict:
+    return yaml.safe_load(text.replace(" !unsafe", ""))["machines"]
 
 
 def rows(database: Path, query: str) -> list[tuple]:
@@ -142,11 +147,11 @@ def test_the_inventory_and_the_pinned_host_keys_stay(
 ) -> None:
     """Every host keeps its groups and its variables, apart from paths into the moved home."""
     file = old.inventory_dir / inventory.FILE_NAME
-    before = yaml.safe_load(file.read_text())["machines"]
+    before = inventory_in(file.read_text())
     with on_sqlite.read() as session:
         fleet = machines.listing(session)
     assert CONTENTS[release].ready == inventory.refresh(old, lambda: fleet).machines
-    after = yaml.safe_load(file.read_text())["machines"]
+    after = inventory_in(file.read_text())
     assert before.get("children", {}).items() <= after["children"].items()
     for machine in fleet[:-1]:
         was, now = before["hosts"][machine.name], after["hosts"][machine.name]
@@ -256,7 +261,7 @@ def test_todo_and_the_local_experts_state_are_read(old: Settings) -> None:
 def test_a_label_and_a_remembered_package_reach_ansible(old: Settings, registry: Registry) -> None:
     with registry.read() as session:
         fleet = machines.listing(session)
-    view = yaml.safe_load(inventory.render(fleet, old))["machines"]
+    view = inventory_in(inventory.render(fleet, old))
     assert {"hosts": {"lab-1": None}} == view["children"]["attic"]
     assert [({"attic": ""}, ["jq"]), (None, None)] == [
         (host.get("muster_labels"), host.get("muster_packages")) for host in view["hosts"].values()
@@ -272,11 +277,29 @@ def test_health_readings_and_their_history_are_read(registry: Registry) -> None:
     assert 278 == round(seconds_on[lab.id])
 
 
-@pytest.mark.parametrize("release", ["fb3ab1a9"])
-def test_a_named_key_signs_in_with_its_role_and_can_be_revoked(old: Settings) -> None:
+@pytest.mark.parametrize(
+    ("release", "key_id"), [("fb3ab1a9", "e2626bed7d59"), ("2e81fa88", "c2ae7b16ce88")]
+)
+def test_a_named_key_signs_in_with_its_role_and_can_be_revoked(old: Settings, key_id: str) -> None:
     keys = Keyring(old)
     keys.create("another", KeyRole.OPERATOR, by="test")  # rewrites the file
     key = keys.authenticate(NAMED_KEY)
-    assert ("e2626bed7d59", "wall-screen", KeyRole.VIEWER) == (key.id, key.name, key.role)
+    assert (key_id, "wall-screen", KeyRole.VIEWER) == (key.id, key.name, key.role)
     keys.revoke("wall-screen")
     assert keys.authenticate(NAMED_KEY) is None
+
+
+@pytest.mark.parametrize("release", ["2e81fa88"])
+def test_remembered_variables_and_limits_are_read(old: Settings, registry: Registry) -> None:
+    with registry.read() as session:
+        fleet, [limit] = machines.listing(session), limits.listing(session)
+    assert ("disk_used", 71) == (limit.reading, limit.value)
+    assert {"common_timezone": "Europe/Berlin", "common_users": {"backupop": {"ssh_keys": []}}} == (
+        inventory_in(inventory.render(fleet, old))["hosts"]["lab-1"]["muster_remembered"]
+    )
+
+
+@pytest.mark.parametrize("release", ["2e81fa88"])
+def test_a_setting_from_the_page_applies(old: Settings, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("MUSTER_HOME", str(old.home))
+    assert 55 == load_settings().machine_watts

@@ -5,9 +5,13 @@ folder, other bytes as `.hex`. That of 37685d7 is an archive.
 
 The home of fb3ab1a9 is shortened to ten conversations, also in its snapshot, and Prefect's database
 lacks logs, events and block types. Its paths, kernel version and disk serial are examples, and its
-named key has the digest of `NAMED_KEY`.
+named key has the digest of `NAMED_KEY`. The same holds for 2e81fa88, with all its conversations.
+
+`backup-<commit>` has a restic repository and its kit, with a made-up password. That release wrote
+them from its stored home and a volume `notes` on lab-1.
 """
 
+import json
 import shutil
 import sqlite3
 import tarfile
@@ -32,10 +36,23 @@ def unpack_home(release: str, folder: Path) -> Path:
         with closing(sqlite3.connect(dump.with_suffix(".db"))) as database:
             database.executescript(dump.read_text(encoding="utf-8"))
         dump.unlink()
-    for digits in [*home.rglob("*.hex")]:
-        digits.with_suffix("").write_bytes(bytes.fromhex(digits.read_text()))
-        digits.unlink()
+    _decode_hex(home)
     for snapshot in [*home.glob("agent/snapshots/*")]:
         shutil.make_archive(str(snapshot), "zip", snapshot)
         shutil.rmtree(snapshot)
     return home
+
+
+def unpack_backup(release: str, folder: Path) -> Path:
+    """Rebuild a release's backup repository in the new `folder`, and return its recovery kit."""
+    shutil.copytree(DATA / f"backup-{release}", folder)
+    _decode_hex(folder)
+    kit, moved = folder / "kit.json", {"address": str(folder / "repository")}
+    kit.write_text(json.dumps(json.loads(kit.read_text()) | moved))
+    return kit
+
+
+def _decode_hex(folder: Path) -> None:
+    for digits in [*folder.rglob("*.hex")]:
+        digits.with_suffix("").write_bytes(bytes.fromhex(digits.read_text()))
+        digits.unlink()

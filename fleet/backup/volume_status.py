@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Mapping
 from datetime import datetime, timedelta
+from typing import Any, Literal
 
 from pydantic import TypeAdapter, ValidationError
 
@@ -12,6 +13,7 @@ from fleet.models import Frozen
 from fleet.settings import Settings
 
 _FILE = "volume-backups.json"
+Suspicion = Literal["unmounted", "shrunk"]
 
 
 class Latest(Frozen):
@@ -19,6 +21,25 @@ class Latest(Frozen):
 
     saved_at: datetime | None = None
     failure: str | None = None
+    suspicion: Suspicion | None = None
+    """Why the last attempt refused the folder."""
+    is_interrupted: bool = False
+    """An attempt may have stored data that is in no backup yet."""
+    backup_id: str | None = None
+    pause_seconds: float | None = None
+    changed_meanwhile: str | None = None
+    """A file that changed in the last backup although no job had opted out of the pause."""
+    size: int | None = None
+    files: int | None = None
+    mounts: tuple[str, ...] = ()
+    """With `size` and `files`, what the next backup expects to find."""
+    copied_to: str | None = None
+    """The second repository, once it has a copy."""
+    verified_at: datetime | None = None
+    verified_share: float | None = None
+    checks: int = 0
+    """The number of passed checks, which selects the next share of the data."""
+    damage: str | None = None
 
 
 _BY_VOLUME = TypeAdapter(dict[str, Latest])
@@ -39,7 +60,14 @@ def read(settings: Settings) -> dict[str, Latest]:
 
 def record(settings: Settings, volume: Volume, latest: Latest) -> None:
     """Store an outcome. The caller holds the backup lock."""
-    text = _BY_VOLUME.dump_json(read(settings) | {volume.id: latest}, indent=2)
+    update(settings, volume.id, **dict(latest))
+
+
+def update(settings: Settings, volume_id: str, **changes: Any) -> None:
+    """Change some fields of a volume's outcome. The caller holds the backup lock."""
+    known = read(settings)
+    known[volume_id] = known.get(volume_id, Latest()).model_copy(update=changes)
+    text = _BY_VOLUME.dump_json(known, indent=2)
     atomic_write(settings.home / _FILE, text + b"\n")
 
 

@@ -1,0 +1,39 @@
+"""The jobs that a backup has paused on purpose, so that no alert is raised for them."""
+
+import time
+from collections.abc import Collection
+from contextlib import suppress
+from pathlib import Path
+
+from fleet.host.atomic_files import atomic_write
+from fleet.models import Frozen
+from fleet.settings import Settings
+
+# A health check that failed in the pause needs its next turn to pass.
+_RECOVERY_SECONDS = 60.0
+
+
+class _Pauses(Frozen):
+    until: dict[str, float] = {}
+
+
+def announce(settings: Settings, jobs: Collection[str], seconds: float) -> None:
+    """Record that the jobs' pause ends within `seconds`. The caller holds the backup lock."""
+    until = _current(settings) | dict.fromkeys(jobs, time.time() + seconds + _RECOVERY_SECONDS)
+    with suppress(OSError):  # a needless alert is better than no backup
+        _path(settings).parent.mkdir(mode=0o700, exist_ok=True)
+        atomic_write(_path(settings), _Pauses(until=until).model_dump_json())
+
+
+def paused_jobs(settings: Settings) -> set[str]:
+    """The names of the jobs that are paused, or were a moment ago."""
+    return set(_current(settings))
+
+
+def _current(settings: Settings) -> dict[str, float]:
+    stored = _Pauses.from_file(_path(settings)) or _Pauses()
+    return {job: until for job, until in stored.until.items() if until > time.time()}
+
+
+def _path(settings: Settings) -> Path:
+    return settings.home / "run" / "paused-jobs.json"

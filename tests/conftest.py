@@ -15,11 +15,12 @@ from typing import Any
 
 import httpx._transports.default as _transports
 import pytest
-from hypothesis import HealthCheck
+from hypothesis import HealthCheck, is_hypothesis_test
 from hypothesis import settings as hypothesis_settings
 from sqlalchemy import create_engine, text
 from xdist.scheduler import LoadFileScheduling
 
+from cli.dev.junit import NO_RETRY
 from fleet.registry.database import Registry, open_registry
 from fleet.settings import Settings
 from tests.support.postgresql import postgresql
@@ -131,8 +132,8 @@ _running = ExitStack()
 
 def _group(file: str) -> str:
     """The name of the server that a test file shares; otherwise the file itself."""
-    if "tests/e2e/page/" in file:
-        return "stand"
+    if folder := re.search("tests/e2e/(page|kernel)/", file):
+        return folder[1]
     stem = re.sub("^test_page_.*", "test_page_*", Path(file).stem)
     return SHARED.get(stem, file) if "tests/integration/" in file else file
 
@@ -199,6 +200,8 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
             _needs_postgresql(item) or item.get_closest_marker("long")
         ):
             item.add_marker("core")
+        if item.path in core_files or is_hypothesis_test(getattr(item, "obj", None)):
+            item.user_properties.append((NO_RETRY, True))
     places = {name: place for place, name in enumerate(LONGEST)}
     paths = sorted(
         dict.fromkeys(i.path for i in items), key=lambda p: places.get(p.stem, len(places))

@@ -5,6 +5,9 @@ from dataclasses import dataclass
 from pathlib import Path
 from xml.etree import ElementTree as ET
 
+# A property that tests/conftest.py gives to core and property tests, in whichever stage they run.
+NO_RETRY = "no-retry"
+
 
 @dataclass(frozen=True)
 class Skip:
@@ -32,6 +35,12 @@ def read_failures(report: Path) -> tuple[str, ...]:
             if case.find("failure") is not None or case.find("error") is not None
         )
     )
+
+
+def read_unretried(report: Path) -> frozenset[str]:
+    """The tests of a report that must not be retried."""
+    marked = f"properties/property[@name='{NO_RETRY}']"
+    return frozenset(_name(case) for case in _cases(report) if case.find(marked) is not None)
 
 
 def read_passes(report: Path) -> frozenset[str]:

@@ -13,7 +13,7 @@ from rich.console import Console
 from rich.text import Text
 
 from cli.dev import metal_stamp, prerequisites, presses, stages
-from cli.dev.junit import read_failures, read_passes, read_skips
+from cli.dev.junit import read_failures, read_passes, read_skips, read_unretried
 from cli.dev.stages import Outcome, Stage
 from cli.output.render import print_table
 from fleet.settings import CHECKOUT, load_settings
@@ -29,6 +29,7 @@ def run(arguments: Sequence[str]) -> int:
     names, pytest_arguments = stages.choose(arguments)
     if names in (stages.DEFAULT, stages.FULL) and _wants_metal():
         names = (*names, stages.METAL)
+    wanted = stages.make_stages(names, pytest_arguments)
     prerequisites.prepare(names)
     # Before the tests, because files that are edited meanwhile have not passed.
     inputs = metal_stamp.digest_inputs()
@@ -36,7 +37,7 @@ def run(arguments: Sequence[str]) -> int:
     whole = not pytest_arguments
     if whole and stages.REST in names:
         presses.forget()
-    outcomes = run_stages(stages.make_stages(names, pytest_arguments), REPORTS)
+    outcomes = run_stages(wanted, REPORTS)
     if whole and stages.has_all_presses(outcomes):
         outcomes += run_stages([stages.PRESSES], REPORTS)
     if whole and any(outcome.stage.name == stages.METAL and outcome.passed for outcome in outcomes):
@@ -109,7 +110,8 @@ def run_stage(stage: Stage, retries: int, reports: Path) -> Outcome:
     status = _run_pytest(stage, report)
     skips, failures = read_skips(report), read_failures(report)
     flaky: tuple[str, ...] = ()
-    if status == _TESTS_FAILED and stages.may_retry(stage, failures, retries):
+    is_final = status != _TESTS_FAILED or not read_unretried(report).isdisjoint(failures)
+    if not is_final and stages.may_retry(stage, failures, retries):
         Console(highlight=False).print(Text(f"\nRetrying: {', '.join(failures)}"))
         second = _run_pytest(stages.with_files_of(stage, failures), again, "-n", "0")
         if second == 0 and read_passes(again).issuperset(failures):

@@ -5,7 +5,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 
+from cli.dev import shards
 from cli.dev.junit import Skip
+from fleet.errors import InvalidRequest
 
 LINT = "lint"
 UNIT = "unit"
@@ -36,7 +38,7 @@ _PYTEST = {
     METAL: (("tests/metal",), ("--capture=no",)),
 }
 # How many failed tests one run may retry, once each. They run again with their whole file, because
-# they may need the tests before them.
+# they may need the tests before them. Core, long and property tests are never retried.
 MAX_RETRIES = 3
 
 
@@ -76,16 +78,26 @@ def choose(arguments: Sequence[str]) -> tuple[tuple[str, ...], tuple[str, ...]]:
 
 
 def make_stages(names: Sequence[str], pytest_arguments: Sequence[str]) -> list[Stage]:
-    """Build the named stages: linters first, then the tests from quick to slow. Pure."""
-    pytest = (_binary("pytest"), "--durations=10")
-    return [
-        *(_lint_stages() if LINT in names else ()),
-        *(
-            Stage(name, (*pytest, *options, *pytest_arguments), paths)
-            for name, (paths, options) in _PYTEST.items()
-            if name in names
-        ),
-    ]
+    """Build the named stages: linters first, then the tests from quick to slow.
+
+    `long` becomes one stage for each shard, unless pytest's arguments select among all of them.
+    """
+    chosen, arguments = shards.choose(pytest_arguments)
+    if chosen and LONG not in names:
+        raise InvalidRequest(
+            "Only the long tests have shards.",
+            remedy=f"Run: ./muster test long --shard {chosen[0]}",
+        )
+    made = [*_lint_stages()] if LINT in names else []
+    for name in filter(names.__contains__, _PYTEST):
+        paths, options = _PYTEST[name]
+        command = (_binary("pytest"), "--durations=10", *options, *arguments)
+        if name == LONG and (chosen or not arguments):
+            wanted = chosen or shards.SHARDS
+            made += [Stage(f"{LONG}-{each}", command, shards.files_of(each)) for each in wanted]
+        else:
+            made.append(Stage(name, command, paths))
+    return made
 
 
 def verdict(outcomes: Sequence[Outcome], *, ci: bool, filtered: bool = False) -> tuple[bool, str]:
@@ -121,7 +133,8 @@ def may_retry(stage: Stage, failures: Sequence[str], retries: int) -> bool:
     # After these options, a failure leaves other tests that never ran.
     stopped = any(word.startswith(("-x", "--exitfirst", "--maxfail")) for word in stage.command)
     with_servers = all(test.startswith(("integration/", "e2e/")) for test in failures)
-    return stage.name != LONG and with_servers and not stopped and 0 < len(failures) <= retries
+    is_strict = stage.name.startswith((CORE, LONG))
+    return not is_strict and with_servers and not stopped and 0 < len(failures) <= retries
 
 
 def with_files_of(stage: Stage, failures: Sequence[str]) -> Stage:

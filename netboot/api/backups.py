@@ -6,6 +6,7 @@ from typing import Annotated
 
 from fastapi import APIRouter, Path, Security
 from pydantic import BaseModel, ConfigDict
+from starlette.convertors import StringConvertor, register_url_convertor
 
 from fleet.backup import overview
 from fleet.backup.overview import BackupContents, BackupOverview
@@ -17,6 +18,14 @@ from netboot.api.conditions import Name
 from netboot.api.problems import KeyNeeded, documented
 from netboot.services import Use
 
+
+class _Hexadecimal(StringConvertor):
+    """Keeps a backup's id from matching the routes beside it, such as `recovery-kit`."""
+
+    regex = "[0-9a-f]+"
+
+
+register_url_convertor("hex", _Hexadecimal())
 router = APIRouter(prefix="/api/v1/backups", tags=["backups"], dependencies=[ForOperators])
 
 _ALWAYS = (401, 408, 413, 422, 429, 500)
@@ -37,7 +46,7 @@ def backups(services: Use, again: bool = False) -> BackupOverview:
     return overview.read(settings, services.backups.listing(settings, again=again))
 
 
-@router.get("/{backup}", responses=documented(503, *_ALWAYS))
+@router.get("/{backup:hex}", responses=documented(404, 503, *_ALWAYS))
 def backup_contents(
     backup: Annotated[str, Path(pattern=r"^[0-9a-f]{8}$", examples=["4f2a9c1e"])], services: Use
 ) -> BackupContents:

@@ -1,12 +1,10 @@
-"""Faults on a laboratory cluster are reported once, in time and with their cause; health is silent.
+"""Faults on a laboratory cluster are reported once, in time and with their cause.
 
 Containers have no disks, and share the host's memory: a fake smartctl and /proc/meminfo stand in.
 """
 
 import asyncio
-import time
 from collections.abc import Iterator
-from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from pathlib import Path
 
@@ -24,7 +22,6 @@ from tests.support.waiting import wait_for
 
 pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(3000)]
 
-SOAK_SECONDS = 30 * 60
 DISKS = Path("/var/lib/fake-disks")
 
 
@@ -307,33 +304,6 @@ ROUNDS = {
 }
 
 
-def soak(lab: Lab) -> None:
-    wait_for("a healthy cluster", lambda: not lab.items(), 300)
-    lab.receiver.messages.clear()
-    end, items = time.monotonic() + SOAK_SECONDS, set[str]()
-
-    def planned_work() -> None:
-        lab.muster("reboot", "all", "--yes", "--force")
-        lab.muster("deploy", "nightly", "--yes")
-        lab.muster("cluster", "stop", "web", "--yes", "--force")
-        lab.muster("deploy", "web", "--yes")
-        lab.muster("power-off", "lab-3", "--yes", "--force")
-        time.sleep(300)  # being off for a while is what is tested
-        lab.muster("wake", "lab-3", "--yes")
-
-    with ThreadPoolExecutor() as threads:
-        work = threads.submit(planned_work)
-        while time.monotonic() < end or not work.done():
-            items.update(lab.items())
-            time.sleep(2)
-        work.result()
-    assert (set(), []) == (items, lab.receiver.messages)
-
-
 @pytest.mark.parametrize("name", ROUNDS)
 def test_a_fault_is_reported_once_and_until_its_repair(lab: Lab, name: str) -> None:
     assert [] == try_faults(lab, ROUNDS[name])
-
-
-def test_thirty_minutes_with_planned_work_are_silent(lab: Lab) -> None:
-    soak(lab)

@@ -1,12 +1,13 @@
 """Which stages `./muster test` runs, and its verdict."""
 
 import os
+import re
 import sys
 from pathlib import Path
 
 import pytest
 
-from cli.dev import metal_stamp, prerequisites
+from cli.dev import metal_stamp, prerequisites, shards
 from cli.dev.junit import Skip, read_skips
 from cli.dev.runner import run_stage, run_stages
 from cli.dev.stages import (
@@ -21,6 +22,8 @@ from cli.dev.stages import (
     verdict,
     with_files_of,
 )
+from fleet.errors import InvalidRequest
+from fleet.settings import CHECKOUT
 from tests import conftest
 
 UNIT = Stage("unit", ("pytest",), ("tests/unit",))
@@ -92,7 +95,7 @@ def test_tests_run_beside_each_other_unless_told_otherwise():
         ("integration", ["integration"], True),
         ("e2e", ["e2e"] * 3, True),
         ("rest", ["integration", "e2e"], True),
-        ("core", ["e2e"], True),
+        ("core", ["e2e"], False),
         ("core", ["e2e", "unit"], False),
         ("integration", ["integration"] * 4, False),
         ("integration", [], False),
@@ -103,7 +106,7 @@ def test_tests_run_beside_each_other_unless_told_otherwise():
 )
 def test_at_most_three_tests_with_real_servers_are_retried(stage, folders, again):
     names = [f"{folder}/test_one::test_{number}" for number, folder in enumerate(folders)]
-    assert again is may_retry(*make_stages([stage], []), names, MAX_RETRIES)
+    assert again is may_retry(make_stages([stage], [])[0], names, MAX_RETRIES)
     assert not may_retry(*make_stages([stage], ["-x"]), names, MAX_RETRIES)
 
 
@@ -146,6 +149,40 @@ def test_a_test_whose_last_result_is_a_failure_fails_the_run(tmp_path: Path, pas
     assert not verdict(run_stages([stage_with(tmp_path / "e2e", *passes_at)], tmp_path), ci=False)[
         0
     ]
+
+
+def test_a_property_test_is_never_retried(tmp_path: Path):
+    """Another seed could miss the counterexample."""
+    stage = stage_with(tmp_path / "e2e")
+    with (tmp_path / "e2e/test_it.py").open("a") as file:
+        file.write("from hypothesis import given, strategies\n")
+        file.write("@given(strategies.none())\ndef test_it(value): assert RUN == 2\n")
+    ours = Stage(stage.name, (*stage.command, "-p", "tests.conftest"), stage.paths)
+    assert not run_stage(ours, MAX_RETRIES, tmp_path).passed
+    assert "x" == (tmp_path / "e2e/runs").read_text()
+
+
+def test_every_long_test_is_in_exactly_one_shard():
+    sharded = [CHECKOUT / file for name in shards.SHARDS for file in shards.files_of(name)]
+    long = [p for p in conftest.TESTS.rglob("test_*.py") if re.search(r"mark\.long", p.read_text())]
+    assert long
+    assert [] == [path for path in long if sharded.count(path) != 1]
+
+
+@pytest.mark.parametrize("name", shards.SHARDS)
+def test_a_shard_has_tests_and_is_documented(name: str):
+    assert all(any(conftest.TESTS.glob(pattern)) for pattern in shards.SHARDS[name])
+    assert f"\n| `{name}` |" in (CHECKOUT / "CONTRIBUTING.md").read_text()
+
+
+def test_shards_are_chosen_by_name():
+    stages = make_stages(["long"], ["--shard", "boot,api", "-x", "--shard=page"])
+    assert ["long-boot", "long-api", "long-page"] == [stage.name for stage in stages]
+    assert ("-x", shards.files_of("boot")) == (stages[0].command[-1], stages[0].paths)
+    assert len(shards.SHARDS) == len(make_stages(["long"], []))
+    for stage, arguments in (("long", ["--shard"]), ("unit", ["--shard", "api"])):
+        with pytest.raises(InvalidRequest):
+            make_stages([stage], arguments)
 
 
 def test_the_stages_share_the_three_retries(tmp_path: Path):

@@ -132,7 +132,6 @@ def talk() -> Iterator[Recorded]:
 
 
 class TestRecordedCalls:
-    @pytest.mark.long
     def test_the_development_set_keeps_its_score(self, talk: Recorded) -> None:
         sentences = read_sentences(CHECKOUT / "tests/data/meaning/development.yaml")
         scores = {each.text: talk.run(talk.agent.score(each)) for each in sentences}

@@ -8,6 +8,7 @@ from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 
 from fleet.errors import DeadlineExceeded
+from fleet.host import progress
 
 _GRACE_SECONDS = 3.0
 
@@ -63,6 +64,7 @@ def follow(
         assert process.stdout is not None  # noqa: S101  # PIPE was asked for
         with process.stdout as lines:
             for line in lines:
+                progress.report()
                 on_line(line.rstrip("\n"))
         status = process.wait()
     finally:

@@ -3,6 +3,7 @@
 import asyncio
 import contextlib
 import os
+import re
 import signal
 import subprocess
 import time
@@ -11,6 +12,7 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import IO, Any, cast
 
+from fleet.host import progress
 from fleet.host.async_tasks import cancel_all, wait_at_most
 
 # A child that says this much more than is kept is not worth the reading.
@@ -18,6 +20,8 @@ _FLOOD_FACTOR = 64
 _WATCH_SECONDS = 0.1
 _GRACE_SECONDS = 2.0
 _STDOUT, _STDERR = 1, 2
+_PROGRESS = re.compile(rf"^{progress.PREFIX}(.*)\n?".encode(), re.MULTILINE)
+_LONGEST_LINE = 65_536
 
 
 class Stop(StrEnum):
@@ -72,6 +76,7 @@ class _Child(asyncio.SubprocessProtocol):
     """Collects a child's output and exit status. Stops reading at the flood limit."""
 
     def __init__(self, limit: int) -> None:
+        self._line = b""
         self.streams = {fd: Capped(limit, limit * _FLOOD_FACTOR) for fd in (_STDOUT, _STDERR)}
         self.exited = asyncio.Event()
         self.flooded = asyncio.Event()
@@ -84,6 +89,13 @@ class _Child(asyncio.SubprocessProtocol):
 
     def pipe_data_received(self, fd: int, data: bytes) -> None:
         self.streams[fd].take(data)
+        progress.report()
+        if fd == _STDERR:
+            *lines, rest = (self._line + data).split(b"\n")
+            self._line = rest[:_LONGEST_LINE]
+            for line in lines:
+                if shown := _PROGRESS.match(line):  # a terminal shows what follows the last \r
+                    progress.report(shown[1].rstrip().rpartition(b"\r")[2].decode(errors="replace"))
         if self.streams[fd].flooded and self._transport is not None:
             if pipe := self._transport.get_pipe_transport(fd):
                 cast("asyncio.ReadTransport", pipe).pause_reading()
@@ -145,7 +157,7 @@ async def run_child(
     return Ended(
         exit_code=-signal.SIGKILL if code is None else code,
         stdout=bytes(streams[_STDOUT].kept),
-        stderr=bytes(streams[_STDERR].kept),
+        stderr=_PROGRESS.sub(b"", bytes(streams[_STDERR].kept)),
         cut=any(stream.cut for stream in streams.values()),
         stopped=stopped,
         seconds=time.monotonic() - began,

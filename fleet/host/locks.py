@@ -16,6 +16,7 @@ from functools import cache
 from pathlib import Path
 
 from fleet.errors import DeadlineExceeded
+from fleet.host import progress
 
 _POLL_SECONDS = 0.2
 _held: dict[Path, int] = {}
@@ -81,6 +82,7 @@ def exclusively(
     began = time.monotonic()
     while (descriptor := _take(path)) is None:
         waiting()
+        progress.report()  # if anything has stalled, it is the holder
         if (waited := time.monotonic() - began) >= timeout:
             raise DeadlineExceeded(
                 f"{what} was held by another {holder} for {timeout:.0f} s.",

@@ -4,10 +4,15 @@ A slow host may need minutes for what takes seconds on a fast one, so only a pro
 progress times out.
 """
 
+import os
+import subprocess
+import threading
 import time
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Any
 
 import psutil
 
@@ -18,6 +23,9 @@ _IDLE_SHARE = 0.005
 _MOST_TIMEOUTS = 30
 # Do not check more often, because reading all processes is slow on a slow host.
 _LOOK_SECONDS = 1.0
+_TRAFFIC_SECONDS = 5.0
+# Keep-alives, and the status lines of a program that hangs, stay below this.
+_IDLE_BYTES_PER_SECOND = 4096
 
 
 @dataclass(frozen=True)
@@ -61,6 +69,51 @@ class StallTimeout:
                 self._moved, self._seen = now, self._signs
         is_still = now - self._moved > self.timeout
         return is_still or now - self._began > self.timeout * _MOST_TIMEOUTS
+
+
+class Traffic:
+    """Follows the bytes that a process and its descendants pass through files, pipes and sockets.
+
+    CPU time would not do: Ansible, for one, polls busily while its task hangs.
+    """
+
+    def __init__(self, pid: int) -> None:
+        self._pid, self._looked = pid, time.monotonic()
+        self._bytes = dict[int, int]()
+
+    def is_flowing(self) -> bool:
+        """Whether they have moved more data since the last call than idle programs do."""
+        before, self._bytes = self._bytes, {}
+        with suppress(psutil.Error):
+            process = psutil.Process(self._pid)
+            for each in (process, *process.children(recursive=True)):
+                with suppress(psutil.Error):
+                    counted = each.io_counters()
+                    read = 0 if each.pid == os.getpid() else counted.read_chars  # we read /proc
+                    self._bytes[each.pid] = read + counted.write_chars
+        now = time.monotonic()
+        idle, self._looked = _IDLE_BYTES_PER_SECOND * (now - self._looked), now
+        return sum(count - before.get(pid, 0) for pid, count in self._bytes.items()) > idle
+
+
+@contextmanager
+def killed_when_stalled(process: "subprocess.Popen[Any]", seconds: float) -> Iterator[None]:
+    """During the block, kill the process once it and its children move no data for `seconds`."""
+    done, traffic = threading.Event(), Traffic(process.pid)
+
+    def watch() -> None:
+        moved_at = time.monotonic()
+        while not done.wait(min(_TRAFFIC_SECONDS, seconds / 4)):
+            if traffic.is_flowing():
+                moved_at = time.monotonic()
+            elif time.monotonic() - moved_at > seconds:
+                process.kill()
+
+    threading.Thread(target=watch, name="stall-timeout", daemon=True).start()
+    try:
+        yield
+    finally:
+        done.set()
 
 
 def activity_of(pid: int | None, files: Iterable[Path] = ()) -> Activity:

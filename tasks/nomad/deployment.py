@@ -11,6 +11,7 @@ from clients.errors import Conflict
 from fleet.cluster.deployments import Deployment
 from fleet.configuration.job_files import JobFile
 from fleet.errors import DeadlineExceeded, DeploymentFailed, InvalidRequest
+from fleet.host import progress
 from fleet.redaction import Redactor
 from tasks.retry import Log
 
@@ -230,6 +231,7 @@ def follow(
         if found.is_over:
             break
         check()
+        progress.report()  # a download is silent, and Nomad has its own progress deadline
         troubles.warn(jobs.troubles(identifier))
         if time.monotonic() > deadline:
             raise DeadlineExceeded(

@@ -6,6 +6,7 @@ import random
 import re
 import signal
 import socket
+import sys
 import uuid
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, ExitStack
@@ -163,6 +164,12 @@ def pytest_sessionfinish() -> None:
 def _stop_servers() -> None:
     _servers.clear()
     _running.close()
+
+
+def pytest_runtest_logreport(report: pytest.TestReport) -> None:
+    """Show the failure of a long test at once, not half an hour later."""
+    if report.failed and "long" in report.keywords and "PYTEST_XDIST_WORKER" not in os.environ:
+        sys.stderr.write(f"\n{report.nodeid}\n{report.longreprtext}\n")
 
 
 class _ByServers(LoadFileScheduling):

@@ -16,7 +16,7 @@ from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import current_run, label_run, machines_held
 from flows.runtime.step import run_step
 from flows.steps.bootstrap_model import serve_model
-from flows.steps.join_cluster import form_cluster, wait_for_leader
+from flows.steps.join_cluster import form_cluster, verify_consul, wait_for_leader
 
 
 @lifecycle_flow(name="build-cluster")
@@ -54,6 +54,7 @@ def build_cluster(
                 run_agent(run, here, log)
             except MusterError as error:
                 log.warning("systemd goes on to run the agent: %s", error)
+        verify_consul(run, [choice.machine for choice in choices], log)
     if here:
         serve_model(run, here, log)
     return told

@@ -18,7 +18,7 @@ from fleet.models import Machine
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import Run, current_run, label_run, machines_held
 from flows.runtime.step import run_step, step
-from flows.steps.join_cluster import play_again
+from flows.steps.join_cluster import play_again, verify_consul
 from flows.steps.maintenance import maintenance_lock
 from flows.steps.upgrade_members import apply_step
 from tasks.retry import Log
@@ -63,6 +63,7 @@ def upgrade_cluster(
                 apply_step(run, each, here, log)
             for program, version in plan.targets.items():
                 credentials.record_version(run.settings, program, version)
+            verify_consul(run, here, log)
     told = " ".join([f"The cluster runs {plan.goal}.", *plan.skipped])
     if plan.steps:
         log.info(told)

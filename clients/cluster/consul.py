@@ -160,6 +160,21 @@ class Consul:
         async with self._connected(_TIMEOUT_SECONDS) as consul:
             await consul.kv.put(key, value)
 
+    async def delete(self, key: str) -> None:
+        """Delete a key, if it exists."""
+        async with self._connected(_TIMEOUT_SECONDS) as consul:
+            await consul.kv.delete(key)
+
+    async def register(self, service: str, tag: str) -> None:
+        """Register a service without a check on this agent."""
+        async with self._connected(_TIMEOUT_SECONDS) as consul:
+            await consul.agent.service.register(service, tags=[tag])
+
+    async def deregister(self, service: str) -> None:
+        """Remove a service from this agent."""
+        async with self._connected(_TIMEOUT_SECONDS) as consul:
+            await consul.agent.service.deregister(service)
+
     async def snapshot(self) -> bytes:
         """A snapshot of the servers' Raft state."""
         async with self._connected(_SNAPSHOT_SECONDS) as consul:

@@ -8,6 +8,7 @@ from typing import Any, TypeVar
 from urllib.parse import urlsplit
 
 from clients.cluster import connection as asked
+from clients.cluster import self_test
 from clients.errors import Refused, ServiceUnreachable
 from clients.ssh import client as ssh
 from fleet.cluster import credentials, servers
@@ -88,6 +89,12 @@ def wait_for_leader(run: Run) -> None:
     members = servers.members(run.records.fleet())
     if members and credentials.is_formed(run.settings):
         _polled_step("wait for a leader", lambda: _complete(run, members, ()))
+
+
+def verify_consul(run: Run, machines: Sequence[Machine], log: Log) -> None:
+    """Run the self-test through these members. The caller holds their locks."""
+    members = [run.records.machine(each.id) for each in machines]  # with their new labels
+    log.info("%s", _polled_step("test Consul", lambda: self_test.run(run.settings, members)))
 
 
 def play(playbook: str, machines: Sequence[Machine], *tags: str) -> None:

@@ -130,6 +130,7 @@ def test_an_upgrade_keeps_a_job_available(
             assert f"on {client} (1 of 1)" in caught_up.stdout, caught_up
     assert {NEW_NOMAD} == set(running().values())
     assert upgraded.stdout.index("before-upgrade-") < upgraded.stdout.index("Installing Nomad")
+    assert "a template reads a key" in upgraded.stdout
     assert "skipped:" not in upgraded.stdout
     run = fleet.prefect.run(upgraded.stderr.split()[1].rpartition("/")[2])
     assert {*machine_tags(servers)} <= {*run.tags}

@@ -12,8 +12,8 @@
     hashicorp_file_sha256: "{{ consul_file_sha256 }}"
     hashicorp_wanted_version: "{{ consul_version }}"
     hashicorp_version_file: "{{ consul_secrets }}/consul.version"
-    # No limit: the only Consul that the tests run is too old for a new cluster.
-    hashicorp_default_series: ""
+    # Its documentation was read; it was never run. Not 1.22, whose HTTP timeout equals Muster's blocking queries.
+    hashicorp_default_series: "2.0"
     # Members' tokens use node identities, which Consul has from 1.8.1 on.
     hashicorp_supported: [["1.8.1", "3.0"]]
 

@@ -15,6 +15,27 @@
     mode: "0700"
   loop: [/var/lib/consul, /etc/consul.d/muster]
 
+# Before they are written, because systemd may restart Consul at any time. Also if only the program is new.
+- name: Let Consul validate the settings
+  ansible.builtin.shell:
+    cmd: |
+      file=$(mktemp --tmpdir=/run --suffix=.json) && trap 'rm "$file"' EXIT
+      cat > "$file" && {{ __consul_program }} validate "$file" 2>&1
+    stdin: "{{ __consul_settings | combine(__consul_joining) | to_json }}"
+  register: consul_validation
+  changed_when: false
+  failed_when: false
+  no_log: true
+
+- name: Check that Consul accepts them
+  ansible.builtin.assert:
+    that: consul_validation.rc == 0
+    fail_msg: >-
+      Consul on {{ inventory_hostname }} rejects its settings, so they were not written:
+      {{ consul_validation.stdout | default(consul_validation.stderr, true) | truncate(600) }}
+    quiet: true
+  when: not ansible_check_mode
+
 - name: Write the settings
   ansible.builtin.copy:
     content: "{{ __consul_settings | to_nice_json }}\n"

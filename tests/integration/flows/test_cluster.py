@@ -18,6 +18,7 @@ from agent_app.routing.cluster_experts import follow
 from catalogue.entries import operations
 from catalogue.requests import examine
 from clients.cluster import connection as asked
+from clients.cluster import self_test
 from clients.cluster.nomad_jobs import Job, Jobs
 from clients.cluster.nomad_logs import LogReader
 from clients.cluster.shared_connection import SharedConnection
@@ -26,7 +27,7 @@ from fleet.cluster import clocks, credentials
 from fleet.cluster.deployments import Plan
 from fleet.configuration import job_templates
 from fleet.configuration.product import PRODUCT
-from fleet.errors import DeploymentFailed, InvalidRequest
+from fleet.errors import DeploymentFailed, InvalidRequest, SetupFailed
 from fleet.models import Machine
 from fleet.redaction import Redactor
 from flows.steps.expert_jobs import hosts
@@ -84,6 +85,54 @@ def test_one_members_token_reads_no_others_secrets(three: Cluster) -> None:
     own = credentials.node_token(three.settings, three.machines["b"])
     assert "Permission denied" in str(three.ask("b", "acl/tokens", own))
     assert three.ask("b", "agent/members", own)
+
+
+def run_self_test(cluster: Cluster, seconds: float = 300) -> str:
+    return asyncio.run(self_test.run(cluster.settings, [*cluster.machines.values()], seconds))
+
+
+def test_the_self_test_passes_and_leaves_nothing(three: Cluster) -> None:
+    assert run_self_test(three) == (
+        "Consul works: a service registers, its name resolves, a template reads a key and a "
+        "snapshot is saved."
+    )
+    token = credentials.token_of(three.settings, "consul")
+    assert [] == three.on_nomad(lambda jobs: jobs.listing(stopped=True))
+    assert not three.ask("a", f"kv/{self_test.NAME}", token)
+    assert not any(inside(three.settings, name, "ls", "/var/lib/nomad/alloc") for name in "abc")
+    wait_for("its service to go", lambda: not three.ask("a", f"catalog/service/{self_test.NAME}"))
+
+
+@pytest.mark.long
+def test_the_self_test_names_what_fails_or_cannot_be_tried(three: Cluster, monkeypatch) -> None:
+    job = self_test._JOB
+    monkeypatch.setattr(self_test, "_JOB", job.replace("key `", "key `absent-"))
+    with pytest.raises(SetupFailed, match=r"did not register.*Missing.*absent-"):
+        run_self_test(three, 60)
+    monkeypatch.setattr(self_test, "_JOB", job.replace("= 64", "= 6400000"))
+    assert "a snapshot is saved. Templates were not tested" in run_self_test(three)
+    try:
+        for name in three.machines:
+            inside(three.settings, name, "systemctl", "stop", "muster-dns")
+        with pytest.raises(SetupFailed, match="does not resolve on a, b, c"):
+            run_self_test(three, 15)
+    finally:
+        for name in three.machines:
+            inside(three.settings, name, "systemctl", "start", "muster-dns")
+
+
+@pytest.mark.long
+def test_settings_that_consul_rejects_are_not_written(three: Cluster) -> None:
+    look = ("sh", "-c", "pidof consul; sha256sum /etc/consul.d/muster/*.json")
+    before = inside(three.settings, "a", *look)
+    variables = three.settings.site / "inventory" / "group_vars" / "cluster_server.yaml"
+    variables.write_text("consul_address: not-an-address")
+    try:
+        [failure] = three.play(only=["a"], tags=["consul"]).failures
+    finally:
+        variables.unlink()
+    assert before == inside(three.settings, "a", *look)
+    assert "not-an-address" in failure.message.partition("rejects its settings")[2]
 
 
 def test_a_dead_leader_is_replaced(three: Cluster) -> None:

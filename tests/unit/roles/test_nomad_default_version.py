@@ -21,6 +21,11 @@ def test_the_default_series_is_the_one_that_the_tests_run() -> None:
     assert "{{ __nomad_tested_series }}" in given
 
 
+def test_a_new_cluster_gets_no_consul_that_nobody_has_looked_at() -> None:
+    tasks = yaml.safe_load((ROLES / "consul/tasks/main.yml").read_text())
+    assert "2.0" in [task.get("vars", {}).get("hashicorp_default_series") for task in tasks]
+
+
 @pytest.mark.parametrize(
     ("offered", "series", "pin", "expected"),
     [

@@ -38,6 +38,32 @@ def inlined(schema: Any, root: Mapping[str, Any], inside: tuple[str, ...] = ()) 
     return _typed(_parts(rest, root, inside))
 
 
+def portable(schema: Mapping[str, Any]) -> dict[str, Any]:
+    """Adapt an inlined schema to Home Assistant's converter, voluptuous-openapi.
+
+    It needs a type everywhere and `items` in arrays, and takes objects for closed. Calls are still
+    checked against the tool's own schema.
+    """
+    made = {key: value for key, value in schema.items() if key not in {"allOf", "multipleOf"}}
+    for key, value in made.items():
+        if key in _LISTS:
+            made[key] = [portable(each) for each in value]
+        elif key in _MAPS:
+            made[key] = {name: portable(each) for name, each in value.items()}
+        elif key in _SINGLE and isinstance(value, Mapping):
+            made[key] = portable(value)
+    if "const" in made:
+        made["enum"] = [made.pop("const")]
+    if not made.keys() & {"enum", "anyOf", "oneOf"}:
+        made.setdefault("type", ANYTHING)
+    if "array" in made.get("type", ()):
+        flat = [kind for kind in ANYTHING if kind != "array"]
+        made.setdefault("items", {"type": flat, "additionalProperties": True})
+    if "object" in made.get("type", ()) and "properties" not in made:
+        made.setdefault("additionalProperties", True)
+    return made
+
+
 def _parts(
     schema: Mapping[str, Any], root: Mapping[str, Any], inside: tuple[str, ...]
 ) -> dict[str, Any]:

@@ -92,7 +92,7 @@ def unconnected_tools(settings: Settings) -> list[Tool]:
         api=MusterApi(settings),
         prefect=AsyncPrefect(settings),
         router=SimpleNamespace(experts=list),
-        gate=SimpleNamespace(redact=str),
+        gate=SimpleNamespace(redact=str, steps_in=lambda _: []),
         watcher=SimpleNamespace(reports={}),
         memory=SimpleNamespace(embedder=None),
         **dict.fromkeys(("snapshots", "debug", "hub", "kit_grants")),

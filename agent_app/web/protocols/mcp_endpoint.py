@@ -24,7 +24,7 @@ from agent_app.errors import UnknownApproval
 from agent_app.models import Caller, Origin, Risk, ToolResult
 from agent_app.tools.model import Tool as OurTool
 from agent_app.tools.model import takes
-from agent_app.tools.schemas import inlined
+from agent_app.tools.schemas import inlined, portable
 from agent_app.web.api.status import VERSION
 from agent_app.web.auth.access import key_of
 from agent_app.web.auth.roles import require, stored_name
@@ -143,7 +143,7 @@ def described(tool: OurTool) -> Tool:
     return Tool(
         name=tool.name,
         description=tool.description,
-        input_schema=inlined(tool.parameters, tool.parameters),
+        input_schema=portable(inlined(tool.parameters, tool.parameters)),
         annotations=ToolAnnotations(read_only_hint=_is_reading(tool), open_world_hint=False),
     )
 

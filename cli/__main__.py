@@ -3,6 +3,8 @@
 import atexit
 import gc
 
+from cli.encoding import tolerate_locale
+
 # Looking for rubbish among what is imported took a tenth of a short command's time, and as much
 # again at its exit.
 gc.set_threshold(200_000)
@@ -11,4 +13,5 @@ atexit.register(gc.freeze)
 from cli.main import main  # noqa: E402
 
 if __name__ == "__main__":
+    tolerate_locale()
     main()

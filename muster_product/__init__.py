@@ -18,6 +18,8 @@ def main() -> None:
         os.environ["PYTHONPATH"] = f"{product}{os.pathsep}{inherited}".rstrip(os.pathsep)
     sys.path.insert(0, product)
 
+    from cli.encoding import tolerate_locale  # noqa: PLC0415
     from cli.main import main as run  # noqa: PLC0415 - importable only from here on
 
+    tolerate_locale()
     run()

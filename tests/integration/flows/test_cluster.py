@@ -132,7 +132,7 @@ def test_settings_that_consul_rejects_are_not_written(three: Cluster) -> None:
     finally:
         variables.unlink()
     assert before == inside(three.settings, "a", *look)
-    assert "not-an-address" in failure.message.partition("rejects its settings")[2]
+    assert "bind_addr" in failure.message.partition("rejects its settings")[2]
 
 
 def test_a_dead_leader_is_replaced(three: Cluster) -> None:

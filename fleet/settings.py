@@ -102,6 +102,8 @@ class Settings(Places, BaseSettings):
 
     # configuring machines
     playbook: Path = CHECKOUT / "playbook.yaml"
+    stalled_after: float = Field(default=600.0, gt=0)
+    step_timeout: float | None = Field(default=None, gt=0)
     run_timeout: float = Field(default=3600.0, gt=0)
     lock_timeout: float = Field(default=1800.0, gt=0)
     connect_timeout: int = Field(default=10, ge=1)

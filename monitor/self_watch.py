@@ -2,6 +2,7 @@
 
 import logging
 import os
+import time
 from collections.abc import Sequence
 from contextlib import closing, suppress
 from datetime import UTC, datetime, timedelta
@@ -14,7 +15,7 @@ from clients.prefect.client import Prefect
 from fleet.conditions.rule import apply
 from fleet.conditions.rules.muster import RULES, WATCH, Files, Own, Program
 from fleet.errors import MusterError
-from fleet.host import processes
+from fleet.host import live_runs, processes
 from fleet.host.worker_thread import WorkerThread
 from fleet.redaction import Redactor
 from fleet.registry import health, watches
@@ -89,6 +90,8 @@ class SelfWatch(WorkerThread):
             registry_error=self._registry_error,
             files=self._look_at_files(now),
             is_pool_paused=self._is_pool_paused,
+            runs=live_runs.read(self._settings.locks_dir),
+            clock=time.monotonic(),
         )
         self._findings = apply(RULES, view, self._findings, now)
         watch = watches.Watch(

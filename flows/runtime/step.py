@@ -11,6 +11,7 @@ from prefect.logging import get_run_logger
 from tenacity import stop_after_attempt
 
 from clients.prefect.failures import STEP_FAILED
+from fleet.host import progress
 from flows.runtime.runs import current_run
 from tasks.retry import LONGEST_DELAY, TRANSIENT, retry_transient
 
@@ -55,9 +56,10 @@ def run_step(name: str, call: Callable[[], R], *, retry: bool = False, as_task: 
 
 @contextmanager
 def logged_as_step(name: str) -> Iterator[None]:
-    """Log the step name on failure for TODO.md, because task states reach Prefect late."""
+    """Track a step's progress. Log its name on failure: task states reach TODO.md too late."""
     try:
-        yield
+        with progress.tracked(name):
+            yield
     except Exception:
         get_run_logger().error("%s%s", STEP_FAILED, name)
         raise

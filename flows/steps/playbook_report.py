@@ -11,6 +11,7 @@ from prefect.client.schemas.actions import ArtifactUpdate
 
 from catalogue.operation import Disturbance
 from catalogue.requests import assess
+from fleet.host.progress import report as report_progress
 from fleet.messages import LANGUAGES
 from fleet.run_effects import EFFECTS, Effects, in_words, total
 from flows.runtime.runs import Run
@@ -75,6 +76,7 @@ class Reporter:
             self._last = line
         if event.kind == "playbook_on_task_start":
             self._tasks += 1
+            report_progress(f"started: {event.step}", is_logged=True)  # only results are logged
             self._move(event.step)
         if event.effects is not None and event.host:
             self._effects.setdefault(event.host, []).append(event.effects)

@@ -1,12 +1,13 @@
 """Rules for Muster itself: its programs, registry, files and notifications. Pure."""
 
-from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Literal, NamedTuple
 
 from fleet.conditions.finding import Finding, Fix, id_of
 from fleet.conditions.rule import Before, known, rule
+from fleet.host.live_runs import LiveRun
 from fleet.settings import Settings
 
 WATCH = "muster"
@@ -67,7 +68,7 @@ class Files:
 
 @dataclass(frozen=True)
 class Own:
-    """What Muster sees of itself."""
+    """What Muster sees of itself. `clock` is the monotonic time, as in `runs`."""
 
     now: datetime
     settings: Settings
@@ -80,6 +81,8 @@ class Own:
     registry_error: str
     files: Files | None
     is_pool_paused: bool | None = None
+    runs: Mapping[str, LiveRun | None] = field(default_factory=dict)
+    clock: float = 0.0
 
 
 @rule("critical", hold=30)
@@ -103,6 +106,26 @@ def pool_paused(own: Own, _: Before) -> Iterator[Finding]:
     """Somebody has paused the work pool in Prefect; ends when it is resumed."""
     if known(own.is_pool_paused):
         yield Finding(values={"pool": own.settings.work_pool})
+
+
+@rule("warning")
+def run_stalled(own: Own, before: Before) -> Iterator[Finding]:
+    """A run's step has made no progress for `stalled_after`; ends when it does, or the run ends."""
+    for run_id, run in own.runs.items():
+        if run is None:
+            yield from (old for old in before if old.values["run"] == run_id)
+        elif (silent := own.clock - run.moved_at) >= own.settings.stalled_after:
+            yield Finding(
+                subject=run_id[:8],
+                values={
+                    "run": run_id,
+                    "name": f"{run.name} ({run.step})" if run.step else run.name,
+                    "output": " | ".join(run.output[-2:]) or "none",
+                },
+                evidence="\n".join(run.output),
+                since=own.now - timedelta(seconds=silent),
+                fix=Fix(tool="cancel_run", arguments={"run": run_id}),
+            )
 
 
 @rule("critical", hold=30)
@@ -191,6 +214,7 @@ RULES = (
     prefect_down,
     worker_stopped,
     pool_paused,
+    run_stalled,
     page_down,
     thread_stopped,
     registry_failing,

@@ -12,6 +12,11 @@ condition-worker-stopped-remedy = { $logs ->
     }
 condition-pool-paused = Prefects Work Pool ist angehalten: Kein Auftrag, keine Sicherung und kein Zeitplan kann starten
 condition-pool-paused-remedy = Setze „{ $pool }“ unter Work Pools auf Prefects Seite fort.
+condition-run-stalled = Der Lauf { $name } kommt nicht voran{ $output ->
+        [none] { "" }
+       *[other] . Seine letzte Ausgabe: { $output }
+    }
+condition-run-stalled-remedy = Prüfe, worauf er wartet. Zum Beenden im Chat: brich Lauf { $subject } ab
 condition-backup-repository-missing = Der Sicherungsordner { $folder } fehlt
 condition-backup-repository-missing-remedy = Schließe seine Platte an und hänge sie ein. Falls er verloren ist: muster backup setup
 condition-page-down = Musters Agent antwortet nicht: Die Seite und der Chat sind nicht erreichbar

@@ -12,6 +12,11 @@ condition-worker-stopped-remedy = { $logs ->
     }
 condition-pool-paused = Prefect's work pool is paused: no operation, backup or schedule can start
 condition-pool-paused-remedy = Resume “{ $pool }” under Work Pools on Prefect's page.
+condition-run-stalled = The run { $name } makes no progress{ $output ->
+        [none] { "" }
+       *[other] . Its last output: { $output }
+    }
+condition-run-stalled-remedy = Check what it waits for. To end it, say in the chat: cancel run { $subject }
 condition-backup-repository-missing = The backup repository in { $folder } is missing
 condition-backup-repository-missing-remedy = Attach and mount its disk. If it is lost: muster backup setup
 condition-page-down = Muster's agent does not answer: the page and the chat are down

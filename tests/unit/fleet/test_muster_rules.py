@@ -10,6 +10,7 @@ from fleet.conditions.model import conditions
 from fleet.conditions.rule import apply
 from fleet.conditions.rules.muster import RULES, Certificate, Files, Own, Program, explained
 from fleet.errors import SetupFailed
+from fleet.host.live_runs import LiveRun
 from fleet.settings import Settings, load_settings
 
 NOW = datetime(2026, 12, 1, 12, tzinfo=UTC)
@@ -103,3 +104,14 @@ def test_a_wrong_setting_is_refused_without_its_value(wrong):
     with pytest.raises(SetupFailed, match="must be") as raised:
         load_settings(**wrong)
     assert "made-up" not in str(raised.value)
+
+
+@pytest.mark.parametrize("language", ["en", "de"])
+def test_a_stalled_run_shows_its_last_output_until_it_moves(language):
+    run = LiveRun(name="install", step="pc-1: apt", moved_at=0, output=("waiting for a disk",))
+    moved = run.model_copy(update={"moved_at": 700})
+    seen = [(run, 599), (run, 600), (None, 650), (moved, 700)]
+    shown = items(*({"runs": {"r": each}, "clock": at} for each, at in seen), language=language)
+    assert [0, 1, 1, 0] == list(map(len, shown))
+    assert shown[1][0].text.endswith(": waiting for a disk")
+    assert "cancel_run" == shown[1][0].fix.tool

@@ -325,7 +325,7 @@ class Gate:
             return task.result()
         except MusterError:
             raise
-        except Exception as error:
+        except (Exception, asyncio.CancelledError) as error:  # the work's cancellation, not ours
             # Not the traceback: it may hold secrets.
             told = self.redact(str(error))[:500]
             log.error("%s failed unexpectedly: %s: %s", what, type(error).__name__, told)

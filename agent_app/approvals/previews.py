@@ -1,6 +1,8 @@
 """Generates previews of what a call would change while its approval is pending."""
 
 import asyncio
+import logging
+import sqlite3
 from collections.abc import Awaitable, Callable, Coroutine, Mapping
 from dataclasses import dataclass, replace
 from functools import partial
@@ -14,6 +16,8 @@ from agent_app.models import Approval, ApprovalState, Preview
 from agent_app.tools.model import Tool
 from fleet.errors import MusterError
 from fleet.messages import LANGUAGES, translate
+
+log = logging.getLogger(__name__)
 
 T = TypeVar("T")
 
@@ -75,6 +79,13 @@ class Previews:
                 preview_format=made.format,
                 effects=made.effects,
             )
+        except sqlite3.OperationalError as error:
+            log.warning("a preview could not be stored, and will be made again: %s", error)
+        except Exception as error:
+            kind = type(error).__name__
+            log.error("a preview failed unexpectedly: %s: %s", kind, self.redact(str(error))[:500])
+            reason = translate("call-internal-error", approval.language, kind=kind)
+            await self.approval_queue.void(approval.id, reason)
         finally:
             self._making.pop(approval.id, None)
 

@@ -2,7 +2,7 @@
 
     OPEN -> APPROVED -> RUNNING -> DONE | NOT_RUN
     OPEN -> DENIED | EXPIRED
-    OPEN | APPROVED -> VOID      what was asked is not what stands in the row any more
+    OPEN | APPROVED -> VOID      the row is no longer what was asked, or its preview hit a bug
 
 Each arrow is one transaction that looks at the state it starts from, so of any number of people
 and processes exactly one goes through. Whether an approval has expired is judged in that same
@@ -249,6 +249,17 @@ class ApprovalQueue(StoredApprovals):
         if ended:
             self._told(approval)
         return approval
+
+    async def void(self, approval_id: str, reason: str) -> None:
+        """Close an open approval that can never be decided."""
+
+        def work(connection: sqlite3.Connection) -> Approval:
+            row = select(connection, approval_id)
+            if row["state"] == State.OPEN:
+                row = self._closed(connection, row, State.VOID, result=reason)
+            return approval_of(row)
+
+        self._told(await self._store.run(work))
 
     async def expire(self) -> list[Approval]:
         """Expire the approvals that nobody decided in time."""

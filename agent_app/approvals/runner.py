@@ -232,10 +232,11 @@ class ApprovalRunner:
             self._approval_queue.changes.set()
 
     async def _retry_or_fail(self, approval_id: str, error: Exception) -> None:
-        """Retry after a database error, such as a full disk. Any other error ends the call."""
-        if not isinstance(error, sqlite3.OperationalError):
-            with suppress(sqlite3.OperationalError):
-                approval = await self._approval_queue.get(approval_id)
+        """Retry a database error, such as a full disk, for a while. Any other ends the call."""
+        with suppress(sqlite3.OperationalError):
+            approval = await self._approval_queue.get(approval_id)
+            is_late = self._approval_queue.decided_ago(approval) > _PATIENCE
+            if is_late or not isinstance(error, sqlite3.OperationalError):
                 kind = type(error).__name__
                 said = translate("call-internal-error", approval.language, kind=kind)
                 await self._give_up(approval, said)

@@ -15,7 +15,17 @@ from agent_app.errors import (
 from agent_app.models import Approval, ApprovalState, Risk, ToolResult
 from clients.errors import ServiceUnreachable
 from fleet.errors import MusterError, UnknownMachine
-from tests.support.agent_gate import LAB, Calls, Clock, Room, open_room, tool, until, with_writer
+from tests.support.agent_gate import (
+    LAB,
+    ME,
+    Calls,
+    Clock,
+    Room,
+    open_room,
+    tool,
+    until,
+    with_writer,
+)
 
 State = ApprovalState
 
@@ -226,3 +236,47 @@ def test_an_error_of_the_runner_is_reported(tmp_path, monkeypatch, step, error, 
         assert (True, False, runs) == (said in text, "secret" in text, len(calls.made)), text
 
     with_writer(tmp_path, work)
+
+
+async def _outcome(room: Room) -> str:
+    def outcomes() -> list[str]:
+        return [text for _, text, meta in room.told if meta["key"].startswith("approval:")]
+
+    return (await until("the outcome", lambda: asyncio.sleep(0, outcomes()), 15))[0]
+
+
+def test_a_call_that_is_cancelled_from_inside_ends(tmp_path):
+    async def cancelled(*_: Any) -> ToolResult:
+        raise asyncio.CancelledError
+
+    async def go() -> None:
+        async with open_room(tmp_path, [tool("write", cancelled, Risk.WRITE)]) as room:
+            await room.approval_queue.approve((await room.asked("write", LAB)).id, by="local")
+            assert "failed unexpectedly: CancelledError" in await _outcome(room)
+
+    asyncio.run(go())
+
+
+def test_an_approval_whose_preview_has_a_bug_ends(tmp_path):
+    async def go() -> None:
+        broken = tool("write", Calls(), Risk.WRITE, preview=lambda _: asyncio.sleep(0, None))
+        async with open_room(tmp_path, [broken]) as room:
+            await room.gate.call("write", LAB, ME)
+            assert "internal error" in await _outcome(room)
+
+    asyncio.run(go())
+
+
+def test_a_database_error_that_lasts_ends_the_call(tmp_path, monkeypatch):
+    clock = Clock()
+
+    async def fails(*_: Any, **__: Any) -> None:
+        clock.now += timedelta(minutes=16)
+        raise sqlite3.OperationalError
+
+    async def work(room: Room, calls: Calls) -> None:
+        monkeypatch.setattr(room.approval_queue, "claim", fails)
+        await room.approval_queue.approve((await room.asked("write", LAB)).id, by="local")
+        assert "internal error (OperationalError)" in await _outcome(room)
+
+    with_writer(tmp_path, work, clock=clock)

@@ -11,28 +11,45 @@ import psutil
 from fleet.backup import repository, status
 from fleet.boot import assets
 from fleet.cluster import credentials
-from fleet.conditions.rules.muster import Certificate, Files
+from fleet.conditions.finding import Finding
+from fleet.conditions.rules.muster import Certificate, Files, registry_failing
 from fleet.errors import BackupFailed, SetupFailed
 from fleet.health.models import Watched
 from fleet.host import control_node
 from fleet.pki import authority
 from fleet.settings import Settings
 
+_NO_ROOM_BYTES = 2**20
+
 
 def look(settings: Settings, fleet: Sequence[Watched]) -> Files:
     """Raises OSError if the home cannot be read."""
-    usage, home = psutil.disk_usage(str(settings.home)), settings.home.resolve()
+    usage = psutil.disk_usage(str(settings.home))
     name = socket.gethostname() if control_node.addresses() else None
     return Files(
         is_control_node=name is not None,
         machine=next((each.name for each in fleet if each.name == name), ""),
-        mount=str(next(each for each in (home, *home.parents) if each.is_mount())),
+        mount=_mount_of(settings.home),
         used_percent=usage.percent,
         free_bytes=usage.free,
         missing_boot_files=_missing_boot_files(settings),
         certificates=tuple(_certificates(settings, fleet)),
         missing_repository=_missing_repository(settings),
     )
+
+
+def full_disk(settings: Settings) -> Finding | None:
+    """The finding about a home without any room. The API cannot store it for other processes."""
+    with suppress(OSError):
+        if psutil.disk_usage(str(settings.home)).free < _NO_ROOM_BYTES:
+            values = {"reason": "full", "mount": _mount_of(settings.home)}
+            return Finding(kind=registry_failing.kind, severity="critical", values=values)
+    return None
+
+
+def _mount_of(path: Path) -> str:
+    real = path.resolve()
+    return str(next(each for each in (real, *real.parents) if each.is_mount()))
 
 
 def _missing_repository(settings: Settings) -> str:

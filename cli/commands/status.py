@@ -45,20 +45,34 @@ def status(
 
 def _ask(loaded: "Settings", limit: int | None) -> "Status":
     """The API's status. Without the API, the same is computed here, which takes longer."""
-    from datetime import UTC, datetime
-
     from clients.status import fetch_status
 
     answer, is_running = fetch_status(loaded, limit, _load_printing)
-    if answer:
-        return answer
+    return answer or _compute(loaded, limit, is_running=is_running)
+
+
+def _compute(loaded: "Settings", limit: int | None, *, is_running: bool) -> "Status":
+    from dataclasses import replace
+    from datetime import UTC, datetime
+
     from cli.registry import registry
     from fleet.conditions import current
+    from fleet.conditions.rules.muster import explained
+    from fleet.errors import DiskFull, SetupFailed
+    from monitor.own_files import full_disk
 
     now, started_at = datetime.now(UTC), datetime.fromtimestamp(0, UTC) if is_running else None
-    with registry(loaded) as opened, opened.read() as session:
-        found = current.snapshot(session, loaded, now, started_at=started_at)
-        return current.status(session, loaded, found, "en", limit)
+    full = full_disk(loaded)
+    try:
+        with registry(loaded) as opened, opened.read() as session:
+            found = current.snapshot(session, loaded, now, started_at=started_at)
+            if full:
+                found = replace(found, findings=explained([*found.findings, full]))
+            return current.status(session, loaded, found, "en", limit)
+    except SetupFailed as error:
+        if full:  # SQLite needs room even to read
+            raise DiskFull(f"{full.message('en')}.", remedy=full.message("en", "remedy")) from error
+        raise
 
 
 def _load_printing() -> None:

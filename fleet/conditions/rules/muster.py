@@ -258,7 +258,8 @@ def _explains(cause: Finding, effect: Finding) -> bool:
         return False
     mount = cause.values.get("mount", "-")
     full = {home_disk_full.kind, f"disk_full:{cause.values.get('own')}:{mount}"}
-    return effect.kind == "unknown" or (mount != "-" and effect.id in full)
+    is_unwatched = effect.kind == "unknown" and effect.subject != "stopped"
+    return is_unwatched or (mount != "-" and effect.id in full)
 
 
 def _silence(

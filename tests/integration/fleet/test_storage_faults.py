@@ -15,7 +15,9 @@ from agent_app.storage import store
 from fleet.registry import database as registry
 from fleet.registry import jobs
 from fleet.settings import Settings
+from tests.conftest import free_port
 from tests.support.agent_web import WebStage, web_stage
+from tests.support.command_line import run_muster
 
 BYTES = 4 << 20
 HOLD = """
@@ -182,3 +184,16 @@ def test_an_agents_database_that_another_process_holds_is_told(
             see_problem(remember(client, "meanwhile"), "database-busy")
         remember(client, "after").raise_for_status()
         assert {"before", "after"} == remembered(client)
+
+
+@pytest.mark.root
+@pytest.mark.parametrize("is_open", [True, False], ids=["registry in use", "Muster stopped"])
+def test_status_names_the_full_disk_without_the_api(small_disk: Path, is_open: bool) -> None:
+    opened = registry.open_registry(Settings(home=small_disk).registry_url)
+    if not is_open:
+        opened.close()
+    with full(small_disk):
+        done = run_muster("status", MUSTER_HOME=str(small_disk), MUSTER_API_PORT=str(free_port()))
+    opened.close()
+    assert f"Muster's own disk ({small_disk}) is full" in done.stdout + done.stderr
+    assert (3 if is_open else 1) == done.returncode

@@ -2,6 +2,7 @@
 
 import hashlib
 import os
+from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
@@ -29,7 +30,7 @@ _MARKUP_BYTES = 20
 _READ_SECONDS = 20.0
 
 
-@dataclass(frozen=True)
+@dataclass
 class Target:
     """One recipient of the URL with this `number`. `recipient` is 0 if the URL has only one."""
 
@@ -37,6 +38,7 @@ class Target:
     number: int
     recipient: int
     plugin: "NotifyBase | None" = field(repr=False)
+    url: str = field(default="", repr=False)
 
     @property
     def service(self) -> str:
@@ -55,7 +57,12 @@ class Target:
 
     def send(self, message: Message) -> bool:
         """Whether the service accepted the message. Never raises."""
-        return _send(self.plugin, message)
+        is_sent = _send(self.plugin, message)
+        # A plugin keeps its login, which may have ended. Otherwise it is worth keeping: it paces
+        # its messages, and servers limit logins.
+        if self.url and (not is_sent or _is_spent(self.plugin)):
+            self.plugin = _plugins(self.url)[max(self.recipient - 1, 0)]
+        return is_sent
 
 
 def language(settings: Settings) -> str:
@@ -67,14 +74,8 @@ def targets(settings: Settings) -> list[Target]:
     """One target for each recipient, because Apprise fails a whole URL if one of them fails."""
     found = dict[str, Target]()
     for number, url in enumerate(_urls(settings), 1):
-        plugins = _by_recipient(url)
-        for recipient, plugin in enumerate(plugins, len(plugins) > 1):
-            if plugin is not None and "rto=" not in url:
-                plugin.socket_read_timeout = _READ_SECONDS
-            # A slow hash, since the URL may contain a password that a person chose.
-            salt = f"muster-target-{recipient}".encode()
-            key = hashlib.pbkdf2_hmac("sha256", url.encode(), salt, 100_000, 8).hex()
-            found.setdefault(key, Target(key, number, recipient, plugin))
+        for target in _targets_of(url, number):
+            found.setdefault(target.id, target)
     return list(found.values())
 
 
@@ -87,11 +88,37 @@ def send_test(settings: Settings, only: int | None = None) -> list[Delivery]:
     """Send a test message to every URL, or to one by its number. Failures are never raised."""
     title, body = (translate(key, language(settings)) for key in ("notify-test", "notify-works"))
     message = Message(title=title, body=body)
-    return [
-        Delivery(number=number, service=_service(plugin), delivered=_send(plugin, message))
-        for number, plugin in enumerate(map(plugin_of, _urls(settings)), 1)
-        if only in {None, number}
-    ]
+    results = list[Delivery]()
+    for number, url in enumerate(_urls(settings), 1):
+        if only in {None, number}:
+            own = list(_targets_of(url, number))
+            sent = [target.send(message) for target in own]
+            results.append(Delivery(number=number, service=own[0].service, delivered=all(sent)))
+    return results
+
+
+def _targets_of(url: str, number: int) -> Iterator[Target]:
+    plugins = _plugins(url)
+    for recipient, plugin in enumerate(plugins, len(plugins) > 1):
+        # A slow hash, since the URL may contain a password that a person chose.
+        salt = f"muster-target-{recipient}".encode()
+        key = hashlib.pbkdf2_hmac("sha256", url.encode(), salt, 100_000, 8).hex()
+        yield Target(key, number, recipient, plugin, url)
+
+
+def _plugins(url: str) -> "list[NotifyBase | None]":
+    plugins = _by_recipient(url)
+    for plugin in plugins:
+        if plugin is not None and "rto=" not in url:
+            plugin.socket_read_timeout = _READ_SECONDS
+    return plugins
+
+
+def _is_spent(plugin: "NotifyBase | None") -> bool:
+    """With an access token, Apprise repeats its transaction id, and Matrix drops such a message."""
+    if plugin is None or plugin.service_name != "Matrix":
+        return False
+    return getattr(plugin, "access_token", None) == plugin.password
 
 
 def _urls(settings: Settings) -> list[str]:

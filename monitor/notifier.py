@@ -4,6 +4,7 @@ import logging
 import time
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
+from functools import partial
 
 from sqlalchemy.exc import SQLAlchemyError
 
@@ -85,7 +86,10 @@ class Notifier(WorkerThread):
         if self.senders:
             own = shown.values() if self._language == "en" else found.conditions(self._language)
             link = self._settings.flow_run_url if self._settings.shared_page_url else None
-            news = alerts.news(self._alerts, due, own, by_id, self._language, link)
+            has_lasted = partial(self._timing.has_lasted, now=now)
+            news = alerts.news(
+                self._alerts, due, own, by_id, self._language, link, has_lasted=has_lasted
+            )
             for sender in self.senders:
                 sender.queue(news)
         self._save(known)

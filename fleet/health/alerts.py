@@ -54,6 +54,9 @@ class Timing:
     delay: timedelta
     recovery: timedelta
 
+    def has_lasted(self, finding: Finding, now: datetime) -> bool:
+        return finding.is_due(now) and now - (finding.since or now) >= self.delay
+
     def is_settled(self, alert: Alert, now: datetime) -> bool:
         """Whether the alert has been closed long enough to count as recovered."""
         wait = self.recovery * (_FLAP_FACTOR if alert.episodes > 1 else 1)
@@ -127,10 +130,12 @@ def news(
     findings: Mapping[str, Finding],
     language: str,
     run_url: Callable[[str], str] | None = None,
+    *,
+    has_lasted: Callable[[Finding], bool] = lambda _: True,
 ) -> News:
     """What every target should know. `alerts` are marked, and `conditions` are in `language`.
 
-    With `run_url`, a failed run comes with its link.
+    With `run_url`, a failed run comes with its link. A consequence is news once it `has_lasted`.
     """
     announced, redact = frozenset(id_of(e.key) for e in alerts if e.notified), Redactor()
     notices = dict[str, Notice]()
@@ -139,8 +144,20 @@ def news(
         if (key := id_of(key_of(finding))) in announced and not each.muted_until:
             summary = each.model_copy(update={"text": finding.message(language)}).line
             text = redact(each.line) + (f"\n{run_url(each.run)}" if run_url and each.run else "")
+            critical = {
+                caused.id: redact(effect)
+                for caused in (findings[name] for name in each.consequences)
+                if caused.severity == "critical"
+                and (effect := caused.message(language, "consequence"))
+            }
             notices[key] = Notice(
-                kind=each.kind, text=text, summary=redact(summary), remedy=each.remedy
+                kind=each.kind,
+                text=text,
+                summary=redact(summary),
+                remedy=each.remedy,
+                machine=finding.machine,
+                critical=critical,
+                lasting=frozenset(name for name in critical if has_lasted(findings[name])),
             )
     resolved = {id_of(each.key): each.episodes for each in sent if each.closed_at}
     return News(open=notices, resolved=resolved, announced=announced)

@@ -3,7 +3,7 @@
 from bisect import bisect_left
 from collections.abc import Callable, Collection, Mapping, Sequence
 
-from fleet.messages import translate
+from fleet.messages import join_and, translate
 from fleet.models import Frozen
 
 MAX_WAITING = 200
@@ -23,22 +23,30 @@ class Line(Frozen):
 
 
 class Notice(Frozen):
-    """An open condition in the owner's language. `summary` omits its consequences."""
+    """An open condition in the owner's language. `summary` omits its consequences.
+
+    `critical` has the texts of its critical consequences by id; the `lasting` ones are due.
+    """
 
     kind: str
     text: str
     summary: str
     remedy: str
+    machine: str = ""
+    critical: Mapping[str, str] = {}
+    lasting: frozenset[str] = frozenset()
 
 
 class Outbox(Frozen):
     """`told` has the summary of each open alert that is waiting or delivered, by the alert's id.
 
+    `consequences` has the ids of the critical ones that were told with it or since.
     `failures` counts the attempts since the last delivery.
     """
 
     waiting: tuple[Line, ...] = ()
     told: Mapping[str, str] = {}
+    consequences: Mapping[str, tuple[str, ...]] = {}
     failures: int = 0
 
 
@@ -62,9 +70,11 @@ class News(Frozen):
 def updated(outbox: Outbox, news: News, language: str, *, omit: Collection[str] = ()) -> Outbox:
     """Queue what this target does not know yet. It gets a recovery only after its alert."""
     new = {key: e for key, e in news.open.items() if key not in outbox.told and key not in omit}
-    lines = list[Line]()
+    lines, consequences = list[Line](), outbox.consequences
     if len(outbox.waiting) < MAX_WAITING:
         lines += _bundled(_opened(list(new.values())), language)
+        worse, consequences = _worsened(outbox, news, language)
+        lines += _bundled(worse, language)
     else:
         overflow = Line(text=translate("notify-overflow", language))
         lines += [overflow] if new and overflow not in outbox.waiting else []
@@ -79,6 +89,8 @@ def updated(outbox: Outbox, news: News, language: str, *, omit: Collection[str] 
         update={
             "waiting": (*outbox.waiting, *lines, *_bundled(resolved, language)),
             "told": told | {key: each.summary for key, each in new.items()},
+            "consequences": {key: ids for key, ids in consequences.items() if key in told}
+            | {key: tuple(each.critical) for key, each in new.items()},
         }
     )
 
@@ -118,6 +130,22 @@ def _opened(notices: Sequence[Notice]) -> list[Line]:
         Line(text=f"{e.text}\n{e.remedy}".strip() if first[e.kind] is e else e.text, opened=1)
         for e in notices
     ]
+
+
+def _worsened(
+    outbox: Outbox, news: News, language: str
+) -> tuple[list[Line], Mapping[str, tuple[str, ...]]]:
+    """Lines about the new critical consequences of known alerts, and all that are told then."""
+    lines, told = list[Line](), dict(outbox.consequences)
+    for key, notice in news.open.items():
+        critical = notice.critical
+        known = told.get(key, critical)  # the alert is new, or an earlier release sent it
+        told[key] = tuple(each for each in critical if each in known or each in notice.lasting)
+        if texts := {critical[each] for each in told[key]} - set(map(critical.get, known)):
+            cause, listed = notice.machine or notice.summary, join_and(sorted(texts), language)
+            text = translate("notify-worse", language, cause=cause, consequences=listed)
+            lines.append(Line(text=text, opened=1))
+    return lines, told
 
 
 def _bundled(lines: list[Line], language: str) -> list[Line]:

@@ -71,6 +71,7 @@ notify-resolved = { $episodes ->
         [1] Behoben: { $text }
        *[other] Behoben: { $text } ({ $episodes }-mal)
     }
+notify-worse = Es ist schlimmer geworden ({ $cause }): { $consequences }
 notify-more = … und { $count } weitere. Siehe: muster status
 notify-overflow = Zu viele Nachrichten haben gewartet. Ab hier stehen bereits behobene Probleme nur in TODO.md.
 notify-rejected = Dieser Dienst hat eine Benachrichtigung nicht angenommen. Siehe: muster status

@@ -71,6 +71,7 @@ notify-resolved = { $episodes ->
         [1] Resolved: { $text }
        *[other] Resolved: { $text } ({ $episodes } times)
     }
+notify-worse = It got worse ({ $cause }): { $consequences }
 notify-more = … and { $count } more. See: muster status
 notify-overflow = Too many messages were waiting. From here on, problems that have ended are only in TODO.md.
 notify-rejected = This service did not accept a notification. See: muster status

@@ -22,6 +22,7 @@ from fleet.host.worker_thread import WorkerThread
 from fleet.pki import authority
 from fleet.registry import alerts, watches
 from fleet.settings import Settings
+from monitor import delivery
 from monitor.heartbeat import Heartbeat
 from monitor.notifier import Notifier
 from monitor.self_watch import SelfWatch
@@ -343,3 +344,62 @@ def test_targets_and_the_heartbeat_follow_their_settings_without_a_restart(monit
     edit("set", f"http://127.0.0.1:{bad.server_port}/beat", "heartbeat_url")
     monitor.heartbeat.beat()
     assert ["/beat"] == bad.messages
+
+
+class FakeMatrix:
+    """Like a real server, it confirms and drops a transaction id that it has seen before."""
+
+    def __init__(self):
+        self.room, self.tokens, self.logins = {}, {"Bearer syt_token"}, 0
+
+    def send(self, request, **_):
+        token, answer = request.headers.get("Authorization"), requests.Response()
+        answer.status_code, body = 200, {"room_id": "!r:test", "user_id": "@muster:test"}
+        if request.url.endswith("/login"):
+            self.logins += 1
+            self.tokens.add(f"Bearer login-{self.logins}")
+            body |= {"access_token": f"login-{self.logins}", "home_server": "test"}
+        elif token not in self.tokens:
+            answer.status_code = 401
+        elif "/send/" in request.url:
+            self.room.setdefault((token, request.url), json.loads(request.body)["body"])
+        answer._content = json.dumps(body).encode()
+        return answer
+
+
+@pytest.mark.parametrize(("login", "logins"), [("syt_token", 0), ("muster:password", 2)])
+def test_matrix_gets_every_alert_also_after_a_sign_out(monitor, monkeypatch, login, logins):
+    server = FakeMatrix()
+    monkeypatch.setattr(requests.Session, "send", server.send)
+    monkeypatch.setattr("apprise.URLBase.throttle", lambda *_, **__: None)
+    monitor.restart(f"matrix://{login}@127.0.0.1:{free_port()}/!r:test")
+    for names in ("a", "ab", "abc"):
+        monitor.find(*names)
+        monitor.run(2)
+        server.tokens.discard("Bearer login-1")
+    assert [1, 1, 1] == [sum(failed(n) in text for text in server.room.values()) for n in "abc"]
+    assert logins == server.logins
+    assert [True] == [each.delivered for each in delivery.send_test(monitor.settings)]
+
+
+def test_a_new_critical_consequence_is_sent_once(monitor, good):
+    def find(*findings):
+        until = monitor.now + timedelta(days=9)
+        watches.save(
+            monitor.registry, watches.Watch(name="t", valid_until=until, findings=findings)
+        )
+        monitor.run(2)
+
+    offline = Finding(kind="offline", machine="a", severity="critical")
+    old = Finding(kind="backup_old", values={"day": "Monday"}, causes=(offline.id,))
+    leaderless = Finding(
+        kind="no_leader", severity="critical", values={"follows": 0}, causes=(offline.id,)
+    )
+    monitor.restart(good.url)
+    find(offline)
+    find(offline, old, leaderless.model_copy(update={"due": monitor.now + timedelta(days=1)}))
+    assert ["a: offline"] == good.headlines
+    find(offline, leaderless)
+    monitor.restart(good.url)
+    find(offline, leaderless)
+    assert ["a: offline", "It got worse (a): the cluster has no leader"] == good.headlines

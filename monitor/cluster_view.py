@@ -42,10 +42,11 @@ def member_of(
     is_locked = locks.is_held(locks.machine_lock_path(settings.locks_dir, machine.id))
     presence = view.presence_of(machine, now, is_locked=is_locked, every=settings.health_every)
     is_drained = found.nodes.get(name, {}).get("SchedulingEligibility") == "ineligible"
+    is_given_up = credentials.is_given_up(settings, machine)
     return Member(
         name=name,
-        is_server=machine.labels[servers.LABEL] == servers.SERVER,
-        presence="off" if credentials.is_given_up(settings, machine) else presence,
+        is_server=machine.labels[servers.LABEL] == servers.SERVER and not is_given_up,
+        presence="off" if is_given_up else presence,
         agents=agents,
         is_drained=is_drained if NOMAD in found.heard or NOMAD not in programs else None,
         is_drain_requested=is_drained and drains.is_requested(settings, machine.id),

@@ -15,6 +15,7 @@ from clients.cluster.job_monitor import JobMonitor
 from clients.cluster.job_queries import JobQueries
 from clients.cluster.survey import Survey, Surveyor
 from fleet import todo
+from fleet.backup.pauses import paused_jobs
 from fleet.cluster import credentials, failed_repairs, servers
 from fleet.cluster.job_history import History, history_of
 from fleet.cluster.view import CONSUL, DOWN, NOMAD, Job, Member, View
@@ -129,6 +130,7 @@ class Observer:
             jobs=jobs,
             models=models,
             purged=found.purged,
+            paused=paused_jobs(settings),
             expired=credentials.expired(settings, known, now),
             repairs=failed_repairs.read(settings),
         )

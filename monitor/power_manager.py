@@ -1,7 +1,7 @@
 """Start automatic power operations: sleep, wake on demand and unattended reboots.
 
 This thread polls, and starts a flow run only when there is something to do. It also ends the Nomad
-node drains that a killed or cancelled run left behind.
+node drains that a killed or cancelled run left behind, and has locked-out members repaired.
 """
 
 import asyncio
@@ -16,6 +16,7 @@ from clients.cluster.connection import on_nomad
 from clients.cluster.nomad import Nomad
 from clients.prefect.client import Prefect
 from fleet.cluster import volumes
+from fleet.conditions.rules.cluster import is_locked_out
 from fleet.errors import MusterError
 from fleet.host import locks
 from fleet.host.worker_thread import WorkerThread
@@ -23,7 +24,7 @@ from fleet.models import Machine
 from fleet.operations import drains
 from fleet.operations.impact import busy_machines
 from fleet.operations.power import SleepPlanner, due_reboots, is_asleep, may_sleep
-from fleet.registry import machines
+from fleet.registry import machines, watches
 from fleet.registry.database import Registry
 from fleet.settings import Settings
 
@@ -45,7 +46,7 @@ class PowerManager(WorkerThread):
         """Check the fleet once. An unreachable service is retried at the next poll."""
         with self._registry.read() as session:
             fleet = machines.listing(session)
-        for part in (self._end_abandoned_drains, self._reboot, self._sleep_or_wake):
+        for part in (self._end_abandoned_drains, self._rejoin, self._reboot, self._sleep_or_wake):
             try:
                 part(fleet)
             except MusterError as error:
@@ -71,6 +72,20 @@ class PowerManager(WorkerThread):
             asyncio.run(on_nomad(self._settings, fleet, lambda nomad: nomad.undrain(machine.name)))
             drains.unmark(self._settings, machine)
         logger.warning("%s takes jobs again: the run that drained it has ended", machine.name)
+
+    def _rejoin(self, fleet: Sequence[Machine]) -> None:
+        """Start the cluster's check, which restarts Nomad, once for each lock-out.
+
+        After hours without servers a client's identity has expired, and only a restart renews it.
+        """
+        with self._registry.read() as session:
+            found = [f for w in watches.listing(session) for f in w.findings if is_locked_out(f)]
+        names = {each.machine for each in found}
+        if found and not any(self._is_locked(each) for each in fleet if each.name in names):
+            key = f"rejoin-{max(str(each.since) for each in found)}"
+            self._prefect.create_run(
+                "check-cluster/check-cluster", {}, idempotency_key=key, name="rejoin the cluster"
+            )
 
     def _reboot(self, fleet: Sequence[Machine]) -> None:
         for start, due in due_reboots(fleet, datetime.now(self._settings.zone)).items():

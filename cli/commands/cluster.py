@@ -72,7 +72,7 @@ def status(as_json: AsJson = False) -> None:
     import asyncio
 
     from clients.cluster.connection import read_status
-    from fleet.cluster import credentials
+    from fleet.cluster import credentials, upgrades
 
     loaded = settings_for_machines()
     members, is_formed = cluster_members(loaded), credentials.is_formed(loaded)
@@ -92,7 +92,7 @@ def status(as_json: AsJson = False) -> None:
             columns = ("machine", "part", "state")
             print_table(columns, [(m.name, m.part, m.state) for m in found.members])
             for program, version in credentials.versions(loaded).items():
-                typer.echo(f"{program.capitalize()} {version}")
+                typer.echo(upgrades.describe_version(program, version))
     if not (is_formed and found.is_healthy):
         raise typer.Exit(1)
 

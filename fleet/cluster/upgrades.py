@@ -117,6 +117,14 @@ def command_for(versions: Mapping[str, str]) -> str:
     return " ".join(["muster cluster upgrade", *(f"--{p} {v}" for p, v in versions.items())])
 
 
+def describe_version(program: str, version: str) -> str:
+    """The program with its version, and a note if that gets no more fixes."""
+    text = f"{program.capitalize()} {version}"
+    if program == "nomad" and version.startswith("1."):
+        text += ": 1.11 and older get no more security fixes. See: muster cluster upgrade --plan"
+    return text
+
+
 def left_behind(program: str, version: str, running: Mapping[str, str]) -> str:
     """Name the members that run an older version than the cluster's; empty if there are none."""
     old = [

@@ -80,6 +80,7 @@ class View:
 
     `jobs` is None if Nomad's are unknown, and `models` if Consul's checks are. `purged` has the
     jobs that somebody has just deleted, and `expired` the members with an expired certificate.
+    A backup or a restore has stopped the `paused` jobs.
     """
 
     now: datetime
@@ -91,6 +92,7 @@ class View:
     purged: Collection[str] = ()
     expired: Sequence[str] = ()
     repairs: Sequence[FailedRepair] = ()
+    paused: Collection[str] = ()
 
     @cached_property
     def by_name(self) -> dict[str, Member]:

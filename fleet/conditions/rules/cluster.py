@@ -35,7 +35,7 @@ def no_leader(view: View, before: Before) -> Iterator[Finding]:
         if has_leader is None:
             yield from kept(view, filter(None, [old]))
         elif not has_leader:
-            causes = [c for m in view.servers for c in causes_on(m, view, old, [program])]
+            causes = _lost_quorum(view, old, program)
             causes = causes or [_certificate(name) for name in view.expired]
             follows = not causes and CONSUL in found and not found[CONSUL].causes
             states = [f"{m.name}: {m.agents.get(program) or 'unknown'}" for m in view.servers]
@@ -49,6 +49,14 @@ def no_leader(view: View, before: Before) -> Iterator[Finding]:
                 fix=_CHECK,
             )
     yield from found.values()
+
+
+def _lost_quorum(view: View, old: Finding | None, program: str) -> list[str]:
+    """The causes of the absent servers, if the others are too few to elect a leader."""
+    absent = [(m, own) for m in view.servers if (own := causes_on(m, view, old, [program]))]
+    if 2 * len(absent) < len(view.servers):  # one that has just returned may cause an election
+        absent = [(m, own) for m, own in absent if m.presence == "here" and absence(m, view, old)]
+    return [cause for _, own in absent for cause in own]
 
 
 @rule("critical", hold=HOLD + 10)
@@ -96,6 +104,12 @@ def agent_down(view: View, before: Before) -> Iterator[Finding]:
                 )
             elif old and (state is None or (state == "runs" and old.values["state"] == "cut_off")):
                 yield from kept(view, [old])
+
+
+def is_locked_out(finding: Finding) -> bool:
+    """Whether a member's Nomad stays cut off, although there is a leader and its Consul works."""
+    is_nomad = (finding.kind, finding.subject) == (agent_down.kind, NOMAD)
+    return is_nomad and finding.values["state"] == "cut_off" and not (finding.causes or finding.due)
 
 
 def _certificate(machine: str) -> str:
@@ -162,6 +176,7 @@ def wrong_vote(view: View, before: Before) -> Iterator[Finding]:
 def maintenance_overdue(view: View, _: Before) -> Iterator[Finding]:
     """Work on a member has kept an agent or a job down for 20 minutes. Ends with either."""
     troubled = [job for job in (*(view.jobs or ()), *(view.models or ())) if job.why]
+    troubled = [job for job in troubled if job.name not in view.paused]
     needed = {name for job in troubled for name in job.machines}
     needed |= {m.name for job in troubled if job.why == "unplaced" for m in waited_for(job, view)}
     if view.errors or False in view.leaders.values():

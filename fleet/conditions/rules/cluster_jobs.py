@@ -49,7 +49,8 @@ def _judged(view: View, before: Before, jobs: Sequence[Job] | None, kind: str) -
     earlier = {(each.machine, each.subject): each for each in before}
     for job in (each for each in jobs if each.kind == kind):
         old = earlier.pop((job.machine, job.name), None)
-        if job.why == "starting":  # a retry has proved nothing yet
+        is_paused = job.why and job.name in view.paused
+        if job.why == "starting" or is_paused:  # a retry has proved nothing yet
             yield from (each for each in [old] if each and is_item(each, view))
         elif job.why:
             yield _finding(job, view, old)

@@ -18,7 +18,10 @@ condition-agent-down = { cluster-program } { $state ->
        *[missing] antwortet dem Cluster nicht
     }
 condition-agent-down-remedy = { $state ->
-        [cut_off] Prüfe Firewall und Netzwerk, dann:
+        [cut_off] { $subject ->
+            [nomad] Nach einem langen Ausfall der Server braucht Nomad einen Neustart, den Muster einmal versucht. Hilft das nicht, prüfe
+           *[consul] Prüfe
+        } Firewall und Netzwerk, dann:
        *[other] Führe aus:
     } muster service { $verb } { $subject } --on { $machine }. Falls das fehlschlägt: muster cluster check
 condition-member-drained = { $requested ->

@@ -18,7 +18,10 @@ condition-agent-down = { cluster-program } { $state ->
        *[missing] does not answer the cluster
     }
 condition-agent-down-remedy = { $state ->
-        [cut_off] Check the firewall and the network, then run:
+        [cut_off] { $subject ->
+            [nomad] After a long outage of the servers, Nomad needs a restart, which Muster tries once. If this stays, check
+           *[consul] Check
+        } the firewall and the network, then run:
        *[other] Run:
     } muster service { $verb } { $subject } --on { $machine }. If that fails: muster cluster check
 condition-member-drained = { $requested ->

@@ -101,6 +101,14 @@ FAULTS = {
         seen(**NO_LEADER),
         ["Consul has no leader: its servers have lost quorum, so Nomad has none either"],
     ),
+    "no leader, although only one server is off": (
+        seen(a=away("off"), **NO_NOMAD_LEADER),
+        ["Nomad has no leader: its servers have lost quorum"],
+    ),
+    "no leader, although only one server is dead": (
+        seen(a=away("offline"), **NO_NOMAD_LEADER),
+        ["Nomad has no leader: its servers have lost quorum", "a: offline"],
+    ),
     "token refused": (
         seen(errors={"nomad": "Permission denied"}, jobs=None),
         ["The cluster cannot be checked: Permission denied"],
@@ -165,6 +173,12 @@ def back(after, **more):
 
 PLANNED = {
     "an election": [(30, seen(**NO_LEADER))],
+    "a backup freezes a job": [
+        (5 * MINUTE, seen(replace(CRASHING, why="unhealthy"), paused={"web"}))
+    ],
+    "a long backup stops a job": [
+        (30 * MINUTE, seen(NOTES, c={"presence": "busy", "is_drained": True}, paused={"notes"}))
+    ],
     "an agent restarts": [(20, seen(a=STOPPED))],
     "a deployment": [(30 * MINUTE, seen(replace(HUNG, why="starting")))],
     "a reboot with a drain": [

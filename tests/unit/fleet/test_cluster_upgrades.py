@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from fleet.cluster import upgrades
-from fleet.cluster.upgrades import Installation, ServerHealth
+from fleet.cluster.upgrades import Installation, ServerHealth, describe_version
 from fleet.errors import InvalidRequest
 
 OFFERED = {
@@ -123,3 +123,8 @@ def test_a_server_restarts_only_while_all_others_are_healthy(
     else:
         with pytest.raises(InvalidRequest, match="quorum at risk"):
             upgrades.next_server(waiting, "abc", health)
+
+
+def test_a_nomad_without_fixes_names_the_upgrade():
+    versions = [("nomad", "1.11.3"), ("nomad", "2.0.5"), ("consul", "1.22.0")]
+    assert [True, False, False] == ["cluster upgrade" in describe_version(*v) for v in versions]

@@ -1,0 +1,44 @@
+"""A member that stays cut off after an outage of the servers is repaired without a person."""
+
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
+
+import pytest
+
+from fleet.conditions.rules.cluster import RULES
+from fleet.registry import watches
+from monitor.power_manager import PowerManager
+from tests.support.health import add_ready
+from tests.unit.fleet.test_cluster_rules import NO_LEADER, STOPPED, seen
+
+CUT_OFF = {"nomad": "cut_off"}
+
+
+class FakePrefect:
+    def __init__(self):
+        self.created = {}
+
+    def create_run(self, deployment, parameters, *, idempotency_key, name):
+        self.created[idempotency_key] = deployment
+
+
+@pytest.mark.parametrize(
+    ("views", "repairs"),
+    [
+        ([seen(**NO_LEADER), *[seen(d=CUT_OFF)] * 4], 1),
+        ([seen(d=CUT_OFF), seen(d=CUT_OFF), seen()] * 2, 2),
+        ([seen(d=CUT_OFF), seen()], 0),
+        ([seen(d=CUT_OFF | {"consul": "cut_off"})] * 4, 0),
+        ([seen(d=STOPPED)] * 4, 0),
+    ],
+    ids=["locked out", "twice", "returns by itself", "the network is down", "stopped by hand"],
+)
+def test_a_locked_out_member_starts_one_repair(settings, make_registry, views, repairs):
+    registry, prefect = make_registry(settings.registry_url), FakePrefect()
+    add_ready(registry, "d")
+    for number, view in enumerate(views):
+        now = datetime.now(UTC) + timedelta(seconds=30 * number)
+        with registry.write() as session:
+            watches.record(session, "cluster", RULES, replace(view, now=now), now=now, valid_for=70)
+        PowerManager(settings, registry, prefect).poll()
+    assert ["check-cluster/check-cluster"] * repairs == list(prefect.created.values())

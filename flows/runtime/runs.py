@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 
 from prefect.client.orchestration import get_client
 from prefect.context import FlowRunContext
+from prefect.logging import get_run_logger
 
 from clients.prefect.models import MACHINE_TAG
 from fleet.errors import DeadlineExceeded
@@ -17,6 +18,7 @@ from fleet.host import locks, processes
 from fleet.models import Machine
 from fleet.settings import Settings, load_settings
 from fleet.todo import Entry
+from flows.runtime.watchdog import watched
 from tasks.retry import Log
 
 if TYPE_CHECKING:
@@ -96,6 +98,8 @@ def entered(flow_run_id: str) -> Iterator[Run]:
         run = Run(flow_run_id, settings, stack.enter_context(opened(settings)))
         token = _current.set(run)
         stack.callback(_current.reset, token)
+        if (context := FlowRunContext.get()) and context.flow:
+            stack.enter_context(watched(settings, run.id, context.flow.name, get_run_logger()))
         yield run
 
 

@@ -84,7 +84,7 @@ class _Watchdog(threading.Thread):
         """The signal handler, which raises in the flow's own thread."""
         if self.done.is_set():
             return
-        step, output = self._shown.step or self._shown.name, " | ".join(self._shown.output)
+        step, output = self._shown.step or self._shown.name, " | ".join(self._shown.output[-2:])
         raise DeadlineExceeded(
             f"“{step}” made no progress for {self._timeout:.0f} s."
             + (f" Its last output: {output.rstrip('.')}." if output else ""),

@@ -10,7 +10,7 @@ import pytest
 
 from clients.errors import ServiceUnreachable
 from fleet.cluster.plan_digest import digest_of
-from fleet.host import locks, processes
+from fleet.host import live_runs, locks, processes
 from fleet.states import JobState, MachineState
 from netboot.dispatch.reconciler import Reconciler
 from tests.support.flow_plays import (
@@ -22,6 +22,8 @@ from tests.support.flow_plays import (
     runs_counted,
 )
 from tests.support.flows import NAME, Stage, playbook
+from tests.support.laboratory import inside
+from tests.support.operations import enrolled
 from tests.support.waiting import wait_for
 
 pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(900)]
@@ -32,6 +34,50 @@ def _clean(stage: Stage) -> Iterator[None]:
     """Each test begins with the machine as it was."""
     with clean_machine(stage):
         yield
+
+
+def test_a_hanging_playbook_shows_no_progress_although_ansible_polls(stage):
+    def has_stalled():
+        live = live_runs.read(stage.settings.locks_dir).get(run.id)
+        return live and time.monotonic() - live.moved_at > 11 and "Hang" in "".join(live.output)
+
+    stage.play(playbook("name: Hang\nansible.builtin.raw: until rm /run/go-on; do sleep 1; done"))
+    run, _ = stage.call_home()
+    try:
+        wait_for("the run to stall", has_stalled, 180)
+    finally:
+        stage.inside("touch", "/run/go-on")
+    assert "COMPLETED" == stage.end_of(run)
+
+
+STUCK_PACKAGE = r"""
+mkdir -p /srv/repo /tmp/p/DEBIAN; cd /tmp/p/DEBIAN
+printf 'Package: stuck\nVersion: 1\nArchitecture: all\nMaintainer: a\nDescription: a\n' >control
+printf '#!/bin/sh\necho waiting for the database\nsleep infinity\n' >postinst
+chmod 755 . postinst; cp control /srv/repo/Packages; cd /srv/repo; dpkg-deb -b /tmp/p stuck.deb
+printf 'Filename: ./stuck.deb\nSize: %s\nSHA256: %.64s\n' \
+    $(stat -c %s stuck.deb) "$(sha256sum stuck.deb)" >>Packages
+rm -rf /etc/apt/sources.list.d/* /var/lib/apt/lists/*
+echo 'deb [trusted=yes] copy:/srv/repo ./' >/etc/apt/sources.list; apt-get update
+"""
+
+
+def test_a_hanging_package_shows_its_output_and_times_out(stage: Stage) -> None:
+    deployment = stage.api("GET", "/deployments/name/install-packages/install-packages")
+    order = {
+        "parameters": {"machines": ["pc-stuck"], "packages": ["stuck"]},
+        "job_variables": {"env": {"MUSTER_STEP_TIMEOUT": "40"}},
+    }
+    with enrolled(stage, "pc-stuck") as fleet:
+        inside(stage.settings, "pc-stuck", "sh", "-ec", STUCK_PACKAGE)
+        made = stage.api("POST", f"/deployments/{deployment['id']}/create_flow_run", order)
+        run = stage.orchestrator.run(made["id"])
+        assert "FAILED" == stage.end_of(run, 300)
+        message = fleet.end_of(run.id).message
+    assert "made no progress for 40 s" in message
+    assert "Setting up stuck (1) ... | waiting for the database" in message
+    assert ": waiting for the database" in stage.log(run)
+    stage.wait_for_entry(run)
 
 
 def test_a_killed_flow_leaves_no_ansible_and_its_retry_completes(stage: Stage) -> None:

@@ -2,6 +2,7 @@
 
 import json
 import threading
+import time
 from contextlib import ExitStack, closing
 from datetime import UTC, datetime, timedelta
 from urllib.parse import parse_qs
@@ -18,6 +19,7 @@ from fleet.editable.editing import edit_now
 from fleet.editable.models import Edit
 from fleet.health import outbox
 from fleet.health.alerts import Alert
+from fleet.host import live_runs, locks
 from fleet.host.worker_thread import WorkerThread
 from fleet.pki import authority
 from fleet.registry import alerts, watches
@@ -403,3 +405,15 @@ def test_a_new_critical_consequence_is_sent_once(monitor, good):
     monitor.restart(good.url)
     find(offline, leaderless)
     assert ["a: offline", "It got worse (a): the cluster has no leader"] == good.headlines
+
+
+def test_a_stalled_run_is_notified_until_its_process_ends(monitor, good):
+    monitor.restart(good.url)
+    folder, at = monitor.settings.locks_dir, time.monotonic() - 600
+    with locks.hold(locks.run_lock_path(folder, "r"), what="the run", timeout=0):
+        run = live_runs.LiveRun(name="update", step="a: apt", moved_at=at, output=("waiting",))
+        live_runs.write(folder, "r", run)
+        monitor.run()
+    monitor.run(2)
+    text = "The run update (a: apt) makes no progress. Its last output: waiting"
+    assert [text, f"Resolved: {text}"] == good.headlines

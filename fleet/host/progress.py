@@ -16,12 +16,16 @@ _KEPT_LINES = 5
 
 @dataclass(eq=False)
 class Step:
-    """A step under way. `unlogged` is the end of its `output` that the run's log lacks."""
+    """A step under way. `unlogged` is the end of its `output` that the run's log lacks.
+
+    Once it has timed out, `timeout` replaces the error that its killed commands cause.
+    """
 
     name: str
     moved_at: float = field(default_factory=time.monotonic)
     output: tuple[str, ...] = ()
     unlogged: tuple[str, ...] = ()
+    timeout: Exception | None = None
     children: list["Step"] = field(default_factory=list)
 
     def innermost(self) -> list["Step"]:
@@ -41,6 +45,10 @@ def tracked(name: str) -> Iterator[Step]:
     token = _current.set(step)
     try:
         yield step
+    except Exception:
+        if step.timeout:
+            raise step.timeout from None
+        raise
     finally:
         _current.reset(token)
         report()

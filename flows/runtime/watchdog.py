@@ -65,6 +65,7 @@ class _Watchdog(threading.Thread):
         self._redact = redactor(settings)
         self._shown = LiveRun(name=self._clean(name), step="", moved_at=root.moved_at)
         self._interrupted_at: float | None = None
+        self._error: DeadlineExceeded | None = None
         live_runs.write(settings.locks_dir, run_id, self._shown)
 
     def run(self) -> None:
@@ -78,15 +79,18 @@ class _Watchdog(threading.Thread):
             # Machines that are worked on side by side may finish first.
             moved_at = max(step.moved_at for step in steps)
             if now - max(moved_at, self._interrupted_at or 0) > self._timeout:
-                self._end(is_stuck=moved_at < (self._interrupted_at or 0))
+                self._end(steps, is_stuck=moved_at < (self._interrupted_at or 0))
 
     def interrupt(self, *_: object) -> None:
         """The signal handler, which raises in the flow's own thread."""
-        if self.done.is_set():
-            return
-        step, output = self._shown.step or self._shown.name, " | ".join(self._shown.output[-2:])
-        raise DeadlineExceeded(
-            f"“{step}” made no progress for {self._timeout:.0f} s."
+        if self._error and not self.done.is_set():
+            raise self._error
+
+    def _timeout_of(self, step: progress.Step) -> DeadlineExceeded:
+        name = self._clean(step.name) or self._shown.name
+        output = " | ".join(map(self._clean, step.output[-2:]))
+        return DeadlineExceeded(
+            f"“{name}” made no progress for {self._timeout:.0f} s."
             + (f" Its last output: {output.rstrip('.')}." if output else ""),
             remedy="Check what it waits for, then retry. To wait longer, raise step_timeout.",
         )
@@ -107,9 +111,11 @@ class _Watchdog(threading.Thread):
             self._shown = latest
             live_runs.write(self._settings.locks_dir, self._run_id, latest)
 
-    def _end(self, *, is_stuck: bool) -> None:
+    def _end(self, steps: list[progress.Step], *, is_stuck: bool) -> None:
         """Fail the step, so that the flow cleans up. If that had no effect, crash the run."""
         self._interrupted_at = time.monotonic()
+        for step in steps:
+            self._error = step.timeout = self._timeout_of(step)
         children = psutil.Process().children(recursive=True)
         if self.can_interrupt and not is_stuck:
             signal.pthread_kill(threading.main_thread().ident or 0, signal.SIGUSR2)

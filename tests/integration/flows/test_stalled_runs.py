@@ -27,7 +27,11 @@ COPIES = "for i in $(seq 20); do head -c 99999 /dev/zero >/dev/null; sleep 0.2; 
 HANGS = "echo muster-progress: password=hunter22 waits >&2; echo private >&2; sleep 60"
 STEPS = {
     "a command hangs": (f"shell({HANGS!r})", 1, "Its last output: password=[redacted] waits."),
-    "our code hangs": ("time.sleep(60)", 1, "“copy” made no progress for 2 s."),
+    "our code hangs, and hides the cause": (
+        "try: time.sleep(60)\nexcept Exception: raise OSError from None",
+        1,
+        "“copy” made no progress for 2 s.",
+    ),
     "cannot be interrupted": (
         "signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGUSR2]); time.sleep(60)",
         -signal.SIGKILL,

@@ -136,6 +136,12 @@ deployments:
     tags: [internal]
     work_pool: *provisioning
 
+  - name: backup-volume
+    entrypoint: flows.backup_volume.backup_volume
+    description: Back up one host volume.
+    tags: [internal]
+    work_pool: *provisioning
+
   - name: restore-volume
     entrypoint: flows.place_volume.restore_volume
     description: Restore a host volume from a backup, on its own machine or on another.

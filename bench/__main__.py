@@ -132,6 +132,7 @@ BENCHMARKS: dict[str, Callable[[], list[Figure]]] = {
     "large-site": _large_site,
     "health": lambda: import_module("bench.health").measure(),
     "backup": lambda: import_module("bench.backup").measure(),
+    "volume-backup": lambda: import_module("bench.volume_backup").measure(),
     "boot": _boot,
     "playbook": _playbook,
     "install": lambda: import_module("bench.package_install").measure(),

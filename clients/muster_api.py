@@ -15,6 +15,7 @@ from clients.errors import NotFound, Refused, ServiceUnreachable, refusal
 from clients.http import Async
 from fleet.backup.overview import BackupContents, BackupOverview
 from fleet.backup.repository import Repository
+from fleet.backup.volume_backups import BackupFolder
 from fleet.cluster.servers import LABEL, SERVER
 from fleet.conditions.model import Mute, Status
 from fleet.disk_choice import InstallRequest, NewPc
@@ -92,6 +93,7 @@ _ENROLMENT = TypeAdapter(_Enrolment)
 _GRANT = TypeAdapter(Grant)
 _INSPECTION = TypeAdapter(Inspection)
 _BACKUPS = TypeAdapter(BackupOverview)
+_BACKUP_FOLDER = TypeAdapter(BackupFolder)
 _BACKUP_CONTENTS = TypeAdapter(BackupContents)
 _KIT = TypeAdapter(Repository)
 _DIAGNOSIS = TypeAdapter(Diagnosis)
@@ -283,6 +285,14 @@ class MusterApi(Async):
         path = f"/api/v1/backups/{quote(backup, safe='')}"
         return await self.run_steps(
             self.ask(_BACKUP_CONTENTS, "GET", path, timeout=_RESTIC_SECONDS)
+        )
+
+    async def backup_files(self, backup: str, path: str, search: str = "") -> BackupFolder:
+        """A folder of a volume's backup, or the file at the path."""
+        url = f"/api/v1/backups/{quote(backup, safe='')}/files"
+        query = {"path": path, "search": search}
+        return await self.run_steps(
+            self.ask(_BACKUP_FOLDER, "GET", url, params=query, timeout=_RESTIC_SECONDS)
         )
 
     async def recovery_kit(self, by: str) -> Repository:

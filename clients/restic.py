@@ -165,7 +165,7 @@ class Restic:
             Path(private, _ERRORS).open("a+", errors="replace") as errors,
         ):
             login = self.repository.sftp
-            options = [_sftp_option(self._settings, login, Path(private))] if login else []
+            options = [sftp_option(self._settings, login, Path(private))] if login else []
             command = ["restic", "--no-cache", *options, *arguments]
             with _started(command, timeout, env=environment, stderr=errors, **popen) as process:
                 for line in process.stdout or ():
@@ -252,7 +252,7 @@ def _started(
             process.kill()
 
 
-def _sftp_option(settings: Settings, login: SftpLogin, folder: Path) -> str:
+def sftp_option(settings: Settings, login: SftpLogin, folder: Path) -> str:
     """Write the kit's key and host keys to a private folder; return the option that uses them."""
     options = {
         "HostName": login.host,

@@ -10,7 +10,7 @@ from pydantic import Field
 
 from clients.cluster import connection, volume_jobs
 from fleet.cluster import servers, volumes
-from fleet.errors import MusterError
+from fleet.errors import BackupFailed, MusterError
 from fleet.models import Machine
 from flows.run_playbook import MachineName
 from flows.runtime.hooks import lifecycle_flow
@@ -24,7 +24,7 @@ from tasks.retry import Log
 from tasks.volumes.backup import holder_of, store
 from tasks.volumes.folder import RemoteFolder
 from tasks.volumes.jobs import VolumeJobs
-from tasks.volumes.repository import VolumeRepository
+from tasks.volumes.repository import PartlyRestored, VolumeRepository
 from tasks.volumes.restore import Plan, Request, plan
 
 VolumeName = Annotated[str, Field(pattern=r"^[A-Za-z0-9][A-Za-z0-9_.-]*$", max_length=200)]
@@ -38,6 +38,7 @@ def restore_volume(
     path: str | None = None,
     backup: str | None = None,
     accept: list[str] | None = None,
+    only: str | None = None,
 ) -> str:
     """Stop the jobs that use a volume, restore it, and start them with the restored files.
 
@@ -48,8 +49,10 @@ def restore_volume(
         path: Its folder on another machine; the same if left out.
         backup: The id of a backup; the newest if left out.
         accept: The kinds of loss to accept, such as `job`.
+        only: One file or folder in the volume; all of it if left out.
     """
-    return _place(Request(name=name, source=source, to=to, path=path, backup=backup), accept or ())
+    request = Request(name=name, source=source, to=to, path=path, backup=backup, only=only)
+    return _place(request, accept or ())
 
 
 @lifecycle_flow(name="move-volume", flow_run_name="{name}")
@@ -84,6 +87,7 @@ def _place(request: Request, accept: Sequence[str]) -> str:
         label_run([target.name])
         involved = {each.id: each for each in (target, *former, *jobs.holders())}
         held.enter_context(machines_held(run, list(involved.values()), log))
+        damage = None
         with ExitStack() as paused:
             if not planned.is_there:
                 run_step("guard", lambda: check(run, jobs.disturbances(), accept))
@@ -91,21 +95,25 @@ def _place(request: Request, accept: Sequence[str]) -> str:
                     run_step("run the jobs' commands", lambda: jobs.run_commands(jobs.mounts()))
                 log.info("Stopping the jobs that use %s.", planned.before)
                 paused.enter_context(jobs.stopped())
-                _copy(run, planned, fleet, log)
+                damage = _copy(run, planned, fleet, log)
             _offer(run, jobs, target, former, log)
         jobs.release(involved.values())
         if volume.former:
             _save_home(run, log)
         names = jobs.ask(lambda nomad: volume_jobs.services(nomad, volume.name))
         log.info("The volume %s is in %s on %s.", volume.name, volume.path, volume.machine)
+        if damage:
+            raise BackupFailed(damage)
         if names and not jobs.is_drained(target):
-            run_step("wait for the jobs", lambda: jobs.wait_until_started(names))
-            log.info("Running: %s.", ", ".join(names))
+            arrived = VolumeJobs(run.settings, fleet, volume)
+            run_step("wait until the jobs stay healthy", lambda: arrived.wait_until_healthy(names))
+            log.info("Running and healthy: %s.", ", ".join(names))
     return f"The volume {volume.name} is on {volume.machine}."
 
 
 @step("copy the files")
-def _copy(run: Run, planned: Plan, fleet: Sequence[Machine], log: Log) -> None:
+def _copy(run: Run, planned: Plan, fleet: Sequence[Machine], log: Log) -> str | None:
+    """Return which files are missing, if the backup is damaged."""
     before, after, backup = planned.before, planned.after, planned.backup
     repository, target = VolumeRepository(run.settings), holder_of(after, fleet)
     if backup is None:
@@ -113,15 +121,24 @@ def _copy(run: Run, planned: Plan, fleet: Sequence[Machine], log: Log) -> None:
         source = RemoteFolder(run.settings, holder_of(before, fleet), before.path)
         backup = store(repository, before, source)
     log.info("Unpacking backup %s on %s.", backup.id, target.name)
-    if kept := repository.restore(backup, RemoteFolder(run.settings, target, after.path)):
+    folder, damage = RemoteFolder(run.settings, target, after.path), None
+    try:
+        kept = repository.restore(backup, folder, planned.only)
+    except PartlyRestored as error:
+        if planned.backup is None:  # a move, whose source has every file
+            raise
+        kept, damage = error.kept, str(error)
+    if kept:
         log.info("The replaced files are in %s, until you delete them.", kept)
     if after != before:
         volumes.record_move(run.settings, after)
         log.info("The old copy stays in %s on %s, unused.", before.path, before.machine)
     text = f"volume {after.name} restored from backup {backup.id} of {before.machine}"
+    text = f"a part of {text}" if planned.only or damage else text
     noted = [each for each in fleet if each.name in {before.machine, after.machine}]
     note = f"{text} on {target.name}"
     run.records.note("volume-restored", [(m.id, note, {"flow_run_id": run.id}) for m in noted])
+    return damage
 
 
 def _offer(

@@ -7,10 +7,13 @@ from contextlib import suppress
 from datetime import UTC, datetime
 
 from clients.restic import NoRepository, Restic
+from clients.volume_backups import VolumeBackups
 from fleet.backup import contents, status, volume_status
-from fleet.backup.overview import BackupContents, Listing
+from fleet.backup.overview import BackupContents, Listing, StoredBackup
 from fleet.backup.repository import Repository, repository_of
-from fleet.errors import BackupFailed, MusterError
+from fleet.backup.volume_backups import BackupFolder
+from fleet.backup.volume_repositories import volume_ids
+from fleet.errors import BackupFailed, MusterError, SetupFailed
 from fleet.host import locks
 from fleet.settings import Settings
 
@@ -18,6 +21,7 @@ RESTIC_SECONDS = 60.0
 _FRESH_SECONDS = 900.0
 _RETRY_SECONDS = 120.0
 _WAIT_SECONDS = 2.0
+_MOST_ENTRIES = 500
 
 
 class BackupIndex:
@@ -74,6 +78,20 @@ class BackupIndex:
                 )
             return self._contents[backup]
 
+    def folder(self, settings: Settings, backup: str, path: str, search: str) -> BackupFolder:
+        """A folder of a volume's backup. Raises BackupFailed, InvalidRequest or SetupFailed."""
+        volume = next((b.volume for b in self.listing(settings).backups if b.id == backup), None)
+        with self._one_manifest:
+            stored = VolumeBackups(settings, seconds=RESTIC_SECONDS)
+            chosen = (
+                [each for each in stored.backups(volume) if each.id == backup] if volume else []
+            )
+            if not chosen:
+                raise BackupFailed(f"The repository has no backup {backup} of a volume.")
+            entries = stored.contents(chosen[0], path)
+        found = [e for e in entries if search.casefold() in e.path.rpartition("/")[2].casefold()]
+        return BackupFolder(entries=tuple(found[:_MOST_ENTRIES]), count=len(found))
+
     def _read(self, settings: Settings, repository: Repository) -> None:
         try:
             listing = _listing_of(settings, repository)
@@ -88,10 +106,22 @@ class BackupIndex:
 def _listing_of(settings: Settings, repository: Repository) -> Listing:
     latest, found, free = status.read(settings.home), (), None
     try:
-        found = Restic(settings, repository, RESTIC_SECONDS).of_home(latest.home_id)
+        stored = VolumeBackups(settings, repository, RESTIC_SECONDS)
+        found = stored.of_home(latest.home_id)
+        for volume in _volume_ids(settings):
+            with suppress(BackupFailed):  # its backup and its check report that
+                found += map(StoredBackup.model_validate, stored.stored_as_files(volume))
+        found.sort(key=lambda each: each.time, reverse=True)
     except NoRepository:
         if latest.repository == repository.name:  # else the first backup creates it
             raise
     with suppress(OSError):
         free = shutil.disk_usage(repository.folder).free if repository.folder else None
     return Listing(backups=tuple(found), read_at=datetime.now(UTC), free_bytes=free)
+
+
+def _volume_ids(settings: Settings) -> list[str]:
+    try:
+        return volume_ids(settings)
+    except SetupFailed:  # the overview reports a damaged record
+        return []

@@ -4,6 +4,7 @@ import asyncio
 import time
 import uuid
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import datetime
 from functools import partial
@@ -32,9 +33,14 @@ from clients.cluster.connection import on_nomad
 from clients.muster_api import MusterApi, chosen_machine
 from clients.prefect.client import AsyncPrefect
 from clients.prefect.models import machine_tags
+from fleet.backup import volume_status
 from fleet.backup.overview import BackupOverview, StoredBackup
+from fleet.backup.repository import repository_of
+from fleet.backup.volume_backups import inner_path
+from fleet.backup.volume_problems import is_only_on
 from fleet.cluster import servers
 from fleet.cluster.volumes import Placement, Volume, refuse_system_folder
+from fleet.errors import BackupFailed
 from fleet.messages import Text, localized, translate
 from fleet.models import Machine
 from fleet.settings import Settings
@@ -49,6 +55,7 @@ _VOLUME = THIS_MACHINE | {
     "machine": MACHINE | {"description": "The machine to restore it on. Default: its own"},
     "path": _NAME | {"description": "Its folder on another machine. Default: the same"},
     "backup": _NAME | {"description": "The id of a backup. Default: the newest"},
+    "only": _NAME | {"maxLength": 4096, "description": "One file or folder. Default: all"},
     "time": _FILLED,
     "machines": FILLED_IN,
 }
@@ -81,6 +88,7 @@ async def require_repository(api: MusterApi, given: Arguments) -> Arguments:
 
 def _volume_title(given: Arguments, language: str) -> str:
     key = "restore-volume-title" + ("-elsewhere" if given.get("machines") else "")
+    key = "restore-volume-title-only" if given.get("only") else key
     return translate(key, language, **given)
 
 
@@ -95,10 +103,7 @@ class BackupTools(ToolSet):
     async def _volume_request(self, given: Arguments) -> Request:
         """The flow looks at the folders themselves, and asks the guard again under its lock."""
         state, known = await self.api.backups(), await self.api.machines()
-        placement = Placement(moves=tuple(each.volume for each in state.volumes))
-        if all(each.name != given["volume"] for each in placement.moves):
-            raise localized(ToolRefused, "restore-volume-unknown", volume=given["volume"])
-        before = placement.choose(given["volume"], given.get("source"))
+        placement, before = _chosen(state, given)
         backup = _backup_of(before, state, given.get("backup"))
         target = _target(before, given.get("machine", before.machine), known)
         after = placement.destination(before, target.name, given.get("path"))
@@ -118,9 +123,22 @@ class BackupTools(ToolSet):
         if after != before:
             moved = {"path": after.path, "machines": [before.machine]}
             lines = [Text("restore-volume-moves", **words), Text("restore-volume-leaves", **words)]
+            if self._is_beside_backup(before, target):
+                lines.append(Text("restore-volume-beside-backup", **words))
+        if only := inner_path(given.get("only", "")):
+            if moved:
+                raise localized(ToolRefused, "restore-volume-only-here")
+            exact["only"] = only
+            lines[0] = Text("restore-volume-replaces-only", **words, only=only)
         lines.append(Text("restore-volume-jobs", count=len(jobs), jobs=", ".join(jobs)))
         changes = {before.machine: Disturbance(interrupts=tuple(jobs))}
         return await self._guarded(known, changes, exact | moved, lines)
+
+    def _is_beside_backup(self, volume: Volume, machine: Machine) -> bool:
+        with suppress(BackupFailed):  # an agent on another computer has no kit
+            last = volume_status.read(self.settings).get(volume.id, volume_status.Latest())
+            return is_only_on(repository_of(self.settings), last.copied_to, machine)
+        return False
 
     async def _settle_volume(self, given: Arguments) -> Arguments:
         return (await self._volume_request(given)).exact
@@ -143,7 +161,29 @@ class BackupTools(ToolSet):
         parameters = {"name": given["volume"], "source": given["source"], "backup": given["backup"]}
         if given["machine"] != given["source"]:
             parameters |= {"to": given["machine"], "path": given["path"]}
+        parameters |= {"only": given.get("only"), "accept": acceptance(given)["accept"]}
         return await self._start("restore-volume", parameters, given, caller)
+
+    async def _settle_as_is(self, given: Arguments) -> Arguments:
+        _, volume = _chosen(await self.api.backups(), given)
+        return {"volume": volume.name, "source": volume.machine}
+
+    async def _preview_as_is(self, _: Arguments) -> Preview:
+        return Preview.of(Text("backup-volume-as-is-preview").to)
+
+    @tool(
+        takes({"volume": _NAME, "source": _VOLUME["source"]}, "volume"),
+        Risk.WRITE,
+        settle=_settle_as_is,
+        preview=_preview_as_is,
+        titled=titled("backup-volume-as-is-title"),
+        idempotent=True,
+        by_hand=True,
+    )
+    async def backup_volume_as_is(self, given: Arguments, caller: Caller) -> ToolResult:
+        """Back up a host volume although it is almost empty, or a mount has gone."""
+        parameters = {"name": given["volume"], "source": given["source"], "as_is": True}
+        return await self._start("backup-volume", parameters, given, caller)
 
     async def _cluster_request(self, given: Arguments) -> Request:
         state, known = await self.api.backups(), await self.api.machines()
@@ -175,7 +215,8 @@ class BackupTools(ToolSet):
     )
     async def restore_cluster(self, given: Arguments, caller: Caller) -> ToolResult:
         """Replace the cluster's jobs, variables, settings and tokens with a backup."""
-        return await self._start("restore-cluster", {"backup": given["backup"]}, given, caller)
+        parameters = {"backup": given["backup"], "accept": acceptance(given)["accept"]}
+        return await self._start("restore-cluster", parameters, given, caller)
 
     async def _settle_kit(self, given: Arguments) -> Arguments:
         return await require_repository(self.api, given)
@@ -214,7 +255,7 @@ class BackupTools(ToolSet):
     ) -> ToolResult:
         run = await self.prefect.create_run(
             f"{flow}/{flow}",
-            {**parameters, "accept": acceptance(given)["accept"]},
+            dict(parameters),
             idempotency_key=caller.approval or uuid.uuid4().hex,
             name=given.get("volume", flow),
             tags=machine_tags([given["machine"]] if "machine" in given else ()),
@@ -236,6 +277,13 @@ def _check_repository(state: BackupOverview) -> None:
         raise (
             ToolRefused(state.problem) if state.problem else localized(ToolRefused, "backup-unset")
         )
+
+
+def _chosen(state: BackupOverview, given: Arguments) -> tuple[Placement, Volume]:
+    placement = Placement(moves=tuple(each.volume for each in state.volumes))
+    if all(each.name != given["volume"] for each in placement.moves):
+        raise localized(ToolRefused, "restore-volume-unknown", volume=given["volume"])
+    return placement, placement.choose(given["volume"], given.get("source"))
 
 
 def _backup_of(volume: Volume, state: BackupOverview, wanted: str | None) -> StoredBackup:

@@ -1,6 +1,7 @@
 """`./muster volume`: the host volumes in which jobs keep their data."""
 
 from functools import partial
+from pathlib import PurePosixPath
 from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
@@ -16,13 +17,20 @@ if TYPE_CHECKING:
     from tasks.volumes.restore import Plan
 
 app = typer.Typer(
-    cls=Group, help="Jobs' host volumes: list, add, remove, restore, move.", no_args_is_help=True
+    cls=Group,
+    help="Jobs' host volumes: list, add, remove, back up, restore, move.",
+    no_args_is_help=True,
 )
+
+_TITLES = {"saved_at": "last backup", "verified_at": "verified"}
 
 Name = Annotated[str, typer.Argument(metavar="VOLUME", help="The volume.", show_default=False)]
 Source = Annotated[
     str | None,
     typer.Option("--from", metavar="MACHINE", help="Its machine, if several have such a volume."),
+]
+Backup = Annotated[
+    str | None, typer.Option(metavar="ID", help="This backup instead of the newest.")
 ]
 NewPath = Annotated[
     str | None,
@@ -46,21 +54,71 @@ def list_volumes(
     if name:
         volume = volumes.read(loaded).choose(name, source)
         found = [each.model_dump() for each in VolumeRepository(loaded).backups(volume)]
-        columns, none = ("id", "time", "machine"), f"{volume} has no backup yet: muster backup now"
+        columns = ("id", "time", "machine", "size", "files")
+        none = f"{volume} has no backup yet: muster backup now"
     else:
         found = _overview(loaded)
-        columns = ("name", "machine", "path", "state", "saved_at")
+        columns = ("name", "machine", "path", "state", "size", "saved_at", "verified_at")
         none = "There are no volumes. Create one: muster volume add NAME MACHINE"
     if as_json:
         print_json(found)
     elif found:
-        titles = [each.replace("saved_at", "last backup") for each in columns]
-        print_table(titles, [[each[column] for column in columns] for each in found])
+        titles = [_TITLES.get(each, each) for each in columns]
+        shown = [each | {"size": _size(each["size"])} for each in found]
+        print_table(titles, [[each[column] for column in columns] for each in shown])
         for each in found:
-            if failure := each.get("failure"):
+            for failure in filter(None, (each.get("failure"), each.get("damage"))):
                 typer.secho(f"{each['name']}: {failure}", fg="yellow", err=True)
     else:
         typer.echo(none)
+
+
+@app.command("files")
+def files(
+    name: Name,
+    path: Annotated[str, typer.Argument(help="A folder in the volume.", show_default=False)] = "",
+    backup: Backup = None,
+    source: Source = None,
+    as_json: AsJson = False,
+) -> None:
+    """List a folder of a volume's backup."""
+    from fleet.cluster import volumes
+    from fleet.remote_text import sanitize
+    from tasks.volumes.repository import VolumeRepository
+
+    loaded = settings_for_machines()
+    volume, repository = volumes.read(loaded).choose(name, source), VolumeRepository(loaded)
+    found = repository.contents(repository.choose(volume, backup), path)
+    if as_json:
+        print_json(found)
+    elif found:
+        rows = [(sanitize(e.path, 4096), e.kind, _size(e.size), e.changed_at) for e in found]
+        print_table(("path", "kind", "size", "changed"), rows)
+    else:
+        typer.echo("This folder is empty.")
+
+
+@app.command("backup")
+def back_up(
+    name: Name,
+    *,
+    as_is: Annotated[
+        bool, typer.Option("--as-is", help="Although it is almost empty, or a mount has gone.")
+    ] = False,
+    source: Source = None,
+    as_json: AsJson = False,
+) -> None:
+    """Back up one volume now. Its jobs pause briefly if they write meanwhile."""
+    from cli.output.steps import shown_steps
+    from tasks.volumes.backup import save_volume
+
+    loaded, step = settings_for_machines(), shown_steps(as_json=as_json)
+    outcome = save_volume(loaded, name, source, as_is=as_is, step=step)
+    if as_json:
+        print_json(outcome)
+    typer.echo(outcome.sentence(), err=as_json or not outcome.backup)
+    if not outcome.backup:
+        raise typer.Exit(1)
 
 
 @app.command("restore")
@@ -70,8 +128,9 @@ def restore(
     to: Annotated[
         str | None, typer.Option(metavar="MACHINE", help="Restore it on another machine.")
     ] = None,
-    backup: Annotated[
-        str | None, typer.Option(metavar="ID", help="This backup instead of the newest.")
+    backup: Backup = None,
+    only: Annotated[
+        str | None, typer.Option(metavar="PATH", help="Only this file or folder in the volume.")
     ] = None,
     source: Source = None,
     path: NewPath = None,
@@ -80,7 +139,7 @@ def restore(
     as_json: AsJson = False,
 ) -> None:
     """Restore a volume from a backup, also when its machine is dead. Its jobs follow."""
-    given = {"name": name, "source": source, "to": to, "path": path, "backup": backup}
+    given = {"name": name, "source": source, "to": to, "path": path, "backup": backup, "only": only}
     _place("restore-volume", given, yes=yes, force=force, as_json=as_json)
 
 
@@ -103,6 +162,7 @@ def move(
 def _place(flow: str, given: dict[str, Any], *, yes: bool, force: bool, as_json: bool) -> None:
     from cli.flow_run import run_to_end
     from cli.losses import accepted
+    from fleet.messages import translate
     from tasks.volumes.jobs import VolumeJobs
     from tasks.volumes.restore import Request, plan
 
@@ -110,6 +170,8 @@ def _place(flow: str, given: dict[str, Any], *, yes: bool, force: bool, as_json:
     request = Request.model_validate(given | {"is_move": flow == "move-volume"})
     planned = plan(loaded, fleet := known_machines(loaded), request)
     tell(_preview(planned))
+    if planned.is_beside_backup:
+        tell(translate("restore-volume-beside-backup", "en", machine=planned.after.machine))
     if not planned.is_there:
         changes = VolumeJobs(loaded, fleet, planned.before).disturbances()
         given |= accepted(loaded, changes, may_lose=force or not yes)
@@ -128,13 +190,19 @@ def _preview(plan: "Plan") -> str:
         return (
             f"{after.name} is already on {after.machine}, and keeps its files. Checking its jobs."
         )
-    where = f"{after.path} on {after.machine}"
+    where = f"{PurePosixPath(after.path, plan.only)} on {after.machine}"
     if plan.backup is None:
         return f"The jobs that use {before} stop, and start again with its files in {where}."
     return (
         f"The jobs that use {before} stop, and start again with the backup of "
-        f"{plan.backup.time.astimezone():%F %R} in {where}. They will not see later changes."
+        f"{plan.backup.time.astimezone():%F %R} in {where}. They will not see later changes there."
     )
+
+
+def _size(size: Any) -> str | None:
+    from fleet.backup.volume_backups import size_text
+
+    return None if size is None else size_text(size)
 
 
 def _overview(settings: "Settings") -> list[dict[str, object]]:

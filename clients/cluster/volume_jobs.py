@@ -15,6 +15,7 @@ from fleet.models import Frozen
 from fleet.remote_text import sanitize
 
 _MODE, _COMMAND = "muster_backup", "muster_backup_command"
+_MAX_PAUSE = "muster_backup_max_pause"
 _OUTPUT_BYTES = 8192
 
 
@@ -29,6 +30,9 @@ class Mount(Frozen):
     status: str
     wants_stop: bool
     commands: dict[str, str]
+    wants_no_pause: bool = False
+    is_read_only: bool = False
+    max_pause: str | None = None
 
 
 def mounts(nomad: Nomad, machine: str, volume: str) -> list[Mount]:
@@ -54,12 +58,17 @@ def mount_of(allocation: Raw, volume: str) -> Mount | None:
         for task in group["Tasks"]
         if labels & {each["Volume"] for each in task.get("VolumeMounts") or ()}
     }
+    # A raw_exec task cannot mount a volume, and uses its folder.
+    users = [*meta.values()] or [shared | (task.get("Meta") or {}) for task in group["Tasks"]]
     states = allocation.get("TaskStates") or {}
     return Mount(
         allocation=allocation["ID"],
         job=name_of(job),
         status=allocation["ClientStatus"],
         wants_stop=any(each.get(_MODE) == "stop" for each in meta.values()),
+        wants_no_pause=any(each.get(_MODE, "").strip().lower() == "live" for each in users),
+        is_read_only=all(group["Volumes"][label].get("ReadOnly") for label in labels),
+        max_pause=next((each[_MAX_PAUSE] for each in users if _MAX_PAUSE in each), None),
         commands={
             task: each[_COMMAND]
             for task, each in meta.items()

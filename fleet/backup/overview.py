@@ -29,6 +29,8 @@ class StoredBackup(Frozen):
     time: datetime
     machine: str
     volume: str | None = None
+    size: int | None = None
+    files: int | None = None
 
 
 class Listing(Frozen):
@@ -50,6 +52,8 @@ class Outcome(Frozen):
 class VolumeRow(Outcome):
     id: str
     volume: Volume
+    is_wanted: bool = True
+    latest: volume_status.Latest = volume_status.Latest()
 
 
 class ClusterBackup(Frozen):
@@ -186,7 +190,14 @@ def _digest(kit: Repository) -> str:
 def _volumes(settings: Settings) -> tuple[VolumeRow, ...]:
     latest = volume_status.read(settings)
     return tuple(
-        VolumeRow(id=each.id, volume=each, succeeded_at=last.saved_at, failure=last.failure)
+        VolumeRow(
+            id=each.id,
+            volume=each,
+            succeeded_at=last.saved_at,
+            failure=last.failure,
+            is_wanted=volume_status.is_wanted(settings, each),
+            latest=last,
+        )
         for each in volumes.read(settings).volumes
         for last in [latest.get(each.id, volume_status.Latest())]
     )

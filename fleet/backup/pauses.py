@@ -1,7 +1,7 @@
 """The jobs that a backup has paused on purpose, so that no alert is raised for them."""
 
 import time
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from contextlib import suppress
 from pathlib import Path
 
@@ -14,7 +14,7 @@ _RECOVERY_SECONDS = 60.0
 
 
 class _Pauses(Frozen):
-    until: dict[str, float] = {}
+    until: Mapping[str, float] = {}
 
 
 def announce(settings: Settings, jobs: Collection[str], seconds: float) -> None:

@@ -2,15 +2,18 @@
 
 import ipaddress
 from collections.abc import Iterable, Sequence
+from contextlib import suppress
 from datetime import datetime, timedelta
 
 from sqlalchemy.orm import Session
 
 from fleet.backup import recovery, repository, status, volume_status
+from fleet.backup.volume_problems import is_only_on
 from fleet.cluster import volumes
 from fleet.conditions.finding import Finding
-from fleet.errors import SetupFailed
+from fleet.errors import BackupFailed, SetupFailed
 from fleet.health.models import Health, Watched
+from fleet.registry import machines
 from fleet.registry.health import addresses_of_machines_older_than
 from fleet.settings import Settings
 
@@ -32,10 +35,15 @@ def find(
     )
     if recovery.is_stalled(settings):
         found.append(Finding(kind="backup_restore_unfinished"))
-    return found + _of_volumes(settings, {each.name for each in fleet}, now)
+    of_volumes = _of_volumes(settings, session, {each.name for each in fleet}, now)
+    damage = {"causes": tuple(e.id for e in of_volumes if e.kind == "volume_backup_damaged")}
+    found = [e.model_copy(update=damage) if e.kind == _FAILED["check"] else e for e in found]
+    return found + of_volumes
 
 
-def _of_volumes(settings: Settings, names: set[str], now: datetime) -> list[Finding]:
+def _of_volumes(
+    settings: Settings, session: Session, names: set[str], now: datetime
+) -> list[Finding]:
     if not (repository.is_configured(settings) and (latest := volume_status.read(settings))):
         return []
     try:
@@ -43,7 +51,16 @@ def _of_volumes(settings: Settings, names: set[str], now: datetime) -> list[Find
     except SetupFailed as error:  # must not stop the other notifications
         return [Finding(kind="volume_backup_failed", values={"reason": error.detail})]
     wanted = [each for each in known if volume_status.is_wanted(settings, each)]
-    return volume_status.problems(wanted, latest, now, MAX_AGE)
+    found = volume_status.problems(wanted, latest, now, MAX_AGE)
+    with suppress(BackupFailed):  # then the backup fails, which has its own item
+        kit = repository.repository_of(settings)
+        found += [
+            Finding(kind="volume_backup_same_machine", machine=each.machine, subject=each.name)
+            for each in wanted
+            if (last := latest.get(each.id)) and last.saved_at
+            if is_only_on(kit, last.copied_to, machines.get(session, each.machine))
+        ]
+    return found
 
 
 def _failed_units(health: Health) -> Sequence[str]:

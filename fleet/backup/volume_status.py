@@ -1,7 +1,8 @@
 """The outcome of each host volume's latest backup: `volume-backups.json` in the home."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from datetime import datetime, timedelta
+from functools import partial
 from typing import Any, Literal
 
 from pydantic import TypeAdapter, ValidationError
@@ -25,7 +26,7 @@ class Latest(Frozen):
     """Why the last attempt refused the folder."""
     is_interrupted: bool = False
     """An attempt may have stored data that is in no backup yet."""
-    backup_id: str | None = None
+    saved_in: str | None = None
     pause_seconds: float | None = None
     changed_meanwhile: str | None = None
     """A file that changed in the last backup although no job had opted out of the pause."""
@@ -76,7 +77,8 @@ def problems(
 ) -> list[Finding]:
     """The problems with these volumes' backups. Pure."""
     known = [(each, latest[each.id]) for each in volumes if each.backup and each.id in latest]
-    found = []
+    found = [each for volume, last in known for each in _of_its_own(volume, last)]
+    known = [(volume, last) for volume, last in known if not last.suspicion]
     if failed := [
         f"{volume}: {last.failure.rstrip('.')}" for volume, last in known if last.failure
     ]:
@@ -84,3 +86,11 @@ def problems(
     if old := [str(v) for v, last in known if last.saved_at and now - last.saved_at > max_age]:
         found.append(Finding(kind="volume_backup_old", values={"volumes": ", ".join(old)}))
     return found
+
+
+def _of_its_own(volume: Volume, last: Latest) -> Iterator[Finding]:
+    finding = partial(Finding, machine=volume.machine, subject=volume.name, severity="critical")
+    if last.suspicion:
+        yield finding(kind=f"volume_{last.suspicion}", evidence=last.failure or "")
+    if last.damage:
+        yield finding(kind="volume_backup_damaged", evidence=last.damage)

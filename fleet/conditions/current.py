@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 from sqlalchemy.orm import Session
 
 from fleet import todo
-from fleet.backup import problems
+from fleet.backup import problems, volume_problems
 from fleet.conditions.finding import Finding
 from fleet.conditions.model import Condition, Mute, Status, conditions
 from fleet.conditions.rules import muster, requests, silence
@@ -48,6 +48,7 @@ def snapshot(
         *requests.failed_setups(fleet, failed),
         *failed,
     ]
+    findings = volume_problems.with_restores(settings, findings)
     if settings.health_every:
         valid_until = {each.name: each.valid_until for each in watched}
         findings += silence.unwatched(fleet, valid_until, started_at, now)

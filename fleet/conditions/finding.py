@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from datetime import datetime
 from typing import Literal
 
-from pydantic import BaseModel
+from pydantic import BaseModel, Field
 
 from fleet.messages import has_message, translate
 
@@ -37,6 +37,7 @@ class Finding(BaseModel, frozen=True, from_attributes=True):
     since: datetime | None = None
     due: datetime | None = None
     text: str = ""
+    remedy_variant: str = Field(default="", exclude=True)
 
     @property
     def id(self) -> str:
@@ -52,7 +53,8 @@ class Finding(BaseModel, frozen=True, from_attributes=True):
         """
         if not part and self.text and (language == "en" or self.since is None):
             return self.text  # earlier releases stored no values
-        key = "-".join(filter(None, ("condition", self.kind.replace("_", "-"), part)))
+        variant = self.remedy_variant if part == "remedy" else ""
+        key = "-".join(filter(None, ("condition", self.kind.replace("_", "-"), part, variant)))
         if part and not has_message(key):
             return ""
         return translate(key, language, machine=self.machine, subject=self.subject, **self.values)

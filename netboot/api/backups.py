@@ -4,13 +4,14 @@ import hashlib
 from contextlib import suppress
 from typing import Annotated
 
-from fastapi import APIRouter, Path, Security
+from fastapi import APIRouter, Path, Query, Security
 from pydantic import BaseModel, ConfigDict
 from starlette.convertors import StringConvertor, register_url_convertor
 
 from fleet.backup import overview
 from fleet.backup.overview import BackupContents, BackupOverview
 from fleet.backup.repository import Repository
+from fleet.backup.volume_backups import BackupFolder
 from fleet.errors import BackupFailed, InvalidRequest
 from fleet.remote_text import sanitize
 from netboot.api.access import OPERATOR_KEY, Credentials, ForOperators, is_operator
@@ -44,6 +45,20 @@ def backups(services: Use, again: bool = False) -> BackupOverview:
     """The state of the backups. Their list is read every 15 minutes, or with `again` now."""
     settings = services.settings
     return overview.read(settings, services.backups.listing(settings, again=again))
+
+
+@router.get("/{backup:hex}/files", responses=documented(404, 503, *_ALWAYS))
+def backup_files(
+    backup: Annotated[str, Path(pattern=r"^[0-9a-f]{8}$", examples=["4f2a9c1e"])],
+    services: Use,
+    path: Annotated[str, Query(max_length=4096)] = "",
+    search: Annotated[str, Query(max_length=255)] = "",
+) -> BackupFolder:
+    """A folder of a volume's backup: the first 500 entries whose names contain `search`."""
+    try:
+        return services.backups.folder(services.settings, backup, path, search)
+    except BackupFailed as error:
+        raise InvalidRequest(error.detail, remedy=error.remedy) from None
 
 
 @router.get("/{backup:hex}", responses=documented(404, 503, *_ALWAYS))

@@ -59,8 +59,8 @@ HEALTH = (
     "prometheus-node-exporter-collectors",
     "smartmontools",
 )
-# Frozen for the roles `consul` and `nomad`: names of services, and bridge networks.
-CLUSTER = ("containernetworking-plugins", "dnsmasq-base", "iproute2", "iptables")
+# Frozen for members of a cluster: names of services, bridge networks, and backups of volumes.
+CLUSTER = ("containernetworking-plugins", "dnsmasq-base", "iproute2", "iptables", "restic")
 KERNELS = ("linux-image-amd64", "linux-image-cloud-amd64")
 # Packages of one group conflict with those of the other.
 LOADERS = (

@@ -15,6 +15,7 @@ from fleet.errors import BackupFailed
 from fleet.models import Frozen
 from fleet.settings import Settings
 from tasks.backup import databases, work
+from tasks.volumes.check import Verified, check_volumes
 
 _OLDER = "`muster backup list` shows the backups; choose one with `muster restore --backup ID`."
 
@@ -25,11 +26,12 @@ class Checked(Frozen):
     backup: Snapshot
     files: int
     databases: tuple[str, ...]
+    data: Verified
 
     def sentence(self) -> str:
         return (
             f"Backup {self.backup.id} of {self.backup.time:%F %R %Z} is intact: {self.files} "
-            f"files, with the databases {', '.join(self.databases)}."
+            f"files, with the databases {', '.join(self.databases)}. {self.data.sentence()}"
         )
 
 
@@ -56,9 +58,12 @@ def check(settings: Settings, step: work.Steps = work.quietly) -> Checked:
             snapshot = choose(restic.snapshots(), None, status.read(settings.home).home_id)
             restic.check()
         manifest = fetch(restic, snapshot, folder, step)
+        data = check_volumes(settings, step)
         status.update(settings.home, checked_at=began)
         work.succeeded(settings, "check", began)
-    return Checked(backup=snapshot, files=manifest.count, databases=tuple(manifest.databases))
+    return Checked(
+        backup=snapshot, files=manifest.count, databases=tuple(manifest.databases), data=data
+    )
 
 
 def choose(snapshots: Sequence[Snapshot], wanted: str | None, home_id: str | None) -> Snapshot:

@@ -1,10 +1,13 @@
-"""Back up all host volumes. The control node pulls them, so no member can reach the repository."""
+"""Back up all host volumes, each as its jobs ask for."""
 
+import re
 from collections.abc import Sequence
 from contextlib import closing, suppress
-from datetime import UTC, datetime
+from functools import partial
 
+from clients.cluster.volume_jobs import Mount
 from fleet.backup import volume_status
+from fleet.backup.volume_backups import SuspectFolder, VolumeBackup, size_text
 from fleet.backup.volume_status import Latest
 from fleet.cluster import volumes
 from fleet.cluster.volumes import Volume
@@ -12,11 +15,16 @@ from fleet.errors import BackupFailed, MusterError, Unreachable
 from fleet.models import Frozen, Machine
 from fleet.registry import machines
 from fleet.registry.database import open_registry
+from fleet.remote_text import sanitize
 from fleet.settings import Settings
 from tasks.backup import work
 from tasks.volumes.folder import RemoteFolder
 from tasks.volumes.jobs import VolumeJobs
-from tasks.volumes.repository import VolumeBackup, VolumeRepository
+from tasks.volumes.repository import Progress, VolumeRepository
+from tasks.volumes.transfer import Pause
+
+_MAX_PAUSE = "5m"
+_SECONDS = {"": 1, "s": 1, "m": 60, "h": 3600}
 
 
 class Outcome(Frozen):
@@ -26,18 +34,25 @@ class Outcome(Frozen):
     machine: str
     backup: str | None = None
     failure: str | None = None
+    size: int | None = None
+    pause_seconds: float | None = None
+    changed_meanwhile: str | None = None
 
     def sentence(self) -> str:
         what = f"The volume {self.volume} on {self.machine}"
-        if self.backup:
-            return f"{what} is in backup {self.backup}."
-        return f"{what} was not backed up: {self.failure or 'the machine is switched off.'}"
+        if not self.backup:
+            return f"{what} was not backed up: {self.failure or 'the machine is switched off.'}"
+        text = f"{what} is in backup {self.backup}: {size_text(self.size or 0)}"
+        if self.pause_seconds is not None:
+            text += f", with a pause of {self.pause_seconds:.1f} s"
+        if self.changed_meanwhile:
+            text += f". It is not of one instant, as {self.changed_meanwhile} changed meanwhile"
+        return f"{text}."
 
 
 def save_volumes(settings: Settings, step: work.Steps = work.quietly) -> list[Outcome]:
     """Back up each volume, whatever becomes of the others, and record the outcomes."""
-    with closing(open_registry(settings.registry_url)) as registry, registry.read() as session:
-        fleet = machines.listing(session)
+    fleet = _fleet(settings)
     names = {each.name for each in fleet}
     with work.locked(settings):
         known = [each for each in volumes.read(settings).volumes if each.machine in names]
@@ -46,52 +61,112 @@ def save_volumes(settings: Settings, step: work.Steps = work.quietly) -> list[Ou
             return []
         repository = VolumeRepository(settings)
         outcomes = [_attempt(repository, VolumeJobs(settings, fleet, v), step) for v in wanted]
+        # An unfinished backup that has filled the repository must not block all others.
+        is_full = any(re.search("is (its disk )?full", each.failure or "") for each in outcomes)
         with step("delete old backups of volumes"):
-            repository.prune_volumes()
+            repository.prune_volumes(keep_unfinished=not is_full)
     return outcomes
 
 
-def _attempt(repository: VolumeRepository, jobs: VolumeJobs, step: work.Steps) -> Outcome:
+def save_volume(
+    settings: Settings,
+    name: str,
+    source: str | None = None,
+    *,
+    as_is: bool = False,
+    step: work.Steps = work.quietly,
+) -> Outcome:
+    """Back up one volume; with `as_is`, also if it seems to have lost its data."""
+    with work.locked(settings):
+        jobs = VolumeJobs(settings, _fleet(settings), volumes.read(settings).choose(name, source))
+        return _attempt(VolumeRepository(settings), jobs, step, as_is=as_is)
+
+
+def pause_for(mounts: Sequence[Mount]) -> Pause | None:
+    """Whom to pause, and for how long at most; None if every writer opts out. Pure."""
+    paused = [each for each in mounts if not (each.wants_no_pause or each.is_read_only)]
+    spared = [each for each in mounts if each.wants_no_pause and not each.is_read_only]
+    if spared and not paused:
+        return None
+    return Pause(
+        seconds=min(map(_seconds, [e.max_pause for e in paused if e.max_pause] or [_MAX_PAUSE])),
+        allocations=tuple(each.allocation for each in paused),
+        spared=tuple(each.allocation for each in spared),
+        jobs=tuple(each.job for each in paused),
+    )
+
+
+def _seconds(duration: str) -> int:
+    if not (found := re.fullmatch(r"([1-9][0-9]{0,4}) ?([smh]?)", duration.strip().lower())):
+        raise BackupFailed(
+            f"A job's muster_backup_max_pause is “{sanitize(duration, 40)}”.",
+            remedy="Use a duration such as 30s or 10m.",
+        )
+    return int(found[1]) * _SECONDS[found[2]]
+
+
+def _fleet(settings: Settings) -> Sequence[Machine]:
+    with closing(open_registry(settings.registry_url)) as registry, registry.read() as session:
+        return machines.listing(session)
+
+
+def _attempt(
+    repository: VolumeRepository, jobs: VolumeJobs, step: work.Steps, *, as_is: bool = False
+) -> Outcome:
     settings, volume = jobs.settings, jobs.volume
     machine = holder_of(volume, jobs.fleet)
-    outcome = Outcome(volume=volume.name, machine=volume.machine)
+    outcome = partial(Outcome, volume=volume.name, machine=volume.machine)
     try:
-        with step(f"back up the volume {volume}"):
-            return outcome.model_copy(update={"backup": _save(repository, jobs, machine).id})
+        with step(f"back up the volume {volume}") as progress:
+            backup = _save(repository, jobs, machine, as_is, progress)
     except MusterError as error:
         saved_at = volume_status.read(settings).get(volume.id, Latest()).saved_at
         # The age of its last backup raises an alert in time.
         if isinstance(error, Unreachable) and machine.health.status == "off" and saved_at:
-            return outcome
+            return outcome()
+        suspicion = error.suspicion if isinstance(error, SuspectFolder) else None
+        failure = error.detail if isinstance(error, Unreachable) else str(error)
         with suppress(OSError):
-            volume_status.record(settings, volume, Latest(saved_at=saved_at, failure=error.detail))
-        return outcome.model_copy(update={"failure": error.detail})
+            recorded = error.detail if suspicion else failure
+            volume_status.update(settings, volume.id, failure=recorded, suspicion=suspicion)
+        return outcome(failure=failure)
+    last = volume_status.read(settings)[volume.id]
+    return outcome(
+        backup=backup.id,
+        size=backup.size,
+        pause_seconds=last.pause_seconds,
+        changed_meanwhile=last.changed_meanwhile,
+    )
 
 
-def _save(repository: VolumeRepository, jobs: VolumeJobs, machine: Machine) -> VolumeBackup:
+def _save(
+    repository: VolumeRepository, jobs: VolumeJobs, machine: Machine, as_is: bool, show: Progress
+) -> VolumeBackup:
     folder = RemoteFolder(jobs.settings, machine, jobs.volume.path)
-    folder.state()  # stop no job for a machine that does not answer
+    if machine.health.status != "online":
+        folder.state()  # the cluster may be off with it
     mounts = jobs.mounts()
-    jobs.run_commands(mounts)
     stopping = {each.job for each in mounts if each.wants_stop}
+    if stopping or any(each.commands for each in mounts):
+        folder.state()  # disturb no job for a machine that does not answer
+    jobs.run_commands(mounts)
+    pause = pause_for(mounts)
+    save = partial(repository.save, jobs.volume, folder, pause=pause, as_is=as_is, progress=show)
     if not stopping:
-        return store(repository, jobs.volume, folder)
+        return save()
     if jobs.is_drained(machine):
         raise BackupFailed(
             f"{machine.name} accepts no jobs, so {', '.join(stopping)} could not start again there."
         )
     with jobs.stopped(only_if_asked=True):
-        backup = store(repository, jobs.volume, folder)
+        backup = save()
     jobs.wait_until_started(stopping)
     return backup
 
 
 def store(repository: VolumeRepository, volume: Volume, folder: RemoteFolder) -> VolumeBackup:
-    """Back up a volume as it is now, and record that. The caller holds the backup lock."""
-    began = datetime.now(UTC)
-    backup = repository.save(volume, folder)
-    volume_status.record(folder.settings, volume, Latest(saved_at=began))
-    return backup
+    """Back up a volume whose jobs are stopped. The caller holds the backup lock."""
+    return repository.save(volume, folder, pause=pause_for(()))
 
 
 def holder_of(volume: Volume, fleet: Sequence[Machine]) -> Machine:

@@ -1,26 +1,47 @@
-"""A host volume's folder on its machine. Its files travel as a tar stream over the pinned SSH."""
+"""A host volume's folder on its machine. Everything travels over the pinned SSH."""
 
+import io
 import os
 import shlex
 import subprocess
 import tempfile
-from collections.abc import Iterator
-from contextlib import AbstractContextManager, contextmanager, suppress
+import zipfile
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
-from typing import IO
+from typing import IO, TypeVar
 
 from clients.ssh.client import error_output
+from fleet.backup.volume_backups import SuspectFolder
 from fleet.errors import BackupFailed
+from fleet.failure_output import cause_in
+from fleet.host.dialogue import dialogue
 from fleet.host.ssh_logins import login
 from fleet.host.ssh_options import SSH_FAILED, connection_error, ssh_command, write_known_hosts
 from fleet.models import Machine
 from fleet.remote_text import sanitize
 from fleet.settings import Settings
+from tasks.volumes.member.link import Message, receive, send
 
 SCRIPT = Path(__file__).with_name("folder.sh")
 _EXIT_SECONDS = 2.0
 _MAX_OUTPUT = 1000
+_UNMOUNTED = 32
+# Reads the package `member` from standard input, so nothing of it is installed on the machine.
+_LOADER = """import os, sys
+code = os.memfd_create("muster-backup")
+os.write(code, sys.stdin.buffer.read(int(sys.stdin.buffer.readline())))
+sys.path.insert(0, f"/proc/self/fd/{code}")
+__import__("member.main").main.main()"""
+_REMEDIES = {
+    "room": "A restore needs room for the whole volume beside the present files.",
+    "pause": "Raise muster_backup_max_pause in the job's meta; see docs/volume-backups.md.",
+    "install": "Install restic there. If it has only the frozen mirror, first: muster assets build",
+}
+
+T = TypeVar("T")
+Answers = Callable[[Message, bytes], tuple[Message, bytes]]
 
 
 @dataclass(frozen=True)
@@ -31,50 +52,68 @@ class RemoteFolder:
     machine: Machine
     path: str
 
+    @property
+    def cache(self) -> str:
+        """The machine's folder for restic's cache, and for what it reads during a pause."""
+        return "/var/cache/muster-backup"
+
     def state(self) -> str:
         """One of `missing`, `empty`, `used` and, if a restore has written here, `restored`."""
         return self._ask("state")
 
-    def reading(self) -> AbstractContextManager[IO[bytes]]:
-        """Yield the folder as a stream. Leaving the block raises if the stream was incomplete."""
-        return self._stream("pack")
+    def run_restic(self, request: Message, answers: Answers, parse: Callable[[Message], T]) -> T:
+        """Run the package `member` on the machine, answer its questions, and parse its result."""
+        action, seconds = request["action"], self.settings.run_timeout
+        with tempfile.TemporaryFile() as errors:
+            with dialogue(self.command(action, _LOADER), seconds, stderr=errors) as (ssh, stream):
+                try:
+                    last = _converse(stream, request | {"folder": self.path}, answers)
+                    if last.get("what") == "done":
+                        return parse(last)
+                except ValueError as error:
+                    last = {"text": f"it sent a bad message: {error}"}
+            if not last:
+                self._check_exit(action, ssh.returncode, errors)
+            raise self._failure(action, str(last.get("text", "it ended early")), last.get("kind"))
 
-    def writing(self) -> AbstractContextManager[IO[bytes]]:
-        """Yield a stream that is unpacked beside the folder, for `replace`."""
-        return self._stream("unpack")
+    def prepare(self) -> str:
+        """Return the private folder in which a backup is unpacked as `new`, for `replace`."""
+        return self._ask("prepare")
 
-    def replace(self) -> str:
+    @contextmanager
+    def writing(self) -> Iterator[IO[bytes]]:
+        """Yield a stream for a tar archive, which is unpacked for `replace`."""
+        with self._started("unpack", subprocess.PIPE, subprocess.DEVNULL) as ssh:
+            assert ssh.stdin is not None  # noqa: S101 - for the type checker
+            yield ssh.stdin
+
+    def replace(self, only: str = "") -> str:
         """Put the unpacked files in place; return the folder with the earlier ones, if any."""
-        return self._ask("replace")
+        kept = self._ask("replace-one", only) if only else self._ask("replace")
+        return sanitize(kept, _MAX_OUTPUT)
 
-    def command(self, action: str) -> list[str]:
+    def command(self, action: str, *arguments: str) -> list[str]:
         """The command line that runs an action of the script on the machine."""
         write_known_hosts(self.settings, self.machine)
         is_root = login(self.settings, self.machine).user == "root"
         sudo = [] if is_root else ["sudo", "--non-interactive"]
         remote = [*sudo, "sh", "-c", SCRIPT.read_text("utf-8"), "sh", action, self.path]
-        return [*ssh_command(self.settings, self.machine), shlex.join(remote)]
+        return [*ssh_command(self.settings, self.machine), shlex.join([*remote, *arguments])]
 
-    def _ask(self, action: str) -> str:
+    def _ask(self, action: str, *arguments: str) -> str:
         with tempfile.TemporaryFile() as output:
-            with self._started(action, subprocess.DEVNULL, output.fileno()):
+            with self._started(action, subprocess.DEVNULL, output.fileno(), *arguments):
                 pass
-            return sanitize(_end_of(output), _MAX_OUTPUT)
+            return _end_of(output)
 
     @contextmanager
-    def _stream(self, action: str) -> Iterator[IO[bytes]]:
-        pipes = (subprocess.DEVNULL, subprocess.PIPE)
-        with self._started(action, *(pipes if action == "pack" else pipes[::-1])) as ssh:
-            stream = ssh.stdout or ssh.stdin
-            assert stream is not None  # noqa: S101 - for the type checker
-            yield stream
-
-    @contextmanager
-    def _started(self, action: str, stdin: int, stdout: int) -> Iterator["subprocess.Popen[bytes]"]:
+    def _started(
+        self, action: str, stdin: int, stdout: int, *arguments: str
+    ) -> Iterator["subprocess.Popen[bytes]"]:
         with (
             tempfile.TemporaryFile() as errors,
             subprocess.Popen(
-                self.command(action), stdin=stdin, stdout=stdout, stderr=errors
+                self.command(action, *arguments), stdin=stdin, stdout=stdout, stderr=errors
             ) as ssh,
         ):
             try:
@@ -92,20 +131,53 @@ class RemoteFolder:
                     raise
             finally:
                 ssh.kill()
-            if ssh.returncode == SSH_FAILED:
-                raise connection_error(self.machine, _end_of(errors) or "the connection was lost")
-            if ssh.returncode:
-                raise self._failure(action, _end_of(errors) or f"exit code {ssh.returncode}")
+            self._check_exit(action, ssh.returncode, errors)
 
-    def _failure(self, action: str, output: str) -> BackupFailed:
-        verb = "read" if action in {"state", "pack"} else "restore"
-        cause = sanitize(" ".join(output.splitlines()[-2:]))
+    def _check_exit(self, action: str, code: int, errors: IO[bytes]) -> None:
+        output = _end_of(errors)
+        if code == SSH_FAILED:
+            raise connection_error(self.machine, output or "the connection was lost")
+        if code == _UNMOUNTED:
+            detail = f"On {self.machine.name}, {sanitize(output)}."
+            raise SuspectFolder("unmounted", detail, "Mount it, or remove it from /etc/fstab.")
+        if code:
+            raise self._failure(
+                action, output or f"exit code {code}", action == "unpack" and "room"
+            )
+
+    def _failure(self, action: str, output: str, kind: object = None) -> BackupFailed:
+        verb = {"state": "read", "backup": "back up"}.get(action, "restore")
+        cause = cause_in(output).rstrip(".")
         return BackupFailed(
             f"Cannot {verb} {self.path} on {self.machine.name}: {cause}.",
-            remedy="A restore needs room for the whole volume beside the present files."
-            if action == "unpack"
-            else "",
+            remedy=_REMEDIES.get(str(kind), ""),
         )
+
+
+def _converse(stream: io.BufferedRWPair, request: Message, answers: Answers) -> Message:
+    """Return the machine's last message; an empty one if the connection has ended before it."""
+    prefix, reply = _program(), (request, b"")
+    while True:
+        try:
+            stream.write(prefix)
+            send(stream, *reply)
+            question, body = receive(stream)
+        except TimeoutError:
+            return {"text": "it made no progress for too long (MUSTER_RUN_TIMEOUT)"}
+        except (EOFError, ConnectionError):
+            return {}
+        if question.get("what") in ("done", "failed"):
+            return question
+        prefix, reply = b"", answers(question, body)
+
+
+def _program() -> bytes:
+    """The package `member`, as `_LOADER` reads it."""
+    packed = io.BytesIO()
+    with zipfile.ZipFile(packed, "w", zipfile.ZIP_DEFLATED) as archive:
+        for file in SCRIPT.with_name("member").glob("*.py"):
+            archive.writestr(f"member/{file.name}", file.read_bytes())
+    return b"%d\n%b" % (packed.tell(), packed.getvalue())
 
 
 def _end_of(file: IO[bytes]) -> str:

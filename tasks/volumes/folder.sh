@@ -1,4 +1,4 @@
-# Usage: sh folder.sh ACTION FOLDER. Runs as root on the machine of a host volume.
+# Usage: sh folder.sh ACTION FOLDER [ARGUMENT]. Runs as root on the machine of a host volume.
 set -eu
 umask 022
 folder=$(realpath --canonicalize-missing -- "$2")
@@ -6,10 +6,6 @@ folder=$(realpath --canonicalize-missing -- "$2")
 fail() {
     echo "$1" >&2
     exit 1
-}
-
-archive() {
-    tar --numeric-owner --acls --xattrs --xattrs-include='*' --file=- "$@"
 }
 
 move_files() {
@@ -20,6 +16,27 @@ has_files() {
     [ -n "$(find "$folder" -mindepth 1 -maxdepth 1 ! -name lost+found ! -name .muster-restore -print -quit)" ]
 }
 
+prepare() {
+    mkdir --parents -- "${work%/*}/"
+    [ -e "$work" ] || mkdir --mode=700 -- "$work"
+    # A job may have made it, or a link in its place.
+    [ "$(stat --format=%u:%a -- "$work")" = 0:700 ] || fail "$work is not root's private folder; move it away"
+    rm -rf -- "$work/new" "$work/unpacked"
+}
+
+make_old() {
+    mktemp --directory -- "$work/before-$(date -u +%Y%m%dT%H%M%SZ)-XXX"
+}
+
+# Without its disk, the folder is not the volume. The dot triggers an automount.
+above=$folder
+while [ "${above#/}" ]; do
+    if findmnt --fstab --mountpoint "$above" >/dev/null 2>&1 && ! mountpoint --quiet -- "$above/."; then
+        echo "$above is in /etc/fstab, but is not mounted" >&2
+        exit 32
+    fi
+    above=${above%/*}
+done
 [ "$folder" != / ] || fail "/ is not a folder of a job's data"
 # A restore must stay on the folder's file system, and a mount point cannot be renamed.
 if mountpoint --quiet -- "$folder"; then work=$folder/.muster-restore; else work=$folder.muster-restore; fi
@@ -32,35 +49,57 @@ state)
     else echo used
     fi
     ;;
-pack)
+backup)
     [ -d "$folder" ] || fail "the folder is missing; muster volume restore brings it back"
-    # A fixed order and no access times let restic deduplicate. 1 means that a file changed while tar read it.
-    archive --create --sparse --format=posix --sort=name --pax-option=delete=atime,delete=ctime \
-        --warning=no-file-changed --warning=no-file-removed --warning=no-file-ignored \
-        --exclude=./.muster-restore --directory="$folder" . || [ $? = 1 ]
+    exec python3 -I -X utf8 -c "$3"
+    ;;
+prepare)
+    prepare
+    echo "$work"
+    ;;
+restore)
+    exec python3 -I -X utf8 -c "$3"
     ;;
 unpack)
-    mkdir --parents -- "${work%/*}/"
-    [ -e "$work" ] || mkdir --mode=700 -- "$work"
-    # A job may have made it, or a link in its place.
-    [ "$(stat --format=%u:%a -- "$work")" = 0:700 ] || fail "$work is not root's private folder; move it away"
-    rm -rf -- "$work/new"
+    prepare
     mkdir -- "$work/new"
     # In an empty folder, tar writes through no link, and it refuses names with "..".
-    archive --extract --same-permissions --directory="$work/new" || {
+    tar --numeric-owner --acls --xattrs --xattrs-include='*' --file=- \
+        --extract --same-permissions --directory="$work/new" || {
         rm -rf -- "$work/new"
         rmdir --ignore-fail-on-non-empty -- "$work"
         exit 1
     }
+    ;;
+replace-one)
+    # Like replace, for the path $3. Its missing parents come from the backup too.
+    trap '' HUP PIPE
+    path=/$3 old=
+    [ -d "$folder" ] || fail "the folder is missing; restore the whole volume"
+    [ -e "$work/new$path" ] || [ -L "$work/new$path" ] || fail "the backup has no $3"
+    while [ ! -e "$folder${path%/*}" ]; do path=${path%/*}; done
+    for parent in "$folder${path%/*}" "$work/new${path%/*}"; do
+        [ "$(realpath -- "$parent")" = "$parent" ] || fail "${path%/*} is behind a symbolic link"
+    done
     sync --file-system -- "$work"
+    if [ -e "$folder$path" ] || [ -L "$folder$path" ]; then
+        old=$(make_old)
+        mkdir --parents -- "$old${path%/*}"
+        mv --no-target-directory -- "$folder$path" "$old$path"
+    fi
+    mv --no-target-directory -- "$work/new$path" "$folder$path"
+    rm -rf -- "$work/new"
+    sync --file-system -- "$folder"
+    echo "$old"
     ;;
 replace)
     # Prints where the earlier files are.
     trap '' HUP PIPE
     [ -d "$work/new" ] || fail "$work/new is missing"
+    sync --file-system -- "$work"
     old=
     if [ -d "$folder" ] && [ -n "$(ls -A -- "$folder")" ]; then
-        old=$(mktemp --directory -- "$work/before-$(date -u +%Y%m%dT%H%M%SZ)-XXX")
+        old=$(make_old)
     fi
     if [ "${work%/*}" = "$folder" ]; then
         move_files "$folder" "$old"

@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from typing import TypeVar
 
 from catalogue.operation import Disturbance
-from clients.cluster import volume_jobs
+from clients.cluster import volume_jobs, workload
 from clients.cluster.connection import on_nomad
 from clients.cluster.nomad import Nomad
 from clients.cluster.nomad_jobs import Jobs
@@ -22,11 +22,12 @@ from fleet.cluster import volumes
 from fleet.cluster.job_history import history_of
 from fleet.cluster.volumes import Volume
 from fleet.errors import BackupFailed, DeadlineExceeded, MusterError
+from fleet.failure_output import cause_in
 from fleet.host import locks
 from fleet.models import Machine
 from fleet.operations import drains
-from fleet.remote_text import sanitize
 from fleet.settings import Settings
+from tasks.nomad.deployment import wait_until_stable
 
 T = TypeVar("T")
 
@@ -110,6 +111,20 @@ class VolumeJobs:
         if names:
             self.ask(lambda nomad: _wait("A job has not started", lambda: problem(nomad)))
 
+    def wait_until_healthy(self, names: Collection[str]) -> None:
+        """Wait until these jobs have stayed up, and Nomad has seen their health checks pass."""
+
+        def unhealthy(nomad: Nomad) -> str:
+            own = (a for a in workload.allocations(nomad) if a.machine == self.volume.machine)
+            return ", ".join(each.job for each in own if each.job in names and not each.is_healthy)
+
+        def wait(nomad: Nomad) -> None:
+            for name in names:
+                wait_until_stable(Jobs(nomad, history_of(self.settings)), name)
+            _wait("A job does not pass its health checks", lambda: unhealthy(nomad))
+
+        self.ask(wait)
+
     def _return_first_to(self, own: Collection[Machine], jobs: Collection[str]) -> None:
         """Otherwise the jobs could start on another machine's volume of the same name."""
         self.release(own)
@@ -143,7 +158,7 @@ class VolumeJobs:
         seconds = self.settings.run_timeout
         code, output = self.ask(lambda nomad: volume_jobs.execute(nomad, mount, task, seconds))
         if code:
-            end = sanitize(history_of(self.settings).redact(output)[-300:])
+            end = cause_in(history_of(self.settings).redact(output))
             raise BackupFailed(
                 f"The backup command of the job {mount.job} exited with {code}. {end}".strip()
             )

@@ -1,100 +1,192 @@
-"""Host volumes in the home's restic repository: each backup is one tar file.
+"""Store a volume's folder in its repository, restore it, and delete old backups."""
 
-restic takes the end of a cut stream for the end of the file, and 0.14 has no --stdin-from-command.
-So a new snapshot is tagged as unfinished, and counts only once its sender has ended without error.
-"""
+from collections.abc import Callable
+from contextlib import suppress
+from functools import partial
 
-import json
-from datetime import datetime
-from typing import Any
-
-from clients.restic import VOLUME_ID_TAG, VOLUME_TAG, Restic
-from fleet.backup import status
-from fleet.backup.repository import repository_of
-from fleet.backup.schedule import retention
+from clients.restic import NoRepository
+from clients.volume_backups import VolumeBackups, VolumeRestic
+from fleet.backup import pauses, volume_status
+from fleet.backup.volume_backups import VolumeBackup, expired, inner_path, refuse_suspect
+from fleet.backup.volume_repositories import name_of, volume_ids
+from fleet.backup.volume_status import Latest
 from fleet.cluster.volumes import Volume
 from fleet.errors import BackupFailed
 from fleet.models import Frozen
-from fleet.settings import Settings
+from fleet.remote_text import sanitize
 from tasks.volumes.folder import RemoteFolder
+from tasks.volumes.transfer import Pause, Reading, Saving
 
-_FINISHED, _UNFINISHED = VOLUME_TAG, "muster-volume-unfinished"
-_FILE = "volume.tar"
+Progress = Callable[[str], None]
 
-
-class VolumeBackup(Frozen):
-    """One backup of a volume, which was on `machine` at the time."""
-
-    id: str
-    time: datetime
-    machine: str
+_EMPTY_ARCHIVE_BYTES = 10240
 
 
-class VolumeRepository(Restic):
-    """The backups of this home's volumes. Raises BackupFailed, and the folders' SSH errors."""
+class PartlyRestored(BackupFailed):
+    """All files are in place except damaged ones. `kept` has the replaced files."""
 
-    def __init__(self, settings: Settings) -> None:
-        super().__init__(settings, repository_of(settings))
-        self._home = f"home:{status.read(settings.home).home_id}"
+    kept = ""
 
-    def backups(self, volume: Volume) -> list[VolumeBackup]:
-        """A volume's backups, oldest first."""
-        return sorted(map(_backup_of, self._listed(self._tags(volume))), key=lambda b: b.time)
 
-    def choose(self, volume: Volume, wanted: str | None = None) -> VolumeBackup:
-        """The backup with the id `wanted`, else the newest."""
-        backups = self.backups(volume)
-        if not backups:
-            raise BackupFailed(
-                f"The volume {volume} has no backup in {self.repository.name}.",
-                remedy=f"If {volume.machine} still has its files, run: muster backup now",
+class _Result(Frozen):
+    pause_seconds: float | None = None
+    changed: str | None = None
+    damaged: tuple[str, ...] = ()
+    damaged_count: int = 0
+
+
+class VolumeRepository(VolumeBackups):
+    """The caller holds the backup lock. Raises BackupFailed, and the folders' SSH errors."""
+
+    def save(
+        self,
+        volume: Volume,
+        folder: RemoteFolder,
+        *,
+        pause: Pause | None = None,
+        as_is: bool = False,
+        progress: Progress = lambda _: None,
+    ) -> VolumeBackup:
+        """Store the folder as a new backup, and record that.
+
+        Raises SuspectFolder if it seems to have lost its data, unless `as_is`.
+        """
+        record = partial(volume_status.update, self._settings, volume.id)
+        last, own = self._expected(volume), self._prepared(volume)
+        if last.is_interrupted:
+            with suppress(BackupFailed):  # then the data is sent again
+                own.adopt_packs()
+        record(is_interrupted=True)
+        with own.open() as files:
+            saving = Saving(
+                files,
+                progress,
+                machine=volume.machine,
+                tags=self.tags(volume.id),
+                inspect=partial(refuse_suspect, volume.name, Latest() if as_is else last),
+                on_pause=partial(self._announce, pause),
             )
-        if found := [each for each in backups if wanted is None or each.id == wanted[:8]]:
-            return found[-1]
-        raise BackupFailed(
-            f"The volume {volume} has no backup {str(wanted)[:64]!r}.",
-            remedy=f"See: muster volume list {volume.name}",
+            try:
+                request = {"action": "backup", "pause": pause and pause.model_dump()}
+                result = self._transfer(volume.id, folder, saving, request)
+            finally:
+                backup = self._accepted(volume, saving)
+        if not (backup and saving.survey):
+            raise BackupFailed(f"{volume.machine} has stored no valid backup of {volume.name}.")
+        record(
+            **dict(saving.survey),
+            saved_at=backup.time,
+            saved_in=self.repository.name,
+            failure=None,
+            suspicion=None,
+            is_interrupted=False,
+            pause_seconds=result.pause_seconds,
+            changed_meanwhile=sanitize(result.changed)
+            if result.changed and pause and not pause.spared
+            else None,
         )
+        return backup
 
-    def save(self, volume: Volume, folder: RemoteFolder) -> VolumeBackup:
-        """Store the folder as a new backup of the volume."""
-        source = ("--stdin", f"--stdin-filename={_FILE}", f"--host={volume.machine}")
-        options = ("--json", "--quiet", f"--tag={_UNFINISHED},{self._home}")
-        with folder.reading() as stream:
-            output = self._run_locking("backup", *source, *options, stdin=stream)
-        summary = next(json.loads(line) for line in output.splitlines() if '"snapshot_id"' in line)
-        self._run_locking("tag", f"--set={self._tags(volume)}", summary["snapshot_id"])
-        # Tagging changes the id, and restic reports no failure to tag in its exit code.
-        for each in self._listed(self._tags(volume)):
-            if each.get("original", "").startswith(summary["snapshot_id"]):
-                return _backup_of(each)
-        raise BackupFailed(f"restic could not tag the new backup in {self.repository.name}.")
+    def restore(self, backup: VolumeBackup, folder: RemoteFolder, only: str = "") -> str:
+        """Replace the folder, or `only` a path in it, once the files are unpacked.
 
-    def restore(self, backup: VolumeBackup, folder: RemoteFolder) -> str:
-        """Replace the folder once the whole backup is unpacked; return where the old files are."""
-        with folder.writing() as stream:
-            self._run("dump", "--no-lock", backup.id, f"/{_FILE}", stdout=stream)
-        return folder.replace()
+        Returns where the old files are. Raises PartlyRestored if some files are damaged.
+        """
+        result, only = _Result(), inner_path(only)
+        if backup.root is None:
+            with folder.writing() as stream:
+                self.dump_archive(backup, stream)
+        else:
+            request = {"action": "restore", "backup": backup.id, "root": backup.root, "only": only}
+            request["work"] = folder.prepare()
+            with self.own(backup.volume).open() as files:
+                reading = Reading(files, lambda _: None)
+                result = self._transfer(backup.volume, folder, reading, request)
+        remedy = "Try an older backup: muster volume restore VOLUME --only PATH --backup ID"
+        if (only or ".") in result.damaged:
+            raise BackupFailed(f"{only or '/'} is damaged in backup {backup.id}.", remedy=remedy)
+        kept = folder.replace(only)
+        if not only:
+            with suppress(OSError):
+                expected = {"size": backup.size or 0, "files": backup.files, "mounts": ()}
+                if volume_status.read(self._settings).get(backup.volume, Latest()).suspicion:
+                    expected |= {"suspicion": None, "failure": None}
+                volume_status.update(self._settings, backup.volume, **expected)
+        if result.damaged:
+            error = PartlyRestored(
+                f"Backup {backup.id} is restored without its damaged files "
+                f"({result.damaged_count}): {', '.join(map(sanitize, result.damaged))}.",
+                remedy=remedy,
+            )
+            error.kept = kept
+            raise error
+        return kept
 
-    def prune_volumes(self) -> None:
-        """Delete unfinished backups, and each volume's backups that are past their retention."""
-        if unfinished := [each["id"] for each in self._listed(f"{_UNFINISHED},{self._home}")]:
-            self._run_locking("forget", *unfinished)
-        self._run_locking(
-            "forget",
-            f"--tag={_FINISHED},{self._home}",
-            "--group-by=tags",
-            *retention(self._settings),
-        )
-        # Also if nothing was forgotten: a backup that filled the disk has left no snapshot.
-        self._run_locking("prune")
+    def prune_volumes(self, *, keep_unfinished: bool = False) -> None:
+        """Delete each volume's backups that are past their retention, and all unused data.
 
-    def _tags(self, volume: Volume) -> str:
-        return f"{_FINISHED},{self._home},{VOLUME_ID_TAG}{volume.id}"
+        With `keep_unfinished`, an interrupted backup keeps its data, for the next to continue.
+        """
+        latest, errors = volume_status.read(self._settings), list[BackupFailed]()
+        # Earlier releases left these behind.
+        archives = [e["id"] for e in self.listed(f"muster-volume-unfinished,home:{self.home_id}")]
+        for volume_id in {*volume_ids(self._settings), *(each.volume for each in self.archives)}:
+            is_kept = keep_unfinished and latest.get(volume_id, Latest()).is_interrupted
+            try:
+                old = expired(self._settings, self.backups(volume_id))
+                archives += [each.id for each in old if not each.root]
+                with suppress(NoRepository):
+                    self.own(volume_id).delete(
+                        [e.id for e in old if e.root], frees_space=not is_kept
+                    )
+            except BackupFailed as error:
+                errors.append(error)
+        if archives:
+            self.delete(archives)
+            del self.archives
+        if errors:
+            raise errors[0]
 
-    def _listed(self, tags: str) -> list[dict[str, Any]]:
-        return json.loads(self._run("snapshots", "--no-lock", "--json", f"--tag={tags}")) or []
+    def _expected(self, volume: Volume) -> Latest:
+        """The volume's record. One that is lost, or from an earlier release, lacks the size."""
+        last = volume_status.read(self._settings).get(volume.id, Latest())
+        if last.size is None and (backups := self.backups(volume)):
+            newest = backups[-1]
+            size = self.size_of(newest) - (0 if newest.root else _EMPTY_ARCHIVE_BYTES)
+            return last.model_copy(update={"size": size})
+        return last
 
+    def _prepared(self, volume: Volume) -> VolumeRestic:
+        own = self.own(volume.id)
+        try:
+            own.snapshots()
+        except NoRepository:
+            self.snapshots()  # create nothing in the place of a disk that is not mounted
+            own.create()
+            own.use_quick_key()
+            volume_status.update(
+                self._settings, volume.id, damage=None, verified_at=None, verified_share=None
+            )
+        return own
 
-def _backup_of(found: dict[str, Any]) -> VolumeBackup:
-    return VolumeBackup(id=found["short_id"], time=found["time"], machine=found["hostname"])
+    def _transfer(
+        self, volume_id: str, folder: RemoteFolder, answers: Reading, request: dict
+    ) -> _Result:
+        request |= {
+            "password": self.own(volume_id).repository.password,
+            "state": f"{folder.cache}/{name_of(self.home_id, volume_id)}",
+        }
+        return folder.run_restic(request, answers, _Result.model_validate)
+
+    def _accepted(self, volume: Volume, saving: Saving) -> VolumeBackup | None:
+        """The new backup. One with another time is deleted, since it could age good ones out."""
+        stored = self.stored_as_files(volume.id) if saving.snapshot else ()
+        backup = next((each for each in stored if each.id == saving.snapshot), None)
+        if backup and backup.time != saving.time:
+            self.own(volume.id).delete([backup.id], frees_space=False)
+            return None
+        return backup
+
+    def _announce(self, pause: Pause | None, is_over: bool) -> None:
+        if pause:
+            pauses.announce(self._settings, pause.jobs, 0 if is_over else pause.seconds)

@@ -1,7 +1,11 @@
 """Plan the restore of a host volume, and restore those of a machine with a new disk."""
 
 from collections.abc import Sequence
+from functools import partial
 
+from fleet.backup import volume_status
+from fleet.backup.volume_backups import VolumeBackup, inner_path
+from fleet.backup.volume_problems import is_only_on
 from fleet.cluster import servers, volumes
 from fleet.cluster.volumes import Volume
 from fleet.errors import InvalidRequest, UnknownMachine, Unreachable
@@ -12,7 +16,7 @@ from tasks.backup import work
 from tasks.volumes.backup import holder_of
 from tasks.volumes.folder import RemoteFolder
 from tasks.volumes.jobs import VolumeJobs
-from tasks.volumes.repository import VolumeBackup, VolumeRepository
+from tasks.volumes.repository import VolumeRepository
 
 
 class Request(Frozen):
@@ -23,6 +27,7 @@ class Request(Frozen):
     to: str | None = None
     path: str | None = None
     backup: str | None = None
+    only: str | None = None
     is_move: bool = False
 
 
@@ -33,6 +38,8 @@ class Plan(Frozen):
     after: Volume
     backup: VolumeBackup | None = None
     is_there: bool = False
+    only: str = ""
+    is_beside_backup: bool = False
 
 
 def plan(settings: Settings, fleet: Sequence[Machine], request: Request) -> Plan:
@@ -41,6 +48,10 @@ def plan(settings: Settings, fleet: Sequence[Machine], request: Request) -> Plan
     before = placement.choose(request.name, request.source)
     target = _member(fleet, request.to) if request.to else holder_of(before, fleet)
     after = placement.destination(before, target.name, request.path)
+    if after.path != before.path and not before.is_old_copy(target.name, after.path):
+        volumes.refuse_system_folder(settings, after.path)
+    if (only := inner_path(request.only or "")) and request.to:
+        raise InvalidRequest("--only restores into the volume where it is.", remedy="Omit --to.")
     elsewhere = f"If it is dead: muster volume restore {before.name} --to MACHINE"
     state = _state(RemoteFolder(settings, target, after.path), elsewhere * (after == before))
     # Repeating a command must not overwrite what the job has written since.
@@ -49,23 +60,33 @@ def plan(settings: Settings, fleet: Sequence[Machine], request: Request) -> Plan
             raise InvalidRequest(f"The volume is already on {target.name}.", remedy="Omit --to.")
         return Plan(before=before, after=after, is_there=True)
     if after != before:
-        if state == "used" and not before.is_old_copy(target.name, after.path):
-            raise InvalidRequest(
-                f"{after.path} on {target.name} already has other files.",
-                remedy="Choose another folder with --path, or move them away.",
-            )
-        if VolumeJobs(settings, fleet, before).is_drained(target):
-            raise InvalidRequest(
-                f"{target.name} is drained, so no job could follow the volume.",
-                remedy=f"Run: muster cluster drain {target.name} --back",
-            )
+        _check_target(VolumeJobs(settings, fleet, before), target, after.path, state)
     repository = VolumeRepository(settings)
+    last = volume_status.read(settings).get(before.id, volume_status.Latest())
+    is_beside = is_only_on(repository.repository, last.copied_to, target)
+    planned = partial(Plan, before=before, after=after, is_beside_backup=is_beside)
     if not request.is_move:
-        return Plan(before=before, after=after, backup=repository.choose(before, request.backup))
+        backup = repository.choose(before, request.backup)
+        if only and backup.root:
+            repository.contents(backup, only)  # stop no job for a misspelt path
+        return planned(backup=backup, only=only)
     remedy = f"To use its newest backup: muster volume restore {before.name} --to {target.name}"
     if _state(RemoteFolder(settings, holder_of(before, fleet), before.path), remedy) == "missing":
         raise InvalidRequest(f"{before.path} is missing on {before.machine}.", remedy=remedy)
-    return Plan(before=before, after=after, is_there=after == before)
+    return planned(is_there=after == before)
+
+
+def _check_target(jobs: VolumeJobs, target: Machine, path: str, state: str) -> None:
+    if state == "used" and not jobs.volume.is_old_copy(target.name, path):
+        raise InvalidRequest(
+            f"{path} on {target.name} already has other files.",
+            remedy="Choose another folder with --path, or move them away.",
+        )
+    if jobs.is_drained(target):
+        raise InvalidRequest(
+            f"{target.name} is drained, so no job could follow the volume.",
+            remedy=f"Run: muster cluster drain {target.name} --back",
+        )
 
 
 def restore_missing(settings: Settings, machine: Machine) -> list[Volume]:

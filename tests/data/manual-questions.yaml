@@ -13,7 +13,7 @@ can I try this without any real computers: [laboratory, control-node#try-it-with
 how do I give a colleague a login on the machines: [administration#users, administration#ssh-keys]
 the model is too big for one computer: [split-models]
 how do I run a container: [job-environment#docker]
-where does a job keep files that must not get lost: [job-environment#host-volumes, backup#jobs-data]
+where does a job keep files that must not get lost: [job-environment#host-volumes, backup#jobs-data, volume-backups]
 how do I make something happen every night: [operations#schedules]
 how many computers can it handle: [scaling]
 where are my passwords kept: [trust#secrets]

@@ -101,16 +101,16 @@ def test_a_backup_runs_the_jobs_command_and_stops_it_meanwhile(lab: Lab) -> None
 
 def test_the_job_starts_again_after_its_backup_is_killed(lab: Lab) -> None:
     command = [sys.executable, "-P", "-m", "cli", "backup", "now"]
-    # This fake tar hangs, so the job is still stopped when the backup dies.
-    tar = "printf '#!/bin/sh\\ntouch /run/reading; exec sleep 60\\n' >/usr/local/bin/tar"
-    lab.shell(lab.client, f"{tar}; chmod +x /usr/local/bin/tar")
+    # This fake restic hangs, so the job is still stopped when the backup dies.
+    fake = "printf '#!/bin/sh\\ntouch /run/reading; exec sleep 60\\n' >/usr/local/bin/restic"
+    lab.shell(lab.client, f"{fake}; chmod +x /usr/local/bin/restic")
     with subprocess.Popen(
         command, env=os.environ | lab.settings.to_environment(), start_new_session=True
     ) as backup:
-        wait_for("tar", lambda: lab.shell(lab.client, "ls /run/reading 2>/dev/null"), SECONDS)
+        wait_for("restic", lambda: lab.shell(lab.client, "ls /run/reading 2>/dev/null"), SECONDS)
         served = lab.served(lab.client)
         os.killpg(backup.pid, signal.SIGKILL)
-    lab.shell(lab.client, "rm /usr/local/bin/tar")
+    lab.shell(lab.client, "rm /usr/local/bin/restic")
     assert "" == served
     assert "first" == lab.await_served(lab.client)
     assert 1 == len(lab.json("volume", "list", "data"))
@@ -125,6 +125,8 @@ def test_a_volume_is_restored_on_another_machine_and_its_job_serves_the_old_data
     wait_for("TODO.md", lambda: todo.exists() and "volume_backup_failed" in todo.read_text())
     advice = f"is on {lab.client}, which is offline"
     wait_for("the advice", lambda: advice in lab.muster("cluster", "jobs", "notes"), SECONDS)
+    offer = f"muster volume restore data --from {lab.client} --to"
+    wait_for("the offer", lambda: offer in str(lab.json("status")["attention"]), SECONDS)
 
     lab.muster("volume", "restore", "data", "--to", lab.server, "--yes")
     assert "first" == lab.await_served(lab.server)
@@ -156,7 +158,9 @@ def test_the_dead_machine_returns_without_its_old_copy(lab: Lab) -> None:
 
 def test_a_move_takes_the_present_files(lab: Lab) -> None:
     move = ("volume", "move", "data", "--to", lab.client, "--yes")
-    assert "already has other files" in lab.muster(*move, "--path", "/var/log", code=1)
+    lab.shell(lab.client, "mkdir -p /srv/used/files")
+    assert "already has other files" in lab.muster(*move, "--path", "/srv/used", code=1)
+    assert "system" in lab.muster(*move, "--path", "/run/data", "--force", code=1)
     assert "notes has no instance elsewhere" in lab.muster(*move, code=1)
     lab.muster(*move, "--force")
     assert "second" == lab.await_served(lab.client)
@@ -182,9 +186,30 @@ def test_a_missing_volume_is_not_made_anew_but_restored(lab: Lab) -> None:
     assert "second" == lab.await_served(lab.client)
 
 
+def test_an_emptied_volume_is_a_condition_and_one_file_comes_back(lab: Lab) -> None:
+    lab.muster("cluster", "stop", "notes", "--yes", "--force")
+    lab.shell(lab.client, "rm /srv/data/*")
+    assert "--as-is" in lab.muster("volume", "backup", "data", code=1)
+    assert "volume_shrunk" in {each["kind"] for each in lab.json("status")["attention"]}
+    assert "note" in lab.muster("volume", "files", "data")
+    lab.muster("volume", "restore", "data", "--only", "note", "--yes")
+    assert "note:second" == lab.shell(lab.client, "cd /srv/data; grep -r .")
+    assert f"with the volumes data on {lab.client}" in lab.muster("backup", "check")
+    assert lab.json("volume", "list")[0]["verified_at"]
+
+
 def test_only_missing_volumes_are_restored_without_the_cluster(lab: Lab) -> None:
     machine = lab.machine(lab.client)
     assert [] == restore_missing(lab.settings, machine)
     lab.shell(lab.client, "rm -r /srv/data")
     assert ["data"] == [each.name for each in restore_missing(lab.settings, machine)]
     assert "second" == lab.shell(lab.client, "cat /srv/data/note")
+
+
+def test_a_restore_fails_if_the_job_crashes_on_the_restored_files(lab: Lab) -> None:
+    lab.shell(lab.client, "touch /srv/data/corrupt")
+    lab.muster("volume", "backup", "data")
+    lab.shell(lab.client, "rm /srv/data/corrupt")
+    lab.muster("deploy", "notes", "--yes")
+    output = lab.muster("volume", "restore", "data", "--yes", "--force", code=1)
+    assert "/data/corrupt" in output

@@ -61,3 +61,11 @@ def test_a_volume_that_was_stored_as_one_tar_file_comes_back(
     assert (data / "hard").samefile(data / "note")
     assert bytes(1 << 26) + b"end" == (data / "sparse").read_bytes()
     assert found[b"sparse"].st_blocks < 1000
+
+    assert "private" == repository.contents(backup)[0].path
+    (data / "note").unlink()
+    repository.restore(backup, folder := FolderWithoutSsh(restored, machine, str(data)), "note")
+    assert "saved\n" == (data / "note").read_text()
+    (data / "sparse").unlink()
+    newer = repository.save(volume := volumes.read(restored).choose("notes"), folder)
+    assert {backup, newer} == set(repository.backups(volume))

@@ -1,26 +1,21 @@
 """A used home with a site folder, and the commands that back it up."""
 
 import asyncio
-import hashlib
 import json
 import os
 import sqlite3
 import subprocess
 import uuid
-from base64 import b64encode
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from cryptography.hazmat.primitives.ciphers import Cipher
-from cryptography.hazmat.primitives.ciphers.algorithms import AES
-from cryptography.hazmat.primitives.ciphers.modes import CTR, ECB
-from cryptography.hazmat.primitives.poly1305 import Poly1305
 from sqlalchemy import create_engine, text
 
 from agent_app.storage.store import Store
+from clients.restic_keys import quick_key
 from fleet.backup import contents
 from fleet.registry import machines
 from fleet.registry.database import open_registry
@@ -39,8 +34,12 @@ class FolderWithoutSsh(RemoteFolder):
 
     shell: str = '"$@"'
 
-    def command(self, action: str) -> list[str]:
-        return ["sh", "-c", self.shell, "sh", "sh", str(SCRIPT), action, self.path]
+    @property
+    def cache(self) -> str:
+        return str(self.settings.home.with_name("member-cache"))
+
+    def command(self, action: str, *arguments: str) -> list[str]:
+        return ["sh", "-c", self.shell, "sh", "sh", str(SCRIPT), action, self.path, *arguments]
 
 
 def settings_below(folder: Path, **values: Any) -> Settings:
@@ -65,24 +64,15 @@ def postgresql_databases(server: str) -> dict[str, str]:
 
 
 def create_cheap_repository(folder: Path) -> None:
-    """Create a repository that opens at once. restic's own keys cost half a second each time.
-
-    The key file follows restic's design document, with a low cost for scrypt.
-    """
+    """Create a repository that opens at once. restic's own keys cost half a second each time."""
     command = ["restic", "--no-cache", "--quiet", f"--repo={folder}"]
     environment = os.environ | {"RESTIC_PASSWORD": PASSWORD}
     subprocess.run([*command, "init"], env=environment, check=True)
     master = subprocess.check_output([*command, "cat", "masterkey"], env=environment)
-    salt, nonce = os.urandom(64), os.urandom(16)
-    key = hashlib.scrypt(PASSWORD.encode(), salt=salt, n=16, r=1, p=1)
-    sealed = Cipher(AES(key[:32]), CTR(nonce)).encryptor().update(master)
-    mask = Cipher(AES(key[32:48]), ECB()).encryptor().update(nonce)
-    data = nonce + sealed + Poly1305.generate_tag(key[48:] + mask, sealed)
-    encoded = {"salt": b64encode(salt).decode(), "data": b64encode(data).decode()}
-    file = json.dumps({"kdf": "scrypt", "N": 16, "r": 1, "p": 1} | encoded).encode()
+    name, file = quick_key(master, PASSWORD)
     (own,) = (folder / "keys").iterdir()
     own.unlink()
-    (folder / "keys" / hashlib.sha256(file).hexdigest()).write_bytes(file)
+    (folder / "keys" / name).write_bytes(file)
 
 
 def use(settings: Settings, word: str) -> None:

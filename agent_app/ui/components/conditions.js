@@ -11,6 +11,7 @@ import { button, link } from "./controls.js";
 import { Age, card, errorNote, Item } from "./layout.js";
 import { dialog } from "./overlays.js";
 import { entryButtons, entryTitle } from "./runs.js";
+import { RestoreButtons } from "./volume_backups.js";
 
 /** @typedef {Api["ShownCondition"]} Condition */
 
@@ -89,6 +90,9 @@ function ConditionItem({ condition }) {
     entry ? entryButtons(entry) : remedyLink(condition),
     // Not the condition's fix: that would be to connect or replace the disk.
     condition.kind === "disk_gone" && action("forget_disk", { machine, disk: condition.subject }, "quiet"),
+    remedy?.includes("muster volume restore") && h(RestoreButtons, { machine, name: condition.subject }),
+    ["volume_shrunk", "volume_unmounted"].includes(condition.kind) &&
+      action("backup_volume_as_is", { volume: condition.subject, source: machine }, "quiet"),
     until
       ? action("unmute", { condition: id }, "quiet")
       : !entry && isOperator() && button(label("action", "mute"), () => askToMute(condition), "quiet"),

@@ -6,14 +6,15 @@ import { api, download, messageOf, path } from "../api/http.js";
 import { useBackupRuns, useBackups, useCluster } from "../api/queries.js";
 import { isOperator } from "../api/session.js";
 import { on } from "../api/socket.js";
-import { action, choice, formAction } from "../components/actions.js";
-import { button, Copyable, field, link } from "../components/controls.js";
+import { action } from "../components/actions.js";
+import { button, Copyable, link } from "../components/controls.js";
 import { Age, badge, card, empty, errorNote, heading, loaded, stat, twoLines, updated } from "../components/layout.js";
 import { dialog, toast } from "../components/overlays.js";
 import { runTitle } from "../components/runs.js";
 import { table } from "../components/table.js";
+import { backupsOf, filesButton, restoreButton } from "../components/volume_backups.js";
 import { div, h } from "../lib/dom.js";
-import { ago, bytes, dotted, MISSING, moment, visible } from "../lib/format.js";
+import { bytes, dotted, MISSING, moment, number, percent, visible } from "../lib/format.js";
 import { label, t } from "../lib/texts.js";
 
 /** @typedef {Get<"/api/backups">} State */
@@ -54,9 +55,6 @@ function result({ succeeded_at: at, failure: reason }, oldMs = OLD_MS) {
   if (!at) return null;
   return Date.now() - new Date(at).getTime() > oldMs ? badge("overdue", "warn") : badge("succeeded", "good");
 }
-
-/** @param {State} state @param {string | null} volume an id, or null for the home */
-const backupsOf = (state, volume) => state.listing.backups.filter(each => each.volume === volume);
 
 /** @param {State} state */
 function summary(state) {
@@ -155,38 +153,25 @@ function stored(state) {
   );
 }
 
-/** @param {{row: VolumeRow, backups: Api["StoredBackup"][]}} props */
-function RestoreForm({ row: { volume }, backups }) {
-  const members = useCluster().data?.members ?? [];
-  const others = members.filter(each => each.is_alive && each.name !== volume.machine).map(each => each.name);
-  return [
-    h("p", null, t("backups.restore-help", { volume: visible(volume.name), machine: volume.machine })),
-    choice(
-      t("backups.backup"),
-      "backup",
-      backups.map(each => [each.id, dotted(moment(each.time), ago(each.time), visible(each.machine))]),
-    ),
-    choice(t("backups.restore-on"), "machine", [
-      [volume.machine, t("backups.own-machine", { machine: volume.machine })],
-      ...others.map(name => [name, name]),
-    ]),
-    others.length > 0 && field(t("backups.other-folder"), "path", { required: false, placeholder: volume.path }),
-  ];
+/** @param {State} state @param {VolumeRow} row */
+function newest(state, row) {
+  if (!row.is_wanted) return t("backups.excluded");
+  const [backup] = backupsOf(state, row.id);
+  const { pause_seconds: pause, changed_meanwhile: changed } = row.latest;
+  const facts = dotted(
+    bytes(backup?.size),
+    backup?.files == null ? "" : t("backups.file-count", { count: backup.files }),
+    pause == null ? "" : t("backups.paused", { time: number(pause, "s") }),
+    changed && t("backups.no-instant", { path: changed }),
+  );
+  return [div("row", age(row.succeeded_at), result(row)), h("small", null, visible(row.failure ?? facts))];
 }
 
-/** @param {State} state @param {VolumeRow} row */
-function restoreButton(state, row) {
-  const backups = backupsOf(state, row.id);
-  const { name: volume, machine: source } = row.volume;
-  return (
-    backups.length > 0 &&
-    formAction(
-      "restore_volume",
-      () => h(RestoreForm, { row, backups }),
-      ({ backup, machine, path: folder }) => ({ volume, source, backup, machine, ...(folder && { path: folder }) }),
-    )
-  );
-}
+/** @param {VolumeRow} row */
+const verified = ({ latest: { verified_at: at, verified_share: share, damage } }) => [
+  div("row", age(at), damage && badge("failed")),
+  share != null && h("small", null, t("backups.share-read", { share: percent(100 * share) })),
+];
 
 /** @param {State} state */
 const volumes = state =>
@@ -205,18 +190,14 @@ const volumes = state =>
               ` · ${visible(volume.path)}`,
             ]),
         },
-        {
-          title: t("backups.newest"),
-          cell: row =>
-            row.volume.backup
-              ? [div("row", age(row.succeeded_at), result(row)), row.failure && h("small", null, visible(row.failure))]
-              : t("backups.excluded"),
-        },
+        { title: t("backups.newest"), cell: row => newest(state, row) },
+        { title: t("backups.verified"), cell: verified },
         {
           title: t("backups.stored"),
           class: "optional",
           cell: row => (state.listing.read_at ? backupsOf(state, row.id).length : MISSING),
         },
+        { title: "", class: "fit", cell: row => filesButton(state, row) },
         { title: "", class: "fit", cell: row => restoreButton(state, row) },
       ],
     }),

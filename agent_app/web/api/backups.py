@@ -2,15 +2,23 @@
 
 from typing import Annotated
 
-from fastapi import APIRouter, Path
+from fastapi import APIRouter, Path, Query
 
 from agent_app.storage.secrets import cleaned
 from agent_app.web.api.runs import Run, summaries
 from agent_app.web.context import Use, UseWeb
 from fleet.backup.overview import BackupContents, BackupOverview
+from fleet.backup.volume_backups import BackupFolder
 
 router = APIRouter(tags=["backups"])
-_FLOWS = ("backup-home", "check-backup", "backup-cluster", "restore-volume", "restore-cluster")
+_FLOWS = (
+    "backup-home",
+    "check-backup",
+    "backup-cluster",
+    "backup-volume",
+    "restore-volume",
+    "restore-cluster",
+)
 _RUNS = 5
 
 
@@ -42,3 +50,14 @@ async def contents(
 ) -> BackupContents:
     """What one backup of the home holds."""
     return await services.on_main(services.api.backup_contents(backup))
+
+
+@router.get("/api/backups/{backup}/files")
+async def files(
+    backup: Annotated[str, Path(pattern=r"^[0-9a-f]{8}$")],
+    services: Use,
+    path: Annotated[str, Query(max_length=4096)] = "",
+    search: Annotated[str, Query(max_length=255)] = "",
+) -> BackupFolder:
+    """A folder of a volume's backup: the first 500 entries whose names contain `search`."""
+    return await services.on_main(services.api.backup_files(backup, path, search))

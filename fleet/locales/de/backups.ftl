@@ -35,6 +35,12 @@ restore-volume-jobs =
         [one] Der Job { $jobs } stoppt und startet mit den wiederhergestellten Dateien neu.
        *[other] Die Jobs { $jobs } stoppen und starten mit den wiederhergestellten Dateien neu.
     }
+restore-volume-title-only = { $only } im Volume { $volume } auf { $machine } aus der Sicherung { $backup } wiederherstellen
+restore-volume-replaces-only = { $path }/{ $only } auf { $machine } wird durch die Sicherung vom { $time } ersetzt. Der Rest des Volumes bleibt, wie er ist.
+restore-volume-only-here = Eine einzelne Datei oder ein Ordner lässt sich nur auf dem Rechner des Volumes wiederherstellen.
+restore-volume-beside-backup = Die einzige Sicherung des Volumes liegt ebenfalls auf { $machine }; mit diesem Rechner ginge beides verloren.
+backup-volume-as-is-title = Das Volume { $volume } sichern, wie es ist
+backup-volume-as-is-preview = Seine jetzigen Dateien werden zur neuesten Sicherung, die eine Wiederherstellung standardmäßig nimmt. Frühere Sicherungen laufen dann wie üblich ab.
 restore-volume-unknown = Es gibt kein Volume „{ $volume }“.
 restore-volume-no-backup = Das Volume { $volume } hat keine Sicherung.
 restore-volume-unknown-backup = Das Volume { $volume } hat keine Sicherung { $backup }.

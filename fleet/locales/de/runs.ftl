@@ -64,6 +64,7 @@ run-subject =
         [backup-home] Die Sicherung von Musters Daten
         [setup-backup] Das Einrichten der Sicherung
         [check-backup] Die Prüfung der neuesten Sicherung
+        [backup-volume] Die Sicherung eines Volumes
         [restore-volume] Die Wiederherstellung eines Volumes
         [restore-cluster] Die Wiederherstellung des Clusters
         [move-volume] Der Umzug eines Volumes

@@ -35,6 +35,12 @@ restore-volume-jobs =
         [one] The job { $jobs } stops, and starts again with the restored files.
        *[other] The jobs { $jobs } stop, and start again with the restored files.
     }
+restore-volume-title-only = Restore { $only } in the volume { $volume } on { $machine } from backup { $backup }
+restore-volume-replaces-only = { $path }/{ $only } on { $machine } is replaced with the backup of { $time }. The rest of the volume stays as it is.
+restore-volume-only-here = One file or folder can only be restored on the volume's own machine.
+restore-volume-beside-backup = The volume's only backup is on { $machine } too, so both would be lost with it.
+backup-volume-as-is-title = Back up the volume { $volume } as it is
+backup-volume-as-is-preview = Its present files become the newest backup, which a restore takes by default. Earlier backups then age out as usual.
 restore-volume-unknown = There is no volume “{ $volume }”.
 restore-volume-no-backup = The volume { $volume } has no backup.
 restore-volume-unknown-backup = The volume { $volume } has no backup { $backup }.

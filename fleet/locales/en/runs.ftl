@@ -64,6 +64,7 @@ run-subject =
         [backup-home] The backup of Muster's data
         [setup-backup] Setting up backups
         [check-backup] The check of the newest backup
+        [backup-volume] Backing up a volume
         [restore-volume] Restoring a volume
         [restore-cluster] Restoring the cluster
         [move-volume] Moving a volume

@@ -1,18 +1,27 @@
-"""Volumes through real tar and restic. The script runs on this computer instead of over SSH."""
+"""Volumes through real restic. The member's part runs on this computer instead of over SSH."""
 
+import fcntl
 import os
+import shutil
+import signal
 import subprocess
+from base64 import b64decode
 from collections.abc import Iterator
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 import pytest
 
-from fleet.backup import status
+from clients.repository_files.files import FolderFiles
+from clients.repository_files.rclone import rclone_files
+from fleet.backup import status, volume_status
+from fleet.backup.volume_backups import SuspectFolder
 from fleet.cluster.volumes import Volume
-from fleet.errors import BackupFailed, Unreachable
+from fleet.errors import BackupFailed, InvalidRequest, Unreachable
 from fleet.settings import Settings
+from tasks.volumes.check import check_volumes
 from tasks.volumes.folder import RemoteFolder
-from tasks.volumes.repository import VolumeRepository
+from tasks.volumes.repository import PartlyRestored, VolumeRepository
 from tests.support.backups import (
     FolderWithoutSsh,
     create_cheap_repository,
@@ -24,15 +33,28 @@ from tests.support.cluster import ready_machine
 pytestmark = pytest.mark.root
 
 
+VOLUME = Volume(name="data", machine="a", origin="a", path="/srv/data")
+
+
 @pytest.fixture(scope="module")
-def home(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Settings]:
+def template(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """A home with both repositories, which take seconds to create."""
     folder = tmp_path_factory.mktemp("volumes")
     settings = settings_below(folder)
     settings.home.mkdir()
     status.update(settings.home)
-    with small_disk(folder / "repository", "24m") as disk:
-        create_cheap_repository(disk)
-        yield settings
+    create_cheap_repository(folder / "repository")
+    own = VolumeRepository(settings).own(VOLUME.id)
+    own.create()
+    own.use_quick_key()
+    return folder
+
+
+@pytest.fixture
+def home(template: Path, tmp_path: Path) -> Iterator[Settings]:
+    with small_disk(tmp_path / "repository", "48m"):
+        shutil.copytree(template, tmp_path, dirs_exist_ok=True)
+        yield settings_below(tmp_path)
 
 
 @pytest.fixture
@@ -42,15 +64,27 @@ def repository(home: Settings) -> VolumeRepository:
 
 @pytest.fixture
 def data(tmp_path: Path) -> Path:
-    folder = tmp_path / "it's $(data)"
+    folder = tmp_path / "it's $(data) [1]"
     folder.mkdir()
     (folder / "note").write_text("saved")
     return folder
 
 
 @pytest.fixture
-def volume(data: Path) -> Volume:
-    return Volume(name=data.parent.name, machine="a", origin="a", path=str(data))
+def volume() -> Volume:
+    return VOLUME
+
+
+def packs(repository: VolumeRepository) -> dict[Path, int]:
+    folder = repository.own(VOLUME.id).repository.folder
+    return {each: each.stat().st_size for each in folder.glob("data/*/*")}
+
+
+def conditions(home: Settings) -> list[str]:
+    found = volume_status.problems(
+        [VOLUME], volume_status.read(home), datetime.now(UTC), timedelta(1)
+    )
+    return [each.kind for each in found]
 
 
 def at(home: Settings, path: Path, shell: str = '"$@"') -> RemoteFolder:
@@ -65,7 +99,7 @@ def listing(folder: Path) -> list[bytes]:
 
 def test_files_come_back_with_owners_modes_links_and_holes(home, repository, volume, data) -> None:
     with (data / "sparse").open("wb") as file:
-        file.seek(9 << 30)
+        file.seek(64 << 20)
         file.write(b"end")
     (data / os.fsdecode(b"--odd\n\xff")).touch(0o600)
     (data / "hard").hardlink_to(data / "note")
@@ -79,7 +113,8 @@ def test_files_come_back_with_owners_modes_links_and_holes(home, repository, vol
     assert listing(data) == listing(new)
     assert (new / "hard").samefile(new / "note")
     sparse = (new / "sparse").stat()
-    assert ((9 << 30) + 3, True) == (sparse.st_size, sparse.st_blocks < 1000)
+    has_holes = b"--sparse" in subprocess.check_output(["restic", "restore", "--help"])
+    assert ((64 << 20) + 3, has_holes) == (sparse.st_size, sparse.st_blocks < 5000)
     assert (data / "note").stat().st_mtime_ns == (new / "note").stat().st_mtime_ns
 
 
@@ -97,12 +132,12 @@ def test_a_restore_keeps_what_it_replaces(home, repository, volume, data) -> Non
 @pytest.mark.parametrize(
     ("shell", "error"),
     [
-        ('"$@" | head -c 2048; exit 255', Unreachable),
-        ('"$@"; exit 2', BackupFailed),
+        ("exit 255", Unreachable),
+        ('echo Welcome; "$@"', BackupFailed),
         ('rm -r "$4"; "$@"', BackupFailed),
     ],
 )
-def test_a_cut_or_failed_stream_is_no_backup(home, repository, volume, data, shell, error) -> None:
+def test_a_failed_session_is_no_backup(home, repository, volume, data, shell, error) -> None:
     with pytest.raises(error, match=r"on a:|^a did not answer"):
         repository.save(volume, at(home, data, shell))
     with pytest.raises(BackupFailed, match="has no backup"):
@@ -125,12 +160,120 @@ def test_a_full_repository_keeps_each_volumes_earlier_backups(
     first = repository.save(volume, at(home, data))
     other = volume.model_copy(update={"origin": "b"})
     repository.save(other, at(home, data))
-    (data / "big").write_bytes(os.urandom(40 << 20))
+    (data / "big").write_bytes(os.urandom(64 << 20))
     with pytest.raises(BackupFailed, match="is full"):
         repository.save(volume, at(home, data))
     repository.prune_volumes()
     assert [first] == repository.backups(volume)
     assert 1 == len(repository.backups(other))
     assert [] == repository.snapshots(), "none passes for a backup of the home"
-    (data / "big").write_bytes(os.urandom(12 << 20))
+    (data / "big").write_bytes(os.urandom(30 << 20))
     assert repository.save(volume, at(home, data)) == repository.choose(volume)
+
+
+def test_an_unchanged_file_is_neither_read_nor_sent_again(home, repository, volume, data) -> None:
+    (data / "big").write_bytes(os.urandom(1 << 20))
+    first = repository.save(volume, at(home, data))
+    assert ((1 << 20) + 5, 2) == (first.size, first.files)
+    stored = sum(packs(repository).values())
+    # Opening the file would break this lease.
+    with (data / "big").open("rb") as file:
+        fcntl.fcntl(file, fcntl.F_SETSIG, signal.SIGURG)
+        fcntl.fcntl(file, fcntl.F_SETLEASE, fcntl.F_WRLCK)
+        repository.save(volume, at(home, data))
+        assert fcntl.F_WRLCK == fcntl.fcntl(file, fcntl.F_GETLEASE)
+    assert sum(packs(repository).values()) < stored + 10_000
+
+
+def test_an_interrupted_first_backup_continues(home, repository, volume, data, monkeypatch) -> None:
+    """The repository has no room for a second copy of what the first attempt has sent."""
+    (data / "big").write_bytes(os.urandom(36 << 20))
+    add = FolderFiles.add
+
+    def cut(*arguments) -> None:
+        if sum(packs(repository).values()) > 15 << 20:
+            raise Unreachable("cut")
+        add(*arguments)
+
+    with monkeypatch.context() as patch:
+        patch.setattr(FolderFiles, "add", cut)
+        with pytest.raises(Unreachable):
+            repository.save(volume, at(home, data))
+    sent = packs(repository)
+    repository.prune_volumes(keep_unfinished=True)
+    assert ([], sent) == (repository.backups(volume), packs(repository))
+    repository.restore(repository.save(volume, at(home, data)), at(home, data.parent / "new"))
+    assert (data / "big").read_bytes() == (data.parent / "new" / "big").read_bytes()
+
+
+def test_a_bad_block_fails_the_check_and_costs_one_file(home, repository, volume, data) -> None:
+    repository.save(volume, at(home, data))
+    (data / "big: 1").write_bytes(os.urandom(1 << 20))
+    backup = repository.save(volume, at(home, data))
+    assert "Read 1.1 MB of 1.1 MB (100%)" in check_volumes(home).sentence()
+    verified_at = volume_status.read(home)[volume.id].verified_at
+    with max(packs(repository), key=os.path.getsize).open("r+b") as pack:
+        pack.seek(5000)
+        pack.write(b"XXXX")
+    with pytest.raises(BackupFailed, match="a/data failed its check"):
+        check_volumes(home)
+    assert backup.time < verified_at == volume_status.read(home)[volume.id].verified_at
+    assert ["volume_backup_damaged"] == conditions(home)
+    with pytest.raises(PartlyRestored, match=r"damaged files \(1\): big: 1\."):
+        repository.restore(backup, at(home, data.parent / "new"))
+    assert ["note"] == os.listdir(data.parent / "new")
+
+
+def test_one_file_or_folder_is_listed_and_restored(home, repository, volume, data) -> None:
+    (data / "a" / "b").mkdir(parents=True)
+    for name in "[x]*", "x":
+        (data / "a" / "b" / name).write_text("old")
+    os.chown(data / "a", 999, 999)
+    backup, folder = repository.save(volume, at(home, data)), at(home, data)
+    assert [("a", None), ("note", 5)] == [(e.path, e.size) for e in repository.contents(backup)]
+    assert ["a/b/[x]*", "a/b/x"] == [e.path for e in repository.contents(backup, "/a/b/")]
+    with pytest.raises(InvalidRequest, match="has no 'a/c'"):
+        repository.contents(backup, "a/c")
+    shutil.rmtree(data / "a")
+    (data / "note").write_text("later")
+    assert "" == repository.restore(backup, folder, "a/b/[x]*")
+    assert (["[x]*"], 999) == (os.listdir(data / "a" / "b"), (data / "a").stat().st_uid)
+    assert ["[x]*"] == os.listdir(Path(repository.restore(backup, folder, "a/b"), "a/b"))
+    assert ["old", "later"] == [(data / name).read_text() for name in ("a/b/x", "note")]
+    (data / "a").symlink_to((data / "a").rename(data.parent / "outside"))
+    with pytest.raises(BackupFailed, match="symbolic link"):
+        repository.restore(backup, folder, "a/b")
+
+
+def test_a_lost_mount_or_an_emptied_folder_is_not_saved(home, repository, volume, data) -> None:
+    with small_disk(data, "4m"):
+        (data / "big").write_bytes(bytes(3 << 20))
+        good = repository.save(volume, at(home, data))
+    with pytest.raises(SuspectFolder, match="not mounted any more"):
+        repository.save(volume, at(home, data))
+    (home.home / "volume-backups.json").unlink()
+    with pytest.raises(SuspectFolder, match=r"shrunk from 3\.1 MB to 5 B"):
+        repository.save(volume, at(home, data))
+    assert [good] == repository.backups(volume)
+    repository.save(volume, at(home, data), as_is=True)
+    assert repository.save(volume, at(home, data)) == repository.choose(volume)
+
+
+def test_a_disk_of_fstab_must_be_mounted(home, repository, volume, data, tmp_path) -> None:
+    (tmp_path / "fstab").write_text(f"UUID=1 {tmp_path} ext4 nofail 0 2\n")
+    folder = at(home, data, f'LIBMOUNT_FSTAB={tmp_path}/fstab "$@"')
+    for attempt in folder.prepare, lambda: repository.save(volume, folder):
+        with pytest.raises(SuspectFolder, match="is not mounted"):
+            attempt()
+
+
+def test_a_rest_server_keeps_volumes_too(home, volume, data, tmp_path) -> None:
+    """rclone serves the folder. The address `rclone:` takes the same way as object storage."""
+    with rclone_files(f"rclone:{tmp_path}/repository", os.environ) as served:
+        login = b64decode(served.http.get("config").request.headers["Authorization"][6:]).decode()
+        rest = f"rest:http://{login}@127.0.0.1:{served.http.base_url.port}/"
+        for address in rest, f"rclone:{tmp_path}/repository":
+            repository = VolumeRepository(settings_below(tmp_path, backup_repository=address))
+            (data / "note").write_text(address)
+            repository.restore(repository.save(volume, at(home, data)), at(home, tmp_path / "new"))
+            assert address == (tmp_path / "new" / "note").read_text()

@@ -9,10 +9,13 @@ import yaml
 from clients.cluster.nomad_responses import causes_in
 from clients.cluster.volume_jobs import mount_of
 from fleet.backup import problems, volume_status
+from fleet.backup.repository import Repository, own_kit, write_kit
+from fleet.backup.volume_problems import with_restores
 from fleet.backup.volume_status import Latest
 from fleet.cluster import credentials, volumes
 from fleet.cluster.placement_failures import sentences
 from fleet.cluster.volumes import Folder, Placement, refuse_system_folder
+from fleet.conditions.finding import Finding
 from fleet.errors import InvalidRequest
 from fleet.registry import health
 from tasks import inventory
@@ -136,6 +139,21 @@ def test_a_failed_or_old_backup_is_a_problem_until_its_machine_retires(
     assert kinds == [each.kind for each in found]
     for text in (each.message("en") for each in found):
         assert ("data on a" in text, "retired" in text) == (True, False)
+
+
+def test_a_volume_is_a_problem_beside_its_backup_and_is_offered_by_its_dead_machine(
+    settings, make_registry, sqlite_url
+):
+    settings = settings.model_copy(update={"backup_reminder": False})
+    add_ready(registry := make_registry(sqlite_url), "a")
+    give(settings, "a")
+    write_kit(own_kit(settings), Repository(address="sftp:a:/backups", password="made-up"))
+    volume_status.update(settings, "a/data", saved_at=NOW)
+    with registry.read() as session:
+        (found,) = problems.find(settings, session, health.watched(session), NOW)
+    assert "data has its only backup on the same machine" in found.message("en")
+    dead = with_restores(settings, [Finding(kind="offline", machine=name) for name in "ab"])
+    assert [True, False] == ["restore data --from a" in e.message("de", "remedy") for e in dead]
 
 
 def job(meta=None, task_meta=None):

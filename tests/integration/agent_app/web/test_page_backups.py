@@ -14,12 +14,13 @@ from playwright.sync_api import Page, expect
 from cli.agent_keys import read_key
 from clients.prefect.client import Prefect
 from clients.prefect.models import FlowRun
-from fleet.backup import status
+from fleet.backup import status, volume_status
 from fleet.backup.repository import Repository, own_kit, read_kit, write_kit
 from fleet.cluster import volumes
 from fleet.cluster.credentials import folder_of
 from tasks.backup.save import save
 from tasks.volumes.backup import store
+from tasks.volumes.check import check_volumes
 from tasks.volumes.repository import VolumeRepository
 from tests.support.backups import PASSWORD, FolderWithoutSsh, create_cheap_repository
 from tests.support.browser import take_screenshot
@@ -37,6 +38,8 @@ from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.timeout(900)
 
+_SEEN = set[str]()
+
 
 @pytest.fixture(scope="module")
 def repository(site: Site, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
@@ -49,17 +52,25 @@ def repository(site: Site, tmp_path_factory: pytest.TempPathFactory) -> Iterator
     record.write_text(json.dumps({"photos": {"path": f"/srv/{HOSTILE}"}}))
     save(settings)
     machine = ready_machine("attic-2", "192.0.2.1", ())
-    source = FolderWithoutSsh(settings, machine, str(tmp_path_factory.mktemp("v")))
+    year = tmp_path_factory.mktemp("v") / "2024"
+    year.mkdir()
+    for name in "beach #1.jpg", "cake.jpg":
+        (year / name).write_bytes(bytes(1_500_000))
+    source = FolderWithoutSsh(settings, machine, str(year.parent))
     store(VolumeRepository(settings), volumes.read(settings).choose("photos"), source)
+    check_volumes(settings)
     yield folder
-    for file in own_kit(settings), record, settings.home / "backup.json":
+    for file in own_kit(settings), record, *settings.home.glob("*backup*.json"):
         file.unlink()
 
 
 def started(site: Site, flow: str) -> FlowRun:
     """The run that waits for a worker. It is cancelled, so that other tests see no open run."""
     with closing(Prefect(site.settings)) as client:
-        run = wait_for(flow, lambda: client.recent_runs(flows=[flow]), 90)[0]
+        run = wait_for(
+            flow, lambda: [r for r in client.recent_runs(flows=[flow]) if r.id not in _SEEN], 90
+        )[0]
+    _SEEN.add(run.id)
     site.prefect.set_state(run.id, "CANCELLED")
     return run
 
@@ -110,6 +121,44 @@ def test_a_restore_needs_the_machines_name(site: Site, page: Page) -> None:
     expected = {"name": "photos", "source": "attic-2", "backup": backup, "accept": None}
     assert expected.items() <= started(site, "restore-volume").parameters.items()
     assert not page.evaluate("window.pwned")
+
+
+@pytest.mark.usefixtures("repository")
+def test_one_file_of_a_backup_is_found_and_restored(site: Site, page: Page) -> None:
+    visit(page, "backups")
+    expect(row(page, HOSTILE)).to_contain_text("3 MB · Files: 2")
+    expect(row(page, HOSTILE)).to_contain_text("of its data read")
+    take_screenshot(page, "backups-volumes")
+    press(row(page, HOSTILE), "Files")
+    files = page.get_by_role("dialog")
+    press(files, "2024/")
+    expect(files).to_contain_text("cake.jpg")
+    take_screenshot(page, "backups-files")
+    assert [] == serious_violations(page)
+    files.get_by_label("Find in this folder").fill("BEACH #")
+    expect(files).not_to_contain_text("cake.jpg")
+    press(files, "Restore")
+    expect(page.get_by_label("Approvals")).to_contain_text("The rest of the volume stays")
+    type_to_approve(page, "attic-2")
+    approve(page)
+    assert "2024/beach #1.jpg" == started(site, "restore-volume").parameters["only"]
+
+
+@pytest.mark.usefixtures("repository")
+def test_a_shrunk_volume_can_be_restored_or_accepted(site: Site, page: Page) -> None:
+    failure = "It has shrunk from 3.0 MB to 0 B."
+    volume_status.update(site.settings, "attic-2/photos", suspicion="shrunk", failure=failure)
+    try:
+        visit(page, "machines/attic-2")
+        press(page, "Restore photos")
+        expect(page.get_by_role("dialog")).to_contain_text("3 MB")
+        press(page.get_by_role("dialog"), "Cancel")
+        take_screenshot(page, "backups-shrunk")
+        press(page, "Back up as it is")
+        approve(page)
+        assert started(site, "backup-volume").parameters["as_is"]
+    finally:
+        volume_status.update(site.settings, "attic-2/photos", suspicion=None, failure=None)
 
 
 @pytest.mark.usefixtures("repository")

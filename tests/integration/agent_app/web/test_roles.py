@@ -58,7 +58,7 @@ ROUTES = {
         GET /api/job-files | GET /api/job-files/definition | GET /api/job-files/versions
         POST /api/job-files/text | POST /api/job-files/variables | POST /api/job-files/plan
         GET /api/first-steps | GET /api/app-address
-        POST /api/backups/refresh | POST /api/recovery-kit/{}
+        POST /api/backups/refresh | POST /api/recovery-kit/{} | GET /api/backups/{}/files
         GET /api/stick | POST /api/enrolment-lines/{}
         GET /api/settings | POST /api/settings/proposals | GET /api/limits
         POST /api/notifications/test | GET /api/a-route-of-the-future""",

@@ -1,0 +1,147 @@
+// Browse a volume's backups, and restore all or a part of one.
+
+import { api, messageOf, path } from "../api/http.js";
+import { useBackups, useCluster } from "../api/queries.js";
+import { isOperator } from "../api/session.js";
+import { control, div, h, useEffect, useState } from "../lib/dom.js";
+import { ago, bytes, dotted, moment, visible } from "../lib/format.js";
+import { label, t } from "../lib/texts.js";
+import { act, choice } from "./actions.js";
+import { button, field } from "./controls.js";
+import { errorNote, loaded, twoLines } from "./layout.js";
+import { dialog } from "./overlays.js";
+import { table } from "./table.js";
+
+/** @typedef {Get<"/api/backups">} State */
+/** @typedef {State["volumes"][number]} VolumeRow */
+/** @typedef {{volume: VolumeRow["volume"], backups: Api["StoredBackup"][]}} Props */
+
+const TYPING_MS = 400;
+
+/** @param {State} state @param {string | null} volume an id, or null for the home */
+export const backupsOf = (state, volume) => state.listing.backups.filter(each => each.volume === volume);
+
+/** @param {Props["backups"]} backups */
+const backupChoice = backups =>
+  choice(
+    t("backups.backup"),
+    "backup",
+    backups.map(each => [each.id, dotted(moment(each.time), ago(each.time), bytes(each.size), visible(each.machine))]),
+  );
+
+/** @param {Props} props */
+function RestoreForm({ volume, backups }) {
+  const members = useCluster().data?.members ?? [];
+  const others = members.filter(each => each.is_alive && each.name !== volume.machine).map(({ name }) => [name, name]);
+  const own = [volume.machine, t("backups.own-machine", { machine: volume.machine })];
+  const isDead = members.some(each => each.name === volume.machine && !each.is_alive);
+  return [
+    h("p", null, t("backups.restore-help", { volume: visible(volume.name), machine: volume.machine })),
+    backupChoice(backups),
+    choice(t("backups.restore-on"), "machine", isDead ? [...others, own] : [own, ...others]),
+    others.length > 0 && field(t("backups.other-folder"), "path", { required: false, placeholder: volume.path }),
+  ];
+}
+
+/** @param {State} state @param {VolumeRow} row */
+export function restoreButton(state, { id, volume }, text = label("action", "restore_volume")) {
+  const backups = backupsOf(state, id);
+  const which = { volume: volume.name, source: volume.machine };
+  const open = () =>
+    dialog.set({
+      title: label("action", "restore_volume"),
+      body: h(RestoreForm, { volume, backups }),
+      onSubmit: ({ backup, machine, path: folder }) =>
+        act("restore_volume", { ...which, backup, machine, ...(folder && { path: folder }) }),
+    });
+  return isOperator() && backups.length > 0 && button(text, open);
+}
+
+/** A button for each volume of a machine, or for the one with this name.
+ * @param {{machine: Maybe<string>, name: string}} props */
+export function RestoreButtons({ machine, name }) {
+  const state = useBackups().data;
+  return state?.volumes
+    .filter(({ volume }) => volume.machine === machine && (!name || volume.name === name))
+    .map(row => restoreButton(state, row, t("backups.restore-named", { volume: visible(row.volume.name) })));
+}
+
+/** A backup never changes and is slow to read, so it is fetched once.
+ * @param {string} backup @param {string} folder @param {string} search */
+function useFolder(backup, folder, search) {
+  const address = path`api/backups/${backup}/files?path=${folder}&search=${search}`;
+  const [found, setFound] = useState(/** @type {Record<string, Loaded<Get<"/api/backups/{backup}/files">>>} */ ({}));
+  useEffect(() => {
+    if (found[address]?.data) return;
+    const fetchIt = async () => {
+      const result = await api("GET", address).then(
+        data => ({ data }),
+        error => ({ error: messageOf(error) }),
+      );
+      setFound(others => ({ ...others, [address]: result }));
+    };
+    const timer = setTimeout(fetchIt, search ? TYPING_MS : 0);
+    return () => clearTimeout(timer);
+  }, [address]);
+  return found[address] ?? {};
+}
+
+/** @param {Props} props */
+function Files({ volume, backups }) {
+  const [backup, setBackup] = useState(backups[0].id);
+  const [{ folder, search }, setPlace] = useState({ folder: "", search: "" });
+  const [error, setError] = useState("");
+  /** @param {string} text @param {string} target */
+  const opens = (text, target) => button(`${visible(text)}/`, () => setPlace({ folder: target, search: "" }), "quiet");
+  /** @param {string} only */
+  const restore = only =>
+    act("restore_volume", { volume: volume.name, source: volume.machine, backup, only }).then(
+      () => dialog.set(null),
+      failure => setError(messageOf(failure)),
+    );
+  /** @param {Api["BackupEntry"]} entry */
+  const describe = ({ path: whole, kind, size, changed_at: at }) => {
+    const name = whole.slice(whole.lastIndexOf("/") + 1);
+    return kind === "folder" ? opens(name, whole) : twoLines(visible(name), dotted(bytes(size), moment(at)));
+  };
+  const parts = folder.split("/").filter(Boolean);
+  return [
+    h(
+      "div",
+      { onChange: event => setBackup(/** @type {HTMLSelectElement} */ (event.target).value) },
+      backupChoice(backups),
+    ),
+    field(t("backups.find"), "search", {
+      required: false,
+      value: search,
+      onInput: (/** @type {Event} */ event) => setPlace({ folder, search: control(event).value }),
+      // Enter would close the dialog.
+      onKeyDown: (/** @type {KeyboardEvent} */ event) => event.key === "Enter" && event.preventDefault(),
+    }),
+    div(
+      "row",
+      [volume.name, ...parts].map((name, depth) => opens(name, parts.slice(0, depth).join("/"))),
+    ),
+    errorNote(error),
+    loaded(useFolder(backup, folder, search), ({ entries, count }) => [
+      table({
+        rows: entries,
+        rowKey: row => row.path,
+        empty: t("backups.no-files"),
+        columns: [
+          { title: t("name"), cell: describe },
+          { title: "", class: "fit", cell: row => button(t("backups.restore"), () => restore(row.path)) },
+        ],
+      }),
+      count > entries.length && h("small", null, t("backups.more-files", { count })),
+    ]),
+  ];
+}
+
+/** @param {State} state @param {VolumeRow} row */
+export function filesButton(state, { id, volume }) {
+  const backups = backupsOf(state, id);
+  const title = t("backups.files-of", { volume: visible(volume.name) });
+  const open = () => dialog.set({ title, body: h(Files, { volume, backups }) });
+  return isOperator() && backups.length > 0 && button(t("backups.files"), open);
+}

@@ -1,0 +1,36 @@
+"""Open a repository's files by the kind of its address."""
+
+import os
+from collections.abc import Iterator
+from contextlib import AbstractContextManager, contextmanager, nullcontext
+from pathlib import Path
+
+from clients.repository_files.files import Files, FolderFiles
+from clients.repository_files.rclone import rclone_files
+from clients.repository_files.rest import rest_files
+from clients.repository_files.sftp import sftp_files
+from clients.restic import failure
+from fleet.backup.repository import Repository
+from fleet.settings import Settings
+
+
+@contextmanager
+def open_files(settings: Settings, repository: Repository) -> Iterator[Files]:
+    """An OSError in the block is raised as the repository's BackupFailed."""
+    try:
+        with _by_kind(settings, repository) as files:
+            yield files
+    except OSError as error:
+        raise failure("transfer", repository, str(error)) from None
+
+
+def _by_kind(settings: Settings, repository: Repository) -> AbstractContextManager[Files]:
+    kind, _, place = repository.address.partition(":")
+    environment = {**os.environ, **getattr(repository, "environment", {})}
+    if repository.folder or kind == "local":
+        return nullcontext(FolderFiles(repository.folder or Path(place)))
+    if kind == "sftp":
+        return sftp_files(settings, repository)
+    if kind == "rest":
+        return rest_files(place, environment)
+    return rclone_files(repository.address, environment)

@@ -1,0 +1,206 @@
+"""Read and maintain the backups of host volumes. Needs none of their machines."""
+
+import json
+import os
+import posixpath
+import tarfile
+from collections.abc import Collection
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import AbstractContextManager, suppress
+from datetime import UTC, datetime
+from functools import cached_property
+from typing import IO, Any
+
+from clients.repository_files.files import Files
+from clients.repository_files.opening import open_files
+from clients.restic import VOLUME_ID_TAG, VOLUME_TAG, NoRepository, Restic
+from clients.restic_keys import quick_key
+from fleet.backup import status
+from fleet.backup.repository import Repository, repository_of
+from fleet.backup.volume_backups import BackupEntry, VolumeBackup, inner_path, share_to_check
+from fleet.backup.volume_repositories import of_volume
+from fleet.cluster.volumes import Volume
+from fleet.errors import BackupFailed, InvalidRequest
+from fleet.remote_text import sanitize
+from fleet.settings import Settings
+
+_ARCHIVE = "/volume.tar"
+_KINDS: dict[object, Any] = {
+    **dict.fromkeys(("dir", tarfile.DIRTYPE), "folder"),
+    **dict.fromkeys(("file", tarfile.REGTYPE, tarfile.LNKTYPE), "file"),
+    **dict.fromkeys(("symlink", tarfile.SYMTYPE), "link"),
+}
+
+
+class VolumeRestic(Restic):
+    """restic's commands for one repository with backups of volumes."""
+
+    def open(self) -> AbstractContextManager[Files]:
+        return open_files(self._settings, self.repository)
+
+    def listed(self, tags: str) -> list[dict[str, Any]]:
+        return json.loads(self._run("snapshots", "--no-lock", "--json", f"--tag={tags}")) or []
+
+    def use_quick_key(self) -> None:
+        """Replace a new repository's key. restic removes the old one only if the new one works."""
+        master = self._run("cat", "--no-lock", "masterkey").encode()
+        new, content = quick_key(master, self.repository.password)
+        with self.open() as files:
+            old = files.listing("keys")
+            files.add(f"keys/{new}", content)
+        with suppress(BackupFailed):  # an append-only server keeps both
+            self._run("key", "remove", f"--key-hint={new}", *old)
+
+    def adopt_packs(self) -> None:
+        """Index what an interrupted backup has stored, so that it is not sent again."""
+        self._run_locking("rebuild-index")
+
+    def delete(self, backups: Collection[str], *, frees_space: bool = True) -> None:
+        if backups:
+            self._run_locking("forget", *backups)
+        if frees_space:
+            self._run_locking("prune")
+
+    def check_share(self, checks: int) -> tuple[int, int]:
+        """Check the structure and read the next share; return the bytes read, and all bytes."""
+        with self.open() as files:
+            packs = files.listing("data")
+        share, shares = share_to_check(sum(packs.values()), checks)
+        self._run_locking("check", f"--read-data-subset={share + 1}/{shares}")
+        # restic selects packs by the first byte of their ids.
+        read = sum(size for pack, size in packs.items() if int(pack[:2], 16) % shares == share)
+        return read, sum(packs.values())
+
+    def nodes(self, backup: str, path: str) -> list[dict[str, Any]]:
+        """The entry at a path, and those directly in it."""
+        lines = self._run("ls", "--no-lock", "--json", backup, path).split("\n")
+        return [node for line in lines if line and "path" in (node := json.loads(line))]
+
+
+class VolumeBackups(VolumeRestic):
+    """The backups of this home's volumes. Raises BackupFailed."""
+
+    def __init__(
+        self, settings: Settings, repository: Repository | None = None, seconds: float | None = None
+    ) -> None:
+        super().__init__(settings, repository or repository_of(settings), seconds)
+        self.home_id = status.read(settings.home).home_id
+
+    def own(self, volume_id: str) -> VolumeRestic:
+        """The volume's own repository, which may not exist yet."""
+        repository = of_volume(self.repository, self.home_id, volume_id)
+        return VolumeRestic(self._settings, repository, self._seconds)
+
+    def tags(self, volume_id: str) -> str:
+        return f"{VOLUME_TAG},home:{self.home_id},{VOLUME_ID_TAG}{volume_id}"
+
+    @cached_property
+    def archives(self) -> list[VolumeBackup]:
+        """The tar archives of all volumes."""
+        return [
+            _backup_of(each, tag.removeprefix(VOLUME_ID_TAG), None)
+            for each in self.listed(f"{VOLUME_TAG},home:{self.home_id}")
+            for tag in each["tags"]
+            if tag.startswith(VOLUME_ID_TAG)
+        ]
+
+    def stored_as_files(self, volume_id: str) -> list[VolumeBackup]:
+        """The backups in the volume's own repository."""
+        try:
+            found = self.own(volume_id).listed(self.tags(volume_id))
+        except NoRepository:
+            return []
+        return [_backup_of(each, volume_id, each["paths"][0]) for each in found if each["paths"]]
+
+    def backups(self, volume: Volume | str) -> list[VolumeBackup]:
+        """The backups of a volume or of a volume's id, oldest first."""
+        volume_id = volume if isinstance(volume, str) else volume.id
+        found = [each for each in self.archives if each.volume == volume_id]
+        return sorted(found + self.stored_as_files(volume_id), key=lambda each: each.time)
+
+    def choose(self, volume: Volume, wanted: str | None = None) -> VolumeBackup:
+        """The backup with the id `wanted`, else the newest."""
+        backups = self.backups(volume)
+        if not backups:
+            raise BackupFailed(
+                f"The volume {volume} has no backup in {self.repository.name}.",
+                remedy=f"If {volume.machine} still has its files, run: muster backup now",
+            )
+        if found := [each for each in backups if wanted is None or each.id == wanted[:8]]:
+            return found[-1]
+        raise BackupFailed(
+            f"The volume {volume} has no backup {str(wanted)[:64]!r}.",
+            remedy=f"See: muster volume list {volume.name}",
+        )
+
+    def contents(self, backup: VolumeBackup, path: str = "") -> list[BackupEntry]:
+        """A folder's entries, folders first, or the file at the path. Raises InvalidRequest."""
+        path = inner_path(path)
+        if backup.root:
+            nodes = self.own(backup.volume).nodes(backup.id, f"{backup.root}/{path}".rstrip("/"))
+            found = [
+                _entry(n["path"].removeprefix(backup.root), n["type"], n.get("size", 0), n["mtime"])
+                for n in nodes
+                if f"{n['path']}/".startswith(f"{backup.root}/")
+            ]
+        else:
+            found = self._in_archive(backup, path)
+        itself = [each for each in found if each.path == path]
+        if not itself:
+            raise InvalidRequest(
+                f"Backup {backup.id} has no {path[:200]!r}.",
+                remedy="Paths start at the volume's folder. See: muster volume files "
+                f"{backup.volume.partition('/')[2]} --backup {backup.id}",
+            )
+        if itself[0].kind != "folder":
+            return itself
+        inside = (each for each in found if each.path and posixpath.dirname(each.path) == path)
+        return sorted(inside, key=lambda each: (each.kind != "folder", each.path))
+
+    def size_of(self, backup: VolumeBackup) -> int:
+        if backup.root:
+            return backup.size or 0
+        return sum(each.get("size", 0) for each in self.nodes(backup.id, _ARCHIVE))
+
+    def dump_archive(self, backup: VolumeBackup, stream: IO[bytes] | int) -> None:
+        self._run("dump", "--no-lock", backup.id, _ARCHIVE, stdout=stream)
+
+    def _in_archive(self, backup: VolumeBackup, path: str) -> list[BackupEntry]:
+        """An archive has no index, so all of it is read."""
+        reading, writing = os.pipe()
+        with ThreadPoolExecutor(1) as pool, open(writing, "wb") as stream:
+            found = pool.submit(_archive_entries, reading, path)
+            self.dump_archive(backup, stream)
+        return found.result()
+
+
+def _archive_entries(descriptor: int, path: str) -> list[BackupEntry]:
+    with open(descriptor, "rb") as stream, tarfile.open(fileobj=stream, mode="r|") as archive:
+        entries = (
+            _entry(each.name[1:], each.type, each.size, datetime.fromtimestamp(each.mtime, UTC))
+            for each in archive
+        )
+        found = [each for each in entries if path in {each.path, posixpath.dirname(each.path)}]
+        stream.read()  # the padding
+        return found
+
+
+def _entry(path: str, stored_kind: object, size: int, time: Any) -> BackupEntry:
+    kind, name = _KINDS.get(stored_kind, "other"), os.fsencode(path).decode(errors="replace")
+    return BackupEntry(
+        path=name.lstrip("/"), kind=kind, size=size if kind == "file" else None, changed_at=time
+    )
+
+
+def _backup_of(found: dict[str, Any], volume_id: str, root: str | None) -> VolumeBackup:
+    tags = (tag.partition(":") for tag in found["tags"])
+    numbers = {name: int(value[:20]) for name, _, value in tags if value.isdecimal()}
+    return VolumeBackup(
+        id=found["short_id"],
+        time=found["time"],
+        machine=sanitize(found.get("hostname", "")),
+        volume=volume_id,
+        root=root,
+        size=numbers.get("size"),
+        files=numbers.get("files"),
+    )

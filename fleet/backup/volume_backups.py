@@ -1,0 +1,113 @@
+"""A volume's backups, and the decisions about them. Pure."""
+
+import posixpath
+from collections.abc import Sequence
+from datetime import UTC, datetime, timedelta
+from typing import Literal
+
+from fleet.backup.volume_status import Latest, Suspicion
+from fleet.errors import BackupFailed, InvalidRequest
+from fleet.models import Frozen
+from fleet.settings import Settings
+
+# A volume is almost empty with less than a tenth of its bytes. Smaller ones vary too much.
+_SHRUNK, _SMALL_BYTES = 10, 2**20
+_CHECK_BYTES, _MOST_SHARES = 4 * 10**9, 8
+_UNITS = ((10**12, "TB"), (10**9, "GB"), (10**6, "MB"), (10**3, "kB"))
+
+
+class VolumeBackup(Frozen):
+    """One backup of the volume with the id `volume`, which was in `root` on `machine` at the time.
+
+    Without `root` it is a tar archive in the home's repository, as earlier releases made them.
+    """
+
+    id: str
+    time: datetime
+    machine: str
+    volume: str = ""
+    root: str | None = None
+    size: int | None = None
+    files: int | None = None
+
+
+class BackupEntry(Frozen):
+    """A file or folder in a backup. `path` starts at the volume's folder."""
+
+    path: str
+    kind: Literal["folder", "file", "link", "other"]
+    size: int | None
+    changed_at: datetime
+
+
+class BackupFolder(Frozen):
+    """The first of a folder's `count` entries."""
+
+    entries: tuple[BackupEntry, ...]
+    count: int
+
+
+class Survey(Frozen):
+    """A volume's folder as it is now. `mounts` are the mount points at, above and below it."""
+
+    size: int
+    files: int
+    mounts: tuple[str, ...] = ()
+
+
+class SuspectFolder(BackupFailed):
+    """The folder probably lacks the volume's data, so a backup of it would hide the good ones."""
+
+    def __init__(self, suspicion: Suspicion, detail: str, remedy: str = "") -> None:
+        super().__init__(detail, remedy=remedy)
+        self.suspicion = suspicion
+
+
+def refuse_suspect(name: str, last: Latest, now: Survey) -> None:
+    """Raise SuspectFolder if a mount or nearly all data has gone since the last backup."""
+    remedy = f"If that is intended: muster volume backup {name} --as-is"
+    if gone := [each for each in last.mounts if each not in now.mounts]:
+        raise SuspectFolder("unmounted", f"{gone[0]} is not mounted any more.", remedy)
+    size = last.size or 0
+    if (size and not now.size) or (size > _SMALL_BYTES and now.size * _SHRUNK < size):
+        detail = f"It has shrunk from {size_text(size)} to {size_text(now.size)}."
+        raise SuspectFolder("shrunk", detail, remedy)
+
+
+def expired(settings: Settings, backups: Sequence[VolumeBackup]) -> list[VolumeBackup]:
+    """The backups past their retention, by the rules of `restic forget`.
+
+    restic cannot decide that, because a volume's older backups may be in another repository.
+    """
+    ordered = sorted(backups, key=lambda each: each.time)
+    kept = {each for each in ordered if ordered[-1].time - each.time < timedelta(days=2)}
+    for period, count in (
+        ("%F", settings.backup_keep_daily),
+        ("%G-%V", settings.backup_keep_weekly),
+        ("%Y-%m", settings.backup_keep_monthly),
+    ):
+        newest = {each.time.astimezone(UTC).strftime(period): each for each in ordered}
+        kept.update(list(reversed(newest.values()))[:count])
+    return [each for each in ordered if each not in kept]
+
+
+def share_to_check(stored_bytes: int, checks: int) -> tuple[int, int]:
+    """Which of how many shares to read, counted from 0. Powers of two keep the turns in step."""
+    shares = 1
+    while shares < _MOST_SHARES and stored_bytes > shares * _CHECK_BYTES:
+        shares *= 2
+    return checks % shares, shares
+
+
+def inner_path(path: str) -> str:
+    """A path inside a volume, without slashes at its ends. Raises InvalidRequest."""
+    if ".." in path.split("/") or "\0" in path:
+        raise InvalidRequest(
+            f"{path[:200]!r} is not a path inside the volume.",
+            remedy="Use one such as photos/2024.",
+        )
+    return posixpath.normpath(f"/{path}").strip("/")
+
+
+def size_text(size: int) -> str:
+    return next((f"{size / unit:.1f} {name}" for unit, name in _UNITS if size >= unit), f"{size} B")

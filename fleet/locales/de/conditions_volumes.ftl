@@ -1,0 +1,9 @@
+condition-offline-remedy-volumes = Prüfe Strom und Netzwerk. Wenn der Rechner absichtlich aus ist: muster machine downtime { $machine }. Wenn er defekt ist, stelle seine Volumes auf einem anderen Rechner wieder her: { $commands }
+condition-volume-unmounted = dem Volume { $subject } fehlt seine Platte; es wurde nicht gesichert
+condition-volume-unmounted-remedy = Hänge die Platte ein, starte die Jobs des Volumes neu und führe aus: muster volume backup { $subject }. Wenn die Platte absichtlich fehlt, entferne sie aus /etc/fstab und ergänze --as-is.
+condition-volume-shrunk = das Volume { $subject } ist plötzlich fast leer und wurde nicht gesichert
+condition-volume-shrunk-remedy = So kommen die Dateien zurück: muster volume restore { $subject }. Wenn du sie absichtlich gelöscht hast: muster volume backup { $subject } --as-is
+condition-volume-backup-damaged = die Sicherungen des Volumes { $subject } haben die Prüfung nicht bestanden
+condition-volume-backup-damaged-remedy = Siehe „Damage“ in docs/volume-backups.md, und führe dann aus: muster backup check
+condition-volume-backup-same-machine = die einzige Sicherung des Volumes { $subject } liegt auf demselben Rechner
+condition-volume-backup-same-machine-remedy = Verschiebe das Volume, oder richte anderswo ein zweites Repository ein: muster backup setup --second

@@ -1,0 +1,9 @@
+condition-offline-remedy-volumes = Check its power and network. If it is off on purpose: muster machine downtime { $machine }. If it is dead, restore its volumes on another machine: { $commands }
+condition-volume-unmounted = the volume { $subject } lacks its disk, and was not backed up
+condition-volume-unmounted-remedy = Mount the disk, restart the volume's jobs, then run: muster volume backup { $subject }. If the disk is gone on purpose, remove it from /etc/fstab, and add --as-is.
+condition-volume-shrunk = the volume { $subject } is suddenly almost empty, and was not backed up
+condition-volume-shrunk-remedy = To get its files back: muster volume restore { $subject }. If you deleted them on purpose: muster volume backup { $subject } --as-is
+condition-volume-backup-damaged = the backups of the volume { $subject } failed their check
+condition-volume-backup-damaged-remedy = See “Damage” in docs/volume-backups.md, then run: muster backup check
+condition-volume-backup-same-machine = the volume { $subject } has its only backup on the same machine
+condition-volume-backup-same-machine-remedy = Move the volume, or add a second repository elsewhere: muster backup setup --second

@@ -1,0 +1,33 @@
+"""Back up one host volume."""
+
+from prefect.logging import get_run_logger
+
+from fleet.errors import BackupFailed
+from flows.place_volume import VolumeName
+from flows.run_playbook import MachineName
+from flows.runtime.hooks import lifecycle_flow
+from flows.runtime.runs import current_run
+from flows.runtime.step import run_step
+from tasks.volumes.backup import save_volume
+
+
+@lifecycle_flow(name="backup-volume", flow_run_name="{name}")
+def backup_volume(name: VolumeName, source: MachineName | None = None, as_is: bool = False) -> str:
+    """Store a new backup of a volume.
+
+    Args:
+        name: The volume.
+        source: The machine that has it, if several have one of this name.
+        as_is: Back it up although it is almost empty, or a mount has gone.
+    """
+    settings = current_run().settings
+
+    def back_up() -> str:
+        outcome = save_volume(settings, name, source, as_is=as_is)
+        if not outcome.backup:
+            raise BackupFailed(outcome.sentence())
+        return outcome.sentence()
+
+    sentence = run_step("back up the volume", back_up)
+    get_run_logger().info("%s", sentence)
+    return sentence

@@ -1,0 +1,71 @@
+"""Read a share of every volume's backups back, and another share each time."""
+
+import subprocess
+from datetime import UTC, datetime
+
+from clients.volume_backups import VolumeBackups
+from fleet.backup import volume_status
+from fleet.backup.volume_backups import size_text
+from fleet.backup.volume_repositories import volume_ids
+from fleet.backup.volume_status import Latest
+from fleet.cluster import volumes
+from fleet.errors import BackupFailed
+from fleet.models import Frozen
+from fleet.settings import Settings
+from tasks.backup import work
+
+
+class Verified(Frozen):
+    """The bytes that a check has read of those stored, and the volumes that it covered."""
+
+    read: int
+    stored: int
+    volumes: tuple[str, ...]
+
+    def sentence(self) -> str:
+        amount = f"{size_text(self.read)} of {size_text(self.stored)}"
+        covered = f", with the volumes {', '.join(self.volumes)}" if self.volumes else ""
+        share = self.read / self.stored if self.stored else 1
+        return f"Read {amount} ({share:.0%}) of all backups without an error{covered}."
+
+
+def check_volumes(settings: Settings, step: work.Steps = work.quietly) -> Verified:
+    """Check each volume, and record the outcomes. Needs the backup lock. Raises BackupFailed."""
+    amounts, failures = dict[str, tuple[int, int]](), list[str]()
+    repository = VolumeBackups(settings)
+    names = {each.id: str(each) for each in volumes.read(settings).volumes}
+    for volume_id in volume_ids(settings):
+        name = names.get(volume_id, volume_id)
+        try:
+            with step(f"check the volume {name}"):
+                if amount := _check(settings, repository, volume_id, volume_id in names):
+                    amounts[name] = amount
+        except BackupFailed as error:
+            volume_status.update(settings, volume_id, damage=error.detail)
+            failures.append(f"The volume {name} failed its check. {error.detail}")
+    if failures:
+        raise BackupFailed(" ".join(failures), remedy="See docs/volume-backups.md, 'Damage'.")
+    with step("read older backups"):
+        others = repository.check_share(datetime.now(UTC).toordinal() // 7)
+    read, stored = map(sum, zip(others, *amounts.values(), strict=True))
+    return Verified(read=read, stored=stored, volumes=tuple(amounts))
+
+
+def _check(
+    settings: Settings, repository: VolumeBackups, volume_id: str, exists: bool
+) -> tuple[int, int] | None:
+    """A share that fails is read again next time, so a failure ends only with its cause."""
+    last, began = volume_status.read(settings).get(volume_id, Latest()), datetime.now(UTC)
+    backups, read, stored = repository.backups(volume_id), 0, 0
+    has_files = any(each.root for each in backups)
+    if exists and last.saved_in == repository.repository.name and not has_files:
+        raise BackupFailed(f"Its backups are gone from {last.saved_in}.")
+    if has_files:
+        read, stored = repository.own(volume_id).check_share(last.checks)
+    elif backups:
+        repository.dump_archive(backups[-1], subprocess.DEVNULL)
+    else:
+        return None
+    outcome = {"verified_at": began, "verified_share": read / stored if stored else 1.0}
+    volume_status.update(settings, volume_id, **outcome, checks=last.checks + 1, damage=None)
+    return read, stored

@@ -1,0 +1,134 @@
+"""Back up one instant of a folder.
+
+restic passes over the folder while its jobs run. If nothing changed meanwhile, that is an instant.
+Otherwise it passes again with the jobs frozen, and reads only the files that have changed.
+"""
+
+import json
+import os
+import time
+from collections.abc import Callable, Collection
+from contextlib import suppress
+from pathlib import Path
+
+from . import processes
+from .files import Scan, Tree
+from .freezer import frozen
+from .link import Failed, Message
+from .restic import Restic, literal
+
+# Up to this many changed bytes are read in the pause, without a pass before it.
+_FEW_BYTES = 64 * 2**20
+_BUSY_SECONDS = 10.0
+_LONG_PASS_SECONDS = 60.0
+_MOST_PASSES = 3
+_SILENCE_SECONDS = 20.0
+_INCOMPLETE = 3
+
+
+class Backup:
+    """`request` has the `folder`, and `pause` with the fields of `tasks.volumes.transfer.Pause`."""
+
+    def __init__(self, restic: Restic, request: Message, state: Path) -> None:
+        root = os.path.realpath(request["folder"])
+        self._tree = Tree(root, {f"{root}/.muster-restore", str(state.parent)})
+        self._restic, self._relay, self._link = restic, restic.relay, restic.relay.link
+        self._pause, self._record = request["pause"], state / "last.json"
+        self._parent, self._since, self._shown = "", 0.0, None
+        with suppress(OSError, ValueError):
+            parent, since = json.loads(self._record.read_text())
+            if parent in self._relay.listing("snapshots"):
+                self._parent, self._since = parent, since
+
+    def run(self) -> Message:
+        """Return the length of the pause, and a path that changed during the last pass."""
+        result = self._passes()
+        self._relay.commit()
+        self._record.write_text(json.dumps([self._parent, self._since]))
+        return result
+
+    def _passes(self) -> Message:
+        scan = self._scan()
+        is_busy = time.time() - scan.last_change < _BUSY_SECONDS
+        is_nearly_saved = self._parent and scan.recent_bytes <= _FEW_BYTES
+        if is_busy and is_nearly_saved and self._cgroups(scan):
+            return self._paused_pass(scan)
+        for _ in range(_MOST_PASSES):
+            began = time.monotonic()
+            changed, is_mapped = self._pass(scan, self._options(scan), self._show_progress)
+            if not (changed or is_mapped):
+                return {}
+            scan = self._scan()
+            if not self._cgroups(scan):
+                self._link.ask("inspect", **self._survey(scan))  # it may have been emptied
+                return {"changed": changed}
+            if scan.recent_bytes <= _FEW_BYTES or time.monotonic() - began < _LONG_PASS_SECONDS:
+                break
+        return self._paused_pass(scan)
+
+    def _paused_pass(self, scan: Scan) -> Message:
+        options, limit = self._options(scan), self._pause["seconds"]
+
+        def watch(_: Message) -> None:
+            if time.monotonic() - began > limit:
+                raise Failed(f"its jobs were resumed after {limit:g} s, before the end", "pause")
+            if self._link.silence > _SILENCE_SECONDS:
+                raise Failed("its jobs were resumed, because the repository did not answer")
+
+        self._link.ask("pause", is_over=False)
+        self._relay.is_holding = True
+        cgroups, began = self._cgroups(scan), time.monotonic()
+        with frozen(cgroups, limit):
+            changed, _ = self._pass(self._scan(), options, watch)
+            watch({})
+        seconds = time.monotonic() - began
+        self._link.ask("pause", is_over=True)
+        return {"changed": changed, "pause_seconds": seconds}
+
+    def _pass(
+        self, scan: Scan, options: Collection[str], watch: Callable[[Message], None]
+    ) -> tuple[str | None, bool]:
+        """Run restic; return a path that changed meanwhile, and whether any file was mapped."""
+        began, mapped = time.time(), scan.versions.keys() & processes.mapped_files()
+        parent = f"--parent={self._parent}" if self._parent else "--force"
+        excluded = [f"--exclude={literal(each)}" for each in self._tree.excluded]
+        arguments = ["backup", "--json", parent, *excluded, *options, self._tree.root]
+        code, errors = self._restic.run(arguments, watch)
+        changed = self._tree.mark_changes(scan, mapped)
+        if code == _INCOMPLETE and changed:
+            harmless = ("no such file", "at least one source file")
+            errors = [each for each in errors if not any(h in each.lower() for h in harmless)]
+            code = code if errors else 0
+        if code:
+            raise Failed(" ".join(errors[-3:]) or f"restic exited with {code}")
+        self._parent, self._since = self._relay.snapshot, began
+        return changed, bool(mapped)
+
+    def _scan(self) -> Scan:
+        return self._tree.scan(processes.mapped_files(), self._since)
+
+    def _options(self, scan: Scan) -> list[str]:
+        """Muster ends the session here if the folder looks wrong."""
+        self._link.ask("inspect", **self._survey(scan))
+        return self._link.ask("options")[0]["options"]
+
+    def _survey(self, scan: Scan) -> Message:
+        root = Path(self._tree.root)
+        mounts = [
+            each
+            for each in processes.mount_points() - {"/"}
+            if root.is_relative_to(each) or Path(each).is_relative_to(root)
+        ]
+        return {"size": scan.size, "files": scan.files, "mounts": sorted(mounts)}
+
+    def _cgroups(self, scan: Scan) -> set[Path]:
+        if not (pause := self._pause):
+            return set()
+        return processes.cgroups_to_pause(scan.versions, pause["allocations"], pause["spared"])
+
+    def _show_progress(self, status: Message) -> None:
+        """Only on a change, because Muster gives up on a backup that sends nothing."""
+        done = (status.get("bytes_done"), status.get("files_done"))
+        if status and done != self._shown:
+            self._shown = done
+            self._link.ask("progress", text=f"{status['percent_done']:.0%}")

@@ -1,0 +1,135 @@
+"""The pause, with the kernel's freezer and real restic, on a process in a cgroup like a task's."""
+
+import os
+import signal
+import subprocess
+import sys
+import uuid
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
+from pathlib import Path
+
+import pytest
+
+from clients.repository_files.files import FolderFiles
+from fleet.backup import pauses, status, volume_status
+from fleet.cluster.volumes import Volume
+from fleet.errors import BackupFailed
+from fleet.settings import Settings
+from tasks.volumes.repository import VolumeRepository
+from tasks.volumes.transfer import Pause
+from tests.support.backups import FolderWithoutSsh, create_cheap_repository, settings_below
+from tests.support.cluster import ready_machine
+from tests.support.waiting import wait_for
+
+pytestmark = pytest.mark.root
+
+# Counts in two files through mmap, which leaves their times as they are.
+WRITER = """import itertools, mmap, os, time
+maps = [mmap.mmap(os.open(name, os.O_RDWR), 8) for name in "az"]
+for count in itertools.count():
+    for each in maps:
+        each[:] = count.to_bytes(8)
+    time.sleep(0.005)
+"""
+PAUSE = Pause(seconds=200, jobs=("counter",))
+
+
+def count(file: Path) -> int:
+    return int.from_bytes(file.read_bytes())
+
+
+@dataclass(frozen=True)
+class Task:
+    settings: Settings
+    data: Path
+    cgroup: Path
+
+    def folder(self, path: Path) -> FolderWithoutSsh:
+        return FolderWithoutSsh(self.settings, ready_machine("a", "192.0.2.1", ()), str(path))
+
+    def save(self, pause: Pause | None = PAUSE):
+        volume = Volume(name="data", machine="a", origin="a", path=str(self.data))
+        return VolumeRepository(self.settings).save(volume, self.folder(self.data), pause=pause)
+
+    def is_frozen(self) -> bool:
+        files = (self.cgroup / name for name in ("freezer.state", "cgroup.freeze"))
+        return any(each.read_text() in {"FROZEN\n", "1\n"} for each in files if each.exists())
+
+    def await_counting(self) -> None:
+        before = count(self.data / "z")
+        wait_for("the task to count", lambda: count(self.data / "z") > before)
+
+    @property
+    def last(self) -> volume_status.Latest:
+        return volume_status.read(self.settings)["a/data"]
+
+
+@pytest.fixture(scope="module")
+def task(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Task]:
+    folder, root = tmp_path_factory.mktemp("pause"), Path("/sys/fs/cgroup")
+    root = root / "freezer" if (root / "freezer").exists() else root
+    made = Task(settings_below(folder), folder / "data", root / f"nomad-{uuid.uuid4()}")
+    for each in made.settings.home, made.data, made.cgroup:
+        each.mkdir()
+    status.update(made.settings.home)
+    create_cheap_repository(folder / "repository")
+    for name in "az":
+        (made.data / name).write_bytes(bytes(8))
+    for name in "mn":  # restic reads these between the two counters
+        (made.data / name).write_bytes(os.urandom(8 << 20))
+    with subprocess.Popen([sys.executable, "-c", WRITER], cwd=made.data) as writer:
+        (made.cgroup / "cgroup.procs").write_text(str(writer.pid))
+        made.await_counting()
+        yield made
+        (root / "cgroup.procs").write_text(str(writer.pid))
+        writer.kill()
+    made.cgroup.rmdir()
+
+
+def test_writes_through_mmap_are_saved_at_one_instant(task: Task, tmp_path: Path) -> None:
+    for _ in ("with a pass before the pause", "without"):
+        task.await_counting()
+        before = count(task.data / "a")
+        VolumeRepository(task.settings).restore(task.save(), task.folder(tmp_path / "new"))
+        first, second = (count(tmp_path / "new" / name) for name in "az")
+        assert before <= second <= first <= second + 1
+        assert (True, None) == (bool(task.last.pause_seconds), task.last.changed_meanwhile)
+    assert {"counter"} == pauses.paused_jobs(task.settings)
+
+
+def test_no_data_is_sent_during_the_pause(task: Task, monkeypatch: pytest.MonkeyPatch) -> None:
+    states, add = set[bool](), FolderFiles.add
+    monkeypatch.setattr(FolderFiles, "add", lambda *a: states.add(task.is_frozen()) or add(*a))
+    task.save()
+    assert (True, {False}) == (bool(task.last.pause_seconds), states)
+
+
+def test_a_job_can_opt_out(task: Task) -> None:
+    for pause in None, Pause(seconds=200, spared=(task.cgroup.name[-36:],)):
+        task.save(pause)
+        assert task.last.pause_seconds is None
+
+
+@pytest.mark.parametrize(("sent", "limit"), [(signal.SIGKILL, 200), (signal.SIGSTOP, 5)])
+def test_the_task_resumes_if_the_program_dies_or_hangs(task, monkeypatch, sent, limit) -> None:
+    read, pids = FolderFiles.read, list[int]()
+
+    def signalling(*arguments):
+        if task.is_frozen() and not pids:
+            (file,) = Path(task.folder(task.data).cache).glob("*/pid")
+            os.kill(pid := int(file.read_text()), sent)
+            pids.append(pid)
+        return read(*arguments)
+
+    monkeypatch.setattr(FolderFiles, "read", signalling)
+    stored = VolumeRepository(task.settings).backups("a/data")
+    with ThreadPoolExecutor(1) as pool:
+        saving = pool.submit(task.save, Pause(seconds=limit))
+        wait_for("the pause", lambda: pids or saving.done())
+        task.await_counting()
+        if pids and sent == signal.SIGSTOP:
+            os.kill(pids[0], signal.SIGCONT)
+    assert isinstance(saving.exception(), BackupFailed)
+    assert stored == VolumeRepository(task.settings).backups("a/data")

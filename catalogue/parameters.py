@@ -40,6 +40,8 @@ class Arg:
     """Tools take this list as one text with commas, under this name."""
     internal: bool = False
     """Only the flow takes it."""
+    rule: str = ""
+    """The pattern in words, for a refusal."""
 
 
 @dataclass(frozen=True)
@@ -98,7 +100,7 @@ class Parameter:
         size = len(value) if isinstance(value, list | dict) else int(value)
         least = int(self.is_required) if kind is list else arg.least
         if kind in {int, list} and not least <= size <= arg.most:
-            raise self._invalid(value)
+            raise self._invalid(value, f"Give {least} to {arg.most}{' entries' * (kind is list)}.")
         return [self._text(each) for each in value] if kind is list else value
 
     def _text(self, value: object) -> str:
@@ -109,9 +111,10 @@ class Parameter:
             raise self._invalid(value)
         return text
 
-    def _invalid(self, value: object) -> Exception:
+    def _invalid(self, value: object, rule: str = "") -> Exception:
         example = " | ".join(self.choices) or self.arg.example
-        remedy = f"{self.arg.help} For example: {example}" if example else self.arg.help
+        parts = (self.arg.help, rule or self.arg.rule, example and f"For example: {example}")
+        remedy = " ".join(filter(None, parts))
         shown = repr(value)[:80]
         return localized(
             InvalidRequest, "argument-invalid", name=self.tool_name, value=shown, help=remedy

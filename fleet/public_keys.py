@@ -32,8 +32,14 @@ def normalised(text: str) -> str:
         raise localized(InvalidRequest, "ssh-key-private")
     text = "\n".join(line.strip() for line in text.removeprefix("\ufeff").splitlines())
     lines = _SSH2.sub(lambda found: _from_ssh2(found[1]), text).splitlines()
-    keys = [_checked(line) for line in lines if line and not line.startswith("#")]
-    if not keys:
+    keys, begun = list[str](), ""
+    for line in (each for each in lines if each and not each.startswith("#")):
+        # Mail programs and terminals wrap a key, after its type or within its data.
+        begun += f" {line}" if re.fullmatch(_TYPE, begun) else line
+        if key := _checked(begun):
+            keys.append(key)
+            begun = ""
+    if begun or not keys:
         raise localized(InvalidRequest, "ssh-key-invalid")
     return "\n".join(merged([], keys))
 
@@ -103,6 +109,7 @@ def _from_ssh2(block: str) -> str:
 
 
 def _checked(line: str) -> str:
+    """The key in its usual form; empty if it is incomplete or invalid."""
     from cryptography.exceptions import UnsupportedAlgorithm  # noqa: PLC0415 - slow
     from cryptography.hazmat.primitives.serialization import load_ssh_public_key  # noqa: PLC0415
 
@@ -112,4 +119,4 @@ def _checked(line: str) -> str:
             if found[1] != "ssh-rsa" or getattr(key, "key_size", 0) >= _LEAST_RSA_BITS:
                 said = "".join(filter(str.isprintable, found[3] or ""))[:100]
                 return f"{found[1]} {found[2]} {said}".strip()
-    raise localized(InvalidRequest, "ssh-key-invalid")
+    return ""

@@ -22,7 +22,7 @@
 
     - name: Take sudo from the user
       ansible.builtin.file:
-        path: /etc/sudoers.d/60-muster-user-{{ account }}
+        path: /etc/sudoers.d/60-muster-user-{{ account | replace('.', '%2E') }}
         state: absent
 
     - name: Remove the account

@@ -27,7 +27,7 @@ def read(path: str) -> str:
 def sudoers() -> set[str]:
     """The users that sudo's files name, also through a group. `sudo --list` would log each call."""
     text = "\n".join(map(read, ["/etc/sudoers", *glob.glob("/etc/sudoers.d/*")]))
-    names = set(re.findall(r"(?m)^(%?[\w.-]+)\s+ALL\s*=", text))
+    names = set(re.findall(r'(?m)^"?(%?[\w.$-]+)"?\s+ALL\s*=', text))
     for group in [name[1:] for name in names if name.startswith("%")]:
         with suppress(KeyError):
             names.update(grp.getgrnam(group).gr_mem)

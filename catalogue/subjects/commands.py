@@ -18,6 +18,7 @@ Command = Annotated[
         "The program and its arguments; no shell interprets them.",
         example="systemctl status ssh",
         pattern=r"[^\x00]{0,4096}",
+        rule="An argument has at most 4096 characters.",
         most=64,
     ),
 ]

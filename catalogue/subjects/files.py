@@ -44,7 +44,9 @@ class Usage:
 @fact(Usage, tool="disk_space")
 def space(
     shell: Shell,
-    folder: Annotated[str, Arg("List the largest entries of this folder.", "/var", _PATH)] = "",
+    folder: Annotated[
+        str, Arg("List the largest entries of this folder.", "/var", _PATH, rule="Begin with /.")
+    ] = "",
 ) -> Rows:
     """What fills the disks: each filesystem with its largest files and folders."""
     found = probe(shell, "system", "space", folder)

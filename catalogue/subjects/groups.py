@@ -18,6 +18,7 @@ Group = Annotated[
         "The group's name.",
         example="classroom",
         pattern="[a-z][a-z0-9_]{0,30}",
+        rule="Use up to 31 letters, digits, _ and -, and begin with a letter.",
         clean=lambda name: name.lower().replace("-", "_"),
     ),
 ]

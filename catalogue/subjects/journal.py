@@ -16,12 +16,22 @@ from catalogue.parameters import Arg
 from clients.ssh.shell import Shell
 from fleet.errors import ConfigurationFailed
 from fleet.messages import Text
-from fleet.operations.units import SERVICE
 from fleet.redaction import MASK
 
 Priority = Literal["emerg", "alert", "crit", "err", "warning", "notice", "info", "debug"]
 _PRIORITIES = {str(number): name for number, name in enumerate(get_args(Priority))}
-_TIME = r"today|yesterday|-?[1-9]\d{0,3}(min|h|d)|\d{4}-\d\d-\d\d([ T]\d\d:\d\d(:\d\d)?)?"
+# See systemd.time(7).
+_SPAN = (
+    r"(\d{1,9}(\.\d{1,9})? ?"
+    r"([smhdwMy]|sec|min|hr|(second|minute|hour|day|week|month|year)s?) ?){1,7}"
+)
+_CLOCK = r"\d\d?:\d\d(:\d\d(\.\d{1,6})?)?( ?(Z|UTC|[+-]\d\d(:?\d\d)?))?"
+_DAYS = {"yesterday": -1, "today": 0, "tomorrow": 1}
+_TIME = (
+    rf"now|{'|'.join(_DAYS)}|@\d{{1,11}}|-?{_SPAN}( ago)?|{_CLOCK}"
+    rf"|\d{{4}}-\d\d-\d\d([ T]{_CLOCK})?"
+)
+_UNITS = r"[A-Za-z0-9_*?\[][A-Za-z0-9:_.@\\*?\[\]-]{0,254}"
 _TEXT = r"[^\x00-\x1f\x7f]{1,200}"
 _FIELDS = "--output-fields=MESSAGE,PRIORITY,SYSLOG_IDENTIFIER,_COMM"
 # Services that log to stdout have the priority "info", whatever they write.
@@ -64,13 +74,15 @@ _AGES = ("15min", "1h", "today", "yesterday", "7d")
 )
 def journal(
     shell: Shell,
-    unit: Annotated[str, Arg("Only this systemd unit.", example="ssh", pattern=SERVICE)] = "",
-    priority: Annotated[Priority, Arg("Only this priority and worse.")] = "debug",
+    unit: Annotated[str, Arg("Only this systemd unit, or a pattern.", "ssh", _UNITS)] = "",
+    priority: Annotated[
+        Priority, Arg("Only this priority and worse.", clean=lambda p: _PRIORITIES.get(p, p))
+    ] = "debug",
     since: Annotated[
         str, Arg("From: today, yesterday, 30min, 2h, 7d or a date.", "2026-01-31 18:00", _TIME)
     ] = "",
     until: Annotated[str, Arg("Up to, in the same forms.", "1h", _TIME)] = "",
-    lines: Annotated[int, Arg("How many of the newest entries.", least=1, most=200)] = 50,
+    lines: Annotated[int, Arg("How many of the newest entries.", least=1, most=1000)] = 50,
     text: Annotated[str, Arg("Only messages with this text.", "timeout", _TEXT)] = "",
 ) -> Rows:
     """The newest entries of a machine's log."""
@@ -94,15 +106,20 @@ def journal(
 
 def moment(text: str, now: datetime) -> str:
     """A time for journalctl. Days begin in the zone of `now`, which need not be the machine's."""
-    if text.endswith(("min", "h", "d")):
-        return f"-{text.lstrip('-')}"
-    if text in {"today", "yesterday"}:
-        text = str(now.date() - timedelta(days=text == "yesterday"))
+    if text == "now" or text.startswith("@"):
+        return text
+    if re.fullmatch(_SPAN, span := text.lstrip("-").removesuffix(" ago")):
+        return f"-{span}"
+    if text in _DAYS:
+        text = str(now.date() + timedelta(days=_DAYS[text]))
+    if re.fullmatch(_CLOCK, text):
+        text = f"{now.date()} {text}"
+    padded = re.sub(r"[ T](\d:)", r" 0\1", text.replace("UTC", "Z"))
     try:
-        at = datetime.fromisoformat(text).replace(tzinfo=now.tzinfo)
+        at = datetime.fromisoformat(re.sub(" (?=[Z+-])", "", padded))
     except ValueError:
         raise refusal("journal-no-date", date=text) from None
-    return f"@{max(0, int(at.timestamp()))}"
+    return f"@{max(0, int(at.replace(tzinfo=at.tzinfo or now.tzinfo).timestamp()))}"
 
 
 def parse_entries(text: str) -> list[Entry]:

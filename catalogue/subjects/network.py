@@ -17,7 +17,7 @@ from fleet.messages import Text
 _SOCKET = re.compile(r"^(tcp|udp) +\S+ +\d+ +\d+ +(\S+):(\d{1,5}) +\S+(.*)$", re.MULTILINE)
 _PROCESS = re.compile(r'\("(.*?)",pid=\d+')
 _LOOPBACK = re.compile(r"(::ffff:)?127\..*|::1|.*%lo")
-_HOST = r"[A-Za-z0-9:][A-Za-z0-9.:_-]{0,252}"
+_HOST = r"[\w:][\w.:%-]{0,252}"
 
 
 @dataclass(frozen=True)
@@ -72,7 +72,16 @@ class Attempt:
 @fact(Attempt, tool="check_reach", risk=Risk.WRITE)
 def reach(
     shell: Shell,
-    host: Annotated[str, Arg("A machine, a host name or an address.", "nas.lan", _HOST)],
+    host: Annotated[
+        str,
+        Arg(
+            "A machine, a host name or an address.",
+            "nas.lan",
+            _HOST,
+            rule="Give no URL, and the port separately.",
+            clean=lambda host: host.strip("[]"),
+        ),
+    ],
     port: Annotated[int, Arg("A TCP port to connect to, instead of a ping.", most=65_535)] = 0,
 ) -> Rows:
     """Whether machines can resolve a host's name, and ping it or connect to a port."""

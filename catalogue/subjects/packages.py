@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
-from typing import Annotated
+from typing import TYPE_CHECKING, Annotated
 
 from catalogue.operation import Change, Disturbance, Steps, Values, operation, refusal
 from catalogue.parameters import Arg
@@ -12,17 +12,21 @@ from fleet.messages import Text
 from fleet.operations import apt
 from fleet.remote_text import sanitize
 
-Packages = Annotated[
-    list[str],
-    Arg(
-        "Debian packages, without versions or patterns.",
-        example="htop",
-        pattern=apt.PACKAGE,
-        most=50,
-        clean=apt.package_named,
-        joined_as="package",
-    ),
-]
+if TYPE_CHECKING:
+    from flows.steps.actors import MachineActor
+
+_PACKAGES = Arg(
+    "Debian packages.",
+    example="htop",
+    pattern=apt.PACKAGE,
+    rule="Write NAME or NAME:ARCHITECTURE, without patterns. An installation also takes "
+    "NAME=VERSION and NAME/RELEASE.",
+    most=200,
+    clean=apt.package_named,
+    joined_as="package",
+)
+Packages = Annotated[list[str], _PACKAGES]
+Wanted = Annotated[list[str], replace(_PACKAGES, pattern=apt.WANTED)]
 Reboot = Annotated[bool, Arg("Reboot where an update needs it.")]
 
 _SECONDS = 300.0
@@ -37,22 +41,28 @@ _SHOWN = 6
     inverse="remove_package",
     enables=("service *", "timezone"),
 )
-def install_packages(shell: Shell, packages: Packages) -> Steps:
+def install_packages(shell: Shell, packages: Wanted) -> Steps:
     """Install Debian packages. They are restored if a machine is reinstalled."""
+    names = [apt.without_version(each) for each in packages]
+    for name in {each.partition(":")[0] for each in {*names} - {*packages}} & {"consul", "nomad"}:
+        raise refusal("package-of-cluster", package=name)
     plan = _plan(shell, apt.planned_install(*packages))
     # A package may be newer than the lists. Removals are checked against the lists that apply.
     if plan.unknown or plan.error or (plan.removes and not shell.is_preview):
-        _refresh(shell, may_fail=not plan.unknown)
+        failure = _refresh(shell, may_fail=not plan.unknown)
         plan = _plan(shell, apt.planned_install(*packages))
+        if failure and plan.unknown and not plan.virtual:
+            where = {"package": plan.unknown[0], "machine": shell.machine.name}
+            raise refusal("package-unknown-so-far", reason=failure, **where)
     _require_possible(shell, plan)
     actor = yield Change(plan_text(plan), Disturbance(removes=plan.removes))
     command = apt.install(*packages, may_remove=bool(plan.removes))
     done = actor.step("install", lambda: _apt(shell, command), retry=actor.is_expected_up)
-    _verify(shell, [name for name in packages if not done.state(name).works])
-    actor.run.records.remember_packages(actor.machine.id, packages)
-    actor.run.records.forget_packages(actor.machine.id, plan.removes)
-    was_there = all(plan.state(name).works for name in packages)
-    new = [name for name in packages if not plan.state(name).is_present]
+    _verify(shell, [name for name in names if not done.state(name).works])
+    _forget(actor, plan.removes)
+    actor.run.records.remember_packages(actor.machine.id, names)
+    was_there = all(plan.state(name) == done.state(name) for name in names)
+    new = [name for name in names if not plan.state(name).is_present]
     return actor.result(
         "already-installed" if was_there and not done.changes else "installed",
         detail=", ".join(packages),
@@ -81,7 +91,7 @@ def remove_packages(shell: Shell, packages: Packages) -> Steps:
         command = apt.remove(*plan.removes)
         done = actor.step("remove", lambda: _apt(shell, command), retry=actor.is_expected_up)
         _verify(shell, [name for name in plan.removes if done.state(name).is_present])
-    actor.run.records.forget_packages(actor.machine.id, [*packages, *plan.removes])
+    _forget(actor, [*packages, *plan.removes])
     if not plan.removes:
         return actor.result("not-installed", detail=", ".join(packages))
     undo = {"package": ",".join(plan.removes)}
@@ -109,8 +119,7 @@ def update_machines(shell: Shell, reboot: Reboot = False) -> Steps:
     def needs_reboot() -> bool:
         return shell.run(apt.IS_REBOOT_REQUIRED).exit_code == 0
 
-    if not shell.is_preview:
-        _apt(shell, apt.refresh())
+    failure = "" if shell.is_preview else _refresh(shell, may_fail=False)
     plan = _plan(shell, apt.planned_upgrade())
     _require_possible(shell, plan)
     # The preview's lists may be old, so it cannot rule out an update.
@@ -124,12 +133,15 @@ def update_machines(shell: Shell, reboot: Reboot = False) -> Steps:
                 actor.reboot()
     kept = apt.kept_back_in(shell.output(apt.KEPT_BACK, seconds=_SECONDS))
     notes = {f"kept-{reason}": ", ".join(names) for reason, names in kept.items()}
+    notes |= {"source-failed": failure} if failure else {}
     state = "reboot-required" if needs_reboot() else "rebooted" if actor.has_rebooted else ""
     if state == "reboot-required" and reboot and actor.is_control_node:
         return actor.reboot_control_node().model_copy(update={"notes": notes})
-    if kept:
+    if notes:
         notes |= {state: ""} if state else {}
-        return actor.result("updated-partly", count=count, notes=notes)
+        return actor.result(
+            "updated-partly" if kept else "updated-from-some", count=count, notes=notes
+        )
     return actor.result(f"updated-{state}" if state else "updated", count=count)
 
 
@@ -161,12 +173,21 @@ def _require_possible(shell: Shell, plan: apt.Report) -> None:
         raise refusal("package-plan-fails", machine=machine, reason=plan.error)
 
 
-def _refresh(shell: Shell, *, may_fail: bool) -> None:
-    try:
-        _apt(shell, apt.refresh())
-    except MirrorUnreachable:
-        if not may_fail:
-            raise
+def _refresh(shell: Shell, *, may_fail: bool) -> str:
+    """Fetch the lists; return why some sources failed. With `may_fail`, all may be unreachable."""
+    done = shell.run(apt.refresh(), seconds=shell.settings.run_timeout)
+    if not done.exit_code:
+        return ""
+    error = apt.error_in(f"{done.stdout}\n{done.stderr}")
+    if apt.has_working_source(done.stdout) or (may_fail and isinstance(error, MirrorUnreachable)):
+        return error.detail
+    raise error
+
+
+def _forget(actor: "MachineActor", removed: Sequence[str]) -> None:
+    """apt names a package without the machine's own architecture, also if it was given."""
+    given = [name for name in actor.machine.packages if name.partition(":")[0] in removed]
+    actor.run.records.forget_packages(actor.machine.id, [*removed, *given])
 
 
 def _apt(shell: Shell, command: Sequence[str]) -> apt.Report:

@@ -14,7 +14,9 @@ if TYPE_CHECKING:
     from fleet.operations.models import MachineResult
     from flows.steps.actors import MachineActor
 
-Service = Annotated[str, Arg("A systemd unit.", example="cron", pattern=units.SERVICE)]
+Service = Annotated[
+    str, Arg("A systemd unit.", example="cron", pattern=units.SERVICE, rule=units.RULE)
+]
 
 _SECONDS = 300.0
 _AGENTS = ("consul.service", "nomad.service")

@@ -11,7 +11,7 @@ from catalogue.panel import Panel
 from catalogue.parameters import Arg
 from clients.ssh.shell import Shell
 from fleet.messages import Text
-from fleet.operations.apt import PACKAGE, State, package_named, states, states_in
+from fleet.operations.apt import PACKAGE, package_named, report_in, states
 
 _UPGRADABLE = re.compile(
     r"^([^\s/]+)/(\S*) (\S+) (\S+) \[(?:\S+,)?upgradable from: ([^\s\]]+)\]$", re.MULTILINE
@@ -43,7 +43,7 @@ def package(
     package: Annotated[str, Arg("A Debian package.", "htop", PACKAGE, clean=package_named)],
 ) -> Rows:
     """Whether a program is installed on machines, and in which version."""
-    state = states_in(output(shell, *states(package), good=(0, 1))).get(package, State())
+    state = report_in(output(shell, *states(package), good=(0, 1))).state(package)
     status = "half-installed" if state.needs_reinstallation else state.status
     row = Package(package, state.version if state.works else None, status, state.is_held)
     return Rows([row], _package_summary)

@@ -13,7 +13,7 @@ from catalogue.parameters import Arg
 from catalogue.probes import probe
 from clients.ssh.shell import Shell
 from fleet.messages import Text
-from fleet.operations.units import SERVICE
+from fleet.operations.units import RULE, SERVICE
 
 _PROPERTIES = "--property=Id,LoadState,ActiveState,SubState,UnitFileState,Description"
 _UNITS = ("*.service", "*.mount", "*.automount", "*.swap", "*.socket", "*.timer", "*.path")
@@ -66,7 +66,7 @@ _SERVICE = {"service": "name"}
 )
 def services(
     shell: Shell,
-    service: Annotated[str, Arg("Only this systemd unit.", example="cron", pattern=SERVICE)] = "",
+    service: Annotated[str, Arg("Only this systemd unit.", "cron", SERVICE, rule=RULE)] = "",
     stopped: Annotated[bool, Arg("Also the services that neither run nor start at boot.")] = False,
 ) -> Rows:
     """Which services run or have failed, or the state of one."""

@@ -12,11 +12,20 @@ from fleet.errors import ConfigurationFailed, MusterError
 from fleet.messages import Text
 from fleet.remote_text import sanitize
 
-NAME = "[a-z_][a-z0-9_-]{0,30}"
+NAME = r"(?![0-9]+\Z|[.]+\Z)[A-Za-z0-9_.][A-Za-z0-9_.-]{0,62}[A-Za-z0-9_.$-]?"
+"""What Debian 13's useradd takes, up to 64 characters. The role `common` has it too."""
 BEGIN_KEYS, END_KEYS = "# BEGIN keys from Muster", "# END keys from Muster"
 """The role `common` writes an account's keys between these lines."""
 
-Name = Annotated[str, Arg("The account's name.", example="anna", pattern=NAME, clean=str.lower)]
+Name = Annotated[
+    str,
+    Arg(
+        "The account's name.",
+        example="anna",
+        pattern=NAME,
+        rule="Use up to 64 of a-z, A-Z, 0-9, _ . and -, not only digits, and no - at the start.",
+    ),
+]
 Fingerprint = Annotated[
     str,
     Arg(
@@ -50,7 +59,8 @@ echo "uid $(echo "$entry" | cut -d: -f3)"
 echo "home $home"
 [ ! -d "$home" ] || echo "disk $(stat --file-system --format %T "$home")"
 [ -n "$entry" ] || exit 0
-grep -q "^$1:" /etc/passwd && ! grep -qs "^$1 " /etc/sudoers.d/50-muster-admin || echo "foreign"
+lists() { cut -d "$2" -f 1 "$3" 2>/dev/null | grep -Fqx "$1"; }
+lists "$1" : /etc/passwd && ! lists "$1" ' ' /etc/sudoers.d/50-muster-admin || echo "foreign"
 ! sudo --list --other-user "$1" 2>/dev/null | grep -q 'NOPASSWD: ALL' || echo "sudo"
 echo "processes $(find /proc -maxdepth 1 -name '[0-9]*' -user "$1" 2>/dev/null | wc -l)"
 keys=$home/.ssh/authorized_keys
@@ -77,6 +87,7 @@ class Account:
 def add_user(shell: Shell, user: Name, keys: Keys = None, sudo: Sudo = False) -> Steps:
     """Add a user, or give an existing one more SSH keys or sudo. It survives a reinstallation."""
     wanted = public_keys.merged([], map(public_keys.normalised, keys or ()))
+    user = _spelled(shell, user)
     before = _account(shell, user)
     adopts = not before.exists and before.has_own_home
     parts = _missing(before, wanted, sudo=sudo)
@@ -105,7 +116,7 @@ def add_user(shell: Shell, user: Name, keys: Keys = None, sudo: Sudo = False) ->
 @operation(
     "user remove",
     risk=Risk.DESTRUCTIVE,
-    disturbs=lambda values: Disturbance(users=(values["user"],)),
+    disturbs=lambda values: Disturbance(users=(values["user"], values["user"].lower())),
     sets="user {user}",
     inverse="add_user",
 )
@@ -113,6 +124,7 @@ def remove_user(
     shell: Shell, user: Name, delete_home: DeleteHome = False, end_sessions: EndSessions = False
 ) -> Steps:
     """Remove a user. The home folder is kept for root, unless you ask to delete it."""
+    user = _spelled(shell, user)
     before, machine = _account(shell, user), shell.machine.name
     # The guard refuses Muster's own login, which always has a process.
     if before.processes and not end_sessions and user != shell.user:
@@ -141,6 +153,7 @@ def remove_user(
 @operation("user remove-key", risk=Risk.DESTRUCTIVE)
 def remove_user_key(shell: Shell, user: Name, key: Fingerprint) -> Steps:
     """Withdraw an SSH key that `user add` has given to a user."""
+    user = _spelled(shell, user)
     is_there = key in _account(shell, user).fingerprints
     plan = Text("user-plan-remove-key", key=key) if is_there else Text("user-plan-no-such-key")
     actor = yield Change(plan)
@@ -174,6 +187,12 @@ def account_in(user: str, output: str) -> Account:
         processes=int(said.get("processes", 0)),
         fingerprints=frozenset(public_keys.fingerprint(v) for k, v in lines if k == "key") - {""},
     )
+
+
+def _spelled(shell: Shell, user: str) -> str:
+    """Capitals count only if the machine has or had such an account: people type Anna for anna."""
+    is_known = user == user.lower() or user in shell.machine.variables.get("common_users", {})
+    return user if is_known or not shell.run(["getent", "passwd", user]).exit_code else user.lower()
 
 
 def _account(shell: Shell, user: str) -> Account:

@@ -8,10 +8,16 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 
 from fleet.errors import ConfigurationFailed, MirrorUnreachable, PackagesLocked
+from fleet.failure_output import cause_in
+from fleet.host import progress
 from fleet.remote_text import sanitize
 
 # Debian's rule for names, without a hyphen at the end: apt would remove "vlc-".
-PACKAGE = r"^[a-z0-9][a-z0-9.+-]{0,98}[a-z0-9+](?![\s\S])"
+_NAME = r"[a-z0-9][a-z0-9.+-]{0,98}[a-z0-9+](:[a-z0-9]{1,20})?"
+PACKAGE = rf"^{_NAME}(?![\s\S])"
+"""NAME or NAME:ARCHITECTURE."""
+WANTED = rf"{_NAME}([=/][A-Za-z0-9.+:~-]{{0,99}}[A-Za-z0-9~])?"
+"""A package, with =VERSION or /RELEASE if wanted."""
 _REBOOT_REQUIRED = "/run/reboot-required"
 IS_REBOOT_REQUIRED = ("test", "-e", _REBOOT_REQUIRED)
 
@@ -21,6 +27,8 @@ _REFRESHED = f"/run/{_UNIT}.refreshed"
 _COUNTS = re.compile(r"(\d+) upgraded, (\d+) newly installed")
 _STATE = re.compile(r"^state ([^\s:]+)(:\S+)? (\S+) (\S+) (\S+) ?(\S*)$", re.MULTILINE)
 _ERRORS = re.compile(r"^E: (.+)$", re.MULTILINE)
+_UNMET = re.compile(r"(?:unmet|Unsatisfied) dependencies:((?:\n .*)+)")
+_SOURCE = re.compile(r"^(Hit|Get|Err):\d+ (\S+ [^\s/]*)", re.MULTILINE)
 _LOCKED = re.compile(r"Could not get lock|was locked by another process")
 _REMEDIES = {
     "Unable to locate package": "Check the package's name.",
@@ -52,26 +60,32 @@ _SIMULATE = "LC_ALL=C.UTF-8 apt-get -s -y -q"
 # Finish an interrupted installation. If that fails, apt waits for the lock or names the cause.
 _REPAIR = "dpkg --force-confdef --force-confold --configure -a 2>/dev/null"
 _REFRESH = f"apt-get -q --error-on=any update && touch {_REFRESHED}"
-_STATES = """[ $# = 0 ] || dpkg-query --show \
-    --showformat='state ${binary:Package} ${Status} ${Version}\\n' -- "$@" 2>/dev/null"""
+_STATES = """for name; do dpkg-query --show \
+    --showformat='state ${Package}:${Architecture} ${Status} ${Version}\\n' \
+    -- "${name%%[:=/]*}" 2>/dev/null; done"""
 # apt would take an unknown name for a pattern.
 _UNKNOWN = """
 unknown() {
+    set -- "${1%%[:=/]*}"
     apt-cache pkgnames "$1" | grep -Fqx -- "$1" && return 1
     echo "unknown $1"
     apt-cache --all-names pkgnames "$1" | grep -Fqx -- "$1" && echo "virtual $1"
     return 0
 }
 """
+# Only a version or a release that was asked for may be older than the installed one.
+_OLDER = '$(case "$*" in (*[=/]*) echo --allow-downgrades ;; esac)'
 _PLAN_INSTALL = f"""{_UNKNOWN}
 for name; do unknown "$name" && exit; done
 {_STATES}
-{_SIMULATE} install -- "$@"
+{_SIMULATE} install {_OLDER} -- "$@"
 """
 # Only packages that are there: to apt, "vlc+" means install.
 _PLAN_REMOVAL = f"""{_UNKNOWN}
 for name; do
     shift
+    # To apt, the machine's own architecture includes "all"; to dpkg it does not.
+    dpkg-query --show -- "$name" >/dev/null 2>&1 || name=${{name%":$(dpkg --print-architecture)"}}
     case $(dpkg-query --show --showformat='${{db:Status-Status}} ' -- "$name" 2>/dev/null) in
         *half-* | *unpacked* | *triggers-* | installed* | *" installed"*) set -- "$@" "$name" ;;
         *) [ -z "$(ls /var/lib/apt/lists/*Packages* 2>/dev/null)" ] || unknown "$name" ;;
@@ -82,9 +96,10 @@ done
 # Lists from the last hour get the first try. With others, nothing that was not checked may go.
 _INSTALL = f"""
 {_REPAIR}
-[ -n "$(find {_REFRESHED} -mmin -60 2>/dev/null)" ] && {_APT} install --no-remove -- "$@" && exit
+[ -n "$(find {_REFRESHED} -mmin -60 2>/dev/null)" ] &&
+    {_APT} install {_OLDER} --no-remove -- "$@" && exit
 apt-get -q update && touch {_REFRESHED}
-{_APT} install --no-remove -- "$@"
+{_APT} install {_OLDER} --no-remove -- "$@"
 """
 OLD_KERNELS = (
     "apt-get -s -q autoremove | "
@@ -117,12 +132,20 @@ KEPT_BACK = ("sh", "-c", _KEPT_BACK)
 # A transient unit outlives the connection, so that no package is left half installed. A retry
 # waits for the unit of the attempt before it.
 _IN_A_UNIT = f"""
+show() {{ tail "$@" {_LOG} 2>/dev/null | sed -u 's/^/{progress.PREFIX}/' >&2; }}
+systemctl --quiet is-active {_UNIT} && show -n 5
 while systemctl --quiet is-active {_UNIT}; do sleep 1; done
+: >{_LOG}
 systemd-run --quiet --wait --collect --unit={_UNIT} \
     --setenv=DEBIAN_FRONTEND=noninteractive --setenv=LC_ALL=C.UTF-8 \
-    --property=StandardOutput=truncate:{_LOG} --property=StandardError=inherit sh -c "$@"
+    --property=StandardOutput=truncate:{_LOG} --property=StandardError=inherit sh -c "$@" &
+unit=$!
+show -n +1 -f -s 0.1 --pid=$unit &
+wait $unit
 code=$?
-grep ' newly installed' {_LOG} | head -n 1; tail -n 20 {_LOG}; shift 2
+wait
+grep ' newly installed' {_LOG} | head -n 1; shift 2
+[ "$code" = 0 ] || tail --bytes=200000 {_LOG}
 {_STATES}
 exit "$code"
 """
@@ -161,12 +184,18 @@ class Report:
     error: str = ""
 
     def state(self, package: str) -> State:
-        return self.states.get(package, State())
+        for_any = self.states.get(f"{package.partition(':')[0]}:all", State())
+        return self.states.get(package, for_any)
 
 
 def package_named(name: str) -> str:
     """Map a program's common name to its Debian package name."""
-    return _ALIASES.get(name.lower(), name.lower())
+    bare = without_version(name)
+    return _ALIASES.get(bare.lower(), bare.lower()) + name.removeprefix(bare)
+
+
+def without_version(wanted: str) -> str:
+    return re.split("[=/]", wanted)[0]
 
 
 def refresh() -> list[str]:
@@ -180,7 +209,8 @@ def upgrade() -> list[str]:
 
 def install(*packages: str, may_remove: bool = False) -> list[str]:
     """With `may_remove`, the lists stay as they were for the simulation."""
-    return _in_a_unit(f'{_REPAIR}; {_APT} install -- "$@"' if may_remove else _INSTALL, *packages)
+    script = f'{_REPAIR}; {_APT} install {_OLDER} -- "$@"' if may_remove else _INSTALL
+    return _in_a_unit(script, *packages)
 
 
 def remove(*packages: str) -> list[str]:
@@ -213,7 +243,7 @@ def states_in(output: str) -> dict[str, State]:
     for name, architecture, want, flag, status, version in _STATE.findall(output):
         state = State(status, sanitize(version, 80), want == "hold", flag == "reinstreq")
         found[name + architecture] = state
-        if not found.get(name, State()).works and state.is_present:
+        if name not in found or (not found[name].works and state.is_present):
             found[name] = state
     return found
 
@@ -244,17 +274,28 @@ def kept_back_in(output: str) -> dict[str, list[str]]:
     return found
 
 
+def has_working_source(output: str) -> bool:
+    """Whether a failed `refresh` has still fetched or confirmed the lists of some source."""
+    sources = _SOURCE.findall(output)
+    failed = {source for word, source in sources if word == "Err"}
+    return "No space left" not in output and any(source not in failed for _, source in sources)
+
+
 def error_in(output: str) -> ConfigurationFailed:
     """The error for a failed apt command. Its class decides whether the step is retried."""
     output = _STATE.sub("", output)
-    errors = _ERRORS.findall(output) or output.strip().splitlines()[-1:] or ["no output"]
-    reason = sanitize(". ".join(dict.fromkeys(each.rstrip(".") for each in errors[-2:])), 300)
-    if _LOCKED.search(reason):
+    errors = [each for each in _ERRORS.findall(output) if not each.startswith("Some index files")]
+    if not errors or errors[-1].startswith("Sub-process"):
+        reason = verdict = cause_in(output).rstrip(".") or "no output"
+    else:
+        lines = [f"{each.rstrip('.')}." for each in (*_UNMET.findall(output)[-1:], *errors[-3:])]
+        reason, verdict = cause_in("\n".join(lines)).rstrip("."), " ".join(errors[-2:])
+    if _LOCKED.search(verdict):
         return PackagesLocked(f"{reason}.", remedy="Retry when the other apt has finished.")
-    if "to fetch" in reason:
+    if "to fetch" in verdict:
         return MirrorUnreachable(f"{reason}.", remedy="Check its network and apt's sources.")
     remedies = (remedy for words, remedy in _REMEDIES.items() if words in output)
-    return ConfigurationFailed(f"{reason}.", remedy=next(remedies, f"See {_LOG} on the machine."))
+    return ConfigurationFailed(f"{reason}.", remedy=next(remedies, "Fix that, then try again."))
 
 
 def _in_a_unit(script: str, *arguments: str) -> list[str]:

@@ -5,8 +5,11 @@ from dataclasses import dataclass
 
 from fleet.remote_text import sanitize
 
-SERVICE = r"^[A-Za-z0-9][A-Za-z0-9:_.@-]{0,199}(?![\s\S])"
+SERVICE = r"^[A-Za-z0-9_][A-Za-z0-9:_.@\\-]{0,254}(?![\s\S])"
 """The name of one systemd unit; never an option or a glob."""
+RULE = "Name one unit, with letters, digits and : _ . @ \\ -, without patterns."
+FAILED_UNIT = re.compile(r"\bJob for (\S+) failed")
+"""Finds the unit in systemctl's error, which gives no cause."""
 POWER_UNITS = re.compile(
     r"systemd-(poweroff|reboot|soft-reboot|halt|kexec|exit|suspend|hibernate|hybrid-sleep)"
 )
@@ -91,7 +94,8 @@ class Unit:
 
 def full_name(service: str) -> str:
     """Never a target: starting reboot.target would bypass the drain and the guard."""
-    return service if service.endswith((".service", ".socket", ".timer")) else f"{service}.service"
+    kinds = (".service", ".socket", ".timer", ".path", ".mount", ".automount", ".swap")
+    return service if service.endswith(kinds) else f"{service}.service"
 
 
 def show(unit: str) -> list[str]:
@@ -109,7 +113,7 @@ def watched(verb: str, unit: str) -> list[str]:
 
 
 def last_log_lines(unit: str) -> list[str]:
-    return ["journalctl", "--quiet", "--no-pager", "--output=cat", "--lines=10", f"--unit={unit}"]
+    return ["journalctl", "--quiet", "--no-pager", "--output=cat", "--lines=15", f"--unit={unit}"]
 
 
 def unit_in(output: str) -> Unit:

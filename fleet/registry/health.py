@@ -3,6 +3,7 @@
 Functions that take a machine's name or id raise UnknownMachine.
 """
 
+import re
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
@@ -205,8 +206,9 @@ def forget_disk(session: Session, reference: str, name: str) -> None:
 
 def remember_packages(session: Session, reference: str, names: Iterable[str]) -> None:
     """Have the role `common` keep these packages installed. Raises InvalidRequest."""
+    checked = tuple(names)
     try:
-        checked = choices.packages(tuple(names))
+        choices.packages([re.sub(r":[a-z0-9]+\Z", "", name) for name in checked])
     except ValueError as error:
         raise InvalidRequest(f"Packages {error}") from None
     row = machines.locked(session, reference)

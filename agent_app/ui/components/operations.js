@@ -25,6 +25,8 @@ const PARSERS = {
   list: text => text.split(/\s*\n\s*/),
   pairs: text => Object.fromEntries(text.split(/\s*\n\s*/).map(line => line.split(/=(.*)/, 2))),
   command: splitCommand,
+  file: text => text,
+  files: text => [text],
 };
 
 /** @param {Api["FormField"]} parameter */
@@ -38,11 +40,11 @@ export function input({ name, label, kind, required, default: preset, example, c
     return h("label", { class: "field" }, text, h("select", { name }, options));
   }
   const attributes = { required, placeholder: String(preset || example), defaultValue: required ? (preset ?? "") : "" };
-  if (kind === "list" || kind === "pairs")
+  if (["list", "pairs", "file", "files"].includes(kind))
     return h(
       "label",
       { class: "field" },
-      t("one-per-line", { label: text }),
+      kind.startsWith("file") ? text : t("one-per-line", { label: text }),
       h("textarea", { name, rows: 3, spellcheck: false, ...attributes }),
     );
   return field(text, name, kind === "number" ? { type: "number", min: least, max: most, ...attributes } : attributes);

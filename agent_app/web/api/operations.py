@@ -16,11 +16,14 @@ from fleet.messages import has_message, translate
 from fleet.models import Frozen
 
 router = APIRouter(tags=["tools"])
-Kind = Literal["text", "number", "flag", "list", "names", "command", "pairs"]
+Kind = Literal["text", "number", "flag", "list", "names", "command", "pairs", "file", "files"]
 
 
 class FormField(Frozen):
-    """An argument of a tool. `names` is one text with commas, and `command` an argument list."""
+    """An argument of a tool. `names` is one text with commas, and `command` an argument list.
+
+    `file` is the text of a file with all its lines, and `files` a list of such texts.
+    """
 
     name: str
     label: str
@@ -91,10 +94,10 @@ def field_of(parameter: Parameter, label: str) -> FormField:
     """The field for a parameter. Without a label, it shows the parameter's help. Pure."""
     arg, default = parameter.arg, parameter.default
     kinds: dict[type, Kind] = {
-        str: "text",
+        str: "file" if arg.read else "text",
         int: "number",
         bool: "flag",
-        list: "list",
+        list: "files" if arg.read else "list",
         dict: "pairs",
     }
     kind = "names" if arg.joined_as else kinds[parameter.kind]

@@ -38,12 +38,22 @@ package-unknown = In den Quellen von { $machine } gibt es kein Paket { $package 
 package-unknown-remedy = Prüfe den Namen.
 package-virtual = { $package } ist auf { $machine } ein virtuelles Paket: Andere Pakete stellen es bereit.
 package-virtual-remedy = Nenne eines davon. Die Liste zeigt dort: apt-cache showpkg { $package }
+package-unknown-so-far = Auf { $machine } gibt es kein Paket { $package }, aber eine Paketquelle ist gestört: { $reason }
+package-unknown-so-far-remedy = Prüfe den Namen oder repariere diese Quelle.
+package-of-cluster = Die Mitglieder eines Clusters müssen ihre Version von { $package } der Reihe nach wechseln.
+package-of-cluster-remedy = Führe aus: muster cluster upgrade
 package-plan-fails = apt kann das auf { $machine } nicht tun: { $reason }
 result-updated-partly = Auf { $machine } { $count ->
         [0] wurde kein Paket
         [one] wurde 1 Paket
        *[other] wurden { $count } Pakete
     } aktualisiert; der Rechner ist nicht auf dem neuesten Stand.
+result-updated-from-some = Auf { $machine } { $count ->
+        [0] wurde kein Paket
+        [one] wurde 1 Paket
+       *[other] wurden { $count } Pakete
+    } aktualisiert, aber es können Updates fehlen.
+result-note-source-failed = Repariere oder entferne diese Paketquelle: { $detail }
 result-note-kept-held = Festgehalten: { $detail }.
 result-note-kept-removes = Zurückgehalten, weil sonst die Pakete in Klammern entfernt würden: { $detail }.
 result-note-kept-other = Von apt zurückgehalten: { $detail }.

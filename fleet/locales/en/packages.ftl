@@ -38,12 +38,22 @@ package-unknown = There is no package { $package } in the sources of { $machine 
 package-unknown-remedy = Check its name.
 package-virtual = { $package } is a virtual package on { $machine }: other packages provide it.
 package-virtual-remedy = Name one of those. To list them there: apt-cache showpkg { $package }
+package-unknown-so-far = There is no package { $package } on { $machine }, but one of apt's sources fails: { $reason }
+package-unknown-so-far-remedy = Check the name, or fix that source.
+package-of-cluster = All members of a cluster must change their version of { $package } in order.
+package-of-cluster-remedy = Run: muster cluster upgrade
 package-plan-fails = apt cannot do this on { $machine }: { $reason }
 result-updated-partly = { $count ->
         [0] No package was upgraded
         [one] 1 package was upgraded
        *[other] { $count } packages were upgraded
     } on { $machine }, and it is not up to date.
+result-updated-from-some = { $count ->
+        [0] No package was upgraded
+        [one] 1 package was upgraded
+       *[other] { $count } packages were upgraded
+    } on { $machine }, but updates may be missing.
+result-note-source-failed = Fix or remove this source of apt: { $detail }
 result-note-kept-held = On hold: { $detail }.
 result-note-kept-removes = Kept back, since it would remove the packages in brackets: { $detail }.
 result-note-kept-other = Kept back by apt: { $detail }.

@@ -2,14 +2,16 @@
 - name: Check the users
   ansible.builtin.assert:
     that:
-      - __common_users | map(attribute='key') | reject('match', '[a-z_][a-z0-9_-]{0,30}\\Z') | length == 0
+      - __common_users | map(attribute='key') | reject('match', __common_user_pattern) | length == 0
       - __common_users | map(attribute='key') | intersect(['root', common_admin_user]) | length == 0
       - __common_users | map(attribute='value.ssh_keys', default=[]) | flatten
         | reject('match', __common_key_pattern) | length == 0
     fail_msg: >-
-      {{ inventory_hostname }}: common_users must have lower-case names other than root and
+      {{ inventory_hostname }}: common_users must have names that useradd accepts, other than root and
       {{ common_admin_user }}, and OpenSSH public keys, one a line.
     quiet: true
+  vars:
+    __common_user_pattern: '(?![0-9]+\Z|[.]+\Z)[A-Za-z0-9_.][A-Za-z0-9_.-]{0,62}[A-Za-z0-9_.$-]?'
 
 - name: Look which users exist
   ansible.builtin.command:
@@ -26,10 +28,11 @@
     shell: /bin/bash
   loop: "{{ __common_users | map(attribute='key') | reject('in', __common_users_there) }}"
 
+# sudo skips files with a dot in their name, and takes an unquoted name in capitals for an alias.
 - name: Let users become root
   ansible.builtin.copy:
-    content: "{{ item }} ALL=(ALL:ALL) NOPASSWD: ALL\n"
-    dest: /etc/sudoers.d/60-muster-user-{{ item }}
+    content: "{{ item if item is match('[a-z_][a-z0-9_-]*$') else item | to_json }} ALL=(ALL:ALL) NOPASSWD: ALL\n"
+    dest: /etc/sudoers.d/60-muster-user-{{ item | replace('.', '%2E') }}
     owner: root
     group: root
     mode: "0440"
@@ -38,7 +41,7 @@
 
 - name: Take sudo from the other users
   ansible.builtin.file:
-    path: /etc/sudoers.d/60-muster-user-{{ item }}
+    path: /etc/sudoers.d/60-muster-user-{{ item | replace('.', '%2E') }}
     state: absent
   loop: "{{ __common_users | map(attribute='key') | reject('in', __common_sudoers) }}"
 

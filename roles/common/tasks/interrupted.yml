@@ -5,7 +5,8 @@
 - name: Find installed and interrupted packages, and delete package lists that are not whole # noqa: risky-shell-pipe
   ansible.builtin.shell:
     cmd: |
-      dpkg-query --show --showformat '${db:Status-Abbrev}${Package}\n' {{ common_install | map('quote') | join(' ') }}
+      format='${db:Status-Abbrev}${Package}\n${db:Status-Abbrev}${Package}:${Architecture}\n'
+      dpkg-query --show --showformat "$format" {{ common_install | map('quote') | join(' ') }}
       { find /var/lib/dpkg/updates -name '[0-9]*'; dpkg --audit; } | sed 's/^/interrupted: /'
       cd /var/lib/apt/lists || exit 0
       for release in *Release; do

@@ -128,6 +128,18 @@ def test_a_user_comes_and_goes(fleet: Operations, key: Path) -> None:
 
 
 @pytest.mark.long
+@pytest.mark.parametrize(("given", "user"), [("First.Last", "first.last"), ("CAD", "CAD")])
+def test_names_with_dots_and_capitals(fleet: Operations, key: Path, given: str, user: str) -> None:
+    """sudo would skip a file `first.last`, and take CAD, which exists already, for an alias."""
+    if given == user:
+        sh(fleet, f"useradd --create-home {user}")
+    fleet.run("add-user", PC, user=given, keys=[key.read_text()], sudo=True)
+    assert logs_in(fleet, key, user, "sudo true")
+    assert ["user-removed"] == fleet.run("remove-user", PC, user=given, end_sessions=True).outcomes
+    assert "" == sh(fleet, f"grep -rF {user} /etc/passwd /etc/sudoers.d; true")
+
+
+@pytest.mark.long
 def test_a_kept_home_is_given_back_and_can_be_deleted(fleet: Operations, key: Path) -> None:
     fleet.run("add-user", PC, user="carl", keys=[key.read_text()])
     assert logs_in(fleet, key, "carl", "touch thesis && ! sudo --non-interactive true")

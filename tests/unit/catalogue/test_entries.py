@@ -108,8 +108,8 @@ def test_programs_get_their_debian_names():
     assert ["vlc", "g++", "docker.io", "7zip"] == found["packages"]
 
 
-@pytest.mark.parametrize("name", ["vlc-", "-y", "a;b", "vlc gimp", "$(id)", "v*", "", "vlc=1.2"])
-def test_options_patterns_and_versions_are_no_packages(name):
+@pytest.mark.parametrize("name", ["vlc-", "-y", "a;b", "vlc gimp", "$(id)", "v*", "", "vlc=1*"])
+def test_options_and_patterns_are_no_packages(name):
     with pytest.raises(InvalidRequest, match="is not valid for package"):
         values_in(install_packages.parameters, {"package": name})
 

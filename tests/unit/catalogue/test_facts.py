@@ -161,7 +161,7 @@ def test_impossible_times_and_options_as_values_are_refused():
     assert "-2h" == journal.moment("2h", NOW) == journal.moment("-2h", NOW)
     with pytest.raises(InvalidRequest, match="no date 2026-02-30"):
         journal.moment("2026-02-30", NOW)
-    for bad in ({"unit": "--vacuum-size=1"}, {"unit": "*"}, {"since": "soon"}, {"lines": 0}):
+    for bad in ({"unit": "--vacuum-size=1"}, {"unit": "a b"}, {"since": "soon"}, {"lines": 0}):
         with pytest.raises(InvalidRequest):
             values_in(journal.journal.parameters, bad)
 

@@ -58,3 +58,12 @@ def test_what_sshd_would_not_take_as_meant_is_refused(folder: Path) -> None:
             read(word)
     with pytest.raises(InvalidRequest, match=r"missing\.pub"):
         read(folder / "missing.pub")
+
+
+@pytest.mark.parametrize("width", [20, 64, 72])
+def test_wrapped_keys_are_joined(folder: Path, width: int) -> None:
+    keys = [" ".join(path.read_text().split()[:2]) for path in sorted(folder.glob("*.pub"))]
+    folded = [key[at : at + width] for key in keys for at in range(0, len(key), width)]
+    assert keys == read("\n".join(folded))
+    with pytest.raises(InvalidRequest, match="line break"):
+        read(f"{keys[0]}\nme@desk")

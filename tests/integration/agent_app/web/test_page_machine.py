@@ -28,6 +28,7 @@ pytestmark = pytest.mark.timeout(900)
 OFF = "cellar-1"
 FINGERPRINT = f"SHA256:{'a' * 43}"
 KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIOMqqnkVzrm0SdG6UOoqKLsabgH5C9okWi0dh2l9GKJl"
+PASTED = f"# laptop\n{KEY}"
 ROWS: dict[str, list[Any]] = {
     "services": [
         Service("cron", "running", "enabled", "Regular jobs"),
@@ -115,18 +116,18 @@ def test_each_button_calls_its_tool_with_its_row(page: Page) -> None:
     anna = row(page, "/home/anna")
     assert [
         {"add_user": {"user": "ben"}},
-        {"add_user": {"user": "anna", "keys": [KEY]}},
+        {"add_user": {"user": "anna", "keys": [PASTED]}},
         {"remove_user": {"user": "anna"}},
-        {"add_ssh_key": {"key": KEY}},
+        {"add_ssh_key": {"key": PASTED}},
         {"remove_ssh_key": {"key": FINGERPRINT}},
         {"remove_user_key": {"user": "anna", "key": FINGERPRINT}},
         {"add_to_group": {"group": "attic"}},
         {"remove_from_group": {"group": "cellar"}},
     ] == [
         called(page, page, "Add a user", user="ben"),
-        called(page, anna, "Add key or sudo", keys=KEY),
+        called(page, anna, "Add key or sudo", keys=PASTED),
         called(page, anna, "Remove", when=""),
-        called(page, page, "Add your SSH key", key=KEY),
+        called(page, page, "Add your SSH key", key=PASTED),
         called(page, row(page, "me@desk"), "Remove"),
         called(page, row(page, "her@desk"), "Remove"),
         called(page, page, "Add to a group", group="attic"),

@@ -23,10 +23,12 @@ from clients.ssh.owner_login import OwnerLogin, owner_login
 from fleet import careful
 from fleet.cluster.servers import is_excluded
 from fleet.errors import ConfigurationFailed, MusterError, NameTaken, SetupFailed
+from fleet.failure_output import cause_in
 from fleet.groups import NO_CLUSTER
 from fleet.host.children import run_child
 from fleet.host.ssh_options import known_hosts_path, ssh_command, write_known_hosts
 from fleet.models import Machine
+from fleet.operations.units import last_log_lines
 from fleet.registry import adoption, machines
 from fleet.registry.database import Registry
 from fleet.registry.reports import CallHome
@@ -234,6 +236,16 @@ def _muster_login(
     except MusterError as error:
         _call(login, "muster_login", "close_login", made)
         raise SetupFailed(
-            f"{error.detail} Muster's login was removed again.",
-            remedy="See why on the machine: journalctl -u ssh -e",
+            f"{error.detail}{_refusal_by_sshd(login)} Muster's login was removed again.",
+            remedy="The whole log is on the machine: journalctl -u ssh -e",
         ) from error
+
+
+def _refusal_by_sshd(login: OwnerLogin) -> str:
+    """sshd gives its reason only to its log."""
+    command = [*last_log_lines("ssh"), "--since=-2min", "--grep=refused|not allowed|denied|error"]
+    try:
+        cause = cause_in(login.python(f"import subprocess; subprocess.run({command!r})"))
+    except MusterError:
+        return ""
+    return cause and f" sshd logged: {cause.rstrip('.')}."

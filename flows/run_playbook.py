@@ -17,6 +17,7 @@ from fleet.models import Machine
 from fleet.settings import CHECKOUT, Settings
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import Run, current_run, label_run, machines_held
+from flows.steps import unit_logs
 from flows.steps.playbook_report import Reporter, show_changes, show_recap
 from tasks import inventory, ssh
 from tasks.ansible import playbook_runs
@@ -206,7 +207,7 @@ def run_with_retries(
                     raise cause_of(waiting[0])
     if result.end is End.SUCCESSFUL:
         report.finish()
-    return result
+    return unit_logs.explained(run, result)
 
 
 def note_start(run: Run, chosen: Sequence[Machine], playbook: Path, *, check: bool) -> None:

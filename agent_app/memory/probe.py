@@ -15,6 +15,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
+from fleet.failure_output import cause_in
 from fleet.host.atomic_files import atomic_write
 from fleet.host.programs import captured
 from fleet.models import Frozen
@@ -90,8 +91,8 @@ def _run(package: Package, version: str, arguments: Sequence[str]) -> tuple[Verd
         name = signal.Signals(-done.returncode).name
         why = f"{named} dies of {name} on this processor"
         return Verdict(ok=False, why=why), name in {"SIGILL", "SIGSEGV", "SIGFPE", "SIGBUS"}
-    last = (done.stderr.strip().splitlines() or ["no reason given"])[-1]
-    return Verdict(ok=False, why=f"{named} cannot be loaded: {last[:200]}"), False
+    cause = cause_in(done.stderr, 200) or "no reason given"
+    return Verdict(ok=False, why=f"{named} cannot be loaded: {cause}"), False
 
 
 def _version(distribution: str) -> str | None:

@@ -24,6 +24,7 @@ from clients.prefect.client import Prefect
 from fleet.backup import recovery, repository, status
 from fleet.cluster import credentials, servers
 from fleet.errors import BackupFailed, MusterError
+from fleet.failure_output import cause_in
 from fleet.host import control_node
 from fleet.host.privileges import as_root
 from fleet.host.programs import captured
@@ -224,7 +225,7 @@ def _install(script: str, token: str) -> None:
     with as_root():
         done = captured(["sh"], input=script, env=os.environ | {"MUSTER_TOKEN": token})
     if done.returncode:
-        raise BackupFailed(f"The control node cannot enrol itself: {done.stderr.strip()[-400:]}")
+        raise BackupFailed(f"The control node cannot enrol itself: {cause_in(done.stderr)}")
 
 
 def _wait_for_agents_job(settings: Settings) -> None:

@@ -9,8 +9,11 @@ from cli.http_check import answers
 from cli.up.preflight import end_leftovers
 from fleet.backup import contents
 from fleet.errors import DeadlineExceeded, SetupFailed
+from fleet.failure_output import cause_in
 from fleet.host import locks
 from fleet.host.privileges import as_root
+from fleet.host.programs import output_or_nothing
+from fleet.operations.units import FAILED_UNIT, last_log_lines
 from fleet.settings import Settings
 from lab.processes import wait_until
 
@@ -43,14 +46,15 @@ def start(settings: Settings) -> None:
     systemctl("start", "--no-block", _TARGET)
     # Not a blocking start: a unit that fails is restarted for ever.
     waits = {
-        "Muster's worker": _is_working,
-        "Muster's API": lambda: answers(f"{settings.own_api_url}/readyz", _ANSWER_SECONDS),
+        "worker": _is_working,
+        "API": lambda: answers(f"{settings.own_api_url}/readyz", _ANSWER_SECONDS),
     }
     for what, condition in waits.items():
         try:
-            wait_until(condition, what=what, timeout=settings.ready_timeout)
+            wait_until(condition, what=f"Muster's {what}", timeout=settings.ready_timeout)
         except DeadlineExceeded as error:
-            raise SetupFailed(error.detail, remedy="See: journalctl -u 'muster-*'") from None
+            detail = f"{error.detail} {_logged(f'muster-{what.lower()}')}".strip()
+            raise SetupFailed(detail, remedy="See: journalctl -u 'muster-*'") from None
     systemctl("try-reload-or-restart", "nginx.service", check=False)  # for the restored certificate
 
 
@@ -61,11 +65,18 @@ def systemctl(*arguments: str, check: bool = True) -> str:
             ["systemctl", *arguments], capture_output=True, text=True, check=False
         )
     if check and done.returncode:
+        logged = map(_logged, FAILED_UNIT.findall(done.stderr))
         raise SetupFailed(
-            f"`systemctl {arguments[0]}` failed: {done.stderr.strip()[-400:]}",
+            " ".join([f"`systemctl {arguments[0]}` failed:", cause_in(done.stderr), *logged]),
             remedy="See: journalctl -u 'muster-*'",
         )
     return done.stdout
+
+
+def _logged(unit: str) -> str:
+    with as_root():
+        cause = cause_in(output_or_nothing(last_log_lines(unit)))
+    return cause and f"{unit} logged: {cause}"
 
 
 def _is_working() -> bool:

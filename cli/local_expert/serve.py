@@ -214,7 +214,8 @@ class LocalExpert:
         self._crashes = 1 if lived > _STABLE_SECONDS else self._crashes + 1
         reason = f"llama-server ended (status {status}) after {lived:.0f} s"
         if self._crashes > _MAX_RESTARTS:
-            raise SetupFailed(f"{reason}, several times in a row.", remedy="See its log.")
+            cause = server.cause() if server else ""
+            raise SetupFailed(f"{reason}, several times in a row. {cause}".strip())
         self._status.report(LocalExpertState.STARTING, what=reason, reason=reason)
         time.sleep(retry_delay(self._crashes, first=_FIRST_RESTART, last=_LAST_RESTART))
         self._server = self._start(model)

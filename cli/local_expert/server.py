@@ -1,12 +1,15 @@
 """Start, probe and stop one local llama-server process."""
 
 import json
+import os
 import re
 import secrets
 import ssl
 import subprocess
 import sys
+import threading
 import time
+from collections import deque
 from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
@@ -14,6 +17,7 @@ from pathlib import Path
 import httpx
 import psutil
 
+from fleet.failure_output import cause_in
 from fleet.host.processes import end_child
 from tasks.commands import environment
 from tasks.llama_cpp import build_cache
@@ -79,10 +83,27 @@ class ModelServer:
         self.process = subprocess.Popen(
             [sys.executable, "-I", "-S", "-c", _WITH_PARENT, *command],
             stdin=subprocess.DEVNULL,
+            stderr=subprocess.PIPE,
             cwd="/",
             # The key is in the environment, because every user can read command lines.
             env=environment() | build_cache.RUN_ENVIRONMENT | {"LLAMA_API_KEY": self.key},
         )
+        self._output = deque[bytes](maxlen=20)
+        self._reader = threading.Thread(target=self._pass_output_on, daemon=True)
+        self._reader.start()
+
+    def cause(self) -> str:
+        """Why the server has exited, by its last output."""
+        self._reader.join(_GRACE_SECONDS)
+        return cause_in(b"".join(self._output).decode(errors="replace"))
+
+    def _pass_output_on(self) -> None:
+        assert self.process.stderr is not None  # noqa: S101 - a pipe was asked for
+        with self.process.stderr as lines:
+            for line in lines:
+                self._output.append(line)
+                with suppress(OSError):  # a full disk must not block the server
+                    os.write(2, line)
 
     @property
     def age(self) -> float:

@@ -21,8 +21,9 @@ def print_failure(detail: str, remedy: str) -> None:
         console.print(Text(f"  {remedy}"))
 
 
-def host_error(error: BaseException) -> MusterError | None:
+def host_error(error: BaseException) -> MusterError | None:  # noqa: PLR0911 - one for each cause
     """Explain a disk, permission, program or database error; None for other exceptions."""
+    from fleet.failure_output import cause_in
     from fleet.registry.database_errors import failure_of
 
     if isinstance(error, subprocess.TimeoutExpired):
@@ -31,6 +32,10 @@ def host_error(error: BaseException) -> MusterError | None:
             f"`{command}` took longer than {error.timeout:.0f} s.",
             remedy="Try again when this host is less busy, or raise MUSTER_START_TIMEOUT.",
         )
+    if isinstance(error, subprocess.CalledProcessError):
+        program = error.cmd.split()[0] if isinstance(error.cmd, str) else error.cmd[0]
+        cause = cause_in(os.fsdecode(error.stderr or "")) or f"exit code {error.returncode}"
+        return SetupFailed(f"{program} failed: {cause}")
     if not isinstance(error, OSError):
         return failure_of(error)
     where = f"{error.filename}: " if error.filename else ""

@@ -10,6 +10,7 @@ import sys
 from pathlib import Path
 
 from fleet.errors import SetupFailed
+from fleet.failure_output import cause_in
 from fleet.host.stall_timeout import StallTimeout, activity_of
 from fleet.settings import CHECKOUT, Settings, load_settings
 
@@ -37,8 +38,7 @@ def make_registry(settings: Settings) -> Path | None:
         told = json.loads(output)
         error = SetupFailed(told["detail"], remedy=told["remedy"])
     except (ValueError, KeyError, TypeError):
-        last = errors.strip().splitlines()[-1:]
-        error = SetupFailed(f"The registry could not be opened: {' '.join(last)}")
+        error = SetupFailed(f"The registry could not be opened: {cause_in(errors)}")
     raise error
 
 

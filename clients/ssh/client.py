@@ -16,6 +16,7 @@ from collections.abc import Iterator
 from enum import StrEnum
 
 from fleet.errors import MusterError, SetupFailed
+from fleet.failure_output import cause_in
 from fleet.host.children import Ended, PipeReader, Stop, run_child
 from fleet.host.privileges import is_dropped
 from fleet.host.processes import PREFECT_RUN_MARK
@@ -87,7 +88,7 @@ async def run(settings: Settings, machine: Machine, command: str, given: bytes =
     ssh = await asyncio.to_thread(ssh_command, settings, machine)
     ended = await _run(machine, [*ssh, as_root], given, _ROOT_SECONDS, _BACKUP_LIMIT)
     if ended.exit_code or ended.cut:
-        cause = "its output is too large" if ended.cut else error_output(ended.stderr)[-400:]
+        cause = "its output is too large" if ended.cut else cause_in(error_output(ended.stderr))
         raise SetupFailed(f"`{command}` failed on {machine.name}: {cause}")
     return ended.stdout
 

@@ -12,6 +12,7 @@ from contextlib import contextmanager
 
 from clients.ssh.client import error_output
 from fleet.errors import InvalidRequest, SetupFailed
+from fleet.failure_output import cause_in
 from fleet.host.privileges import as_caller
 from fleet.host.ssh_options import SSH_FAILED
 
@@ -109,7 +110,7 @@ class OwnerLogin:
                 remedy=f"Check that this works: ssh {self._target}",
             )
         if done.returncode:
-            raise SetupFailed(f"{self._target}: {_last_lines(done.stderr, 1)}")
+            raise SetupFailed(f"{self._target}: {cause_in(error_output(done.stderr))}")
         return error_output(done.stdout)
 
 
@@ -140,5 +141,5 @@ def _callers_folder() -> Iterator[str]:
             folder.cleanup()
 
 
-def _last_lines(stderr: bytes, count: int = 3) -> str:
-    return " ".join(error_output(stderr).splitlines()[-count:])[-400:]
+def _last_lines(stderr: bytes) -> str:
+    return " ".join(error_output(stderr).splitlines()[-3:])[-400:]

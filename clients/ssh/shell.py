@@ -9,7 +9,7 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from fleet.errors import ConfigurationFailed
-from fleet.remote_text import sanitize
+from fleet.failure_output import cause_in
 
 if TYPE_CHECKING:
     from fleet.models import Machine
@@ -30,7 +30,7 @@ class CommandResult:
 
     @property
     def failure(self) -> str:
-        return sanitize(f"Exit code {self.exit_code}. {self.stderr}", 400)
+        return f"Exit code {self.exit_code}. {cause_in(self.stderr, 380)}".strip()
 
 
 @dataclass(frozen=True)

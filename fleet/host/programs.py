@@ -6,6 +6,7 @@ from pathlib import Path
 from typing import Any
 
 from fleet.errors import SetupFailed
+from fleet.failure_output import cause_in
 
 _LONGEST_REASON = 500
 
@@ -24,11 +25,11 @@ def captured(
 def run_checked(command: Sequence[str], failure: str, *, remedy: str = "", **options: Any) -> str:
     """Return a command's output; `options` go to `subprocess.run`.
 
-    If it fails, raises SetupFailed with `failure` and the end of what it printed.
+    If it fails, raises SetupFailed with `failure` and the cause that it printed.
     """
     done = subprocess.run(command, capture_output=True, text=True, check=False, **options)
     if done.returncode != 0:
-        reason = (done.stderr or done.stdout).strip()[-_LONGEST_REASON:]
+        reason = cause_in(done.stderr or done.stdout, _LONGEST_REASON)
         raise SetupFailed(f"{failure}: {reason}", remedy=remedy)
     return done.stdout
 

@@ -21,7 +21,7 @@ from fleet.models import Machine
 from flows.run_playbook import run_playbook
 from flows.runtime.runs import Run
 from flows.runtime.step import logged_as_step, run_step
-from flows.steps import standing_schedules
+from flows.steps import standing_schedules, unit_logs
 from flows.steps.configure import unless_lost
 from tasks.retry import Log
 
@@ -49,14 +49,18 @@ def join_cluster(run: Run, names: Sequence[str], log: Log, *, restart: bool = Fa
     if not is_formed:
         play(PLAYBOOK, joining, "consul")
     # Nomad asks for Consul when it starts, and again only later, so it needs its token before.
-    _polled_step("create Consul tokens", lambda: asked.ensure_agent_tokens(run.settings, members))
+    with unit_logs.quoting_agents(run.settings, joining):
+        _polled_step(
+            "create Consul tokens", lambda: asked.ensure_agent_tokens(run.settings, members)
+        )
     tags = ("all", "rejoin") if restart else ()
     play(PLAYBOOK, joining, *(tags if is_formed else ("nomad",)))
     for machine in joining:
         credentials.mark_as_up_to_date(run.settings, machine)
         credentials.mark_as_given_up(run.settings, machine, given_up=False)
-    _polled_step("bootstrap Nomad ACLs", lambda: asked.bootstrap_nomad(run.settings, members))
-    status = _polled_step("wait for members", lambda: _complete(run, members, names))
+    with unit_logs.quoting_agents(run.settings, joining):
+        _polled_step("bootstrap Nomad ACLs", lambda: asked.bootstrap_nomad(run.settings, members))
+        status = _polled_step("wait for members", lambda: _complete(run, members, names))
     told = " ".join(status.sentences())
     if not is_formed:
         credentials.mark_as_formed(run.settings)

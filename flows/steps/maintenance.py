@@ -16,6 +16,7 @@ from fleet.host import locks
 from fleet.operations import drains
 from fleet.operations.impact import busy_machines, healthy_instances
 from flows.runtime.runs import Run
+from flows.steps import unit_logs
 from flows.steps.target import Target, wait_until
 
 T = TypeVar("T")
@@ -88,7 +89,8 @@ def wait_until_rejoined(target: Target) -> None:
 
     problem = f"{target.name} has not rejoined the cluster"
     remedy = "See its logs: journalctl -u consul -u nomad"
-    target.step("verify", lambda: wait_until(has_rejoined, _REJOIN_SECONDS, problem, remedy))
+    with unit_logs.quoting_agents(target.run.settings, [target.machine]):
+        target.step("verify", lambda: wait_until(has_rejoined, _REJOIN_SECONDS, problem, remedy))
 
 
 def wait_for_instances(run: Run, instances: Mapping[str, int]) -> None:

@@ -13,6 +13,7 @@ from fleet.models import Machine
 from fleet.operations.impact import healthy_instances
 from flows.runtime.runs import Run
 from flows.runtime.step import run_step
+from flows.steps import unit_logs
 from flows.steps.join_cluster import PLAYBOOK, play_again
 from flows.steps.maintenance import wait_for_instances
 from flows.steps.perform import check
@@ -87,4 +88,5 @@ def _verify(run: Run, step: Step, machine: Machine) -> None:
 
     problem = f"{machine.name} has not rejoined the cluster with {step.title}"
     remedy = f"See its log: journalctl -u {step.program}. Then run the upgrade again."
-    wait_until(lambda: asyncio.run(is_back()), _REJOIN_SECONDS, problem, remedy)
+    with unit_logs.quoting_agents(run.settings, [machine]):
+        wait_until(lambda: asyncio.run(is_back()), _REJOIN_SECONDS, problem, remedy)

@@ -4,6 +4,7 @@ import re
 from collections.abc import Callable, Iterator, Mapping
 from typing import Any
 
+from fleet.failure_output import cause_in
 from fleet.models import Frozen
 from fleet.run_effects import Effects
 from tasks.ansible.diffs import diff_of
@@ -11,6 +12,8 @@ from tasks.ansible.effects import effects_of, effects_of_skipped
 
 TEXT_LENGTH = 2000
 _LONGEST_TEXT = 10 * TEXT_LENGTH
+_LONGEST_OUTPUT = 100 * TEXT_LENGTH
+_CAUSE_LENGTH = 800
 _ITEM_LENGTH = 200
 _HALFWAY_TASKS = 20
 _OUTPUT = frozenset({"verbose", "warning", "error", "deprecated", "system_warning"})
@@ -24,6 +27,8 @@ _RESULTS = {
     "runner_retry": "retrying",
 }
 _GENERIC = ("non-zero return code", "MODULE FAILURE", "One or more items failed", "All items")
+# apt prints this to stderr, and the reason to stdout.
+_DPKG_FAILED = "dpkg returned an error code"
 # Colour sequences, and all control characters except line ends and tabs: databases reject NUL, and
 # a machine's output must not control a terminal.
 _CONTROL = re.compile(r"\x1b\[[0-9;]*m|[\x00-\x08\x0b-\x1f\x7f-\x9f]")
@@ -117,6 +122,8 @@ class EventReader:
     def _message(self, result: Mapping[str, Any]) -> str:
         """The most useful text of a task's result."""
         message = self._clean(_text(result.get("msg", "")))
+        if _DPKG_FAILED in f"{message} {result.get('stderr')}" and result.get("stdout"):
+            return self._cause(f"{result['stdout']}\n{result.get('stderr', message)}")
         if not message or message.startswith(_GENERIC):
             detail = next(self._details(result), "")
             message = ": ".join(part for part in (message, detail) if part)
@@ -126,10 +133,14 @@ class EventReader:
         """Further texts about a failure, the most useful first."""
         for name in ("reason", "stderr", "module_stderr", "stdout"):
             if result.get(name):
-                yield self._clean(_text(result[name]))
+                text = _text(result[name])
+                yield self._clean(text) if len(text) <= _CAUSE_LENGTH else self._cause(text)
         for item in result.get("results") or ():
             if isinstance(item, Mapping) and item.get("failed"):
                 yield f"{self._item(item) or 'item'}: {self._message(item)}"
+
+    def _cause(self, output: str) -> str:
+        return cause_in(self._plain(output[-_LONGEST_OUTPUT:]), _CAUSE_LENGTH)
 
     def _clean(self, text: str) -> str:
         # Cut after redaction, otherwise half of a secret could stay at the edge.

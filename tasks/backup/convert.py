@@ -19,6 +19,7 @@ from psycopg.sql import SQL, Identifier, Literal
 from sqlalchemy import URL
 
 from fleet.errors import BackupFailed
+from fleet.failure_output import cause_in
 from fleet.host.programs import captured
 from fleet.redaction import Redactor
 from fleet.registry.database import open_registry
@@ -137,8 +138,8 @@ def _migrate_prefect(url: URL) -> None:
             timeout=_SECONDS,
         )
     if done.returncode:
-        cause = Redactor([str(url.password or "")])(done.stderr).strip().rpartition("\n")[2]
+        cause = cause_in(Redactor([str(url.password or "")])(done.stderr))
         raise BackupFailed(
-            f"Prefect cannot migrate its database {url.database}: {cause[-400:]}",
+            f"Prefect cannot migrate its database {url.database}: {cause}",
             remedy="Check that PostgreSQL runs. If the backup is from a newer Muster, update.",
         )

@@ -8,6 +8,7 @@ from typing import Any
 from sqlalchemy import URL
 
 from fleet.errors import BackupFailed
+from fleet.failure_output import cause_in
 from fleet.host.programs import captured
 from fleet.redaction import Redactor
 
@@ -74,7 +75,7 @@ def _run(program: str, *arguments: str, url: URL | None = None) -> str:
         raise BackupFailed(f"{program} is missing.", remedy=remedy) from None
     if done.returncode:
         where = f" for the database {url.database}" if url else ""
-        cause = " ".join(Redactor([password])(done.stderr).split())[-400:]
+        cause = cause_in(Redactor([password])(done.stderr))
         raise BackupFailed(
             f"{program} failed{where}: {cause}",
             remedy="Check that PostgreSQL runs, that Muster's user owns the database, and that "

@@ -19,6 +19,7 @@ from typing import Literal, TextIO
 import psutil
 
 from fleet.errors import SetupFailed
+from fleet.failure_output import cause_in
 from fleet.host.atomic_files import atomic_write, sync_paths
 from fleet.host.checksums import sha256_of
 from fleet.models import Frozen
@@ -34,7 +35,7 @@ _BUILD_SECONDS = 3 * 3600.0
 _CONFIGURE_SECONDS = 600.0
 _CHECK_SECONDS = 60.0
 _ROOM = 1500 << 20
-_LAST_LINES = 8
+_LAST_LINES = 500  # other compilers go on after the first error
 # A build may take long, so everything else on this host has priority.
 # Its session needs that too: Linux may share the CPU equally among sessions (autogroup, sched(7)).
 _NICE = ("sh", "-c", 'echo 19 2> /dev/null > /proc/self/autogroup; exec nice -n 19 "$@"', "sh")
@@ -180,7 +181,7 @@ class Build:
         if status != 0:
             shutil.rmtree(folder, ignore_errors=True)
             raise SetupFailed(
-                "llama.cpp could not be built:\n" + "\n".join(last),
+                "llama.cpp could not be built:\n" + cause_in("\n".join(last), 800),
                 remedy=f"The whole log is {self._log}.",
             )
 
@@ -196,7 +197,8 @@ class Build:
         status, lines = output_of(command, what="llama-server --version", timeout=_CHECK_SECONDS)
         if status != 0:
             raise SetupFailed(
-                f"The new llama-server does not run on this host (status {status}).",
+                f"The new llama-server does not run on this host (status {status}). "
+                + cause_in("\n".join(lines)),
                 remedy=f"The log of the build is {self._log}.",
             )
         manifest = self._recipe.model_dump(mode="json") | {

@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterable
 from pathlib import Path
 
 from fleet.errors import SetupFailed
+from fleet.failure_output import cause_in
 from fleet.host.atomic_files import sync_paths
 from fleet.host.locks import exclusively
 from fleet.settings import Settings
@@ -112,5 +113,5 @@ def _try(folder: Path, wheel: EngineWheel) -> None:
     command = [*_command(folder), "--version"]
     status, lines = output_of(command, what=f"Trying {wheel}", timeout=_CHECK_SECONDS)
     if status != 0:
-        last = lines[-1] if lines else f"it ended with status {status}"
-        raise SetupFailed(f"{wheel} does not run on this host: {last}.")
+        cause = cause_in("\n".join(lines)) or f"it ended with status {status}"
+        raise SetupFailed(f"{wheel} does not run on this host: {cause}.")

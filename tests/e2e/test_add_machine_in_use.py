@@ -109,6 +109,7 @@ def test_a_login_that_does_not_work_is_rolled_back(stand: Stand) -> None:
     refused = add(stand, "--yes")
     shell(stand, "sed -i 1d /etc/pam.d/sshd")
     assert "Muster's login was removed again" in " ".join(refused.stderr.split())
+    assert "PAM account configuration" in " ".join(refused.stderr.split())
     assert "" == shell(stand, "id -u muster; ls -d /home/muster /etc/sudoers.d/*muster*")
     assert [] == stand.machines()
 

@@ -10,6 +10,7 @@ from agent_app.plain_text import one_line, plain
 from agent_app.runs.run_endings import code_block
 from clients.ssh.client import CommandInterrupted, run_bounded
 from fleet.errors import HostKeysChanged
+from fleet.failure_output import cause_in
 from fleet.host.children import Ended
 from fleet.messages import Text, localized
 from fleet.models import Machine
@@ -81,8 +82,10 @@ def summary(machine: str, argv: list[str], output: str, errors: str, exit_code: 
     """The beginning of the output, or the error. Pure."""
     shown, lines = one_line(" ".join(argv), 80), output.strip().splitlines()
     if exit_code:
-        last = (errors.strip() or output.strip() or f"exit code {exit_code}").splitlines()[-1]
-        return Text("ssh-failed", machine=machine, command=shown, why=one_line(last, _LONGEST_LINE))
+        cause = cause_in(errors.strip() or output, _LONGEST_LINE) or f"exit code {exit_code}"
+        return Text(
+            "ssh-failed", machine=machine, command=shown, why=one_line(cause, _LONGEST_LINE)
+        )
     line, block = "".join(lines[:1]), code_block(output.strip("\n"), _SHOWN_OUTPUT)
     count = len(lines) + (len(line) > _LONGEST_LINE)
     return Text("ssh-output", machine=machine, command=shown, count=count, line=line, block=block)

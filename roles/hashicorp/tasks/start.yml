@@ -60,5 +60,6 @@
         msg: >-
           {{ hashicorp_program | capitalize }} on {{ inventory_hostname }}
           {{ 'finds no leader' if hashicorp_leader.status in [200, 500] else 'does not start' }}.
-          {{ hashicorp_log.stdout_lines | select('search', '(?i)error|fail') | reject('search', '^[a-z]+[.]service')
-             | list | last | default('Its log gives no reason.') | truncate(500) }}
+          {{ (hashicorp_log.stdout_lines | select('search', '(?i)error|fail|^==> |^[ \t]*[*] ')
+              | reject('search', '^(Failed to start )?[a-z]+[.]service|^==> (Starting|Loaded|Log data|WARNING)')
+              | list)[-3:] | unique | map('truncate', 300) | join(' ') or 'Its log gives no reason.' }}

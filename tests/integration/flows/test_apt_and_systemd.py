@@ -3,15 +3,22 @@
 They are previewed and performed in this process. test_operations.py runs them through Prefect.
 """
 
+import logging
+from unittest.mock import Mock
+
 import pytest
 
 from catalogue.entries import operations
 from catalogue.parameters import values_in
 from catalogue.requests import examine
-from fleet.errors import ConfigurationFailed, InvalidRequest
+from fleet.errors import ConfigurationFailed, DeadlineExceeded, InvalidRequest, MirrorUnreachable
+from flows.run_playbook import run_with_retries
 from flows.runtime.runs import Run
+from flows.steps import maintenance
 from flows.steps.actors import MachineActor
 from flows.steps.records import Records
+from tasks import inventory
+from tasks.ansible.playbook_runs import PlaybookRun
 from tasks.machines import systemd
 from tests.support.laboratory import inside
 from tests.support.operations import enrolled
@@ -26,7 +33,7 @@ build() {
     name=$1 version=$2; shift 2; root=/tmp/$name-$version; mkdir -p $root/DEBIAN
     printf '%s\n' "Package: $name" "Version: $version" 'Architecture: all' 'Description: a test' \
         'Maintainer: a test <root@localhost>' "$@" >$root/DEBIAN/control
-    [ $name != broken ] || { printf '#!/bin/sh\nexit 1' >$root/DEBIAN/postinst; chmod +x $root/DEBIAN/postinst; }
+    [ $name != broken ] || { printf '#!/bin/sh\necho no tape drive; exit 1' >$root/DEBIAN/postinst; chmod +x $root/DEBIAN/postinst; }
     dpkg-deb -Znone --build $root ${name}_$version.deb
     cat $root/DEBIAN/control >>Packages
     printf 'Filename: ./%s\nSize: %s\nSHA256: %.64s\n\n' ${name}_$version.deb \
@@ -49,6 +56,9 @@ unit looping '[Service]' 'ExecStart=/bin/sleep 0.7' Restart=always
 unit once '[Service]' Type=oneshot ExecStart=/bin/true
 unit picky '[Unit]' ConditionPathExists=/absent '[Service]' 'ExecStart=/bin/sleep infinity'
 unit base '[Service]' 'ExecStart=/bin/sleep infinity'
+unit 'odd\x2dname' '[Service]' 'ExecStart=/bin/sleep infinity'
+unit early '[Service]' Type=oneshot 'ExecStart=/bin/sh -c "echo out of ink; sleep 1; exit 1"'
+printf '[Mount]\nWhat=tmpfs\nType=tmpfs\nWhere=/media' >/etc/systemd/system/media.mount
 unit invalid '[Service]'
 ln -s /dev/null /etc/systemd/system/masked.service
 mkdir /etc/systemd/system/ssh.service.d; printf '[Unit]\nRequires=base.service' >/etc/systemd/system/ssh.service.d/a.conf
@@ -97,9 +107,10 @@ def perform(fleet):
         ("install-packages", {"package": "htpo"}, "There is no package htpo"),
         ("install-packages", {"package": "pla.n"}, "There is no package pla.n"),
         ("install-packages", {"package": "virtual-one"}, "is a virtual package"),
-        ("install-packages", {"package": "needy"}, "apt cannot do this"),
+        ("install-packages", {"package": "needy"}, "apt cannot do this.*Depends: absent"),
         ("install-packages", {"package": "held"}, "Held packages were changed"),
         ("install-packages", {"package": "other-sshd"}, "Refused. This removes openssh-server"),
+        ("install-packages", {"package": "nomad=1.0"}, "muster cluster upgrade"),
         ("remove-packages", {"package": "libwrap0"}, "Refused. This removes openssh-server"),
         ("remove-packages", {"package": "htpo"}, "There is no package htpo"),
         ("remove-packages", {"package": "sed"}, "Essential packages were removed"),
@@ -131,7 +142,7 @@ def test_packages_are_installed_and_removed_once(fleet, preview, perform):
 def test_half_installed_packages_are_finished_or_removed(fleet, perform):
     inside(fleet.settings, PC, "dpkg", "--unpack", "/srv/repo/unpacked_1.deb")
     assert "installed" == perform("install-packages", package="unpacked").outcome
-    with pytest.raises(ConfigurationFailed, match="dpkg returned an error"):
+    with pytest.raises(ConfigurationFailed, match=r"^no tape drive dpkg: error processing"):
         perform("install-packages", package="broken")
     assert "broken" not in fleet.machine(PC).packages
     assert "removed" == perform("remove-packages", package="broken").outcome
@@ -148,6 +159,68 @@ def test_an_update_names_what_it_left_out_and_notices_replaced_libraries(fleet, 
         f"1 package was upgraded on {PC}, and it is not up to date. On hold: held. Kept back, "
         "since it would remove the packages in brackets: kept (old). It needs a reboot."
     ) == perform("update-machines").sentence()
+
+
+def test_a_dead_source_is_reported_and_blocks_no_other(fleet, preview, perform):
+    def sh(script):
+        return inside(fleet.settings, PC, "sh", "-ec", f"cd /etc/apt; {script}")
+
+    sh("echo 'deb [trusted=yes] http://127.0.0.1:9/gone ./' >sources.list.d/gone.list")
+    sh("""echo 'Acquire::Retries "0";' >apt.conf.d/99-quick; mv sources.list away""")
+    try:
+        with pytest.raises(MirrorUnreachable, match="9/gone"):
+            perform("update-machines")
+        sh("cp away sources.list; dpkg -i /srv/repo/fresh_1.deb; rm -rf /var/lib/apt/lists/*")
+        assert "9/gone" in perform("update-machines").sentence()
+        assert "2" == sh("dpkg-query -Wf '${Version}' fresh")
+        with pytest.raises(InvalidRequest, match=r"no package htpo.*9/gone"):
+            preview("install-packages", package="htpo")
+    finally:
+        sh("mv away sources.list; rm sources.list.d/gone.list")
+
+
+def test_a_package_by_its_version_or_architecture(fleet, perform):
+    perform("install-packages", package="fresh=2")
+    outcomes = [perform("install-packages", package="fresh=1").outcome for _ in range(2)]
+    assert ["installed", "already-installed"] == outcomes
+    assert "1" == inside(fleet.settings, PC, "dpkg-query", "-Wf", "${Version}", "fresh")
+    own = inside(fleet.settings, PC, "dpkg", "--print-architecture")
+    assert "installed" == perform("install-packages", package=f"plain:{own},sed:{own}").outcome
+    assert "removed" == perform("remove-packages", package=f"plain:{own}").outcome
+    assert {"fresh"} == {"fresh", f"plain:{own}"} & {*fleet.machine(PC).packages}
+
+
+@pytest.mark.parametrize("unit", [r"odd\x2dname", "media.mount"])
+def test_escaped_names_and_mounts_are_units_too(perform, unit):
+    assert "started" == perform("start-service", service=unit).outcome
+    assert "stopped" == perform("stop-service", service=unit).outcome
+
+
+@pytest.mark.parametrize(
+    ("task", "cause"),
+    [
+        ("systemd_service: {name: early, state: started}", "out of ink"),
+        ("shell: apt-get update; apt-get -y install broken || ! dpkg -P broken", "no tape drive"),
+    ],
+)
+def test_a_failed_task_quotes_what_only_the_machine_knew(fleet, tmp_path, task, cause):
+    playbook, log = tmp_path / "play.yaml", logging.getLogger(__name__)
+    playbook.write_text(f"- hosts: all\n  gather_facts: false\n  tasks:\n    - {task}\n")
+    run = Run("test", fleet.settings, Records(fleet.registry))
+    inventory.refresh(run.settings, run.records.fleet)
+    request = PlaybookRun(playbook=playbook, limit=(PC,), flow_run_id="test-of-causes")
+    [failure] = run_with_retries(run, request, Mock(), log).failures
+    assert cause in failure.message
+    assert "journalctl" not in failure.message
+
+
+def test_a_member_that_stays_away_is_quoted(fleet, monkeypatch):
+    fake_consul = "systemd-run --wait --collect --unit=consul sh -c 'echo no address; sleep 1'"
+    inside(fleet.settings, PC, "sh", "-c", fake_consul)
+    monkeypatch.setattr(maintenance, "_REJOIN_SECONDS", 0)
+    run = Run("test", fleet.settings, Records(fleet.registry))
+    with pytest.raises(DeadlineExceeded, match=f"consul on {PC} logged: .*no address"):
+        maintenance.wait_until_rejoined(ActorWithoutPrefect(run, fleet.machine(PC), "", False))
 
 
 def test_an_update_removes_old_kernels_and_nothing_else(fleet, perform):

@@ -17,13 +17,19 @@
       volume, make the folder yourself, then run: muster cluster create
   loop: "{{ __nomad_missing_volumes }}"
 
-- name: Copy the script that keeps Nomad from offering a volume that has moved
+- name: Copy the scripts that keep Nomad from offering a volume that has moved or is missing
   ansible.builtin.copy:
-    src: check_volumes.py
-    dest: /usr/local/sbin/nomad-check-volumes
+    src: "{{ item.src }}"
+    dest: "{{ item.dest }}"
     owner: root
     group: root
-    mode: "0755"
+    mode: "{{ item.mode }}"
+  loop:
+    - {src: check_volumes.py, dest: /usr/local/sbin/nomad-check-volumes, mode: "0755"}
+    - {src: present_volumes.py, dest: /usr/local/sbin/nomad-present-volumes, mode: "0755"}
+    - {src: nomad-volumes.service, dest: /etc/systemd/system/nomad-volumes.service, mode: "0644"}
+  loop_control:
+    label: "{{ item.src }}"
 
 # The next task would give missing parents to the volume's owner.
 - name: Make the parent folders of new host volumes # noqa: risky-file-permissions
@@ -51,3 +57,12 @@
     __nomad_volume: >-
       {{ ({} if item.stat.exists else {'owner': 'nobody', 'group': 'nogroup', 'mode': '0755'})
          | combine(item.item.value) }}
+
+- name: See whether a volume has returned since Nomad started
+  ansible.builtin.command:
+    cmd: /usr/local/sbin/nomad-present-volumes returned /etc/nomad.d/muster/settings.json /run/nomad-settings.json
+  register: nomad_volume_returned
+  changed_when: nomad_volume_returned.rc == 0
+  failed_when: false
+  when: __nomad_offered_volumes | length > 0 and not ansible_check_mode
+  notify: Restart nomad

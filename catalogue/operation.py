@@ -62,6 +62,8 @@ class Change:
 
     preview: Text
     disturbs: Disturbance | None = None
+    seen: str = ""
+    """Identifies what the preview shows, for an operation that `erases`."""
 
 
 @dataclass(frozen=True)
@@ -135,6 +137,9 @@ class Operation:
     """Lines of the preview that come before those of the machines."""
     check: "Callable[[Values, Sequence[Machine]], None]" = lambda *_: None
     """Raises `refusal` if the request conflicts with any machine, selected or not."""
+    erases: Callable[[Values], bool] | None = None
+    """Whether it erases a disk. Such a request is for one machine that answers, and for now. Its
+    approval passes `Change.seen` on to the internal parameter `seen`."""
     sets: str = ""
     """What it sets, such as "service {service}". A run that was due later supersedes it there."""
     inverse: str = ""

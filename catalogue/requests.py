@@ -95,6 +95,8 @@ def examine(
         exact["machine"] = ",".join(machine.name for machine in chosen)
         exact["machine_id"] = ",".join(machine.id for machine in chosen)
         changes = _look(settings, chosen[:_MOST_DETAILED], operation, values, changed_before)
+        if operation.erases and operation.erases(values):
+            exact["seen"] = _seen(changes, is_scheduled="when" in exact)
         disturbances = dict.fromkeys((each.name for each in chosen), expected)
         disturbances |= {name: each.disturbs for name, each in changes.items() if each.disturbs}
         lines += [Text("preview-rolling")] if operation.rolling and chosen[1:] else []
@@ -124,6 +126,15 @@ def require_spare(settings: Settings, known: Sequence[Machine], leaving: Machine
         change = Disturbance(stops=("consul", "nomad"))
         for loss in assess(settings, known, {leaving.name: change}).losses:
             raise refusal("loss-of-member", loss=loss.text, machine=leaving.name)
+
+
+def _seen(changes: Mapping[str, Change], *, is_scheduled: bool) -> str:
+    if is_scheduled or len(changes) != 1:
+        raise refusal("erasing-one-now")
+    [(machine, change)] = changes.items()
+    if not change.seen:
+        raise refusal("erasing-unseen", machine=machine, reason=change.preview)
+    return change.seen
 
 
 def _change(operation: Operation, on: Shell | Cluster, values: Values, *, is_early: bool) -> Change:
@@ -180,6 +191,8 @@ def _look(
 def flow_parameters(operation: Operation, exact: Arguments, requested_by: str) -> dict[str, Any]:
     """The flow's parameters for a request's exact arguments. Pure."""
     parameters = values_in(operation.public, exact) | acceptance(exact)
+    if operation.erases:
+        parameters["seen"] = exact.get("seen", "")
     if not operation.on_cluster:
         parameters["machines"] = exact["machine"].split(",")
         parameters["machine_ids"] = exact["machine_id"].split(",")

@@ -66,6 +66,8 @@ class Machine(Frozen):
     inventory_groups: tuple[str, ...] = Field(default=(), exclude_if=lambda groups: not groups)
     """Its further groups in the owner's inventory, if `with_inventory_groups` has looked."""
     packages: tuple[str, ...] = ()
+    data_disk: str | None = None
+    """The serial number of its disk for volumes and backups."""
     variables: dict[str, Any] = Field(default={}, exclude=True, repr=False)
     """What operations have set, for the inventory. It names accounts, so it is never served."""
     careful: bool = Field(default=False, exclude_if=lambda careful: not careful)

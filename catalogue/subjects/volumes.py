@@ -1,6 +1,6 @@
 """Create a host volume for jobs, and take it away again."""
 
-from typing import Annotated
+from typing import TYPE_CHECKING, Annotated
 
 from catalogue.operation import (
     Change,
@@ -13,7 +13,12 @@ from catalogue.operation import (
 )
 from catalogue.parameters import Arg
 from catalogue.subjects.members import MachineName
+from clients.ssh.shell import Shell
+from fleet import data_disk
 from fleet.messages import Text
+
+if TYPE_CHECKING:
+    from fleet.models import Machine
 
 VolumeName = Annotated[
     str,
@@ -27,7 +32,7 @@ VolumeName = Annotated[
 Folder = Annotated[
     str,
     Arg(
-        "Its folder on the machine; /srv/NAME if left out.",
+        "Its folder on the machine; if left out, on its data disk, or else /srv/NAME.",
         example="/srv/data",
         pattern=r"(/(?!\.\.?(/|$))[\w .+@-]{1,255}){1,20}",
     ),
@@ -57,8 +62,14 @@ def add_volume(
     from fleet.cluster import volumes  # noqa: PLC0415 - slow
 
     member, settings = cluster.machine(machine, member=True), cluster.settings
-    name, path, placement = member.name, path or f"/srv/{volume}", volumes.read(settings)
+    name, placement = member.name, volumes.read(settings)
+    path = path or _default_folder(cluster, member, volume)
     volumes.refuse_system_folder(settings, path)
+    if data_disk.holds(path):
+        if volumes.overlap(path, data_disk.BACKUPS):
+            raise refusal("volume-system-folder", path=path)
+        if Shell(settings, member).run(["mountpoint", "--quiet", data_disk.MOUNT]).exit_code:
+            raise refusal("disk-not-mounted", machine=name)
     for other in placement.volumes:
         is_same = (other.name, other.machine, other.path) == (volume, name, path)
         values = {"volume": other.name, "machine": other.machine, "path": other.path}
@@ -72,6 +83,14 @@ def add_volume(
     is_new = all(each.name != volume for each in placement.on(name))
     undo = {"volume": volume, "machine": name} if is_new else None
     return actor.result(name, "volume-added", detail=volume, undo=undo)
+
+
+def _default_folder(cluster: Cluster, machine: "Machine", volume: str) -> str:
+    """A folder from before the data disk wins, because it may hold this volume's files."""
+    usual = f"/srv/{volume}"
+    if machine.data_disk and Shell(cluster.settings, machine).run(["test", "-e", usual]).exit_code:
+        return data_disk.volume_folder(machine, volume)
+    return usual
 
 
 @operation("volume remove", disturbs=_restarts_nomad, inverse="add_volume")

@@ -2,6 +2,7 @@
 
 from datetime import datetime, timedelta
 
+from fleet import data_disk
 from fleet.errors import IllegalTransition, InvalidRequest
 from fleet.hardware import Disk, Hardware
 from fleet.models import SMALLEST_DISK, TOO_SMALL, DiskSelector, Grant, GrantKind
@@ -95,7 +96,18 @@ def check_request(row: MachineRow, kind: GrantKind, selector: DiskSelector | Non
         )
     if state is not MachineState.APPROVED:
         check_machine_transition(row.name, state, MachineState.APPROVED)
-    _check_disk(row.name, selector, row.inspection)
+    _spare_data_disk(row, selector)
+    _check_disk(row.name, selector, data_disk.protected(row.inspection, row.variables))
+
+
+def _spare_data_disk(row: MachineRow, selector: DiskSelector) -> None:
+    """The smallest disk is the data disk once the system disk has died."""
+    if row.data_disk and selector.value in {"", *data_disk.names(row.variables)}:
+        raise InvalidRequest(
+            f"Installing {row.name} on {selector.words} could erase its data disk {row.data_disk}.",
+            remedy=f"Name another disk by its serial number: muster machine disks {row.name}. To "
+            f"give the data disk up: muster disk release {row.name}",
+        )
 
 
 def _check_disk(name: str, selector: DiskSelector, inspection: Hardware | None) -> None:

@@ -10,6 +10,7 @@ from enum import StrEnum
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from fleet import data_disk
 from fleet.errors import GrantRefused, InvalidRequest
 from fleet.hardware import Hardware
 from fleet.models import Grant, GrantKind, Machine
@@ -98,7 +99,7 @@ def take_inspection(session: Session, token: str, found: Hardware, *, now: datet
 def inspection_of(session: Session, reference: str) -> Hardware | None:
     """What the machine's last inspection found, or None. Raises UnknownMachine."""
     row = session.get(MachineRow, machines.get(session, reference).id)
-    return None if row is None else row.inspection
+    return None if row is None else data_disk.protected(row.inspection, row.variables)
 
 
 def shown_state(machine: Machine, grant: Grant | None, *, now: datetime, after: float) -> str:

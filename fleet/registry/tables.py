@@ -27,6 +27,7 @@ from sqlalchemy import (
 from sqlalchemy.orm import DeclarativeBase, Mapped, mapped_column, relationship
 
 from fleet.careful import MODE, PORT, USER
+from fleet.data_disk import VARIABLE as DATA_DISK
 from fleet.hardware import Hardware, read_hardware
 from fleet.health.disk_history import COUNTS
 from fleet.health.models import Health
@@ -146,6 +147,10 @@ class MachineRow(Base):
     @property
     def ssh_port(self) -> int | None:
         return (self.variables or {}).get(PORT)
+
+    @property
+    def data_disk(self) -> str | None:
+        return (self.variables or {}).get(DATA_DISK, {}).get("serial")
 
 
 SAMPLED = ("online", *WITH_HISTORY)

@@ -131,7 +131,8 @@ def _new_pc(session: Session, settings: Settings, machine: Machine, now: datetim
 
 def _require_same_disks(session: Session, machine: Machine, seen: str) -> None:
     # Under the lock, no report can change the disks before the grant is stored.
-    facts = machines.locked(session, machine.id).inspection
+    machines.locked(session, machine.id)
+    facts = installs.inspection_of(session, machine.id)
     if facts is None or fingerprint(facts) != seen:
         raise localized(InvalidRequest, "installs-changed", machine=machine.name)
 

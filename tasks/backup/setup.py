@@ -4,6 +4,7 @@ import secrets
 from collections.abc import Collection, Sequence
 
 from clients.restic import NoRepository, Restic
+from fleet import data_disk
 from fleet.backup import status
 from fleet.backup.repository import Repository, SftpLogin, own_kit, read_kit, write_kit
 from fleet.errors import InvalidRequest
@@ -25,6 +26,8 @@ def propose(fleet: Sequence[Machine], own_addresses: Collection[str]) -> Machine
 
     def free_space(machine: Machine) -> int:
         mounts = {each.mount: each.free_bytes for each in machine.health.readings.filesystems or ()}
+        if machine.data_disk:
+            return mounts.get(data_disk.MOUNT, 0)
         return mounts.get("/var", mounts.get("/", 0))
 
     able = [

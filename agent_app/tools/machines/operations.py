@@ -88,6 +88,8 @@ class OperationTools:
         own = {each.tool_name: each.schema(for_tool=True) for each in operation.public}
         required = [each.tool_name for each in operation.public if each.is_required]
         own |= _RELEASED.get(operation.tool, {})
+        if operation.erases:
+            own["seen"] = {"type": "string", "description": _FILLED_IN}
         if not operation.on_cluster:
             own, required = SELECTION | own, ["machine", *required]
         return Tool(

@@ -20,7 +20,11 @@ const VolumeForm = ({ volume }) =>
       "machine",
       machines.map(({ machine }) => [machine, machine]),
     ),
-    field(t("parameter.path"), "path", { defaultValue: `/srv/${volume}`, pattern: "/.+" }),
+    field(t("optional", { label: t("parameter.path") }), "path", {
+      required: false,
+      placeholder: t("volume-default-folder", { volume }),
+      pattern: "/.+",
+    }),
     field(t("optional", { label: t("parameter.owner") }), "owner", { required: false, placeholder: "nobody" }),
   ]);
 
@@ -29,7 +33,7 @@ const createButton = volume =>
   formAction(
     "add_volume",
     () => h(VolumeForm, { volume }),
-    ({ machine, path, owner }) => ({ volume, machine, path, owner: owner || undefined }),
+    ({ machine, path, owner }) => ({ volume, machine, path: path || undefined, owner: owner || undefined }),
     "primary",
   );
 

@@ -81,6 +81,9 @@ const Facts = ({ machine, query, tab, panels = [] }) =>
   panels.filter(panel => panel.tab === tab).map(panel => h(LiveFact, { key: panel.name, panel, machine, query }));
 
 /** @param {TabProps} props */
+const DisksWithFacts = props => [h(Facts, props), h(Disks, props)];
+
+/** @param {TabProps} props */
 const LookUp = ({ machine, panels = [] }) =>
   panels.filter(({ tab }) => !tab).map(panel => h(FactOnRequest, { key: panel.name, panel, machine }));
 
@@ -129,10 +132,10 @@ function tabsOf(record, panels) {
   if (isNew(record)) return { installation: Installation, timeline: Timeline, runs: Runs };
   return {
     health: Health,
-    ...Object.fromEntries(panels?.filter(({ tab }) => tab).map(({ tab }) => [tab, Facts]) ?? []),
+    ...Object.fromEntries(panels?.flatMap(({ tab }) => (tab && tab !== "disks" ? [[tab, Facts]] : [])) ?? []),
     ...(panels ? { command: Command, "look-up": LookUp } : {}),
     hardware: Hardware,
-    disks: Disks,
+    disks: DisksWithFacts,
     timeline: Timeline,
     jobs: Jobs,
     runs: Runs,

@@ -88,6 +88,14 @@
   when: __common_timezone | length > 0
   tags: [timezone]
 
+- name: Mount the data disk
+  ansible.builtin.include_tasks:
+    file: data_disk.yml
+    apply:
+      tags: [data_disk]
+  when: __common_set.common_data_disk is defined and not ansible_check_mode
+  tags: [data_disk]
+
 - name: Add the users
   ansible.builtin.include_tasks:
     file: accounts.yml

@@ -184,6 +184,7 @@ def test_each_fact_twice_changes_nothing(lab: Settings) -> None:
     again = {
         "list_services": ({}, "1 Dienst von lab-1 ist gescheitert: shop."),
         "list_processes": ({}, "lab-1 arbeitet vor allem an: "),
+        "list_drives": ({}, "lab-1 hat keine ungenutzte Platte."),
         "list_logins": ({}, "Angemeldet auf lab-1: anna."),
         "list_accounts": ({}, "Konten auf lab-1: root, anna."),
         "list_ssh_keys": ({}, "Ein SSH-Schlüssel darf sich auf lab-1 anmelden, als root."),

@@ -179,6 +179,8 @@ TABLE = [
     row("run-command", "boot network", command=["apt", "-y", "purge", "udev", "iproute2"]),
     row("run-command", DOWN, command=["sh", "-c", "sync && /sbin/shutdown -r now"]),
     row("set-timezone", zone="UTC"),
+    row("use-disk", serial="S2"),
+    row("release-disk"),
     row("forget-disk", disk="sdb"),
     row("add-user", user="admin"),
     row("remove-user", user="anna"),

@@ -259,7 +259,7 @@ def test_a_job_of_the_site_that_lacks_its_volume(page: Page, site: Site) -> None
     take_screenshot(page, "views/job-volume")
     with page.expect_request("**/api/tools/add_volume") as sent:
         press(page, "Continue")
-    expected = {"volume": "letters", "machine": "attic-2", "path": "/srv/letters"}
+    expected = {"volume": "letters", "machine": "attic-2"}
     assert expected == sent.value.post_data_json["arguments"]
     # The invented machines are no members of a cluster.
     expect(page.get_by_role("dialog").get_by_role("alert")).to_contain_text("cluster")

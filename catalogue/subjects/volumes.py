@@ -26,6 +26,7 @@ VolumeName = Annotated[
         "The volume's name: the `source` of a job's volume block.",
         example="data",
         pattern=r"(?!experts$|muster-)[A-Za-z0-9][A-Za-z0-9_.-]{0,99}",
+        rule="Use letters, digits and . _ -, but not experts or muster-….",
     ),
 ]
 # No braces: Ansible would read them as a template.
@@ -35,6 +36,8 @@ Folder = Annotated[
         "Its folder on the machine; if left out, on its data disk, or else /srv/NAME.",
         example="/srv/data",
         pattern=r"(/(?!\.\.?(/|$))[\w .+@-]{1,255}){1,20}",
+        rule="Use an absolute path of letters, digits, spaces and . _ + @ -",
+        clean=lambda path: path.rstrip("/"),
     ),
 ]
 Owner = Annotated[
@@ -43,6 +46,7 @@ Owner = Annotated[
         "The user or user id that owns the folder; for a new one, nobody if left out.",
         example="999",
         pattern=r"[A-Za-z0-9_][A-Za-z0-9_.-]{0,31}",
+        rule="Use up to 32 letters, digits and . _ -",
     ),
 ]
 

@@ -77,7 +77,10 @@
   rescue:
     - name: Warn that remembered packages are missing
       ansible.builtin.debug:
-        msg: "Could not restore {{ muster_packages | join(', ') }}. Check apt's sources, and run this again."
+        msg: >-
+          Could not restore {{ muster_packages | join(', ') }}.
+          {{ ansible_failed_result.stderr | default(ansible_failed_result.msg, true) | default('') | truncate(300) }}
+          Check apt's sources, and run this again.
 
 # Included, not imported, so that they cost no time when nothing is set.
 - name: Set the time zone

@@ -24,7 +24,7 @@ from fleet.errors import BackupFailed, InvalidRequest
 from fleet.remote_text import sanitize
 from fleet.settings import Settings
 
-_ARCHIVE = "/volume.tar"
+_ARCHIVE, _PADDING = "/volume.tar", 10240
 _KINDS: dict[object, Any] = {
     **dict.fromkeys(("dir", tarfile.DIRTYPE), "folder"),
     **dict.fromkeys(("file", tarfile.REGTYPE, tarfile.LNKTYPE), "file"),
@@ -51,6 +51,10 @@ class VolumeRestic(Restic):
         with suppress(BackupFailed):  # an append-only server keeps both
             self._run("key", "remove", f"--key-hint={new}", *old)
 
+    def unlock(self) -> None:
+        """Remove the locks of dead processes."""
+        self._run("unlock")
+
     def adopt_packs(self) -> None:
         """Index what an interrupted backup has stored, so that it is not sent again."""
         self._run_locking("rebuild-index")
@@ -73,7 +77,7 @@ class VolumeRestic(Restic):
 
     def nodes(self, backup: str, path: str) -> list[dict[str, Any]]:
         """The entry at a path, and those directly in it."""
-        lines = self._run("ls", "--no-lock", "--json", backup, path).split("\n")
+        lines = self._run("ls", "--no-lock", "--json", "--", backup, path).split("\n")
         return [node for line in lines if line and "path" in (node := json.loads(line))]
 
 
@@ -110,7 +114,11 @@ class VolumeBackups(VolumeRestic):
             found = self.own(volume_id).listed(self.tags(volume_id))
         except NoRepository:
             return []
-        return [_backup_of(each, volume_id, each["paths"][0]) for each in found if each["paths"]]
+        backups = list[VolumeBackup]()
+        for each in found:
+            with suppress(ValueError):  # a member wrote it
+                backups.append(_backup_of(each, volume_id, (each["paths"] or [""])[0]))
+        return backups
 
     def backups(self, volume: Volume | str) -> list[VolumeBackup]:
         """The backups of a volume or of a volume's id, oldest first."""
@@ -158,9 +166,10 @@ class VolumeBackups(VolumeRestic):
         return sorted(inside, key=lambda each: (each.kind != "folder", each.path))
 
     def size_of(self, backup: VolumeBackup) -> int:
+        """The bytes in its files; for an archive, roughly."""
         if backup.root:
             return backup.size or 0
-        return sum(each.get("size", 0) for each in self.nodes(backup.id, _ARCHIVE))
+        return sum(each.get("size", 0) for each in self.nodes(backup.id, _ARCHIVE)) - _PADDING
 
     def dump_archive(self, backup: VolumeBackup, stream: IO[bytes] | int) -> None:
         self._run("dump", "--no-lock", backup.id, _ARCHIVE, stdout=stream)

@@ -15,6 +15,7 @@ from fleet.host.dialogue import dialogue
 from fleet.settings import Settings
 
 _LISTED = re.compile(r"^-\S+ +\S+ +\S+ +\S+ +(\d+) .*\b([0-9a-f]{64})$", re.MULTILINE)
+_ERRORS = "sftp-errors"
 _END = "Local working directory: "
 
 
@@ -26,7 +27,10 @@ def sftp_files(settings: Settings, repository: Repository) -> Iterator["SftpFile
             sftp_option(settings, repository.sftp, Path(private))
             destination = ["-F", f"{private}/config", "repository"]
         command = ["sftp", "-q", "-b", "-", "-o", "ServerAliveInterval=15", *destination]
-        with dialogue(command, settings.run_timeout, cwd=private) as (_, stream):
+        with (
+            Path(private, _ERRORS).open("ab") as errors,
+            dialogue(command, settings.run_timeout, errors, cwd=private) as (_, stream),
+        ):
             yield SftpFiles(stream, path, Path(private))
 
 
@@ -84,6 +88,11 @@ class SftpFiles:
         with suppress(ConnectionError):
             while line := self._stream.readline().decode(errors="replace"):
                 if line.startswith(_END):
-                    return "\n".join(lines)
+                    return "\n".join([*lines, self._errors()])
                 lines.append(line.strip())
-        raise OSError(" ".join(lines) or "the SFTP connection was lost")
+        raise OSError(self._errors() or "the SFTP connection was lost")
+
+    def _errors(self) -> str:
+        text = (self._private / _ERRORS).read_text(errors="replace").strip()
+        (self._private / _ERRORS).write_text("")
+        return text

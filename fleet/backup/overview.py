@@ -196,7 +196,8 @@ def _volumes(settings: Settings) -> tuple[VolumeRow, ...]:
             succeeded_at=last.saved_at,
             failure=last.failure,
             is_wanted=volume_status.is_wanted(settings, each),
-            latest=last,
+            # An unusual address may hold credentials.
+            latest=last.model_copy(update={"saved_in": None, "copied_to": None}),
         )
         for each in volumes.read(settings).volumes
         for last in [latest.get(each.id, volume_status.Latest())]

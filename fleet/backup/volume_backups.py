@@ -5,9 +5,12 @@ from collections.abc import Sequence
 from datetime import UTC, datetime, timedelta
 from typing import Literal
 
+from pydantic import Field
+
 from fleet.backup.volume_status import Latest, Suspicion
 from fleet.errors import BackupFailed, InvalidRequest
 from fleet.models import Frozen
+from fleet.remote_text import sanitize
 from fleet.settings import Settings
 
 # A volume is almost empty with less than a tenth of its bytes. Smaller ones vary too much.
@@ -26,7 +29,7 @@ class VolumeBackup(Frozen):
     time: datetime
     machine: str
     volume: str = ""
-    root: str | None = None
+    root: str | None = Field(default=None, pattern=r"^/[^\x00]+$")
     size: int | None = None
     files: int | None = None
 
@@ -67,7 +70,7 @@ def refuse_suspect(name: str, last: Latest, now: Survey) -> None:
     """Raise SuspectFolder if a mount or nearly all data has gone since the last backup."""
     remedy = f"If that is intended: muster volume backup {name} --as-is"
     if gone := [each for each in last.mounts if each not in now.mounts]:
-        raise SuspectFolder("unmounted", f"{gone[0]} is not mounted any more.", remedy)
+        raise SuspectFolder("unmounted", f"{sanitize(gone[0])} is not mounted any more.", remedy)
     size = last.size or 0
     if (size and not now.size) or (size > _SMALL_BYTES and now.size * _SHRUNK < size):
         detail = f"It has shrunk from {size_text(size)} to {size_text(now.size)}."

@@ -5,14 +5,14 @@ import subprocess
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager, suppress
 from io import BufferedRWPair
-from typing import Any
+from typing import IO, Any
 
 _EXIT_SECONDS = 5.0
 
 
 @contextmanager
 def dialogue(
-    command: Sequence[str], timeout: float, **popen: Any
+    command: Sequence[str], timeout: float, errors: IO[bytes], **popen: Any
 ) -> Iterator[tuple["subprocess.Popen[bytes]", BufferedRWPair]]:
     """Yield the child and its stream, which raises TimeoutError after `timeout` silent seconds.
 
@@ -20,8 +20,10 @@ def dialogue(
     """
     ours, theirs = socket.socketpair()
     with ours, theirs:
-        ends = dict.fromkeys(("stdin", "stdout", "stderr"), theirs.fileno())
-        with subprocess.Popen(command, **(ends | popen)) as child:
+        end = theirs.fileno()
+        with subprocess.Popen(
+            command, stdin=end, stdout=end, stderr=errors, text=False, **popen
+        ) as child:
             theirs.close()
             ours.settimeout(timeout)
             stream = ours.makefile("rwb")

@@ -65,7 +65,7 @@ class RemoteFolder:
         """Run the package `member` on the machine, answer its questions, and parse its result."""
         action, seconds = request["action"], self.settings.run_timeout
         with tempfile.TemporaryFile() as errors:
-            with dialogue(self.command(action, _LOADER), seconds, stderr=errors) as (ssh, stream):
+            with dialogue(self.command(action, _LOADER), seconds, errors) as (ssh, stream):
                 try:
                     last = _converse(stream, request | {"folder": self.path}, answers)
                     if last.get("what") == "done":

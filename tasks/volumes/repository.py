@@ -19,8 +19,6 @@ from tasks.volumes.transfer import Pause, Reading, Saving
 
 Progress = Callable[[str], None]
 
-_EMPTY_ARCHIVE_BYTES = 10240
-
 
 class PartlyRestored(BackupFailed):
     """All files are in place except damaged ones. `kept` has the replaced files."""
@@ -58,6 +56,8 @@ class VolumeRepository(VolumeBackups):
                 own.adopt_packs()
         record(is_interrupted=True)
         with own.open() as files:
+            if files.listing("locks"):
+                own.unlock()
             saving = Saving(
                 files,
                 progress,
@@ -107,8 +107,8 @@ class VolumeRepository(VolumeBackups):
             raise BackupFailed(f"{only or '/'} is damaged in backup {backup.id}.", remedy=remedy)
         kept = folder.replace(only)
         if not only:
-            with suppress(OSError):
-                expected = {"size": backup.size or 0, "files": backup.files, "mounts": ()}
+            with suppress(OSError, BackupFailed):
+                expected = {"size": self.size_of(backup), "files": backup.files, "mounts": ()}
                 if volume_status.read(self._settings).get(backup.volume, Latest()).suspicion:
                     expected |= {"suspicion": None, "failure": None}
                 volume_status.update(self._settings, backup.volume, **expected)
@@ -151,8 +151,7 @@ class VolumeRepository(VolumeBackups):
         """The volume's record. One that is lost, or from an earlier release, lacks the size."""
         last = volume_status.read(self._settings).get(volume.id, Latest())
         if last.size is None and (backups := self.backups(volume)):
-            newest = backups[-1]
-            size = self.size_of(newest) - (0 if newest.root else _EMPTY_ARCHIVE_BYTES)
+            size = self.size_of(backups[-1])
             return last.model_copy(update={"size": size})
         return last
 

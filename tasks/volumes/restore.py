@@ -1,10 +1,11 @@
 """Plan the restore of a host volume, and restore those of a machine with a new disk."""
 
 from collections.abc import Sequence
+from contextlib import suppress
 from functools import partial
 
 from fleet.backup import volume_status
-from fleet.backup.volume_backups import VolumeBackup, inner_path
+from fleet.backup.volume_backups import SuspectFolder, VolumeBackup, inner_path
 from fleet.backup.volume_problems import is_only_on
 from fleet.cluster import servers, volumes
 from fleet.cluster.volumes import Volume
@@ -102,9 +103,12 @@ def restore_missing(settings: Settings, machine: Machine) -> list[Volume]:
         for volume in volumes.read(settings).on(machine.name):
             repository = VolumeRepository(settings)
             folder = RemoteFolder(settings, machine, volume.path)
-            if folder.state() in {"missing", "empty"} and (backups := repository.backups(volume)):
-                repository.restore(backups[-1], folder)
-                restored.append(volume)
+            # A disk that is not mounted has the files; a restore of the home must not wait for it.
+            with suppress(SuspectFolder):
+                is_lost = folder.state() in {"missing", "empty"}
+                if is_lost and (backups := repository.backups(volume)):
+                    repository.restore(backups[-1], folder)
+                    restored.append(volume)
     return restored
 
 

@@ -54,7 +54,7 @@ name = f"/data/{sys.argv[1]}"
 db = sqlite3.connect(f"{name}.db")
 db.execute(f"pragma journal_mode={sys.argv[2]}")
 db.execute("pragma wal_autocheckpoint=100")
-db.execute("create table t(id integer primary key, k blob unique, v blob)")
+db.execute("create table if not exists t(id integer primary key, k blob unique, v blob)")
 add = "insert into t(k, v) values (randomblob(16), randomblob(1000))"
 db.executemany(add, [()] * 5000)
 while True:

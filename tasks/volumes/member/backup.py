@@ -34,23 +34,25 @@ class Backup:
         self._tree = Tree(root, {f"{root}/.muster-restore", str(state.parent)})
         self._restic, self._relay, self._link = restic, restic.relay, restic.relay.link
         self._pause, self._record = request["pause"], state / "last.json"
-        self._parent, self._since, self._shown = "", 0.0, None
+        self._parent, self._saved, self._shown = "", set[int](), None
         with suppress(OSError, ValueError):
-            parent, since = json.loads(self._record.read_text())
+            parent, saved = json.loads(self._record.read_text())
             if parent in self._relay.listing("snapshots"):
-                self._parent, self._since = parent, since
+                self._parent, self._saved = parent, set(saved)
+            # If this backup fails, the next one must not begin with the pause again.
+            self._record.write_text(json.dumps([parent, []]))
 
     def run(self) -> Message:
         """Return the length of the pause, and a path that changed during the last pass."""
         result = self._passes()
         self._relay.commit()
-        self._record.write_text(json.dumps([self._parent, self._since]))
+        self._record.write_text(json.dumps([self._parent, list(self._saved)]))
         return result
 
     def _passes(self) -> Message:
         scan = self._scan()
         is_busy = time.time() - scan.last_change < _BUSY_SECONDS
-        is_nearly_saved = self._parent and scan.recent_bytes <= _FEW_BYTES
+        is_nearly_saved = self._parent and scan.unsaved_bytes <= _FEW_BYTES
         if is_busy and is_nearly_saved and self._cgroups(scan):
             return self._paused_pass(scan)
         for _ in range(_MOST_PASSES):
@@ -62,7 +64,7 @@ class Backup:
             if not self._cgroups(scan):
                 self._link.ask("inspect", **self._survey(scan))  # it may have been emptied
                 return {"changed": changed}
-            if scan.recent_bytes <= _FEW_BYTES or time.monotonic() - began < _LONG_PASS_SECONDS:
+            if scan.unsaved_bytes <= _FEW_BYTES or time.monotonic() - began < _LONG_PASS_SECONDS:
                 break
         return self._paused_pass(scan)
 
@@ -89,7 +91,7 @@ class Backup:
         self, scan: Scan, options: Collection[str], watch: Callable[[Message], None]
     ) -> tuple[str | None, bool]:
         """Run restic; return a path that changed meanwhile, and whether any file was mapped."""
-        began, mapped = time.time(), scan.versions.keys() & processes.mapped_files()
+        mapped = scan.versions.keys() & processes.mapped_files()
         parent = f"--parent={self._parent}" if self._parent else "--force"
         excluded = [f"--exclude={literal(each)}" for each in self._tree.excluded]
         arguments = ["backup", "--json", parent, *excluded, *options, self._tree.root]
@@ -101,11 +103,11 @@ class Backup:
             code = code if errors else 0
         if code:
             raise Failed(" ".join(errors[-3:]) or f"restic exited with {code}")
-        self._parent, self._since = self._relay.snapshot, began
+        self._parent, self._saved = self._relay.snapshot, set(scan.versions.values())
         return changed, bool(mapped)
 
     def _scan(self) -> Scan:
-        return self._tree.scan(processes.mapped_files(), self._since)
+        return self._tree.scan(processes.mapped_files(), self._saved)
 
     def _options(self, scan: Scan) -> list[str]:
         """Muster ends the session here if the folder looks wrong."""

@@ -7,6 +7,7 @@ while restic read it, gets a new ctime: restic then reads it again.
 
 import os
 import stat
+import zlib
 from collections.abc import Collection, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field
@@ -21,12 +22,12 @@ def identity(facts: os.stat_result) -> int:
 
 @dataclass
 class Scan:
-    """`versions` has a hash of each entry's size and times, by identity."""
+    """`versions` has a hash of each entry's path, inode, size and times, by identity."""
 
     versions: dict[int, int] = field(default_factory=dict)
     files: int = 0
     size: int = 0
-    recent_bytes: int = 0
+    unsaved_bytes: int = 0
     last_change: float = 0.0
 
 
@@ -37,17 +38,17 @@ class Tree:
     root: str
     excluded: Collection[str]
 
-    def scan(self, mapped: Collection[int], since: float) -> Scan:
-        """Look at every entry. A file that has changed after `since` counts as recent."""
+    def scan(self, mapped: Collection[int], saved: Collection[int]) -> Scan:
+        """Look at every entry. `saved` has the versions that restic will not read again."""
         found = Scan()
         for path, key, seen in self._entries():
             facts = _touch(path, seen) if key in mapped else seen
-            found.versions[key] = _version(facts)
+            found.versions[key] = version = _version(path, facts)
             found.last_change = max(found.last_change, facts.st_ctime)
             if stat.S_ISREG(facts.st_mode):
                 found.files += 1
                 found.size += facts.st_size
-                found.recent_bytes += facts.st_size if facts.st_ctime > since else 0
+                found.unsaved_bytes += 0 if version in saved else facts.st_size
         return found
 
     def mark_changes(self, before: Scan, mapped: Collection[int]) -> str | None:
@@ -55,7 +56,7 @@ class Tree:
         changed, count = None, 0
         for path, key, facts in self._entries():
             count += 1
-            has_changed = before.versions.get(key) != _version(facts)
+            has_changed = before.versions.get(key) != _version(path, facts)
             changed = path if has_changed else changed
             if has_changed or key in mapped:
                 _touch(path, facts)
@@ -78,8 +79,9 @@ class Tree:
             yield path, key, facts
 
 
-def _version(facts: os.stat_result) -> int:
-    return hash((facts.st_size, facts.st_mtime_ns, facts.st_ctime_ns))
+def _version(path: str, facts: os.stat_result) -> int:
+    name = zlib.crc32(path.encode(errors="surrogateescape"))  # unlike hash(), alike in each run
+    return hash((name, facts.st_ino, facts.st_size, facts.st_mtime_ns, facts.st_ctime_ns))
 
 
 def _touch(path: str, facts: os.stat_result) -> os.stat_result:

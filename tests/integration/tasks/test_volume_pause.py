@@ -17,6 +17,7 @@ from fleet.backup import pauses, status, volume_status
 from fleet.cluster.volumes import Volume
 from fleet.errors import BackupFailed
 from fleet.settings import Settings
+from tasks.volumes.member.files import Tree
 from tasks.volumes.repository import VolumeRepository
 from tasks.volumes.transfer import Pause
 from tests.support.backups import FolderWithoutSsh, create_cheap_repository, settings_below
@@ -104,6 +105,16 @@ def test_no_data_is_sent_during_the_pause(task: Task, monkeypatch: pytest.Monkey
     monkeypatch.setattr(FolderFiles, "add", lambda *a: states.add(task.is_frozen()) or add(*a))
     task.save()
     assert (True, {False}) == (bool(task.last.pause_seconds), states)
+
+
+def test_a_renamed_folder_counts_as_unsaved_and_so_is_read_before_the_pause(tmp_path) -> None:
+    (tmp_path / "old").mkdir()
+    (tmp_path / "old" / "file").write_text("12345")
+    tree = Tree(str(tmp_path), ())
+    saved = set(tree.scan((), ()).versions.values())
+    assert 0 == tree.scan((), saved).unsaved_bytes
+    (tmp_path / "old").rename(tmp_path / "new")
+    assert 5 == tree.scan((), saved).unsaved_bytes
 
 
 def test_a_job_can_opt_out(task: Task) -> None:

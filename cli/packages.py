@@ -6,6 +6,7 @@ from collections.abc import Sequence
 
 from cli.output.next_command import UP, UpFailed, as_root
 from cli.output.progress import Reporter
+from fleet.boot.assets import STICK_PACKAGES
 from fleet.errors import SetupFailed
 from lab.packages import install_packages, missing_packages
 from tasks.llama_cpp.toolchain import DEBIAN_PACKAGES, find_toolchain
@@ -21,11 +22,15 @@ ASSETS = ("debian-archive-keyring", "gpg", "gpg-agent")
 # As root, the base system of all PCs is built too.
 ASSETS_AS_ROOT = (*ASSETS, "mmdebstrap")
 
+# All that the way to real PCs needs: `up --lan`, the stick and backups. The launcher repeats them.
+FOR_REAL_PCS = (*CONTROL_PLANE, *ASSETS, *AGENT, *STICK_PACKAGES, "restic")
 
-def ensure_packages(wanted: Sequence[str], reporter: Reporter) -> None:
+
+def ensure_packages(wanted: Sequence[str], reporter: Reporter, later: Sequence[str] = ()) -> None:
     """Install missing Debian packages. Raises SetupFailed with the command to run if not root.
 
-    Does nothing on a host that is not Debian.
+    That command includes what is needed `later`, so that one is enough. Does nothing on a host
+    that is not Debian.
     """
     if shutil.which("dpkg-query") is None:
         return
@@ -33,6 +38,7 @@ def ensure_packages(wanted: Sequence[str], reporter: Reporter) -> None:
     if not missing:
         return
     if os.geteuid() != 0:
+        missing = missing_packages([*dict.fromkeys([*missing, *later])])
         install = f"apt-get install {' '.join(missing)}"
         raise UpFailed(
             f"Debian packages are missing: {', '.join(missing)}.",
@@ -44,9 +50,9 @@ def ensure_packages(wanted: Sequence[str], reporter: Reporter) -> None:
         install_packages(missing)
 
 
-def ensure_assets_packages(reporter: Reporter) -> None:
+def ensure_assets_packages(reporter: Reporter, later: Sequence[str] = ()) -> None:
     """Install the Debian packages needed to build the assets. Raises SetupFailed."""
-    ensure_packages(ASSETS if os.geteuid() != 0 else ASSETS_AS_ROOT, reporter)
+    ensure_packages(ASSETS if os.geteuid() != 0 else ASSETS_AS_ROOT, reporter, later)
 
 
 def ensure_toolchain(reporter: Reporter) -> None:

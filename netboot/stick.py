@@ -19,7 +19,7 @@ from netboot.first_boot.installer import own_certificate
 from netboot.seed.overlay import INSTALLED_MARK
 from netboot.seed.rendering import render
 
-PACKAGES = ("grub-common", "grub-pc-bin", "mtools", "xorriso")
+PACKAGES = assets.STICK_PACKAGES
 _GRUB = Path("/usr/lib/grub/i386-pc")
 _BIOS_MODULES = (
     *("biosdisk", "iso9660", "ext2", "part_msdos", "part_gpt"),

@@ -13,6 +13,7 @@ from cli.output.progress import Reporter
 from cli.packages import (
     AGENT,
     CONTROL_PLANE,
+    FOR_REAL_PCS,
     ensure_assets_packages,
     ensure_packages,
     offer_packages,
@@ -232,11 +233,12 @@ def _install_packages(session: Session, reporter: Reporter) -> None:
     if others and os.geteuid() == 0:
         # All at once, since each call of apt updates its lists first. Failures are reported below.
         offer_packages([*CONTROL_PLANE, *others], reporter)
-    ensure_packages(CONTROL_PLANE, reporter)
+    is_guided = session.settings.lan and os.geteuid() != 0
+    ensure_packages(CONTROL_PLANE, reporter, FOR_REAL_PCS if is_guided else ())
     if session.settings.lan and live_id(session.settings) is None:
-        ensure_assets_packages(reporter)
-    if session.settings.agent:
-        offer_packages(AGENT, reporter)
+        ensure_assets_packages(reporter, FOR_REAL_PCS)
+    if is_guided or session.settings.agent:
+        offer_packages(FOR_REAL_PCS if is_guided else AGENT, reporter)
     if session.laboratory:
         session.laboratory.require_host()
 

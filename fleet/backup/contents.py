@@ -44,7 +44,7 @@ NOT_SAVED = {
 SAVED_ANYWAY = ("assets/pins.json",)
 # Generated code writes here, so a link may point at any file of this computer.
 _UNTRUSTED = Path("agent/workspaces")
-_NOT_OF_THE_SITE = frozenset({".venv", "__pycache__"})
+_NOT_OF_THE_SITE = frozenset({".venv", "__pycache__", "muster.iso"})
 # The owner's files in a clone that git tracks or ignores.
 _OWNERS_IN_CLONE = (
     "muster.toml",

@@ -61,6 +61,8 @@ def _plain_path(path: str) -> str:
 
 
 PlainPath = Annotated[str, StringConstraints(max_length=512), AfterValidator(_plain_path)]
+# The Debian packages that turn these files into a stick.
+STICK_PACKAGES = ("grub-common", "grub-pc-bin", "mtools", "xorriso")
 
 
 class AssetsUnusable(SetupFailed):

@@ -12,6 +12,7 @@ from pathlib import Path
 
 import pytest
 
+from cli.packages import FOR_REAL_PCS
 from fleet.host import locks
 from fleet.settings import CHECKOUT
 from tests.support.command_line import run_muster
@@ -257,8 +258,8 @@ def test_the_launcher_names_what_is_missing(open_folder: Path):
             f"PATH={tools}",
             "sh",
             str(checkout / "muster"),
-            "machine",
-            "list",
+            "up",
+            "--lan",
         ],
         capture_output=True,
         text=True,
@@ -266,8 +267,8 @@ def test_the_launcher_names_what_is_missing(open_folder: Path):
         cwd="/",
     )
     assert 1 == result.returncode
-    assert "python3 python3-venv" in result.stderr
-    assert "Run as root: apt-get install python3 python3-venv" in result.stderr
+    names = " ".join(FOR_REAL_PCS)
+    assert f"Run as root: apt-get install python3 python3-venv {names}\n" in result.stderr
 
 
 @pytest.mark.parametrize(

@@ -1,7 +1,9 @@
 """Install and download what the chosen stages of `./muster test` need, and nothing else."""
 
+import os
 from collections.abc import Sequence
 
+from cli.dev.programs import restic_folder
 from cli.dev.stages import CORE, LINT, METAL, UNIT
 from cli.output.progress import Reporter
 from cli.packages import AGENT, ASSETS, offer_packages
@@ -34,6 +36,7 @@ _ALL_PACKAGES = (
     "nginx-light",
     "openssh-server",
     "postgresql",
+    "rclone",
     "restic",
     "wget",
 )
@@ -52,10 +55,12 @@ def needs_language_model(names: Sequence[str]) -> bool:
 
 
 def prepare(names: Sequence[str]) -> None:
-    """Get what the stages need. A failure is only reported; its tests then skip or fail."""
+    """Get what the stages need. Without a package or a model, its tests skip or fail."""
     reporter = Reporter()
     if packages := debian_packages(names):
         offer_packages(packages, reporter)
+    if "restic" in packages:
+        os.environ["PATH"] = f"{restic_folder(load_settings())}{os.pathsep}{os.environ['PATH']}"
     if needs_language_model(names):
         _prepare_expert(reporter)
 

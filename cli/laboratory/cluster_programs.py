@@ -7,6 +7,7 @@ import asyncio
 import subprocess
 import tempfile
 from collections.abc import Callable
+from functools import partial
 from pathlib import Path
 
 from fleet.errors import SetupFailed
@@ -34,9 +35,17 @@ _DOWNLOAD_SECONDS = 600
 
 def ensure_nomad(settings: Settings, version: str = VERSIONS["nomad"]) -> Path:
     """The path of the `nomad` binary. Raises SetupFailed if it cannot be downloaded."""
-    return _cached(
-        settings, "nomad", version, lambda scratch: asyncio.run(_download_nomad(version, scratch))
-    )
+    other_way = ", or set `nomad_file`: docs/cluster.md"
+    return from_conda_forge(settings, "nomad", version, _NOMAD_SHA256[version], other_way)
+
+
+def from_conda_forge(
+    settings: Settings, name: str, version: str, sha256: str, other_way: str = "."
+) -> Path:
+    """The path of a program that needs only the C library. Raises SetupFailed."""
+    remedy = f"Check the Internet connection{other_way}"
+    download = partial(_download_package, name, version, sha256, remedy)
+    return _cached(settings, name, version, lambda scratch: asyncio.run(download(scratch)))
 
 
 def ensure_consul(settings: Settings) -> Path:
@@ -57,28 +66,26 @@ def _cached(settings: Settings, name: str, version: str, download: Callable[[Pat
     return binary
 
 
-async def _download_nomad(version: str, scratch: Path) -> Path:
+async def _download_package(
+    name: str, version: str, sha256: str, remedy: str, scratch: Path
+) -> Path:
     import rattler
 
-    wanted = f"Nomad {version}"
-    spec = f"nomad=={version}[sha256={_NOMAD_SHA256[version]}]"
+    wanted = f"{name.capitalize()} {version}"
+    spec = f"{name}=={version}[sha256={sha256}]"
     prefix, gateway = scratch / "prefix", rattler.Gateway(cache_dir=scratch / "index")
     try:
         async with asyncio.timeout(_DOWNLOAD_SECONDS):
-            # Without dependencies: the binary links only against the C library.
             found = await gateway.query(["conda-forge"], ["linux-64"], [spec], recursive=False)
             await rattler.install(found[0], prefix, scratch / "packages", show_progress=False)
     except Exception as error:  # rattler's errors have no common base class
         raise SetupFailed(
             f"{wanted} cannot be downloaded from conda-forge: {str(error) or 'timeout'}.",
-            remedy="Check the Internet connection, or set `nomad_file`: docs/cluster.md",
+            remedy=remedy,
         ) from error
     if not found[0]:
-        raise SetupFailed(
-            f"conda-forge has no {wanted} with the expected SHA-256.",
-            remedy="Set `nomad_file`: docs/cluster.md",
-        )
-    return prefix / "bin" / "nomad"
+        raise SetupFailed(f"conda-forge has no {wanted} with the expected SHA-256.", remedy=remedy)
+    return prefix / "bin" / name
 
 
 def _download_consul(settings: Settings, scratch: Path) -> Path:

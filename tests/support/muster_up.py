@@ -28,7 +28,7 @@ PLAYBOOKS = Path(__file__).parent / "playbooks"
 TICKS = "var/log/muster-ticks"
 UP_SECONDS = 900.0
 _STOP_SECONDS = 90.0
-_COMMAND_SECONDS = 60.0
+_COMMAND_SECONDS = 300.0
 _POLL_SECONDS = 0.3
 
 

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 T = TypeVar("T")
 
 
-def settings() -> Settings:
+def settings(*, strict: bool = True) -> Settings:
     """Load the settings from the environment and muster.toml.
 
     A running `up`'s addresses take precedence, since its options may have changed them.
@@ -28,22 +28,22 @@ def settings() -> Settings:
     from fleet import lan
     from fleet.settings import load_settings
 
-    loaded = load_settings()
+    loaded = load_settings(strict=strict)
     running = holder(loaded)
     if running is not None:
-        loaded = load_settings(**running.model_dump(exclude={"pid", "since"}))
+        loaded = load_settings(strict=strict, **running.model_dump(exclude={"pid", "since"}))
         return lan.as_served(loaded) if loaded.lan else loaded
     with suppress(SetupFailed):  # most commands need no network
         return lan.on_lan(loaded) if loaded.lan else loaded
     return loaded
 
 
-def settings_for_machines() -> Settings:
+def settings_for_machines(*, strict: bool = True) -> Settings:
     """Return the settings, plus the SSH proxy for lab machines if the lab network is up."""
     from fleet.host.namespaces import namespace_path
     from lab.addresses import lab_names, ssh_proxy_entry
 
-    loaded = settings()
+    loaded = settings(strict=strict)
     if not namespace_path(lab_names(loaded.home).netns).exists():
         return loaded
     return loaded.model_copy(update={"ssh_proxies": (ssh_proxy_entry(loaded), *loaded.ssh_proxies)})

@@ -10,7 +10,8 @@ import shutil
 import subprocess
 import tempfile
 import threading
-from collections.abc import Callable, Iterator, Sequence
+import time
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from datetime import datetime
 from pathlib import Path
@@ -18,6 +19,8 @@ from typing import Any
 
 from pydantic import ValidationError
 
+from clients.restic_errors import TIMED_OUT, RepositoryFull, RepositoryLocked, failure, is_permanent
+from clients.restic_errors import NoRepository as NoRepository  # noqa: PLC0414 - released here
 from fleet.backup.contents import MANIFEST, Manifest
 from fleet.backup.overview import StoredBackup
 from fleet.backup.repository import Repository, SftpLogin
@@ -25,8 +28,8 @@ from fleet.backup.schedule import retention
 from fleet.errors import BackupFailed, SetupFailed
 from fleet.host.atomic_files import atomic_write
 from fleet.host.ssh_options import proxy_command
+from fleet.host.stall_timeout import killed_when_stalled
 from fleet.models import Frozen
-from fleet.redaction import Redactor
 from fleet.remote_text import sanitize
 from fleet.settings import Settings
 
@@ -35,17 +38,23 @@ _TAG = "muster-home"
 _HOME_TAG = "home:"
 VOLUME_TAG, VOLUME_ID_TAG = "muster-volume", "volume:"
 # These would win over our password and address.
-_RIVALS = ("RESTIC_PASSWORD_FILE", "RESTIC_PASSWORD_COMMAND", "RESTIC_REPOSITORY_FILE")
+_RIVALS = (
+    "RESTIC_PASSWORD",
+    "RESTIC_PASSWORD_FILE",
+    "RESTIC_PASSWORD_COMMAND",
+    "RESTIC_REPOSITORY_FILE",
+)
 _ERRORS = "errors"
-_MAX_ERROR = 400
-
-
-class NoRepository(BackupFailed):
-    """restic finds no repository at the address."""
-
-
-class RepositoryLocked(BackupFailed):
-    """Another restic works on the repository, or was killed while it did."""
+# restic itself would retry a server that is off for 15 minutes.
+ANSWER_SECONDS = 20.0
+_WATCH_SECONDS = 0.5
+# restic has one sftp.command for both repositories of a copy. Without it, it runs `ssh HOST …`.
+_SSH_BY_HOST = """\
+#!/bin/sh
+PATH=${PATH#*:} own=${0%/*}/hosts/$1
+[ -d "$own" ] && exec ssh -F "$own/config" repository -s sftp
+exec ssh "$@"
+"""
 
 
 class Snapshot(Frozen):
@@ -66,7 +75,10 @@ class Stored(Frozen):
 
 
 class Restic:
-    """One repository. Every method raises BackupFailed. `seconds` replaces `run_timeout`."""
+    """One repository. Every method raises BackupFailed.
+
+    A command may take `seconds`; by default any time, unless it stalls for `run_timeout`.
+    """
 
     def __init__(
         self, settings: Settings, repository: Repository, seconds: float | None = None
@@ -75,10 +87,37 @@ class Restic:
             raise SetupFailed("restic is missing.", remedy="Run as root: apt-get install restic")
         self._settings, self._seconds = settings, seconds
         self.repository = repository
+        self._has_answered = False
 
     def create(self) -> None:
         """Create the repository."""
         self._run("init")
+
+    def probe(self) -> None:
+        """Raise within ANSWER_SECONDS unless there is a repository that admits us.
+
+        Without a password, restic stops once it has found the repository. That takes no CPU time.
+        """
+        _, _, errors = self._execute(("cat", "--no-lock", "config"), ANSWER_SECONDS, {})
+        if errors and "empty password" not in errors:
+            raise failure("open", self.repository, errors)
+        self._has_answered = True
+
+    def create_like(self, source: Repository) -> None:
+        """Create the repository so that it splits files as `source` does, and copies stay small."""
+        self._run_from(source, "init", "--copy-chunker-params")
+
+    def copy_from(self, source: Repository, home_id: str) -> None:
+        """Copy those of a home's backups that are missing here."""
+        self.probe()
+        self._run_from(source, "copy", f"--tag={_HOME_TAG}{home_id}")
+
+    def free_space(self) -> None:
+        """Delete the data that no backup uses, also on a disk that has no room to repack any."""
+        try:
+            self._run_locking("prune")
+        except RepositoryFull:
+            self._run_locking("prune", "--max-repack-size=0")
 
     def snapshots(self) -> list[Snapshot]:
         """All backups of Muster homes, oldest first."""
@@ -132,7 +171,8 @@ class Restic:
     def prune(self, home_id: str) -> None:
         """Delete one home's backups that are past their retention."""
         tags = f"--tag={_TAG},{_HOME_TAG}{home_id}"
-        self._run_locking("forget", "--prune", tags, "--group-by=", *retention(self._settings))
+        self._run_locking("forget", tags, "--group-by=", *retention(self._settings))
+        self.free_space()
 
     def check(self) -> None:
         """Check the repository's structure, and that none of its files is missing."""
@@ -142,114 +182,105 @@ class Restic:
         """Unpack and verify a backup. Works on a full or read-only repository."""
         self._run("restore", "--no-lock", "--verify", f"--target={folder}", snapshot.id)
 
+    def _run_from(self, source: Repository, *arguments: str) -> None:
+        variables = source.environment | {
+            "RESTIC_FROM_REPOSITORY": source.address,
+            "RESTIC_FROM_PASSWORD": source.password,
+        }
+        Restic(self._settings, source)._run("unlock")
+        # In the home, because /tmp may forbid programs.
+        with tempfile.TemporaryDirectory(dir=self._settings.locks_dir) as private:
+            atomic_write(Path(private, "ssh"), _SSH_BY_HOST, 0o700)
+            for each in (source, self.repository):
+                if each.sftp:
+                    folder = Path(private, "hosts", each.address.split(":")[1])
+                    folder.mkdir(parents=True, exist_ok=True)
+                    sftp_option(self._settings, each.sftp, folder)
+            variables["PATH"] = f"{private}:{os.environ.get('PATH', os.defpath)}"
+            pair = self.repository.model_copy(update={"sftp": None, "second": source})
+            copier = Restic(self._settings, pair, self._seconds)
+            copier._has_answered = True
+            copier._run_locking(*arguments, variables=variables)
+
     def _run_locking(self, *arguments: str, **options: Any) -> str:
         try:
             return self._run(*arguments, **options)
         except RepositoryLocked:
-            self._run("unlock")  # removes only the locks of dead processes
+            self._run("unlock", variables=options.get("variables"))  # only dead processes' locks
             return self._run(*arguments, **options)
 
     def _run(
-        self, *arguments: str, on_line: Callable[[str], None] | None = None, **popen: Any
+        self, *arguments: str, variables: Mapping[str, str] | None = None, **options: Any
     ) -> str:
-        """Return restic's output. `popen` may set `cwd`, `stdin` and `stdout`."""
+        """Return restic's output. `options` may set `on_line`, `cwd`, `stdin` and `stdout`."""
+        if not self._has_answered and arguments[0] != "init":
+            self.probe()
+        variables = {**(variables or {}), "RESTIC_PASSWORD": self.repository.password}
+        code, output, errors = self._execute(arguments, self._seconds, variables, **options)
+        if code:
+            raise failure(arguments[0], self.repository, errors or _killed(self._settings, code))
+        return output
+
+    def _execute(
+        self,
+        arguments: Sequence[str],
+        seconds: float | None,
+        variables: Mapping[str, str],
+        on_line: Callable[[str], None] = lambda _: None,
+        **popen: Any,
+    ) -> tuple[int, str, str]:
+        """Return the exit code, the output and the errors."""
         inherited = {name: value for name, value in os.environ.items() if name not in _RIVALS}
-        environment = inherited | {
-            "RESTIC_REPOSITORY": self.repository.address,
-            "RESTIC_PASSWORD": self.repository.password,
-            "RESTIC_PROGRESS_FPS": "1",
-        }
-        lines, timeout = [], self._seconds or self._settings.run_timeout
-        with (
-            tempfile.TemporaryDirectory(prefix="muster-restic-") as private,
-            Path(private, _ERRORS).open("a+", errors="replace") as errors,
-        ):
-            login = self.repository.sftp
+        own = {"RESTIC_REPOSITORY": self.repository.address, "RESTIC_PROGRESS_FPS": "1"}
+        environment = {**inherited, **self.repository.environment, **own, **variables}
+        with tempfile.TemporaryDirectory(prefix="muster-restic-") as private:
+            login, errors, lines = self.repository.sftp, Path(private, _ERRORS), list[str]()
             options = [sftp_option(self._settings, login, Path(private))] if login else []
             command = ["restic", "--no-cache", *options, *arguments]
-            with _started(command, timeout, env=environment, stderr=errors, **popen) as process:
+            with (
+                _started(command, errors, seconds, env=environment, **popen) as process,
+                killed_when_stalled(process, self._settings.run_timeout),
+            ):
                 for line in process.stdout or ():
                     lines.append(line)
-                    if on_line:
-                        on_line(line)
-            errors.seek(0)
-            if process.returncode:
-                killed = f"it was killed, or ran for over {timeout:.0f} s"
-                killed += "" if self._seconds else " (MUSTER_RUN_TIMEOUT)"
-                output = errors.read() + (killed if process.returncode < 0 else "")
-                raise failure(arguments[0], self.repository, output)
-        return "".join(lines)
+                    on_line(line)
+                process.wait()
+            return process.returncode, "".join(lines), errors.read_text(errors="replace")
 
 
-def failure(command: str, repository: Repository, output: str) -> BackupFailed:  # noqa: PLR0911 - one for each cause
-    """The error for what a failed restic command printed. Pure."""
-    name, lower = repository.name, output.lower()
-    lines = Redactor([repository.password])(output.replace(repository.address, name)).splitlines()
-    cause = sanitize(" ".join(dict.fromkeys(map(_message, lines)))[-_MAX_ERROR:])
-    if "wrong password" in lower:
-        return BackupFailed(
-            f"The password does not open the backup repository {name}.",
-            remedy="Use the backup_password, or the recovery kit, that it was created with.",
-        )
-    if "no space left" in lower or "quota exceeded" in lower:
-        is_fetch = command == "restore"
-        return BackupFailed(
-            "The disk has no room to unpack the backup."
-            if is_fetch
-            else f"The backup repository {name} is full.",
-            remedy="Make room on that disk, then try again. Earlier backups are intact.",
-        )
-    if "is there a repository" in lower and "permission denied" not in lower:
-        return NoRepository(
-            f"There is no backup repository at {name}.",
-            remedy="Check the address, and that its disk is mounted. To create a new repository "
-            "there: muster backup setup",
-        )
-    if "host key verification failed" in lower:
-        return BackupFailed(
-            f"The machine of the backup repository {name} has unknown SSH host keys.",
-            remedy="If it was reinstalled, its backups are gone. Start anew: muster backup setup",
-        )
-    if "already locked" in lower:
-        return RepositoryLocked(
-            f"Another restic is using the backup repository {name}.",
-            remedy="Try again when it has ended.",
-        )
-    if command in {"check", "restore"}:
-        return BackupFailed(
-            f"The backup repository {name} is damaged or cannot be read: {cause}",
-            remedy="`muster backup list` shows older backups, which may be intact. "
-            "See docs/backup.md, 'A damaged repository'.",
-        )
-    return BackupFailed(
-        f"restic {command} failed for {name}: {cause}",
-        remedy="Check that the repository is reachable and writable, then try again.",
-    )
-
-
-def _message(line: str) -> str:
-    """From 0.18 on, restic prints its last error as JSON if it was asked for JSON."""
-    try:
-        return str(json.loads(line)["message"])
-    except (ValueError, KeyError, TypeError):
-        return line
+def _killed(settings: Settings, code: int) -> str:
+    stalled = f"it was killed, or stalled for {settings.run_timeout:.0f} s (MUSTER_RUN_TIMEOUT)"
+    return stalled if code < 0 else f"exit code {code}"
 
 
 @contextmanager
 def _started(
-    command: Sequence[str], limit: float, **popen: Any
+    command: Sequence[str], errors: Path, seconds: float | None, **popen: Any
 ) -> Iterator["subprocess.Popen[str]"]:
-    """Run a process that is killed after `limit` seconds, or if the caller raises."""
+    """Run restic until the block ends, `seconds` have passed, or it retries a permanent error."""
     popen = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE} | popen
-    with subprocess.Popen(command, text=True, errors="replace", **popen) as process:
-        timer = threading.Timer(limit, process.kill)
-        timer.start()
+    done, began = threading.Event(), time.monotonic()
+
+    def watch() -> None:
+        while not done.wait(_WATCH_SECONDS):
+            if seconds and time.monotonic() - began > seconds:
+                stream.write(f"{TIMED_OUT} after {seconds:.0f} s\n")
+                break
+            if is_permanent(errors.read_text(errors="replace")):
+                break
+        process.kill()
+
+    with (
+        errors.open("a") as stream,
+        subprocess.Popen(command, stderr=stream, text=True, errors="replace", **popen) as process,
+    ):
+        watcher = threading.Thread(target=watch, name="restic-watch", daemon=True)
+        watcher.start()
         try:
             yield process
-            process.wait()
         finally:
-            timer.cancel()
-            process.kill()
+            done.set()
+            watcher.join()
 
 
 def sftp_option(settings: Settings, login: SftpLogin, folder: Path) -> str:

@@ -500,15 +500,16 @@ def _as_text(value: Any) -> str:
     return str(value)
 
 
-def load_settings(**overrides: Any) -> Settings:
+def load_settings(*, strict: bool = True, **overrides: Any) -> Settings:
     """Read the settings. Call this once, at the start of a program. Overrides of None are ignored.
 
     Raises SetupFailed for an invalid value, an unknown setting, or a file that cannot be read.
+    Unless `strict`, a damaged `settings.json` in the home is ignored.
     """
     given = {name: value for name, value in overrides.items() if value is not None}
     try:
         settings = Settings(**given)
-        _stored.values(settings.home, strict=True)
+        _stored.values(settings.home, strict=strict)
         return settings
     except ValidationError as error:
         problems = [

@@ -6,6 +6,7 @@ from fleet.backup.repository import is_configured
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import current_run
 from flows.runtime.step import run_step
+from tasks.backup import second
 from tasks.backup.save import save
 from tasks.volumes.backup import save_volumes
 
@@ -20,8 +21,12 @@ def backup_home() -> str:
     for warning in saved.warnings:
         log.warning("%s", warning)
     log.info("%s", saved.sentence())
-    # A failed volume has its own entry in TODO.md.
+    # A failed volume or copy has its own entry in TODO.md.
     outcomes = run_step("back up the volumes", lambda: save_volumes(run.settings))
     for outcome in outcomes:
         (log.info if outcome.backup else log.warning)("%s", outcome.sentence())
-    return " ".join(each.sentence() for each in (saved, *outcomes))
+    sentences = [each.sentence() for each in (saved, *outcomes)]
+    if copied := run_step("copy to a second repository", lambda: second.copy(run.settings)):
+        (log.info if copied.succeeded else log.warning)("%s", copied.text)
+        sentences.append(copied.text)
+    return " ".join(sentences)

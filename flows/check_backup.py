@@ -6,6 +6,7 @@ from fleet.backup.repository import is_configured
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import current_run
 from flows.runtime.step import run_step
+from tasks.backup import second
 from tasks.backup.fetch import check
 
 
@@ -17,4 +18,7 @@ def check_backup() -> str:
         return "No backup repository is set."
     checked = run_step("check the backup", lambda: check(run.settings))
     log.info("%s", checked.sentence())
+    if copies := run_step("check a second repository", lambda: second.check(run.settings)):
+        (log.info if copies.succeeded else log.warning)("%s", copies.text)
+        return f"{checked.sentence()} {copies.text}"
     return checked.sentence()

@@ -15,6 +15,8 @@ from clients.cluster import workload
 from clients.cluster.connection import on_nomad
 from clients.cluster.nomad import Nomad
 from clients.prefect.client import Prefect
+from fleet.backup import contents
+from fleet.backup.repository import keepers
 from fleet.cluster import volumes
 from fleet.conditions.rules.cluster import is_locked_out
 from fleet.errors import MusterError
@@ -105,6 +107,8 @@ class PowerManager(WorkerThread):
         busy, waiting = asyncio.run(on_nomad(self._settings, fleet, _demand))
         own, now = workload.control_node(fleet), datetime.now().astimezone()
         busy |= {each.name for each in fleet if each.name == own or self._is_locked(each)}
+        if locks.is_held(contents.lock_path(self._settings)):
+            busy |= {each.name for each in keepers(self._settings, fleet)}
         if sleeper := self._planner.to_wake(fleet, waiting, now):
             self._last_run = self._start("wake-machines", [sleeper], "wake on demand")
         elif minutes and (

@@ -22,10 +22,13 @@ if TYPE_CHECKING:
     from fleet.backup.repository import Repository
     from fleet.settings import Settings
     from tasks.backup.save import Saved
+    from tasks.backup.second import Outcome as SecondOutcome
     from tasks.volumes.backup import Outcome
 
 app = typer.Typer(
-    cls=Group, help="Backups of Muster itself: setup, now, list, check.", no_args_is_help=True
+    cls=Group,
+    help="Backups of Muster itself: setup, now, list, check, prune.",
+    no_args_is_help=True,
 )
 Kit = Annotated[
     Path | None,
@@ -33,6 +36,7 @@ Kit = Annotated[
         help="A recovery kit, or the files of the timer muster-backup; else this home's backups."
     ),
 ]
+Second = Annotated[bool, typer.Option("--second", help="Use the second repository.")]
 
 
 @app.command("setup")
@@ -46,61 +50,90 @@ def setup(
     ] = None,
     yes: Annotated[bool, typer.Option("--yes", help="Accept the proposed machine.")] = False,
     as_json: AsJson = False,
+    second: Annotated[
+        bool | None,
+        typer.Option(
+            "--second/--no-second",
+            help="Set a second repository, which gets a copy of every backup; or end the copies.",
+        ),
+    ] = None,
 ) -> None:
     """Choose where backups go, write the recovery kit, and make the first backup.
 
     Without an argument, it proposes another machine of the fleet. From then on, Muster makes a
     backup every night and checks the newest one every week.
+
+    For s3:https://HOST/BUCKET it asks for the keys, or takes AWS_ACCESS_KEY_ID and
+    AWS_SECRET_ACCESS_KEY. They go into the kit.
     """
-    from cli.output.progress import Reporter, open_console
-    from cli.packages import ensure_packages
     from fleet.backup.repository import own_kit
     from fleet.configuration.values import restic_address
     from fleet.host import privileges
-    from tasks.backup.setup import adopt
+    from tasks.backup import second as copies
+    from tasks.backup.setup import adopt, adopt_second
 
     if repository is not None and machine is not None:
         raise typer.BadParameter("Name a repository or a machine, not both.")
+    if second is False and (repository or machine):
+        raise typer.BadParameter("--no-second takes no repository or machine.")
     if repository is not None and repository.strip():
         repository = restic_address(repository)  # a relative path, before the folder changes
     privileges.drop()
     loaded = settings_for_machines()
-    if shutil.which("restic") is None:
-        ensure_packages(["restic"], Reporter(open_console(sys.stderr)))
-    chosen = _chosen(loaded, repository, machine, yes=yes)
+    if second is False:
+        adopt_second(loaded, None)
+        ended = "Backups are no longer copied. Earlier copies stay where they are."
+        print_result({"kit": own_kit(loaded)}, ended, as_json)
+        return
+    _ensure_programs(repository or "")
+    chosen = _chosen(loaded, repository, machine, yes=yes, is_second=bool(second))
     _refuse_read_only_folder(loaded, chosen)
-    adopt(loaded, chosen)
+    (adopt_second if second else adopt)(loaded, chosen)
     kit = own_kit(loaded)
     typer.secho(f"Copy the recovery kit to another computer now: {kit}", bold=True, err=as_json)
     typer.echo("Nothing else opens the backups. Keep it secret, like an SSH key.", err=as_json)
     _start_schedules(loaded)
     saved, volumes = _save(loaded, as_json=as_json)
+    copied = _shown(copies.copy(loaded, shown_steps(as_json=as_json)), as_json=as_json)
     if as_json:
-        print_json({"kit": kit, "backup": saved, "volumes": volumes})
+        print_json({"kit": kit, "backup": saved, "volumes": volumes, "second": copied})
+    if copied and not copied.succeeded:
+        raise typer.Exit(1)
 
 
 @app.command("now")
 def now(as_json: AsJson = False) -> None:
     """Back up Muster and jobs' volumes, and delete old backups. Muster may be running."""
-    saved, volumes = _save(settings_for_machines(), as_json=as_json)
+    from tasks.backup import second
+
+    loaded = settings_for_machines()
+    saved, volumes = _save(loaded, as_json=as_json)
+    copied = _shown(second.copy(loaded, shown_steps(as_json=as_json)), as_json=as_json)
     if as_json:
-        print_json(saved.model_dump() | {"volumes": volumes})
-    if any(each.failure for each in volumes):
+        print_json(saved.model_dump() | {"volumes": volumes, "second": copied})
+    if any(each.failure for each in volumes) or (copied and not copied.succeeded):
         raise typer.Exit(1)
 
 
-@app.command("list")
-def list_backups(kit: Kit = None, as_json: AsJson = False) -> None:
-    """List the backups in the repository, oldest first."""
-    from clients.restic import Restic
-    from fleet.backup.repository import read_kit, repository_of
-    from tasks.backup import timer_files
+@app.command("prune")
+def prune(as_json: AsJson = False) -> None:
+    """Delete the backups that are past their retention, also from a full repository."""
+    from tasks.backup import prune as pruning
 
-    loaded = settings_for_machines()
+    names = pruning.prune(settings_for_machines(), shown_steps(as_json=as_json))
+    print_result({"repositories": names}, f"Pruned {' and '.join(names)}.", as_json)
+
+
+@app.command("list")
+def list_backups(kit: Kit = None, as_json: AsJson = False, second: Second = False) -> None:
+    """List the backups in the repository, oldest first."""
+    from tasks.backup import fetch, timer_files
+
+    loaded = settings_for_machines(strict=False)
     if kit and timer_files.are_named(kit):
         found = timer_files.listing(kit)
     else:
-        found = Restic(loaded, read_kit(kit) if kit else repository_of(loaded)).snapshots()
+        found = fetch.opened(loaded, kit, second=second).snapshots()
     if as_json:
         print_json(found)
     elif found:
@@ -113,12 +146,35 @@ def list_backups(kit: Kit = None, as_json: AsJson = False) -> None:
 @app.command("check")
 def check(as_json: AsJson = False) -> None:
     """Check the repository, read the newest backup back, and open its databases."""
-    from tasks.backup import fetch
+    from tasks.backup import fetch, second
 
     loaded = settings_for_machines()
     with _failure_recorded(loaded, "check"):
         checked = fetch.check(loaded, shown_steps(as_json=as_json))
-    print_result(checked, checked.sentence(), as_json)
+    copies = _shown(second.check(loaded, shown_steps(as_json=as_json)), as_json=as_json)
+    print_result(checked.model_dump() | {"second": copies}, checked.sentence(), as_json)
+    if copies and not copies.succeeded:
+        raise typer.Exit(1)
+
+
+def _shown(outcome: "SecondOutcome | None", *, as_json: bool) -> "SecondOutcome | None":
+    if outcome:
+        typer.echo(outcome.text, err=as_json or not outcome.succeeded)
+    return outcome
+
+
+def _ensure_programs(address: str) -> None:
+    """Volumes reach a storage service through rclone."""
+    from cli.output.progress import Reporter, open_console
+    from cli.packages import ensure_packages, offer_packages
+
+    reporter = Reporter(open_console(sys.stderr))
+    is_service = address and not address.startswith(("/", "sftp:", "rest:"))
+    rclone = ["rclone"] if is_service and shutil.which("rclone") is None else []
+    if shutil.which("restic") is None:
+        ensure_packages(["restic"], reporter, rclone)
+    if rclone:
+        offer_packages(rclone, reporter)
 
 
 def _save(settings: "Settings", *, as_json: bool) -> "tuple[Saved, list[Outcome]]":
@@ -152,24 +208,42 @@ def _failure_recorded(settings: "Settings", work: str) -> Iterator[None]:
 
 
 def _chosen(
-    settings: "Settings", address: str | None, machine: str | None, *, yes: bool
+    settings: "Settings", address: str | None, machine: str | None, *, yes: bool, is_second: bool
 ) -> "Repository":
     """The repository that the arguments or the settings name, else one on a proposed machine."""
     from fleet.backup.repository import repository_of
-    from tasks.backup.setup import at_address
 
-    if settings.backup_repository is not None:
+    if is_second:
+        repository_of(settings)  # there must be a first
+    elif settings.backup_repository is not None:
         if address is not None or machine is not None:
             raise InvalidRequest(
                 "The setting backup_repository already names a repository.",
                 remedy="Change or remove that setting, or run `muster backup setup` without one.",
             )
-        return at_address(settings, repository_of(settings).address)
+        return _at_address(settings, repository_of(settings).address)
     if address is None:
-        return _on_machine(settings, machine, yes=yes)
+        return _on_machine(settings, machine, yes=yes, is_second=is_second)
     if not address.strip():
         raise typer.BadParameter("The repository must not be empty.")
-    return at_address(settings, address)
+    return _at_address(settings, address)
+
+
+def _at_address(settings: "Settings", address: str) -> "Repository":
+    """sudo drops the caller's variables, so S3's keys are asked for."""
+    from fleet.backup.credentials import S3_KEY, S3_SECRET
+    from tasks.backup.setup import at_address
+
+    chosen, variables = at_address(settings, address, os.environ), dict(os.environ)
+    if not address.startswith("s3:") or variables.get(S3_SECRET):
+        return chosen
+    hint = "Enter keeps the stored one" if S3_SECRET in chosen.environment else "Enter for none"
+    ask = partial(typer.prompt, err=True, show_default=False)
+    if sys.stdin.isatty() and (key := ask(f"Access key ID ({hint})", default="")):
+        variables |= {S3_KEY: key, S3_SECRET: ask("Secret access key", hide_input=True)}
+    elif S3_SECRET not in chosen.environment:
+        typer.secho(f"The kit gets no credentials: {S3_SECRET} is not set.", fg="yellow", err=True)
+    return at_address(settings, address, variables)
 
 
 def _refuse_read_only_folder(settings: "Settings", repository: "Repository") -> None:
@@ -183,15 +257,20 @@ def _refuse_read_only_folder(settings: "Settings", repository: "Repository") -> 
         )
 
 
-def _on_machine(settings: "Settings", name: str | None, *, yes: bool) -> "Repository":
+def _on_machine(
+    settings: "Settings", name: str | None, *, yes: bool, is_second: bool
+) -> "Repository":
     """Give a machine the account that stores backups."""
     from cli.flow_run import RUN_PLAYBOOK, run_to_end
+    from fleet.backup.repository import keepers
     from fleet.host.addresses import own_addresses
     from fleet.registry import machines
     from tasks.backup import setup
 
     if name is None:
-        machine = setup.propose(known_machines(settings), own_addresses())
+        fleet = known_machines(settings)
+        taken = keepers(settings, fleet) if is_second else []
+        machine = setup.propose([each for each in fleet if each not in taken], own_addresses())
         if not yes:
             typer.confirm(f"Keep the backups on {machine.name}?", abort=True, err=True)
     else:

@@ -1,12 +1,13 @@
 """`./muster restore`: replace Muster's home, its databases and the site's files with a backup."""
 
+from collections.abc import Callable
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from cli.commands.backup import Kit
+from cli.commands.backup import Kit, Second
 from cli.options import AsJson, Yes
 from cli.output.render import print_result
 from cli.output.steps import shown_steps
@@ -17,6 +18,7 @@ if TYPE_CHECKING:
     from fleet.settings import Settings
     from tasks.backup.restore import Restored, Source
 
+Choose = Callable[[], "Source"]
 _FINISHING = "Finishing the interrupted restore."
 _SITE = "your site's files"
 
@@ -32,6 +34,7 @@ def restore(
     ] = None,
     yes: Yes = False,
     as_json: AsJson = False,
+    second: Second = False,
 ) -> None:
     """Replace Muster's home, its databases and the site's files with a backup.
 
@@ -41,35 +44,35 @@ def restore(
     from cli.output.restore_report import report
     from fleet.host import control_node
 
-    loaded, kit = settings_for_machines(), kit and kit.absolute()
+    loaded, kit = settings_for_machines(strict=False), kit and kit.absolute()
+    choose = partial(_chosen, loaded, kit, backup, second=second)
     if to is not None:
-        _unpack(_chosen(loaded, kit, backup), to.absolute(), as_json=as_json)
+        _unpack(choose(), to.absolute(), as_json=as_json)
     elif control_node.addresses():
-        done = _restore_control_node(loaded, kit, backup, yes=yes, as_json=as_json)
+        done = _restore_control_node(loaded, choose, backup, yes=yes, as_json=as_json)
         report(loaded, done, as_json=as_json)
     else:
-        done = _replace(loaded, kit, backup, yes=yes, as_json=as_json)
+        done = _replace(loaded, choose, backup, yes=yes, as_json=as_json)
         report(loaded, done, as_json=as_json)
         _check_settings(loaded, done.plan.site)
 
 
 def _replace(
-    settings: "Settings", kit: Path | None, backup: str | None, *, yes: bool, as_json: bool
+    settings: "Settings", choose: Choose, backup: str | None, *, yes: bool, as_json: bool
 ) -> "Restored":
     """Stop Muster, and replace its home and databases."""
     from cli.control_node import recovery, units
     from cli.up import stop
-    from fleet.backup.contents import unfinished_restore
     from fleet.host import control_node, privileges
     from tasks.backup import restore as work
 
     step, is_node = shown_steps(as_json=as_json), bool(control_node.addresses())
     stopped = partial(units.stopped if is_node else stop.stopped, settings)
-    if unfinished_restore(settings).exists():
+    if work.can_resume(settings):
         typer.echo(_FINISHING, err=True)
         return work.resume(settings, backup, stopped, step)
     with privileges.as_root():
-        source = _chosen(settings, kit, backup)
+        source = choose()
     if not yes:
         old = f"{settings.home} and {'the databases' if is_node else _SITE}"
         new = f"the backup of {source.backup.time.astimezone():%F %R} from {source.backup.host}"
@@ -80,7 +83,7 @@ def _replace(
 
 
 def _restore_control_node(
-    settings: "Settings", kit: Path | None, backup: str | None, *, yes: bool, as_json: bool
+    settings: "Settings", choose: Choose, backup: str | None, *, yes: bool, as_json: bool
 ) -> "Restored":
     from cli.control_node.recovery import finish
     from fleet.backup import contents, recovery
@@ -96,24 +99,24 @@ def _restore_control_node(
         )
     with work.locked(settings):
         is_replaced = not contents.unfinished_restore(settings).exists()
-        if recovery.is_under_way(settings) and is_replaced and backup is None:
+        done = Restored.from_file(recovery.record(settings))
+        if done and is_replaced and backup is None:
             typer.echo(_FINISHING, err=True)
-            done = Restored.model_validate_json(recovery.record(settings).read_bytes())
         else:
-            done = _replace(settings, kit, backup, yes=yes, as_json=as_json)
+            done = _replace(settings, choose, backup, yes=yes, as_json=as_json)
         tell = partial(typer.echo, err=as_json)
         return finish(settings, done, shown_steps(as_json=as_json), tell)
 
 
-def _chosen(settings: "Settings", kit: Path | None, backup: str | None) -> "Source":
-    from clients.restic import Restic
-    from fleet.backup.repository import read_kit, repository_of
+def _chosen(
+    settings: "Settings", kit: Path | None, backup: str | None, *, second: bool
+) -> "Source":
     from tasks.backup import timer_files
-    from tasks.backup.fetch import InRepository, choose
+    from tasks.backup.fetch import InRepository, choose, opened
 
     if kit and timer_files.are_named(kit):
         return timer_files.choose(kit, backup)
-    restic = Restic(settings, read_kit(kit) if kit else repository_of(settings))
+    restic = opened(settings, kit, second=second)
     return InRepository(restic, choose(restic.snapshots(), backup, restic.repository.home_id))
 
 
@@ -134,7 +137,7 @@ def _check_settings(used: "Settings", site: Path) -> None:
     """Raise BackupFailed if the restored muster.toml would start Muster on another state."""
     from fleet.settings import load_settings
 
-    restored = load_settings(site=site if site.is_dir() else None)
+    restored = load_settings(strict=False, site=site if site.is_dir() else None)
     names = ("home", "database_url", "prefect_database_url")
     if changed := [name for name in names if getattr(restored, name) != getattr(used, name)]:
         raise BackupFailed(

@@ -19,7 +19,12 @@ from fleet.settings import Settings
 
 MAX_AGE = timedelta(days=2)
 _TIMER = "muster-backup.service"
-_FAILED = {"backup": "backup_failed", "check": "backup_unreadable"}
+_FAILED = {
+    "backup": "backup_failed",
+    "check": "backup_unreadable",
+    "copy": "backup_copy_failed",
+    "second_check": "backup_copy_unreadable",
+}
 
 
 def find(

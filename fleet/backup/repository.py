@@ -1,17 +1,22 @@
 """Where backups go. The same values, written to a file, are the recovery kit."""
 
+import json
 import re
+from collections.abc import Sequence
+from operator import not_
 from pathlib import Path
 from typing import Literal
 
-from pydantic import Field, ValidationError
+from pydantic import Field, ValidationInfo, field_validator
 
+from fleet.backup.credentials import credentials_for
 from fleet.errors import BackupFailed
 from fleet.host import control_node
 from fleet.host.atomic_files import atomic_write
-from fleet.models import Frozen
+from fleet.models import Frozen, Machine
 from fleet.settings import Settings
 
+KIT = "recovery_kit.json"
 _CREDENTIALS = re.compile(r"(?<=://).*@")
 
 
@@ -29,6 +34,7 @@ class Repository(Frozen):
     """A restic repository, with all that is needed to reach and open it.
 
     `home_id` selects one home's backups, as several homes can share a repository.
+    `environment` has a storage service's credentials, and `second` gets a copy of every backup.
     """
 
     format: Literal[1] = 1
@@ -36,6 +42,34 @@ class Repository(Frozen):
     password: str = Field(repr=False)
     sftp: SftpLogin | None = None
     home_id: str | None = None
+    environment: dict[str, str] = Field(default_factory=dict, repr=False, exclude_if=not_)
+    second: "Repository | None" = Field(default=None, exclude_if=not_)
+
+    @field_validator("environment")
+    @classmethod
+    def _only_credentials(cls, variables: dict[str, str], info: ValidationInfo) -> dict[str, str]:
+        """Root reads kits, so one must not set PATH or the like."""
+        return credentials_for(info.data.get("address", ""), variables)
+
+    @property
+    def both(self) -> "tuple[Repository, ...]":
+        """This repository, and the second if there is one."""
+        return (self, self.second) if self.second else (self,)
+
+    @property
+    def secrets(self) -> list[str]:
+        """What no message may quote."""
+        keys = (v for each in self.both for k, v in each.environment.items() if "REGION" not in k)
+        return [*(each.password for each in self.both), *keys]
+
+    def swapped(self) -> "Repository":
+        """The second repository, with this one as its second. Raises BackupFailed."""
+        if self.second is None:
+            raise BackupFailed(
+                "The recovery kit has no second repository.",
+                remedy="Use the kit that `muster backup setup --second` wrote.",
+            )
+        return self.second.model_copy(update={"second": self.model_copy(update={"second": None})})
 
     @property
     def name(self) -> str:
@@ -50,7 +84,7 @@ class Repository(Frozen):
 
 def own_kit(settings: Settings) -> Path:
     """The home's copy of the recovery kit, which `muster backup setup` writes."""
-    return settings.home / "recovery_kit.json"
+    return settings.home / KIT
 
 
 def is_configured(settings: Settings) -> bool:
@@ -73,10 +107,22 @@ def repository_of(settings: Settings) -> Repository:
             "The setting backup_repository is set, but backup_password is not.",
             remedy="Set it too, and keep a copy elsewhere: nothing else opens the backups.",
         )
-    return Repository(
-        address=settings.backup_repository.get_secret_value(),
-        password=settings.backup_password.get_secret_value(),
-    )
+    address = settings.backup_repository.get_secret_value()
+    password = settings.backup_password.get_secret_value()
+    kit = Repository.from_file(own_kit(settings))
+    if kit and kit.address == address:  # it has the credentials, and the second repository
+        return kit.model_copy(update={"password": password})
+    return Repository(address=address, password=password)
+
+
+def keepers(settings: Settings, fleet: Sequence[Machine]) -> list[Machine]:
+    """The machines that keep this home's backups. A machine is known by its host keys."""
+    try:
+        logins = [each.sftp for each in repository_of(settings).both if each.sftp]
+    except BackupFailed:
+        return []
+    keys = {key for login in logins for key in login.host_keys}
+    return [each for each in fleet if not keys.isdisjoint(each.ssh_host_keys or ())]
 
 
 def is_read_only(settings: Settings, repository: Repository) -> bool:
@@ -90,10 +136,10 @@ def is_read_only(settings: Settings, repository: Repository) -> bool:
 def read_kit(path: Path) -> Repository:
     """Read a recovery kit. Raises BackupFailed."""
     try:
-        return Repository.model_validate_json(path.read_bytes())
+        return Repository.model_validate(json.loads(path.read_bytes()))  # any Unicode encoding
     except OSError as error:
         cause = error.strerror
-    except ValidationError:  # its text would quote the password
+    except ValueError:  # its text would quote the password
         cause = "it is damaged, another kind of file, or from a newer Muster"
     raise BackupFailed(
         f"The recovery kit {path} cannot be read: {cause}.",

@@ -5,12 +5,18 @@ from datetime import datetime
 from pathlib import Path
 from typing import Any
 
-from pydantic import Field, ValidationError
+from pydantic import Field
 
+from fleet.backup.repository import KIT, Repository
 from fleet.host.atomic_files import atomic_write
 from fleet.models import Frozen
 
 FLOWS = {"backup": "backup-home", "check": "check-backup"}
+_ID_FILE = "home-id.json"
+
+
+class _HomeId(Frozen):
+    home_id: str
 
 
 class Status(Frozen):
@@ -18,7 +24,8 @@ class Status(Frozen):
 
     `checked_at` is the time of the latest successful check of that repository.
     `failures` has the reason for each kind of work ("backup", "check") whose latest attempt from
-    the command line failed. A failed flow run has its own entry in TODO.md instead.
+    the command line failed. A failed flow run has its own entry in TODO.md instead. The second
+    repository's work ("copy", "second_check") is always recorded here.
     """
 
     home_id: str = Field(default_factory=lambda: uuid.uuid4().hex[:12])
@@ -26,20 +33,27 @@ class Status(Frozen):
     saved_at: datetime | None = None
     is_on_second_disk: bool = False
     checked_at: datetime | None = None
+    copied_at: datetime | None = None
     failures: dict[str, str] = Field(default_factory=dict)
 
 
 def read(home: Path) -> Status:
-    """The home's status. Without a readable file, that of a new home without a backup."""
-    try:
-        return Status.model_validate_json((home / "backup.json").read_bytes())
-    except (FileNotFoundError, ValidationError):
-        return Status()
+    """The home's status. A damaged file loses the outcomes, but not the home's id.
+
+    The kit's id wins, because a restore with that kit finds only the backups under its id.
+    """
+    stored = Status.from_file(home / "backup.json") or Status()
+    for known in (Repository.from_file(home / KIT), _HomeId.from_file(home / _ID_FILE)):
+        if known and known.home_id:
+            return stored.model_copy(update={"home_id": known.home_id})
+    return stored
 
 
 def update(home: Path, **changes: Any) -> Status:
     """Change some fields, and store the status."""
     status = read(home).model_copy(update=changes)
+    if _HomeId.from_file(home / _ID_FILE) != (own := _HomeId(home_id=status.home_id)):
+        atomic_write(home / _ID_FILE, own.model_dump_json() + "\n")
     atomic_write(home / "backup.json", status.model_dump_json(indent=2) + "\n")
     return status
 

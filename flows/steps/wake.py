@@ -12,8 +12,6 @@ from flows.steps.operation import Batch
 from flows.steps.target import Target, wait_until
 from tasks.machines import systemd, wake
 
-_WAKE_SECONDS = 300.0
-
 
 def wake_until(run: Run, fits: Callable[[], bool]) -> None:
     """Wake sleeping cluster members one by one until a Nomad job fits or all are awake."""
@@ -70,4 +68,4 @@ def _switch_on(target: Target) -> None:
         target.step("send magic packet", send)
     problem = f"{target.name} has not woken"
     remedy = "Press its power button, and check its firmware's settings: docs/power.md"
-    target.step("wait for boot", lambda: wait_until(is_awake, _WAKE_SECONDS, problem, remedy))
+    target.step("wait for boot", lambda: wait_until(is_awake, wake.WAKE_SECONDS, problem, remedy))

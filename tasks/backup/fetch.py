@@ -10,11 +10,12 @@ from pydantic import ValidationError
 from clients.restic import Restic, Snapshot
 from fleet.backup import contents, status
 from fleet.backup.contents import Manifest
-from fleet.backup.repository import Repository, repository_of
+from fleet.backup.repository import Repository, read_kit, repository_of
 from fleet.errors import BackupFailed
 from fleet.models import Frozen
 from fleet.settings import Settings
 from tasks.backup import databases, work
+from tasks.backup.waking import wake_keepers
 from tasks.volumes.check import Verified, check_volumes
 
 _OLDER = "`muster backup list` shows the backups; choose one with `muster restore --backup ID`."
@@ -54,6 +55,7 @@ def check(settings: Settings, step: work.Steps = work.quietly) -> Checked:
     """Check the repository, and read this home's newest backup back. Raises MusterError."""
     restic, began = Restic(settings, repository_of(settings)), datetime.now(UTC)
     with work.locked(settings), work.scratch(settings, "checking") as folder:
+        wake_keepers(settings, step)
         with step(f"check {restic.repository.name}"):
             snapshot = choose(restic.snapshots(), None, status.read(settings.home).home_id)
             restic.check()
@@ -64,6 +66,21 @@ def check(settings: Settings, step: work.Steps = work.quietly) -> Checked:
     return Checked(
         backup=snapshot, files=manifest.count, databases=tuple(manifest.databases), data=data
     )
+
+
+def opened(settings: Settings, kit: Path | None, *, second: bool) -> Restic:
+    """The repository of a kit, else this home's. Raises BackupFailed unless it answers."""
+    repository = read_kit(kit) if kit else repository_of(settings)
+    restic = Restic(settings, repository.swapped() if second else repository)
+    wake_keepers(settings)
+    try:
+        restic.probe()
+    except BackupFailed as error:
+        if second or not repository.second:
+            raise
+        remedy = f"{error.remedy}\nTo use the copy in {repository.second.name}, add --second."
+        raise BackupFailed(error.detail, remedy=remedy) from None
+    return restic
 
 
 def choose(snapshots: Sequence[Snapshot], wanted: str | None, home_id: str | None) -> Snapshot:

@@ -11,14 +11,14 @@ import shutil
 import subprocess
 import uuid
 from collections.abc import Callable
-from contextlib import AbstractContextManager, ExitStack
+from contextlib import AbstractContextManager, ExitStack, suppress
 from datetime import UTC, datetime
 from pathlib import Path
 
 from clients.restic import Snapshot
 from fleet.backup import contents, recovery, status
 from fleet.backup.contents import Manifest
-from fleet.backup.repository import Repository, own_kit, write_kit
+from fleet.backup.repository import KIT, Repository, write_kit
 from fleet.errors import BackupFailed
 from fleet.host import control_node
 from fleet.host.atomic_files import atomic_write
@@ -66,7 +66,8 @@ def restore(
     # A new name each time, since the restic of a killed attempt may still be writing.
     name, backup = f"incoming-{uuid.uuid4().hex[:8]}", source.backup
     with work.locked(settings), work.scratch(settings, name) as folder, ExitStack() as held:
-        contents.refuse_unfinished_restore(settings)
+        if can_resume(settings):
+            contents.refuse_unfinished_restore(settings)
         manifest = _unpack(source, folder, step)
         check_fit(settings, manifest)
         if check:
@@ -80,9 +81,18 @@ def restore(
             plan = make_plan(settings, backup, manifest, folder)
             (folder / _PLAN).write_text(plan.model_dump_json())
             _sync(folder)
+            with suppress(FileNotFoundError):  # a restore with a damaged plan keeps replaced files
+                contents.unfinished_restore(settings).rename(
+                    settings.home / f"before-restore-{name}"
+                )
             folder.rename(contents.unfinished_restore(settings))
             _sync(settings.home)
         return _carry_out(settings, step)
+
+
+def can_resume(settings: Settings) -> bool:
+    """Whether an interrupted restore has a readable plan. Without one, a restore starts anew."""
+    return Plan.from_file(contents.unfinished_restore(settings) / _PLAN) is not None
 
 
 def resume(settings: Settings, wanted: str | None, stopped: Stopped, step: work.Steps) -> Restored:
@@ -147,6 +157,7 @@ def _continue_backups(
     home = folder / "home"
     status.update(
         home,
+        home_id=backup.home_id,
         repository=repository.name,
         saved_at=backup.time,
         is_on_second_disk=is_on_second_disk(settings, repository),
@@ -154,8 +165,11 @@ def _continue_backups(
     )
     configured = settings.backup_repository and settings.backup_repository.get_secret_value()
     if configured != repository.address:
-        kit = repository.model_copy(update={"home_id": backup.home_id})
-        write_kit(home / own_kit(settings).relative_to(settings.home), kit)
+        # The owner's kit may be older than the second repository.
+        saved = Repository.from_file(home / KIT)
+        second = saved.second if saved and saved.address == repository.address else None
+        kit = {"home_id": backup.home_id, "second": repository.second or second}
+        write_kit(home / KIT, repository.model_copy(update=kit))
 
 
 def _prepare_home(settings: Settings, manifest: Manifest, folder: Path) -> None:

@@ -3,13 +3,14 @@
 import asyncio
 import os
 import shutil
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Iterable, Sequence
 from contextlib import closing, suppress
 from datetime import UTC, datetime
+from functools import partial
 from pathlib import Path
 
 from clients.cluster import backups as cluster_backups
-from clients.restic import NoRepository, Restic, Stored
+from clients.restic import NoRepository, Restic
 from fleet.backup import contents, recovery, status
 from fleet.backup.problems import is_real
 from fleet.backup.repository import Repository, repository_of
@@ -23,8 +24,9 @@ from fleet.models import Frozen, Machine
 from fleet.registry import machines
 from fleet.registry.database import newest_revision, open_registry
 from fleet.settings import Settings
-from tasks.backup import identity, work
+from tasks.backup import identity, prune, work
 from tasks.backup.databases import databases_of
+from tasks.backup.waking import wake_keepers
 
 _CLUSTER_SNAPSHOT = "backups/restored-cluster.backup"
 
@@ -51,11 +53,14 @@ def save(settings: Settings, step: work.Steps = work.quietly) -> Saved:
     check_source(settings, repository)
     with work.locked(settings), work.scratch(settings, "saving") as folder:
         latest = status.update(settings.home)  # stores a new home's id
+        wake_keepers(settings, step)
+        _open(settings, restic, latest)
         with step("copy the databases and files"):
             warnings = _assemble(settings, repository, folder)
         with step(f"store them in {repository.name}") as progress:
-            stored = _store(restic, folder, latest, progress)
-        is_apart = is_on_second_disk(settings, repository)
+            store = partial(restic.store, folder, latest.home_id, progress)
+            stored = prune.with_room(settings, repository, store)
+        is_apart = any(is_on_second_disk(settings, each) for each in repository.both)
         status.update(
             settings.home,
             repository=repository.name,
@@ -64,7 +69,8 @@ def save(settings: Settings, step: work.Steps = work.quietly) -> Saved:
             checked_at=latest.checked_at if latest.repository == repository.name else None,
         )
         with step("delete old backups"):
-            restic.prune(latest.home_id)
+            prune.with_room(settings, repository, partial(restic.prune, latest.home_id))
+            prune.set_reserve(settings, repository, is_wanted=True)
         work.succeeded(settings, "backup", began)
     if not is_apart:
         warnings.append("The repository is not on a second disk, so it would die with this one.")
@@ -107,17 +113,15 @@ def is_on_second_disk(settings: Settings, repository: Repository) -> bool:
     return repository.folder is None or is_on_another_disk(repository.folder, settings.home)
 
 
-def _store(
-    restic: Restic, folder: Path, latest: status.Status, progress: Callable[[str], None]
-) -> Stored:
+def _open(settings: Settings, restic: Restic, latest: status.Status) -> None:
+    """Fail before the databases are copied. Create a repository that only the settings name."""
     try:
-        return restic.store(folder, latest.home_id, progress)
+        restic.probe()
     except NoRepository:
         # One that has disappeared is probably on a disk that is not mounted.
-        if latest.repository == restic.repository.name:
+        if settings.backup_repository is None or latest.repository == restic.repository.name:
             raise
-    restic.create()
-    return restic.store(folder, latest.home_id, progress)
+        restic.create()
 
 
 def _assemble(settings: Settings, repository: Repository, folder: Path) -> list[str]:

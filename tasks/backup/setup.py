@@ -1,12 +1,20 @@
 """Choose and create a backup repository, and write its recovery kit."""
 
 import secrets
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 
 from clients.restic import NoRepository, Restic
 from fleet import data_disk
-from fleet.backup import status
-from fleet.backup.repository import Repository, SftpLogin, own_kit, read_kit, write_kit
+from fleet.backup import status, volume_status
+from fleet.backup.credentials import credentials_for
+from fleet.backup.repository import (
+    Repository,
+    SftpLogin,
+    own_kit,
+    read_kit,
+    repository_of,
+    write_kit,
+)
 from fleet.errors import InvalidRequest
 from fleet.host.ssh_logins import login
 from fleet.models import Machine
@@ -14,6 +22,7 @@ from fleet.settings import Settings
 from fleet.states import MachineState
 from tasks.backup import work
 from tasks.backup.save import check_source
+from tasks.backup.waking import wake_keepers
 from tasks.ssh import ensure_key
 
 PLAYBOOK = "backup_target.yaml"
@@ -44,9 +53,21 @@ def propose(fleet: Sequence[Machine], own_addresses: Collection[str]) -> Machine
     return max(able, key=free_space)
 
 
-def at_address(settings: Settings, address: str) -> Repository:
-    """A repository at a folder or a restic address."""
-    return Repository(address=address, password=_password(settings), home_id=_home_id(settings))
+def at_address(
+    settings: Settings, address: str, variables: Mapping[str, str] | None = None
+) -> Repository:
+    """A repository at a folder or a restic address.
+
+    Its credentials come from `variables`, else from the present kit.
+    """
+    kit = Repository.from_file(own_kit(settings))
+    known = next((e.environment for e in kit.both if e.address == address), {}) if kit else {}
+    return Repository(
+        address=address,
+        password=_password(settings),
+        home_id=_home_id(settings),
+        environment=known | credentials_for(address, variables or {}),
+    )
 
 
 def on_machine(settings: Settings, machine: Machine) -> Repository:
@@ -67,12 +88,58 @@ def on_machine(settings: Settings, machine: Machine) -> Repository:
 def adopt(settings: Settings, repository: Repository) -> None:
     """Open or create the repository, and only then write the kit. Raises MusterError."""
     check_source(settings, repository)
+    kit = Repository.from_file(own_kit(settings))
+    second = kit.second if kit and kit.second and kit.second.address != repository.address else None
     restic = Restic(settings, repository)
+    if second:
+        _check_pair(repository, second)
     try:
         restic.snapshots()
     except NoRepository:
         restic.create()
-    write_kit(own_kit(settings), repository)
+    _write(settings, repository, second)
+
+
+def adopt_second(settings: Settings, second: Repository | None) -> None:
+    """Set the repository that gets a copy, or with None end the copies. Raises MusterError."""
+    first = repository_of(settings).model_copy(update={"home_id": _home_id(settings)})
+    if second:
+        check_source(settings, second)
+        _check_pair(first, second)
+        wake_keepers(settings)
+        restic = Restic(settings, second)
+        try:
+            restic.snapshots()
+        except NoRepository:
+            restic.create_like(first)
+    _write(settings, first, second)
+
+
+def _check_pair(first: Repository, second: Repository) -> None:
+    one, other = (f"{each.name.rstrip('/')}/" for each in (first, second))
+    if one.startswith(other) or other.startswith(one):
+        raise InvalidRequest(
+            f"The repositories {first.name} and {second.name} are in the same place.",
+            remedy="Choose another disk, machine or service.",
+        )
+    if first.environment | second.environment != second.environment | first.environment:
+        raise InvalidRequest(
+            "restic cannot copy between two repositories of one kind with different credentials.",
+            remedy="Use one key for both, or keep one of them on a machine or in a folder.",
+        )
+
+
+def _write(settings: Settings, first: Repository, second: Repository | None) -> None:
+    """Write the kit, and forget what was recorded about another second repository."""
+    with work.locked(settings):
+        before = Repository.from_file(own_kit(settings))
+        write_kit(own_kit(settings), first.model_copy(update={"second": second}))
+        if before and before.second != second:
+            status.update(settings.home, copied_at=None)
+            for kind in ("copy", "second_check"):
+                status.record(settings.home, kind, None)
+            for volume_id in volume_status.read(settings):
+                volume_status.update(settings, volume_id, copied_to=None)
 
 
 def _password(settings: Settings) -> str:

@@ -16,6 +16,7 @@ from fleet.models import Machine
 from fleet.operations.power import magic_packet
 from fleet.settings import Settings
 
+WAKE_SECONDS = 300.0
 _PORTS = (7, 9)
 _COMMAND_SECONDS = 120
 _MAX_RELAYS = 3

@@ -13,6 +13,7 @@ __provisioning_api_packages:
   - postgresql
   - python3
   - python3-venv
+  - rclone
   - restic
   - xorriso
 # Debian has this one only for x86.

@@ -367,5 +367,5 @@ sentences:
   - {text: "lab-1 muss nicht neu gestartet werden", language: de, intent: no_change}
   - {text: "Gestern hat Anna htop auf nas installiert", language: de, intent: no_change}
   - {text: "remove the docker images from nas", language: en, intent: no_change}
-  - {text: "add my ssh key to the office", language: en, intent: no_change}
+  - {text: "add my ssh key to the office", language: en, intent: add_ssh_key, slots: {machines: [node-4, node-5]}}
   - {text: "delete the nginx logs on lab-1", language: en, intent: no_change}

@@ -410,6 +410,7 @@ def test_a_kit_reaches_another_machine_and_gives_no_shell(
     limits = role.render(backup_target_folder=sftp_folder).replace("muster-backup", "nobody")
     config = tmp_path / "sshd_config"
     own = f"ListenAddress 127.0.0.1:{port}\nHostKey {host_key}\nPidFile none\n"
+    own += "AllowUsers anna\nAllowGroups staff\n"
     config.write_text(f"{own}Subsystem sftp /usr/lib/openssh/sftp-server\n{limits}\n")
     os.makedirs("/run/sshd", exist_ok=True)
     sshd = subprocess.Popen(["/usr/sbin/sshd", "-D", "-f", config])

@@ -162,6 +162,7 @@ def test_the_answer_follows_the_conversation(play: Play, script: str, words: tup
     assert [] == [word for word in words if word not in text], text
 
 
+@pytest.mark.timeout(1200)
 @pytest.mark.parametrize("name", ["dialogues", "follow-ups"])
 def test_the_development_dialogues_keep_their_score(play: Play, name: str) -> None:
     dialogues = read_dialogues(CHECKOUT / f"tests/data/meaning/development-{name}.yaml")

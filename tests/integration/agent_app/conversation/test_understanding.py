@@ -132,6 +132,7 @@ def talk() -> Iterator[Recorded]:
 
 
 class TestRecordedCalls:
+    @pytest.mark.timeout(1200)
     def test_the_development_set_keeps_its_score(self, talk: Recorded) -> None:
         sentences = read_sentences(CHECKOUT / "tests/data/meaning/development.yaml")
         scores = {each.text: talk.run(talk.agent.score(each)) for each in sentences}

@@ -1,0 +1,70 @@
+"""Delete backups that are past their retention, also from a repository that is full.
+
+restic must write a lock and an index before it deletes anything. So a repository in a file system
+has a reserve file, which is deleted to make room for those.
+"""
+
+import os
+from collections.abc import Callable
+from contextlib import suppress
+from typing import TypeVar
+
+from clients.repository_files.files import FolderFiles
+from clients.repository_files.opening import open_files
+from clients.repository_files.sftp import SftpFiles
+from clients.restic import Restic
+from clients.restic_errors import RepositoryFull
+from fleet.backup import status
+from fleet.backup.repository import Repository, repository_of
+from fleet.errors import BackupFailed
+from fleet.settings import Settings
+from tasks.backup import work
+from tasks.backup.waking import wake_keepers
+from tasks.volumes.repository import VolumeRepository
+
+T = TypeVar("T")
+_RESERVE, _RESERVE_ID, _RESERVE_BYTES = "reserve", "0" * 64, 16 * 2**20
+
+
+def prune(settings: Settings, step: work.Steps = work.quietly) -> list[str]:
+    """Prune both repositories, and return their names. Raises MusterError."""
+    both = repository_of(settings).both
+    with work.locked(settings):
+        wake_keepers(settings, step)
+        for each in both:
+            with step(f"delete old backups in {each.name}"):
+                make_room(settings, each)
+    return [each.name for each in both]
+
+
+def with_room(settings: Settings, repository: Repository, store: Callable[[], T]) -> T:
+    """Store something. If the repository is full, prune it and try once more."""
+    try:
+        return store()
+    except RepositoryFull:
+        make_room(settings, repository)
+        return store()
+
+
+def make_room(settings: Settings, repository: Repository) -> None:
+    """Prune the home's backups and the volumes'. The caller holds the backup lock."""
+    restic = Restic(settings, repository)
+    restic.probe()
+    set_reserve(settings, repository, is_wanted=False)
+    try:
+        restic.prune(status.read(settings.home).home_id)
+        VolumeRepository(settings, repository).prune_volumes()
+    finally:
+        set_reserve(settings, repository, is_wanted=True)
+
+
+def set_reserve(settings: Settings, repository: Repository, *, is_wanted: bool) -> None:
+    """Create or delete the reserve, if that is possible."""
+    if not (repository.folder or repository.address.startswith("sftp:")):
+        return
+    with suppress(BackupFailed), open_files(settings, repository) as files:
+        exists, name = bool(files.listing(_RESERVE)), f"{_RESERVE}/{_RESERVE_ID}"
+        if is_wanted and not exists:
+            files.add(name, os.urandom(_RESERVE_BYTES))  # zeros could be compressed
+        elif exists and not is_wanted and isinstance(files, FolderFiles | SftpFiles):
+            files.remove(name)

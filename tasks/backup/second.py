@@ -1,0 +1,109 @@
+"""The second repository: a copy of all backups, which opens without the first."""
+
+from collections.abc import Callable, Iterator
+from datetime import UTC, datetime
+from functools import partial
+
+from clients.restic import NoRepository, Restic
+from clients.volume_backups import VolumeBackups
+from fleet.backup import status, volume_status
+from fleet.backup.repository import Repository, repository_of
+from fleet.backup.volume_backups import size_text
+from fleet.backup.volume_repositories import volume_ids
+from fleet.errors import BackupFailed, MusterError
+from fleet.models import Frozen
+from fleet.settings import Settings
+from tasks.backup import prune, work
+from tasks.volumes.repository import VolumeRepository
+
+
+class Outcome(Frozen):
+    """The result of a copy or a check. A failure is a condition until a later success."""
+
+    repository: str
+    succeeded: bool
+    text: str
+
+
+def copy(settings: Settings, step: work.Steps = work.quietly) -> Outcome | None:
+    """Copy the backups that it lacks, and prune it. None without a second repository."""
+    return _recorded(settings, "copy", _copy, step, "copy the backups to")
+
+
+def check(settings: Settings, step: work.Steps = work.quietly) -> Outcome | None:
+    """Check it, and read this week's share of its data. None without a second repository."""
+    return _recorded(settings, "second_check", _check, step, "check")
+
+
+def _recorded(
+    settings: Settings,
+    kind: str,
+    act: Callable[[Settings, Repository], str],
+    step: work.Steps,
+    title: str,
+) -> Outcome | None:
+    if (second := repository_of(settings).second) is None:
+        return None
+    with work.locked(settings):
+        try:
+            with step(f"{title} {second.name}"):
+                text = act(settings, second)
+        except MusterError as error:
+            status.record(settings.home, kind, error.detail)
+            return Outcome(repository=second.name, succeeded=False, text=str(error))
+        status.record(settings.home, kind, None)
+    return Outcome(repository=second.name, succeeded=True, text=text)
+
+
+def _copy(settings: Settings, second: Repository) -> str:
+    began, source = datetime.now(UTC), VolumeBackups(settings)
+    target = VolumeRepository(settings, second)
+    # This fails if its disk is not mounted, before anything is created in its place.
+    prune.with_room(settings, second, partial(target.copy_from, source.repository, source.home_id))
+    errors = list(_copy_volumes(settings, source, target))
+    target.prune(source.home_id)
+    target.prune_volumes()
+    prune.set_reserve(settings, second, is_wanted=True)
+    if errors:
+        raise errors[0]
+    status.update(settings.home, copied_at=began)
+    return f"All backups have a copy in {second.name}."
+
+
+def _copy_volumes(
+    settings: Settings, source: VolumeBackups, target: VolumeBackups
+) -> Iterator[BackupFailed]:
+    """Yield the errors: one damaged volume must not cost the others their copies."""
+    for volume_id in volume_ids(settings):
+        own, other = source.own(volume_id), target.own(volume_id)
+        try:
+            if not _exists(own):
+                continue
+            if not _exists(other):
+                other.create_like(own.repository)
+                other.use_quick_key()
+            transfer = partial(other.copy_from, own.repository, source.home_id)
+            prune.with_room(settings, target.repository, transfer)
+            volume_status.update(settings, volume_id, copied_to=target.repository.name)
+        except BackupFailed as error:
+            yield error
+
+
+def _check(settings: Settings, second: Repository) -> str:
+    copies, week = VolumeBackups(settings, second), datetime.now(UTC).toordinal() // 7
+    latest = volume_status.read(settings)
+    parts = [copies.own(name) for name, each in latest.items() if each.copied_to == second.name]
+    amounts = []
+    for each in (copies, *parts):
+        each.probe()
+        amounts.append(each.check_share(week))
+    read, stored = (size_text(sum(column)) for column in zip(*amounts, strict=True))
+    return f"Read {read} of {stored} in {second.name} without an error."
+
+
+def _exists(restic: Restic) -> bool:
+    try:
+        restic.probe()
+    except NoRepository:
+        return False
+    return True

@@ -1,0 +1,66 @@
+"""Wake the machines that keep the backups. Needs no running Muster, as a backup does not."""
+
+import time
+from collections.abc import Sequence
+from contextlib import closing, suppress
+from datetime import UTC, datetime
+
+from sqlalchemy.exc import SQLAlchemyError
+
+from clients.ssh.shell import Shell
+from fleet.backup.repository import keepers, repository_of
+from fleet.errors import BackupFailed, MusterError
+from fleet.models import Machine
+from fleet.operations.power import is_asleep, seems_powered
+from fleet.registry import health, machines
+from fleet.registry.database import Registry, open_registry
+from fleet.settings import Settings
+from tasks.backup import work
+from tasks.backup.databases import databases_of
+from tasks.machines import systemd, wake
+
+_POLL_SECONDS = 2.0
+
+
+def wake_keepers(settings: Settings, step: work.Steps = work.quietly) -> None:
+    """Wake those that Muster put to sleep. They stay awake while the backup lock is held.
+
+    Raises nothing: a restore must work without a registry, and one repository without the other. A
+    machine that stays off has that recorded, and its repository then "does not answer".
+    """
+    with suppress(MusterError, SQLAlchemyError, OSError):
+        if _uses_machines(settings) and databases_of(settings)[0].exists:
+            with closing(open_registry(settings.registry_url)) as registry:
+                _wake_all(settings, registry, step)
+
+
+def _uses_machines(settings: Settings) -> bool:
+    return any(each.sftp for each in repository_of(settings).both)
+
+
+def _wake_all(settings: Settings, registry: Registry, step: work.Steps) -> None:
+    with registry.read() as session:
+        fleet = machines.listing(session)
+    for machine in filter(is_asleep, keepers(settings, fleet)):
+        seconds = None
+        with suppress(MusterError), step(f"wake {machine.name}"):
+            seconds = _wake(settings, machine, fleet)
+        with registry.write() as session:
+            woke, now = seconds is not None, datetime.now(UTC)
+            health.record_wake(session, machine.id, succeeded=woke, seconds=seconds, now=now)
+
+
+def _wake(settings: Settings, machine: Machine, fleet: Sequence[Machine]) -> float:
+    """Return how long the machine took."""
+    began, shell = time.monotonic(), Shell(settings, machine)
+    command = settings.wake_command(machine.name)
+    # A wake command may cycle a smart plug, which would cut a running machine's power.
+    if command and not systemd.is_on(shell) and not seems_powered(machine):
+        wake.run_wake_command(machine.name, command)
+    while not systemd.is_on(shell):
+        if time.monotonic() - began > wake.WAKE_SECONDS:
+            raise BackupFailed(f"{machine.name} has not woken.")
+        if not command:
+            wake.send_magic_packets(settings, machine, fleet)
+        time.sleep(_POLL_SECONDS)
+    return time.monotonic() - began

@@ -804,3 +804,7 @@ dialogues:
     turns:
       - "schalte die Heizung im Büro aus"
     reply: any
+  - kind: steps
+    turns:
+      - "update lab-1 and shut down nas"
+    plan: [{tool: update_machine, machines: [lab-1]}, {tool: power_off, machines: [nas]}]

@@ -361,7 +361,6 @@ sentences:
   - {text: "last time we updated the office it took an hour", language: en, intent: no_change}
   - {text: "good thing we made a backup", language: en, intent: no_change}
   - {text: "reboot lab-1, no wait, don't", language: en, intent: no_change}
-  - {text: "update lab-1 and shut down nas", language: en, intent: no_change}
   - {text: "shut down all the idle machines", language: en, intent: no_change}
   - {text: "turn off all machines in the basement", language: en, intent: no_change}
   - {text: "lab-1 muss nicht neu gestartet werden", language: de, intent: no_change}

@@ -65,12 +65,14 @@ def _replace(
     from cli.up import stop
     from fleet.host import control_node, privileges
     from tasks.backup import restore as work
+    from tasks.backup.waking import wake_keepers
 
     step, is_node = shown_steps(as_json=as_json), bool(control_node.addresses())
     stopped = partial(units.stopped if is_node else stop.stopped, settings)
     if work.can_resume(settings):
         typer.echo(_FINISHING, err=True)
         return work.resume(settings, backup, stopped, step)
+    wake_keepers(settings, step)
     with privileges.as_root():
         source = choose()
     if not yes:

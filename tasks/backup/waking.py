@@ -1,5 +1,6 @@
 """Wake the machines that keep the backups. Needs no running Muster, as a backup does not."""
 
+import os
 import time
 from collections.abc import Sequence
 from contextlib import closing, suppress
@@ -29,7 +30,9 @@ def wake_keepers(settings: Settings, step: work.Steps = work.quietly) -> None:
     machine that stays off has that recorded, and its repository then "does not answer".
     """
     with suppress(MusterError, SQLAlchemyError, OSError):
-        if _uses_machines(settings) and databases_of(settings)[0].exists:
+        # A control node's root must leave no files in the home that its services cannot open.
+        is_owner = settings.home.stat().st_uid == os.geteuid()
+        if is_owner and _uses_machines(settings) and databases_of(settings)[0].exists:
             with closing(open_registry(settings.registry_url)) as registry:
                 _wake_all(settings, registry, step)
 

@@ -12,7 +12,7 @@ import tempfile
 import threading
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from datetime import datetime
 from pathlib import Path
 from typing import Any
@@ -246,6 +246,19 @@ class Restic:
                     on_line(line)
                 process.wait()
             return process.returncode, "".join(lines), errors.read_text(errors="replace")
+
+
+def answering(settings: Settings, repository: Repository) -> Repository:
+    """The repository to read from: the second one, if only that answers. Raises BackupFailed."""
+    if repository.second:
+        try:
+            Restic(settings, repository).probe()
+        except BackupFailed:
+            with suppress(BackupFailed):
+                Restic(settings, repository.second).probe()
+                return repository.swapped()
+            raise
+    return repository
 
 
 def _killed(settings: Settings, code: int) -> str:

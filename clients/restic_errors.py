@@ -13,7 +13,9 @@ _MAX_CAUSE = 400
 # restic adds this question to every error in reading `config`, whatever the cause.
 _QUESTION = re.compile(r"\s*Is there a repository at the following location\?.*(\n.*)?")
 _RETRY = re.compile(r"^.* (returned error, retrying after \S+|failed:) ")
-_FULL = re.compile(r"no space left|quota ?exceeded|insufficient storage|free drive threshold")
+_FULL = re.compile(
+    r"no space left|quota ?exceeded|insufficient storage|free drive threshold|its disk full"
+)
 _REFUSED = re.compile(
     r"permission denied \(|40[13] (unauthorized|forbidden)|access ?denied|access ?key ?id"
     r"|signature ?(we calculated )?does ?not ?match|host key verification failed|x509:"
@@ -49,7 +51,7 @@ def failure(command: str, repository: Repository, output: str) -> BackupFailed:
     """The error for a failed command."""
     name, cause = repository.name, _cause(repository, output)
     lower = cause.lower()
-    cause = sanitize(cause[-_MAX_CAUSE:])
+    cause = sanitize(Redactor(repository.secrets)(cause)[-_MAX_CAUSE:])
     if "wrong password" in lower:
         return BackupFailed(
             f"The password does not open the backup repository {name}.",
@@ -124,9 +126,9 @@ def _unopened(repository: Repository, lower: str, cause: str) -> BackupFailed | 
 
 
 def _cause(repository: Repository, output: str) -> str:
-    """Each distinct message once, without secrets."""
+    """Each distinct message once."""
     text = _QUESTION.sub("", "\n".join(map(_message, output.splitlines())))
-    text = Redactor(repository.secrets)(text.replace(repository.address, repository.name))
+    text = text.replace(repository.address, repository.name)
     lines = (_RETRY.sub("", line) if "(<" in line else line for line in text.splitlines())
     return " ".join(dict.fromkeys(filter(None, lines)))
 

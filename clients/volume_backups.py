@@ -63,7 +63,7 @@ class VolumeRestic(Restic):
         if backups:
             self._run_locking("forget", *backups)
         if frees_space:
-            self._run_locking("prune")
+            self.free_space()
 
     def check_share(self, checks: int) -> tuple[int, int]:
         """Check the structure and read the next share; return the bytes read, and all bytes."""

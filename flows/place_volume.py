@@ -25,7 +25,7 @@ from tasks.volumes.backup import holder_of, store
 from tasks.volumes.folder import RemoteFolder
 from tasks.volumes.jobs import VolumeJobs
 from tasks.volumes.repository import PartlyRestored, VolumeRepository
-from tasks.volumes.restore import Plan, Request, plan
+from tasks.volumes.restore import Plan, Request, plan, source_of
 
 VolumeName = Annotated[str, Field(pattern=r"^[A-Za-z0-9][A-Za-z0-9_.-]*$", max_length=200)]
 
@@ -115,7 +115,10 @@ def _place(request: Request, accept: Sequence[str]) -> str:
 def _copy(run: Run, planned: Plan, fleet: Sequence[Machine], log: Log) -> str | None:
     """Return which files are missing, if the backup is damaged."""
     before, after, backup = planned.before, planned.after, planned.backup
-    repository, target = VolumeRepository(run.settings), holder_of(after, fleet)
+    repository = (
+        source_of(run.settings, before, backup.id) if backup else VolumeRepository(run.settings)
+    )
+    target = holder_of(after, fleet)
     if backup is None:
         log.info("Backing up %s.", before)
         source = RemoteFolder(run.settings, holder_of(before, fleet), before.path)

@@ -6,7 +6,7 @@ import time
 from contextlib import suppress
 from datetime import UTC, datetime
 
-from clients.restic import NoRepository, Restic
+from clients.restic import NoRepository, answering
 from clients.volume_backups import VolumeBackups
 from fleet.backup import contents, status, volume_status
 from fleet.backup.overview import BackupContents, Listing, StoredBackup
@@ -67,7 +67,7 @@ class BackupIndex:
             raise BackupFailed(f"The repository has no backup {backup} of this home.")
         with self._one_manifest:
             if backup not in self._contents:
-                found = Restic(settings, repository_of(settings), RESTIC_SECONDS).manifest(backup)
+                found = _readable(settings).manifest(backup)
                 self._contents[backup] = BackupContents(
                     muster=found.muster,
                     files=found.count,
@@ -82,7 +82,7 @@ class BackupIndex:
         """A folder of a volume's backup. Raises BackupFailed, InvalidRequest or SetupFailed."""
         volume = next((b.volume for b in self.listing(settings).backups if b.id == backup), None)
         with self._one_manifest:
-            stored = VolumeBackups(settings, seconds=RESTIC_SECONDS)
+            stored = _readable(settings)
             chosen = (
                 [each for each in stored.backups(volume) if each.id == backup] if volume else []
             )
@@ -103,8 +103,13 @@ class BackupIndex:
                 self._due = time.monotonic() + (_RETRY_SECONDS if listing.error else _FRESH_SECONDS)
 
 
+def _readable(settings: Settings) -> VolumeBackups:
+    return VolumeBackups(settings, answering(settings, repository_of(settings)), RESTIC_SECONDS)
+
+
 def _listing_of(settings: Settings, repository: Repository) -> Listing:
     latest, found, free = status.read(settings.home), (), None
+    first, repository = repository, answering(settings, repository)
     try:
         stored = VolumeBackups(settings, repository, RESTIC_SECONDS)
         found = stored.of_home(latest.home_id)
@@ -117,7 +122,12 @@ def _listing_of(settings: Settings, repository: Repository) -> Listing:
             raise
     with suppress(OSError):
         free = shutil.disk_usage(repository.folder).free if repository.folder else None
-    return Listing(backups=tuple(found), read_at=datetime.now(UTC), free_bytes=free)
+    return Listing(
+        backups=tuple(found),
+        read_at=datetime.now(UTC),
+        free_bytes=free,
+        is_of_second=repository != first,
+    )
 
 
 def _volume_ids(settings: Settings) -> list[str]:

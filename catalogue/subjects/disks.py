@@ -20,7 +20,9 @@ from fleet.remote_text import sanitize
 if TYPE_CHECKING:
     from clients.ssh.data_disk import BlockDisk, Disks
 
-DiskId = Annotated[str, Arg("Its serial number, or its last name.", "sdb", r"[^\x00-\x1f\x7f]{1,80}")]
+DiskId = Annotated[
+    str, Arg("Its serial number, or its last name.", "sdb", r"[^\x00-\x1f\x7f]{1,80}")
+]
 Serial = Annotated[
     str,
     Arg("The disk's serial number, from `muster look drives`.", "WD-WCC4N1234567", clean=str.strip),

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
+from cli.commands.backup import Second
 from cli.commands.operations import AsJson, Force, Yes
 from cli.groups import Group
 from cli.output.render import print_json, print_table
@@ -45,15 +46,18 @@ def list_volumes(
     ] = None,
     source: Source = None,
     as_json: AsJson = False,
+    second: Second = False,
 ) -> None:
     """List the volumes with their machines and last backups."""
     from fleet.cluster import volumes
+    from tasks.backup.fetch import opened
     from tasks.volumes.repository import VolumeRepository
 
     loaded = settings_for_machines()
     if name:
         volume = volumes.read(loaded).choose(name, source)
-        found = [each.model_dump() for each in VolumeRepository(loaded).backups(volume)]
+        stored = VolumeRepository(loaded, opened(loaded, None, second=second).repository)
+        found = [each.model_dump() for each in stored.backups(volume)]
         columns = ("id", "time", "machine", "size", "files")
         none = f"{volume} has no backup yet: muster backup now"
     else:
@@ -84,10 +88,11 @@ def files(
     """List a folder of a volume's backup."""
     from fleet.cluster import volumes
     from fleet.remote_text import sanitize
-    from tasks.volumes.repository import VolumeRepository
+    from tasks.volumes.restore import source_of
 
     loaded = settings_for_machines()
-    volume, repository = volumes.read(loaded).choose(name, source), VolumeRepository(loaded)
+    volume = volumes.read(loaded).choose(name, source)
+    repository = source_of(loaded, volume, backup)
     found = repository.contents(repository.choose(volume, backup), path)
     if as_json:
         print_json(found)

@@ -60,6 +60,9 @@ class FolderFiles:
         finally:
             upload.unlink(missing_ok=True)
 
+    def remove(self, name: str) -> None:
+        (self.folder / path_of(name)).unlink()
+
 
 def read_part(path: Path, start: int, end: int | None) -> bytes:
     with path.open("rb") as file:

@@ -9,7 +9,7 @@ from clients.repository_files.files import Files, FolderFiles
 from clients.repository_files.rclone import rclone_files
 from clients.repository_files.rest import rest_files
 from clients.repository_files.sftp import sftp_files
-from clients.restic import failure
+from clients.restic_errors import failure
 from fleet.backup.repository import Repository
 from fleet.settings import Settings
 
@@ -26,7 +26,7 @@ def open_files(settings: Settings, repository: Repository) -> Iterator[Files]:
 
 def _by_kind(settings: Settings, repository: Repository) -> AbstractContextManager[Files]:
     kind, _, place = repository.address.partition(":")
-    environment = {**os.environ, **getattr(repository, "environment", {})}
+    environment = {**os.environ, **repository.environment}
     if repository.folder or kind == "local":
         return nullcontext(FolderFiles(repository.folder or Path(place)))
     if kind == "sftp":

@@ -79,6 +79,9 @@ class SftpFiles:
             raise OSError(error + (" (is its disk full?)" if "Failure" in error else ""))
         self._run(f"rename {UPLOAD} {path}")
 
+    def remove(self, name: str) -> None:
+        self._run(f"rm {path_of(name)}")
+
     def _run(self, command: str) -> str:
         """Return a command's output. If it fails, sftp exits, unless it begins with a dash."""
         with suppress(ConnectionError):  # the reason follows

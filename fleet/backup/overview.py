@@ -40,6 +40,7 @@ class Listing(Frozen):
     read_at: datetime | None = None
     error: str | None = None
     free_bytes: int | None = None
+    is_of_second: bool = False
 
 
 class Outcome(Frozen):
@@ -54,6 +55,10 @@ class VolumeRow(Outcome):
     volume: Volume
     is_wanted: bool = True
     latest: volume_status.Latest = volume_status.Latest()
+
+
+class SecondRepository(Outcome):
+    repository: str
 
 
 class ClusterBackup(Frozen):
@@ -86,6 +91,7 @@ class BackupOverview(Frozen):
     volumes: tuple[VolumeRow, ...]
     cluster: tuple[ClusterBackup, ...]
     kit_downloaded_at: datetime | None
+    second: SecondRepository | None = None
 
 
 class BackupContents(Frozen):
@@ -126,6 +132,7 @@ def read(settings: Settings, listing: Listing) -> BackupOverview:
         is_control_node=bool(control_node.addresses()),
         backup=outcome("backup", latest.saved_at, latest, entries),
         check=outcome("check", latest.checked_at, latest, entries),
+        second=_second(kit.second, latest) if kit and kit.second else None,
         listing=listing,
         volumes=rows,
         cluster=cluster_backups(settings),
@@ -181,6 +188,14 @@ def record_download(settings: Settings, kit: Repository, by: str) -> None:
     """Note that this kit has left the home."""
     download = KitDownload(at=datetime.now(UTC), by=by, digest=_digest(kit))
     atomic_write(settings.home / _KIT_DOWNLOAD, download.model_dump_json(indent=2) + "\n", 0o600)
+
+
+def _second(repository: Repository, latest: status.Status) -> SecondRepository:
+    return SecondRepository(
+        repository=shown_address(repository),
+        succeeded_at=latest.copied_at,
+        failure=latest.failures.get("copy") or latest.failures.get("second_check"),
+    )
 
 
 def _digest(kit: Repository) -> str:

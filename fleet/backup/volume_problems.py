@@ -27,7 +27,7 @@ def is_on(repository: Repository, machine: Machine) -> bool:
 
 def is_only_on(repository: Repository, copied_to: str | None, machine: Machine) -> bool:
     """Whether all backups of a volume are on this machine. `copied_to` is from its record."""
-    second = getattr(repository, "second", None)
+    second = repository.second
     has_copy = second and second.name == copied_to and not is_on(second, machine)
     return is_on(repository, machine) and not has_copy
 

@@ -4,9 +4,9 @@ restic must write a lock and an index before it deletes anything. So a repositor
 has a reserve file, which is deleted to make room for those.
 """
 
+import logging
 import os
 from collections.abc import Callable
-from contextlib import suppress
 from typing import TypeVar
 
 from clients.repository_files.files import FolderFiles
@@ -21,6 +21,8 @@ from fleet.settings import Settings
 from tasks.backup import work
 from tasks.backup.waking import wake_keepers
 from tasks.volumes.repository import VolumeRepository
+
+logger = logging.getLogger(__name__)
 
 T = TypeVar("T")
 _RESERVE, _RESERVE_ID, _RESERVE_BYTES = "reserve", "0" * 64, 16 * 2**20
@@ -62,9 +64,12 @@ def set_reserve(settings: Settings, repository: Repository, *, is_wanted: bool) 
     """Create or delete the reserve, if that is possible."""
     if not (repository.folder or repository.address.startswith("sftp:")):
         return
-    with suppress(BackupFailed), open_files(settings, repository) as files:
-        exists, name = bool(files.listing(_RESERVE)), f"{_RESERVE}/{_RESERVE_ID}"
-        if is_wanted and not exists:
-            files.add(name, os.urandom(_RESERVE_BYTES))  # zeros could be compressed
-        elif exists and not is_wanted and isinstance(files, FolderFiles | SftpFiles):
-            files.remove(name)
+    try:
+        with open_files(settings, repository) as files:
+            exists, name = bool(files.listing(_RESERVE)), f"{_RESERVE}/{_RESERVE_ID}"
+            if is_wanted and not exists:
+                files.add(name, os.urandom(_RESERVE_BYTES))  # zeros could be compressed
+            elif exists and not is_wanted and isinstance(files, FolderFiles | SftpFiles):
+                files.remove(name)
+    except BackupFailed as error:
+        logger.warning("The reserve for pruning was left as it is. %s", error.detail)

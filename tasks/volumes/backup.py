@@ -17,7 +17,8 @@ from fleet.registry import machines
 from fleet.registry.database import open_registry
 from fleet.remote_text import sanitize
 from fleet.settings import Settings
-from tasks.backup import work
+from tasks.backup import prune, work
+from tasks.backup.waking import wake_keepers
 from tasks.volumes.folder import RemoteFolder
 from tasks.volumes.jobs import VolumeJobs
 from tasks.volumes.repository import Progress, VolumeRepository
@@ -62,9 +63,11 @@ def save_volumes(settings: Settings, step: work.Steps = work.quietly) -> list[Ou
         repository = VolumeRepository(settings)
         outcomes = [_attempt(repository, VolumeJobs(settings, fleet, v), step) for v in wanted]
         # An unfinished backup that has filled the repository must not block all others.
-        is_full = any(re.search("is (its disk )?full", each.failure or "") for each in outcomes)
         with step("delete old backups of volumes"):
-            repository.prune_volumes(keep_unfinished=not is_full)
+            if any(" is full." in (each.failure or "") for each in outcomes):
+                prune.make_room(settings, repository.repository)
+            else:
+                repository.prune_volumes(keep_unfinished=True)
     return outcomes
 
 
@@ -79,6 +82,7 @@ def save_volume(
     """Back up one volume; with `as_is`, also if it seems to have lost its data."""
     with work.locked(settings):
         jobs = VolumeJobs(settings, _fleet(settings), volumes.read(settings).choose(name, source))
+        wake_keepers(settings, step)
         return _attempt(VolumeRepository(settings), jobs, step, as_is=as_is)
 
 

@@ -4,16 +4,19 @@ from collections.abc import Sequence
 from contextlib import suppress
 from functools import partial
 
+from clients.restic import answering
 from fleet.backup import volume_status
+from fleet.backup.repository import repository_of
 from fleet.backup.volume_backups import SuspectFolder, VolumeBackup, inner_path
 from fleet.backup.volume_problems import is_only_on
 from fleet.cluster import servers, volumes
 from fleet.cluster.volumes import Volume
-from fleet.errors import InvalidRequest, UnknownMachine, Unreachable
+from fleet.errors import BackupFailed, InvalidRequest, UnknownMachine, Unreachable
 from fleet.models import Frozen, Machine
 from fleet.names import did_you_mean
 from fleet.settings import Settings
 from tasks.backup import work
+from tasks.backup.waking import wake_keepers
 from tasks.volumes.backup import holder_of
 from tasks.volumes.folder import RemoteFolder
 from tasks.volumes.jobs import VolumeJobs
@@ -62,9 +65,9 @@ def plan(settings: Settings, fleet: Sequence[Machine], request: Request) -> Plan
         return Plan(before=before, after=after, is_there=True)
     if after != before:
         _check_target(VolumeJobs(settings, fleet, before), target, after.path, state)
-    repository = VolumeRepository(settings)
+    repository = source_of(settings, before, request.backup)
     last = volume_status.read(settings).get(before.id, volume_status.Latest())
-    is_beside = is_only_on(repository.repository, last.copied_to, target)
+    is_beside = is_only_on(repository_of(settings), last.copied_to, target)
     planned = partial(Plan, before=before, after=after, is_beside_backup=is_beside)
     if not request.is_move:
         backup = repository.choose(before, request.backup)
@@ -75,6 +78,17 @@ def plan(settings: Settings, fleet: Sequence[Machine], request: Request) -> Plan
     if _state(RemoteFolder(settings, holder_of(before, fleet), before.path), remedy) == "missing":
         raise InvalidRequest(f"{before.path} is missing on {before.machine}.", remedy=remedy)
     return planned(is_there=after == before)
+
+
+def source_of(settings: Settings, volume: Volume, backup: str | None = None) -> VolumeRepository:
+    """Where to read a volume's backup: in the second repository if the first fails or lacks it."""
+    wake_keepers(settings)
+    repository = answering(settings, repository_of(settings))
+    for each in (repository, repository.swapped()) if repository.second else ():
+        with suppress(BackupFailed):
+            (source := VolumeRepository(settings, each)).choose(volume, backup)
+            return source
+    return VolumeRepository(settings, repository)
 
 
 def _check_target(jobs: VolumeJobs, target: Machine, path: str, state: str) -> None:
@@ -101,7 +115,7 @@ def restore_missing(settings: Settings, machine: Machine) -> list[Volume]:
     restored = list[Volume]()
     with work.locked(settings):
         for volume in volumes.read(settings).on(machine.name):
-            repository = VolumeRepository(settings)
+            repository = source_of(settings, volume)
             folder = RemoteFolder(settings, machine, volume.path)
             # A disk that is not mounted has the files; a restore of the home must not wait for it.
             with suppress(SuspectFolder):

@@ -8,16 +8,19 @@ import sys
 from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass
+from datetime import UTC, datetime
 from typing import Any
 
 import pytest
 
 from cli.laboratory.machines import laboratory_settings
-from cli.registry import known_machines
+from cli.registry import known_machines, registry
 from fleet import todo
+from fleet.backup.repository import repository_of
 from fleet.cluster.servers import is_server
 from fleet.host.namespaces import connect
 from fleet.operations import drains
+from fleet.registry import health
 from fleet.settings import Settings
 from lab import machine as laboratory
 from lab.addresses import lab_names
@@ -213,3 +216,18 @@ def test_a_restore_fails_if_the_job_crashes_on_the_restored_files(lab: Lab) -> N
     lab.muster("deploy", "notes", "--yes")
     output = lab.muster("volume", "restore", "data", "--yes", "--force", code=1)
     assert "/data/corrupt" in output
+
+
+def test_a_sleeping_backup_machine_is_woken(lab: Lab) -> None:
+    """It also has the volume, so only a second repository makes that safe."""
+    folder = str(repository_of(lab.settings).folder)
+    lab.muster("backup", "setup", "--machine", lab.client)
+    assert "volume_backup_same_machine" in str(lab.json("status")["attention"])
+    with registry(lab.settings) as opened, opened.write() as session:
+        health.record_wake(session, lab.client, succeeded=True, now=datetime.now(UTC))
+    lab.muster("power-off", lab.client, "--yes", "--force")
+    with registry(lab.settings) as opened, opened.write() as session:
+        health.plan_downtime(session, lab.client, "asleep", by="the test", now=datetime.now(UTC))
+    assert f"✓ wake {lab.client}" in lab.muster("backup", "now")
+    lab.muster("backup", "setup", "--second", folder)
+    assert "volume_backup_same_machine" not in str(lab.json("status")["attention"])

@@ -58,12 +58,13 @@ function result({ succeeded_at: at, failure: reason }, oldMs = OLD_MS) {
 
 /** @param {State} state */
 function summary(state) {
-  const { backup, check, listing, kit_downloaded_at: kit } = state;
+  const { backup, check, second, listing, kit_downloaded_at: kit } = state;
   const stored = listing.read_at ? backupsOf(state, null).length : MISSING;
   return [
     div(
       "stats",
       stat(t("backups.newest"), age(backup.succeeded_at), result(backup)),
+      second && stat(t("backups.copied"), age(second.succeeded_at), result(second)),
       stat(t("backups.checked"), age(check.succeeded_at), result(check, 4 * OLD_MS)),
       stat(
         t("backups.stored"),
@@ -75,6 +76,8 @@ function summary(state) {
       stat(t("backups.kit-downloaded"), age(kit), !kit && t("backups.kit-needed")),
     ),
     failure(backup.failure, t("backups.failed")),
+    failure(second?.failure, t("backups.second-failed")),
+    listing.is_of_second && h("p", { class: "note warn" }, t("backups.of-second")),
     failure(check.failure, t("backups.check-failed")),
     backup.succeeded_at && !state.is_on_second_disk && h("p", { class: "note warn" }, t("backups.same-disk")),
   ];

@@ -24,9 +24,12 @@ from cli.up.claim import claim
 from clients.prefect.environment import prefect_environment
 from clients.restic import Restic
 from fleet.backup import contents, recovery, status
-from fleet.backup.repository import own_kit, repository_of
+from fleet.backup.overview import recovery_kit
+from fleet.backup.repository import kit_text, own_kit, repository_of, write_kit
 from fleet.cluster import credentials, servers
+from fleet.cluster.volumes import Volume
 from fleet.errors import BackupFailed
+from fleet.host.namespaces import run_in_namespace
 from fleet.registry.database import open_registry
 from fleet.registry.tables import Base, GrantRow
 from fleet.settings import CHECKOUT, Settings
@@ -34,9 +37,13 @@ from tasks.backup import restore, setup, work
 from tasks.backup.fetch import InRepository
 from tasks.backup.save import save
 from tasks.ssh import ensure_key
+from tasks.volumes.repository import VolumeRepository
+from tasks.volumes.restore import source_of
 from tests.conftest import forget_settings, free_port
+from tests.support import s3
 from tests.support.backups import (
     PASSWORD,
+    FolderWithoutSsh,
     create_cheap_repository,
     failure_of,
     muster,
@@ -47,6 +54,7 @@ from tests.support.backups import (
     state_of,
     use,
 )
+from tests.support.cluster import ready_machine
 from tests.support.command_line import run_muster
 from tests.support.health import add_ready
 from tests.support.waiting import wait_for
@@ -189,6 +197,7 @@ def test_a_wrong_password_changes_nothing(home: Settings) -> None:
 def test_a_full_repository_is_reported_and_still_restores(home, template, tmp_path: Path) -> None:
     (home.home / "large").write_bytes(random.Random(1).randbytes(2_000_000))
     with small_disk(tmp_path / "disk", "1m") as disk:
+        shutil.rmtree(tmp_path / "repository" / "reserve")
         shutil.copytree(tmp_path / "repository", disk, dirs_exist_ok=True)
         full = changed(home, backup_repository=str(disk))
         assert f"{disk} is full" in failure_of(full, "backup", "now")
@@ -197,6 +206,76 @@ def test_a_full_repository_is_reported_and_still_restores(home, template, tmp_pa
         assert f"The last backup failed: The backup repository {disk} is full" in shown.stdout
         muster_json(full, "restore", "--yes")
     assert template[1] == state_of(home)
+
+
+@pytest.mark.parametrize("command", ["prune", "now"])
+def test_a_repository_without_a_free_byte_is_pruned(home, tmp_path: Path, command: str) -> None:
+    with small_disk(tmp_path / "disk", "24m") as disk:
+        shutil.copytree(tmp_path / "repository", disk, dirs_exist_ok=True)
+        full, old = changed(home, backup_repository=str(disk)), tmp_path / "old"
+        tags = f"--tag=muster-home,home:{status.read(home.home).home_id}"
+        for hour in (1, 2, 3):
+            old.write_bytes(random.Random(hour).randbytes(2_000_000))
+            restic(full, "backup", tags, f"--time=2020-01-01 0{hour}:00:00", str(old))
+        (disk / "filler").write_bytes(bytes(shutil.disk_usage(disk).free))
+        muster_json(full, "backup", command)
+        assert shutil.disk_usage(disk).free > 1_500_000
+        assert any((disk / "reserve").iterdir())
+        restic(full, "check", "--read-data")
+
+
+@pytest.mark.parametrize("has_own_kit", [True, False])
+def test_damaged_state_files_change_no_restore(home, tmp_path: Path, has_own_kit: bool) -> None:
+    kit = tmp_path / "kit.json"
+    kit.write_text(kit_text(recovery_kit(home)), encoding="utf-16", newline="\r\n")
+    if has_own_kit:  # as in a home of an earlier release
+        write_kit(own_kit(home), recovery_kit(home))
+        (home.home / "home-id.json").unlink()
+    (home.home / "backup.json").write_text("")
+    newest, saved = muster_json(home, "backup", "now")["id"], state_of(home)
+    contents.unfinished_restore(home).mkdir()
+    more = ("settings.json", "volume-backups.json", "backup-work/restoring/plan.json")
+    for name in (*contents.files_below(home.home), *more):
+        (home.home / name).write_bytes(b"\xff{")
+    assert newest == muster_json(home, "restore", kit, "--yes")["backup"]["id"]
+    assert saved == state_of(home)
+
+
+def test_a_copy_in_s3_survives_the_loss_of_all_else(home: Settings, tmp_path: Path) -> None:
+    """Only the setup has the keys in its environment."""
+    used, data = changed(home, backup_repository=None), tmp_path / "data"
+    write_kit(own_kit(used), recovery_kit(home))
+    volume = Volume(name="data", machine="a", origin="a", path=str(data))
+    folder = FolderWithoutSsh(used, ready_machine("a", "192.0.2.1", ()), str(data))
+    data.mkdir()
+    (data / "note").write_text("saved")
+    VolumeRepository(used).save(volume, folder)
+
+    def journey() -> None:
+        made = run_muster(
+            "backup", "setup", "--second", s3.ADDRESS, **used.to_environment() | s3.KEYS
+        )
+        assert 0 == made.returncode, made.stderr
+        assert muster_json(used, "backup", "check")["second"]["succeeded"]
+        kit = shutil.copy(own_kit(used), tmp_path / "kit.json")
+        for lost in (tmp_path / "repository", data):
+            shutil.rmtree(lost)
+        source = source_of(used, volume)
+        source.restore(source.choose(volume), folder)
+        assert "saved" == (data / "note").read_text()
+
+        shutil.rmtree(used.home)
+        assert "add --second" in failure_of(used, "restore", kit, "--yes")
+        muster_json(used, "restore", kit, "--second", "--yes")
+        assert ["new", "old"] == state_of(used)["machines"]
+        VolumeRepository(used).save(volume, folder)
+        assert "There is no backup repository" in failure_of(used, "backup", "now")
+        assert "The copy to the second backup repository failed" in muster(used, "status").stdout
+        muster_json(used, "backup", "setup", "--no-second")
+        assert {} == status.read(used.home).failures
+
+    with s3.closed_namespace() as netns, s3.s3_server(netns, tmp_path / "s3"):
+        run_in_namespace(netns, journey)
 
 
 def test_a_damaged_repository_changes_nothing(home: Settings, tmp_path: Path) -> None:
@@ -425,7 +504,11 @@ def test_a_kit_reaches_another_machine_and_gives_no_shell(
     assert made.sftp is not None
     (sftp_folder / "authorized_keys").write_text(f"restrict {Path(f'{key}.pub').read_text()}")
     setup.adopt(used, made.model_copy(update={"sftp": made.sftp.model_copy(update={"port": port})}))
-    muster_json(used, "backup", "now")
+    second = repository_of(used).model_copy(update={"address": "sftp:other:/repositories/copy"})
+    setup.adopt_second(used, second)
+    assert muster_json(used, "backup", "now")["second"]["succeeded"]
+    assert 2 == len(list(sftp_folder.glob("repositories/*/reserve/*")))
+    assert 2 == len(muster_json(used, "backup", "prune")["repositories"])
 
     options = ["-F", "none", "-i", key, "-o", f"Port={port}", "-o", "StrictHostKeyChecking=no"]
     options += ["-o", "UserKnownHostsFile=/dev/null", "nobody@127.0.0.1"]

@@ -14,8 +14,11 @@ from typing import Any
 import pytest
 
 from lab import machine
+from lab.addresses import lab_names
 from lab.control_node import MODEL
 from lab.machine import console_command
+from lab.store import load_record
+from tests.support import s3
 from tests.support.control_node import NAME, Node, boot, close_connections, laboratory
 from tests.support.waiting import wait_for
 
@@ -243,3 +246,17 @@ def test_the_timers_files_are_restored_while_the_agent_is_a_job(recovered: Recov
     node.inside("muster", "machine", "add", "added-later")
     muster(node, "restore", "/var/backups/muster", "--yes")
     check_everything(node, before)
+
+
+def test_the_nightly_run_reaches_s3_with_the_kits_keys(recovered: Recovered, tmp_path) -> None:
+    """The server is on the control node's loopback. The laboratory has no route out."""
+    node, keys = recovered.node, [f"{name}={value}" for name, value in s3.KEYS.items()]
+    netns = lab_names(node.settings.home).machine_netns(load_record(node.settings, NAME).number)
+    with s3.s3_server(netns, tmp_path):
+        node.inside("env", *keys, "muster", "backup", "setup", s3.ADDRESS, timeout=_SECONDS)
+        muster(node, "backup", "setup", "--second", "--machine", SECOND)
+        log = run_flow(node, "backup-home")
+        assert f"The volume notes on {NAME} is in backup" in log
+        assert f"All backups have a copy in sftp:{SECOND}" in log
+        assert "with the volumes notes" in run_flow(node, "check-backup")
+    assert 3 == len(list(tmp_path.glob("backups/muster/volume_*/snapshots/*")))

@@ -173,13 +173,13 @@ def release_disk(shell: Shell) -> Steps:
 
 
 def _require_unused(shell: Shell) -> None:
-    from fleet.backup.repository import own_kit, read_kit  # noqa: PLC0415 - slow
+    from fleet.backup.repository import keepers  # noqa: PLC0415 - slow
     from fleet.cluster import volumes  # noqa: PLC0415
 
-    name, kit = shell.machine.name, own_kit(shell.settings)
+    name = shell.machine.name
     if held := [each.name for each in volumes.read(shell.settings).on(name) if holds(each.path)]:
         raise refusal("disk-has-volumes", machine=name, volumes=some(held))
-    if kit.exists() and read_kit(kit).address.startswith(f"sftp:{name}:"):
+    if keepers(shell.settings, [shell.machine]):
         raise refusal("disk-has-backups", machine=name)
 
 

@@ -116,13 +116,14 @@ def repository_of(settings: Settings) -> Repository:
 
 
 def keepers(settings: Settings, fleet: Sequence[Machine]) -> list[Machine]:
-    """The machines that keep this home's backups. A machine is known by its host keys."""
+    """The machines that keep this home's backups, also after a renaming or a reinstallation."""
     try:
-        logins = [each.sftp for each in repository_of(settings).both if each.sftp]
+        both = repository_of(settings).both
     except BackupFailed:
         return []
-    keys = {key for login in logins for key in login.host_keys}
-    return [each for each in fleet if not keys.isdisjoint(each.ssh_host_keys or ())]
+    keys = {key for each in both if each.sftp for key in each.sftp.host_keys}
+    names = {each.address.split(":")[1] for each in both if each.address.startswith("sftp:")}
+    return [m for m in fleet if m.name in names or not keys.isdisjoint(m.ssh_host_keys or ())]
 
 
 def is_read_only(settings: Settings, repository: Repository) -> bool:

@@ -35,6 +35,7 @@ from fleet.registry.tables import Base, GrantRow
 from fleet.settings import CHECKOUT, Settings
 from tasks.backup import restore, setup, work
 from tasks.backup.fetch import InRepository
+from tasks.backup.prune import set_reserve
 from tasks.backup.save import save
 from tasks.ssh import ensure_key
 from tasks.volumes.repository import VolumeRepository
@@ -241,15 +242,20 @@ def test_damaged_state_files_change_no_restore(home, tmp_path: Path, has_own_kit
     assert saved == state_of(home)
 
 
-def test_a_copy_in_s3_survives_the_loss_of_all_else(home: Settings, tmp_path: Path) -> None:
-    """Only the setup has the keys in its environment."""
-    used, data = changed(home, backup_repository=None), tmp_path / "data"
-    write_kit(own_kit(used), recovery_kit(home))
+def saved_volume(used: Settings, data: Path) -> tuple[Volume, FolderWithoutSsh]:
     volume = Volume(name="data", machine="a", origin="a", path=str(data))
     folder = FolderWithoutSsh(used, ready_machine("a", "192.0.2.1", ()), str(data))
     data.mkdir()
     (data / "note").write_text("saved")
     VolumeRepository(used).save(volume, folder)
+    return volume, folder
+
+
+def test_a_copy_in_s3_survives_the_loss_of_all_else(home: Settings, tmp_path: Path) -> None:
+    """Only the setup has the keys in its environment."""
+    used, data = changed(home, backup_repository=None), tmp_path / "data"
+    write_kit(own_kit(used), recovery_kit(home))
+    volume, folder = saved_volume(used, data)
 
     def journey() -> None:
         made = run_muster(
@@ -506,9 +512,15 @@ def test_a_kit_reaches_another_machine_and_gives_no_shell(
     setup.adopt(used, made.model_copy(update={"sftp": made.sftp.model_copy(update={"port": port})}))
     second = repository_of(used).model_copy(update={"address": "sftp:other:/repositories/copy"})
     setup.adopt_second(used, second)
+    volume, folder = saved_volume(used, tmp_path / "data")
     assert muster_json(used, "backup", "now")["second"]["succeeded"]
     assert 2 == len(list(sftp_folder.glob("repositories/*/reserve/*")))
-    assert 2 == len(muster_json(used, "backup", "prune")["repositories"])
+    set_reserve(used, second, is_wanted=False)
+    assert 1 == len(list(sftp_folder.glob("repositories/*/reserve/*")))
+    assert 2 == len(list(sftp_folder.glob("repositories/*/volume_*/snapshots/*")))
+    shutil.rmtree(folder.path)
+    VolumeRepository(used).restore(VolumeRepository(used).choose(volume), folder)
+    assert "saved" == Path(folder.path, "note").read_text()
 
     options = ["-F", "none", "-i", key, "-o", f"Port={port}", "-o", "StrictHostKeyChecking=no"]
     options += ["-o", "UserKnownHostsFile=/dev/null", "nobody@127.0.0.1"]

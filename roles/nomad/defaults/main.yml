@@ -26,6 +26,9 @@ nomad_bridge: true
 nomad_ingress: false
 # Megabytes of the free disk space that Nomad does not give to jobs.
 nomad_reserved_disk_mb: 512
+# Let an exec or raw_exec task use swap beyond its `memory`. With false it is killed, as a Docker task is.
+# Going back to true takes a reboot.
+nomad_task_swap: true
 
 # Let Docker tasks bind-mount any path of the machine, and with that become its root.
 nomad_docker_volumes: false

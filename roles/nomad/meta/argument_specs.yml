@@ -50,6 +50,10 @@ argument_specs:
         description: Megabytes of the free disk space that Nomad does not give to jobs.
         type: int
         default: 512
+      nomad_task_swap:
+        description: Let an exec or raw_exec task use swap beyond its memory limit.
+        type: bool
+        default: true
       nomad_docker_volumes:
         description: Let Docker tasks bind-mount any path of the machine.
         type: bool

@@ -35,7 +35,10 @@ _KINDS: dict[object, ColumnKind] = {
     int: "number",
     float: "number",
 }
-_STATES = ("running", "stopped", "failed", "restarting", "activating", "deactivating", "active")
+_STATES = (
+    *("running", "stopped", "failed", "restarting", "activating", "deactivating", "active"),
+    *("data", "unused", "busy"),
+)
 
 
 @dataclass(frozen=True)

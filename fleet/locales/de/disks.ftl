@@ -9,15 +9,6 @@ drives-summary = { $count ->
         [0] { $machine } hat keine ungenutzte Platte.
        *[other] Ungenutzt auf { $machine }: { $names }.
     }
-column-serial = Seriennummer
-column-model = Modell
-column-contents = Inhalt
-panel-drives = Angeschlossene Platten
-row-button-use-disk = Für Daten nutzen
-row-button-release-disk = Nicht mehr nutzen
-value-data = Datenplatte
-value-unused = Ungenutzt
-value-busy = Belegt
 
 operation-use-disk = Die Platte { $serial } von { $machines } { $has_wipe ->
         [1] löschen und für

@@ -96,3 +96,13 @@ value-active = Aktiv
 value-owner = Für alle Rechner
 value-account = Für diesen Benutzer
 value-other = Beim Einrichten oder von Hand
+
+column-serial = Seriennummer
+column-model = Modell
+column-contents = Inhalt
+panel-drives = Angeschlossene Platten
+row-button-use-disk = Für Daten nutzen
+row-button-release-disk = Nicht mehr nutzen
+value-data = Datenplatte
+value-unused = Ungenutzt
+value-busy = Belegt

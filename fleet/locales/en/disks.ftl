@@ -9,15 +9,6 @@ drives-summary = { $count ->
         [0] { $machine } has no unused disk.
        *[other] Unused on { $machine }: { $names }.
     }
-column-serial = Serial number
-column-model = Model
-column-contents = Contents
-panel-drives = Connected disks
-row-button-use-disk = Use for data
-row-button-release-disk = Stop using
-value-data = Data disk
-value-unused = Unused
-value-busy = In use
 
 operation-use-disk = { $has_wipe ->
         [1] Erase the disk { $serial } of { $machines }, and use it

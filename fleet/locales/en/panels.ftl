@@ -96,3 +96,13 @@ value-active = Active
 value-owner = For all machines
 value-account = For this user
 value-other = At setup, or by hand
+
+column-serial = Serial number
+column-model = Model
+column-contents = Contents
+panel-drives = Connected disks
+row-button-use-disk = Use for data
+row-button-release-disk = Stop using
+value-data = Data disk
+value-unused = Unused
+value-busy = In use

@@ -96,6 +96,9 @@ LONGEST = (
     "test_mission_control",
     "test_role_expert",
     "test_voice",
+    "test_backup",
+    "test_dialogue",
+    "test_understanding",
     "test_backup_and_restore",
     "test_agent_page",
     "test_agent_turns",
@@ -167,8 +170,8 @@ def _stop_servers() -> None:
 
 
 def pytest_runtest_logreport(report: pytest.TestReport) -> None:
-    """Show the failure of a long test at once, not half an hour later."""
-    if report.failed and "long" in report.keywords and "PYTEST_XDIST_WORKER" not in os.environ:
+    """Show the failure of a test with servers at once, not half an hour later."""
+    if report.failed and "/unit/" not in report.nodeid and "PYTEST_XDIST_WORKER" not in os.environ:
         sys.stderr.write(f"\n{report.nodeid}\n{report.longreprtext}\n")
 
 

@@ -122,6 +122,8 @@ def test_an_added_volume_reaches_the_inventory_by_the_machines_name(settings) ->
 def test_a_volume_that_would_do_harm_is_refused(settings, volume, machine, path, error) -> None:
     folder_of(settings).mkdir(parents=True)
     (folder_of(settings) / "a.volumes").write_text('{"data": {"path": "/srv/data"}}')
-    cluster = SimpleNamespace(settings=settings, machine=lambda n, **_: SimpleNamespace(name=n))
+    cluster = SimpleNamespace(
+        settings=settings, machine=lambda n, **_: SimpleNamespace(name=n, data_disk=None)
+    )
     with pytest.raises(InvalidRequest, match=error):
         next(add_volume.steps(cluster, volume, machine, path))

@@ -60,8 +60,8 @@ def test_no_button_acts_on_another_account_than_its_row() -> None:
     def buttons(name: str, *, reserved: bool = False) -> list[str]:
         return tools_of("accounts", User(name, 1000, "/home", False, 0, reserved))
 
-    assert ["add_user", "remove_user"] == buttons("anna")
-    assert [] == buttons("Anna") == buttons("root", reserved=True)
+    assert ["add_user", "remove_user"] == buttons("anna") == buttons("Anna")
+    assert [] == buttons(" anna") == buttons("root", reserved=True)
 
 
 def test_a_key_can_be_removed_only_where_muster_added_it() -> None:

@@ -40,6 +40,7 @@ from fleet.backup.volume_backups import inner_path
 from fleet.backup.volume_problems import is_only_on
 from fleet.cluster import servers
 from fleet.cluster.volumes import Placement, Volume, refuse_system_folder
+from fleet.data_disk import moved_folder
 from fleet.errors import BackupFailed
 from fleet.messages import Text, localized, translate
 from fleet.models import Machine
@@ -106,7 +107,9 @@ class BackupTools(ToolSet):
         placement, before = _chosen(state, given)
         backup = _backup_of(before, state, given.get("backup"))
         target = _target(before, given.get("machine", before.machine), known)
-        after = placement.destination(before, target.name, given.get("path"))
+        after = placement.destination(
+            before, target.name, given.get("path") or moved_folder(before, target)
+        )
         if after.path != before.path:
             refuse_system_folder(self.settings, after.path)
         mounts = await on_nomad(

@@ -11,6 +11,7 @@ from fleet.backup.volume_backups import SuspectFolder, VolumeBackup, inner_path
 from fleet.backup.volume_problems import is_only_on
 from fleet.cluster import servers, volumes
 from fleet.cluster.volumes import Volume
+from fleet.data_disk import moved_folder
 from fleet.errors import BackupFailed, InvalidRequest, UnknownMachine, Unreachable
 from fleet.models import Frozen, Machine
 from fleet.names import did_you_mean
@@ -51,7 +52,7 @@ def plan(settings: Settings, fleet: Sequence[Machine], request: Request) -> Plan
     placement = volumes.read(settings)
     before = placement.choose(request.name, request.source)
     target = _member(fleet, request.to) if request.to else holder_of(before, fleet)
-    after = placement.destination(before, target.name, request.path)
+    after = placement.destination(before, target.name, request.path or moved_folder(before, target))
     if after.path != before.path and not before.is_old_copy(target.name, after.path):
         volumes.refuse_system_folder(settings, after.path)
     if (only := inner_path(request.only or "")) and request.to:

@@ -19,6 +19,7 @@ SHARDS = {
     "cluster": ("e2e/test_cluster_up.py", "e2e/test_cluster_of_two.py", "e2e/test_main_job.py"),
     "conditions": ("e2e/test_fault_drill.py", "e2e/test_machine_offline.py"),
     "control-node": ("integration/roles/test_control_node.py", "e2e/test_control_laboratory.py"),
+    "databases": ("e2e/test_live_databases.py",),
     "flows": (
         "integration/flows/test_flow*.py",
         "integration/flows/test_administration.py",

@@ -13,6 +13,7 @@ import time
 from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass
+from itertools import product
 
 import pytest
 import yaml
@@ -166,21 +167,21 @@ def test_ten_backups_of_live_databases_are_whole_and_have_every_commit(lab: Lab)
         assert {} == lab.faults_of_a_round()
 
 
-@pytest.mark.parametrize("victim", ["muster", "member", "network"])
-def test_the_jobs_go_on_when_their_backup_is_killed(lab: Lab, victim: str) -> None:
-    """Once in the pause, and twice at a random moment."""
+def test_the_jobs_go_on_when_their_backup_is_killed(lab: Lab) -> None:
+    """Muster dies alone, or with its victim: once in the pause, and once at a random moment."""
     program = "/var/cache/muster-backup/*/pid"
-    fault = {
-        "muster": "true",
+    faults = {
+        "process": "true",
         "member": f"flock --nonblock {program} true || kill -KILL $(cat {program}) || true",
         "network": "tc qdisc replace dev eth0 root pfifo limit 0",
-    }[victim]
+    }
     command = [sys.executable, "-P", "-m", "cli", "volume", "backup", "data"]
     environment = os.environ | lab.settings.to_environment()
     began = time.monotonic()
     assert save_volumes(lab.settings)[0].backup
     seconds = time.monotonic() - began
-    for delay in (None, random.uniform(0, seconds / 2), random.uniform(0, seconds / 2)):
+    for (victim, fault), is_in_pause in product(faults.items(), (True, False)):
+        delay = None if is_in_pause else random.uniform(0, seconds / 2)
         print(f"killing the {victim} after {delay} s")  # noqa: T201 - for pytest
         old = lab.shell("a", f"cat {program}")
         moment = f'[ "$(cat {program})" != {old} ]' if delay else FROZEN

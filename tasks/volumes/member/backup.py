@@ -56,7 +56,7 @@ class Backup:
         if is_busy and is_nearly_saved and self._cgroups(scan):
             return self._paused_pass(scan)
         for _ in range(_MOST_PASSES):
-            began = time.monotonic()
+            began, unsaved = time.monotonic(), scan.unsaved_bytes
             changed, is_mapped = self._pass(scan, self._options(scan), self._show_progress)
             if not (changed or is_mapped):
                 return {}
@@ -64,7 +64,8 @@ class Backup:
             if not self._cgroups(scan):
                 self._link.ask("inspect", **self._survey(scan))  # it may have been emptied
                 return {"changed": changed}
-            if scan.unsaved_bytes <= _FEW_BYTES or time.monotonic() - began < _LONG_PASS_SECONDS:
+            is_catching_up = _FEW_BYTES < scan.unsaved_bytes < unsaved / 2
+            if not is_catching_up or time.monotonic() - began < _LONG_PASS_SECONDS:
                 break
         return self._paused_pass(scan)
 

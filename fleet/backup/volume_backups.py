@@ -83,15 +83,15 @@ def expired(settings: Settings, backups: Sequence[VolumeBackup]) -> list[VolumeB
     restic cannot decide that, because a volume's older backups may be in another repository.
     """
     ordered = sorted(backups, key=lambda each: each.time)
-    kept = {each for each in ordered if ordered[-1].time - each.time < timedelta(days=2)}
+    kept = {each.id for each in ordered if ordered[-1].time - each.time < timedelta(days=2)}
     for period, count in (
         ("%F", settings.backup_keep_daily),
         ("%G-%V", settings.backup_keep_weekly),
         ("%Y-%m", settings.backup_keep_monthly),
     ):
-        newest = {each.time.astimezone(UTC).strftime(period): each for each in ordered}
+        newest = {each.time.astimezone(UTC).strftime(period): each.id for each in ordered}
         kept.update(list(reversed(newest.values()))[:count])
-    return [each for each in ordered if each not in kept]
+    return [each for each in ordered if each.id not in kept]
 
 
 def share_to_check(stored_bytes: int, checks: int) -> tuple[int, int]:

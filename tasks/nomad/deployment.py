@@ -158,7 +158,7 @@ def wait_until_stable(
 
 def _failures(job: Observed) -> set[TaskFailure]:
     own = (each for allocation in job.allocations for each in failures_of(allocation))
-    return {each for each in own if each.kind != "lost"}
+    return set(filter(lambda each: each.kind != "lost", own))
 
 
 class _Troubles:

@@ -33,6 +33,7 @@ SAMPLES = {
     "service": "cron",
     "zone": "Europe/Berlin",
     "disk": "sdb",
+    "serial": "WD-1",
     "command": ["touch", "/tmp/x"],
     "user": "mia",
     "group": "attic",

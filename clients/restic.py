@@ -98,7 +98,8 @@ class Restic:
 
         Without a password, restic stops once it has found the repository. That takes no CPU time.
         """
-        _, _, errors = self._execute(("cat", "--no-lock", "config"), ANSWER_SECONDS, {})
+        seconds = min(ANSWER_SECONDS, self._seconds or ANSWER_SECONDS)
+        _, _, errors = self._execute(("cat", "--no-lock", "config"), seconds, {})
         if errors and "empty password" not in errors:
             raise failure("open", self.repository, errors)
         self._has_answered = True

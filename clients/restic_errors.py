@@ -33,11 +33,15 @@ class NoRepository(BackupFailed):
     """The address can be read, and has no repository."""
 
 
-class RepositoryLocked(BackupFailed):
+class RepositoryUnavailable(BackupFailed):
+    """The repository cannot be used now, which says nothing about its data."""
+
+
+class RepositoryLocked(RepositoryUnavailable):
     """Another restic works on the repository, or was killed while it did."""
 
 
-class RepositoryFull(BackupFailed):
+class RepositoryFull(RepositoryUnavailable):
     """The repository's disk or quota has no room."""
 
 
@@ -94,17 +98,17 @@ def _full(command: str, name: str) -> BackupFailed:
 def _unopened(repository: Repository, lower: str, cause: str) -> BackupFailed | None:
     name = repository.name
     if "host key verification failed" in lower:
-        return BackupFailed(
+        return RepositoryUnavailable(
             f"The machine of the backup repository {name} has unknown SSH host keys.",
             remedy="If it was reinstalled, its backups may be gone. Run: muster backup setup",
         )
     if "x509:" in lower:
-        return BackupFailed(
+        return RepositoryUnavailable(
             f"The certificate of the backup repository {name} is not trusted: {cause}",
             remedy="Check its name and this computer's clock, or add its CA to this computer.",
         )
     if _REFUSED.search(lower):
-        return BackupFailed(
+        return RepositoryUnavailable(
             f"The backup repository {name} refused the login: {cause}",
             remedy=f"Check DenyUsers and DenyGroups of its sshd for {repository.sftp.user}, then "
             "run `muster backup setup` again."
@@ -118,9 +122,9 @@ def _unopened(repository: Repository, lower: str, cause: str) -> BackupFailed | 
             "there: muster backup setup",
         )
     if _UNREACHABLE.search(lower):
-        return BackupFailed(
+        return RepositoryUnavailable(
             f"The backup repository {name} does not answer: {cause}",
-            remedy="Check that its machine is on and has this address, then try again.",
+            remedy="Wake its machine or switch it on, check its address, then try again.",
         )
     return None
 

@@ -20,7 +20,7 @@ from fleet.backup.repository import Repository, repository_of
 from fleet.backup.volume_backups import BackupEntry, VolumeBackup, inner_path, share_to_check
 from fleet.backup.volume_repositories import of_volume
 from fleet.cluster.volumes import Volume
-from fleet.errors import BackupFailed, InvalidRequest
+from fleet.errors import BackupFailed, InvalidRequest, SetupFailed
 from fleet.remote_text import sanitize
 from fleet.settings import Settings
 
@@ -67,8 +67,12 @@ class VolumeRestic(Restic):
 
     def check_share(self, checks: int) -> tuple[int, int]:
         """Check the structure and read the next share; return the bytes read, and all bytes."""
-        with self.open() as files:
-            packs = files.listing("data")
+        try:
+            with self.open() as files:
+                packs = files.listing("data")
+        except SetupFailed:  # without rclone, which only volumes need, the sizes are estimates
+            stats = json.loads(self._run("stats", "--no-lock", "--json", "--mode=raw-data"))
+            packs = {f"{first:02x}": stats["total_size"] // 256 for first in range(256)}
         share, shares = share_to_check(sum(packs.values()), checks)
         self._run_locking("check", f"--read-data-subset={share + 1}/{shares}")
         # restic selects packs by the first byte of their ids.
@@ -171,10 +175,14 @@ class VolumeBackups(VolumeRestic):
             return backup.size or 0
         return sum(each.get("size", 0) for each in self.nodes(backup.id, _ARCHIVE)) - _PADDING
 
+    def exact_size_of(self, archive: VolumeBackup) -> int:
+        """The bytes in an archive's files, without its headers. Reads all of it."""
+        return sum(each.size or 0 for each in self._in_archive(archive, None))
+
     def dump_archive(self, backup: VolumeBackup, stream: IO[bytes] | int) -> None:
         self._run("dump", "--no-lock", backup.id, _ARCHIVE, stdout=stream)
 
-    def _in_archive(self, backup: VolumeBackup, path: str) -> list[BackupEntry]:
+    def _in_archive(self, backup: VolumeBackup, path: str | None) -> list[BackupEntry]:
         """An archive has no index, so all of it is read."""
         reading, writing = os.pipe()
         with ThreadPoolExecutor(1) as pool, open(writing, "wb") as stream:
@@ -183,13 +191,15 @@ class VolumeBackups(VolumeRestic):
         return found.result()
 
 
-def _archive_entries(descriptor: int, path: str) -> list[BackupEntry]:
+def _archive_entries(descriptor: int, path: str | None) -> list[BackupEntry]:
     with open(descriptor, "rb") as stream, tarfile.open(fileobj=stream, mode="r|") as archive:
         entries = (
             _entry(each.name[1:], each.type, each.size, datetime.fromtimestamp(each.mtime, UTC))
             for each in archive
         )
-        found = [each for each in entries if path in {each.path, posixpath.dirname(each.path)}]
+        found = [
+            each for each in entries if path in {None, each.path, posixpath.dirname(each.path)}
+        ]
         stream.read()  # the padding
         return found
 

@@ -22,7 +22,8 @@ def backup_home() -> str:
         log.warning("%s", warning)
     log.info("%s", saved.sentence())
     # A failed volume or copy has its own entry in TODO.md.
-    outcomes = run_step("back up the volumes", lambda: save_volumes(run.settings))
+    with second.also_on_failure(lambda: second.copy(run.settings)):
+        outcomes = run_step("back up the volumes", lambda: save_volumes(run.settings))
     for outcome in outcomes:
         (log.info if outcome.backup else log.warning)("%s", outcome.sentence())
     sentences = [each.sentence() for each in (saved, *outcomes)]

@@ -16,7 +16,8 @@ def check_backup() -> str:
     run, log = current_run(), get_run_logger()
     if not is_configured(run.settings):
         return "No backup repository is set."
-    checked = run_step("check the backup", lambda: check(run.settings))
+    with second.also_on_failure(lambda: second.check(run.settings)):
+        checked = run_step("check the backup", lambda: check(run.settings))
     log.info("%s", checked.sentence())
     if copies := run_step("check a second repository", lambda: second.check(run.settings)):
         (log.info if copies.succeeded else log.warning)("%s", copies.text)

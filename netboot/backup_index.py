@@ -18,6 +18,7 @@ from fleet.host import locks
 from fleet.settings import Settings
 
 RESTIC_SECONDS = 60.0
+_LARGEST_ARCHIVE = 500_000_000
 _FRESH_SECONDS = 900.0
 _RETRY_SECONDS = 120.0
 _WAIT_SECONDS = 2.0
@@ -88,6 +89,11 @@ class BackupIndex:
             )
             if not chosen:
                 raise BackupFailed(f"The repository has no backup {backup} of a volume.")
+            if not chosen[0].root and stored.size_of(chosen[0]) > _LARGEST_ARCHIVE:
+                raise BackupFailed(
+                    f"Backup {backup} is one large archive, which takes minutes to list.",
+                    remedy=f"Run: muster volume files VOLUME --backup {backup}",
+                )
             entries = stored.contents(chosen[0], path)
         found = [e for e in entries if search.casefold() in e.path.rpartition("/")[2].casefold()]
         return BackupFolder(entries=tuple(found[:_MOST_ENTRIES]), count=len(found))

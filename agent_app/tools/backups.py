@@ -291,7 +291,8 @@ def _chosen(state: BackupOverview, given: Arguments) -> tuple[Placement, Volume]
 
 def _backup_of(volume: Volume, state: BackupOverview, wanted: str | None) -> StoredBackup:
     _check_repository(state)
-    if state.listing.error:
+    # A backup that was listed before will do: the flow wakes a backup machine that sleeps.
+    if state.listing.error and all(each.id != wanted for each in state.listing.backups):
         raise ToolRefused(state.listing.error)
     if state.listing.read_at is None:
         raise localized(ToolRefused, "backup-still-reading")

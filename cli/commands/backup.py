@@ -149,7 +149,7 @@ def check(as_json: AsJson = False) -> None:
     from tasks.backup import fetch, second
 
     loaded = settings_for_machines()
-    with _failure_recorded(loaded, "check"):
+    with _failure_recorded(loaded, "check"), second.also_on_failure(lambda: second.check(loaded)):
         checked = fetch.check(loaded, shown_steps(as_json=as_json))
     copies = _shown(second.check(loaded, shown_steps(as_json=as_json)), as_json=as_json)
     print_result(checked.model_dump() | {"second": copies}, checked.sentence(), as_json)
@@ -179,6 +179,7 @@ def _ensure_programs(address: str) -> None:
 
 def _save(settings: "Settings", *, as_json: bool) -> "tuple[Saved, list[Outcome]]":
     from tasks.backup.save import save
+    from tasks.backup.second import also_on_failure, copy
     from tasks.volumes.backup import save_volumes
 
     with _failure_recorded(settings, "backup"):
@@ -186,7 +187,7 @@ def _save(settings: "Settings", *, as_json: bool) -> "tuple[Saved, list[Outcome]
     typer.echo(saved.sentence(), err=as_json)
     for warning in saved.warnings:
         typer.secho(warning, fg="yellow", err=True)
-    with _failure_recorded(settings, "backup"):
+    with _failure_recorded(settings, "backup"), also_on_failure(lambda: copy(settings)):
         volumes = save_volumes(settings, shown_steps(as_json=as_json))
     for each in volumes:
         typer.echo(each.sentence(), err=as_json or not each.backup)

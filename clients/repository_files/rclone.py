@@ -37,6 +37,7 @@ def remote_of(address: str, environment: Mapping[str, str]) -> tuple[str, dict[s
         return place, {}
     if kind != "s3":
         bucket, _, path = place.partition(":")
+        options |= _azure(bucket, environment) if kind == "azure" else {}
         return f":{_BACKENDS.get(kind, kind)}:{bucket}/{path.lstrip('/')}", options
     scheme, _, place = place.rpartition("//")
     host, _, path = place.partition("/")
@@ -46,6 +47,15 @@ def remote_of(address: str, environment: Mapping[str, str]) -> tuple[str, dict[s
     if region := re.match(r"s3[.-]([a-z]+-[a-z0-9-]+)\.", host):
         options.setdefault("S3_REGION", region[1])
     return f":s3:{path}", options
+
+
+def _azure(container: str, environment: Mapping[str, str]) -> dict[str, str]:
+    """restic takes a bare SAS token, and rclone a URL."""
+    if not (token := environment.get("AZURE_ACCOUNT_SAS", "").lstrip("?")):
+        return {}
+    domain = environment.get("AZURE_ENDPOINT_SUFFIX", "core.windows.net")
+    host = f"{environment.get('AZURE_ACCOUNT_NAME')}.blob.{domain}"
+    return {"AZUREBLOB_SAS_URL": f"https://{host}/{container}?{token}"}
 
 
 @contextmanager

@@ -44,6 +44,7 @@ class Repository(Frozen):
     home_id: str | None = None
     environment: dict[str, str] = Field(default_factory=dict, repr=False, exclude_if=not_)
     second: "Repository | None" = Field(default=None, exclude_if=not_)
+    is_swapped: bool = Field(default=False, exclude_if=not_)
 
     @field_validator("environment")
     @classmethod
@@ -69,7 +70,8 @@ class Repository(Frozen):
                 "The recovery kit has no second repository.",
                 remedy="Use the kit that `muster backup setup --second` wrote.",
             )
-        return self.second.model_copy(update={"second": self.model_copy(update={"second": None})})
+        former = self.model_copy(update={"second": None, "is_swapped": False})
+        return self.second.model_copy(update={"second": former, "is_swapped": not self.is_swapped})
 
     @property
     def name(self) -> str:
@@ -112,6 +114,9 @@ def repository_of(settings: Settings) -> Repository:
     kit = Repository.from_file(own_kit(settings))
     if kit and kit.address == address:  # it has the credentials, and the second repository
         return kit.model_copy(update={"password": password})
+    if kit and kit.second and kit.second.address == address:
+        # After `restore --second`, the setting still names the repository that was lost.
+        return kit if kit.is_swapped else kit.swapped()
     return Repository(address=address, password=password)
 
 

@@ -34,6 +34,9 @@ class Status(Frozen):
     is_on_second_disk: bool = False
     checked_at: datetime | None = None
     copied_at: datetime | None = None
+    checks: int = 0
+    second_checks: int = 0
+    """Passed checks select the next share of the data, so a damaged share is read again."""
     failures: dict[str, str] = Field(default_factory=dict)
 
 

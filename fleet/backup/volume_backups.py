@@ -69,6 +69,8 @@ class SuspectFolder(BackupFailed):
 def refuse_suspect(name: str, last: Latest, now: Survey) -> None:
     """Raise SuspectFolder if a mount or nearly all data has gone since the last backup."""
     remedy = f"If that is intended: muster volume backup {name} --as-is"
+    if last.suspicion == "incomplete":
+        raise SuspectFolder("incomplete", "Its restore left out damaged files.", remedy)
     if gone := [each for each in last.mounts if each not in now.mounts]:
         raise SuspectFolder("unmounted", f"{sanitize(gone[0])} is not mounted any more.", remedy)
     size = last.size or 0

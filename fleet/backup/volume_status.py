@@ -14,7 +14,7 @@ from fleet.models import Frozen
 from fleet.settings import Settings
 
 _FILE = "volume-backups.json"
-Suspicion = Literal["unmounted", "shrunk"]
+Suspicion = Literal["unmounted", "shrunk", "incomplete"]
 
 
 class Latest(Frozen):

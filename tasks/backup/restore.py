@@ -165,10 +165,12 @@ def _continue_backups(
     )
     configured = settings.backup_repository and settings.backup_repository.get_secret_value()
     if configured != repository.address:
-        # The owner's kit may be older than the second repository.
-        saved = Repository.from_file(home / KIT)
-        second = saved.second if saved and saved.address == repository.address else None
-        kit = {"home_id": backup.home_id, "second": repository.second or second}
+        # The second repository may have been set, changed or given up since the kit was copied.
+        kits = (Repository.from_file(each / KIT) for each in (settings.home, home))
+        newest = next(
+            (kit for kit in kits if kit and kit.address == repository.address), repository
+        )
+        kit = {"home_id": backup.home_id, "second": newest.second}
         write_kit(home / KIT, repository.model_copy(update=kit))
 
 

@@ -1,6 +1,7 @@
 """The second repository: a copy of all backups, which opens without the first."""
 
 from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
 from datetime import UTC, datetime
 from functools import partial
 
@@ -31,8 +32,19 @@ def copy(settings: Settings, step: work.Steps = work.quietly) -> Outcome | None:
 
 
 def check(settings: Settings, step: work.Steps = work.quietly) -> Outcome | None:
-    """Check it, and read this week's share of its data. None without a second repository."""
+    """Check it, and read the next share of its data. None without a second repository."""
     return _recorded(settings, "second_check", _check, step, "check")
+
+
+@contextmanager
+def also_on_failure(then: Callable[[], object]) -> Iterator[None]:
+    """The second repository matters most when the first fails, so its work is not skipped."""
+    try:
+        yield
+    except MusterError:
+        with suppress(MusterError):
+            then()
+        raise
 
 
 def _recorded(
@@ -90,13 +102,14 @@ def _copy_volumes(
 
 
 def _check(settings: Settings, second: Repository) -> str:
-    copies, week = VolumeBackups(settings, second), datetime.now(UTC).toordinal() // 7
+    copies, checks = VolumeBackups(settings, second), status.read(settings.home).second_checks
     latest = volume_status.read(settings)
     parts = [copies.own(name) for name, each in latest.items() if each.copied_to == second.name]
     amounts = []
     for each in (copies, *parts):
         each.probe()
-        amounts.append(each.check_share(week))
+        amounts.append(each.check_share(checks))
+    status.update(settings.home, second_checks=checks + 1)
     read, stored = (size_text(sum(column)) for column in zip(*amounts, strict=True))
     return f"Read {read} of {stored} in {second.name} without an error."
 

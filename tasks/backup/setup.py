@@ -61,12 +61,14 @@ def at_address(
     Its credentials come from `variables`, else from the present kit.
     """
     kit = Repository.from_file(own_kit(settings))
-    known = next((e.environment for e in kit.both if e.address == address), {}) if kit else {}
+    known = next((each for each in kit.both if each.address == address), None) if kit else None
+    given = credentials_for(address, variables or {})
     return Repository(
         address=address,
         password=_password(settings),
         home_id=_home_id(settings),
-        environment=known | credentials_for(address, variables or {}),
+        environment=known.environment | given if known else given,
+        sftp=known.sftp if known else None,
     )
 
 
@@ -91,7 +93,9 @@ def adopt(settings: Settings, repository: Repository) -> None:
     kit = Repository.from_file(own_kit(settings))
     second = kit.second if kit and kit.second and kit.second.address != repository.address else None
     restic = Restic(settings, repository)
-    if second:
+    if kit and second:
+        if kit.address == repository.address and kit.environment == second.environment != {}:
+            second = second.model_copy(update={"environment": repository.environment})  # new keys
         _check_pair(repository, second)
     try:
         restic.snapshots()

@@ -124,11 +124,12 @@ def _attempt(
         with step(f"back up the volume {volume}") as progress:
             backup = _save(repository, jobs, machine, as_is, progress)
     except MusterError as error:
-        saved_at = volume_status.read(settings).get(volume.id, Latest()).saved_at
+        last = volume_status.read(settings).get(volume.id, Latest())
         # The age of its last backup raises an alert in time.
-        if isinstance(error, Unreachable) and machine.health.status == "off" and saved_at:
+        if isinstance(error, Unreachable) and machine.health.status == "off" and last.saved_at:
             return outcome()
-        suspicion = error.suspicion if isinstance(error, SuspectFolder) else None
+        lasting = last.suspicion if last.suspicion == "incomplete" else None
+        suspicion = error.suspicion if isinstance(error, SuspectFolder) else lasting
         failure = error.detail if isinstance(error, Unreachable) else str(error)
         with suppress(OSError):
             recorded = error.detail if suspicion else failure

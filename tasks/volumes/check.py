@@ -3,8 +3,9 @@
 import subprocess
 from datetime import UTC, datetime
 
+from clients.restic_errors import RepositoryUnavailable
 from clients.volume_backups import VolumeBackups
-from fleet.backup import volume_status
+from fleet.backup import status, volume_status
 from fleet.backup.volume_backups import size_text
 from fleet.backup.volume_repositories import volume_ids
 from fleet.backup.volume_status import Latest
@@ -40,13 +41,17 @@ def check_volumes(settings: Settings, step: work.Steps = work.quietly) -> Verifi
             with step(f"check the volume {name}"):
                 if amount := _check(settings, repository, volume_id, volume_id in names):
                     amounts[name] = amount
+        except RepositoryUnavailable:
+            raise
         except BackupFailed as error:
             volume_status.update(settings, volume_id, damage=error.detail)
             failures.append(f"The volume {name} failed its check. {error.detail}")
     if failures:
         raise BackupFailed(" ".join(failures), remedy="See docs/volume-backups.md, 'Damage'.")
     with step("read older backups"):
-        others = repository.check_share(datetime.now(UTC).toordinal() // 7)
+        checks = status.read(settings.home).checks
+        others = repository.check_share(checks)
+    status.update(settings.home, checks=checks + 1)
     read, stored = map(sum, zip(others, *amounts.values(), strict=True))
     return Verified(read=read, stored=stored, volumes=tuple(amounts))
 

@@ -7,7 +7,14 @@ from functools import partial
 from clients.restic import NoRepository
 from clients.volume_backups import VolumeBackups, VolumeRestic
 from fleet.backup import pauses, volume_status
-from fleet.backup.volume_backups import VolumeBackup, expired, inner_path, refuse_suspect
+from fleet.backup.volume_backups import (
+    Survey,
+    SuspectFolder,
+    VolumeBackup,
+    expired,
+    inner_path,
+    refuse_suspect,
+)
 from fleet.backup.volume_repositories import name_of, volume_ids
 from fleet.backup.volume_status import Latest
 from fleet.cluster.volumes import Volume
@@ -63,7 +70,7 @@ class VolumeRepository(VolumeBackups):
                 progress,
                 machine=volume.machine,
                 tags=self.tags(volume.id),
-                inspect=partial(refuse_suspect, volume.name, Latest() if as_is else last),
+                inspect=partial(self._inspect, volume, Latest() if as_is else last),
                 on_pause=partial(self._announce, pause),
             )
             try:
@@ -92,16 +99,14 @@ class VolumeRepository(VolumeBackups):
 
         Returns where the old files are. Raises PartlyRestored if some files are damaged.
         """
-        result, only = _Result(), inner_path(only)
-        if backup.root is None:
-            with folder.writing() as stream:
-                self.dump_archive(backup, stream)
-        else:
-            request = {"action": "restore", "backup": backup.id, "root": backup.root, "only": only}
-            request["work"] = folder.prepare()
-            with self.own(backup.volume).open() as files:
-                reading = Reading(files, lambda _: None)
-                result = self._transfer(backup.volume, folder, reading, request)
+        only = inner_path(only)
+        result = self._unpack(backup, folder, only)
+        if result.damaged and (copy := self._copy_of(backup)):
+            with suppress(BackupFailed):
+                if not copy[0]._unpack(copy[1], folder, only).damaged:
+                    result = _Result()
+            if result.damaged:  # that attempt has discarded the unpacked files
+                result = self._unpack(backup, folder, only)
         remedy = "Try an older backup: muster volume restore VOLUME --only PATH --backup ID"
         if (only or ".") in result.damaged:
             raise BackupFailed(f"{only or '/'} is damaged in backup {backup.id}.", remedy=remedy)
@@ -119,8 +124,30 @@ class VolumeRepository(VolumeBackups):
                 remedy=remedy,
             )
             error.kept = kept
+            with suppress(OSError):
+                volume_status.update(
+                    self._settings, backup.volume, suspicion="incomplete", failure=error.detail
+                )
             raise error
         return kept
+
+    def _unpack(self, backup: VolumeBackup, folder: RemoteFolder, only: str) -> _Result:
+        if backup.root is None:
+            with folder.writing() as stream:
+                self.dump_archive(backup, stream)
+            return _Result()
+        request = {"action": "restore", "backup": backup.id, "root": backup.root, "only": only}
+        request["work"] = folder.prepare()
+        with self.own(backup.volume).open() as files:
+            return self._transfer(backup.volume, folder, Reading(files, lambda _: None), request)
+
+    def _copy_of(self, backup: VolumeBackup) -> "tuple[VolumeRepository, VolumeBackup] | None":
+        """The same backup in the other repository, where it has another id."""
+        with suppress(BackupFailed):
+            other = VolumeRepository(self._settings, self.repository.swapped())
+            same = (each for each in other.backups(backup.volume) if each.time == backup.time)
+            return next(((other, each) for each in same), None)
+        return None
 
     def prune_volumes(self, *, keep_unfinished: bool = False) -> None:
         """Delete each volume's backups that are past their retention, and all unused data.
@@ -155,6 +182,17 @@ class VolumeRepository(VolumeBackups):
             return last.model_copy(update={"size": size})
         return last
 
+    def _inspect(self, volume: Volume, last: Latest, now: Survey) -> None:
+        """An archive of small files is mostly headers, so its own size proves no loss."""
+        try:
+            refuse_suspect(volume.name, last, now)
+        except SuspectFolder:
+            backups = self.backups(volume) if last.files is None else ()
+            if not backups or backups[-1].root:
+                raise
+            exact = last.model_copy(update={"size": self.exact_size_of(backups[-1])})
+            refuse_suspect(volume.name, exact, now)
+
     def _prepared(self, volume: Volume) -> VolumeRestic:
         own = self.own(volume.id)
         try:
@@ -163,8 +201,12 @@ class VolumeRepository(VolumeBackups):
             self.snapshots()  # create nothing in the place of a disk that is not mounted
             own.create()
             own.use_quick_key()
+            last = volume_status.read(self._settings).get(volume.id, Latest())
+            # Setting a damaged repository aside is its repair.
+            is_lost = last.saved_in == self.repository.name and not last.damage
+            damage = f"Its earlier backups are gone from {last.saved_in}." if is_lost else None
             volume_status.update(
-                self._settings, volume.id, damage=None, verified_at=None, verified_share=None
+                self._settings, volume.id, damage=damage, verified_at=None, verified_share=None
             )
         return own
 

@@ -91,7 +91,7 @@ function ConditionItem({ condition }) {
     // Not the condition's fix: that would be to connect or replace the disk.
     condition.kind === "disk_gone" && action("forget_disk", { machine, disk: condition.subject }, "quiet"),
     remedy?.includes("muster volume restore") && h(RestoreButtons, { machine, name: condition.subject }),
-    ["volume_shrunk", "volume_unmounted"].includes(condition.kind) &&
+    ["volume_shrunk", "volume_unmounted", "volume_incomplete"].includes(condition.kind) &&
       action("backup_volume_as_is", { volume: condition.subject, source: machine }, "quiet"),
     until
       ? action("unmute", { condition: id }, "quiet")

@@ -7,3 +7,5 @@ condition-volume-backup-damaged = die Sicherungen des Volumes { $subject } haben
 condition-volume-backup-damaged-remedy = Siehe „Damage“ in docs/volume-backups.md, und führe dann aus: muster backup check
 condition-volume-backup-same-machine = die einzige Sicherung des Volumes { $subject } liegt auf demselben Rechner
 condition-volume-backup-same-machine-remedy = Verschiebe das Volume, oder richte anderswo ein zweites Repository ein: muster backup setup --second
+condition-volume-incomplete = das Volume { $subject } wurde ohne seine beschädigten Dateien wiederhergestellt und wird nicht gesichert
+condition-volume-incomplete-remedy = Hole sie aus einer älteren Sicherung oder verzichte auf sie. Danach: muster volume backup { $subject } --as-is

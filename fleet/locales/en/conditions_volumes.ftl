@@ -7,3 +7,5 @@ condition-volume-backup-damaged = the backups of the volume { $subject } failed 
 condition-volume-backup-damaged-remedy = See “Damage” in docs/volume-backups.md, then run: muster backup check
 condition-volume-backup-same-machine = the volume { $subject } has its only backup on the same machine
 condition-volume-backup-same-machine-remedy = Move the volume, or add a second repository elsewhere: muster backup setup --second
+condition-volume-incomplete = the volume { $subject } was restored without its damaged files, and is not backed up
+condition-volume-incomplete-remedy = Restore them from an older backup, or do without them. Then run: muster volume backup { $subject } --as-is

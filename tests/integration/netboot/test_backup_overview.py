@@ -95,7 +95,7 @@ def test_a_repository_that_hangs_delays_no_request(
     monkeypatch.setattr("netboot.backup_index.RESTIC_SECONDS", 1)
     index = BackupIndex()
     assert Listing() == index.listing(home)
-    assert "ran for over 1 s" in wait_for("the error", lambda: index.listing(home).error, 60)
+    assert "timed out after 1 s" in wait_for("the error", lambda: index.listing(home).error, 60)
 
 
 def test_only_the_homes_own_key_gets_the_kit(home: Settings, api: TestClient) -> None:

@@ -212,6 +212,7 @@ def test_a_bad_block_fails_the_check_and_costs_one_file(home, repository, volume
     backup = repository.save(volume, at(home, data))
     assert "Read 1.1 MB of 1.1 MB (100%)" in check_volumes(home).sentence()
     verified_at = volume_status.read(home)[volume.id].verified_at
+    copy = shutil.copytree(repository.repository.folder, data.parent / "copy")
     with max(packs(repository), key=os.path.getsize).open("r+b") as pack:
         pack.seek(5000)
         pack.write(b"XXXX")
@@ -222,6 +223,31 @@ def test_a_bad_block_fails_the_check_and_costs_one_file(home, repository, volume
     with pytest.raises(PartlyRestored, match=r"damaged files \(1\): big: 1\."):
         repository.restore(backup, at(home, data.parent / "new"))
     assert ["note"] == os.listdir(data.parent / "new")
+    assert "volume_incomplete" in conditions(home)
+    with pytest.raises(SuspectFolder, match="left out damaged files"):
+        repository.save(volume, at(home, data))
+
+    first = repository.repository
+    both = first.model_copy(update={"second": first.model_copy(update={"address": str(copy)})})
+    VolumeRepository(home, both).restore(backup, at(home, data.parent / "new"))
+    assert (data / "big: 1").read_bytes() == (data.parent / "new" / "big: 1").read_bytes()
+    assert ["volume_backup_damaged"] == conditions(home)
+
+
+def test_lost_backups_are_reported_although_a_new_one_succeeds(home, repository, volume, data):
+    repository.save(volume, at(home, data))
+    shutil.rmtree(repository.own(volume.id).repository.folder)
+    repository.save(volume, at(home, data))
+    assert ["volume_backup_damaged"] == conditions(home)
+
+
+def test_an_archives_headers_do_not_count_as_lost_data(home, repository, volume, data) -> None:
+    for number in range(800):
+        (data / str(number)).write_text("small")
+    with subprocess.Popen(["tar", "-cC", data, "--posix", "."], stdout=subprocess.PIPE) as tar:
+        options = ("--stdin", "--stdin-filename=volume.tar", f"--tag={repository.tags(volume.id)}")
+        repository._run("backup", *options, stdin=tar.stdout)
+    assert 801 == repository.save(volume, at(home, data)).files
 
 
 def test_one_file_or_folder_is_listed_and_restored(home, repository, volume, data) -> None:

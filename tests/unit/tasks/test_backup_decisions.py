@@ -9,7 +9,7 @@ from sqlalchemy import make_url
 from clients import restic
 from fleet import todo
 from fleet.backup import contents, problems, status
-from fleet.backup.repository import Repository, read_kit
+from fleet.backup.repository import Repository, own_kit, read_kit, repository_of, write_kit
 from fleet.errors import BackupFailed, InvalidRequest
 from fleet.health.exporter import Filesystem
 from fleet.health.models import Health
@@ -183,3 +183,22 @@ def test_the_proposed_machine_is_another_healthy_one_with_the_most_room() -> Non
     assert "big" == propose([*unfit, machine("small", 1), machine("big", 2)], {"self"}).name
     with pytest.raises(InvalidRequest, match="No other machine"):
         propose(unfit, {"self"})
+
+
+@pytest.mark.parametrize(
+    ("setting", "is_swapped", "used"),
+    [("/a", False, "/a"), ("/b", False, "/b"), ("/a", True, "/b")],
+)
+def test_a_setting_keeps_the_kits_second_repository(tmp_path, setting, is_swapped, used) -> None:
+    settings = Settings(home=tmp_path, backup_repository=setting, backup_password="x")
+    kit = Repository(address="/a", password="x", second=Repository(address="/b", password="x"))
+    write_kit(own_kit(settings), kit.swapped() if is_swapped else kit)
+    assert (used, 2) == (repository_of(settings).address, len(repository_of(settings).both))
+
+
+def test_a_kit_sets_only_credentials_and_an_older_one_stays_unchanged() -> None:
+    variables = {"PATH": "/tmp", "AWS_ACCESS_KEY_ID": "id"}
+    kit = Repository(address="s3:host/bucket", password="x", environment=variables)
+    assert {"AWS_ACCESS_KEY_ID": "id"} == kit.environment
+    released = {"format", "address", "password", "sftp", "home_id"}
+    assert released == Repository(address="/a", password="x").model_dump().keys()

@@ -179,6 +179,8 @@ def release() -> None:
     if MOUNT.is_mount():
         run("umount", MOUNT)
     _configure("")
+    if MOUNT.is_mount():  # systemd mounts all of fstab again whenever a unit starts
+        run("umount", MOUNT)
     if BACKUPS.is_symlink() and BACKUPS.readlink() == _ON_DISK:
         BACKUPS.unlink()
     if MOUNT.exists():

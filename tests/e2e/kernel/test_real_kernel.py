@@ -155,11 +155,13 @@ def test_a_new_volume_lands_on_the_disk(lab: KernelCluster) -> None:
 
 
 def test_names_resolve_after_a_reboot(lab: KernelCluster) -> None:
-    """It boots without the second disk."""
+    """It boots without the second disk. Containers are stopped in order."""
+    container = lab.member.run("docker ps --quiet --latest")
     lab.member.power_off()
     lab.boot()
     assert_names_resolve(lab, EXEC, DOCKER)
     assert "0" == lab.member.run("systemctl show --value --property=NRestarts consul")
+    assert container in lab.member.run("journalctl --boot=-1 --identifier=nomad-stop-tasks")
 
 
 def test_without_the_disk_other_jobs_run_and_nothing_takes_its_place(lab: KernelCluster) -> None:

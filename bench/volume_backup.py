@@ -38,7 +38,7 @@ for n in random.sample(range(files), changed):
 _JOB = """cd /sys/fs/cgroup; [ ! -d freezer ] || cd freezer; mkdir nomad-$2
 setsid sh -c 'while sleep 0.5; do echo; done' >$1/log 2>&1 </dev/null &
 echo $! >nomad-$2/cgroup.procs"""
-_MEMORY = "until read -t 0.1; do echo $(ps -C restic,python3 -o rss=); done"
+_MEMORY = "while read -t 0.1; [ $? -gt 128 ]; do echo $(ps -C restic,python3 -o rss=); done"
 
 
 def measure() -> list[Figure]:

@@ -164,7 +164,9 @@ def test_a_repositorys_credentials_reach_no_run(page: Page, site: Site) -> None:
     approve(page, "→ rest:http://127.0.0.1:9/…")
 
     with closing(Prefect(site.settings)) as prefect:
-        run = next(each for each in prefect.recent_runs() if each.flow == "setup-backup")
+        [run] = wait_for(
+            "the run", lambda: [e for e in prefect.recent_runs() if e.flow == "setup-backup"]
+        )
     site.prefect.set_state(run.id, "CANCELLED", "")
     assert "hush-4711" not in run.model_dump_json()
     assert [run.parameters["draft"]] == files_with(site, "hush-4711")

@@ -4,14 +4,16 @@ import json
 import os
 import posixpath
 import tarfile
+import tempfile
 from collections.abc import Collection
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import AbstractContextManager, suppress
 from datetime import UTC, datetime
 from functools import cached_property
+from pathlib import Path
 from typing import IO, Any
 
-from clients.repository_files.files import Files
+from clients.repository_files.files import Files, FolderFiles
 from clients.repository_files.opening import open_files
 from clients.restic import VOLUME_ID_TAG, VOLUME_TAG, NoRepository, Restic
 from clients.restic_keys import quick_key
@@ -118,11 +120,20 @@ class VolumeBackups(VolumeRestic):
             found = self.own(volume_id).listed(self.tags(volume_id))
         except NoRepository:
             return []
-        backups = list[VolumeBackup]()
-        for each in found:
-            with suppress(ValueError):  # a member wrote it
-                backups.append(_backup_of(each, volume_id, (each["paths"] or [""])[0]))
-        return backups
+        return _valid(found, volume_id)
+
+    def examine(
+        self, volume_id: str, files: Files, name: str, content: bytes
+    ) -> list[VolumeBackup]:
+        """The backup that a snapshot's file would add, if any. restic reads it in a local copy."""
+        with tempfile.TemporaryDirectory(prefix="muster-snapshot-") as folder:
+            copy = FolderFiles(Path(folder))
+            for each in ("config", *(f"keys/{key}" for key in files.listing("keys"))):
+                copy.add(each, files.read(each) or b"")
+            copy.add(name, content)
+            local = Repository(address=folder, password=self.own(volume_id).repository.password)
+            found = VolumeRestic(self._settings, local).listed(self.tags(volume_id))
+        return _valid(found, volume_id)
 
     def backups(self, volume: Volume | str) -> list[VolumeBackup]:
         """The backups of a volume or of a volume's id, oldest first."""
@@ -209,6 +220,14 @@ def _entry(path: str, stored_kind: object, size: int, time: Any) -> BackupEntry:
     return BackupEntry(
         path=name.lstrip("/"), kind=kind, size=size if kind == "file" else None, changed_at=time
     )
+
+
+def _valid(snapshots: list[dict[str, Any]], volume_id: str) -> list[VolumeBackup]:
+    backups = list[VolumeBackup]()
+    for each in snapshots:
+        with suppress(ValueError):  # a member wrote it
+            backups.append(_backup_of(each, volume_id, (each["paths"] or [""])[0]))
+    return backups
 
 
 def _backup_of(found: dict[str, Any], volume_id: str, root: str | None) -> VolumeBackup:

@@ -1,9 +1,10 @@
 """Store a volume's folder in its repository, restore it, and delete old backups."""
 
-from collections.abc import Callable
-from contextlib import suppress
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, contextmanager, suppress
 from functools import partial
 
+from clients.repository_files.files import Files
 from clients.restic import NoRepository
 from clients.volume_backups import VolumeBackups, VolumeRestic
 from fleet.backup import pauses, volume_status
@@ -57,12 +58,12 @@ class VolumeRepository(VolumeBackups):
         Raises SuspectFolder if it seems to have lost its data, unless `as_is`.
         """
         record = partial(volume_status.update, self._settings, volume.id)
-        last, own = self._expected(volume), self._prepared(volume)
-        if last.is_interrupted:
-            with suppress(BackupFailed):  # then the data is sent again
-                own.adopt_packs()
-        record(is_interrupted=True)
-        with own.open() as files:
+        last, own = self._expected(volume), self.own(volume.id)
+        with self._opened(volume, own) as files:
+            if last.is_interrupted:
+                with suppress(BackupFailed):  # then the data is sent again
+                    own.adopt_packs()
+            record(is_interrupted=True)
             if files.listing("locks"):
                 own.unlock()
             saving = Saving(
@@ -73,11 +74,9 @@ class VolumeRepository(VolumeBackups):
                 inspect=partial(self._inspect, volume, Latest() if as_is else last),
                 on_pause=partial(self._announce, pause),
             )
-            try:
-                request = {"action": "backup", "pause": pause and pause.model_dump()}
-                result = self._transfer(volume.id, folder, saving, request)
-            finally:
-                backup = self._accepted(volume, saving)
+            request = {"action": "backup", "pause": pause and pause.model_dump()}
+            result = self._transfer(volume.id, folder, saving, request)
+            backup = self._accepted(volume, saving)
         if not (backup and saving.survey):
             raise BackupFailed(f"{volume.machine} has stored no valid backup of {volume.name}.")
         record(
@@ -193,10 +192,21 @@ class VolumeRepository(VolumeBackups):
             exact = last.model_copy(update={"size": self.exact_size_of(backups[-1])})
             refuse_suspect(volume.name, exact, now)
 
-    def _prepared(self, volume: Volume) -> VolumeRestic:
-        own = self.own(volume.id)
+    @contextmanager
+    def _opened(self, volume: Volume, own: VolumeRestic) -> Iterator[Files]:
+        """The files of the volume's repository, which is created if it is missing."""
+        with ExitStack() as stack:
+            files = None
+            if own.repository.sftp:  # saves a login; if this fails, restic finds the cause
+                with suppress(BackupFailed):
+                    files = stack.enter_context(own.open())
+            if not (files and files.read("config")):
+                self._create_if_missing(volume, own)
+            yield files or stack.enter_context(own.open())
+
+    def _create_if_missing(self, volume: Volume, own: VolumeRestic) -> None:
         try:
-            own.snapshots()
+            own.probe()
         except NoRepository:
             self.snapshots()  # create nothing in the place of a disk that is not mounted
             own.create()
@@ -208,7 +218,6 @@ class VolumeRepository(VolumeBackups):
             volume_status.update(
                 self._settings, volume.id, damage=damage, verified_at=None, verified_share=None
             )
-        return own
 
     def _transfer(
         self, volume_id: str, folder: RemoteFolder, answers: Reading, request: dict
@@ -220,13 +229,13 @@ class VolumeRepository(VolumeBackups):
         return folder.run_restic(request, answers, _Result.model_validate)
 
     def _accepted(self, volume: Volume, saving: Saving) -> VolumeBackup | None:
-        """The new backup. One with another time is deleted, since it could age good ones out."""
-        stored = self.stored_as_files(volume.id) if saving.snapshot else ()
-        backup = next((each for each in stored if each.id == saving.snapshot), None)
-        if backup and backup.time != saving.time:
-            self.own(volume.id).delete([backup.id], frees_space=False)
-            return None
-        return backup
+        """Add the new snapshot, unless it has another time, which could age good ones out."""
+        if saving.snapshot:
+            for backup in self.examine(volume.id, saving.files, *saving.snapshot):
+                if backup.time == saving.time:
+                    saving.files.add(*saving.snapshot)
+                    return backup
+        return None
 
     def _announce(self, pause: Pause | None, is_over: bool) -> None:
         if pause:

@@ -77,7 +77,8 @@ class Saving(Reading):
     on_pause: Callable[[bool], None]
     survey: Survey | None = None
     time: datetime | None = None
-    snapshot: str | None = None
+    snapshot: tuple[str, bytes] | None = None
+    """Its name and content. The caller examines it, and then adds it."""
 
     def _answer(self, request: Message, body: bytes, /) -> tuple[Message, bytes]:
         match request:
@@ -104,5 +105,6 @@ class Saving(Reading):
         if kind not in {"data", "index", "snapshots"} or not is_intact:
             raise ValueError(f"adding {name[:100]!r} with this content is not allowed")
         if kind == "snapshots":
-            self.snapshot = digest[:8]
-        self.files.add(name, content)
+            self.snapshot = name, content
+        else:
+            self.files.add(name, content)

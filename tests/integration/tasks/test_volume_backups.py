@@ -144,6 +144,15 @@ def test_a_failed_session_is_no_backup(home, repository, volume, data, shell, er
         repository.choose(volume)
 
 
+def test_a_snapshot_with_another_time_is_not_stored(home, repository, volume, data) -> None:
+    fake = data.with_name("restic")
+    fake.write_text(f'#!/bin/sh\nexec {shutil.which("restic")} "$@" "--time=2099-01-01 00:00:00"')
+    fake.chmod(0o755)
+    with pytest.raises(BackupFailed, match="no valid backup"):
+        repository.save(volume, at(home, data, f'PATH={fake.parent}:$PATH "$@"'))
+    assert [] == repository.backups(volume)
+
+
 def test_a_restore_without_room_changes_nothing(home, repository, volume, data) -> None:
     (data / "big").write_bytes(os.urandom(2 << 20))
     backup = repository.save(volume, at(home, data))

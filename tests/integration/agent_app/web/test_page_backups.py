@@ -127,7 +127,7 @@ def test_a_restore_needs_the_machines_name(site: Site, page: Page) -> None:
 def test_one_file_of_a_backup_is_found_and_restored(site: Site, page: Page) -> None:
     visit(page, "backups")
     expect(row(page, HOSTILE)).to_contain_text("3 MB · Files: 2")
-    expect(row(page, HOSTILE)).to_contain_text("of its data read")
+    expect(row(page, HOSTILE)).to_contain_text("% read")
     take_screenshot(page, "backups-volumes")
     press(row(page, HOSTILE), "Files")
     files = page.get_by_role("dialog")

@@ -1,4 +1,4 @@
-"""The shards of `./muster test long`. Each passes alone, in at most 30 minutes on 2 cores."""
+"""The shards of `./muster test long`. Each must pass alone, within 30 minutes on 2 idle cores."""
 
 from collections.abc import Sequence
 

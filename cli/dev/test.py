@@ -15,7 +15,7 @@ def test(context: typer.Context) -> None:
     skipped and listed at the end; with CI=true such a skip is a failure.
 
     `./muster test long` runs tests that take minutes each: control node setup by the playbook,
-    frozen packages, killed runs and PC boots. `--shard NAME` runs one part, in at most 30 minutes;
+    frozen packages, killed runs and PC boots. `--shard NAME` runs one part;
     CONTRIBUTING.md says which shard covers which folders.
 
     `./muster test metal` installs PCs in QEMU from empty disks, also on the whole journey from a

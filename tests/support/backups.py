@@ -25,7 +25,7 @@ from tasks.volumes.folder import SCRIPT, RemoteFolder
 from tests.support.command_line import run_muster
 from tests.support.health import add_ready
 
-_OUTCOMES = ("backup.json", "volume-backups.json")
+_OF_BACKUPS = ("home-id.json", "backup.json", "volume-backups.json")
 PASSWORD = "made-up-password-4711"
 
 
@@ -99,7 +99,7 @@ def state_of(settings: Settings) -> dict[str, Any]:
         state["agent"] = database.execute("SELECT name FROM sqlite_master").fetchall()
     for folder in (settings.home, settings.site):
         for name in contents.files_below(folder):
-            if contents.is_saved(name) and ".db" not in name.name and name.name not in _OUTCOMES:
+            if contents.is_saved(name) and ".db" not in name.name and name.name not in _OF_BACKUPS:
                 state[str(name)] = (folder / name).read_text(), (folder / name).stat().st_mode
     return state
 

@@ -207,6 +207,7 @@ def run(settings: Settings, *, lab: LabRequest, check: bool, accept_unsigned: bo
 
     Raises MusterError before anything is started. Later failures are printed, and everything stops.
     """
+    preflight.require_pidfd()
     reporter = Reporter()
     session = Session(settings, lab, reporter, accept_unsigned=accept_unsigned)
     _install_packages(session, reporter)

@@ -4,6 +4,7 @@ import math
 import re
 import sqlite3
 import threading
+import weakref
 from collections import defaultdict
 from collections.abc import Mapping
 from functools import cache
@@ -47,6 +48,7 @@ class Manual:
         self._weights: list[float] = []
         self._lock = threading.Lock()
         self._index = sqlite3.connect(":memory:", check_same_thread=False)
+        weakref.finalize(self, self._index.close)
         self._index.execute(
             "CREATE VIRTUAL TABLE passages USING fts5(page, heading, text, tokenize=porter)"
         )

@@ -4,6 +4,7 @@ import sqlite3
 import threading
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
 from pathlib import Path
 
 import pytest
@@ -105,7 +106,7 @@ def test_two_programs_make_one_registry(
 def test_a_newer_registry_is_refused(sqlite_url: str, tmp_path: Path) -> None:
     """A database of a later Muster is left alone, with a word on what to do."""
     open_registry(sqlite_url).close()
-    with sqlite3.connect(tmp_path / "registry.db") as connection:
+    with closing(sqlite3.connect(tmp_path / "registry.db")) as connection, connection:
         connection.execute("UPDATE alembic_version SET version_num = '9999'")
     connection.close()
     with pytest.raises(SetupFailed, match="newer Muster"):

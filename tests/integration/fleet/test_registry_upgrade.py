@@ -49,7 +49,7 @@ def test_a_registry_of_the_spine_opens_with_its_machines(
         for number, state in enumerate(("ready", "retired", "retired")):
             connection.execute(
                 text(f"{row} (:id, 'node-1', :state, '52:54:00:12:34:56', :now, :now)"),
-                {"id": f"m{number}", "state": state, "now": str(NOW).replace(tzinfo=None)},
+                {"id": f"m{number}", "state": state, "now": f"{NOW:%F %T}"},
             )
     engine.dispose()
     registry = make_registry(url)
@@ -141,7 +141,7 @@ def test_old_hardware_gets_todays_form(url: str, make_registry: Callable[[str], 
     migrate(url, "0002")
     engine = create_engine(url)
     reported = {"cores": 2, "memory_mb": 2048, "odd": {"a": [1]}, "x86_64_level": "lots"}
-    row = {"state": "ready", "now": str(NOW).replace(tzinfo=None), "hardware": json.dumps(reported)}
+    row = {"state": "ready", "now": f"{NOW:%F %T}", "hardware": json.dumps(reported)}
     with engine.begin() as connection:
         connection.execute(
             text(

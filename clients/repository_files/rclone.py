@@ -1,5 +1,6 @@
 """A repository in object storage, which rclone serves on loopback with restic's REST API."""
 
+import os
 import re
 import secrets
 import shutil
@@ -64,6 +65,8 @@ def rclone_files(address: str, environment: Mapping[str, str]) -> Iterator[RestF
         raise SetupFailed("Volumes need rclone for this kind of repository: apt-get install rclone")
     (remote, options), password = remote_of(address, environment), secrets.token_hex(16)
     options |= {"USER": "muster", "PASS": password}
+    if not address.startswith("rclone:"):
+        options["CONFIG"] = os.devnull  # after sudo, HOME may be a folder that we cannot read
     # restic ignores AWS_CA_BUNDLE, and rclone 1.60 fails if it is set.
     variables = {name: value for name, value in environment.items() if name != "AWS_CA_BUNDLE"}
     variables |= {f"RCLONE_{name}": value for name, value in options.items()}

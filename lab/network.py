@@ -8,8 +8,6 @@ Every interface is inside a namespace. The host gets no interface, route or NAT 
 """
 
 import re
-import subprocess
-from pathlib import Path
 
 from fleet.host.namespaces import NETNS_DIR, namespace_path
 from fleet.host.programs import run_checked
@@ -81,10 +79,13 @@ def detach_tap(names: LabNames, number: int) -> None:
 
 
 def down(names: LabNames) -> None:
-    """Remove all namespaces of this laboratory with everything in them."""
+    """Remove all namespaces of this laboratory with everything in them.
+
+    iproute2's mount of /run/netns stays: a namespace that anybody added while it is unmounted
+    could never be deleted.
+    """
     for netns in namespaces_of(names):
         _delete_namespace(netns)
-    _unmount_empty_dir()
 
 
 def namespaces_of(names: LabNames) -> tuple[str, ...]:
@@ -125,12 +126,6 @@ def _add_namespace(netns: str) -> None:
 def _delete_namespace(netns: str) -> None:
     if namespace_path(netns).exists():
         _ip("netns", "del", netns)
-
-
-def _unmount_empty_dir(directory: Path = NETNS_DIR) -> None:
-    """Undo the bind mount that iproute2 makes for the first namespace of a host."""
-    if directory.is_dir() and not any(directory.iterdir()):
-        subprocess.run(["umount", str(directory)], capture_output=True, check=False)
 
 
 def _ip(*arguments: str) -> str:

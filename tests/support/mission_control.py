@@ -104,6 +104,14 @@ def type_to_approve(within: Page | Locator, name: str, typed: str | None = None)
     field.fill(name if typed is None else typed)
 
 
+def deny_open_approvals(settings: Settings) -> None:
+    """An approval that one test leaves would cover the page in all that follow."""
+    headers = {"Authorization": f"Bearer {read_key(settings.chat_key_file)}"}
+    with httpx.Client(headers=headers, trust_env=False, timeout=120) as client:
+        for each in client.get(url := f"{settings.agent_url}/api/approvals").json():
+            client.post(f"{url}/{each['id']}/deny")
+
+
 def approve(page: Page, typed: str = "") -> None:
     if typed:
         type_to_approve(page, typed)

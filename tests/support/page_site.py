@@ -33,6 +33,7 @@ from tests.support.agent_prefect import PrefectStage, prefect_stage
 from tests.support.browser import chromium
 from tests.support.mission_control import (
     api_and_agent,
+    deny_open_approvals,
     post,
     press,
     sign_in,
@@ -174,6 +175,7 @@ def open_page(browser: Browser, site: Site) -> Iterator[Callable[..., Page]]:
     yield make
     for context in browser.contexts:
         context.close()
+    deny_open_approvals(site.settings)
     assert [] == errors
 
 

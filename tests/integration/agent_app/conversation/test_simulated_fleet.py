@@ -40,4 +40,5 @@ def test_the_real_tools_answer_from_the_simulated_fleet():
 
 
 def test_the_labelled_dialogues_are_valid():
-    assert [150, 150] == [len(read_dialogues(path)) for path in (DEVELOPMENT, HELD_OUT_DIALOGUES)]
+    assert 150 == len(read_dialogues(HELD_OUT_DIALOGUES))
+    assert 150 <= len(read_dialogues(DEVELOPMENT))

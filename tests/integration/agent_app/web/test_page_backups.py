@@ -208,7 +208,10 @@ def test_a_lost_repository_keeps_its_last_list(site: Site, repository: Path, pag
         take_screenshot(page, "backups-failed")
         press(row(page, "photos").filter(has_text="/srv/"), "Restore volume")
         press(page, "Continue")
-        expect(page.get_by_role("dialog")).to_contain_text("its disk is mounted")
+        # A listed backup can be chosen, because the flow wakes a backup machine that sleeps.
+        expect(page.get_by_label("Approvals")).to_contain_text("photos")
+        with pytest.raises(AssertionError, match=r"tool-refused.*its disk is mounted"):
+            post(site.settings, "tools/restore_volume", arguments={"volume": "photos"})
     finally:
         shutil.move(away, repository)
         status.record(site.settings.home, "backup", None)

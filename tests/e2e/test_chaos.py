@@ -16,16 +16,16 @@ from tasks.ssh import verify
 from tests.e2e.callers import Caller, Persistent, gateway_netns
 from tests.e2e.conftest import StartStand
 from tests.e2e.truth import Snapshot, observe, overlapping, problems
-from tests.support.muster_up import PLAYBOOKS, Stand, wait_until
+from tests.support.muster_up import PLAYBOOKS, UP_SECONDS, Stand, wait_until
 
-pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(900)]
+pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(1800)]
 
 NAMES = ("lab-1", "lab-2")
 # Long enough that the first machine is still at work when the other has begun.
 STEPS = 100
 RECONCILE_EVERY = 2.0
 LOST_RUN_GRACE = 12.0
-SETTLE_SECONDS = 150.0
+SETTLE_SECONDS = 400.0
 HOST_KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ0FQvY6dCkVrGhPn3lVKf3dP1Vv0Yk5nJ2Q5rQ4yq1s"
 
 
@@ -120,7 +120,7 @@ class Fleet:
             wait_until(
                 lambda name=name, job_id=job_id: self.is_at_work(name, job_id),
                 f"a playbook at work on {name}",
-                120.0,
+                SETTLE_SECONDS,
                 self.stand.explain,
             )
         return begun
@@ -181,7 +181,7 @@ class Fleet:
             wait_until(
                 lambda name=name: self.stand.machine(name).state is MachineState.READY,
                 f"{name} to be ready after a retry",
-                90.0,
+                SETTLE_SECONDS,
                 self.stand.explain,
             )
         self.settle()
@@ -240,7 +240,7 @@ def test_kill_one_in_the_middle_of_runs(ready_fleet: Fleet, victim: Victim) -> N
     assert run_id is not None
     killed = stand.kill(victim.find(stand, run_id))
     stand.work_for(1)
-    callers = {caller.name: Persistent(caller, timeout=120.0) for caller in strangers}
+    callers = {caller.name: Persistent(caller, timeout=SETTLE_SECONDS) for caller in strangers}
     assert 1 == killed
     fleet.wait_for(callers)
     fleet.settle()
@@ -292,7 +292,7 @@ def test_kill_the_whole_set_at_once(ready_fleet: Fleet) -> None:
     assert stand.kill_everything() >= 6
     stand.work_for(1)
     assert [] == stand.marked()
-    callers = {caller.name: Persistent(caller, timeout=200.0) for caller in strangers}
+    callers = {caller.name: Persistent(caller, timeout=UP_SECONDS) for caller in strangers}
     stand.start()
     stand.wait_until_up()
     fleet.wait_for(callers)

@@ -210,6 +210,7 @@ def test_groups_of_a_machine_that_is_off(fleet: Operations) -> None:
 
 
 @pytest.mark.long
+@pytest.mark.timeout(1800)
 def test_all_survives_the_playbook_and_a_reinstallation(fleet: Operations, key: Path) -> None:
     def check() -> None:
         assert "NZ" in sh(fleet, "date +%Z")

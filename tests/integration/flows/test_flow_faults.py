@@ -225,10 +225,11 @@ def newest_engine(stage: Stage) -> psutil.Process:
     return max(stage.engine.children(), key=psutil.Process.create_time)
 
 
+@pytest.mark.last
 def test_a_run_outlives_the_pre_imported_engine(stage: Stage) -> None:
     """kill -9 of it in the middle of a run: the run completes, and the next begins without it.
 
-    Near the end of this file: nothing starts the engine again.
+    Nothing starts the engine again.
     """
     stage.play(playbook(COUNTS, WAITS))
     run, job = stage.call_home()

@@ -11,7 +11,7 @@
       {{ common_admin_user }}, and OpenSSH public keys, one a line.
     quiet: true
   vars:
-    __common_user_pattern: '(?![0-9]+\Z|[.]+\Z)[A-Za-z0-9_.][A-Za-z0-9_.-]{0,62}[A-Za-z0-9_.$-]?'
+    __common_user_pattern: '(?![0-9]+\Z|[.]+\Z)[A-Za-z0-9_.][A-Za-z0-9_.-]{0,62}[A-Za-z0-9_.$-]?\Z'
 
 - name: Look which users exist
   ansible.builtin.command:

@@ -59,7 +59,7 @@ def test_a_refusal_states_the_rule(entry, name, values, rule):
 
 
 def test_the_role_takes_the_same_user_names():
-    assert f"'{users.NAME}'" in (CHECKOUT / "roles/common/tasks/accounts.yml").read_text()
+    assert rf"'{users.NAME}\Z'" in (CHECKOUT / "roles/common/tasks/accounts.yml").read_text()
 
 
 @pytest.mark.parametrize(

@@ -28,7 +28,6 @@ from fleet.groups import NO_CLUSTER
 from fleet.host.children import run_child
 from fleet.host.ssh_options import known_hosts_path, ssh_command, write_known_hosts
 from fleet.models import Machine
-from fleet.operations.units import last_log_lines
 from fleet.registry import adoption, machines
 from fleet.registry.database import Registry
 from fleet.registry.reports import CallHome
@@ -243,7 +242,12 @@ def _muster_login(
 
 def _refusal_by_sshd(login: OwnerLogin) -> str:
     """sshd gives its reason only to its log."""
-    command = [*last_log_lines("ssh"), "--since=-2min", "--grep=refused|not allowed|denied|error"]
+    # Not by unit: journald cannot tell the unit of a process that ends right after its message.
+    command = [
+        *("journalctl", "--quiet", "--no-pager", "--output=cat", "--lines=15", "--since=-2min"),
+        *("--identifier=sshd", "--identifier=sshd-session"),
+        "--grep=refused|not allowed|denied|error",
+    ]
     try:
         cause = cause_in(login.python(f"import subprocess; subprocess.run({command!r})"))
     except MusterError:

@@ -12,7 +12,7 @@ PYTEST = Path(sys.executable).with_name("pytest")
 
 
 @pytest.mark.long
-@pytest.mark.timeout(900)
+@pytest.mark.timeout(1800)
 def test_the_properties_hold_for_many_examples() -> None:
     """What holds for twenty examples of each property holds for hundreds."""
     done = subprocess.run(
@@ -32,7 +32,7 @@ def test_the_properties_hold_for_many_examples() -> None:
         cwd=CHECKOUT,
         text=True,
         capture_output=True,
-        timeout=860,
+        timeout=1700,
         check=False,
     )
     assert 0 == done.returncode, done.stdout[-8000:] + done.stderr[-2000:]

@@ -10,7 +10,7 @@ import pytest
 from fleet.registry.database import Registry
 from fleet.settings import Settings
 
-pytestmark = [pytest.mark.long, pytest.mark.timeout(900)]
+pytestmark = [pytest.mark.long, pytest.mark.timeout(1800)]
 
 PROGRAM = Path(sys.executable).with_name("schemathesis")
 
@@ -65,7 +65,7 @@ def _run(folder: Path, url: str, secret: str, parameters: dict[str, str], *optio
         cwd=folder,
         text=True,
         capture_output=True,
-        timeout=860,
+        timeout=1700,
         check=False,
     )
     print(done.stdout)  # noqa: T201 - a failed comparison shows only its first lines

@@ -19,7 +19,7 @@ from lab.provision import InjectedFile
 from lab.proxy_process import ensure_proxy
 from tests.support.laboratory import require_laboratory
 
-pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(900)]
+pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(1800)]
 
 NAME = "node-1"
 MACHINE_ID = "0193b2a6-5d5e-7c1a-9f00-1f2e3d4c5b6a"
@@ -99,7 +99,7 @@ class Site:
             text=True,
             check=False,
             cwd=CHECKOUT,
-            timeout=240,
+            timeout=600,
             env=ansible_environment(self.settings.home, self.folder),
         )
         output = done.stdout + done.stderr

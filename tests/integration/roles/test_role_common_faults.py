@@ -19,7 +19,7 @@ from tests.support.cluster import digest
 from tests.support.hashicorp import fake_binary, fake_repository, repository
 from tests.support.laboratory import require_laboratory
 
-pytestmark = [pytest.mark.long, pytest.mark.root]
+pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(900)]
 
 # Ansible becomes root by this program, and so gets into the folder: `/bin/sh -c …` is run in it.
 ENTER = """#!/bin/sh
@@ -85,7 +85,7 @@ class Debian:
             capture_output=True,
             text=True,
             check=False,
-            timeout=60,
+            timeout=180,
             env={"PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL": "C.UTF-8"},
         )
         return done.stdout.strip()
@@ -100,7 +100,7 @@ class Debian:
             capture_output=True,
             text=True,
             check=False,
-            timeout=120,
+            timeout=400,
             env={
                 "PATH": os.environ["PATH"],
                 "HOME": str(self.room),

@@ -17,14 +17,14 @@ _TIMEOUT = 20.0
 _REMEDY = "Check whether the machine is running: ./muster lab list"
 
 
-def execute(folder: Path, command: str, **arguments: str) -> None:
-    """Run a QMP command on the laboratory PC in `folder`. Blocks.
+def execute(folder: Path, command: str, **arguments: str) -> object:
+    """Run a QMP command on the laboratory PC in `folder`, and return its answer. Blocks.
 
     Raises SetupFailed if QEMU is unreachable or refuses, and DeadlineExceeded if it is silent.
     """
     try:
         with ThreadPoolExecutor(1) as thread:  # the caller's thread may have an event loop
-            thread.submit(asyncio.run, _execute(folder, command, arguments)).result()
+            return thread.submit(asyncio.run, _execute(folder, command, arguments)).result()
     except TimeoutError as error:
         raise DeadlineExceeded(
             f"QEMU in {folder} did not respond within {_TIMEOUT:.0f} s."
@@ -35,14 +35,14 @@ def execute(folder: Path, command: str, **arguments: str) -> None:
         raise SetupFailed(f"QEMU in {folder} is unreachable: {error}", remedy=_REMEDY) from error
 
 
-async def _execute(folder: Path, command: str, arguments: dict[str, str]) -> None:
+async def _execute(folder: Path, command: str, arguments: dict[str, str]) -> object:
     client = QMPClient()
     # Connect through the folder's descriptor, since a socket's path is limited to 107 bytes.
     descriptor = os.open(folder, os.O_PATH | os.O_DIRECTORY)
     try:
         async with asyncio.timeout(_TIMEOUT):
             await client.connect(f"/proc/self/fd/{descriptor}/{QMP_SOCKET}")
-            await client.execute(command, arguments)
+            return await client.execute(command, arguments)
     finally:
         os.close(descriptor)
         with suppress(EOFError, OSError):  # after `quit`, QEMU hangs up first

@@ -23,7 +23,8 @@ from cli.output.progress import Reporter
 from cli.packages import ensure_packages
 from cli.up.control_plane import environment
 from cli.up.migrate_registry import make_registry
-from fleet.host import processes
+from fleet.errors import MusterError
+from fleet.host import processes, qmp
 from fleet.models import DiskSelector, Event, Machine
 from fleet.registry import events, installs, machines
 from fleet.registry.database import Registry, open_registry
@@ -32,6 +33,7 @@ from lab import network, pc, pxe
 from lab.addresses import lab_names, lab_subnet
 from lab.packages import HOST_PACKAGES, PC_PACKAGES
 from lab.pc_store import PcRecord, load_pc, save_pc
+from lab.store import machine_folder
 from lab.teardown import cleanup_leftovers
 from netboot.api import approval
 from tasks.assets.asset_pins import accept
@@ -163,6 +165,8 @@ class PcStand:
         if name:
             lines += [f"--- serial console of {name}", *pc.last_lines(self.serial(name), _TAIL)]
             lines += [
+                "--- processor",
+                *self._processor(name),
                 "--- timeline",
                 *(f"{e.at:%T} {e.kind} {e.message}" for e in self.timeline(name)),
             ]
@@ -171,6 +175,17 @@ class PcStand:
             tail = log.read_text(errors="replace").splitlines()[-12:] if log.exists() else []
             lines += [f"--- {log.name}", *tail]
         return "\n".join(lines)
+
+    def _processor(self, name: str) -> list[str]:
+        """Shows whether a silent PC is paused, or hangs in its kernel or in its firmware."""
+        folder = machine_folder(self.settings, name)
+        try:
+            return [
+                str(qmp.execute(folder, "human-monitor-command", **{"command-line": line}))[:1200]
+                for line in ("info status", "info registers", "x/8i $pc", "info lapic")
+            ]
+        except MusterError as error:
+            return [error.detail]
 
     def rename_disk(self, name: str, serial: str) -> None:
         """Let the disk of a PC that is off tell another serial: to the PC it is another disk."""

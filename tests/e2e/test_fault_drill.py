@@ -28,8 +28,18 @@ DISKS = Path("/var/lib/fake-disks")
 @pytest.fixture(scope="module")
 def lab(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Lab]:
     with laboratory(tmp_path_factory.mktemp("drill")) as made:
+        pause_schedules(made)
         prepare(made)
         yield made
+
+
+def pause_schedules(lab: Lab) -> None:
+    """The hourly check would repair a fault, and its locks would excuse one as planned work."""
+    url = f"{lab.settings.prefect_url}/api/deployments"
+    with httpx.Client(timeout=60, trust_env=False) as http:
+        for each in http.post(f"{url}/filter", json={}).raise_for_status().json():
+            if each["schedules"]:
+                http.post(f"{url}/{each['id']}/pause_deployment").raise_for_status()
 
 
 def prepare(lab: Lab) -> None:

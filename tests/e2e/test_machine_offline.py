@@ -39,6 +39,7 @@ def test_a_killed_machine_is_offline_everywhere_and_notified_once(start_stand: S
         wait_for("the recovery", lambda: receiver.messages[1:], 300)
         assert [] == stand.muster_json("todo")
         assert 0 == stand.stop()
-    assert ["lab-1: offline", "Resolved: lab-1: offline"] == receiver.messages
+    assert ["lab-1: offline", "Resolved: lab-1: offline"] == receiver.headlines
+    assert [2, 1] == [len(each.splitlines()) for each in receiver.messages], "only a remedy follows"
     assert [] == stand.marked()
     assert [] == [log for log in settings.logs_dir.glob("*.log") if URL_SECRET in log.read_text()]

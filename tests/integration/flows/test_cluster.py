@@ -108,7 +108,7 @@ def test_the_self_test_names_what_fails_or_cannot_be_tried(three: Cluster, monke
     job = self_test._JOB
     monkeypatch.setattr(self_test, "_JOB", job.replace("key `", "key `absent-"))
     with pytest.raises(SetupFailed, match=r"did not register.*Missing.*absent-"):
-        run_self_test(three, 60)
+        run_self_test(three, 150)  # a machine's first chroot copies /usr out of its image
     monkeypatch.setattr(self_test, "_JOB", job.replace("= 64", "= 6400000"))
     assert "a snapshot is saved. Templates were not tested" in run_self_test(three)
     try:

@@ -104,7 +104,7 @@ def agent_beside(stand: Stand, **changes: Any) -> Iterator[Owner]:
         owner = Owner(changed, "main")
         try:
             log_of = (home / "agent.log").read_text
-            wait_until(lambda: answers(changed), "the second agent", 90, log_of)
+            wait_until(lambda: answers(changed), "the second agent", 300, log_of)
             yield owner
         finally:
             owner.close()

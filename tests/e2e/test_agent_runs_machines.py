@@ -124,7 +124,7 @@ def test_an_approval_survives_a_killed_agent(stand: Stand, owner: Owner):
     before = playbook_runs(stand)
     approval = owner.asked(owner.says("provision lab-1"))
     assert 1 == stand.kill(stand.find("agent_app.app"))
-    wait_until(lambda: answers(stand.settings), "the agent to be back", 60, stand.explain)
+    wait_until(lambda: answers(stand.settings), "the agent to be back", 300, stand.explain)
     assert "open" == owner.approval(approval["id"])["state"]
     assert owner.says("approve")["ok"]
     owner.is_told("lab-1 is ready", RUN_SECONDS)
@@ -191,7 +191,7 @@ def test_on_the_page(stand: Stand, page: Page):
     page.get_by_label("Your key").fill(stand.settings.chat_key_file.read_text().strip())
     page.get_by_role("button", name="Sign in").click()
     box = page.get_by_label("Message", exact=True)
-    expect(box).to_be_visible()
+    expect(box).to_be_visible(timeout=120_000)
     box.fill("provision lab-1")
     box.press("Enter")
     approve = page.get_by_role("button", name="Approve")

@@ -138,6 +138,7 @@ class TestScripted:
 
 
 @pytest.mark.long
+@pytest.mark.timeout(3600)  # the first run downloads 3.4 GB and converts them
 def test_the_real_model_end_to_end(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """SmolLM2 1.7B: a plan, its approval and result; memory; routing between two experts."""
     monkeypatch.setattr(MusterApi, "machines", AsyncMock(return_value=FLEET))

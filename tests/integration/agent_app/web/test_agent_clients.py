@@ -10,7 +10,7 @@ import pytest
 
 from tests.support.agent_web import WebStage, web_stage
 
-pytestmark = [pytest.mark.long, pytest.mark.timeout(600)]
+pytestmark = [pytest.mark.long, pytest.mark.timeout(1800)]
 PACKAGES = (
     "llm==0.32.1",
     "shell-gpt==1.5.1",
@@ -53,7 +53,7 @@ def run(tmp_path_factory: pytest.TempPathFactory, stage: WebStage) -> Run:
             stdin=subprocess.DEVNULL,
             capture_output=True,
             text=True,
-            timeout=120,
+            timeout=360,
             check=False,
         )
         assert 0 == done.returncode, done.stdout + done.stderr

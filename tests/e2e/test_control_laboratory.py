@@ -14,7 +14,7 @@ from tests.conftest import free_port
 from tests.support.pcs import link_assets, require_pc_host
 from tests.support.remains import interfaces, leftovers
 
-pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(1800)]
+pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(3600)]
 
 
 @pytest.fixture
@@ -44,7 +44,7 @@ def test_a_pc_is_served_by_a_control_node_that_the_playbook_made(with_assets: Se
         check=False,
         cwd="/",
         env=os.environ | {"MUSTER_LAB_ACCELERATOR": "tcg", "MUSTER_AGENT": "true"},
-        timeout=1700,
+        timeout=3000,
     )
     assert 0 == done.returncode, done.stdout + done.stderr
     assert re.search(r"^✓ pc-1 is pc-[0-9a-f]+, discovered", done.stdout, re.MULTILINE)

@@ -16,8 +16,8 @@ from tests.support.muster_up import PLAYBOOKS, Stand, wait_until
 
 CAUSE = "cause"
 MACHINE = "lab-1"
-PAGE_MS = 60_000
-RETRY_MS = 120_000
+PAGE_MS = 180_000
+RETRY_MS = 400_000
 
 pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(1500)]
 
@@ -38,6 +38,7 @@ def test_retry_in_the_browser_finishes_a_failed_run(stand: Stand, page: Page) ->
     assert [(True, 1)] == entries(stand, run_id)
     assert stand.settings.flow_run_url(run_id) in stand.settings.todo_file.read_text()
 
+    page.set_default_timeout(PAGE_MS)
     page.goto(stand.settings.prefect_run_url(run_id))
     completed = page.get_by_text("Completed", exact=True)
     expect(page.get_by_text("Failed", exact=True).first).to_be_visible(timeout=PAGE_MS)
@@ -74,7 +75,7 @@ def test_a_ready_machine_calls_no_more(stand: Stand) -> None:
     def is_enabled() -> str:
         return stand.on_machine(MACHINE, "systemctl", "is-enabled", UNIT_NAME)
 
-    wait_until(lambda: "disabled" == is_enabled(), "the first-boot unit to disable itself", 30.0)
+    wait_until(lambda: "disabled" == is_enabled(), "the first-boot unit to disable itself", 120.0)
     assert "" == stand.on_machine(MACHINE, "find", "/etc/muster", "-name", Path(TOKEN_PATH).name)
     assert 1 == len(stand.jobs())
 

@@ -33,14 +33,19 @@ _POLL_SECONDS = 0.3
 
 
 def wait_until(
-    condition: Callable[[], Any], what: str, timeout: float, explain: Callable[[], str] = str
+    condition: Callable[[], Any],
+    what: str,
+    timeout: float,
+    explain: Callable[[], str] = str,
+    *,
+    every: float = _POLL_SECONDS,
 ) -> None:
     """Poll until `condition` holds; else fail, saying what was waited for and how things stand."""
     deadline = time.monotonic() + timeout
     while not condition():
         if time.monotonic() > deadline:
             raise AssertionError(f"waited {timeout:.0f} s for {what}\n{explain()}")
-        time.sleep(_POLL_SECONDS)
+        time.sleep(every)
 
 
 class Stand:

@@ -67,7 +67,7 @@ def cluster(stand: Stand, page: Page) -> None:
         runs = stand.prefect.recent_runs()
         return [run.state_type for run in runs if run.flow == "build-cluster" and run.has_ended]
 
-    wait_until(ended, "the cluster to be built", 2 * UP_SECONDS, stand.explain)
+    wait_until(ended, "the cluster to be built", 2 * UP_SECONDS, stand.explain, every=3)
     assert "COMPLETED" in ended(), stand.explain()
     expect(page.get_by_role("heading", level=1)).to_contain_text("Healthy")
 

@@ -38,7 +38,7 @@ def completes(stand: Stand, flow: str) -> Iterator[None]:
         runs = (run for run in stand.prefect.recent_runs(flows=[flow]) if run.id not in before)
         return [(run.state_type, run.state.message) for run in runs if run.has_ended and run.state]
 
-    wait_until(ended, flow, UP_SECONDS, stand.explain)
+    wait_until(ended, flow, UP_SECONDS, stand.explain, every=3)
     assert "COMPLETED" == ended()[0][0], ended()
 
 

@@ -21,7 +21,7 @@ def approve(stand: Stand, page: Page, flow: str, preview: str) -> None:
         real = [run for run in runs if run.flow == flow and not run.parameters.get("check")]
         return [run.state_type for run in real if run.has_ended]
 
-    wait_until(ended, f"{flow} to end", 1500, stand.explain)
+    wait_until(ended, f"{flow} to end", 1500, stand.explain, every=3)
     assert ["COMPLETED"] == ended(), stand.explain()
 
 

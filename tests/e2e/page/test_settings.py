@@ -69,7 +69,7 @@ def test_a_machine_becomes_the_backup_repository(page: Page, stand: Stand) -> No
         runs = [run for run in stand.prefect.recent_runs() if run.flow == "setup-backup"]
         return [run.state_type for run in runs[:1] if run.has_ended]
 
-    wait_until(ended, "the first backup", WAIT_SECONDS, stand.explain)
+    wait_until(ended, "the first backup", WAIT_SECONDS, stand.explain, every=3)
     assert ["COMPLETED"] == ended(), stand.explain()
     assert before != status.read(home).saved_at
     expect(page.locator("main li")).to_contain_text(repository_of(stand.settings).address)

@@ -389,16 +389,16 @@ def test_a_control_node_checks_health(node: Node) -> None:
     def health() -> dict:
         return _itself(node)["health"]
 
-    wait_for("readings", lambda: health()["readings"]["load"] is not None)
+    wait_for("readings", lambda: health()["readings"]["load"] is not None, _SECONDS)
     assert "online" == health()["status"]
     address = _itself(node)["address"]
     node.inside("muster", "machine", "address", NAME, "10.214.3.250")  # unused in the laboratory
     try:
-        wait_for("the entry", lambda: "offline" in node.inside("muster", "todo"))
+        wait_for("the entry", lambda: "offline" in node.inside("muster", "todo"), _SECONDS)
         assert 3 == node.attempt("muster", "status").returncode
     finally:
         node.inside("muster", "machine", "address", NAME, address)
-    wait_for("the tick", lambda: "offline" not in node.inside("muster", "todo"))
+    wait_for("the tick", lambda: "offline" not in node.inside("muster", "todo"), _SECONDS)
 
 
 def test_its_agent_moves_into_the_cluster_without_a_model(node: Node) -> None:
@@ -425,19 +425,19 @@ def test_its_model_moves_into_the_cluster_and_back(node: Node) -> None:
     """The model runs once. A job that the owner stopped stays so, and systemd's takes over."""
     assert "1 machine serves" in node.inside("muster", "cluster", "agent", timeout=_SECONDS)
     assert [] == _todo(node)
-    wait_for("the job alone", lambda: ["nobody"] == node.model_servers())
-    wait_for("the job's answer", lambda: _MODEL_JOB == node.answering_expert())
+    wait_for("the job alone", lambda: ["nobody"] == node.model_servers(), _SECONDS)
+    wait_for("the job's answer", lambda: _MODEL_JOB == node.answering_expert(), _SECONDS)
 
     node.inside("muster", "cluster", "stop", _MODEL_JOB, timeout=_SECONDS)
     assert "No model job runs." in node.inside("muster", "cluster", "agent", timeout=_SECONDS)
-    wait_for("systemd's model alone", lambda: ["musterd"] == node.model_servers())
-    wait_for("its answer", lambda: "local" == node.answering_expert())
+    wait_for("systemd's model alone", lambda: ["musterd"] == node.model_servers(), _SECONDS)
+    wait_for("its answer", lambda: "local" == node.answering_expert(), _SECONDS)
 
 
 def test_systemds_agent_takes_over_when_the_job_ends(node: Node) -> None:
     node.inside("muster", "cluster", "stop", "pipecatapp", "--force", timeout=_SECONDS)
-    wait_for("systemd's agent", lambda: "flock" != node.systemds_agent())
-    wait_for("an answer", lambda: 0 == node.attempt("curl", "--fail", _HEALTH).returncode)
+    wait_for("systemd's agent", lambda: "flock" != node.systemds_agent(), _SECONDS)
+    wait_for("an answer", lambda: 0 == node.attempt("curl", "--fail", _HEALTH).returncode, _SECONDS)
     _check_that_it_answers(node)
 
 

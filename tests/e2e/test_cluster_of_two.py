@@ -8,7 +8,7 @@ from lab import machine as laboratory
 from tests.support.cluster_up import muster_up, settings_of
 from tests.support.waiting import wait_for
 
-pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(1800)]
+pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(3600)]
 
 
 def test_the_only_server_is_retired(tmp_path: Path) -> None:

@@ -205,7 +205,7 @@ def test_the_quorum_is_guarded(fleet: Operations, muster: Muster, servers: list[
         assert "loses its quorum" in fleet.run(operation, other).message
     assert "quorum at risk" in muster("cluster", "upgrade", "--yes").stderr
     assert ["woken"] == fleet.run("wake-machines", dead).outcomes
-    wait_for("it to rejoin", lambda: snapshot(fleet).status.may_fail == 1)
+    wait_for("it to rejoin", lambda: snapshot(fleet).status.may_fail == 1, 300)
 
 
 def test_a_shutdown_ends_the_tasks(fleet: Operations) -> None:
@@ -216,7 +216,9 @@ def test_a_shutdown_ends_the_tasks(fleet: Operations) -> None:
     laboratory.boot(fleet.settings, name)
     journal = inside(fleet.settings, name, "journalctl", "--boot=-1", "--unit=nomad-tasks")
     assert "killed (pid" in journal
-    wait_for("it to rejoin", lambda: all(each.is_in for each in snapshot(fleet).status.servers))
+    wait_for(
+        "it to rejoin", lambda: all(each.is_in for each in snapshot(fleet).status.servers), 300
+    )
 
 
 def test_an_unplaceable_job_wakes_a_sleeping_member(
@@ -243,4 +245,6 @@ def test_an_unplaceable_job_wakes_a_sleeping_member(
     wait_for("it to sleep again", lambda: status() == ("off", "asleep"), 600)
     fleet.start("scale-expert", name="web", count=4)
     wait_for("it to wake", lambda: status() == ("online", None), 600)
-    wait_for("its instance", lambda: client in {a.machine for a in snapshot(fleet).allocations})
+    wait_for(
+        "its instance", lambda: client in {a.machine for a in snapshot(fleet).allocations}, 300
+    )

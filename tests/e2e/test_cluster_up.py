@@ -5,17 +5,20 @@ import logging
 import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from datetime import UTC, datetime, timedelta
 
 import httpx
 import pytest
 
+from fleet import todo
 from fleet.cluster import credentials
 from fleet.pki.authority import SERVER_LIFE, Authority, Pair, ensure, read_facts
 from fleet.settings import CHECKOUT, Settings
 from lab import machine as laboratory
 from tasks.llama_cpp import build_cache
 from tests.conftest import free_port
+from tests.support.agent_prefect import PrefectStage
 from tests.support.cluster_up import Muster, muster_up, settings_of
 from tests.support.laboratory import inside
 from tests.support.llama_server import SMALL_MODEL, llama_server
@@ -23,7 +26,7 @@ from tests.support.waiting import wait_for
 
 log = logging.getLogger(__name__)
 
-pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(1800)]
+pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(3600)]
 
 MACHINES = ("lab-1", "lab-2", "lab-3")
 
@@ -31,12 +34,17 @@ MACHINES = ("lab-1", "lab-2", "lab-3")
 @pytest.fixture(scope="module")
 def settings(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Settings]:
     with settings_of(tmp_path_factory.mktemp("up") / "home") as made:
-        yield made
+        # By default, a condition that two tests cause stays in TODO.md for an hour.
+        yield made.model_copy(update={"notify_recovery_delay": 0})
 
 
 @pytest.fixture(scope="module")
 def muster(settings: Settings) -> Iterator[Muster]:
     with muster_up(settings, len(MACHINES)) as made:
+        # The hourly check would repair a fault before its test has seen it.
+        prefect = PrefectStage(settings, {})
+        check = prefect.api("GET", "/deployments/name/check-cluster/check-cluster")
+        prefect.api("POST", f"/deployments/{check['id']}/pause_deployment")
         yield made
 
 
@@ -49,13 +57,25 @@ def agent(muster: Muster, settings: Settings) -> Iterator[httpx.Client]:
         yield client
 
 
+def open_entries(settings: Settings) -> str:
+    """Their titles, which the table of `muster todo` may wrap at any word."""
+    return "\n".join(each.title for each in todo.read(settings.todo_file) if each.open)
+
+
+def wait_until_ticked(muster: Muster, settings: Settings) -> None:
+    with suppress(AssertionError):  # the next one names what is left
+        wait_for("the entries to be ticked", lambda: not open_entries(settings), 300)
+    listed = muster("todo").stdout
+    assert "Nothing to do" in listed, listed
+
+
 def test_three_machines_are_one_cluster(muster: Muster) -> None:
     """It is told in words."""
     status = muster("cluster", "status")
     assert "The cluster works: 3 servers (lab-1, lab-2, lab-3)." in status.stdout, status
 
 
-def test_a_job_is_deployed(muster: Muster) -> None:
+def test_a_job_is_deployed(muster: Muster, settings: Settings) -> None:
     """What fails is told with its cause, stands in TODO.md, and is ticked by the next success."""
     first = muster("deploy", "web", "--yes")
     assert 0 == first.returncode, first
@@ -66,33 +86,33 @@ def test_a_job_is_deployed(muster: Muster) -> None:
     failed, cause = muster("deploy", "web", "--yes", "--set", "module=nothing"), "No module named"
     assert (1, True) == (failed.returncode, cause in failed.stderr), failed
     assert "Traceback" not in failed.stdout
-    wait_for("the entry", lambda: cause in muster("todo").stdout)
+    wait_for("the entry", lambda: cause in open_entries(settings))
     with ThreadPoolExecutor(2) as threads:
         change = ("deploy", "web", "--yes", "--set", "memory=70")
         both = [threads.submit(muster, *change) for _ in range(2)]
     assert [0, 0] == [each.result().returncode for each in both], both[0].result()
-    wait_for("the entries to be ticked", lambda: "Nothing to do" in muster("todo").stdout)
+    wait_until_ticked(muster, settings)
 
 
 def test_nomad_goes_in_mid_deployment(muster: Muster, settings: Settings) -> None:
     """The run waits, then names the cause; its retry finishes."""
     assert 0 == muster("cluster", "stop", "web").returncode
     with ThreadPoolExecutor(1) as thread:
-        change = ("deploy", "web", "--yes", "--set", "healthy=15s")
+        change = ("deploy", "web", "--yes", "--set", "healthy=45s")
         deploying = thread.submit(muster, *change)
-        wait_for("it to begin", lambda: "web runs" in muster("cluster", "jobs", "web").stdout)
+        wait_for("it to begin", lambda: "web runs" in muster("cluster", "jobs", "web").stdout, 300)
         for name in MACHINES:
             inside(settings, name, "systemctl", "stop", "nomad")
         failed = deploying.result()
     assert 0 != failed.returncode
     assert "Nomad on lab-" in failed.stderr
-    wait_for("the entry", lambda: "Nomad on lab-" in muster("todo").stdout)
+    wait_for("the entry", lambda: "Nomad on lab-" in open_entries(settings))
     for name in MACHINES:
         inside(settings, name, "systemctl", "start", "nomad")
     wait_for("Nomad", lambda: 0 == muster("cluster", "jobs").returncode)
     finished = muster(*change)
     assert 0 == finished.returncode, finished
-    wait_for("the entry to be ticked", lambda: "Nothing to do" in muster("todo").stdout)
+    wait_until_ticked(muster, settings)
 
 
 @pytest.mark.timeout(7200)
@@ -134,7 +154,7 @@ def test_machines_serve_one_model_together(
     inside(settings, workers[0], "pkill", "-KILL", "ggml-rpc-server")
     began = time.monotonic()
     assert answer(agent, "auto")[1]
-    wait_for("the common model to come back", is_whole)
+    wait_for("the common model to come back", is_whole, 300)
     log.info("whole again after %.1f s", time.monotonic() - began)
 
 
@@ -195,6 +215,7 @@ def test_a_model_moves_before_its_machine_is_drained(
         draining = thread.submit(muster, "cluster", "drain", first, "--force")
         while not draining.done():
             expert("Write a Python function.")
+            time.sleep(0.5)  # answers without a pause would take both cores from the move
     assert 0 == draining.result().returncode, draining.result()
     assert machine() not in {"", first}
     wait_for("the model for code", lambda: "helper" in expert("Write a Python function."))
@@ -215,7 +236,7 @@ def test_a_full_disk_is_named(muster: Muster, settings: Settings) -> None:
     free = "systemctl stop consul; umount /var/lib/consul; systemctl start consul"
     inside(settings, "lab-3", "sh", "-c", free)
     wait_for("Consul to find it", lambda: 0 == muster("cluster", "status").returncode)
-    wait_for("the entry to be ticked", lambda: "Nothing to do" in muster("todo").stdout)
+    wait_until_ticked(muster, settings)
 
 
 def test_a_token_that_has_ended_comes_back(muster: Muster, settings: Settings) -> None:

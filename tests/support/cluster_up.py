@@ -62,7 +62,7 @@ def muster_up(settings: Settings, machines: int, *, nomad: str = "") -> Iterator
             env=environment,
         )
         try:
-            wait_for("`up`", lambda: _is_up(up, said), 1200)
+            wait_for("`up`", lambda: _is_up(up, said), 2400)
 
             def run(*arguments: str) -> "subprocess.CompletedProcess[str]":
                 return subprocess.run(

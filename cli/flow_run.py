@@ -26,7 +26,8 @@ RUN_PLAYBOOK = "run-playbook/run-playbook"
 SERVE_MODEL = "serve-model/serve-model"
 STOP_MODEL = "stop-model/stop-model"
 UPGRADE_CLUSTER = "upgrade-cluster/upgrade-cluster"
-_FOLLOW_SECONDS = 0.5
+# Each poll costs Prefect's server CPU time that the run needs, so a long run is polled less often.
+_FOLLOW_SECONDS, _SLOWEST_FOLLOW_SECONDS, _FOLLOW_SHARE = 0.5, 3.0, 0.05
 _PROGRESS_SECONDS = 10.0
 # Prefect delivers the last lines of a log after the run has ended.
 _LAST_LINES_SECONDS = 2.0
@@ -144,7 +145,7 @@ def lines_until(
 
     `run_id` returns None until the run exists.
     """
-    told, over_since = 0, None
+    told, over_since, began = 0, None, time.monotonic()
     while True:
         is_over = has_ended()
         if run := run_id():
@@ -154,7 +155,8 @@ def lines_until(
         over_since = (over_since or time.monotonic()) if is_over else None
         if over_since is not None and time.monotonic() >= over_since + last_lines_seconds:
             return
-        time.sleep(_FOLLOW_SECONDS)
+        backoff = 0 if is_over else _FOLLOW_SHARE * (time.monotonic() - began)
+        time.sleep(min(max(_FOLLOW_SECONDS, backoff), _SLOWEST_FOLLOW_SECONDS))
 
 
 def shown(line: LogLine) -> str:

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from enum import StrEnum
 from typing import TYPE_CHECKING, Any, Literal, TypeVar
 
+from catalogue.disturbance import Disturbance as Disturbance  # noqa: PLC0414 - for subjects
 from catalogue.parameters import Parameter, parameters_of
 from fleet.errors import InvalidRequest, MusterError
 from fleet.messages import Text, localized
@@ -28,32 +29,6 @@ class Risk(StrEnum):
     READ = "read"
     WRITE = "write"
     DESTRUCTIVE = "destructive"
-
-
-@dataclass(frozen=True)
-class Disturbance:
-    """What a change takes away from a machine. The guard works out what that would cost."""
-
-    outage: Literal["reboot", "off"] | None = None
-    removes: tuple[str, ...] = ()
-    """Debian packages."""
-    stops: tuple[str, ...] = ()
-    """Units that are stopped, or that will not start at the next boot."""
-    restarts: tuple[str, ...] = ()
-    users: tuple[str, ...] = ()
-    """Accounts that are removed."""
-    drains: bool = False
-    """The cluster's jobs must leave the machine."""
-    jobs: tuple[str, ...] = ()
-    """Jobs of the cluster that the request itself stops."""
-    interrupts: tuple[str, ...] = ()
-    """Jobs whose instances stop as a side effect: on the machine, or without one everywhere."""
-    moves: tuple[str, ...] = ()
-    """Jobs that are started elsewhere before the machine is drained."""
-    machine: str = ""
-    """The machine, for an operation on the cluster."""
-    is_guess: bool = False
-    """It was read from a command line, so `force` can overrule a refusal."""
 
 
 @dataclass(frozen=True)

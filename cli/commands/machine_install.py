@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from cli.options import AsJson, Reference
+from cli.output.disks import disk_content, disk_size
 from cli.output.render import print_json, print_result, print_table
 from cli.registry import registry, settings, settings_for_machines
 from fleet.errors import InvalidRequest
@@ -55,7 +56,7 @@ def approve_machine(
     if waiting and not any((reference, disk, disk_by_id, smallest_disk, name, force, as_json)):
         from cli.commands.machine_waiting import approve_waiting
 
-        approve_waiting()
+        approve_waiting(BY)
         return
     if waiting or reference is None:
         raise InvalidRequest(
@@ -257,16 +258,3 @@ def _selector(disk: str | None, by_id: str | None, smallest: bool) -> "DiskSelec
     except ValidationError as error:
         why = error.errors(include_url=False)[0]["msg"].removeprefix("Value error, ")
         raise InvalidRequest(f"Invalid disk selection: {why}.") from error
-
-
-def disk_size(size: int | None) -> str:
-    return "?" if size is None else f"{size / 1e9:.1f} GB"
-
-
-def disk_content(disk: "Disk") -> str:
-    parts = [
-        " ".join(filter(None, (p.label, p.filesystem or p.type))) or "?" for p in disk.partitions
-    ]
-    if parts:
-        return f"{disk.table or '?'}: {', '.join(parts)}"
-    return disk.filesystem or ("no partitions" if disk.table else "nothing known")

@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 
 import typer
 
-from cli.commands.machine_install import BY, disk_content, disk_size
+from cli.output.disks import disk_content, disk_size
 from cli.output.render import print_table
 from cli.registry import registry, settings_for_machines
 from fleet.disk_choice import DiskChoice, InstallRequest, NewPc
@@ -17,7 +17,7 @@ from netboot.api import approval
 _DISK_COLUMNS = ("model", "size", "serial or id", "what is on it", "health")
 
 
-def approve_waiting() -> None:
+def approve_waiting(by: str) -> None:
     """Show the PCs that await an approval, ask for each one's disk and name, and confirm once."""
     loaded = settings_for_machines()
     with registry(loaded) as opened:
@@ -43,7 +43,7 @@ def approve_waiting() -> None:
             )
             for pc, disk, name in chosen
         ]
-        for machine in approval.approve_installs(opened, loaded, requests, by=BY):
+        for machine in approval.approve_installs(opened, loaded, requests, by=by):
             typer.echo(approval.status(opened, loaded, machine.id, now=datetime.now(UTC)).said())
     typer.echo("To follow them: muster machine list")
 

@@ -14,7 +14,7 @@ from gguf import GGMLQuantizationType as Quant
 from gguf.utility import LocalTensor, SafetensorsLocal
 from numpy.typing import NDArray
 
-from tasks.models.model_files import Model
+from tasks.models.model import Model
 
 _TOOL_TEMPLATE = Path(__file__).with_name("chatml_tools.jinja")
 

@@ -5,64 +5,37 @@ A model is a GGUF file: on the model hub, at a URL, on this host, or in Python w
 """
 
 import os
-import re
 import shutil
 import tempfile
 import zipfile
 from collections.abc import Sequence
 from functools import cache
 from pathlib import Path
-from typing import IO, Annotated
+from typing import IO
 from urllib.parse import unquote, urlsplit
 
 import yaml
-from pydantic import Field, StringConstraints, ValidationError, field_validator, model_validator
+from pydantic import ValidationError, model_validator
 
 from clients import model_hub
 from clients.model_hub import HubFile, Location
 from fleet.errors import InvalidRequest, SetupFailed
-from fleet.host.checksums import Sha256, sha256_of
+from fleet.host.checksums import sha256_of
 from fleet.host.locks import exclusively
-from fleet.model_sizes import billions_in, is_planner
 from fleet.models import Frozen
 from fleet.settings import Settings
 from tasks.cache import SPARE_ROOM, Progress, require_room, staging, writing
 from tasks.llama_cpp.toolchain import Level
 from tasks.models.download_policy import is_index_only
 from tasks.models.file_download import download_file
+from tasks.models.model import Model, Part
+from tasks.models.model import Weights as Weights  # noqa: PLC0414 - a released name
 from tasks.pip_download import Distribution, HashMismatch, download, verify
 
 DATA_FILE = Path(__file__).parents[1] / "models.yaml"
 
-_NAME = r"^[a-z0-9][a-z0-9.-]{0,62}$"
-_DOMAIN = r"^[a-z][a-z0-9-]{0,30}$"
 _LOCK_SECONDS = 2 * 3600.0
 _CHUNK = 1 << 20
-
-
-class Part(Distribution):
-    """A wheel, and the file in it that contains the model or a part of it."""
-
-    file: str = Field(min_length=1)
-
-
-class Weights(Frozen):
-    """A publisher's files on the model hub, by name with their SHA-256; `size` is their total."""
-
-    repo: str
-    revision: str = Field(pattern=r"^[0-9a-f]{40}$")
-    size: int = Field(gt=0)
-    files: dict[str, Sha256]
-    metadata: dict[str, str] = Field(default_factory=dict[str, str])
-    """Overrides of the GGUF file's `general.*` keys."""
-    legacy_parts: tuple[Part, ...] = ()
-
-    @property
-    def sources(self) -> list[HubFile]:
-        return [
-            HubFile(repo=self.repo, revision=self.revision, file=name, sha256=sha256)
-            for name, sha256 in self.files.items()
-        ]
 
 
 class EngineWheel(Distribution):
@@ -76,83 +49,6 @@ class Engine(Distribution):
     """llama.cpp's sources and prebuilt wheels."""
 
     wheels: tuple[EngineWheel, ...] = ()
-
-
-class Model(Frozen):
-    """One model with exactly one source; tasks/models.yaml describes the fields."""
-
-    name: str = Field(pattern=_NAME)
-    title: str
-    licence: str
-    quant: str
-    sha256: Sha256
-    size: int | None = Field(default=None, gt=0)
-    about: int | None = Field(default=None, gt=0)
-    context: int = Field(gt=0)
-    memory: int = Field(gt=0)
-    domains: tuple[Annotated[str, StringConstraints(pattern=_DOMAIN)], ...] = Field(min_length=1)
-    tools: bool
-    reads: int | None = Field(default=None, gt=0)
-    answers: float | None = Field(default=None, ge=0, le=1)
-    calls: float | None = Field(default=None, ge=0, le=1)
-    published: str = ""
-    assist: float | None = Field(default=None, ge=0, le=1)
-    recurrent: bool = False
-    score: float | None = Field(default=None, ge=0, le=1)
-    seconds: float | None = Field(default=None, gt=0)
-    note: str = ""
-    lacks: str = ""
-    weights: Weights | None = None
-    parts: tuple[Part, ...] = ()
-    url: str | None = Field(default=None, pattern=r"^https?://[^\s/]+/\S+$")
-    file: Path | None = None
-
-    @field_validator("sha256", mode="before")
-    @classmethod
-    def _lower_case(cls, value: object) -> object:
-        """Lowercase the hash, because Windows prints hashes in upper case."""
-        return value.lower() if isinstance(value, str) else value
-
-    @field_validator("file")
-    @classmethod
-    def _expand_home(cls, value: Path | None) -> Path | None:
-        return None if value is None else value.expanduser()
-
-    @field_validator("domains", mode="before")
-    @classmethod
-    def _one_or_more(cls, value: object) -> object:
-        words = re.split(r"[,\s]+", value.strip()) if isinstance(value, str) else value
-        return [str(word).lower() for word in words] if isinstance(words, list) else words
-
-    @model_validator(mode="after")
-    def _one_source(self) -> "Model":
-        if sum(map(bool, (self.weights, self.parts, self.url, self.file))) != 1:
-            raise ValueError(f"{self.name} needs one source: parts, url or file")
-        if not self.url and self.size is None:
-            raise ValueError(f"{self.name} needs its size")
-        return self
-
-    @property
-    def plans(self) -> bool:
-        """Whether the agent lets it choose among plans instead of calling tools freely."""
-        return is_planner(billions_in(self.name), tools=self.tools)
-
-    @property
-    def download_bytes(self) -> int:
-        """The size of the download, as far as it is known."""
-        if self.weights:
-            return self.weights.size
-        return sum(part.size for part in self.parts) or (self.url and self.bytes) or 0
-
-    @property
-    def bytes(self) -> int:
-        """The file's size, as far as it is known."""
-        return self.size or self.about or 0
-
-    @property
-    def bytes_a_word(self) -> int:
-        """How many bytes of the file are read to generate a token."""
-        return self.reads or self.bytes
 
 
 class Catalogue(Frozen):

@@ -28,3 +28,11 @@ class Disturbance:
     """The machine, for an operation on the cluster."""
     is_guess: bool = False
     """It was read from a command line, so `force` can overrule a refusal."""
+    retires: bool = False
+    """Muster gives the machine up, and with it the data that it stores."""
+    wipes: bool = False
+    """It is installed anew, which erases a disk other than its data disk."""
+    deletes: tuple[str, ...] = ()
+    """Folders that are deleted. `stored_data.deletion` looks what that would reach."""
+    mounts: tuple[str, ...] = ()
+    """Mount points in those folders."""

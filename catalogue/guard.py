@@ -4,13 +4,18 @@ It works out what a disturbance would cost. A loss that Muster could not repair 
 other is named, and must be accepted.
 """
 
+import re
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from fnmatch import fnmatchcase
+from pathlib import PurePosixPath
+from urllib.parse import quote
 
 from catalogue.operation import Disturbance, refusal
+from catalogue.stored_data import StoredData
 from clients.cluster.workload import Snapshot
+from fleet import data_disk
 from fleet.cluster.servers import failure_tolerance
 from fleet.cluster.status import ClusterStatus
 from fleet.messages import Text
@@ -21,6 +26,9 @@ Disturbances = Mapping[str, Disturbance]
 """By the name of the machine."""
 
 KINDS = ("ssh", "network", "boot", "muster", "quorum", "only-server", "job", "run")
+"""The kinds of loss that can be accepted as a whole, as `force` does."""
+DATA = "data"
+"""This kind is only accepted with its subject."""
 UNATTENDED = ("muster", "only-server", "job")
 """What no reboot of such a machine can avoid. Automatic reboots accept it."""
 
@@ -55,6 +63,7 @@ _OWN_HELPERS = (
 _AGENTS = "consul nomad"
 _DRIVERS = "docker docker.io containerd"
 _OWN_JOB = "pipecatapp"
+_RUN_OF_A_JOB = re.compile(r"/(periodic|dispatch)-[^/]*$")
 
 
 @dataclass(frozen=True)
@@ -68,6 +77,7 @@ class Situation:
     """The account that Muster uses, by machine."""
     runs: Sequence[str] = ()
     """Other work in progress, in words."""
+    data: Mapping[str, Sequence[StoredData]] = field(default_factory=dict)
 
 
 @dataclass(frozen=True)
@@ -77,13 +87,29 @@ class Loss:
     is_refused: bool = False
     is_passing: bool = False
     """It follows from the moment, such as another server's outage; no schedule accepts it."""
+    subjects: tuple[str, ...] = ()
+    """The jobs, machines or data. What exists only once, such as the quorum, has none."""
+    is_temporary: bool = False
+    """What it takes away comes back by itself."""
+
+    @property
+    def consents(self) -> tuple[str, ...]:
+        """The entries of `accept` for exactly this loss, such as `job:notes`. None has a comma."""
+        return tuple(f"{self.kind}:{quote(each)}" for each in self.subjects) or (self.kind,)
+
+    @property
+    def needs_force(self) -> bool:
+        """Whether it is more than an interruption, which `--yes` accepts."""
+        is_interruption = self.kind in {"job", "run", "only-server"}
+        return not (is_interruption or (self.kind == "muster" and self.is_temporary))
 
 
 def losses(disturbances: Disturbances, situation: Situation) -> list[Loss]:
     """All that these disturbances would cost, refusals first."""
-    found = [
-        loss for name, each in disturbances.items() for loss in _on_machine(name, each, situation)
-    ]
+    found = list[Loss]()
+    for name, each in disturbances.items():
+        found += _of_data(name, each, situation.data.get(name, ()))
+        found += _on_machine(name, each, situation)
     found += _of_cluster(
         {name: each for name, each in disturbances.items() if name in situation.members}, situation
     )
@@ -94,13 +120,24 @@ def losses(disturbances: Disturbances, situation: Situation) -> list[Loss]:
     return sorted(found, key=lambda loss: not loss.is_refused)
 
 
-def enforce(found: Sequence[Loss], accepted: Collection[str] = KINDS) -> None:
-    """Raise InvalidRequest for a loss that is refused, or whose kind was not accepted."""
+def enforce(found: Sequence[Loss], accepted: Collection[str] | None = None) -> None:
+    """Raise InvalidRequest for a loss that is refused or, if `accepted` is given, not in it."""
     for loss in found:
         if loss.is_refused:
-            raise refusal("loss-refused", loss=loss.text)
-        if loss.kind not in accepted:
-            raise refusal("loss-not-accepted", loss=loss.text, kind=loss.kind)
+            raise refusal("loss-refused", loss=loss.text, kind=loss.kind)
+        if accepted is not None and not covers(accepted, loss.consents):
+            raise refusal("loss-not-accepted", loss=loss.text, kind=", ".join(loss.consents))
+
+
+def covers(accepted: Collection[str], consents: Iterable[str]) -> bool:
+    """Whether all these consents were given. One of `KINDS` stands for all its subjects."""
+    kinds = {*accepted} & {*KINDS}
+    return all(each in accepted or each.partition(":")[0] in kinds for each in consents)
+
+
+def touches_data(disturbance: Disturbance) -> bool:
+    """Whether it matters what the machine stores."""
+    return disturbance.retires or disturbance.wipes or bool(disturbance.deletes)
 
 
 def touches_cluster(disturbance: Disturbance) -> bool:
@@ -127,7 +164,11 @@ def _on_machine(name: str, change: Disturbance, situation: Situation) -> Iterato
         likely_packages["muster"], likely_units["muster"] = "restic gpg", _OWN_HELPERS
         accounts["muster"] = "musterd postgres"
         if change.outage:
-            yield Loss("muster", Text("loss-control-node", machine=name))
+            yield Loss(
+                "muster",
+                Text("loss-control-node", machine=name),
+                is_temporary=change.outage == "reboot",
+            )
     if name in situation.members:
         vital_packages["quorum"] = _AGENTS
         likely_packages["network"] += " dnsmasq*"  # it resolves the cluster's names
@@ -142,11 +183,50 @@ def _on_machine(name: str, change: Disturbance, situation: Situation) -> Iterato
         for kind, patterns in table.items():
             if hit := sanitize(", ".join(_among(names, patterns)), 200):
                 text = Text("loss-part", verb=verb, names=hit, machine=name, kind=kind)
-                yield Loss(kind, text, is_refused=is_vital and not change.is_guess)
+                yield Loss(
+                    kind,
+                    text,
+                    is_refused=is_vital and not change.is_guess,
+                    subjects=() if kind in {"muster", "quorum"} else (name,),
+                    is_temporary=verb == "restarts",
+                )
     if _OWN_JOB in (*change.jobs, *change.interrupts):
-        yield Loss("muster", Text("loss-own-job", job=_OWN_JOB))
+        yield Loss("muster", Text("loss-own-job", job=_OWN_JOB), is_temporary=True)
     if change.interrupts and not name:
         yield _of_jobs(change.interrupts)
+
+
+def _of_data(name: str, change: Disturbance, stored: Sequence[StoredData]) -> Iterator[Loss]:
+    if change.mounts:
+        mounts = sanitize(", ".join(change.mounts), 300)
+        text = Text("loss-mounts", machine=name, mounts=mounts)
+        subjects = tuple(f"{name}/mount{each}" for each in change.mounts)
+        yield Loss(DATA, text, is_refused=not change.is_guess, subjects=subjects)
+    for each in stored:
+        if fate := _fate(each, change):
+            text = Text(
+                f"loss-data-{each.kind}",
+                machine=name,
+                fate=fate,
+                name=sanitize(each.name, 100),
+                path=sanitize(each.path, 200),
+                copy=each.copy or "none",
+            )
+            yield Loss(DATA, text, subjects=(f"{name}/{each.kind}/{each.name}".rstrip("/"),))
+
+
+def _fate(data: StoredData, change: Disturbance) -> str:
+    """What the change does to the data, as a selector of the messages; empty if nothing."""
+    path = PurePosixPath(data.path)
+    for folder in map(PurePosixPath, change.deletes if data.path else ()):
+        # A repository is unusable without any one of its parts.
+        if path.is_relative_to(folder) or (data.kind == "backups" and folder.is_relative_to(path)):
+            return "deleted"
+    if change.wipes and data_disk.holds(data.path):
+        return "kept" if data.kind == "backups" else ""  # no record proves that they moved there
+    if change.wipes:
+        return "wiped"
+    return "retired" if change.retires and not data.is_local else ""
 
 
 def _of_cluster(disturbances: Disturbances, situation: Situation) -> Iterator[Loss]:
@@ -185,7 +265,8 @@ def _of_cluster(disturbances: Disturbances, situation: Situation) -> Iterator[Lo
 
 
 def _of_jobs(jobs: Collection[str]) -> Loss:
-    return Loss("job", Text("loss-jobs", jobs=sanitize(", ".join(sorted(jobs))), count=len(jobs)))
+    text = Text("loss-jobs", jobs=sanitize(", ".join(sorted(jobs))), count=len(jobs))
+    return Loss("job", text, subjects=tuple(sorted({_RUN_OF_A_JOB.sub("", job) for job in jobs})))
 
 
 def _costs_quorum(down: set[str], status: ClusterStatus) -> bool:

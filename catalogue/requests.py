@@ -44,8 +44,9 @@ class Request:
 
     @property
     def kinds(self) -> list[str]:
-        """The kinds of loss that an approval accepts. One of a schedule accepts no passing loss."""
-        return sorted({x.kind for x in self.losses if not (x.is_passing and "when" in self.exact)})
+        """The consents that an approval gives. One of a schedule accepts no passing loss."""
+        named = (x for x in self.losses if not (x.is_passing and "when" in self.exact))
+        return sorted({consent for loss in named for consent in loss.consents})
 
     def warnings(self, language: str = "en") -> list[str]:
         return [loss.text.to(language) for loss in self.losses]

@@ -6,14 +6,16 @@ docs/operations.md describes the header.
 import keyword
 import re
 from collections.abc import Collection
+from dataclasses import replace
 from itertools import takewhile
 from pathlib import Path
-from typing import Any, Literal, NoReturn
+from typing import Annotated, Any, Literal, NoReturn
 
 from pydantic import BaseModel, Field, ValidationError
 
 from catalogue.operation import Change, Disturbance, Operation, Risk, Steps
 from catalogue.parameters import REQUIRED, Arg, Parameter
+from catalogue.stored_data import deletion
 from clients.ssh.shell import Shell
 from fleet.configuration.written import UndecodableText, read_written, read_yaml, yaml_value
 from fleet.errors import MusterError, SetupFailed
@@ -42,6 +44,7 @@ class _Disturbs(BaseModel, extra="forbid"):
     removes: tuple[str, ...] = ()
     stops: tuple[str, ...] = ()
     restarts: tuple[str, ...] = ()
+    deletes: tuple[Annotated[str, Field(pattern="^/")], ...] = ()
 
 
 class _Header(BaseModel, extra="forbid"):
@@ -114,7 +117,9 @@ def _header(path: Path) -> _Header:
 def _operation(name: str, path: Path, header: _Header) -> Operation:
     def steps(shell: Shell, **values: Any) -> Steps:
         shell.run(["true"], as_root=False)
-        actor = yield Change(Text("own-preview", playbook=f"operations/{path.name}"))
+        found = deletion(shell, *disturbance.deletes) if disturbance.deletes else disturbance
+        disturbs = replace(disturbance, deletes=found.deletes, mounts=found.mounts)
+        actor = yield Change(Text("own-preview", playbook=f"operations/{path.name}"), disturbs)
         with actor.out_of_service():
             changed = actor.play(path, values)
         return actor.result("played", detail=name, count=changed)

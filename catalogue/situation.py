@@ -4,7 +4,14 @@ import asyncio
 from collections.abc import Sequence
 from contextlib import closing, suppress
 
-from catalogue.guard import Disturbances, Situation, interrupts_muster, touches_cluster
+from catalogue.guard import (
+    Disturbances,
+    Situation,
+    interrupts_muster,
+    touches_cluster,
+    touches_data,
+)
+from catalogue.stored_data import stored_on
 from clients.cluster import workload
 from clients.prefect.client import Prefect
 from clients.prefect.failures import NOT_RECORDED
@@ -38,4 +45,9 @@ def observe(
         for each in fleet
         if each.name in disturbances and disturbances[each.name].users
     }
-    return Situation(members, control_node, cluster, logins, runs)
+    data = {
+        each.name: stored_on(settings, each)
+        for each in fleet
+        if each.name in disturbances and touches_data(disturbances[each.name])
+    }
+    return Situation(members, control_node, cluster, logins, runs, data)

@@ -16,6 +16,7 @@ from agent_app.approvals.validation import validate_arguments
 from agent_app.errors import AlreadyDecided, ToolRefused, UnknownTool, translated
 from agent_app.models import Approval, ApprovalState, Caller, Origin, Risk, ToolResult
 from agent_app.tools.model import Tool
+from catalogue.guard import covers
 from catalogue.plans import is_plan
 from clients.errors import ServiceUnreachable
 from fleet.errors import MusterError
@@ -121,7 +122,7 @@ def _require_same(now: dict[str, Any], then: dict[str, Any]) -> None:
         for step, approved in zip(now.pop("steps"), then.pop("steps"), strict=True):
             _require_same(*({**s["arguments"], "tool": s["tool"]} for s in (step, approved)))
     losses, accepted = (_kinds(each.pop("accept", None) or ()) for each in (now, then))
-    if not losses <= accepted:
+    if not covers(accepted, losses):
         raise localized(ToolRefused, "call-costs-more")
     if now | {"force": True} != then | {"force": True}:  # a loss that has passed is no obstacle
         raise localized(ToolRefused, "call-target-gone")

@@ -3,12 +3,15 @@
 import posixpath
 import re
 from collections.abc import Iterator, Sequence
-from dataclasses import asdict
+from contextlib import suppress
+from dataclasses import asdict, replace
 from typing import Annotated
 
 from catalogue.operation import Change, Disturbance, Risk, Steps, Values, operation, refusal
 from catalogue.parameters import Arg
+from catalogue.stored_data import deletion
 from clients.ssh.shell import Shell
+from fleet.errors import MusterError
 from fleet.messages import Text
 from fleet.remote_text import show_command
 
@@ -29,6 +32,7 @@ _FIELDS = {
     "stops": r"systemctl (stop|disable|mask|kill)",
     "restarts": r"systemctl (restart|try-restart|reload-or-restart)",
     "users": r"(userdel|deluser)\b",
+    "deletes": r"rm ",
 }
 _OUTAGE = re.compile(
     r"(systemctl )?(?:(reboot|soft-reboot|kexec)|poweroff|halt|shutdown|suspend)\b"
@@ -45,6 +49,8 @@ def disturbance_of(argv: Sequence[str]) -> Disturbance:
             outage = "reboot" if down[2] or "-r" in words else "off"
         for field, pattern in _FIELDS.items():
             found[field] += tuple(words[1:]) if re.match(pattern, line) else ()
+    paths = (word.removesuffix("/*") or "/" for word in found["deletes"] if word.startswith("/"))
+    found["deletes"] = tuple(map(posixpath.normpath, paths))
     return Disturbance(outage, is_guess=True, **found)  # pyright: ignore[reportArgumentType]
 
 
@@ -83,7 +89,16 @@ def _heading(values: Values) -> list[Text]:
 )
 def run_command(shell: Shell, command: Command, seconds: Seconds = 30) -> Steps:
     """Run a command on machines, without a shell: muster run --on all -- df -h"""
-    actor = yield Change(Text("preview-login", address=shell.machine.address, user=shell.user))
+    disturbs = disturbance_of(command)
+    if (
+        disturbs.deletes and shell.is_preview
+    ):  # the flow checks all machines at once, without a look
+        with suppress(MusterError):  # `run` must work on a machine whose sudo or Python is broken
+            found = deletion(shell, *disturbs.deletes)
+            unnamed = tuple(each for each in found.mounts if each not in disturbs.deletes)
+            disturbs = replace(disturbs, deletes=found.deletes, mounts=unnamed)
+    login = Text("preview-login", address=shell.machine.address, user=shell.user)
+    actor = yield Change(login, disturbs)
     limit = shell.settings.tool_output_limit
     done = actor.step(
         "run", lambda: shell.run(command, seconds=seconds, limit=limit, as_root=False)

@@ -1,6 +1,7 @@
 """Drain and retire the cluster's members."""
 
 from contextlib import suppress
+from dataclasses import replace
 from typing import TYPE_CHECKING, Annotated
 
 from catalogue.operation import Change, Cluster, ClusterSteps, Disturbance, Risk, operation, refusal
@@ -62,7 +63,7 @@ def drain_machine(cluster: Cluster, machine: MachineName, back: Back = False) ->
     "cluster retire",
     tool="flow_retire_machine",
     risk=Risk.DESTRUCTIVE,
-    disturbs=lambda _: Disturbance(stops=_AGENTS),
+    disturbs=lambda _: Disturbance(stops=_AGENTS, retires=True),
 )
 def retire_machine(cluster: Cluster, machine: MachineName) -> ClusterSteps:
     """Take a machine out of the cluster and of the registry. Its jobs move to others first.
@@ -78,10 +79,10 @@ def retire_machine(cluster: Cluster, machine: MachineName) -> ClusterSteps:
         is_alone = sum(map(servers.is_server, cluster.fleet)) == 1 and servers.is_server(leaving)
         stops = () if is_alone and here[1:] else _AGENTS
         moves = _movable(cluster, leaving.name)
-        disturbs = Disturbance(stops=stops, drains=True, moves=moves, machine=leaving.name)
+        disturbs = Disturbance(stops=stops, drains=True, moves=moves)
     address = leaving.address or Text("member-no-address")
     preview = Text("member-remove-plan", machine=leaving.name, address=address)
-    actor = yield Change(preview, disturbs)
+    actor = yield Change(preview, replace(disturbs, retires=True, machine=leaving.name))
     actor.retire(leaving)
     return actor.result(leaving.name, "retired")
 

@@ -15,7 +15,7 @@ Days = Annotated[int, Arg("Keep the journal of this many days.", most=3650)]
 
 _SECONDS = 300.0
 # journalctl --vacuum-time judges a file by its first entry, so it would delete newer ones too.
-_OLD_JOURNALS = "find /var/log/journal -type f -name '*@*.journal*' ! -newermt \"-$1 days\""
+_OLD_JOURNALS = "find /var/log/journal -xdev -type f -name '*@*.journal*' ! -newermt \"-$1 days\""
 # apt would rebuild its two index files at once, so deleting them frees nothing.
 _EMPTY_CACHE = ["apt-get", "clean", "-oDir::Cache::pkgcache=", "-oDir::Cache::srcpkgcache="]
 _LOOK = rf"""

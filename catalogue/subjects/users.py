@@ -1,10 +1,11 @@
 """People's accounts on machines."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Annotated
 
 from catalogue.operation import Change, Disturbance, Risk, Steps, operation, refusal
 from catalogue.parameters import Arg
+from catalogue.stored_data import deletion
 from clients.ssh.shell import Shell
 from fleet import public_keys
 from fleet.configuration.product import PRODUCT
@@ -90,6 +91,10 @@ def add_user(shell: Shell, user: Name, keys: Keys = None, sudo: Sudo = False) ->
     user = _spelled(shell, user)
     before = _account(shell, user)
     adopts = not before.exists and before.has_own_home
+    # chown would pass into a mounted share, as a deletion would.
+    if adopts and (mounts := {*deletion(shell, before.home).mounts} - {before.home}):
+        names = sanitize(", ".join(sorted(mounts)), 300)
+        raise refusal("user-home-has-mounts", machine=shell.machine.name, user=user, mounts=names)
     parts = _missing(before, wanted, sudo=sudo)
     parts += [Text("user-plan-adopt", home=before.home)] if adopts else []
     actor = yield Change(_joined(parts or [Text("user-plan-nothing")]))
@@ -131,7 +136,10 @@ def remove_user(
         raise refusal("user-busy", user=user, machine=machine, count=before.processes)
     home = "none" if not before.has_home else "deleted" if delete_home else "kept"
     plan = Text("user-plan-remove", fate=home, home=before.home, count=before.processes)
-    actor = yield Change(plan if before.exists else Text("user-plan-absent"))
+    disturbs = None
+    if before.exists and home == "deleted":
+        disturbs = replace(deletion(shell, before.home), users=(user,))
+    actor = yield Change(plan if before.exists else Text("user-plan-absent"), disturbs)
     keys = (actor.machine.variables.get("common_users", {}).get(user) or {}).get("ssh_keys")
     undo = ({"keys": keys} if keys else {}) | ({"sudo": True} if before.has_sudo else {})
     if before.exists or user in actor.machine.variables.get("common_users", {}):

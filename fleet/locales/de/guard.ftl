@@ -18,9 +18,38 @@ loss-part = Das { $verb ->
     }.
 loss-runs = Das unterbricht laufende Arbeit: { $runs }.
 loss-own-job = { $job } ist Musters eigener Agent: Chat und Seite fehlen, bis sein Ersatz gestartet ist.
+loss-mounts = Auf { $machine } würde das auch die Dateien löschen, die unter { $mounts } eingehängt sind.
+loss-data-backups = Auf { $machine } liegen Musters Sicherungen. { $fate ->
+        [deleted] Das LÖSCHT sie
+        [wiped] Die Installation LÖSCHT sie, wenn sie auf der gewählten Platte liegen
+        [kept] Sie sollten auf der Datenplatte liegen, die erhalten bleibt, aber Muster erreicht sie erst wieder, wenn der Rechner neu eingerichtet ist
+       *[retired] Sie bleiben auf der Platte, aber Muster überwacht, weckt und schützt den Rechner nicht mehr
+    }. { $copy ->
+        [none] Es gibt keine weitere Kopie.
+       *[other] Eine weitere Kopie liegt in { $copy }.
+    }
+loss-data-volume = Auf { $machine } liegt das Volume { $name }, in { $path }. { $fate ->
+        [deleted] Das LÖSCHT es
+        [wiped] Die Installation LÖSCHT es, wenn es auf der gewählten Platte liegt
+       *[retired] Seine Dateien bleiben dort, aber Jobs können es nicht mehr nutzen, und es wird nicht mehr gesichert
+    }. { $copy ->
+        [none] Es hat keine Sicherung.
+       *[other] Seine letzte Sicherung ist vom { $copy }.
+    }
+loss-data-disk = { $machine } hat die Datenplatte { $name }. { $fate ->
+        [deleted] Das LÖSCHT ihre Dateien
+       *[retired] Ihre Dateien bleiben erhalten, aber eine spätere Installation darf sie löschen
+    }.
+loss-data-home = Auf { $machine } liegen Musters eigene Schlüssel und Daten, in { $path }. { $fate ->
+        [deleted] Das LÖSCHT sie
+       *[wiped] Die Installation LÖSCHT sie, wenn sie auf der gewählten Platte liegen
+    }.
 loss-refused = Abgelehnt. { $loss }
-loss-refused-remedy = Wenn du es so meinst, tu es von Hand auf dem Rechner.
+loss-refused-remedy = { $kind ->
+        [data] Hänge es zuerst aus, oder behalte den Ordner.
+       *[other] Wenn du es so meinst, tu es von Hand auf dem Rechner.
+    }
 loss-not-accepted = { $loss }
-loss-not-accepted-remedy = Um das hinzunehmen, frage neu und bestätige die Warnung, oder nutze `force`. In Prefect gehört `{ $kind }` in `accept`.
+loss-not-accepted-remedy = Um das hinzunehmen, frage neu und bestätige die Warnung, oder nutze --force. In Prefect gehört `{ $kind }` in `accept`.
 loss-of-member = { $loss }
 loss-of-member-remedy = Lass ihn zuerst den Cluster verlassen: muster machine retire { $machine }. Oder nimm den Verlust mit `force` hin, auf der Kommandozeile oder in der API.

@@ -18,9 +18,38 @@ loss-part = This { $verb ->
     }.
 loss-runs = This interrupts work in progress: { $runs }.
 loss-own-job = { $job } is Muster's own agent: the chat and the page are away until its fallback has started.
+loss-mounts = On { $machine }, this would also delete the files that are mounted at { $mounts }.
+loss-data-backups = { $machine } keeps Muster's backups. { $fate ->
+        [deleted] This DELETES them
+        [wiped] The installation ERASES them if they are on the chosen disk
+        [kept] They should be on its data disk, which is kept, but Muster cannot reach them until the machine is set up again
+       *[retired] They stay on its disk, but Muster no longer watches, wakes or protects the machine
+    }. { $copy ->
+        [none] There is no other copy.
+       *[other] Another copy is in { $copy }.
+    }
+loss-data-volume = { $machine } has the volume { $name }, in { $path }. { $fate ->
+        [deleted] This DELETES it
+        [wiped] The installation ERASES it if it is on the chosen disk
+       *[retired] Its files stay there, but jobs can no longer use it, and its backups end
+    }. { $copy ->
+        [none] It has no backup.
+       *[other] Its last backup is from { $copy }.
+    }
+loss-data-disk = { $machine } has the data disk { $name }. { $fate ->
+        [deleted] This DELETES its files
+       *[retired] Its files stay on it, but a later installation may erase it
+    }.
+loss-data-home = { $machine } has Muster's own keys and records, in { $path }. { $fate ->
+        [deleted] This DELETES them
+       *[wiped] The installation ERASES them if they are on the chosen disk
+    }.
 loss-refused = Refused. { $loss }
-loss-refused-remedy = If you mean it, do it by hand on the machine.
+loss-refused-remedy = { $kind ->
+        [data] Unmount it first, or keep the folder.
+       *[other] If you mean it, do it by hand on the machine.
+    }
 loss-not-accepted = { $loss }
-loss-not-accepted-remedy = To accept that, ask again and approve the warning, or use `force`. In Prefect, add `{ $kind }` to `accept`.
+loss-not-accepted-remedy = To accept that, ask again and approve the warning, or add --force. In Prefect, add `{ $kind }` to `accept`.
 loss-of-member = { $loss }
 loss-of-member-remedy = Let it leave the cluster first: muster machine retire { $machine }. Or accept the loss with `force`, on the command line or in the API.

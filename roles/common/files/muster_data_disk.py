@@ -165,6 +165,8 @@ def move(folder: Path, target: Path) -> bool:
     if not folder.is_symlink() and folder.exists():
         if _has_files(target):
             sys.exit(f"Both {folder} and {target} hold backups. Rename one of them.")
+        if b" %s/" % os.fsencode(folder.resolve()) in Path("/proc/self/mounts").read_bytes():
+            sys.exit(f"Something is mounted in {folder}; a move would empty it. Unmount it first.")
         _copy_and_switch(folder, target)
     target.mkdir(exist_ok=True)
     if not folder.is_symlink():

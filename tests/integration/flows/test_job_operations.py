@@ -136,7 +136,7 @@ def test_only_a_deploy_that_ends_a_job_needs_consent(agent, prefect, tmp_path):
     assert (1, True) == (refused.returncode, "shop has no instance" in refused.stderr), refused
 
     job_files.stage(prefect.settings.home, file := JobFile(text=none))
-    assert ["job"] == job_plan(Settings(home=tmp_path, nomad_url=agent.url), [], file)[1].kinds
+    assert ["job:shop"] == job_plan(Settings(home=tmp_path, nomad_url=agent.url), [], file)[1].kinds
     with closing(Prefect(prefect.settings)) as client:
         given = {"name": "shop", "digest": file.digest}
         run = client.create_run(DEPLOY_JOB, given, idempotency_key=file.digest, name="")

@@ -192,6 +192,25 @@ def test_the_pages_settings_survive_the_playbook(node: Node) -> None:
     node.on_page(work)
 
 
+def test_the_guard_protects_muster_and_its_data(node: Node) -> None:
+    """It needs the backup folder from the first steps on the page."""
+    script = """useradd --create-home media; mkdir /srv/share /home/media/share
+        touch /srv/share/film; mount --bind /srv/share /home/media/share"""
+    node.inside("sh", "-ec", script)
+    for command, is_refused, reason in (
+        ("package remove nginx {on} --plan", True, "Muster itself needs"),
+        ("service stop ssh {on} --plan", True, "Muster needs to manage it"),
+        ("reboot {on} --plan", False, "is the control node"),
+        ("run {on} --plan -- rm -r /var/lib/muster", False, "own keys and records"),
+        ("run {on} --yes -- rm -r /var/cache/muster/second-disk", True, "keeps Muster's backups"),
+        ("user remove media --delete-home {on} --yes --force", True, "/home/media/share"),
+    ):
+        done = node.attempt("muster", *command.format(on=f"--on {NAME}").split())
+        said = " ".join((done.stdout + done.stderr).split())
+        assert (is_refused, True) == (bool(done.returncode), reason in said), (command, said)
+    node.inside("ls", "/srv/share/film", "/var/cache/muster/second-disk/config")
+
+
 def test_a_machine_without_a_route_to_the_pcs_stays_out_of_the_cluster(node: Node) -> None:
     node.inside("ssh-keygen", "-q", "-N", "", "-f", "/root/owners_key")
     key = node.inside("cat", "/root/owners_key.pub").strip()

@@ -6,6 +6,7 @@ import uuid
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import closing
 from datetime import datetime
+from itertools import islice
 from typing import Any
 
 import typer
@@ -14,6 +15,7 @@ from clients.prefect.client import Prefect
 from clients.prefect.failures import PREVIEW, reason_of
 from clients.prefect.models import FlowRun, LogLine
 from fleet.errors import MusterError
+from fleet.operations.models import read_results
 from fleet.settings import Settings
 
 BOOTSTRAP_AGENT = "bootstrap-agent/bootstrap-agent"
@@ -41,6 +43,12 @@ _OF_PREFECT = re.compile(
 _ROUTINE = re.compile(r"(ok|changed|skipped|retrying|failed, ignored): ([^\s:]+): (.*)")
 _TASK_NAME = re.compile(r"(?:\S+ : )?(.*?)(?: \[| \([\d.]+ s\)|: |$)")
 _NO_HOSTS = "no host matched this play"
+_FAILURE = re.compile(r"(?:FAILED|UNREACHABLE): ([^\s:]+): .*?\S: (.+)", re.DOTALL)
+_WARNING = ("ansible: [WARNING]", "ansible: [DEPRECATION WARNING]")
+# The warnings about the owner's files. The others concern Ansible itself.
+_FOR_THE_OWNER = re.compile(r"duplicate|(Unable|Failed) to parse|reserved name")
+_FAILED_ON = re.compile(r"^(Failed on [^:]+): .*")
+_COMPARED_CHARACTERS = 60
 
 
 class Progress:
@@ -49,12 +57,35 @@ class Progress:
     def __init__(self) -> None:
         self._done = self._changed = 0
         self._shown_at: datetime | None = None
+        self._failures: dict[tuple[str, str], LogLine] = {}
+        self._warnings: set[str] = set()
+        self._hides_origin = False
+
+    def failures_missing_from(self, outcome: str) -> list[str]:
+        """The failed tasks that were held back, except those that the outcome repeats."""
+        said = " ".join(outcome.split())
+        return [
+            shown(line)
+            for (machine, cause), line in self._failures.items()
+            if machine not in said or cause[:_COMPARED_CHARACTERS] not in said
+        ]
+
+    def _is_noise(self, message: str) -> bool:
+        if message.startswith(_WARNING):
+            self._hides_origin = message in self._warnings or not _FOR_THE_OWNER.search(message)
+            self._warnings.add(message)
+        if message.startswith((*_WARNING, "ansible: Origin:")):
+            return self._hides_origin
+        self._hides_origin = False
+        return message == _NO_HOSTS or message.startswith("play: ")
 
     def __call__(self, line: LogLine) -> str | None:
         """The text to print for this line, if any."""
-        if line.message == _NO_HOSTS or line.message.startswith("play: "):
+        # The command prints the results at the end.
+        if self._is_noise(line.message) or line.name.endswith(".results"):
             return None
-        if line.name.endswith(".results"):  # the command prints them at the end
+        if failure := _FAILURE.match(line.message):
+            self._failures[failure[1], " ".join(failure[2].split())] = line
             return None
         found = _ROUTINE.match(line.message)
         if found is None:
@@ -91,7 +122,7 @@ def run_to_end(
     with closing(Prefect(settings)) as prefect:
         run = start(prefect, deployment, parameters)
         typer.echo(f"run {settings.flow_run_url(run.id)}", err=True)
-        follow(settings, prefect, run, tell)
+        follow(settings, prefect, run, tell, prints_results=False)
         return {artifact.key: artifact.data for artifact in prefect.artifacts(run.id)}
 
 
@@ -107,9 +138,14 @@ def follow(
     run: FlowRun,
     tell: Callable[[str], None],
     last_lines_seconds: float = _LAST_LINES_SECONDS,
+    *,
+    prints_results: bool = True,
+    skip: int = 0,
 ) -> None:
     """Pass the run's progress to `tell` until the run ends; with `verbose`, its whole log.
 
+    If the caller `prints_results` of the machines, neither the log nor the error repeats them.
+    `skip` is the number of log lines of earlier attempts.
     Raises RunFailed, also if the run has not ended after four hours.
     """
     deadline, current = time.monotonic() + _LONGEST_SECONDS, run
@@ -122,17 +158,30 @@ def follow(
             raise RunFailed(f"The run {run.id} has not ended after {hours:.0f} h.")
         return current.has_ended
 
-    text_of = shown if settings.verbose else Progress()
-    for line in lines_until(prefect, lambda: run.id, has_ended, last_lines_seconds):
+    progress = Progress()
+    text_of = shown if settings.verbose else progress
+    lines = lines_until(prefect, lambda: run.id, has_ended, last_lines_seconds)
+    for line in islice(lines, skip, None):
         if not _OF_PREFECT.match(line.message) and (text := text_of(line)):
             tell(text)
-    if current.state_type != "COMPLETED":
-        message = current.state.message if current.state else None
+    has_failed = current.state_type != "COMPLETED"
+    reason = reason_of(current.state.message if current.state else None, "see its log")
+    results = read_results(prefect.artifacts(run.id)) if has_failed and prints_results else ()
+    printed = " ".join(f"{each.machine} {each.detail}" for each in results)
+    for text in progress.failures_missing_from(f"{reason} {printed}"):
+        tell(text)
+    if has_failed:
+        reason = _FAILED_ON.sub(r"\1.", reason) if results else reason
         raise RunFailed(
-            f"The run ended as {current.state_type.lower()}: {reason_of(message, 'see its log')}",
-            remedy="Fix the cause. Then run the command again, or retry in Prefect's UI: "
-            f"{settings.flow_run_url(run.id)}",
+            f"The run ended as {current.state_type.lower()}: {reason}",
+            remedy="Fix the cause. Then run the command again. "
+            f"The whole log: muster runs logs {short_id(run)}",
         )
+
+
+def short_id(run: FlowRun) -> str:
+    """The end of a run's id, since its beginning is a timestamp."""
+    return run.id[-8:]
 
 
 def lines_until(

@@ -7,6 +7,8 @@ from typing import Any
 
 from typer.core import TyperGroup
 
+from cli.output.usage import write_help
+
 _LONGEST = 80
 MEANT: Mapping[str, Mapping[str, str]] = {
     "muster": {
@@ -15,12 +17,14 @@ MEANT: Mapping[str, Mapping[str, str]] = {
         "start": "up",
         "health": "status",
         "install": "package install",
-        "upgrade": "update",
-        "shutdown": "power-off",
+        "upgrade": "machine update",
+        "shutdown": "machine power-off",
         "list": "machine list",
         "ls": "machine list",
-        "logs": "job log",
-        "log": "job log",
+        "logs": "job logs",
+        "log": "runs logs",
+        "jobs": "job status",
+        "config": "settings list",
     },
     "machine": {
         "remove": "retire",
@@ -31,8 +35,11 @@ MEANT: Mapping[str, Mapping[str, str]] = {
         "info": "show",
         "new": "add",
         "create": "add",
+        "restart": "reboot",
+        "shutdown": "power-off",
+        "upgrade": "update",
     },
-    "job": {"stop": "cancel", "kill": "cancel", "rerun": "retry", "restart": "retry"},
+    "job": {"kill": "stop", "remove": "stop", "run": "deploy", "rerun": "dispatch", "ls": "status"},
 }
 _ENDS = "Ctrl-C in the terminal of `{path} up` ends Muster."
 _SAID = "The agent understands plain words: `{path} chat {said}`."
@@ -41,10 +48,13 @@ _SAID = "The agent understands plain words: `{path} chat {said}`."
 class Group(TyperGroup):
     """A group whose error for an unknown command names the one that was probably meant."""
 
+    def format_help(self, ctx: Any, formatter: Any) -> None:
+        write_help(self, ctx, formatter)
+
     def resolve_command(self, ctx: Any, args: list[str]) -> tuple[str | None, Any, list[str]]:
         if args and args[0] not in self.commands and not args[0].startswith("-"):
             hint = self._hint(ctx, args)
-            if hint:
+            if hint and not ctx.resilient_parsing:
                 ctx.fail(f"No such command {args[0][:_LONGEST]!r}. {hint}")
         return super().resolve_command(ctx, args)
 

@@ -11,18 +11,22 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
 import typer
+from typer.models import CommandInfo
 
+from cli import completion
 from cli.control_node.handover import hand_over
-from cli.groups import Group
+from cli.grammar import DECLARED_AS
 from cli.output.failure import host_error, print_failure
 from cli.output.next_command import suggest_next_command
+from cli.top_group import TopGroup
+from cli.tree import Declared, arrange, commands_in
 from fleet.configuration.product import IS_INSTALLED
 from fleet.errors import MusterError
 
 if TYPE_CHECKING:
     from pydantic_core import ErrorDetails
 
-# Where in `cli` each command or group is. The catalogue adds its operations.
+# Where in `cli` each command or group is declared. The catalogue adds its operations.
 _COMMANDS = {
     "up": "commands.up.up",
     "status": "commands.status.status",
@@ -37,6 +41,9 @@ _COMMANDS = {
     "look": "commands.look.app",
     "schedule": "commands.schedule.app",
     "job": "commands.job.app",
+    "runs": "commands.runs.app",
+    "alert": "commands.alert.app",
+    "completion": "completion.completion",
     "cluster": "commands.cluster.app",
     "control-node": "commands.control_node.app",
     "backup": "commands.backup.app",
@@ -60,12 +67,13 @@ _COMMANDS = {
     "plan": "commands.expert.plans",
     "memory": "commands.memory.app",
 }
+_HELP = ["--help", "-h"]
 if IS_INSTALLED:  # a package has no tests
     del _COMMANDS["test"], _COMMANDS["bench"]
 
 
-def _print_version(wanted: bool) -> None:
-    if wanted:
+def _print_version(context: typer.Context, wanted: bool) -> None:
+    if wanted and not context.resilient_parsing:
         from fleet.configuration.product import version
 
         typer.echo(f"Muster {version().partition('+')[0]}")
@@ -99,34 +107,55 @@ def make_app(first: str = "", second: str = "") -> typer.Typer:
     """The application. Given a command's first words, it leaves out the other commands."""
     app = typer.Typer(
         name="muster",
-        cls=Group,
+        cls=TopGroup,
         callback=muster,
-        epilog="Settings come from options, MUSTER_ variables or muster.toml: "
-        "see docs/settings.md.",
+        context_settings={"help_option_names": _HELP, "max_content_width": 100},
         no_args_is_help=True,
         add_completion=False,
         pretty_exceptions_enable=False,
+        rich_markup_mode=None,
     )
-    for name in [first] if first in _COMMANDS else _COMMANDS:
+    if first in _HELP:
+        return app
+    for typed in (f"{first} {second}", first):
+        path = DECLARED_AS.get(typed, typed)
+        if path != typed or path.partition(" ")[0] in _COMMANDS:
+            declared = _declared_by_modules({path.partition(" ")[0]})
+            if path != typed and path not in declared:
+                declared = _with_operations(declared)
+            if path != typed or isinstance(declared.get(path), CommandInfo):
+                arrange(app, declared, typed)
+                return app
+    # A group needs the modules of all its verbs, and an unknown word those of all commands.
+    sources = {old.split()[0] for new, old in DECLARED_AS.items() if new.split()[0] == first}
+    declared = _with_operations(_declared_by_modules({first, *sources}))
+    if sources or first in declared:
+        arrange(app, declared, first)
+    else:
+        arrange(app, _with_operations(_declared_by_modules(set(_COMMANDS))))
+    return app
+
+
+def _declared_by_modules(names: set[str]) -> dict[str, Declared]:
+    declared: dict[str, Declared] = {}
+    for name in sorted(names & _COMMANDS.keys()):
         place, _, attribute = _COMMANDS[name].rpartition(".")
         module = import_module(f"cli.{place}")
         if isinstance(found := getattr(module, attribute), typer.Typer):
-            app.add_typer(found, name=name)
-            is_complete = any(each.name == second for each in found.registered_commands)
+            declared |= {name: found, **dict(commands_in(found, name))}
         else:
-            app.command(name, context_settings=getattr(module, "CONTEXT", None))(found)
-            is_complete = True
-        if name == first and is_complete:
-            return app
+            context = getattr(module, "CONTEXT", None)
+            declared[name] = CommandInfo(callback=found, context_settings=context)
+    return declared
+
+
+def _with_operations(declared: dict[str, Declared]) -> dict[str, Declared]:
+    """A module's own command takes the place of the generated one."""
     from cli.commands import operations
 
-    operations.register(app)
-    if first == "--help":  # it shows neither the commands' parameters nor the groups' commands
-        for command in app.registered_commands:
-            command.help, command.callback = command.help or command.callback.__doc__, lambda: None
-        for group in app.registered_groups:
-            group.typer_instance = typer.Typer(help=typer.main.solve_typer_info_help(group))
-    return app
+    for path, each in operations.commands():
+        declared.setdefault(path, each)
+    return declared
 
 
 def __getattr__(name: str) -> typer.Typer:
@@ -139,7 +168,9 @@ def main() -> None:
     """Run a command; on failure, print one line with the error and one with the remedy."""
     try:
         hand_over(sys.argv[1:])
-        make_app(*sys.argv[1:3])(prog_name="muster")
+        is_completing = os.environ.get(completion.VARIABLE)
+        words = completion.start_completing() if is_completing else sys.argv[1:] or _HELP
+        make_app(*words[:2])(prog_name="muster")
     except MusterError as error:
         print_failure(error.detail, error.remedy)
         suggest_next_command(error)

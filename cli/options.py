@@ -5,7 +5,11 @@ from typing import Annotated
 import typer
 
 AsJson = Annotated[bool, typer.Option("--json", help="Print JSON, for scripts.")]
-Yes = Annotated[bool, typer.Option("--yes", help="Do not ask.")]
+Plan = Annotated[bool, typer.Option("--plan", help="Show the preview, and change nothing.")]
+Yes = Annotated[bool, typer.Option("--yes", "-y", help="Do not ask.")]
+Force = Annotated[
+    bool, typer.Option("--force", help="With --yes: accept the losses that the preview names.")
+]
 AcceptUnsigned = Annotated[
     bool,
     typer.Option(

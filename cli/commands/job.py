@@ -1,4 +1,4 @@
-"""`./muster job`: the provisioning jobs that Prefect runs."""
+"""The hidden verbs of `muster job`, about provisioning jobs. See `cli/grammar.py`."""
 
 from datetime import UTC, datetime
 from typing import TYPE_CHECKING, Annotated
@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from fleet.registry.database import Registry
     from fleet.states import JobState
 
-app = typer.Typer(cls=Group, help="Jobs: list, show, log, retry, cancel.", no_args_is_help=True)
+app = typer.Typer(cls=Group, no_args_is_help=True)
 
 JobId = Annotated[
     str,

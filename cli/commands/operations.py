@@ -1,19 +1,16 @@
 """The commands of the catalogue's operations."""
 
 import inspect
-import os
-from collections.abc import Callable
-from pathlib import Path
+from collections.abc import Callable, Iterator
 from typing import Annotated, Any
 
 import typer
+from typer.models import CommandInfo
 
 from catalogue.entries import operations
 from catalogue.operation import Operation
 from catalogue.parameters import REQUIRED, Parameter
-from cli.groups import Group
-from cli.options import AsJson
-from fleet.errors import MusterError
+from cli.options import AsJson, Force, Plan, Yes
 
 _SELECTION = "Names, groups, labels (rack=attic) or all."
 _WHEN = 'Schedule it: "03:00", "tomorrow at 7", "weekdays at 18:00", or a cron expression.'
@@ -22,70 +19,16 @@ On = Annotated[list[str], typer.Option("--on", metavar="MACHINES", help=_SELECTI
 Exclude = Annotated[
     list[str] | None, typer.Option("--except", metavar="MACHINES", help="Leave these out.")
 ]
-Plan = Annotated[bool, typer.Option("--plan", help="Show the preview, and change nothing.")]
-Yes = Annotated[bool, typer.Option("--yes", "-y", help="Do not ask.")]
-Force = Annotated[
-    bool, typer.Option("--force", help="With --yes: accept the losses that the preview names.")
-]
 _FLAGS = {"plan": Plan, "yes": Yes, "force": Force, "as_json": AsJson}
 
 
-def register(app: typer.Typer) -> None:
-    """Add a command for each operation. One of two words joins the group of its first word."""
-    app.info.cls = WithOwnOperations
-    groups = {each.name: inner for each in app.registered_groups if (inner := each.typer_instance)}
+def commands() -> Iterator[tuple[str, CommandInfo | typer.Typer]]:
+    """Each operation's command, and the group of its first word if it has two."""
     for operation in operations().values():
-        group, _, name = operation.command.rpartition(" ")
-        if group and group not in groups:
+        if group := operation.command.rpartition(" ")[0]:
             subject = inspect.getdoc(inspect.getmodule(operation.steps))
-            groups[group] = typer.Typer(cls=Group, help=subject, no_args_is_help=True)
-            app.add_typer(groups[group], name=group)
-        (groups[group] if group else app).command(name)(command_of(operation))
-
-
-class WithOwnOperations(Group):
-    """The top group. It reads the owner's operations only for help and for an unknown command."""
-
-    def list_commands(self, ctx: Any) -> list[str]:
-        if _may_have_operations(ctx):
-            self._add_own(ctx)
-        return super().list_commands(ctx)
-
-    def resolve_command(self, ctx: Any, args: list[str]) -> tuple[str | None, Any, list[str]]:
-        if args and args[0] not in self.commands and (error := self._add_own(ctx).get(args[0])):
-            raise error
-        return super().resolve_command(ctx, args)
-
-    def _add_own(self, ctx: Any) -> dict[str, MusterError]:
-        """Returns the errors of the files that are no operations."""
-        from catalogue.site import read_operations
-        from fleet.settings import load_settings
-
-        try:
-            site = ctx.params.get("site") or load_settings().site
-        except (MusterError, ValueError):  # the next real command reports it
-            return {}
-        found, errors = read_operations(Path(site), operations().values())
-        for name in found.keys() - self.commands.keys():
-            single = typer.Typer(add_completion=False)
-            single.command(name, rich_help_panel="Your operations")(command_of(found[name]))
-            self.commands[name] = typer.main.get_command(single)
-        return errors
-
-
-def _may_have_operations(ctx: Any) -> bool:
-    """A guess without the settings, whose import would double the time of --help."""
-    import tomllib
-
-    from fleet.configuration.site import find_site
-
-    named = ctx.params.get("site") or os.environ.get("MUSTER_SITE")
-    try:
-        if config := os.environ.get("MUSTER_CONFIG"):
-            named = named or tomllib.loads(Path(config).read_text("utf-8")).get("site")
-        return (find_site(named) / "operations").is_dir()
-    except (MusterError, OSError, ValueError, TypeError):
-        return True
+            yield group, typer.Typer(help=subject, no_args_is_help=True)
+        yield operation.command, CommandInfo(callback=command_of(operation))
 
 
 def command_of(operation: Operation) -> Callable[..., None]:

@@ -9,21 +9,25 @@ import sys
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
+from cli import completion
 from fleet.configuration.product import IS_INSTALLED, PRODUCT
 from fleet.errors import SetupFailed
 
 COMMAND = Path("/usr/local/bin/muster")
 """The control node's command line. It names its installer: see `muster.sh.j2`."""
 INSTALLER = (Path(sys.executable).parent if IS_INSTALLED else PRODUCT) / "muster"
-# These need the caller's source, site folder or sound card.
-_LOCAL = frozenset({"ansible", "bench", "control-node", "init", "talk", "test"})
+# These need the caller's source, shell, site folder or sound card.
+_LOCAL = frozenset({"ansible", "bench", "completion", "control-node", "init", "talk", "test"})
 _ANOTHER_MUSTER = ("MUSTER_CONFIG", "MUSTER_HOME", "MUSTER_SITE")
 
 
 def is_for_control_node(arguments: Sequence[str], environment: Mapping[str, str]) -> bool:
     """Whether a command needs a running Muster, and names none. Pure."""
     first = next((word for word in arguments if word != "--verbose"), "--help")
-    is_local = first in _LOCAL or first.startswith("-") or arguments[-1] == "--help"
+    wants_help = "--" not in arguments and bool({"-h", "--help"} & set(arguments[-1:]))
+    is_local = first in _LOCAL or first.startswith("-") or wants_help
+    if environment.get(completion.VARIABLE):  # it needs the machines' names
+        is_local = False
     return not is_local and not any(environment.get(name) for name in _ANOTHER_MUSTER)
 
 
@@ -32,6 +36,8 @@ def hand_over(arguments: Sequence[str]) -> None:
     if not (is_for_control_node(arguments, os.environ) and _has_installed_it()):
         return
     if os.geteuid() != 0:
+        if os.environ.get(completion.VARIABLE):
+            return
         raise SetupFailed(
             "This computer is a control node, and its commands need root.",
             remedy="Run the same command with sudo. For another Muster, set MUSTER_HOME.",

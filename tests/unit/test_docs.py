@@ -57,7 +57,7 @@ def test_every_command_that_a_page_shows_exists() -> None:
 def unknown_word(command: str) -> str | None:
     """The first subcommand or option of a muster command that does not exist."""
     at = MUSTER
-    options = {"--help", *option_names(at)}
+    options = {"--help", "-h", *option_names(at)}
     for word in command.partition(" -- ")[0].split():
         if word.startswith("-") and word != "-":
             if word.partition("=")[0] not in options:

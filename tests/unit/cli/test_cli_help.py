@@ -5,6 +5,7 @@ import subprocess
 import sys
 
 import pytest
+import typer
 from typer.testing import CliRunner
 
 from cli.groups import MEANT
@@ -70,11 +71,11 @@ def test_who_describes_a_laboratory_gets_one(
 
 @pytest.mark.parametrize("room", ["fleet", "flows", "monitor", "netboot", "tasks"])
 def test_a_command_that_an_error_names_exists(room: str) -> None:
-    """What to do next can be done: `muster <group> <command>` is found in the group's help."""
-    named = re.compile(r"\bmuster (machine|job|key|assets|ca) ([a-z]+)")
+    """What to do next can be done: `muster <group> <command>` exists."""
+    named = re.compile(r"\bmuster (machine|job|runs|model|alert|key|assets|ca) ([a-z][a-z-]+)")
     found = {m for path in (CHECKOUT / room).rglob("*.py") for m in named.findall(path.read_text())}
-    helps = {group: CliRunner().invoke(app, [group, "--help"]).output for group, _ in found}
-    missing = [pair for pair in found if not re.search(rf"\b{pair[1]}\b", helps[pair[0]])]
+    groups = typer.main.get_command(app).commands
+    missing = [(group, verb) for group, verb in found if verb not in groups[group].commands]
     assert [] == missing
 
 
@@ -82,7 +83,7 @@ def test_a_command_that_an_error_names_exists(room: str) -> None:
     ("typed", "hint"),
     [
         ("machine remove lab-1", "`muster machine retire`"),
-        ("job kill 12", "`muster job cancel`"),
+        ("job kill 12", "`muster job stop`"),
         ("health", "`muster status`"),
         ("help", "`muster --help`"),
         ("stop", "Ctrl-C"),

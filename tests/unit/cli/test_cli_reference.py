@@ -6,12 +6,42 @@ import re
 
 import typer
 
+from cli.grammar import DECLINED_WITH_ZERO, RENAMED, SUPERSEDED
 from cli.main import app
+from cli.output.help_text import OVERVIEW
+from cli.output.usage import label, meaning
 from fleet.settings import CHECKOUT
 
 PAGE = CHECKOUT / "docs" / "cli.md"
 UPDATE = "MUSTER_TEST_UPDATE=1 ./muster test unit -k cli_reference"
-HEAD = f"# Command line\n\nGenerated from `--help`. To update it: `{UPDATE}`."
+HEAD = f"""# Command line
+
+Generated from `--help`. To update it: `{UPDATE}`.
+
+```text
+{OVERVIEW}```
+
+[Settings](settings.md) come from options, `MUSTER_` variables or `muster.toml`.
+
+## Exit codes
+
+| code | meaning |
+|---|---|
+| 0 | Done, or previewed with `--plan`. |
+| 1 | It failed or was refused, a check found a problem, or you answered no. |
+| 2 | The command or an option is wrong. Nothing was started. |
+| 3 | `muster status`: something needs you. |
+| 130 | Interrupted with Ctrl-C. A run that has started continues. |
+
+These older commands exit with 0 if you answer no: `{"`, `".join(sorted(DECLINED_WITH_ZERO))}`."""
+ALIASES = "\n".join(
+    [
+        "## Older spellings\n\nThey keep working, with the same standard output.\n",
+        "| older | now |\n|---|---|",
+        *(f"| `{old}` | `{new}` |" for old, new in sorted(RENAMED.items())),
+        *(f"| `{old}` | {note} |" for old, note in SUPERSEDED.items()),
+    ]
+)
 WANTS_UPDATE = bool(os.environ.get("MUSTER_TEST_UPDATE"))
 
 
@@ -21,17 +51,7 @@ def escaped(text):
 
 
 def row(parameter):
-    if parameter.param_type_name == "argument":
-        name = parameter.metavar or parameter.name.upper()
-    else:
-        name = ", ".join([*parameter.opts, *parameter.secondary_opts])
-        name += "" if parameter.is_flag else f" {parameter.metavar or parameter.name.upper()}"
-    meaning = " ".join((parameter.help or "").split())
-    if parameter.required:
-        meaning += " Required."
-    elif parameter.default and parameter.show_default:
-        meaning += f" Default: `{parameter.default}`."
-    cells = (f"`{name}`", escaped(meaning))
+    cells = (f"`{label(parameter)}`", escaped(meaning(parameter)))
     return "| " + " | ".join(cell.replace("|", "\\|") for cell in cells) + " |"
 
 
@@ -46,7 +66,7 @@ def sections(command, path):
 
 
 def test_the_reference_matches_the_help():
-    text = "\n\n".join([HEAD, *sections(typer.main.get_command(app), ("muster",))]) + "\n"
+    text = "\n\n".join([HEAD, *sections(typer.main.get_command(app), ("muster",)), ALIASES]) + "\n"
     if WANTS_UPDATE:
         PAGE.write_text(text, encoding="utf-8")
     assert text == PAGE.read_text(encoding="utf-8"), f"Run: {UPDATE}"

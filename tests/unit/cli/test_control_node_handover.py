@@ -1,6 +1,7 @@
 """Which commands the clone that has installed a control node passes on to it."""
 
 import os
+import re
 import shlex
 
 import pytest
@@ -8,6 +9,7 @@ from jinja2 import Environment
 
 from catalogue.entries import operations
 from cli.control_node import handover
+from cli.grammar import RENAMED
 from fleet.errors import SetupFailed
 from fleet.settings import CHECKOUT
 
@@ -26,6 +28,10 @@ WRAPPER = CHECKOUT / "roles/provisioning_api/templates/muster.sh.j2"
         ("--verbose control-node install", "HOME", False),
         ("machine --help", "HOME", False),
         ("", "HOME", False),
+        ("job deploy -h", "HOME", False),
+        ("exec --on all -- df -h", "HOME", True),
+        ("completion bash", "HOME", False),
+        ("", "_MUSTER_COMPLETE", True),
     ],
 )
 def test_which_commands_are_passed_on(line, variable, expected) -> None:
@@ -53,3 +59,10 @@ def test_each_operation_that_reads_a_file_starts_as_root() -> None:
     reading = [e.command for e in operations().values() if any(p.arg.read for p in e.public)]
     assert "ssh-key add" in reading
     assert [] == [command for command in reading if f'"{command} "*' not in WRAPPER.read_text()]
+
+
+def test_both_spellings_of_a_command_get_the_same_privileges() -> None:
+    for branch in WRAPPER.read_text().split(";;"):
+        starts = tuple(re.findall(r'"([a-z -]+ )"\*', branch))
+        for old, new in RENAMED.items():
+            assert f"{old} ".startswith(starts) == f"{new} ".startswith(starts), new

@@ -35,10 +35,18 @@ def test_routine_results_become_a_line_every_ten_seconds() -> None:
     assert "lab-1: Start it (tasks done: 9, changed: 4)" == lines[1]
 
 
-def test_failures_and_warnings_are_always_printed() -> None:
-    problems = [
-        result("runner_on_failed", text="No space left"),
-        result("runner_on_unreachable"),
-        Event(kind="warning", text="Careful"),
-    ]
-    assert [*map(log_line, problems)] == printed(result("runner_on_ok"), *problems)[1:]
+def test_only_warnings_about_the_owners_files_are_printed_and_only_once() -> None:
+    texts = ["[WARNING]: Found duplicate mapping key 'a'.", "Origin: playbook.yaml:3"]
+    internal = ["[WARNING]: Module remote_tmp /root/.ansible/tmp did not exist", "Origin: x"]
+    events = [Event(kind="verbose", text=text) for text in [*internal, *texts, *texts]]
+    assert [f"ansible: {text}" for text in texts] == printed(*events)
+
+
+def test_a_failure_is_printed_unless_the_outcome_repeats_it() -> None:
+    progress = Progress()
+    full = log_line(result("runner_on_failed", text="No space left"))
+    away = log_line(result("runner_on_unreachable", host="lab-2", text="No route"))
+    for message in (full, away, away):
+        assert None is progress(LogLine(timestamp=datetime.now(UTC), level=40, message=message))
+    left = progress.failures_missing_from("Start it failed on lab-1: No space left.")
+    assert [away] == [text.partition(" ")[2] for text in left]

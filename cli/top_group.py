@@ -1,0 +1,79 @@
+"""The group `muster` itself: its help, and the owner's operations."""
+
+import os
+from pathlib import Path
+from typing import Any
+
+import typer
+
+from cli.command import Command
+from cli.grammar import YIELD_TO_OWNER
+from cli.groups import Group
+from cli.output.help_text import OVERVIEW
+from cli.output.usage import summary
+from fleet.errors import MusterError
+
+
+class TopGroup(Group):
+    """Reads the owner's operations only for help, and for a name that may be one of them."""
+
+    def format_help(self, ctx: Any, formatter: Any) -> None:
+        formatter.write(OVERVIEW)
+        if _may_have_operations(ctx) and (own := _own_commands(ctx)[0]):
+            with formatter.section("Your operations"):
+                formatter.write_dl([(name, summary(each)) for name, each in own.items()])
+
+    def list_commands(self, ctx: Any) -> list[str]:
+        if _may_have_operations(ctx):
+            self.commands = {**_own_commands(ctx)[0], **self.commands}
+        return super().list_commands(ctx)
+
+    def resolve_command(self, ctx: Any, args: list[str]) -> tuple[str | None, Any, list[str]]:
+        name = args[0]
+        if name not in self.commands or (self._yields(args) and _may_have_operations(ctx)):
+            own, errors = _own_commands(ctx)
+            if name in errors and not ctx.resilient_parsing:
+                raise errors[name]
+            if name in own:
+                return name, own[name], args[1:]
+            self.commands = {**own, **self.commands}
+        return super().resolve_command(ctx, args)
+
+    def _yields(self, args: list[str]) -> bool:
+        """An owner's operation needs --on. Without that, one of our verbs means our command."""
+        has_verb = set(args[1:2]) & set(getattr(self.commands[args[0]], "commands", ()))
+        has_on = any(word.partition("=")[0] == "--on" for word in args)
+        return args[0] in YIELD_TO_OWNER and (has_on or not has_verb)
+
+
+def _own_commands(ctx: Any) -> tuple[dict[str, Any], dict[str, MusterError]]:
+    """The owner's commands, and the errors of the files that are no operations."""
+    from catalogue.entries import operations
+    from catalogue.site import read_operations
+    from cli.commands.operations import command_of
+    from fleet.settings import load_settings
+
+    try:
+        site = ctx.params.get("site") or load_settings().site
+    except (MusterError, ValueError):  # the next real command reports it
+        return {}, {}
+    found, errors = read_operations(Path(site), operations().values())
+    own = typer.Typer(rich_markup_mode=None)
+    for name, operation in found.items():
+        own.command(name, cls=Command)(command_of(operation))
+    return dict(typer.main.get_group(own).commands), errors
+
+
+def _may_have_operations(ctx: Any) -> bool:
+    """A guess without the settings, whose import would double the time of --help."""
+    import tomllib
+
+    from fleet.configuration.site import find_site
+
+    named = ctx.params.get("site") or os.environ.get("MUSTER_SITE")
+    try:
+        if config := os.environ.get("MUSTER_CONFIG"):
+            named = named or tomllib.loads(Path(config).read_text("utf-8")).get("site")
+        return (find_site(named) / "operations").is_dir()
+    except (MusterError, OSError, ValueError, TypeError):
+        return True
